@@ -90,8 +90,8 @@ export function changeScriptFiles(
   ];
 }
 
-function reasonToAsk({ losesApi, noReturn, warnings }: ChangeStep): Message | undefined {
-  if (!losesApi && !noReturn) return undefined;
-  // A step that takes the API away always has a warning that says so.
+function reasonToAsk({ kind, losesApi, noReturn, warnings }: ChangeStep): Message | undefined {
+  if (!losesApi && !noReturn && kind !== 'carry-host') return undefined;
+  // A step that takes the API away or turns a host off always has a warning that says so.
   return joinWithSpaces(...warnings, ...(noReturn ? [planTexts.noReturn] : []));
 }

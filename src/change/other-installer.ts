@@ -21,6 +21,8 @@ const texts = localizedTexts({
   settings:
     'If the design changes settings of {hosts}, apply them with the installer, one host at a time.',
   stop: 'Stop keepalived and the load balancer on {hosts}, and disable both.',
+  carry:
+    'Drain {hosts} if pods run there, and move one host at a time. A node keeps its old zone label, so then run `kubectl label --overwrite node NAME topology.kubernetes.io/zone=ZONE` and `kubectl uncordon NAME`.',
   handOver: 'Stop the old endpoint. Then start the new one, which takes the address.',
   member:
     'Make sure that etcd no longer lists the member. Otherwise it still counts for the quorum.',
@@ -122,6 +124,8 @@ function instructions(step: ChangeStep, before: Topology, folders: readonly stri
       ];
       return items.length > 0 ? items : [usual];
     }
+    case 'carry-host':
+      return [stepText(texts.carry, { hosts })];
     case 'hand-over-vip':
       return [...balancers, stepText(texts.handOver)];
     case 'add-address':

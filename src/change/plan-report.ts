@@ -24,7 +24,7 @@ export const planTexts = {
     en: 'Run the commands in the folder that contains {folders}. These hold the files for each host.',
   },
   script: {
-    en: '`sh change.sh`, which comes with the files of this plan, runs these steps. It asks before each one that stops the API or cannot be rolled back. With `--to 1`, it only saves a snapshot and shows what would change.',
+    en: '`sh change.sh`, which comes with the files of this plan, runs these steps. It asks before each one that stops the API, turns a host off or cannot be rolled back. With `--to 1`, it only saves a snapshot and shows what would change.',
   },
   obstacles: { en: 'Cannot be changed in place' },
   problems: { en: 'Errors to correct first' },

@@ -77,3 +77,8 @@ export function loadRancherProxy(id: RancherId, cluster: Cluster, mode: RancherM
     ? [`. /etc/default/${rancherUnit(id, mode)}`, 'export HTTP_PROXY HTTPS_PROXY NO_PROXY']
     : [];
 }
+
+/** How a node calls the program. RKE2 is installed in /opt if /usr/local is read-only or a mount. */
+export function rancherProgram(id: RancherId): string {
+  return id === 'rke2' ? 'PATH=$PATH:/opt/rke2/bin rke2' : id;
+}

@@ -3,14 +3,15 @@ import { localizedTexts } from '../../design/model/message.ts';
 import { chainCommands, onEach, onHost } from '../shell/remote.ts';
 import type { ReadmeStep } from './distribution.ts';
 import type { ClusterNodes } from './nodes.ts';
+import { rancherProgram } from './rancher-commands.ts';
 import { rancherFolder, rancherUnit, type RancherId } from './rancher.ts';
 
 const texts = localizedTexts({
   stop: 'First try to start the failed hosts, because etcd then recovers by itself. If they are lost for good, make sure that they stay off, and stop the other servers. This command reports each lost host as failed.',
   choose:
-    'Fill in the name of a remaining host with etcd, if possible a master. **Writes that had not reached this host are lost.**',
+    'Fill in the name of a remaining host with etcd, if possible a master. **Writes that had not reached this host are lost.** If no server is left, these steps do not apply: restore a snapshot on new hosts with `private/token`, as the installer’s documentation describes.',
   reset:
-    'Keep a copy of that host’s data, and make the host the only etcd member. The reset refuses a config with `server`, so the commands turn that line off. To go back to a snapshot, add `--cluster-reset-restore-path=FILE`.',
+    'Keep a copy of that host’s data, and make the host the only etcd member. The reset refuses a config with `server`, so the commands turn that line off. To go back to a snapshot on that host, add `--cluster-reset-restore-path=FILE --etcd-s3=false`.',
   start:
     'When the reset reports “cluster membership has been reset”, start the server, and turn the line on again.',
   rejoin:
@@ -30,8 +31,6 @@ export function rancherQuorumSteps(
   const copy = `${data}.old-$(date +%s)`;
   const survivor = { ...founder, login: '${survivor:?}' };
   const other = { ...founder, login: '${other:?}' };
-  // RKE2 is installed in /opt if /usr/local is read-only or a mount.
-  const program = id === 'rke2' ? 'PATH=$PATH:/opt/rke2/bin rke2' : id;
   return [
     [texts.stop, onEach(servers, `systemctl stop ${unit}`)],
     [texts.choose, 'survivor='],
@@ -40,7 +39,7 @@ export function rancherQuorumSteps(
       ...chainCommands([
         onHost(survivor, `ls -d ${data}/etcd/member && cp -a ${data} ${copy}`),
         onHost(survivor, `sed -i "s/^server:/#server:/" ${config}`),
-        onHost(survivor, `${program} server --cluster-reset`),
+        onHost(survivor, `${rancherProgram(id)} server --cluster-reset`),
       ]),
     ],
     [

@@ -12,6 +12,7 @@ import { heading, paragraph, shellBlock, type BlockPart } from '../../report/blo
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext, Note } from '../exporter.ts';
 import { noteList } from '../runbook/left-out-section.ts';
+import { chainCommands, onHost } from '../shell/remote.ts';
 import { numberedReadmeSteps, type DistributionGuide, type ReadmeStep } from './distribution.ts';
 import { clusterNodesOf, distributions } from './distributions.ts';
 import { clientHost, type ClusterNodes } from './nodes.ts';
@@ -20,7 +21,8 @@ import { hereDocument } from '../../format/shell.ts';
 import { printYaml } from '../../format/yaml.ts';
 import { clusterBackupFolder } from '../etcd/backup-copy.ts';
 import { markedName } from '../host-mark.ts';
-import { rancherFolder } from './rancher.ts';
+import { rancherProgram } from './rancher-commands.ts';
+import { rancherFolder, rancherUnit } from './rancher.ts';
 import { dnsFacts } from './closing.ts';
 
 const texts = localizedTexts({
@@ -31,7 +33,11 @@ const texts = localizedTexts({
     'Make {name} resolve to “{endpoint}” in your DNS servers, for the nodes and for your computer.',
   backup:
     'Set up a job that regularly copies a snapshot of etcd to {target}. These files do not do that. “Good to know” says how to get a snapshot.',
-  s3: 'Snapshots stay on the servers until you write these settings on each server with etcd. Fill in the values in that file, and restart {installer} on one server at a time. **{installer} then also deletes old snapshots in the bucket.**',
+  s3: 'Snapshots stay on the servers until these have the settings for S3. Write this file on your computer, and fill in its values.',
+  s3Install:
+    'Give the file to one server at a time, restart {installer} there, and save a snapshot. Check that the bucket has the snapshots. Repeat this for each server that you replace. **{installer} then also deletes old snapshots in the bucket.**',
+  s3Again:
+    'Then give the new host `private/etcd-s3.yaml`, as in the last step of the installation.',
   lostTitle: 'If {host} is lost',
   same: 'After the installation, this host has no special role. While etcd has its quorum, replace it like any other.',
   address: 'Give the new host the address {address}, because these files contain it.',
@@ -67,10 +73,11 @@ export function distributionReadme(
   const { name: installer } = installers[id];
   const guide = distributions[id].guide(nodes);
   const { founder } = nodes;
+  const backups = backupSteps(nodes);
   const [replace, ...commands] = guide.replacement;
   return {
     facts: [...guide.facts, dnsFacts[id]],
-    steps: [...nameSteps(nodes), ...guide.steps, ...backupSteps(nodes)],
+    steps: [...nameSteps(nodes), ...guide.steps, ...backups],
     before: [heading(2, texts.limitsTitle), message(texts.never, { installer }), noteList(limits)],
     after: [
       heading(2, message(texts.lostTitle, { host: founder.name })),
@@ -81,6 +88,7 @@ export function distributionReadme(
             message(texts.address, { address: inlineCode(founder.address) }),
             paragraph(replace),
             shellBlock(commands),
+            backups.some(([text]) => text === texts.s3) && texts.s3Again,
             founder.loadBalancer !== undefined &&
               message(texts.balancer, { folder: inlineCode(founder.folder) }),
           ],
@@ -98,7 +106,7 @@ function nameSteps(nodes: ClusterNodes): ReadmeStep[] {
   return [[message(texts.record, { name: inlineCode(name), endpoint: drawn })]];
 }
 
-function backupSteps({ etcd, cluster, site }: ClusterNodes): ReadmeStep[] {
+function backupSteps({ etcd, cluster, site, servers }: ClusterNodes): ReadmeStep[] {
   const { installer: id } = cluster;
   const s3 = parseBackupTarget(etcd);
   if (s3?.kind === 's3' && (id === 'k3s' || id === 'rke2')) {
@@ -112,11 +120,17 @@ function backupSteps({ etcd, cluster, site }: ClusterNodes): ReadmeStep[] {
       'etcd-s3-access-key': 'ID',
       'etcd-s3-secret-key': 'KEY',
     };
-    const write = `mkdir -p ${folder} && (umask 077; set -C; cat >${folder}/etcd-s3.yaml)`;
+    const file = 'private/etcd-s3.yaml';
+    const install = `mkdir -p ${folder} && (umask 077; cat >${folder}/etcd-s3.yaml) && systemctl restart ${rancherUnit(id, 'server')} && ${rancherProgram(id)} etcd-snapshot save`;
+    const members = servers.filter((at) => at.etcd !== undefined);
     return [
+      [texts.s3, hereDocument(`(umask 077; set -C; cat >${file})`, printYaml([{ value }]))],
       [
-        message(texts.s3, { installer: installers[id].name }),
-        hereDocument(write, printYaml([{ value }])),
+        message(texts.s3Install, { installer: installers[id].name }),
+        ...chainCommands([
+          `! grep HOST:PORT ${file}`,
+          ...members.map((at) => `${onHost(at, install)} <${file}`),
+        ]),
       ],
     ];
   }

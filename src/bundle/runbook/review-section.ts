@@ -11,7 +11,11 @@ const texts = localizedTexts({
   decisions:
     'These files hold the decisions. Other hosts with the same role have the same files, with their own values, such as name and address.',
   changes:
-    'Each host’s `install.sh` lists the files, ports and services that change there. On masters and workers, `tools/packages.sh` also installs containerd and Kubernetes, and turns swap off. In the cluster, `tools/label-nodes.sh` sets the zone labels, and `tools/spread-dns.sh` changes where CoreDNS runs. `sh setup.sh --dry-run` prints the commands of all steps.',
+    'Each host’s `install.sh` lists the files, ports and services that change there. On masters and workers, `tools/packages.sh` also installs containerd and Kubernetes, and turns swap off. In the cluster, `tools/label-nodes.sh` sets the zone labels, and `tools/spread-dns.sh` changes where CoreDNS runs. `sh setup.sh --dry-run` prints the commands of a first installation.',
+  replaces:
+    'If containerd’s `config.toml` lacks a needed setting, `install.sh` replaces the file, keeps a copy and restarts containerd. Before a later run adds a master, it replaces the ConfigMap `kubeadm-config` with the design’s settings.',
+  outage:
+    'The rollback of the load balancers stops the API, and that of the pod network deletes each node’s CNI configs.',
   same: 'The logic is the same for every design, so review it once for each version of Quorate: `runner/`, and one copy of `install-functions.sh`.',
   destroyTitle: 'What can destroy data',
   plainRun:
@@ -47,11 +51,13 @@ export function reviewSection(context: ExportContext, written: readonly BundleFi
     texts.decisions,
     listBlock(Array.from(byPathOnHost.values(), ([{ path }]) => inlineCode(path))),
     texts.changes,
+    texts.replaces,
     texts.same,
     heading(2, texts.destroyTitle),
     texts.plainRun,
     texts.options,
     tableBlock([texts.option, texts.destroys], [[inlineCode('--reset'), texts.reset], ...rows]),
+    texts.outage,
     message(texts.others, { days: keepSnapshotDays }),
   ];
 }

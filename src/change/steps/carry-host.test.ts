@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { withAddressesByName, planWithTexts } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
+import { checkedPlan } from '../checked-plan.ts';
+import { planBundle } from '../plan-bundle.ts';
 
 const design = () =>
   withAddressesByName(topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build());
@@ -11,7 +13,7 @@ it('moves a host while its member is away', () => {
   const { titles, steps, plan } = planWithTexts(design(), to);
   expect(titles.slice(1)).toEqual(['Move master-3 to zone-a']);
   expect(plan.steps[1]).toMatchObject({ during: { spareMembers: 0 }, after: { spareMembers: 1 } });
-  expect(steps('carry-host')[0]?.warnings).toHaveLength(1);
+  expect(steps('carry-host')[0]?.warnings).toHaveLength(2);
 });
 
 it('moves nothing for a new rack in the same zone', () => {
@@ -19,4 +21,22 @@ it('moves nothing for a new rack in the same zone', () => {
   to.failureDomains.push({ id: 'rack', kind: 'rack', name: 'rack', parent: 'zone-a' });
   for (const host of to.hosts) if (host.failureDomain === 'zone-a') host.failureDomain = 'rack';
   expect(planWithTexts(design(), to).titles).toEqual([]);
+});
+
+it('asks before it turns a host off', () => {
+  const to = design();
+  to.hosts.at(-1)!.failureDomain = to.hosts[0]!.failureDomain;
+  const files = planBundle(checkedPlan(design(), to), { from: 'a', to: 'b' }, 'en');
+  expect(files.find(({ path }) => path === 'change.sh')?.content).toMatch(
+    /confirm ask .*\n.*This step turns/,
+  );
+});
+
+it('says that a renamed zone keeps its labels', () => {
+  const to = design();
+  to.failureDomains.find(({ id }) => id === 'zone-a')!.name = 'fra';
+  expect(planWithTexts(design(), to).plan).toMatchObject({
+    steps: [],
+    notes: [{ data: { names: ['fra'] } }],
+  });
 });

@@ -45,6 +45,14 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
     hosts: hosts.map(({ id }) => id),
     after,
     away: hosts.map(({ id }) => [id]),
+    warnings: [
+      message(
+        {
+          en: 'This step turns {hosts} off. Pods there lose their emptyDir data, and volumes that are bound to the old zone stay behind. If you only correct a wrong location in the design, you need no plan.',
+        },
+        { hosts: machines.map(({ name }) => name) },
+      ),
+    ],
     run: [
       stepText({
         en: 'The host keeps its name, address and disks, so this is the same host. If you use new hardware instead, give it another name and address in the design. It is then added before this one is removed.',
