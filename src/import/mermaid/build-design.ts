@@ -91,14 +91,29 @@ class Builder extends ElementRows {
     };
   }
 
+  /** The provider that all endpoints have. Another endpoint, such as a VIP, leaves the cloud open. */
+  #cloudOfHosts(): string | undefined {
+    const [provider, another] = new Set(
+      this.rows.endpoints
+        .filter(({ kind }) => kind !== 'dns')
+        .map((each) => (each.kind === 'cloud-lb' && each.provider) || 'other'),
+    );
+    return another === undefined && provider !== 'other' ? provider : undefined;
+  }
+
   #topology(): Topology {
     const endpoint = this.#recognised.apiName?.name;
     const { installer } = this.#recognised.drawing.original.flowchart;
+    const cloud = this.#cloudOfHosts();
     const topology = topologySchema.parse({
       apiVersion: 'quorate/v1',
       kind: 'Topology',
       metadata: { name: this.#recognised.name },
-      cluster: { ...(endpoint !== undefined && { endpoint }), ...(installer && { installer }) },
+      cluster: {
+        ...(endpoint !== undefined && { endpoint }),
+        ...(installer && { installer }),
+        ...(cloud && { environment: cloud }),
+      },
       ...this.rows,
     });
     const index = indexTopology(topology);

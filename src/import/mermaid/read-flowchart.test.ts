@@ -264,6 +264,7 @@ describe('other drawings', () => {
     ]);
     expect(topology.endpoints.map(({ kind }) => kind)).toEqual(['kube-vip', 'cloud-lb']);
     expect(topology.endpoints[1]).toMatchObject({ provider: 'aws' });
+    expect(topology.cluster.environment).toBe('aws');
   });
 
   it.each(['F5 BIG-IP', 'Citrix ADC', 'NetScaler', 'Hardware load balancer', '硬件负载均衡'])(

@@ -45,13 +45,19 @@ export function frontMenu(index: TopologyIndex, only?: string): FrontMenu {
   });
   const clouds = fronts
     .filter(({ front }) => front === 'cloud')
-    .flatMap(({ commands, label, isCurrent }) =>
+    .flatMap(({ commands, label, isCurrent, isRecommended }) =>
       cloudProviders.map((cloud) => {
         const draft = new DesignDraft(index);
         for (const command of commands) draft.run(command);
         setCloud(draft, cloud);
         const choice = describeFrontEdit(index, draft, 'cloud', label);
-        return { ...choice, cloud, isCurrent: isCurrent && cloud === namedCloud };
+        const fits = cloud === (namedCloud ?? cloud);
+        return {
+          ...choice,
+          cloud,
+          isRecommended: isRecommended && fits,
+          isCurrent: isCurrent && cloud === namedCloud,
+        };
       }),
     );
   return { fronts, dnsNames, clouds, namedCloud };

@@ -18,7 +18,7 @@ const texts = localizedTexts({
   depends: 'Fails over only if {condition}',
   forNodes: 'Only the nodes fail over, and kubectl knows one master',
   direct: 'Clients know only one host',
-  unjudged: 'Not judged, because no master works yet',
+  unjudged: 'Not checked, because no master works yet',
 });
 
 /** The part of the verdict that the way from clients to masters decides. */

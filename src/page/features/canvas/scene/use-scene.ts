@@ -104,7 +104,7 @@ export function useScene(dropLayout?: DropLayout): Scene {
   const isMarked = useSession((state) => state.panel !== 'hosts');
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   const commands = useSession(previewIn);
-  const hidesRemoved = useSession(isChoosingFront);
+  const previewsFront = useSession(isChoosingFront) && commands !== null;
 
   const { language } = useText();
   // A phone has no room for a margin.
@@ -142,12 +142,12 @@ export function useScene(dropLayout?: DropLayout): Scene {
     const { topology, marks } = previewCommands(design.topology, commands);
     // Removed elements stay in the picture, but the lines of two fronts would hide each other.
     const both = compareScene(design.topology, topology);
-    const previewed = hidesRemoved ? both.later : both.index;
+    const previewed = previewsFront ? both.later : both.index;
     const drawing = layoutWithGaps(previewed, isColumn ? layoutInColumn : layoutTopology);
     const labels = labelsOf(both.later, drawing.layout);
     const all = isMarked ? withoutGrown([...both.marks, ...marks], design, both.later) : nothing;
     return { ...both, ...drawing, index: previewed, labels, marks: all };
-  }, [design, dropLayout, commands, hidesRemoved, isColumn, isMarked, labelsOf]);
+  }, [design, dropLayout, commands, previewsFront, isColumn, isMarked, labelsOf]);
   const shown = preview ?? drawn;
   const simulating = simulation !== null;
   // Nothing is wrong with a sketch for being unfinished.
@@ -158,9 +158,10 @@ export function useScene(dropLayout?: DropLayout): Scene {
     if (result !== null) return result.scene();
     return stopped && sceneAtRest(stopped);
   }, [result, preview, comparing, stopped]);
-  // During a simulation or comparison, hide the problems of the design.
+  // During a simulation, a comparison or the preview of a front, hide the problems of the design.
   const shownDiagnostics =
-    (simulating || comparing || isDraft ? undefined : diagnostics) ?? noDiagnostics;
+    (simulating || comparing || previewsFront || isDraft ? undefined : diagnostics) ??
+    noDiagnostics;
   const [marksOf] = useState(createDiagnosticMarks);
   const found = useMemo(() => marksOf(shownDiagnostics), [marksOf, shownDiagnostics]);
 
