@@ -16,7 +16,7 @@ import type { DrawnCluster } from './clusters.ts';
 import { DesignNotes } from './design-notes.ts';
 import { originOf, readingOf, statedFactsOf } from './drawing.ts';
 import { ownerAmong } from './flowchart-notes.ts';
-import { providerOfDrawing } from './provider.ts';
+import { commonProviderOf, providerOfDrawing } from './provider.ts';
 import type { Recognised } from './recognised.ts';
 import { isLayerSymbol, type DiagramPart } from './parts.ts';
 import { prefixOf, type DrawnHost } from './places.ts';
@@ -91,20 +91,10 @@ class Builder extends ElementRows {
     };
   }
 
-  /** The provider that all endpoints have. Another endpoint, such as a VIP, leaves the cloud open. */
-  #cloudOfHosts(): string | undefined {
-    const [provider, another] = new Set(
-      this.rows.endpoints
-        .filter(({ kind }) => kind !== 'dns')
-        .map((each) => (each.kind === 'cloud-lb' && each.provider) || 'other'),
-    );
-    return another === undefined && provider !== 'other' ? provider : undefined;
-  }
-
   #topology(): Topology {
     const endpoint = this.#recognised.apiName?.name;
     const { installer } = this.#recognised.drawing.original.flowchart;
-    const cloud = this.#cloudOfHosts();
+    const cloud = commonProviderOf(this.rows.endpoints);
     const topology = topologySchema.parse({
       apiVersion: 'quorate/v1',
       kind: 'Topology',

@@ -15,3 +15,15 @@ export function providerOfDrawing({
   }
   return undefined;
 }
+
+/** Returns the known provider of all endpoints. A VIP beside them leaves open where the hosts are. */
+export function commonProviderOf(
+  endpoints: readonly Readonly<Record<string, unknown>>[],
+): string | undefined {
+  const [provider, another] = new Set(
+    endpoints
+      .filter(({ kind }) => kind !== 'dns')
+      .map(({ provider = 'other' }) => String(provider)),
+  );
+  return another === undefined && provider !== 'other' ? provider : undefined;
+}

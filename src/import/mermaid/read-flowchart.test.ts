@@ -264,6 +264,14 @@ describe('other drawings', () => {
     ]);
     expect(topology.endpoints.map(({ kind }) => kind)).toEqual(['kube-vip', 'cloud-lb']);
     expect(topology.endpoints[1]).toMatchObject({ provider: 'aws' });
+    expect(topology.cluster.environment).toBe('on-premises');
+  });
+
+  it('takes the cloud of the only endpoint as the environment', async () => {
+    const { topology } = await design(
+      'graph LR',
+      'nlb[AWS NLB] --> cp1[Control Plane 1] & cp2[Control Plane 2]',
+    );
     expect(topology.cluster.environment).toBe('aws');
   });
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { FrontKind } from '../../design/commands/layers/front.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
+import { renderMessage } from '../../design/model/message.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { frontChoices, type FrontChoice } from './front-choices.ts';
@@ -47,4 +48,14 @@ it('does not give kube-vip an address from the subnet of the load balancers', ()
       hosts.slice(3).forEach((host, at) => void (host.addresses = [`10.8.0.${at + 5}`])),
     );
   expect(choiceOf(design, 'kubeVip').verdict.state).toBe('survives');
+});
+
+it('says that the only load balancer gives its address to the VIP', () => {
+  const { effects } = choiceOf(
+    topology().cluster({ endpoint: '' }).stacked(3).loadBalancers(1),
+    'pair',
+  );
+  expect(effects.map((each) => renderMessage(each, 'en')).join('. ')).toMatch(
+    /Keeps 10\.[\d.]+ lb1 needs a new address$/,
+  );
 });

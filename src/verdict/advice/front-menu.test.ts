@@ -48,6 +48,16 @@ it('doubts each VIP in another cloud', () => {
 it.each([
   ['another cloud', masters().cluster({ environment: 'other' }), 'other'],
   [
+    'one load balancer there',
+    masters().cluster({ environment: 'other' }).loadBalancers(1),
+    'other',
+  ],
+  [
+    'a doubtful VIP there',
+    masters().cluster({ environment: 'other' }).kubeVip('10.0.0.100'),
+    'other',
+  ],
+  [
     'zones with the names of a cloud',
     topology()
       .zones(3)
