@@ -15,7 +15,7 @@ it('marks each front like its verdict, if another front shows that the rest is s
       count(design);
       // The green verdict of a proxy on each node holds only for the nodes.
       for (const { front, mark, verdict } of choices.filter((each) => each.front !== 'nodeProxy'))
-        expect(mark.colour, front).toBe(verdictColour(verdict));
+        expect([front, mark.colour]).toEqual([front, verdictColour(verdict)]);
     }),
     { numRuns: 30 },
   );
