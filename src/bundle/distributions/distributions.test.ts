@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { connectionCsv } from '../../report/connection-table.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { connectionCsv } from '../../report/connection-table.ts';
@@ -244,6 +245,7 @@ it.each([
     .files.filter(({ path }) => /(?:etcd|master)-.*config\.yaml$/.test(path))
     .map(({ content }) => content.match(/disable-(?:apiserver|etcd)/g));
   expect(roles).toEqual([['disable-apiserver'], null, null]);
+  expect(connectionCsv(indexTopology(design), 'en')).toMatch(/^etcd-3,.*kube-proxy to the API/m);
   const index = indexTopology(design);
   expect(runDiagnostics(index).map(({ rule }) => rule)).not.toContain('security/cert-short');
   // An API server of RKE2 outlives its own member, and a TCP check keeps it in the pool.
