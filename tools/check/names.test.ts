@@ -15,7 +15,7 @@ const avoided = new Set(['dead', 'entrance', 'excuse', 'finding', 'machine', 'me
 
 /** Functions whose one word is the usual name, or the name of the thing that they build. */
 const clearAlone = new Set(
-  `announce assignment click command cx faults git heading label list localized message migrate mount
+  `advise announce assignment click command cx faults git heading label list localized message migrate mount
   number paragraph pick prerender press redo script sh sleep sum svg topology translate type undo
   verbatim which`.split(/\s+/),
 );

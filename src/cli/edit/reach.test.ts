@@ -165,11 +165,11 @@ it('sets and lists every property of the table', () => {
 it.each(['single-master', 'bad-two-zones-2-1'])('applies and lists the offers of %s', (name) => {
   const design = template(name);
   const index = indexTopology(design);
-  const listed = listOffers(index).map(({ id }) => id);
+  const listed = listOffers(index).map(({ id }) => change({ apply: [id] }, design));
   for (const family of offerFamilies) {
     const [first] = possibleOffers(index, family(index));
     if (first === undefined) continue;
-    expect(listed).toContain(first.id);
+    expect(listed).toContainEqual(change({ apply: [first.id] }, design));
     expect(change({ apply: [first.id] }, design)).not.toEqual(design);
   }
 });
