@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { connectionCsv } from '../../report/connection-table.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { connectionCsv } from '../../report/connection-table.ts';

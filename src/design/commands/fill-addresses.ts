@@ -1,4 +1,5 @@
-import { mainLocationKind } from '../graph/domains.ts';
+import { mainLocationKind, domainsOfKind } from '../graph/domains.ts';
+import { hasZonalSubnets } from '../model/environment.ts';
 import { hasAddress, hasHolders } from '../model/schema/endpoint-traits.ts';
 import { hostsByLayer, layerRank } from './table/row-order.ts';
 import { holdersOf, subnetOf } from '../graph/virtual-ips.ts';
@@ -78,7 +79,8 @@ function statedNetwork(index: TopologyIndex, address: string | undefined): strin
 
 /** Whether the design shows that its locations share no subnet. */
 export function hasSeparateSubnets(index: TopologyIndex): boolean {
-  const { hosts, network } = index.topology;
+  const { hosts, network, cluster } = index.topology;
+  if (hasZonalSubnets(cluster) && domainsOfKind(index, 'zone').length > 1) return true;
   if (network.hostSubnets.some(({ stretched }) => stretched)) return false;
   if (network.hostSubnets.some(({ failureDomain }) => failureDomain !== undefined)) return true;
   const byNetwork = groupBy(

@@ -13,6 +13,11 @@ export function isKnownCloud(environment: Environment): environment is Exclude<C
   return isCloud(environment) && environment !== 'other';
 }
 
+/** Whether each subnet lies in one zone. */
+export function hasZonalSubnets({ environment }: Cluster): boolean {
+  return environment === 'aws';
+}
+
 /** The `provider` of a cloud load balancer in an environment. */
 export function providerIn(environment: Environment): Cloud {
   return isCloud(environment) ? environment : 'other';

@@ -15,8 +15,10 @@ export function movableAddressQuestion(): Definition {
   const setAnswer = (movableAddress: boolean) => (draft: DesignDraft) =>
     draft.run({ type: 'update-settings', part: 'cluster', patch: { movableAddress } });
   return {
-    question: { en: 'Does your provider let an address move between hosts by ARP?' },
-    condition: { en: 'your provider lets an address move' },
+    question: {
+      en: 'Does your provider let an address move between hosts by ARP alone? A floating IP that moves through the provider’s API does not count.',
+    },
+    condition: { en: 'your provider lets an address move by ARP, without its API' },
     yes: [{ en: 'It does', as: 'provider' }, setAnswer(true)],
     no: [{ en: 'It doesn’t', as: 'provider' }, setAnswer(false)],
   };

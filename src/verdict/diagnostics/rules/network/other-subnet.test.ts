@@ -21,6 +21,7 @@ const moved = ({ hosts }: Topology): void => void (hosts[0]!.failureDomain = 'zo
 ruleTester(rule, {
   valid: [
     { name: 'each host in the subnet of its zone', topology: zoned() },
+    { name: 'AWS with a subnet for each zone', topology: zoned().cluster({ environment: 'aws' }) },
     { name: 'no subnets', topology: topology().zones(3).stacked(3) },
     {
       name: 'a stretched subnet',
@@ -53,6 +54,12 @@ ruleTester(rule, {
           data: { cidr: '10.0.1.0/24' },
         },
       ],
+      fix: 'none',
+    },
+    {
+      name: 'neighbouring addresses in two zones of AWS',
+      topology: topology().cluster({ environment: 'aws' }).zones(2).stacked(2),
+      diagnostics: [{ messageId: 'zonal' }],
       fix: 'none',
     },
   ],
