@@ -7,7 +7,7 @@ import { rancherProgram } from './rancher-commands.ts';
 import { rancherFolder, rancherUnit, type RancherId } from './rancher.ts';
 
 const texts = localizedTexts({
-  stop: 'First try to start the failed hosts, because etcd then recovers by itself. If they are lost for good, make sure that they stay off, and stop the other servers. This command reports each lost host as failed.',
+  stop: 'First try to start the failed hosts, because etcd then recovers automatically. If they are permanently lost, make sure that they stay off, and stop the other servers. This command reports each lost host as failed.',
   choose:
     'Fill in the name of a remaining host with etcd, if possible a master. **Writes that had not reached this host are lost.** If no server is left, these steps do not apply: restore a snapshot on new hosts with `private/token`, as the installer’s documentation describes.',
   reset:
