@@ -23,7 +23,7 @@ const kubeVipDesigns = fc
 
 /** A command of a procedure, and the commands that its run and its check then need. */
 const duties: readonly (readonly [command: RegExp, run: RegExp, check: RegExp])[] = [
-  [/mkdir -p \S+\/stopped/, /kube-vip kube-apiserver/, /--raw \/readyz/],
+  [/mkdir -p \S+\/stopped/, /mv \S+kube-vip.* mv \S+kube-apiserver/, /--raw \/readyz/],
   [/upgrade apply/, /upgrade apply.*kube-vip.*spread-dns\.sh/s, /--raw \/readyz/],
   [/master-\d '[^']*kubeadm reset/, /kube-vip.*kubeadm reset/, /--raw \/readyz/],
   [

@@ -1,4 +1,4 @@
-import { stopApiServer, startMaster } from '../bundle/procedures/restart.ts';
+import { stoppedManifests, startMaster } from '../bundle/procedures/restart.ts';
 import { addressesByName } from '../bundle/runbook/on-script.ts';
 import { hostsOfPlan } from '../change/plan-bundle.ts';
 import { canonicalIp } from '../design/model/ip.ts';
@@ -255,7 +255,11 @@ class Replay {
     }
     const deleted = named(/ delete node (?:--ignore-not-found )?([^\s']+)/.exec(command)?.[1]);
     if (deleted !== undefined) deleted.isListed = false;
-    if (node !== undefined && command.includes(stopApiServer) && !command.includes(startMaster)) {
+    if (
+      node !== undefined &&
+      command.includes(`kube-apiserver.yaml ${stoppedManifests}/`) &&
+      !command.includes(startMaster)
+    ) {
       node.runsApiServer = false;
     }
     if (command.includes('kubeadm reset')) {

@@ -13,7 +13,14 @@ export const startMaster = `mv ${stoppedManifests}/*.yaml ${manifests}/`;
  * Stops kube-apiserver on a master, unless it is stopped. If the master has kube-vip, that stops too:
  * the VIP then leaves in order, and kube-vip reads the current `admin.conf` at its next start.
  */
-export const stopApiServer = `mkdir -p ${stoppedManifests} && for pod in kube-vip kube-apiserver; do [ ! -e ${manifests}/$pod.yaml ] || mv ${manifests}/$pod.yaml ${stoppedManifests}/; done`;
+export function stopApiServer(master: SiteHost | undefined): string {
+  const pods = master?.mayRunKubeVip === true ? ['kube-vip', 'kube-apiserver'] : ['kube-apiserver'];
+  const moves = pods.map(
+    (pod) =>
+      `{ [ ! -e ${manifests}/${pod}.yaml ] || mv ${manifests}/${pod}.yaml ${stoppedManifests}/; }`,
+  );
+  return [`mkdir -p ${stoppedManifests}`, ...moves].join(' && ');
+}
 
 /** Waits up to two minutes until the stopped kube-apiserver of a master has ended. */
 export const apiServerHasEnded =
@@ -25,8 +32,12 @@ export const apiServerHasEnded =
  * and starts again even if something in between fails.
  * @param whileStopped a command for the time in between
  */
-export function restartApiServer(port: number, whileStopped?: string): string {
-  const stop = [stopApiServer, apiServerHasEnded, whileStopped ?? []].flat().join(' && ');
+export function restartApiServer(
+  master: SiteHost | undefined,
+  port: number,
+  whileStopped?: string,
+): string {
+  const stop = [stopApiServer(master), apiServerHasEnded, whileStopped ?? []].flat().join(' && ');
   return `if ${stop}; then ${startMaster} && ${untilReady(port)}; else ${startMaster}; false; fi`;
 }
 
@@ -36,7 +47,7 @@ export function restartApiServers(
   port: number,
   whileStopped?: string,
 ): string {
-  return onAll(masters, restartApiServer(port, whileStopped));
+  return onAll(masters, restartApiServer(masters[0], port, whileStopped));
 }
 
 /**

@@ -34,7 +34,7 @@ const restore = `${restoreScript} ${chosenSnapshot} "$time"`;
 
 /** Stops every kube-apiserver, so that the data no longer changes. */
 export function withoutApiServers(masters: OnHosts): string[] {
-  return [run(masters, stopApiServer), run(masters, apiServerHasEnded)];
+  return [masters((at) => onHost(at, stopApiServer(at))), run(masters, apiServerHasEnded)];
 }
 
 /**

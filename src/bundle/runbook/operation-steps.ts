@@ -74,7 +74,7 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
               onHost(balancer, 'systemctl stop keepalived; sleep 30; systemctl start keepalived'),
             ),
           ]),
-      stepCommands(onHost(master, restartApiServer(port, 'sleep 60'))),
+      stepCommands(onHost(master, restartApiServer(master, port, 'sleep 60'))),
       ...(member === undefined
         ? []
         : [stepCommands(onHost(member.at, 'systemctl stop etcd; sleep 60; systemctl start etcd'))]),

@@ -68,9 +68,9 @@ it('resets only one master with each step, because the others may have joined', 
   const steps = stepsOf(topology().stacked(3).build(), 'en').filter((each) =>
     each.includes(': Add master'),
   );
-  expect(steps.map((step) => step.match(/\S+(?= '[^']*kubeadm reset -f')/g))).toEqual([
-    ['master-2'],
-    ['master-3'],
+  expect(steps.map((step) => step.match(/\S+ 'kubeadm reset -f'/g))).toEqual([
+    ["master-2 'kubeadm reset -f'"],
+    ["master-3 'kubeadm reset -f'"],
   ]);
 });
 
@@ -102,7 +102,7 @@ it('rolls back a restore with the data that the script keeps', () => {
     'member\\.before-.*restore\\.db',
     'etcd-restore\\.sh .*restore\\.db "\\$time" --dry-run',
     'crictl ps',
-    'kube-apiserver; .* mv ',
+    'mv .*kube-apiserver',
     'until running=.*kube-apiserver',
     'stop etcd',
     'etcd-restore\\.sh .*restore\\.db "\\$time"\'',
@@ -216,7 +216,7 @@ describe('runbook for a running cluster', () => {
 
   it('stops kube-apiserver before its etcd member when certificates are renewed', () => {
     const step = later(topology().stacked(3).build()).get('Renew the certificates') ?? '';
-    expect(step).toMatch(/kube-vip kube-apiserver; .* mv .*until running=.*etcd.*crictl stop/);
+    expect(step).toMatch(/mv \S+kube-apiserver\.yaml .*until running=.*etcd.*crictl stop/);
   });
 
   it('upgrades kubeadm, then kubelet and kubectl, on every node', () => {

@@ -50,7 +50,7 @@ const removeKubeVipPod = `if [ -e ${kubeVipManifest} ]; then rm ${kubeVipManifes
  */
 export function resetNode(at: SiteHost, hasService = false): string {
   const reset = `kubeadm reset -f${hasService ? ' --skip-phases=remove-etcd-member' : ''}`;
-  return onHost(at, at.controlPlane === undefined ? reset : `${removeKubeVipPod}; ${reset}`);
+  return onHost(at, at.mayRunKubeVip === true ? `${removeKubeVipPod}; ${reset}` : reset);
 }
 
 /** Waits until nodes are Ready. A node that has just joined is not listed at first. */

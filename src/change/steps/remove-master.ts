@@ -47,7 +47,7 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
         drainAndDelete(through, at),
         onHost(
           at,
-          [...(leaving ? [stopBackup] : []), stopApiServer, apiServerHasEnded].join(' && '),
+          [...(leaving ? [stopBackup] : []), stopApiServer(at), apiServerHasEnded].join(' && '),
         ),
       ),
       ...(leaving && other ? leaveEtcd(leaving, other) : []),

@@ -71,7 +71,7 @@ export function renewNames(
         ...masters.map((at) =>
           onHost(
             at,
-            `${has} || { ${aside} && ${make} ${command('--apiserver-advertise-address', at.address ?? at.name)} && ${restartApiServer(port)}; }`,
+            `${has} || { ${aside} && ${make} ${command('--apiserver-advertise-address', at.address ?? at.name)} && ${restartApiServer(at, port)}; }`,
           ),
         ),
       ),

@@ -72,7 +72,7 @@ export function switchEtcd(draft: PlanDraft, after: Topology): void {
             en: 'While the stacked members still exist, run this on one master at a time:',
           }),
           stepCommands(
-            ...masters.map((at) => onHost(at, restartApiServer(port, set(ownEtcdUrl(at))))),
+            ...masters.map((at) => onHost(at, restartApiServer(at, port, set(ownEtcdUrl(at))))),
           ),
         ]
       : [

@@ -20,4 +20,6 @@ export interface SiteHost {
   readonly controlPlane: ControlPlane | undefined;
   readonly worker: Worker | undefined;
   readonly etcd: EtcdMember | undefined;
+  /** True for each master of a design with kube-vip, so that one command fits all masters. */
+  readonly mayRunKubeVip?: boolean;
 }

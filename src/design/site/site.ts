@@ -61,6 +61,7 @@ export const buildSite = memoizeWeak((index: TopologyIndex): Site => {
     hostName,
   );
   const access = accessOf(index.topology.cluster);
+  const hasKubeVip = index.topology.endpoints.some(({ kind }) => kind === 'kube-vip');
   const hosts = drawn.map((host, at): SiteHost => {
     const name = names[at] ?? hostName(host.name);
     const components = index.componentsOnHost.get(host.id) ?? [];
@@ -76,6 +77,7 @@ export const buildSite = memoizeWeak((index: TopologyIndex): Site => {
       controlPlane: firstOf(components, 'control-plane'),
       worker: firstOf(components, 'worker'),
       etcd: firstOf(components, 'etcd'),
+      mayRunKubeVip: hasKubeVip && firstOf(components, 'control-plane') !== undefined,
     };
   });
   const hostById = new Map(hosts.map((at) => [at.host.id, at]));

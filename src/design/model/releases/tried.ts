@@ -79,10 +79,7 @@ export const playedClusters: readonly PlayedCluster[] = [
     design: 'vip-on-masters-older',
     release: '1.32.3',
     traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
-    plays: [
-      ['plan-upgrade', 2],
-      ['after-plan', 0.6],
-    ],
+    plays: [['plan-upgrade', 2], ['spread'], ['after-plan', 0.7]],
   },
   {
     design: 'default',
