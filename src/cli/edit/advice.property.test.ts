@@ -18,7 +18,7 @@ import { toleranceKinds } from '../../verdict/analysis/verdict.ts';
 import { likelyCase, sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { verdictColour } from '../../verdict/statement/statement.ts';
 import { changeDesign } from './change-design.ts';
-import { listOffers } from './offers.ts';
+import { listOffers, remedyId } from './offers.ts';
 import { voiceIn } from './voice.ts';
 
 const voice = voiceIn('en');
@@ -66,7 +66,7 @@ it('writes the same design through every door, and lists each result once', () =
       const repaired = runCommands(design, ...repair.commands);
       const offers = listOffers(index);
       const [change] = runToEnd(recommendedChanges(index));
-      for (const id of [offers[0]!.id, change!.id]) expect(applyId(design, id)).toEqual(repaired);
+      for (const id of [remedyId, change!.id]) expect(applyId(design, id)).toEqual(repaired);
       const front = frontChoices(index).find(({ isRecommended }) => isRecommended)?.front;
       expect(repair.front ?? front).toBe(front);
       const words = offers.map(({ label }) => voice.tell(verbatim(label)));

@@ -276,3 +276,72 @@ it.each([
   const plain = await started('name,ip\ncp-1,10.0.0.1\ncp-2,10.0.0.2\n');
   expect((await started(text)).hosts).toEqual(plain.hosts);
 });
+
+it.each(['VM', 'Name'])('reads “Host” beside “%s” as the hypervisor', async (head) => {
+  for (const last of ['esx1', 'esx3']) {
+    const rows = `cp01,on,esx1\ncp02,on,esx2\ncp03,on,${last}\n`;
+    expect(await started(`${head},Powerstate,Host\n${rows}`)).toEqual(
+      await started(`Name,Powerstate,Hypervisor\n${rows}`),
+    );
+  }
+});
+
+it('takes no DNS name of a host for its hypervisor', async () => {
+  const design = await started(listWith('Host', ['s0.corp.test', 's1.corp.test', 's2.corp.test']));
+  expect(design.failureDomains).toEqual([]);
+});
+
+it.each([
+  ['', 'moved to esx1 in June', 'in-esx1'],
+  ['new disk', 'from esx2 to ESX-01', 'in-esx1'],
+  ['新磁盘', '已迁到esx1', 'in-esx1'],
+])('asks about the location in a remark beside “%s”: %s', async (usual, remark, key) => {
+  const cells = [usual, usual && `${usual} 2`, remark].map((each, at) => `esx${at + 1},${each}`);
+  const text = listWith('ESXi,Notes', cells);
+  expect(colourOf(await started(text))).toBe('amber');
+  expect(colourOf(await started(text, 'in-service:host-3:yes'))).toBe('green');
+  expect(colourOf(await started(text, `in-service:host-3:${key}`))).toBe('red');
+});
+
+it('asks about the host in a remark, although every master has a remark', async () => {
+  const text = listWith('Notes', ['new disk', 'old disk', 'same box as s1']);
+  expect(colourOf(await started(text, 'in-service:host-3:same-hypervisor'))).toBe('red');
+});
+
+it('has an answer for a single load balancer, and keeps the numbers of the others', async () => {
+  const answered = (key: string) => started(masters(3), `load-balancers:${key}`);
+  const single = await answered('one');
+  expect([colourOf(single), isUnknown(single, 'load-balancers')]).toEqual(['red', false]);
+  expect([indexTopology(single).loadBalancers.length, single.endpoints]).toEqual([1, []]);
+  expect(await answered('1')).toEqual(await answered('yes'));
+  expect(await answered('2')).toEqual(await answered('no'));
+});
+
+it('takes no local disk for shared storage', async () => {
+  const text = listWith('Datastore', ['nas.local', 'nas.local', 'local', 'local-lvm']);
+  const { hosts } = await started(text, 'column:Datastore:storage');
+  expect(hosts.flatMap(({ storage }) => storage ?? [])).toEqual(['nas.local', 'nas.local']);
+});
+
+it('asks about an unknown column with merged cells, and then reads it like a known one', async () => {
+  const [open, known] = ['Standort', 'Zone'].map((head) => listWith(head, ['RZ1', '', 'RZ2']));
+  expect(colourOf(await started(open!))).toBe('amber');
+  for (const id of ['merged-cells:yes', 'merged-cells:no'])
+    expect(hostsAsLines(await started(open!, 'column:Standort:zone', id))).toEqual(
+      hostsAsLines(await started(known!, id)),
+    );
+});
+
+it('reads aligned columns with empty cells as it reads a CSV file', async () => {
+  const text = 'NAME,SPOT,IP,NAT,ZONE\ncp-1,,10.0.0.1,,a\nworker-1,true,10.0.0.2,,b\n';
+  const aligned = text.replace(/([\w.-]{0,9}),/g, (_, cell: string) => cell.padEnd(11));
+  expect(await started(aligned)).toEqual(await started(text));
+});
+
+it('lists the open questions first, and takes an ID with its printed quotes', async () => {
+  writeFileSync('a.csv', masters(3));
+  await runHere('edit open.json --start a.csv');
+  const [first = ''] = (await runHere('edit open.json --list offers')).out.split('\n');
+  expect(first).toContain('?');
+  expect((await runHere(`edit open.json --apply ${/“[^“”]+”/.exec(first)?.[0]}`)).status).toBe(0);
+});

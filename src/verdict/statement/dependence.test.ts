@@ -110,14 +110,14 @@ describe('parts that no file names', () => {
       'a second load balancer',
       listing(topology().stacked(3).loadBalancers(1), 'load-balancers'),
       'Fails if lb-1 is lost, unless there is a second load balancer.',
-      'There is',
+      'Two with a VIP',
       'There isn’t',
     ],
     [
       'any load balancer',
       listing(topology().stacked(3), 'load-balancers'),
       'Fails if master-1 is lost, unless there is a load balancer in front of the masters.',
-      'There is',
+      'Two with a VIP or DNS name',
       'There isn’t',
     ],
     [

@@ -19,11 +19,29 @@ function isDrawn(row: readonly string[]): boolean {
 
 function splitAtBlanks(text: string, separator: Separator): string[][] {
   const gap = separator === 'blanks' ? / {2,}|\t/ : /[ \t]+/;
-  return withWideGaps(text.replaceAll('\u00A0', ' ').split(/\r?\n/)).map((line) =>
+  const lines = withWideGaps(text.replaceAll('\u00A0', ' ').split(/\r?\n/));
+  const rows = lines.map((line) =>
     clean(line.replace(/(?:^|\s)#.*$/, ''))
       .split(gap)
       .map(clean),
   );
+  return separator === 'blanks' ? withEmptyCells(rows, lines) : rows;
+}
+
+/** Inserts the empty cells of each row whose cells all start where those of the fullest row do. */
+function withEmptyCells(rows: readonly string[][], lines: readonly string[]): string[][] {
+  const starts = rows.map((row, at) =>
+    Array.from(lines[at]!.matchAll(/(?<=^ ?| {2})\S/g), ({ index }) => index).slice(0, row.length),
+  );
+  const columns = starts.reduce((most, each) => (each.length > most.length ? each : most), []);
+  const positions = new Map(columns.map((start, column) => [start, column]));
+  return rows.map((row, at) => {
+    const places = starts[at]!.flatMap((start) => positions.get(start) ?? []);
+    if (places.length < row.length) return row;
+    const cells = Array.from({ length: places.at(-1)! + 1 }, () => '');
+    for (const [from, to] of places.entries()) cells[to] = row[from]!;
+    return cells;
+  });
 }
 
 /**
