@@ -9,6 +9,7 @@ import { command } from '../format/shell.ts';
 import type { PlanDraft } from './draft.ts';
 import { livingMaster } from './hosts.ts';
 import { livingMember } from './members.ts';
+import { serverOf } from './steps/api-responds.ts';
 import { createCertificates } from './steps/certificates.ts';
 import { kubeadmSettings, askInstaller } from './steps/install-files.ts';
 
@@ -51,6 +52,14 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
     ...[...podSubnets, ...serviceSubnets].flatMap((subnet) => parseCidr(subnet)?.text ?? []),
     `dnsDomain: ${dnsName(dnsDomain) ?? 'cluster.local'}`,
   ];
+  // While the endpoint is down, the master asks its own API server.
+  const own = serverOf({
+    host: master.address ?? master.name,
+    port: start.now.cluster.apiServerPort,
+  });
+  const server =
+    start.start.api === 'unavailable' ? ` ${command('--server', `https://${own}`)}` : '';
+  const readSettings = onHost(master, kubeadmSettings + server);
   draft.steps[0] = {
     ...first,
     check: [
@@ -66,7 +75,7 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
           domain: dnsDomain,
         },
       ),
-      stepCommands(`settings=$(${onHost(master, kubeadmSettings)})`, ...stated.map(has)),
+      stepCommands(`settings=$(${readSettings})`, ...stated.map(has)),
     ],
     run: [
       ...first.run,
@@ -76,7 +85,7 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
         },
         { settings: settings.length === 0 ? message({ en: 'none' }) : settings },
       ),
-      commandsWithOutput(onHost(master, kubeadmSettings)),
+      commandsWithOutput(readSettings),
       // install.sh needs certificates, even for a dry run.
       ...(livingMember(start)?.runs === 'service' ? createCertificates(start, site, folder) : []),
       stepText({

@@ -34,10 +34,7 @@ it('takes no assumed value of the running design for a fact', () => {
   to.cluster.podSubnets = ['10.99.0.0/16'];
   to.cluster.kubernetesVersion = '1.36.1';
   const { titles, obstacles } = planWithTexts(from, to);
-  expect([titles, obstacles]).toEqual([
-    [],
-    [expect.stringContaining('because the version that runs now is unknown')],
-  ]);
+  expect([titles, obstacles]).toEqual([[], []]);
 });
 
 it('stops a plan whose steps would write an assumed value', () => {

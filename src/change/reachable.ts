@@ -9,7 +9,6 @@ import { etcdFolderFlags } from '../design/model/etcd-settings.ts';
 import { installerOf } from '../design/model/installer.ts';
 import { message, type Localized } from '../design/model/message.ts';
 import type { Cluster, EtcdCluster, Topology } from '../design/model/topology.ts';
-import { isUnknown } from '../design/model/unknown.ts';
 import type { Obstacle } from './change-plan.ts';
 import { isOlder } from '../design/model/releases/release.ts';
 import { refusedUpgrade } from './refused-upgrade.ts';
@@ -40,9 +39,6 @@ const texts = {
   },
   kubernetes: {
     en: 'Kubernetes stays at {from}, because you cannot downgrade a control plane to {to}. Only an etcd snapshot and the old packages bring an older version back.',
-  },
-  unknownVersion: {
-    en: 'Kubernetes is not upgraded to {to}, because the version that runs now is unknown. Enter it in the running design.',
   },
   etcd: {
     en: 'etcd stays at {from}, because {to} may not be able to read its data. Only an earlier snapshot brings an older version back.',
@@ -87,10 +83,7 @@ export function reachableGoal(
     keep(key);
   }
   const [running, next] = [from.cluster.kubernetesVersion, to.cluster.kubernetesVersion];
-  if (running !== next && isUnknown(from, 'kubernetes-version')) {
-    refuse(texts.unknownVersion, running, next);
-    keep('kubernetesVersion');
-  } else if (isOlder(next, running)) {
+  if (isOlder(next, running)) {
     refuse(texts.kubernetes, running, next);
     keep('kubernetesVersion');
   }
@@ -139,21 +132,12 @@ function withEtcd(design: Topology, cluster: EtcdCluster): Topology {
   return { ...design, etcdClusters };
 }
 
-/**
- * Gives the running design the networks of the target, if nobody knows the running ones. An assumed
- * network is no reason to refuse the real one.
- */
-export function withLikelyNetworks(from: Topology, to: Topology): Topology {
-  const cluster = {
-    ...from.cluster,
-    ...(isUnknown(from, 'pod-network') && { podSubnets: to.cluster.podSubnets }),
-    ...(isUnknown(from, 'service-network') && { serviceSubnets: to.cluster.serviceSubnets }),
-  };
-  return { ...from, cluster };
-}
-
-/** Returns the target design with the present external etcd instead of members on masters. */
-function withExternalEtcd(goal: Topology, from: Topology, dead: ReadonlySet<string>): Topology {
+/** Returns `goal` with the external etcd of `from` instead of members on masters. */
+export function withExternalEtcd(
+  goal: Topology,
+  from: Topology,
+  dead: ReadonlySet<string>,
+): Topology {
   const [old, wanted] = [mainCluster(from), mainCluster(goal)];
   if (old === undefined || wanted === undefined) return goal;
   const gone = new Set(wanted.members.map(({ component }) => component));

@@ -39,6 +39,17 @@ it('names no folder for a load balancer without files', () => {
   expect(step?.run).not.toContain('cloud/');
 });
 
+it('has a person test a load balancer whose address the design lacks', () => {
+  const design = behind('cloud');
+  Object.assign(design.endpoints[0]!, { provider: 'other', address: '' });
+  const { steps, titles } = planWithTexts(behind('vip'), design);
+  const [step] = steps('add-endpoint');
+  expect(step?.run).toContain('https://ADDRESS:6443/readyz');
+  expect(step?.check).toContain('only the old endpoint');
+  expect(step?.undo).not.toContain('terraform');
+  expect(titles).toContainEqual(expect.stringContaining('to the address of “cloud”'));
+});
+
 it('gives the page about an external load balancer to the network team, and leaves it again', () => {
   const there = planWithTexts(behind('vip'), behind('external'));
   expect(there.steps('add-endpoint')[0]?.run).toContain('`files-1/network-team.md`');

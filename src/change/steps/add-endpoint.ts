@@ -1,6 +1,6 @@
 import { kubeVipManifest, onAll } from '../../bundle/shell/remote.ts';
 import { untilHeldBy } from '../../bundle/procedures/balancers.ts';
-import { stepText, stepCommands } from '../../bundle/shell/step.ts';
+import { byHand, stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { endpointPort } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
@@ -14,6 +14,10 @@ import { withArrivals } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
 import { apiStillResponds, untilResponds, serverOf } from './api-responds.ts';
 import { holderHosts, startEndpoint, stopEndpoint } from './endpoint-programs.ts';
+
+const tryByHand = {
+  en: 'The design has no address for “{name}”, so the plan cannot test it. On a node, run `curl -fk https://ADDRESS:{port}/readyz` with its new address. Go on only if the answer is `ok`.',
+};
 
 /**
  * Adds an API endpoint next to the existing one. VIPs of keepalived need no step, because the
@@ -48,10 +52,15 @@ export function planAddEndpoint(
     hosts: holders.map((at) => at.host.id),
     after,
     ...(holders.every(hasJoined) && { looks: true }),
-    run: startEndpoint(draft, after, endpoint, draft.folderOf(files)),
+    run: [
+      ...startEndpoint(draft, after, endpoint, draft.folderOf(files)),
+      ...(host === undefined
+        ? [byHand(tryByHand, { name: endpoint.name, port: String(port) })]
+        : []),
+    ],
     check:
       master === undefined || host === undefined
-        ? apiStillResponds(draft)
+        ? [stepText({ en: 'This check covers only the old endpoint.' }), ...apiStillResponds(draft)]
         : [
             stepText({ en: 'The API responds at the new endpoint.' }),
             stepCommands(

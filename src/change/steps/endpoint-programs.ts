@@ -83,9 +83,11 @@ export function stopEndpoint(
       return [byHand({ en: 'Ask the network team to remove the virtual server and its pool.' })];
     case 'cloud-lb':
       return [
-        byHand({
-          en: 'Run `terraform destroy` where the load balancer was created, or delete it in the provider’s console.',
-        }),
+        endpoint.provider === 'other'
+          ? byHand({ en: 'Delete the load balancer in the provider’s console.' })
+          : byHand({
+              en: 'Run `terraform destroy` where the load balancer was created, or delete it in the provider’s console.',
+            }),
       ];
   }
 }

@@ -102,7 +102,8 @@ export function moveClients(
 }
 
 function recordOf({ host = '', addresses, endpoint }: ApiEndpoint) {
-  return { name: host, addresses: addresses.join(', ') || (endpoint?.name ?? host) };
+  const unstated = message({ en: 'the address of “{name}”' }, { name: endpoint?.name ?? host });
+  return { name: host, addresses: addresses.join(', ') || unstated };
 }
 
 export function renewKubeProxyNames(master: SiteHost): PlanItem[] {

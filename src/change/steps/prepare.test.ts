@@ -51,3 +51,11 @@ it('makes the certificates of an external etcd before install.sh looks for them'
   const [step] = planWithTexts(externalDesign(3), externalDesign(5)).steps('prepare');
   expect(step?.run).toMatch(/cmp - pki\/out\/\S+ca\.crt[^]*gen-certs\.sh[^]*--dry-run/);
 });
+
+it('does not use the endpoint while all load balancers are lost', () => {
+  const [step] = planWithTexts(stackedDesign(3), stackedDesign(5), ['host-lb1', 'host-lb2']).steps(
+    'prepare',
+  );
+  const direct = expect.stringContaining('--server https://10.0.0.21:6443');
+  expect(`${step?.run}\n${step?.check}`.match(/kubectl .*/g)).toEqual([direct, direct]);
+});

@@ -238,6 +238,6 @@ it.each(['v1.30.2', 'v1.36.2'])('plans nothing from an assumed version to %s', a
   writeFileSync('target.json', JSON.stringify(design));
   await imported(front());
   const { out } = await runHere('plan d.json target.json');
-  expect(out).toContain('the version that runs now is unknown');
+  expect(out).toContain(`values of the target design: Kubernetes version ${version.slice(1)}`);
   expect(out).not.toMatch(/will run Kubernetes|\d\. Upgrade/);
 });

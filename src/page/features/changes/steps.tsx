@@ -1,7 +1,8 @@
 import { Copy, Download } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import { fileSlug } from '../../../format/slug.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
+import { listAsRunning } from '../../../change/likely-running.ts';
 import { planReport } from '../../../change/plan-report.ts';
 import { saveFile } from '../../platform/files.ts';
 import { runJob } from '../../platform/jobs/client.ts';
@@ -15,7 +16,11 @@ import styles from './changes.module.css';
 import { PlanView } from './plan-view.tsx';
 import { texts } from './texts.ts';
 import type { ComparedStates } from './use-compared.ts';
+import { isListVersion } from './use-sources.ts';
 
+const fromList: Localized = {
+  en: 'A list of hosts has no installer, network plugin, DNS domain or API server port, so the plan takes them from the target design.',
+};
 const copied: Localized = { en: 'The plan was copied as Markdown.' };
 
 /** The steps that safely take a cluster from the earlier state to the later one. */
@@ -23,7 +28,9 @@ export function PlanSteps({ compared }: { readonly compared: ComparedStates }): 
   const t = useTexts(texts);
   const { say, language } = useText();
   const copy = useCopyText();
-  const { comparison, start: from, after: to } = compared;
+  const { comparison, start, after: to } = compared;
+  const isList = isListVersion(comparison.before);
+  const from = useMemo(() => (isList ? listAsRunning(start, to) : start), [isList, start, to]);
   const [dead, setDead] = useState<readonly string[]>([]);
   const { result: plan, error } = useJob('plan', { from, to, dead });
   const [writing, setWriting] = useState(false);
@@ -58,6 +65,7 @@ export function PlanSteps({ compared }: { readonly compared: ComparedStates }): 
       <p className={styles['note']}>
         {t('plan.description', { name: say(comparison.before.name) })}
       </p>
+      {isList && <p className={styles['note']}>{say(message(fromList))}</p>}
       {error === null ? (
         <PlanView from={from} plan={plan} dead={dead} onDead={setDead} />
       ) : (
