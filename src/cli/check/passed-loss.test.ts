@@ -14,5 +14,10 @@ it('names the goal with which a fatal zone fails the check', async () => {
   const [, option] = /loss of Ulm.* (--survive \S+)”/.exec(err) ?? [];
   expect(status).toBe(0);
   await runHere(`edit a.json ${option}`);
-  expect(await runHere('check a.json')).toMatchObject({ status: 1, err: '' });
+  expect(await runHere('check a.json')).toMatchObject({
+    status: 1,
+    err: expect.stringMatching(/^Quorate has a repair.*--apply next.*\s*$/),
+  });
+  await runHere('edit a.json --apply next');
+  expect(await runHere('check a.json')).toMatchObject({ status: 0, err: '' });
 });

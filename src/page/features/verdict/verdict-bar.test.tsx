@@ -118,6 +118,16 @@ describe('VerdictBar', () => {
     expect(document.getState().topology.components).toHaveLength(design.components.length + 3);
   });
 
+  it('is not green while the design misses its goal', () => {
+    const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+    const { page: bar, judge, session } = show(design);
+    judge(design);
+    expect(bar.get(sentence).dataset['colour']).toBe('green');
+    const { assessment, set } = session.getState();
+    act(() => set({ assessment: { ...assessment!, missedGoal: assessment!.statement.sentence } }));
+    expect(bar.get(sentence).dataset['colour']).toBe('amber');
+  });
+
   it('is green before the API has an address, and counts what is left to fill in', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('').build();
     const { page: bar, session } = show(design);
