@@ -11,7 +11,7 @@ function afterLossOf(count: number, zones: readonly string[]): string {
   for (const [at, zone] of domains.entries()) zone.name = zones[at] ?? '';
   for (const [at, host] of design.hosts.entries()) host.failureDomain = domains[at < 6 ? 0 : 1]?.id;
   const ids = design.hosts.map(({ id }) => id);
-  return describeLostNodes(indexTopology(design), ids, ids.slice(0, count), true)
+  return describeLostNodes(indexTopology(design), ids.slice(0, count), true)
     .map(inEnglish)
     .join(' ');
 }
