@@ -71,6 +71,13 @@ describe.each(['k3s', 'rke2'] as const)('the README for %s', (installer) => {
     expect(await run('openssl', 'first-start', { OFFLINE: 'yes' })).toMatchObject({ status: 6 });
   });
 
+  it('replaces no file of a cluster that runs', async () => {
+    const { run, onHost } = operator();
+    mkdirSync(onHost(2, `var/lib/rancher/${installer}/agent`), { recursive: true });
+    expect(await run('openssl', '--send')).toMatchObject({ status: 1 });
+    expect([1, 2].map((n) => readdirSync(onHost(n, '.')))).toEqual([[], ['var']]);
+  });
+
   it('resets etcd on the survivor, and deletes no data', async () => {
     const { run, onHost } = operator();
     await run('openssl', '--send');

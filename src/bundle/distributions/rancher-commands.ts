@@ -33,7 +33,10 @@ export function copyNodeFiles(
     ...rancherFurtherFiles(id, nodes, mode).map(({ path }) => path),
     `${folder}/config.yaml`,
   ];
+  // A running node would fail at its next start with a new token, or lose its own settings.
+  const isUnused = `[ ! -d /var/lib/rancher/${id}/agent ] || { echo "${id} has run on $host already, so these commands must not replace its files"; exit 1; }`;
   return [
+    runOnHosts(hosts, isUnused),
     sendFolders(hosts),
     ...paths.map((path) => runOnHosts(hosts, installFromCopy(path))),
     ...rancherTokens[mode].map(

@@ -26,7 +26,7 @@ import { closingReadmeSteps } from './closing.ts';
 const texts = localizedTexts({
   tokens:
     'Run all commands in this folder, on a computer that reaches the nodes with an ssh key. `./on` runs a command there as root. First make two tokens. Keep `private/token` with your backups, because no snapshot can be restored without it.',
-  copy: 'Give each node its files and tokens. This starts nothing.',
+  copy: 'Give each node its files and tokens. This starts nothing, and stops at a host that has been a node before.',
   k3s: 'If a node runs ufw or firewalld, also allow all traffic from {networks} there. See “Requirements” in the documentation of k3s.',
   rke2: 'If a node runs firewalld or `nm-cloud-setup`, turn them off. If it runs NetworkManager, make it ignore the interfaces of the pod network. See “Known Issues” in the documentation of RKE2.',
   found: 'On {host} only, start the new cluster.',

@@ -40,3 +40,11 @@ it('says that a renamed zone keeps its labels', () => {
     notes: [{ data: { names: ['fra'] } }],
   });
 });
+
+it('checks all load balancers before and after it moves one', () => {
+  const to = design();
+  to.hosts.find(({ name }) => name === 'lb-2')!.failureDomain = 'zone-c';
+  const [step] = planWithTexts(design(), to).steps('carry-host');
+  expect(step?.run).toMatch(/lb-1 'systemctl is-active haproxy'.*poweroff/s);
+  expect(step?.check).toContain("lb-2 'systemctl is-active keepalived'");
+});

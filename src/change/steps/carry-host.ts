@@ -1,4 +1,5 @@
 import { closingSteps, kubeadmAccess } from '../../bundle/closing/closing-steps.ts';
+import { balancerUnits } from '../../bundle/procedures/balancers.ts';
 import { withEtcd } from '../../bundle/shell/etcd-members.ts';
 import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
 import { message, type Message } from '../../design/model/message.ts';
@@ -39,6 +40,16 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
   const through = isNode ? (node ?? livingMaster(draft)) : undefined;
   const nodes = machines.filter((at) => (at.controlPlane ?? at.worker) !== undefined);
   const closing = through && closingSteps(kubeadmAccess(through), { nodes });
+  // Before a load balancer goes off, the others must work. Afterwards, it must work too.
+  const balancers = machines.some((at) => at.loadBalancer)
+    ? draft.site.loadBalancers.filter(({ host }) => !draft.isDead(host.id))
+    : [];
+  const balancersRun = balancers.flatMap((at) =>
+    (at.loadBalancer
+      ? balancerUnits(at.loadBalancer, draft.index.vipsOf.has(at.loadBalancer.id))
+      : []
+    ).map((unit) => retryCommand(onHost(at, `systemctl is-active ${unit}`))),
+  );
   draft.add({
     kind: 'carry-host',
     title: titleOf(draft, hosts, first),
@@ -48,17 +59,18 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
     warnings: [
       message(
         {
-          en: 'This step turns {hosts} off. Pods there lose their emptyDir data, and volumes that are bound to the old zone stay behind. If you only correct a wrong location in the design, you need no plan.',
+          en: 'This step turns {hosts} off. Any pods there lose their emptyDir data, and volumes that are bound to the old zone stay behind. If you only correct a wrong location in the design, you need no plan.',
         },
         { hosts: machines.map(({ name }) => name) },
       ),
     ],
     run: [
       stepText({
-        en: 'The host keeps its name, address and disks, so this is the same host. If you use new hardware instead, give it another name and address in the design. It is then added before this one is removed.',
+        en: 'The host keeps its name, address and disks, so this is the same host. Move the disks of a virtual machine with it. If you use new hardware instead, give it another name and address in the design. It is then added before this one is removed.',
       }),
       ...machines.flatMap((at) => [
         stepCommands(
+          ...balancersRun,
           ...(node === undefined ? [] : [onHost(node, drainNode(at.name))]),
           // With a delay, so that the connection ends in order.
           onHost(
@@ -79,7 +91,7 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
     ],
     check: [
       stepText({ en: 'It is back, and everything on it is healthy. Then move the next host.' }),
-      stepCommands(onAll(machines, hasRestarted)),
+      stepCommands(onAll(machines, hasRestarted), ...balancersRun),
       ...(member === undefined ? [] : [withEtcd(member, untilHealthyIn(draft))]),
       ...(node === undefined ? [] : [stepCommands(untilNodesReady(node, machines))]),
       ...(closing?.check ?? []),
