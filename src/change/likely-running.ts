@@ -9,7 +9,7 @@ import { withEtcdVersion } from './versions.ts';
 
 const texts = localizedTexts({
   taken:
-    'The plan assumes that the cluster already has these values of the target design: {values}. To change one of them, plan from a design that states its present value.',
+    'The plan assumes that the cluster already has these values of the target design: {values}. Correct a wrong one in the target’s settings. To change one of them, plan from a design that states its present value.',
   kubernetesVersion: 'Kubernetes version {value}',
   podSubnets: 'pod network {value}',
   serviceSubnets: 'service network {value}',

@@ -18,6 +18,11 @@ export function hasZonalSubnets({ environment }: Cluster): boolean {
   return environment === 'aws';
 }
 
+/** Whether a cloud's load balancer has one address in each zone, so that clients need its DNS name. */
+export function hasAddressPerZone(provider: Cloud): boolean {
+  return provider === 'aws' || provider === 'alibaba';
+}
+
 /** The `provider` of a cloud load balancer in an environment. */
 export function providerIn(environment: Environment): Cloud {
   return isCloud(environment) ? environment : 'other';

@@ -108,3 +108,11 @@ it.each(designs)('has a DNS name for each position of the switches: %s', (_, des
   expect(dnsNames).toMatchObject(results);
   expect(new Set(results.map((each) => JSON.stringify(each))).size).toBe(4);
 });
+
+it('gives up the address of a VIP only for clouds that have one address in each zone', () => {
+  const design = masters().cluster({ endpoint: '10.0.0.100' }).kubeVip('10.0.0.100').build();
+  const without = frontMenu(indexTopology(design)).clouds.filter(
+    ({ commands }) => !JSON.stringify(runCommands(design, ...commands)).includes('10.0.0.100'),
+  );
+  expect(without.map(({ cloud }) => cloud)).toEqual(['aws', 'alibaba']);
+});

@@ -42,4 +42,5 @@ it('asks in which zones the load balancer of another cloud runs', () => {
     'red',
     'red',
   ]);
+  expect(sayVerdict(indexTopology(designs[1]!)).ids).toEqual(['zone-a']);
 });

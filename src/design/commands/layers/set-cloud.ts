@@ -1,5 +1,6 @@
-import type { Cloud } from '../../model/environment.ts';
+import { type Cloud, hasAddressPerZone } from '../../model/environment.ts';
 import { exampleDomain } from '../../model/examples.ts';
+import { ipFamily } from '../../model/ip.ts';
 import { selfAccessFor } from '../../model/outside-balancer.ts';
 import { selfAccessProblem } from '../../model/self-access.ts';
 import type { DesignDraft } from '../draft.ts';
@@ -16,6 +17,7 @@ export function setCloud(draft: DesignDraft, cloud: Cloud): void {
   for (const { id, provider } of balancers())
     if (provider !== cloud)
       draft.patch('endpoints', id, { provider: cloud, ...selfAccessFor(cloud) });
+  for (const { id } of balancers()) dropZonalAddress(draft, id);
   const { cluster } = draft.index.topology;
   if (name === '' && balancers().some((each) => selfAccessProblem(cluster, each) === 'no-name'))
     draft.run({
@@ -23,4 +25,14 @@ export function setCloud(draft: DesignDraft, cloud: Cloud): void {
       part: 'cluster',
       patch: { endpoint: `k8s-api.${exampleDomain}` },
     });
+}
+
+/** Removes the IP address that a cloud's load balancer took from a VIP, if clients need a name there. */
+export function dropZonalAddress(draft: DesignDraft, id: string): void {
+  const balancer = draft.index.endpoints.get(id);
+  if (balancer?.kind !== 'cloud-lb' || !hasAddressPerZone(balancer.provider)) return;
+  if (ipFamily(balancer.address) === undefined) return;
+  if (draft.index.topology.cluster.endpoint === balancer.address)
+    draft.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });
+  draft.patch('endpoints', id, { address: '' });
 }

@@ -1,0 +1,26 @@
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { rule } from './cloud-address.ts';
+
+const behind = (provider: 'aws' | 'gcp', endpoint: string) =>
+  topology()
+    .zones(3)
+    .stacked(3)
+    .cloudLoadBalancer(provider)
+    .cluster({ endpoint })
+    .with(({ endpoints }) => void Object.assign(endpoints[0]!, { address: '10.0.0.100' }));
+
+ruleTester(rule, {
+  valid: [
+    { name: 'a DNS name on AWS', topology: behind('aws', 'api.corp.example') },
+    { name: 'an address on Google Cloud', topology: behind('gcp', '') },
+  ],
+  invalid: [
+    {
+      name: 'an address on AWS',
+      topology: behind('aws', ''),
+      diagnostics: [{ messageId: 'ip' }],
+      fix: 'none',
+    },
+  ],
+});
