@@ -318,9 +318,19 @@ it('has an answer for a single load balancer, and keeps the numbers of the other
 });
 
 it('takes no local disk for shared storage', async () => {
-  const text = listWith('Datastore', ['nas.local', 'nas.local', 'local', 'local-lvm']);
+  const text = listWith('Datastore', [
+    'nas.local',
+    'nas.local',
+    'local',
+    'local-lvm',
+    'local-esx01',
+  ]);
   const { hosts } = await started(text, 'column:Datastore:storage');
-  expect(hosts.flatMap(({ storage }) => storage ?? [])).toEqual(['nas.local', 'nas.local']);
+  expect(hosts.flatMap(({ storage }) => storage ?? [])).toEqual([
+    'nas.local',
+    'nas.local',
+    'local-esx01',
+  ]);
 });
 
 it('asks about an unknown column with merged cells, and then reads it like a known one', async () => {

@@ -115,8 +115,10 @@ it('asks which of two columns has the locations', async () => {
 });
 
 it('names comments of a hosts file that divide the masters', async () => {
-  const { leftOut } = await importFiles({ hosts: '# Leeds\n10.0.0.1 cp-1\n# York\n10.0.0.2 cp-2' });
-  expect(leftOut).toEqual(['comment Leeds', 'comment York']);
+  const { leftOut } = await importFiles({
+    hosts: '# Old mill\n10.0.0.1 cp-1\n# York\n10.0.0.2 cp-2',
+  });
+  expect(leftOut).toEqual(['comment Old mill', 'comment York']);
 });
 
 it.each([

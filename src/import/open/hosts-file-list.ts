@@ -20,7 +20,7 @@ export function hostsFileAsList(
 ): { readonly text: string; readonly notes: readonly Message[] } | undefined {
   if (kindsOf(config).join() !== hostsFileReader.id) return undefined;
   const read = hostsFileReader.read(config.text.replace(/\r\n?/g, '\n'), config.file);
-  if (!read.ok || read.notes.length > 0) return undefined;
+  if (!read.ok || read.notes.length > 0 || read.list) return undefined;
   const lines = read.facts.filter((fact) => fact.kind === 'machine');
   const places = placeFields.filter((field) => lines.some((line) => line[field]));
   const rows = Array.from(

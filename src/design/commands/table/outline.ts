@@ -54,6 +54,9 @@ function commentedItems(lines: readonly string[]): OutlineItem[] | undefined {
 
 const depthOf = (line = ''): number => line.search(/[^\s*•-]/);
 
+/** Matches `odin (10.0.0.1)`, which is a host whatever its name is. */
+const nameWithAddress = /^[\s*•-]*[a-z][\w.-]* \([\d./]{7,18}\)/i;
+
 function headedItems(lines: readonly string[]): OutlineItem[] | undefined {
   const items: OutlineItem[] = [];
   let open: { readonly depth: number; readonly label: string }[] = [];
@@ -78,9 +81,9 @@ function headedItems(lines: readonly string[]): OutlineItem[] | undefined {
       for (const name of names)
         items.push({ text: name.replace(/[()]/g, ''), headings: [...headings, label] });
     } else if (isLabel && depthOf(lines[at + 1]) > depth) open.push({ depth, label });
-    else if (open.length > 0 && !/[={}<>|"]/.test(text)) {
+    else if ((open.length > 0 || nameWithAddress.test(line)) && !/[={}<>|"]/.test(text)) {
       isList = true;
-      items.push({ text: text.replace(/\(([\d./]{7,18})\)/, '$1'), headings });
+      items.push({ text: text.replace(/\(([\d./]{7,18})\)(?: [-–—](?= ))?/, '$1'), headings });
     } else if (at > 0 || !isLabel || looksLikeHostName(label)) return undefined;
   }
   // YAML and the configs of many programs have the same shape.
@@ -90,7 +93,9 @@ function headedItems(lines: readonly string[]): OutlineItem[] | undefined {
       (/^\S+(?: [\d./]{7,18})?$/.test(text) &&
         headings.every((each) => placeOfLabel(each) ?? (isList && isRoleLabel(each)))),
   );
-  if (items.length < 2 || hosts.length * 2 <= items.length) return undefined;
+  const addressed = lines.filter((line) => nameWithAddress.test(line));
+  if (items.length < 2 || Math.max(hosts.length, addressed.length) * 2 <= items.length)
+    return undefined;
   // A heading above all other headings is the title.
   const hasTitle = items.every(
     ({ headings: [first = '', second] }) =>

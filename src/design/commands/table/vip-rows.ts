@@ -4,16 +4,29 @@ import type { Table } from './column-fields.ts';
 import { knownRolesIn } from './words.ts';
 
 /** Gives a row of its own to each of `vips`, and to each VIP that the cells of hosts mention. */
-export const withVipRows = (table: Table, vips: readonly string[]): Table =>
+export const withVipRows = (table: Table, vips: readonly StatedVip[]): Table =>
   withKubeVipRow(withMarkedVips(table, vips));
 
-/** The address in a line such as `API VIP: 10.0.0.10`, which can stand above or below a table. */
-export function vipInLine(line: string): string | undefined {
-  const [, label, address = ''] =
-    /^([\p{L}\d -]{3,40})(?:[:：]|(?<= )=) {0,9}([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?[\s,;]*$/iu.exec(
+export type StatedVip = readonly [address: string, role: 'VIP' | 'kube-vip'];
+
+const addressPosition = (line = ''): number =>
+  line.split(/\s+/).findIndex((word) => ipFamily(word));
+
+/** The VIP in a line such as `API VIP: 10.0.0.10 (kube-vip)`, which can stand above or below a table. */
+export function vipInLine(
+  line: string,
+  at: number,
+  lines: readonly string[],
+): StatedVip | undefined {
+  const [, label, gap, address = '', program] =
+    /^([\p{L}\d -]{3,40})((?:[:：]|(?<= )=) {0,9}|(?<=\S vip) )([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?(?: \((kube-vip|keepalived)\))?[\s,;]*$/iu.exec(
       line.replace(/[*`]/g, ''),
     ) ?? [];
-  return knownRolesIn(label).includes('vip') && ipFamily(address) ? address : undefined;
+  if (!knownRolesIn(label).includes('vip') || !ipFamily(address)) return undefined;
+  // Beside `cp1 master 10.0.0.1`, the line `api vip 10.0.0.10` is a row with a name.
+  const isRow = [lines[at - 1], lines[at + 1]].map(addressPosition).includes(addressPosition(line));
+  if (gap === ' ' && !program && isRow) return undefined;
+  return [address, knownRolesIn(program).includes('kube-vip') ? 'kube-vip' : 'VIP'];
 }
 
 /** In “master + kube-vip”, the second role says which program holds the VIP of the API. */
@@ -49,12 +62,12 @@ function roleBesideVip(name = '', role = ''): string {
 }
 
 /** A VIP can be a row that is only named so, or a marked address in the cell of its holder. */
-function withMarkedVips(table: Table, vips: readonly string[]): Table {
+function withMarkedVips(table: Table, vips: readonly StatedVip[]): Table {
   const [name = -1, role = -1, address = -1] = (['name', 'role', 'address'] as const).map((field) =>
     table.fields.indexOf(field),
   );
   if (address < 0) return table;
-  const beside = new Set(vips);
+  const beside = new Map(vips);
   // Without roles, only the word VIP in a name marks a VIP.
   const isVip = (cell = ''): boolean => !/vip/i.test(cell) && knownRolesIn(cell).includes('vip');
   const rows = table.rows.map((given) => {
@@ -66,13 +79,13 @@ function withMarkedVips(table: Table, vips: readonly string[]): Table {
     if (knownRolesIn(row[role]).includes('vip')) return row.with(address, vip);
     const own = addressesInCell(cell.replace(markedVip, ''));
     if (own.length === 0) return row;
-    beside.add(vip);
+    if (!beside.has(vip)) beside.set(vip, 'VIP');
     return row.with(address, own.join(', '));
   });
   for (const row of rows) beside.delete(row[address] ?? '');
-  const added = [...beside].map((vip) =>
+  const added = [...beside].map(([vip, word]) =>
     table.fields.map((_field, at) =>
-      at === address ? vip : at === name || at === role ? 'VIP' : '',
+      at === address ? vip : at === role ? word : at === name ? 'VIP' : '',
     ),
   );
   return { ...table, rows: [...rows, ...added] };

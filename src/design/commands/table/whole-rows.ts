@@ -2,15 +2,15 @@ import { componentPrefixes } from '../../model/kind-names.ts';
 import { componentKinds } from '../../model/topology.ts';
 import { isMaster, isNumbered, listsPrograms, type Table } from './column-fields.ts';
 import { programsIn, rolesOfPrograms, softwareInCell } from './programs.ts';
-import { withApiVipFirst, withVipRows } from './vip-rows.ts';
+import { withApiVipFirst, withVipRows, type StatedVip } from './vip-rows.ts';
 import { knownRolesIn, storageDevice } from './words.ts';
 
 /**
  * Moves what other cells say about a host into its name, role and address, so that the preview
  * shows it and every reader needs only these.
- * @param vips the addresses of VIPs that the text states outside the table
+ * @param vips the VIPs that the text states outside the table
  */
-export function withWholeRows(given: Table, vips: readonly string[] = []): Table {
+export function withWholeRows(given: Table, vips: readonly StatedVip[] = []): Table {
   const table = withOneHostInRow(withMarkedRoles(given));
   const withRoles = withStorageNodes(withServers(withPrograms(withNamesOfRoles(table))));
   return { ...table, ...withApiVipFirst(withRanges(withOwnNames(withVipRows(withRoles, vips)))) };

@@ -8,6 +8,7 @@ import { leftOutNote } from '../text/notes.ts';
 import { hostRoleOfName } from '../text/role-of-name.ts';
 import { writesFiles } from '../text/shell-text.ts';
 import type { ConfigReader, HostFact } from '../facts.ts';
+import { listOfUnusedValues } from './table-columns.ts';
 
 const nothing: Localized = { en: 'This hosts file contains only its own host.' };
 
@@ -57,9 +58,19 @@ export const hostsFileReader: ConfigReader = {
         ? leftOutNote(at, 'comment', comment)
         : [],
     );
+    // The verdict asks about the comments instead, if they group the hosts as locations would.
+    const list = listOfUnusedValues(
+      notes.length > 0 ? ['#'] : [],
+      facts.flatMap((fact) => {
+        const role = hostRoleOfName(...fact.machine.names);
+        return role
+          ? [[{ ...fact, roles: [role] }, [comments[fact.at.line - 1] ?? '']] as const]
+          : [];
+      }),
+    );
     return facts.length === 0
       ? { ok: false, message: message(nothing) }
-      : { ok: true, facts, notes };
+      : { ok: true, facts, ...(list ? { list, notes: [] } : { notes }) };
   },
 };
 
