@@ -34,15 +34,15 @@ const adders: Readonly<
 
 export const addComponent: CommandDefinition<'add-component'> = {
   apply(topology, { kind, target, name: given, hostName, withEtcd }) {
-    const name = given ?? newComponentName(topology, kind, hostIn(target));
+    const name = given ?? newComponentName(topology, kind, targetHostId(target));
     const placed = hostForDrop(topology, target, hostName ?? name, kind);
     const added = adders[kind](placed.topology, placed.host, name);
-    return kind === 'control-plane' && withEtcd === true && lacksMember(added, placed.host)
+    return kind === 'control-plane' && withEtcd === true && lacksEtcdMember(added, placed.host)
       ? addEtcdMember(added, placed.host, newComponentName(added, 'etcd', placed.host))
       : added;
   },
   label(before, { kind, target, name: given }) {
-    const name = given ?? newComponentName(before, kind, hostIn(target));
+    const name = given ?? newComponentName(before, kind, targetHostId(target));
     const named = { kind: componentKindNames[kind], name };
     const vip = kind === 'load-balancer' ? vipToJoin(before) : undefined;
     if (vip !== undefined) {
@@ -56,11 +56,11 @@ export const addComponent: CommandDefinition<'add-component'> = {
 };
 
 /** Whether etcd is stacked, but a host with a master has no member. */
-function lacksMember({ etcdClusters, components }: Topology, host: string): boolean {
+function lacksEtcdMember({ etcdClusters, components }: Topology, host: string): boolean {
   const stacked = etcdClusters.some(({ placement }) => placement === 'stacked');
   return stacked && !components.some((each) => each.host === host && each.kind === 'etcd');
 }
 
-function hostIn(target: DropTarget): string | undefined {
+function targetHostId(target: DropTarget): string | undefined {
   return 'host' in target ? target.host : undefined;
 }

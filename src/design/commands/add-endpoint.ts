@@ -24,12 +24,16 @@ export const addEndpoint: CommandDefinition<'add-endpoint'> = {
       id: idSource(topology)(kind),
       kind,
       name: name ?? newEndpointName(topology, kind),
-      ...propertiesOf(index, kind, provider),
+      ...initialProperties(index, kind, provider),
     });
     const added = appendElement(topology, 'endpoints', endpoint);
     return addLinks(
       added,
-      targetsOf(index, kind).map((to) => ({ kind: 'forwards' as const, from: endpoint.id, to })),
+      initialBackends(index, kind).map((to) => ({
+        kind: 'forwards' as const,
+        from: endpoint.id,
+        to,
+      })),
     );
   },
   label(before, { kind, name }) {
@@ -40,7 +44,7 @@ export const addEndpoint: CommandDefinition<'add-endpoint'> = {
   },
 };
 
-function propertiesOf(
+function initialProperties(
   index: TopologyIndex,
   kind: EndpointKind,
   provider: string | undefined,
@@ -67,7 +71,7 @@ function propertiesOf(
   }
 }
 
-function targetsOf(index: TopologyIndex, kind: EndpointKind): string[] {
+function initialBackends(index: TopologyIndex, kind: EndpointKind): string[] {
   const controlPlanes = index.controlPlanes.map(({ id }) => id);
   switch (kind) {
     case 'cloud-lb':

@@ -79,7 +79,7 @@ const somePosition = fc.oneof(
     arbitrary: fc.record({ x: fc.constantFrom(2e6, Number.NaN, Infinity), y: fc.constant(1) }),
   },
 );
-const given = <T extends object>(object: T): T =>
+const withoutUndefined = <T extends object>(object: T): T =>
   Object.fromEntries(Object.entries(object).filter(([, value]) => value !== undefined)) as T;
 const someTarget = fc
   .tuple(fc.nat(2), idIn('hosts'), idIn('failureDomains'))
@@ -114,7 +114,7 @@ const simpleDraft: fc.Arbitrary<Draft> = fc.oneof(
     .map(
       ([kind, parent, free, name]): Draft =>
         (topology) =>
-          given({
+          withoutUndefined({
             type: 'add-failure-domain',
             kind,
             parent: free ? undefined : parent(topology),
@@ -124,7 +124,7 @@ const simpleDraft: fc.Arbitrary<Draft> = fc.oneof(
   fc.tuple(idIn('failureDomains'), fc.boolean(), someName).map(
     ([domain, free, name]): Draft =>
       (topology) =>
-        given({
+        withoutUndefined({
           type: 'add-host',
           failureDomain: free ? undefined : domain(topology),
           name,
@@ -133,12 +133,17 @@ const simpleDraft: fc.Arbitrary<Draft> = fc.oneof(
   fc.tuple(fc.constantFrom(...componentKinds), someTarget, someName).map(
     ([kind, target, name]): Draft =>
       (topology) =>
-        given({ type: 'add-component', kind, target: target(topology), name }) as Command,
+        withoutUndefined({
+          type: 'add-component',
+          kind,
+          target: target(topology),
+          name,
+        }) as Command,
   ),
   fc.tuple(fc.constantFrom(...endpointKinds), someName).map(
     ([kind, name]): Draft =>
       () =>
-        given({ type: 'add-endpoint', kind, name }) as Command,
+        withoutUndefined({ type: 'add-endpoint', kind, name }) as Command,
   ),
   fc.tuple(someId, someId).map(([a, b]): Draft => (topology) => ({
     type: 'connect',
@@ -187,7 +192,7 @@ const simpleDraft: fc.Arbitrary<Draft> = fc.oneof(
   fc.tuple(idIn('hosts'), idIn('failureDomains'), fc.boolean()).map(
     ([host, domain, free]): Draft =>
       (topology) =>
-        given({
+        withoutUndefined({
           type: 'move-host',
           host: host(topology),
           failureDomain: free ? null : domain(topology),
@@ -196,7 +201,7 @@ const simpleDraft: fc.Arbitrary<Draft> = fc.oneof(
   fc.tuple(idIn('failureDomains'), idIn('failureDomains'), fc.boolean()).map(
     ([domain, parent, free]): Draft =>
       (topology) =>
-        given({
+        withoutUndefined({
           type: 'move-failure-domain',
           domain: domain(topology),
           parent: free ? null : parent(topology),
@@ -230,7 +235,7 @@ const simpleDraft: fc.Arbitrary<Draft> = fc.oneof(
     .map(({ name, action, targets, process, which }): Draft => (topology) => {
       const step = { action, targets: targets.map((id) => `${id(topology)}${process}`) };
       const id = pick(topology.scenarios, which ?? 0) ?? 'nowhere';
-      return given(
+      return withoutUndefined(
         which === null
           ? { type: 'add-scenario', name: name ?? 'x', steps: [step, step] }
           : { type: 'update-scenario', id, name, steps: [step] },

@@ -7,7 +7,7 @@ import type { Command } from './command.ts';
 import { checkConnection } from './connection.ts';
 import { commandLabel } from './describe-command.ts';
 
-function refusal(topology: Topology, command: Command): string {
+function refusalText(topology: Topology, command: Command): string {
   const result = applyCommand(topology, command);
   return result.ok ? 'applied' : renderMessage(result.reason, 'en');
 }
@@ -33,17 +33,17 @@ describe('failure domains', () => {
   });
 
   it('cannot contain a larger kind', () => {
-    expect(refusal(nested, { type: 'add-failure-domain', kind: 'zone', parent: 'rack-1' })).toBe(
-      'A zone cannot be inside the rack rack-1. It can be inside: region.',
-    );
     expect(
-      refusal(nested, { type: 'move-failure-domain', domain: 'region-1', parent: 'zone-1' }),
+      refusalText(nested, { type: 'add-failure-domain', kind: 'zone', parent: 'rack-1' }),
+    ).toBe('A zone cannot be inside the rack rack-1. It can be inside: region.');
+    expect(
+      refusalText(nested, { type: 'move-failure-domain', domain: 'region-1', parent: 'zone-1' }),
     ).toBe('region-1 cannot be moved into itself. Choose a failure domain outside it.');
     expect(
-      refusal(nested, { type: 'move-failure-domain', domain: 'zone-1', parent: 'zone-2' }),
+      refusalText(nested, { type: 'move-failure-domain', domain: 'zone-1', parent: 'zone-2' }),
     ).toContain('A zone cannot be inside the zone zone-b.');
     expect(
-      refusal(nested, {
+      refusalText(nested, {
         type: 'update-element',
         collection: 'failureDomains',
         id: 'zone-2',
@@ -59,7 +59,7 @@ describe('failure domains', () => {
       { type: 'add-failure-domain', kind: 'rack' },
     );
     expect(
-      refusal(topology, { type: 'move-failure-domain', domain: 'rack-2', parent: 'switch-1' }),
+      refusalText(topology, { type: 'move-failure-domain', domain: 'rack-2', parent: 'switch-1' }),
     ).toContain('A rack cannot be inside the rack rack-1.');
   });
 
@@ -155,16 +155,16 @@ describe('changing an element', () => {
   });
 
   it('names the invalid field', () => {
-    expect(refusal(topology, change({ port: 70_000 }))).toBe('port: Must be at most 65535.');
-    expect(refusal(topology, change({ host: 'gone' }))).toBe(
+    expect(refusalText(topology, change({ port: 70_000 }))).toBe('port: Must be at most 65535.');
+    expect(refusalText(topology, change({ host: 'gone' }))).toBe(
       'components[0].host: It refers to “gone”, but there is no such host. Add it, or correct the ID.',
     );
-    expect(refusal(topology, change({ priority: Number.NaN }))).toContain('cannot store');
+    expect(refusalText(topology, change({ priority: Number.NaN }))).toContain('cannot store');
   });
 
   it('refuses changes of id and kind', () => {
-    expect(refusal(topology, change({ id: 'lb-9' }))).toContain('id');
-    expect(refusal(topology, change({ kind: 'etcd' }))).toContain('kind');
+    expect(refusalText(topology, change({ id: 'lb-9' }))).toContain('id');
+    expect(refusalText(topology, change({ kind: 'etcd' }))).toContain('kind');
   });
 
   it('accepts values that are valid but bad design', () => {

@@ -47,72 +47,76 @@ export function planConnection(topology: Topology, fromId: string, toId: string)
 
 /** Like {@link planConnection}, but faster for many pairs of one topology. */
 export function planWithin(index: TopologyIndex, fromId: string, toId: string): ConnectionPlan {
-  const from = endsOf(index, fromId);
-  const to = endsOf(index, toId);
+  const from = linkEndsOf(index, fromId);
+  const to = linkEndsOf(index, toId);
   if (!from.ok) return from;
   if (!to.ok) return to;
-  if (fromId === toId) return no(texts.itself);
+  if (fromId === toId) return refusePlan(texts.itself);
   const plans = from.ends.flatMap((a) => to.ends.map((b) => planPair(index, a, b)));
   const fitting = plans.filter((plan) => plan.ok);
   const [first] = fitting;
   if (first !== undefined && fitting.length === 1) return first;
-  if (first !== undefined) return no(texts.several);
+  if (first !== undefined) return refusePlan(texts.several);
   const near = plans.filter((plan) => !plan.ok && plan.near);
-  return near[0] ?? plans[0] ?? no(texts.nothing);
+  return near[0] ?? plans[0] ?? refusePlan(texts.nothing);
 }
 
 type Ends = { readonly ok: true; readonly ends: readonly End[] } | Refused;
 type Refused = Extract<ConnectionPlan, { ok: false }>;
 
-function endsOf(index: TopologyIndex, id: string): Ends {
+function linkEndsOf(index: TopologyIndex, id: string): Ends {
   const host = index.hosts.get(id);
   if (host !== undefined) {
     const ends = index.componentsOnHost.get(id) ?? [];
-    return ends.length > 0 ? { ok: true, ends } : no(texts.emptyHost, { name: host.name });
+    return ends.length > 0 ? { ok: true, ends } : refusePlan(texts.emptyHost, { name: host.name });
   }
-  if (index.domains.has(id)) return no(texts.domain);
+  if (index.domains.has(id)) return refusePlan(texts.domain);
   const end = index.components.get(id) ?? index.endpoints.get(id) ?? index.clusters.get(id);
-  return end === undefined ? no(texts.gone) : { ok: true, ends: [end as End] };
+  return end === undefined ? refusePlan(texts.gone) : { ok: true, ends: [end as End] };
 }
 
 function planPair(index: TopologyIndex, a: End, b: End): ConnectionPlan {
-  if (a.id === b.id) return no(texts.itself);
-  return planOrdered(index, a, b) ?? planOrdered(index, b, a) ?? no(texts.nothing);
+  if (a.id === b.id) return refusePlan(texts.itself);
+  return planOrdered(index, a, b) ?? planOrdered(index, b, a) ?? refusePlan(texts.nothing);
 }
 
-/** Returns a plan if this order of the two kinds is the known one, otherwise undefined. */
+/**
+ * Plans the connection from `a` to `b`. Each pair of kinds is handled in one order only, so
+ * undefined means that the caller should try them swapped.
+ */
 function planOrdered(index: TopologyIndex, a: End, b: End): ConnectionPlan | undefined {
   switch (a.kind) {
     case 'load-balancer':
-      if (b.kind === 'control-plane') return forwards(index, a, b);
-      if (b.kind === 'load-balancer') return vrrp(index, a, b);
-      if (b.kind === 'vip') return join(b, a);
-      if (b.kind === 'kube-vip') return no(texts.kubeVipNeedsMaster);
-      if (b.kind === 'direct') return no(texts.directToLoadBalancer);
-      if (isEtcd(b)) return no(texts.etcdBehindLoadBalancer);
+      if (b.kind === 'control-plane') return planForwardsLink(index, a, b);
+      if (b.kind === 'load-balancer') return planSharedVip(index, a, b);
+      if (b.kind === 'vip') return planJoinVip(b, a);
+      if (b.kind === 'kube-vip') return refusePlan(texts.kubeVipNeedsMaster);
+      if (b.kind === 'direct') return refusePlan(texts.directToLoadBalancer);
+      if (isEtcd(b)) return refusePlan(texts.etcdBehindLoadBalancer);
       return undefined;
     case 'cloud-lb':
     case 'external-lb':
     case 'dns':
-      if (b.kind === 'control-plane' || b.kind === 'load-balancer') return forwards(index, a, b);
-      if (isEtcd(b)) return no(texts.etcdBehindLoadBalancer);
+      if (b.kind === 'control-plane' || b.kind === 'load-balancer')
+        return planForwardsLink(index, a, b);
+      if (isEtcd(b)) return refusePlan(texts.etcdBehindLoadBalancer);
       return undefined;
     case 'node-proxy':
-      if (b.kind === 'control-plane') return forwards(index, a, b);
-      if (b.kind === 'load-balancer') return no(texts.nodeProxyToLoadBalancer);
-      if (b.kind === 'worker') return no(texts.nodeProxyOnWorker);
+      if (b.kind === 'control-plane') return planForwardsLink(index, a, b);
+      if (b.kind === 'load-balancer') return refusePlan(texts.nodeProxyToLoadBalancer);
+      if (b.kind === 'worker') return refusePlan(texts.nodeProxyOnWorker);
       return undefined;
     case 'direct':
-      return b.kind === 'control-plane' ? direct(index, a, b) : undefined;
+      return b.kind === 'control-plane' ? planDirectLink(index, a, b) : undefined;
     case 'control-plane':
-      if (isEtcd(b)) return storesIn(index, a, b);
-      if (b.kind === 'kube-vip') return join(b, a);
-      if (b.kind === 'vip') return no(texts.vipNeedsLoadBalancer);
-      return b.kind === 'control-plane' ? no(texts.masters) : undefined;
+      if (isEtcd(b)) return planEtcdLink(index, a, b);
+      if (b.kind === 'kube-vip') return planJoinVip(b, a);
+      if (b.kind === 'vip') return refusePlan(texts.vipNeedsLoadBalancer);
+      return b.kind === 'control-plane' ? refusePlan(texts.masters) : undefined;
     case 'worker':
-      return no(texts.worker);
+      return refusePlan(texts.worker);
     default:
-      return isEtcd(a) && isEtcd(b) ? no(texts.etcdMembers) : undefined;
+      return isEtcd(a) && isEtcd(b) ? refusePlan(texts.etcdMembers) : undefined;
   }
 }
 
@@ -120,79 +124,80 @@ function isEtcd(end: End): end is Extract<End, { kind?: 'etcd' | undefined }> {
   return end.kind === 'etcd' || end.kind === undefined;
 }
 
-function forwards(index: TopologyIndex, from: End, to: Component): ConnectionPlan {
+function planForwardsLink(index: TopologyIndex, from: End, to: Component): ConnectionPlan {
   const exists = (index.linksFrom.get(from.id) ?? []).some((link) => link.to === to.id);
-  if (exists) return near(texts.exists, { from: from.name, to: to.name });
-  return yes({ kind: 'link', link: { kind: 'forwards', from: from.id, to: to.id } });
+  if (exists) return refuseForNow(texts.exists, { from: from.name, to: to.name });
+  return acceptPlan({ kind: 'link', link: { kind: 'forwards', from: from.id, to: to.id } });
 }
 
-function direct(index: TopologyIndex, from: Endpoint, to: ControlPlane): ConnectionPlan {
+function planDirectLink(index: TopologyIndex, from: Endpoint, to: ControlPlane): ConnectionPlan {
   const [link] = index.linksFrom.get(from.id) ?? [];
   return link === undefined || link.to === to.id
-    ? forwards(index, from, to)
-    : near(texts.directTaken, {
+    ? planForwardsLink(index, from, to)
+    : refuseForNow(texts.directTaken, {
         from: from.name,
         target: index.components.get(link.to)?.name ?? link.to,
       });
 }
 
-function storesIn(index: TopologyIndex, from: ControlPlane, to: End): ConnectionPlan {
+function planEtcdLink(index: TopologyIndex, from: ControlPlane, to: End): ConnectionPlan {
   const cluster = index.clusters.get(to.id) ?? index.clusterOfMember.get(to.id);
-  if (cluster === undefined) return near(texts.strayMember, { to: to.name });
-  if (cluster.placement === 'stacked') return near(texts.stacked, { cluster: cluster.name });
+  if (cluster === undefined) return refuseForNow(texts.strayMember, { to: to.name });
+  if (cluster.placement === 'stacked')
+    return refuseForNow(texts.stacked, { cluster: cluster.name });
   const access = etcdAccessOf(index, from);
-  if (access?.placement === 'stacked') return near(texts.ownMember, { from: from.name });
+  if (access?.placement === 'stacked') return refuseForNow(texts.ownMember, { from: from.name });
   if (access !== undefined && access.cluster.id !== cluster.id) {
-    return near(texts.otherCluster, { from: from.name, cluster: access.cluster.name });
+    return refuseForNow(texts.otherCluster, { from: from.name, cluster: access.cluster.name });
   }
   const targets = new Set((index.linksFrom.get(from.id) ?? []).map((link) => link.to));
   if (targets.has(to.id) || targets.has(cluster.id)) {
-    return near(texts.exists, { from: from.name, to: to.name });
+    return refuseForNow(texts.exists, { from: from.name, to: to.name });
   }
-  return yes({ kind: 'link', link: { kind: 'stores-in', from: from.id, to: to.id } });
+  return acceptPlan({ kind: 'link', link: { kind: 'stores-in', from: from.id, to: to.id } });
 }
 
-function join(
+function planJoinVip(
   endpoint: Extract<Endpoint, { members: string[] }>,
   member: Component,
 ): ConnectionPlan {
   return endpoint.members.includes(member.id)
-    ? near(texts.exists, { from: member.name, to: endpoint.name })
-    : yes({ kind: 'join', endpoint: endpoint.id, members: [member.id] });
+    ? refuseForNow(texts.exists, { from: member.name, to: endpoint.name })
+    : acceptPlan({ kind: 'join', endpoint: endpoint.id, members: [member.id] });
 }
 
 /**
  * A VRRP link between two load balancers puts both into one VIP: the VIP of either, otherwise the
  * only empty VIP, otherwise a new one.
  */
-function vrrp(index: TopologyIndex, a: LoadBalancer, b: LoadBalancer): ConnectionPlan {
+function planSharedVip(index: TopologyIndex, a: LoadBalancer, b: LoadBalancer): ConnectionPlan {
   const ofA = index.vipsOf.get(a.id) ?? [];
   const ofB = index.vipsOf.get(b.id) ?? [];
   if (ofA.some((vip) => ofB.includes(vip))) {
-    return near(texts.exists, { from: a.name, to: b.name });
+    return refuseForNow(texts.exists, { from: a.name, to: b.name });
   }
   const [held, ...more] = [...ofA, ...ofB];
-  if (more.length > 0) return near(texts.differentVips, { from: a.name, to: b.name });
+  if (more.length > 0) return refuseForNow(texts.differentVips, { from: a.name, to: b.name });
   if (held !== undefined) {
     const joins = held.members.includes(a.id) ? b.id : a.id;
-    return yes({ kind: 'join', endpoint: held.id, members: [joins] });
+    return acceptPlan({ kind: 'join', endpoint: held.id, members: [joins] });
   }
   const [empty, ...others] = index.topology.endpoints.filter(
     (endpoint) => endpoint.kind === 'vip' && endpoint.members.length === 0,
   );
   return empty !== undefined && others.length === 0
-    ? yes({ kind: 'join', endpoint: empty.id, members: [a.id, b.id] })
-    : yes({ kind: 'found-vip', members: [a.id, b.id] });
+    ? acceptPlan({ kind: 'join', endpoint: empty.id, members: [a.id, b.id] })
+    : acceptPlan({ kind: 'found-vip', members: [a.id, b.id] });
 }
 
-function yes(connection: LinkEffect): ConnectionPlan {
+function acceptPlan(connection: LinkEffect): ConnectionPlan {
   return { ok: true, connection };
 }
 
-function no(text: Localized, data?: MessageData): Refused {
+function refusePlan(text: Localized, data?: MessageData): Refused {
   return { ok: false, near: false, reason: message(text, data) };
 }
 
-function near(text: Localized, data?: MessageData): Refused {
+function refuseForNow(text: Localized, data?: MessageData): Refused {
   return { ok: false, near: true, reason: message(text, data) };
 }

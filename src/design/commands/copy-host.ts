@@ -10,7 +10,8 @@ import { theHostOf } from './references.ts';
 export const copyHost: CommandDefinition<'copy-host'> = {
   apply(topology, { components: ids, failureDomain, addresses }, edit) {
     const peer = theHostOf(topology, hostIdOf(topology, ids));
-    // Faults are in the files of the peer. The new host gets exported files.
+    // The copy does not inherit `faults`: they were found in the config files of `peer`, and the
+    // new host gets freshly exported files.
     const host = applyPatch(peer, {
       addresses,
       failureDomain: undefined,

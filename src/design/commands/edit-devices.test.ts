@@ -15,10 +15,10 @@ import { switchEndpoint } from './layers/switch-endpoint.ts';
 import { moveInto } from './move-into.ts';
 import { planDuplicate, pastedRoots } from './parts/plan-paste.ts';
 
-const bank = (): Topology =>
+const designWithDevices = (): Topology =>
   topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
 
-function after(design: Topology, ...commands: (Command | undefined)[]): Topology {
+function applyAll(design: Topology, ...commands: (Command | undefined)[]): Topology {
   return commands.reduce((before, command) => {
     const result = command && applyCommand(before, command);
     if (result?.ok !== true) throw new Error(`refused: ${JSON.stringify(command)}`);
@@ -27,12 +27,12 @@ function after(design: Topology, ...commands: (Command | undefined)[]): Topology
   }, design);
 }
 
-const listed = (design: Topology): string[] =>
+const describeDevices = (design: Topology): string[] =>
   Array.from(devicesIn(design).values(), (each) => `${each.id} ${each.name} ${each.failureDomain}`);
 
 describe('a device', () => {
   it('is drawn between its endpoint and the masters, but is no host of the design', () => {
-    const index = indexTopology(bank());
+    const index = indexTopology(designWithDevices());
     const drawn = withDeviceCards(index);
     const targets = (id: string): string[] => backendsOf(drawn, id).map((e) => e.component.name);
     expect(targets('f5')).toEqual(['f5-1', 'f5-2']);
@@ -43,14 +43,14 @@ describe('a device', () => {
   });
 
   it('is duplicated in its zone, also together with a host', () => {
-    const before = bank();
+    const before = designWithDevices();
     const duplicated = (...ids: string[]): Topology =>
-      after(before, planDuplicate(indexTopology(before), ids));
+      applyAll(before, planDuplicate(indexTopology(before), ids));
     const alone = duplicated('f5:device-2');
-    expect(listed(alone).at(-1)).toBe('f5:device-3 f5-3 zone-b');
+    expect(describeDevices(alone).at(-1)).toBe('f5:device-3 f5-3 zone-b');
     expect(pastedRoots(before, alone)).toEqual(['f5:device-3']);
     expect(pastedRoots(before, duplicated('f5:device-1', before.hosts[0]!.id))).toHaveLength(2);
-    expect(listed(duplicated('f5', 'f5:device-1'))).toHaveLength(4);
+    expect(describeDevices(duplicated('f5', 'f5:device-1'))).toHaveLength(4);
   });
 
   it('is not counted among the load balancers behind it', () => {
@@ -69,13 +69,13 @@ describe('a device', () => {
   });
 
   it('is moved and renamed like a host', () => {
-    const design = bank();
-    const moved = after(design, moveInto(indexTopology(design), ['f5:device-2'], 'zone-a'), {
+    const design = designWithDevices();
+    const moved = applyAll(design, moveInto(indexTopology(design), ['f5:device-2'], 'zone-a'), {
       type: 'rename',
       id: 'f5:device-1',
       name: 'left',
     });
-    expect(listed(moved)).toEqual(['f5:device-1 left zone-a', 'f5:device-2 f5-2 zone-a']);
+    expect(describeDevices(moved)).toEqual(['f5:device-1 left zone-a', 'f5:device-2 f5-2 zone-a']);
     const [told] = describeDiff(diffTopologies(design, moved), design, moved);
     expect(told?.details.map((each) => renderMessage(each, 'en'))).toEqual([
       'Device name: f5-1 → left',
@@ -86,27 +86,29 @@ describe('a device', () => {
   it('is counted up into the emptiest zone, and down again', () => {
     const members = (design: Topology): string[] =>
       [...devicesIn(design).keys()].map(balancerOnDevice);
-    const design = bank();
-    const three = after(design, oneMore(indexTopology(design), members(design)));
-    expect(listed(three).at(-1)).toBe('f5:device-3 f5-3 zone-c');
-    expect(after(three, oneLess(indexTopology(three), members(three)))).toEqual(design);
+    const design = designWithDevices();
+    const three = applyAll(design, oneMore(indexTopology(design), members(design)));
+    expect(describeDevices(three).at(-1)).toBe('f5:device-3 f5-3 zone-c');
+    expect(applyAll(three, oneLess(indexTopology(three), members(three)))).toEqual(design);
   });
 
   it('keeps its id when another is deleted, which leaves the scenarios', () => {
     const steps = [{ action: 'fail' as const, targets: ['f5:device-1', 'f5:device-2'] }];
-    const design = after(
-      bank(),
+    const design = applyAll(
+      designWithDevices(),
       { type: 'add-scenario', name: 'both', steps },
       { type: 'remove', ids: ['f5:device-1'] },
     );
-    expect(listed(design)).toEqual(['f5:device-2 f5-2 zone-b']);
+    expect(describeDevices(design)).toEqual(['f5:device-2 f5-2 zone-b']);
     expect(design.scenarios[0]?.steps[0]?.targets).toEqual(['f5:device-2']);
   });
 
   it('is deleted with the contents of its zone, and otherwise stays', () => {
     const remove = { type: 'remove', ids: ['zone-b'] } as const;
-    expect(listed(after(bank(), { ...remove, contents: true }))).toHaveLength(1);
-    expect(listed(after(bank(), remove))).toHaveLength(2);
+    expect(
+      describeDevices(applyAll(designWithDevices(), { ...remove, contents: true })),
+    ).toHaveLength(1);
+    expect(describeDevices(applyAll(designWithDevices(), remove))).toHaveLength(2);
   });
 
   it('cannot have the number of another', () => {
@@ -117,18 +119,18 @@ describe('a device', () => {
       id: 'f5',
       patch: { devices },
     };
-    expect(applyCommand(bank(), patch).ok).toBe(false);
+    expect(applyCommand(designWithDevices(), patch).ok).toBe(false);
   });
 });
 
 describe('the choice of the API address', () => {
   const to = (design: Topology, kind: EndpointKind): Topology =>
-    after(design, switchEndpoint(indexTopology(design), design.endpoints[0]?.id ?? '', kind));
+    applyAll(design, switchEndpoint(indexTopology(design), design.endpoints[0]?.id ?? '', kind));
 
   it('turns load balancers into devices and back, with names, zones, notes and the address', () => {
     const pair = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
     const host = indexTopology(pair).loadBalancers[1]?.host ?? '';
-    const own = to(after(pair, { type: 'add-note', text: 'On loan', on: host }), 'external-lb');
+    const own = to(applyAll(pair, { type: 'add-note', text: 'On loan', on: host }), 'external-lb');
     expect(own.hosts).toHaveLength(3);
     expect(own.endpoints).toMatchObject([
       {
@@ -150,8 +152,8 @@ describe('the choice of the API address', () => {
 
   it('keeps the DNS name of your own load balancer for the clients', () => {
     const address = 'k8s.bank.example';
-    const design = after(
-      bank(),
+    const design = applyAll(
+      designWithDevices(),
       { type: 'update-settings', part: 'cluster', patch: { endpoint: '' } },
       { type: 'update-element', collection: 'endpoints', id: 'f5', patch: { address } },
     );

@@ -17,7 +17,10 @@ const texts = localizedTexts({
 
 type StoredDevice = ExternalLoadBalancer['devices'][number];
 
-/** Changes the list of devices. Each keeps its number, because scenarios and places refer to it. */
+/**
+ * Applies `change` to the devices of an endpoint. Each device keeps its `number`, because scenarios
+ * and the layout refer to it.
+ */
 export function withDevices(
   endpoint: ExternalLoadBalancer,
   change: (devices: readonly StoredDevice[]) => readonly StoredDevice[],

@@ -74,7 +74,7 @@ export function idSource(topology: Topology): (prefix: string) => string {
   const lists = identified.map((list) => idsIn(topology[list]));
   const next = new Map<string, number>();
   return (prefix) => {
-    // Like `freeId`, but all numbers below the last one are known to be taken.
+    // Continues after the last number given for this prefix, because all lower ones are taken.
     for (let n = next.get(prefix) ?? 1; ; n += 1) {
       const id = `${prefix}-${n}`;
       if (lists.some((ids) => ids.has(id))) continue;
@@ -121,7 +121,9 @@ export function storedPlacement(topology: Topology, id: string): Placement | und
   return Object.hasOwn(topology.layout, id) ? topology.layout[id] : undefined;
 }
 
-/** Sets the placements of shapes. `undefined` puts a shape back into its slot. */
+/**
+ * Stores the positions of shapes in `layout`. `undefined` returns a shape to the automatic layout.
+ */
 export function setPlacements(
   topology: Topology,
   placements: Iterable<readonly [id: string, placement: Placement | undefined]>,
@@ -134,7 +136,10 @@ export function setPlacements(
   return { ...topology, layout: Object.fromEntries(layout) };
 }
 
-/** Forgets the place of a shape, which means nothing in another container. */
+/**
+ * Removes the stored position of a shape, so that the automatic layout places it. A position is
+ * valid only in its old container.
+ */
 export function returnedToSlot(topology: Topology, id: string): Topology {
   return Object.hasOwn(topology.layout, id) ? setPlacements(topology, [[id, undefined]]) : topology;
 }

@@ -25,7 +25,7 @@ const sketch = (zones = 0): Topology =>
     })
     .build();
 
-function plan(design: Topology, networks: readonly string[], from = ''): AddressFill {
+function planFill(design: Topology, networks: readonly string[], from = ''): AddressFill {
   const index = indexTopology(design);
   const groups = addressGroups(index, networks.length > 1);
   return fillAddresses(
@@ -34,28 +34,30 @@ function plan(design: Topology, networks: readonly string[], from = ''): Address
   );
 }
 
-const filled = (design: Topology, ...networks: readonly string[]): Topology =>
-  runCommands(design, plan(design, networks).command);
-const given = ({ addresses }: AddressFill): string => [...addresses.values()].join(' ');
-const problem = ({ groups: [first] }: AddressFill): string | undefined =>
+const filledDesign = (design: Topology, ...networks: readonly string[]): Topology =>
+  runCommands(design, planFill(design, networks).command);
+const assignedAddresses = ({ addresses }: AddressFill): string => [...addresses.values()].join(' ');
+const firstProblem = ({ groups: [first] }: AddressFill): string | undefined =>
   first?.problem && renderMessage(first.problem.reason, 'en');
-const stillOpen = (design: Topology): unknown[] =>
+const openAddresses = (design: Topology): unknown[] =>
   openValues(indexTopology(design)).flatMap(({ what, example }) =>
     what === 'address' ? [example] : [],
   );
 
 it('begins with the VIP, and each further layer at the next ten', () => {
-  expect(given(plan(sketch(), ['10.20.0.0/24']))).toBe(
+  expect(assignedAddresses(planFill(sketch(), ['10.20.0.0/24']))).toBe(
     [10, 11, 12, 21, 22, 23].map((n) => `10.20.0.${n}`).join(' '),
   );
-  expect(stillOpen(filled(sketch(), '10.20.0.0/24'))).toEqual([]);
+  expect(openAddresses(filledDesign(sketch(), '10.20.0.0/24'))).toEqual([]);
 });
 
 it('leaves no gaps after a typed start, or in a small network', () => {
-  expect(given(plan(sketch(), ['10.20.0.0/24'], '10.20.0.100'))).toMatch(
+  expect(assignedAddresses(planFill(sketch(), ['10.20.0.0/24'], '10.20.0.100'))).toMatch(
     /^10.20.0.100 .* 10.20.0.105$/,
   );
-  expect(given(plan(sketch(), ['10.20.0.0/28']))).toMatch(/^10.20.0.2 .* 10.20.0.7$/);
+  expect(assignedAddresses(planFill(sketch(), ['10.20.0.0/28']))).toMatch(
+    /^10.20.0.2 .* 10.20.0.7$/,
+  );
 });
 
 it('keeps stated addresses, skips them and DHCP ranges, and proposes their network', () => {
@@ -63,33 +65,35 @@ it('keeps stated addresses, skips them and DHCP ranges, and proposes their netwo
   design.hosts[3]!.addresses = ['10.20.0.10'];
   design.network.dhcpRanges = ['10.20.0.11-10.20.0.12'];
   expect(addressGroups(indexTopology(design), false)).toMatchObject([{ known: '10.20.0.0/24' }]);
-  expect(given(plan(design, ['10.20.0.0/24']))).toMatch(/^10.20.0.13 10.20.0.14 10.20.0.21 /);
-  expect(filled(design, '10.20.0.0/24').hosts[3]?.addresses).toEqual(['10.20.0.10']);
+  expect(assignedAddresses(planFill(design, ['10.20.0.0/24']))).toMatch(
+    /^10.20.0.13 10.20.0.14 10.20.0.21 /,
+  );
+  expect(filledDesign(design, '10.20.0.0/24').hosts[3]?.addresses).toEqual(['10.20.0.10']);
 });
 
 it('says what is wrong, and then fills nothing', () => {
   const wrong = [
-    plan(sketch(), ['10.20.0.0']),
-    plan(sketch(), ['10.20.0.0/24'], '10.21.0.1'),
-    plan(sketch(), ['10.20.0.0/24'], '10.20.0.252'),
+    planFill(sketch(), ['10.20.0.0']),
+    planFill(sketch(), ['10.20.0.0/24'], '10.21.0.1'),
+    planFill(sketch(), ['10.20.0.0/24'], '10.20.0.252'),
   ];
-  expect(wrong.map(problem)).toEqual([
+  expect(wrong.map(firstProblem)).toEqual([
     expect.stringContaining('not a network'),
     '10.21.0.1 is not an address of 10.20.0.0/24.',
     '10.20.0.0/24 has too few free addresses from 10.20.0.252 on. 6 are needed.',
   ]);
-  expect(wrong.map(given)).toEqual(['', '', '']);
+  expect(wrong.map(assignedAddresses)).toEqual(['', '', '']);
 });
 
 it('replaces the example subnet of a template, which stays stretched', () => {
-  const after = filled(templateById('stacked-3-zones')!.build(), '172.16.4.0/22');
+  const after = filledDesign(templateById('stacked-3-zones')!.build(), '172.16.4.0/22');
   expect(after.network.hostSubnets).toEqual([{ cidr: '172.16.4.0/22', stretched: true }]);
   expect(after.checks.examples).toEqual(['eth0']);
 });
 
 it('gives each zone its network, and the VIP that of its first holder', () => {
   expect(hasSeparateSubnets(indexTopology(sketch(3)))).toBe(false);
-  const after = filled(sketch(3), '10.1.0.0/24', '10.2.0.0/24', '10.3.0.0/24');
+  const after = filledDesign(sketch(3), '10.1.0.0/24', '10.2.0.0/24', '10.3.0.0/24');
   expect(after.hosts.map(({ addresses }) => addresses[0]?.slice(0, 4))).toEqual([
     '10.1',
     '10.2',
@@ -105,9 +109,9 @@ it('gives each zone its network, and the VIP that of its first holder', () => {
 
 it('replaces IPv4 examples with IPv6, and gives both families at once', () => {
   const template = templateById('stacked-3-zones')!.build();
-  expect(filled(template, 'fd00:1::/64').hosts[0]?.addresses).toEqual(['fd00:1::b']);
-  expect(stillOpen(filled(template, 'fd00:1::/64'))).toEqual([]);
-  expect(filled(sketch(), '10.1.0.0/24, fd00:1::/64').hosts[3]?.addresses).toEqual([
+  expect(filledDesign(template, 'fd00:1::/64').hosts[0]?.addresses).toEqual(['fd00:1::b']);
+  expect(openAddresses(filledDesign(template, 'fd00:1::/64'))).toEqual([]);
+  expect(filledDesign(sketch(), '10.1.0.0/24, fd00:1::/64').hosts[3]?.addresses).toEqual([
     '10.1.0.11',
     'fd00:1::a',
   ]);
@@ -119,7 +123,7 @@ it('leaves the example of the other family an example in a dual-stack cluster', 
     .cluster({ serviceSubnets: ['10.96.0.0/16', 'fd00:96::/112'] })
     .build();
   design.hosts[0]!.addresses = ['10.0.0.11', 'fd00::11'];
-  const half = filled(withExamples(design, possibleExamples(design)), '10.1.0.0/24');
-  expect(stillOpen(half)).toEqual(['fd00::11']);
-  expect(filled(half, 'fd00:1::/64').hosts[0]?.addresses).toEqual(['10.1.0.10', 'fd00:1::a']);
+  const half = filledDesign(withExamples(design, possibleExamples(design)), '10.1.0.0/24');
+  expect(openAddresses(half)).toEqual(['fd00::11']);
+  expect(filledDesign(half, 'fd00:1::/64').hosts[0]?.addresses).toEqual(['10.1.0.10', 'fd00:1::a']);
 });

@@ -30,20 +30,26 @@ const texts = localizedTexts({
   full: '{cidr} has too few free addresses from {from} on. {count} {count|is|are} needed.',
 });
 
-/** The hosts and endpoints with an open address that get it from one network. */
+/** Hosts and endpoints whose missing or example addresses are filled from the same network. */
 export interface AddressGroup {
-  /** Undefined for all of them, or for those without a location. */
+  /**
+   * The failure domain of the group. Undefined if the group covers the whole design, or the
+   * elements without a location.
+   */
   readonly location: string | undefined;
   readonly ids: readonly string[];
-  /** The network that the stated addresses suggest. Empty if there is none. */
+  /**
+   * The CIDR that the real (not example) subnets and addresses of the group suggest. Empty if there
+   * is none.
+   */
   readonly known: string;
 }
 
-/** What somebody typed for a group. `network` can have one network of each family. */
+/** The user's input for a group. `network` can have one IPv4 and one IPv6 CIDR. */
 export interface NetworkChoice {
   readonly group: AddressGroup;
   readonly network: string;
-  /** Empty for the usual start. */
+  /** The first address to assign. Empty for the default. */
   readonly from: string;
 }
 
@@ -53,7 +59,7 @@ export interface FilledGroup {
 }
 
 export interface AddressFill {
-  /** For each choice, where it starts or why it cannot be used. */
+  /** For each `NetworkChoice`, its first address or why it cannot be used. */
   readonly groups: readonly FilledGroup[];
   /** The new addresses of each host and endpoint. */
   readonly addresses: ReadonlyMap<string, readonly string[]>;
@@ -71,7 +77,7 @@ function locationOf(index: TopologyIndex, host: Host | undefined): string | unde
   return found?.id;
 }
 
-function statedNetwork(index: TopologyIndex, address: string | undefined): string[] {
+function cidrOfRealAddress(index: TopologyIndex, address: string | undefined): string[] {
   if (address === undefined || isExample(index.topology, address)) return [];
   const cidr = subnetOf(index, address)?.cidr;
   return cidr === undefined ? [] : [cidr];
@@ -84,14 +90,17 @@ export function hasSeparateSubnets(index: TopologyIndex): boolean {
   if (network.hostSubnets.some(({ stretched }) => stretched)) return false;
   if (network.hostSubnets.some(({ failureDomain }) => failureDomain !== undefined)) return true;
   const byNetwork = groupBy(
-    hosts.filter((host) => statedNetwork(index, nodeAddress(host)).length > 0),
-    (host) => statedNetwork(index, nodeAddress(host))[0],
+    hosts.filter((host) => cidrOfRealAddress(index, nodeAddress(host)).length > 0),
+    (host) => cidrOfRealAddress(index, nodeAddress(host))[0],
   );
   const places = [...byNetwork.values()].map((each) => each.map((host) => locationOf(index, host)));
   return new Set(places.flat()).size > 1 && places.every((each) => new Set(each).size === 1);
 }
 
-/** All open addresses that a network can give, as one group or as one for each location. */
+/**
+ * Groups the hosts and endpoints whose IP address is missing or an example: all in one group, or
+ * with `byLocation` one group per location.
+ */
 export function addressGroups(index: TopologyIndex, byLocation: boolean): readonly AddressGroup[] {
   const { topology } = index;
   const open = new Set(
@@ -105,7 +114,7 @@ export function addressGroups(index: TopologyIndex, byLocation: boolean): readon
     ...topology.endpoints.flatMap((endpoint) => {
       if (hasHolders(endpoint))
         return { id: endpoint.id, host: holdersOf(index, endpoint)[0], address: endpoint.address };
-      // A provider chooses the address of its load balancer.
+      // Cloud load balancers are left out, because the provider chooses their address.
       return endpoint.kind === 'external-lb'
         ? { id: endpoint.id, host: undefined, address: undefined }
         : [];
@@ -122,15 +131,15 @@ export function addressGroups(index: TopologyIndex, byLocation: boolean): readon
           ? (parseCidr(cidr)?.text ?? [])
           : [],
       ),
-      ...members.flatMap(({ address }) => statedNetwork(index, address)),
+      ...members.flatMap(({ address }) => cidrOfRealAddress(index, address)),
     ];
     return ids.length === 0 ? [] : [{ location, ids, known }];
   });
 }
 
 /**
- * Gives free addresses to the gaps and examples of each group that has a network. Stated addresses
- * stay. Addresses that the design uses elsewhere, and DHCP ranges, are skipped.
+ * Replaces the missing and example addresses of each group with free addresses of its chosen
+ * network. Real addresses stay. Addresses in use and DHCP ranges are skipped.
  */
 export function fillAddresses(
   index: TopologyIndex,
@@ -159,12 +168,13 @@ export function fillAddresses(
 
     const given = new Map<string, string[]>();
     for (const each of networks) {
-      const ids = group.ids.filter((id) => takes(index, id, each, networks));
+      const ids = group.ids.filter((id) => needsAddressFrom(index, id, each, networks));
       // The examples that are replaced are free again.
       const others = new Set(taken);
-      for (const id of ids) others.delete(canonicalIp(ownOf(index, id, each) ?? '') ?? '');
+      for (const id of ids)
+        others.delete(canonicalIp(addressInFamily(index, id, each) ?? '') ?? '');
       const own = each === first ? start : undefined;
-      const found = allot(index, ids, each, others, own);
+      const found = assignAddresses(index, ids, each, others, own);
       if (found === undefined) {
         const data = {
           cidr: each.text,
@@ -182,8 +192,9 @@ export function fillAddresses(
     chosen.push({ networks, location: group.location });
     return { from: start ?? [...given.values()][0]?.[0] ?? '' };
   });
-  const commands = [...addresses].flatMap(([id, list]) => commandsFor(index, id, list));
-  // The subnets go first: an example subnet becomes a real one with the first address in it.
+  const commands = [...addresses].flatMap(([id, list]) => setAddressCommands(index, id, list));
+  // Update the subnets before the addresses, because an example subnet counts as real once it
+  // contains a real address.
   const all =
     commands.length === 0 ? [] : [subnetsCommand(topology, chosen, addresses), ...commands];
   const label = message(texts.label, { count: addresses.size });
@@ -196,7 +207,7 @@ function addressesOf({ hosts, endpoints }: TopologyIndex, id: string): readonly 
   return all.filter((each) => each.trim() !== '');
 }
 
-function ownOf(index: TopologyIndex, id: string, { family }: Cidr): string | undefined {
+function addressInFamily(index: TopologyIndex, id: string, { family }: Cidr): string | undefined {
   return addressesOf(index, id).find((each) => ipFamily(each) === family);
 }
 
@@ -204,20 +215,30 @@ function isDualStack({ cluster }: Topology): boolean {
   return new Set(cluster.serviceSubnets.map((each) => parseCidr(each)?.family)).size > 1;
 }
 
-/** A host takes one address of each family, but an endpoint has only one. */
-function takes(index: TopologyIndex, id: string, network: Cidr, all: readonly Cidr[]): boolean {
-  const own = ownOf(index, id, network);
+/**
+ * Whether the element `id` should get an address from `network`. A host gets one per IP family, but
+ * an endpoint only one in total.
+ */
+function needsAddressFrom(
+  index: TopologyIndex,
+  id: string,
+  network: Cidr,
+  all: readonly Cidr[],
+): boolean {
+  const own = addressInFamily(index, id, network);
   if (own !== undefined) return isExample(index.topology, own);
   if (index.hosts.has(id)) return true;
-  const keepsFamily = isDualStack(index.topology) || all.some((each) => ownOf(index, id, each));
+  const keepsFamily =
+    isDualStack(index.topology) || all.some((each) => addressInFamily(index, id, each));
   return network === all[0] && (addressesOf(index, id).length === 0 || !keepsFamily);
 }
 
 /**
- * Without a start, it leaves the first addresses to routers, and begins each layer at the next ten,
- * so that the layer can grow. A network that is too small for that is filled without gaps.
+ * Assigns a free address of the network to each id. Without `from`, it leaves the first addresses
+ * to routers and begins each layer at the next ten (.11, .21), so that the layer can grow. A
+ * network that is too small for that is filled without gaps.
  */
-function allot(
+function assignAddresses(
   index: TopologyIndex,
   ids: readonly string[],
   { text, family }: Cidr,
@@ -225,7 +246,10 @@ function allot(
   from: string | undefined,
 ): ReadonlyMap<string, string> | undefined {
   const { dhcpRanges } = index.topology.network;
-  const attempt = (start: string | undefined, inTens: boolean): Map<string, string> | undefined => {
+  const assignFrom = (
+    start: string | undefined,
+    inTens: boolean,
+  ): Map<string, string> | undefined => {
     const found = new Map<string, string>();
     let [at, steps, layer] = [start, 0, 0];
     for (const id of ids) {
@@ -247,19 +271,19 @@ function allot(
     }
     return found;
   };
-  if (from !== undefined) return attempt(from, false);
+  if (from !== undefined) return assignFrom(from, false);
   const usual = nthAddress(text, firstProposed);
   return (
-    attempt(usual, family === 'IPv4') ??
-    attempt(usual, false) ??
-    attempt(nthAddress(text, 2), false)
+    assignFrom(usual, family === 'IPv4') ??
+    assignFrom(usual, false) ??
+    assignFrom(nthAddress(text, 2), false)
   );
 }
 
-function commandsFor(index: TopologyIndex, id: string, given: readonly string[]): Command[] {
+function setAddressCommands(index: TopologyIndex, id: string, given: readonly string[]): Command[] {
   const { topology } = index;
   if (!index.hosts.has(id)) {
-    // The prefix length then follows from the subnet.
+    // Clear the `prefixLength` of a VIP, so that it is derived from the new subnet.
     const length = index.endpoints.get(id)?.kind === 'vip' && { prefixLength: undefined };
     return [
       {
@@ -280,14 +304,18 @@ function commandsFor(index: TopologyIndex, id: string, given: readonly string[])
   const update = { type: 'update-element', collection: 'hosts', id } as const;
   return [
     { ...update, patch: { addresses: stated } },
-    // A dual-stack cluster needs the other family too, so its example stays one.
+    // A dual-stack host keeps the address of the IP family that was not filled, still marked as an
+    // example.
     ...(stated.length < all.length && isDualStack(topology)
       ? [{ ...update, patch: { addresses: all }, example: true } as const]
       : []),
   ];
 }
 
-/** The typed networks take the place of the example subnets that lose their hosts. */
+/**
+ * Returns the edit that adds the chosen networks to `hostSubnets` and drops the example subnets in
+ * which no host remains.
+ */
 function subnetsCommand(
   topology: Topology,
   chosen: readonly { networks: readonly Cidr[]; location: string | undefined }[],

@@ -10,7 +10,8 @@ import type { Command } from './command.ts';
  * differ stays as it is until an edit changes one of them.
  */
 export function followCloud(before: Topology, after: Topology, { type }: Command): Topology {
-  // Each command of a batch has passed here, and a saved version is a stored design.
+  // Skip a batch, because this function already ran for each of its commands. A restored version
+  // must stay as it was saved.
   if (type === 'batch' || type === 'restore-version') return after;
   const { environment } = after.cluster;
   const balancers = cloudBalancersOf(after);
@@ -21,7 +22,7 @@ export function followCloud(before: Topology, after: Topology, { type }: Command
   const stated = balancers.find(
     ({ id, provider }) => provider !== (old.get(id) ?? providerIn(environment)),
   )?.provider;
-  // Load balancers of several clouds do not say where the hosts are.
+  // Keep the environment unless all cloud load balancers now have the same provider.
   if (stated === undefined || balancers.some(({ provider }) => provider !== stated)) return after;
   return { ...after, cluster: { ...after.cluster, environment: stated } };
 }
@@ -30,7 +31,10 @@ function cloudBalancersOf({ endpoints }: Topology): readonly CloudLoadBalancer[]
   return endpoints.filter((each) => each.kind === 'cloud-lb');
 }
 
-/** Also replaces a `selfAccess` that Quorate chose. An imported design says what runs, and keeps it. */
+/**
+ * Sets the `provider` of all cloud load balancers. A default `selfAccess` becomes the new
+ * provider's default, except in an imported design, which describes a running cluster.
+ */
 function withProvider(topology: Topology, provider: Cloud): Topology {
   const endpoints = topology.endpoints.map((each) => {
     if (each.kind !== 'cloud-lb' || each.provider === provider) return each;

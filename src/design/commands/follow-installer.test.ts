@@ -4,7 +4,8 @@ import { topology } from '../../testing/topology-builder.ts';
 import { installerGap } from '../model/releases/installers.ts';
 import { templates } from '../model/templates/registry.ts';
 
-const pair = () => topology().cluster({ apiServerPort: 7443 }).stacked(3).loadBalancers(1).build();
+const customPortDesign = () =>
+  topology().cluster({ apiServerPort: 7443 }).stacked(3).loadBalancers(1).build();
 
 it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
   'gives each template a version of %s, and its own values back',
@@ -19,14 +20,14 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
 );
 
 it('takes the port, the timers and the health check of RKE2', () => {
-  const { cluster, etcdClusters, components } = chooseInstaller('rke2', pair());
+  const { cluster, etcdClusters, components } = chooseInstaller('rke2', customPortDesign());
   expect(cluster.apiServerPort).toBe(6443);
   expect(etcdClusters).toMatchObject([{ heartbeatInterval: 500, electionTimeout: 5000 }]);
   expect(components.at(-1)).toMatchObject({ healthCheck: 'tcp' });
 });
 
 it('keeps timers and an older version that somebody chose', () => {
-  const design = pair();
+  const design = customPortDesign();
   design.etcdClusters[0]!.electionTimeout = 2000;
   design.cluster.kubernetesVersion = '1.33.1';
   expect(chooseInstaller('k3s', design)).toMatchObject({
@@ -36,7 +37,7 @@ it('keeps timers and an older version that somebody chose', () => {
 });
 
 it('hides no problem of an imported cluster', () => {
-  const design = pair();
+  const design = customPortDesign();
   design.checks.runningVersion = design.cluster.kubernetesVersion;
   expect(chooseInstaller('rke2', design)).toMatchObject(design);
 });

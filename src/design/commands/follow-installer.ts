@@ -12,22 +12,23 @@ import type { Cluster, Component, Endpoint, Topology } from '../model/topology.t
 import { isImportedDesign } from '../model/unknown.ts';
 
 /**
- * Changes what belongs to the installer, after another one was chosen: version, API port, timers of
- * etcd and health checks. An imported design says what runs, so a new value could hide a problem.
+ * After the installer changed, adapts the Kubernetes version, API port, etcd timers and health
+ * checks to it. Imported designs are skipped: they describe a running cluster, so a new value could
+ * hide a problem.
  */
 export function followInstaller(before: Cluster, topology: Topology): Topology {
   const { cluster } = topology;
   if (installerOf(before) === installerOf(cluster) || isImportedDesign(topology)) return topology;
   const old = usualEtcdTimers(before);
-  const checked = <Each extends Component | Endpoint>(each: Each): Each => {
-    const healthCheck = checkAfter(before, cluster, each);
+  const withHealthCheck = <Each extends Component | Endpoint>(each: Each): Each => {
+    const healthCheck = adaptedHealthCheck(before, cluster, each);
     return healthCheck === undefined ? each : { ...each, healthCheck };
   };
   return {
     ...topology,
     cluster: {
       ...cluster,
-      kubernetesVersion: versionAfter(before, cluster),
+      kubernetesVersion: adaptedVersion(before, cluster),
       apiServerPort: installerOf(cluster).fixedApiPort ?? cluster.apiServerPort,
     },
     etcdClusters: topology.etcdClusters.map((each) =>
@@ -36,22 +37,23 @@ export function followInstaller(before: Cluster, topology: Topology): Topology {
         ? { ...each, ...usualEtcdTimers(cluster) }
         : each,
     ),
-    components: topology.components.map(checked),
-    endpoints: withShownNames(topology).map(checked),
+    components: topology.components.map(withHealthCheck),
+    endpoints: renameKubeVips(topology).map(withHealthCheck),
   };
 }
 
-function versionAfter(before: Cluster, cluster: Cluster): string {
+function adaptedVersion(before: Cluster, cluster: Cluster): string {
   const { installer, kubernetesVersion: version } = cluster;
-  // The same edit has set it.
+  // Keep a version that was set in the same edit as the installer.
   if (version !== before.kubernetesVersion) return version;
   if (version === usualKubernetesVersion(before)) return usualKubernetesVersion(cluster);
   const known = isDistribution(installer) ? installerGap(installer, version)?.known : undefined;
-  // Somebody chose an older version on purpose.
+  // Only ever lower the version to one known for the installer. An older version is the user's
+  // deliberate choice.
   return known !== undefined && isOlder(known, version) ? known : version;
 }
 
-function checkAfter(
+function adaptedHealthCheck(
   before: Cluster,
   cluster: Cluster,
   element: Component | Endpoint,
@@ -64,8 +66,11 @@ function checkAfter(
   return healthCheck === 'readyz' ? 'tcp' : undefined;
 }
 
-/** A name that Quorate gave must not name a program that no longer runs. */
-function withShownNames({ cluster, endpoints }: Topology): Endpoint[] {
+/**
+ * Renames endpoints with the default name `kube-vip` or `kube-vip-N` if the installer uses its own
+ * VIP instead of kube-vip.
+ */
+function renameKubeVips({ cluster, endpoints }: Topology): Endpoint[] {
   const taken = endpoints.map(({ name }) => name);
   return endpoints.map((each) => {
     const kind = shownKind(cluster, each.kind);

@@ -4,7 +4,7 @@ import { message } from '../../model/message.ts';
 import type { LoadBalancer } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
 
-/** A software with the best health check that it has. NGINX cannot ask /readyz. */
+/** Returns `software` with the best health check that it supports. NGINX cannot check /readyz. */
 export function softwareSettings(
   software: LoadBalancer['software'],
 ): Pick<LoadBalancer, 'software' | 'healthCheck'> {

@@ -6,8 +6,8 @@ import { DesignDraft } from '../draft.ts';
 export const firstVip: Command = { type: 'add-endpoint', kind: 'vip', name: 'api-vip' };
 
 /**
- * Gives a second load balancer a VIP to share with the first, if clients have no other way in.
- * A design gets none if its cloud lets no address move.
+ * Adds a VIP if the design has two or more load balancers and no endpoint, unless its cloud or
+ * `checks.noSharedVip` rules out a VIP.
  */
 export function bringVip(draft: DesignDraft): void {
   const { loadBalancers, topology } = draft.index;

@@ -2,9 +2,9 @@ import type { TopologyIndex } from '../../graph/topology-index.ts';
 import { componentKinds, type Component } from '../../model/topology.ts';
 
 /**
- * Returns the other components of its host that come and go with a component. A master and its
- * stacked etcd member belong together. So does a layer that runs on all masters and nowhere else,
- * such as load balancers on the masters. But one more load balancer never brings a master.
+ * Returns the components on the same host that are added and removed together with `component`: a
+ * master, its stacked etcd member, and any kind that runs on all masters and nowhere else. Empty
+ * unless `component` is a master or stacked member, so a new load balancer never adds a master.
  */
 export function companionsOf(index: TopologyIndex, component: Component): readonly Component[] {
   const isStacked = ({ id }: Component): boolean =>

@@ -8,7 +8,7 @@ import { oneLess, oneMore } from './count-layer.ts';
 
 const design = topology().zones(3).loadBalancers(2).controlPlanes(3).externalEtcd(3).build();
 
-function change(
+function changeLayer(
   of: Topology,
   kind: ComponentKind,
   how: (index: ReturnType<typeof indexTopology>, ids: readonly string[]) => Command | undefined,
@@ -21,26 +21,28 @@ function change(
   return result.topology;
 }
 
-const count = (of: Topology | undefined, kind: ComponentKind): number | undefined =>
+const countOfKind = (of: Topology | undefined, kind: ComponentKind): number | undefined =>
   of?.components.filter((each) => each.kind === kind).length;
 
 it('adds a host where there are the fewest, and etcd members in steps of two', () => {
-  const balanced = change(design, 'load-balancer', oneMore);
-  expect(count(balanced, 'load-balancer')).toBe(3);
+  const balanced = changeLayer(design, 'load-balancer', oneMore);
+  expect(countOfKind(balanced, 'load-balancer')).toBe(3);
   expect(balanced?.hosts.at(-1)?.failureDomain).toBe('zone-c');
-  expect(count(change(design, 'etcd', oneMore), 'etcd')).toBe(5);
-  expect(count(change(design, 'control-plane', oneMore), 'control-plane')).toBe(4);
+  expect(countOfKind(changeLayer(design, 'etcd', oneMore), 'etcd')).toBe(5);
+  expect(countOfKind(changeLayer(design, 'control-plane', oneMore), 'control-plane')).toBe(4);
 });
 
 it('takes hosts away again, but never the last one', () => {
-  expect(count(change(change(design, 'etcd', oneMore)!, 'etcd', oneLess), 'etcd')).toBe(3);
-  const one = change(design, 'load-balancer', oneLess);
+  expect(
+    countOfKind(changeLayer(changeLayer(design, 'etcd', oneMore)!, 'etcd', oneLess), 'etcd'),
+  ).toBe(3);
+  const one = changeLayer(design, 'load-balancer', oneLess);
   expect(one?.hosts).toHaveLength(design.hosts.length - 1);
-  expect(change(one!, 'load-balancer', oneLess)).toBeUndefined();
+  expect(changeLayer(one!, 'load-balancer', oneLess)).toBeUndefined();
 });
 
 it('keeps the number of voters odd when masters have etcd members', () => {
   const stacked = topology().zones(3).stacked(3).build();
-  expect(count(change(stacked, 'control-plane', oneMore), 'etcd')).toBe(5);
-  expect(count(change(stacked, 'control-plane', oneLess), 'etcd')).toBe(1);
+  expect(countOfKind(changeLayer(stacked, 'control-plane', oneMore), 'etcd')).toBe(5);
+  expect(countOfKind(changeLayer(stacked, 'control-plane', oneLess), 'etcd')).toBe(1);
 });
