@@ -7,8 +7,10 @@ import { renderMessage } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { buildBundle } from './bundle.ts';
 
-/** The design with all facts that files can need. Everything else is unchanged. */
-function completed(document: Topology): Topology {
+/**
+ * Returns a copy of the design with every value filled in that a file can need, such as addresses.
+ */
+function withAllValues(document: Topology): Topology {
   const full = structuredClone(document);
   full.hosts.forEach((host, at) => {
     const first = host.addresses.find((address) => address !== '');
@@ -53,7 +55,7 @@ describe('files that cannot be written for lack of data', () => {
         const { files, absent } = buildBundle(document, { language: 'en' });
         const there = new Set(files.map(({ path }) => path));
         const listed = new Set(absent.map(({ path }) => path));
-        const lacking = hostPaths(completed(document)).filter((path) => !there.has(path));
+        const lacking = hostPaths(withAllValues(document)).filter((path) => !there.has(path));
         seen += lacking.length;
         expect(lacking.filter((path) => !listed.has(path))).toEqual([]);
         const readme = files.find(({ path }) => path === 'README.md')?.content ?? '';
@@ -90,7 +92,7 @@ describe('files that cannot be written for lack of data', () => {
       ]);
     }
     expect(reason('pki/gen-certs.sh')).toHaveLength(2);
-    // One reason, however many files it is about.
+    // A note appears once, even if it applies to several files.
     const whole = notes.filter(({ message }) =>
       message.text.en.includes('every member needs the address of all others'),
     );

@@ -6,12 +6,12 @@ import { buildBundle } from './bundle.ts';
 
 const design = bankDesign();
 const { files, notes } = buildBundle(design, { language: 'en' });
-/** All files but the design itself, whose fields can have any name. */
+/** Skips `topology.json`, because its field names could match the patterns of these tests. */
 const written = files.filter(({ path }) => path !== 'topology.json');
 const ofDesign = written.filter(({ path }) => !/^runner\/|\/install-functions\.sh$/.test(path));
 
 /** Every match in all files, without repetitions. */
-function found(pattern: RegExp, among = written): string[] {
+function uniqueMatches(pattern: RegExp, among = written): string[] {
   return [...new Set(among.flatMap(({ content }) => content.match(pattern) ?? []))];
 }
 
@@ -20,24 +20,28 @@ it('needs nothing from its reader', () => {
 });
 
 it('has one registry, pod network and endpoint in all files', () => {
-  const registries = found(
+  const registries = uniqueMatches(
     /(?<=^ *(?:imageRepository: |registry=|image_repository: |kube_image_repo: )).*/gm,
   );
   expect(registries).toEqual(['registry.bank.example:5000/kubernetes']);
-  expect(found(/registry\.k8s\.io|docker\.io|ghcr\.io|quay\.io|pkgs\.k8s\.io/g)).toEqual([]);
-  expect(found(/(?:pod_cidr|podSubnet|kube_pods_subnet): .*/g).toSorted()).toEqual([
+  expect(uniqueMatches(/registry\.k8s\.io|docker\.io|ghcr\.io|quay\.io|pkgs\.k8s\.io/g)).toEqual(
+    [],
+  );
+  expect(uniqueMatches(/(?:pod_cidr|podSubnet|kube_pods_subnet): .*/g).toSorted()).toEqual([
     'kube_pods_subnet: 172.20.0.0/16',
     'podSubnet: 172.20.0.0/16',
     'pod_cidr: 172.20.0.0/16',
   ]);
-  expect(found(/(?:controlPlaneEndpoint|apiServerEndpoint): .*/g, ofDesign).toSorted()).toEqual([
+  expect(
+    uniqueMatches(/(?:controlPlaneEndpoint|apiServerEndpoint): .*/g, ofDesign).toSorted(),
+  ).toEqual([
     'apiServerEndpoint: k8s.bank.example:6443',
     'controlPlaneEndpoint: k8s.bank.example:6443',
   ]);
 });
 
 it('keeps all traffic inside the cluster away from the proxy', () => {
-  const lists = found(/(?<=\bno_proxy=).+/g);
+  const lists = uniqueMatches(/(?<=\bno_proxy=).+/g);
   expect(lists).toHaveLength(1);
   const exceptions = lists[0]?.split(',') ?? [];
   const networks = exceptions.filter((each) => each.includes('/'));
@@ -55,31 +59,35 @@ it('keeps all traffic inside the cluster away from the proxy', () => {
 });
 
 it('downloads through the proxy on every host', () => {
-  const lines = found(/^.*\.\/on .*(?:github\.com|apt-get).*$/gm);
+  const lines = uniqueMatches(/^.*\.\/on .*(?:github\.com|apt-get).*$/gm);
   expect(lines.length).toBeGreaterThan(2);
   for (const line of lines) expect(line).toContain('. /etc/http-proxy.env');
 });
 
 it('logs in to every host as the user with sudo, at the port, through the jump host', () => {
-  expect(found(/^(?:user|port|jump)=(?:ops|2222).*/gm)).toEqual([
+  expect(uniqueMatches(/^(?:user|port|jump)=(?:ops|2222).*/gm)).toEqual([
     'user=ops',
     'port=2222',
     'jump=ops@jump.bank.example',
   ]);
-  expect(found(/root@\S+/g)).toEqual([]);
+  expect(uniqueMatches(/root@\S+/g)).toEqual([]);
 });
 
 it('mentions nothing that the design does not have', () => {
-  // collect.sh must also find what runs although the design lacks it.
+  // Skips `collect.sh`, which also looks for programs that are not in the design.
   const designed = ofDesign.filter(({ path }) => path !== 'tools/collect.sh');
-  // cloud-init and its folder are also on virtual machines in a data centre.
+  // The pattern allows cloud-init and its folder, because on-premises virtual machines have them
+  // too.
   expect(
-    found(/.*\b(?:cloud(?!-init|\/templates)|terraform|keepalived|kube-vip|vips?)\b.*/gi, designed),
+    uniqueMatches(
+      /.*\b(?:cloud(?!-init|\/templates)|terraform|keepalived|kube-vip|vips?)\b.*/gi,
+      designed,
+    ),
   ).toEqual([]);
 });
 
 it('asks the masters for the name of the API, not the machine behind the jump host', () => {
-  const lines = found(/^.*\bgetent a?hosts .*$/gm, ofDesign);
+  const lines = uniqueMatches(/^.*\bgetent a?hosts .*$/gm, ofDesign);
   expect(lines).not.toEqual([]);
   for (const line of lines) expect(line).toContain('./on ');
 });

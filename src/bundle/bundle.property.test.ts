@@ -76,7 +76,7 @@ const bundles = fc
     bundle: buildBundle(document, { language }),
   }));
 
-/** The non-empty lines that are no comments of the format. */
+/** Returns the trimmed lines of `file`, without empty lines and comments. */
 function linesOf(file: BundleFile, comment = '#'): string[] {
   return file.content
     .split('\n')
@@ -112,7 +112,10 @@ const keepalivedWords = new RegExp(
   ].join('|')})$`,
 );
 
-/** Patterns for the lines of a file. User text must not be able to add other lines. */
+/**
+ * Whether `line` has a form that is known for this kind of file. Any other line was injected by
+ * user text.
+ */
 function isExpected(file: BundleFile, line: string): boolean {
   const word = line.split(/[ ;]/)[0] ?? '';
   if (file.syntax === 'haproxy') return haproxyWords.has(word);

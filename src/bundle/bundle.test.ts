@@ -117,7 +117,8 @@ describe('firewall', () => {
     const rules = file('hosts/master-1/etc/nftables.d/k8s-ha-master.nft');
     expect(rules).toContain('elements = { 10.0.0.11, 10.0.0.12, 10.0.0.13 }');
     expect(rules).not.toContain('6443');
-    // No subnet is drawn, so kubelets of nodes that are not drawn must not be cut off either.
+    // Port 10250 is not filtered: without a subnet, a rule would block nodes that are not in the
+    // design.
     expect(rules).not.toContain('10250');
   });
 });

@@ -17,7 +17,10 @@ import { stepParts } from './shell/step-blocks.ts';
  */
 const asking = 'on curl kubectl etcdctl crictl openssl getent ip arping nc systemctl'.split(' ');
 
-/** Programs that pass on the answer of another one, or whose own failure cannot be missed. */
+/**
+ * Programs whose failure is not tested, because they only pass on the output of another program, or
+ * fail visibly.
+ */
 const others =
   'cat cmp date stat grep cut paste sed tail timeout sleep hostname ls find bash kubeadm terraform install.sh verify.sh'.split(
     ' ',
@@ -61,8 +64,11 @@ for (const name of [...asking, ...others]) {
   chmodSync(path.join(folder, name), 0o755);
 }
 
-/** Whether a line ends with status 0, if programs answer, or if they find nothing. */
-function passes(line: string, failing: string): boolean {
+/**
+ * Whether `line` exits with 0 although the stub `failing` fails. Tries the other stubs with and
+ * without output.
+ */
+function exitsWithZero(line: string, failing: string): boolean {
   return ['answer', ''].some((answer) => {
     const { status } = spawnSync('/bin/sh', ['-c', line], {
       env: { PATH: folder, FAILS: failing, ANSWER: answer },
@@ -76,7 +82,7 @@ function passes(line: string, failing: string): boolean {
 function hiddenFailures(line: string): string[] {
   const isUsed = (name: string): boolean => new RegExp(`(?<![\\w-])${name} `).test(line);
   return [...asking, 'error'].filter(
-    (name) => isUsed(name === 'error' ? 'curl' : name) && passes(line, name),
+    (name) => isUsed(name === 'error' ? 'curl' : name) && exitsWithZero(line, name),
   );
 }
 
@@ -107,7 +113,7 @@ function checksIn(page: string): string[] {
 }
 
 /** Plans from each template to the next one, and with settings that no template changes. */
-function plans(): string[] {
+function samplePlans(): string[] {
   const designs = templates.map(({ build }) => build());
   const changed = (change: (design: Topology) => void): readonly [Topology, Topology][] =>
     templates.slice(0, 3).map(({ build }) => {
@@ -141,17 +147,18 @@ it('ends every check of runbooks and plans with an error if one of its programs 
     ),
   );
   const lines = new Map(
-    [...runbooks, ...plans()]
+    [...runbooks, ...samplePlans()]
       .flatMap(checksIn)
       .map((line) => [line.replaceAll(/ \S*\d\S*/g, ''), line]),
   );
   expect(lines.size).toBeGreaterThan(30);
   const all = [...lines.values()];
-  // These programs give no real answers. setup.property.test.ts proves that the installation passes.
+  // The checks of the installation need not pass here, because the stubs print no real output.
+  // setup.property.test.ts tests that they pass.
   const installing = new Set(
     runbooks.flatMap((page) => checksIn(page.split(/^## Step \d+: (?:Rehearse|Drill)/m)[0] ?? '')),
   );
-  expect(all.filter((line) => !installing.has(line) && !passes(line, 'none'))).toEqual([]);
+  expect(all.filter((line) => !installing.has(line) && !exitsWithZero(line, 'none'))).toEqual([]);
   expect(
     all.flatMap((line) => hiddenFailures(line).map((name) => `${name} can fail in: ${line}`)),
   ).toEqual([]);

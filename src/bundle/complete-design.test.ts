@@ -12,7 +12,7 @@ import { topology } from '../testing/topology-builder.ts';
 import { completeDesign } from './complete-design.ts';
 import { buildDesignBundle } from './design-bundle.ts';
 
-function exported(design: Topology) {
+function bundleOf(design: Topology) {
   const bundle = buildDesignBundle(design, 'en');
   return {
     ...bundle,
@@ -32,7 +32,7 @@ cp3,master,10.20.0.23
 
 it('points the nodes of a list of hosts to its VIP, and installs the newest version', async () => {
   const { topology: listed } = await importFiles({ 'hosts.csv': hosts });
-  const { file, chosen } = exported(changeDesign(listed, { vip: '10.20.0.10' }, voiceIn('en')));
+  const { file, chosen } = bundleOf(changeDesign(listed, { vip: '10.20.0.10' }, voiceIn('en')));
   expect(file('init.yaml')).toContain('controlPlaneEndpoint: 10.20.0.10:6443');
   expect(file('init.yaml')).toContain(`kubernetesVersion: v${newKubernetesVersion}`);
   expect(chosen).toEqual(
@@ -51,14 +51,14 @@ it('does not write the endpoint that an earlier import assumed', () => {
     .vip('10.0.0.100')
     .cluster({ endpoint: '10.0.0.14' })
     .with(({ checks }) => void (checks.unknown = [{ fact: 'endpoint' }]));
-  const { file, chosen } = exported(stored.build());
+  const { file, chosen } = bundleOf(stored.build());
   expect(file('init.yaml')).toContain('controlPlaneEndpoint: 10.0.0.100:6443');
   expect(chosen).toContain('API endpoint: 10.0.0.100');
 });
 
 it('gives load balancers the VIP that the verdict takes as likely, and says both verdicts', async () => {
   const { topology: listed } = await importFiles({ 'hosts.csv': hosts });
-  const { file, chosen } = exported(listed);
+  const { file, chosen } = bundleOf(listed);
   expect(file('keepalived.conf')).toContain('192.0.2.10');
   expect(chosen).toContain('The load balancers share a VIP.');
   expect(file('README.md')).toMatch(/^Survives any one host\.$/m);
@@ -83,7 +83,7 @@ it.each([
       .cluster({ endpoint: '', ...networks })
       .with((design) => design.hosts.forEach((host) => void (host.addresses = [])))
       .build();
-    const { absent, chosen, errors, file } = exported(sketch);
+    const { absent, chosen, errors, file } = bundleOf(sketch);
     expect([absent.filter(({ path }) => !path.includes('kubeasz')), errors]).toEqual([[], []]);
     expect(chosen.filter((each) => each.includes(prefix))).toHaveLength(7);
     expect(file('README.md')).toContain('## This bundle is a draft');
@@ -99,7 +99,7 @@ it('is no draft once everything is stated', () => {
     .cluster({ endpoint: '' })
     .with(({ etcdClusters }) => Object.assign(etcdClusters[0]!, { backupTarget: 's3://backup' }))
     .build();
-  const { chosen, file } = exported(design);
+  const { chosen, file } = bundleOf(design);
   expect(chosen).toEqual([]);
   expect(file('README.md')).not.toContain('draft');
 });
@@ -109,7 +109,7 @@ it('uses the real name of the company’s load balancer instead of an example', 
     .stacked(3)
     .externalLoadBalancer([], { address: 'k8s-api.bank.example' })
     .build();
-  const { files } = exported(design);
+  const { files } = bundleOf(design);
   const withExample = files.filter(
     ({ path, content }) => path !== 'topology.json' && content.includes('api.example.internal'),
   );
@@ -119,7 +119,7 @@ it('uses the real name of the company’s load balancer instead of an example', 
 it('does not let a firewall allow the subnet of a template whose hosts have real addresses', () => {
   const design = templateById('stacked-3-zones')!.build();
   design.hosts.forEach((host, at) => void (host.addresses = [`172.16.0.${at + 11}`]));
-  expect(exported(design).file('k8s-ha-master.nft')).not.toContain('10.0.0.0/24');
+  expect(bundleOf(design).file('k8s-ha-master.nft')).not.toContain('10.0.0.0/24');
 });
 
 it('gives the stated address of the API to the load balancer that clients use', () => {

@@ -31,14 +31,19 @@ const texts = localizedTexts({
   'balancer-zones': '“{name}” runs in every zone.',
 });
 
-/** A design in which nothing is open that the config files need. */
+/** A design with a value for everything that the config files need. */
 export interface CompleteDesign {
   readonly index: TopologyIndex;
-  /** Each example, and each value and answer that Quorate chose. With any, the bundle is a draft. */
+  /**
+   * The example values and defaults that Quorate chose. If there are any, the bundle is a draft.
+   */
   readonly chosen: readonly Message[];
 }
 
-/** Questions that the files answer by having only what the design shows. */
+/**
+ * Unknown facts that an export resolves by taking the design as it is: for `masters`, that there
+ * are no further masters.
+ */
 const asDrawn = [
   'load-balancers',
   'masters',
@@ -51,8 +56,8 @@ const asDrawn = [
 ] as const satisfies FactId[];
 
 /**
- * Settles what is open before an export. Exporters, rules and verdict all get the result, so the
- * bundle contains nothing that they have not seen. It adds no host.
+ * Fills in the missing values and unknown facts before an export, without adding hosts. Exporters,
+ * rules and verdict all use the result, so the exported design is the one that was checked.
  */
 export function completeDesign(topology: Topology): CompleteDesign {
   const start = indexTopology(topology);
@@ -76,7 +81,7 @@ export function completeDesign(topology: Topology): CompleteDesign {
       ? start
       : indexTopology({ ...filled, checks: { ...filled.checks, unknown } });
   const valueOf = (value: OpenValue): string =>
-    value.example ?? usualValue(filled, value) ?? chosenFor(index, value);
+    value.example ?? usualValue(filled, value) ?? chosenAddress(index, value);
   const isListed = open.some(({ what }) => what === 'endpoint' || what === 'api-name');
   const endpoint: OpenValue[] =
     isEndpointOpen && !isListed ? [{ what: 'endpoint', example: undefined }] : [];
@@ -85,7 +90,7 @@ export function completeDesign(topology: Topology): CompleteDesign {
     chosen: [
       ...(sharesVip ? [message(texts.vip)] : []),
       ...proxies,
-      ...answersIn(drawn),
+      ...describeAssumptions(drawn),
       ...[...open, ...endpoint].map((value) =>
         message(texts.value, { name: openValueName(index, value), value: valueOf(value) }),
       ),
@@ -93,8 +98,8 @@ export function completeDesign(topology: Topology): CompleteDesign {
   };
 }
 
-function answersIn(index: TopologyIndex): Message[] {
-  // Without masters or etcd, the files have no answer to give.
+function describeAssumptions(index: TopologyIndex): Message[] {
+  // A design without masters or etcd installs no cluster, so there are no assumptions to report.
   if (isSketch(index)) return [];
   return listedUnknown(index.topology).flatMap(({ fact, element = '' }) => {
     const answer = asDrawn.find((each) => each === fact);
@@ -102,7 +107,7 @@ function answersIn(index: TopologyIndex): Message[] {
   });
 }
 
-function chosenFor(index: TopologyIndex, { what, element = '' }: OpenValue): string {
+function chosenAddress(index: TopologyIndex, { what, element = '' }: OpenValue): string {
   if (what !== 'address') return buildSite(index).endpoint.host ?? '';
   const endpoint = index.endpoints.get(element);
   return (endpoint && addressIn(endpoint)) ?? index.hosts.get(element)?.addresses[0] ?? '';
@@ -123,7 +128,8 @@ function withGapsFilled(index: TopologyIndex, open: readonly OpenValue[]): Topol
   const gaps = open.filter(({ what, example }) => what === 'address' && example === undefined);
   const needsName = open.some(({ what, example }) => what === 'api-name' && example === undefined);
   if (gaps.length === 0 && !needsName) return topology;
-  // Hosts with an IPv4 example could not hold an IPv6 VIP.
+  // Examples use the IP family of the first existing address, because IPv4 hosts could not hold an
+  // IPv6 VIP.
   const [real] = [
     ...topology.hosts.map(({ addresses }) => addresses[0]),
     ...virtualIps(index).map(({ address }) => address),
@@ -136,7 +142,7 @@ function withGapsFilled(index: TopologyIndex, open: readonly OpenValue[]): Topol
       ? exampleNetworks.IPv6
       : exampleNetworks[gaps.length + taken.size > mostInSmall ? 'large' : 'small'];
   let n = firstExample;
-  const next = (): string => {
+  const nextFreeAddress = (): string => {
     let address;
     do address = nthAddress(network, n++) ?? '';
     while (taken.has(address));
@@ -144,7 +150,10 @@ function withGapsFilled(index: TopologyIndex, open: readonly OpenValue[]): Topol
   };
   const [owner, api] = ownerOfApiAddress(index) ?? [];
   const given = new Map(
-    gaps.map(({ element }) => [element, element === owner && api !== undefined ? api : next()]),
+    gaps.map(({ element }) => [
+      element,
+      element === owner && api !== undefined ? api : nextFreeAddress(),
+    ]),
   );
   const examples = [...given.values()].filter((each) => each !== api);
   const filled: Topology = {
@@ -163,7 +172,10 @@ function withGapsFilled(index: TopologyIndex, open: readonly OpenValue[]): Topol
   return withExamples(filled, [...(topology.checks.examples ?? []), ...examples]);
 }
 
-/** If the settings have the address of the API, the verdict takes it to be that of this element. */
+/**
+ * Returns the API address from the cluster settings, and the id of the endpoint or host that the
+ * verdict assumes to have this address.
+ */
 function ownerOfApiAddress(
   index: TopologyIndex,
 ): readonly [id: string, address: string] | undefined {
@@ -172,7 +184,10 @@ function ownerOfApiAddress(
   return [index.components.get(target.id)?.host ?? target.id, address];
 }
 
-/** The subnet of a template remains when its hosts get real addresses. No firewall must allow it. */
+/**
+ * Removes blank and example subnets that contain no host, so that no firewall rule allows them. A
+ * template's subnet is left over when its hosts get real addresses.
+ */
 function withoutEmptyExampleSubnets(topology: Topology): Topology {
   const { network, hosts } = topology;
   const hostSubnets = network.hostSubnets.filter(

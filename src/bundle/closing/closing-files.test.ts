@@ -6,7 +6,10 @@ import { topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { closingFiles, dnsScript, labelScript } from './closing-files.ts';
 
-/** Prints the variables as the state of the cluster, and echoes changes. The lab runs the real kubectl. */
+/**
+ * A stub of kubectl. It answers queries from environment variables such as `NODES`, and prints the
+ * commands that would change the cluster.
+ */
 const kubectl = `kubectl() { case $* in
   *quorate/region}*) ;;
   *'get nodes'*) echo "\${NODES:?}" ;;

@@ -42,7 +42,10 @@ export interface ClosingScope {
   readonly dnsOptions?: readonly string[];
 }
 
-/** The end of every installation, and of every procedure that adds or moves nodes. */
+/**
+ * Returns the last steps after nodes were installed, added or moved: wait until they are Ready,
+ * label them and spread CoreDNS.
+ */
 export function closingSteps(
   access: ClusterAccess,
   {
@@ -84,7 +87,7 @@ export function spreadDns(access: ClusterAccess, options: readonly string[] = []
   return stepCommands(access.runScript(dnsScript, options));
 }
 
-/** Reaches a cluster of kubeadm through a master that runs. */
+/** Runs kubectl with kubeadm's admin kubeconfig on the running master `through`. */
 export function kubeadmAccess(through: SiteHost): ClusterAccess {
   return clusterAccess(adminKubeconfig, through);
 }

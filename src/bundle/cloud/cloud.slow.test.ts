@@ -8,7 +8,7 @@ import { buildBundle } from '../bundle.ts';
 
 const providers = ['aws', 'gcp', 'azure', 'alibaba', 'tencent'] as const;
 
-function design(
+function cloudDesign(
   provider: CloudLoadBalancer['provider'],
   patch: Partial<CloudLoadBalancer> = {},
   change: (builder: TopologyBuilder) => TopologyBuilder = (builder) => builder,
@@ -30,11 +30,11 @@ function notesOf(document: Topology): string[] {
     .map(({ message }) => renderMessage(message, 'en'));
 }
 
-const main = (document: Topology, provider: string): string =>
+const mainTf = (document: Topology, provider: string): string =>
   fileOf(document, `cloud/${provider}/main.tf`);
 
-/** The lines of the block that begins so, without indentation. */
-function block(text: string, head: string): string[] {
+/** Returns the body of the HCL block that starts with `head`, as trimmed lines. */
+function blockBody(text: string, head: string): string[] {
   const lines = text.split('\n');
   const from = lines.findIndex((line) => line.startsWith(head));
   const to = lines.indexOf('}', from);
@@ -45,7 +45,7 @@ const addresses = ['10.0.0.11', '10.0.0.12', '10.0.0.13'];
 
 describe.each(providers)('cloud/%s', (provider) => {
   it('has every master as a target, and no credentials', () => {
-    const text = main(design(provider), provider);
+    const text = mainTf(cloudDesign(provider), provider);
     const named = addresses.map((address, at) =>
       provider === 'gcp'
         ? `for key in ["master-${at + 1}"] : var.instances[key]`
@@ -53,12 +53,12 @@ describe.each(providers)('cloud/%s', (provider) => {
     );
     for (const each of named) expect(text).toContain(each);
     expect(text).not.toMatch(/access_key|secret|password|token/i);
-    expect(notesOf(design(provider))).toEqual([]);
+    expect(notesOf(cloudDesign(provider))).toEqual([]);
   });
 
   it('asks for instance ids if the design uses them as targets', () => {
-    const document = design(provider, { targetType: 'instance' });
-    const text = main(document, provider);
+    const document = cloudDesign(provider, { targetType: 'instance' });
+    const text = mainTf(document, provider);
     expect(text).toMatch(
       /= object\(\{ master-1 = string, master-2 = string, master-3 = string \}\)/,
     );
@@ -67,26 +67,26 @@ describe.each(providers)('cloud/%s', (provider) => {
 
   it('tells how to use it in both languages', () => {
     const path = `cloud/${provider}/README.md`;
-    const english = fileOf(design(provider), path);
+    const english = fileOf(cloudDesign(provider), path);
     expect(english).toContain('## Run\n');
     expect(english).toContain('## Verify\n');
     expect(english).toContain('## Roll back\n');
     expect(english).toContain('terraform destroy');
     expect(english).toContain('`api.example.internal`');
-    expect(fileOf(design(provider), path, 'zh')).toContain('## master 访问自己\n');
+    expect(fileOf(cloudDesign(provider), path, 'zh')).toContain('## master 访问自己\n');
   });
 
   it('appears in README and RUNBOOK before the first master', () => {
-    const runbook = fileOf(design(provider), 'RUNBOOK.md');
+    const runbook = fileOf(cloudDesign(provider), 'RUNBOOK.md');
     expect(runbook.indexOf(`terraform -chdir=cloud/${provider} apply`)).toBeGreaterThan(0);
     expect(runbook.indexOf(`terraform -chdir=cloud/${provider} apply`)).toBeLessThan(
       runbook.indexOf('kubeadm init'),
     );
-    expect(fileOf(design(provider), 'README.md')).toContain('| `cloud/` |');
+    expect(fileOf(cloudDesign(provider), 'README.md')).toContain('| `cloud/` |');
   });
 
   it('keeps the port that clients use', () => {
-    expect(main(design(provider, { port: 443 }), provider)).toMatch(
+    expect(mainTf(cloudDesign(provider, { port: 443 }), provider)).toMatch(
       /(?:port\s+= |ports\s+= \["|port\s+= ")443/,
     );
   });
@@ -155,7 +155,7 @@ describe('health check', () => {
     ['gcp', 'https_health_check {', ['port = 6443', 'request_path = "/readyz"']],
     ['azure', 'resource "azurerm_lb_probe"', ['protocol = "Https"', 'request_path = "/readyz"']],
   ])('of %s requests /readyz', (provider, _head, lines) => {
-    const text = main(design(provider as (typeof providers)[number]), provider).replace(
+    const text = mainTf(cloudDesign(provider as (typeof providers)[number]), provider).replace(
       /[ \t]+=/g,
       ' =',
     );
@@ -163,27 +163,29 @@ describe('health check', () => {
   });
 
   it.each(['alibaba', 'tencent'] as const)('of %s uses TCP, and the README says so', (provider) => {
-    expect(main(design(provider), provider)).toMatch(/health_check_type +(= )"TCP"/);
-    expect(fileOf(design(provider), `cloud/${provider}/README.md`)).toContain('It uses TCP checks');
+    expect(mainTf(cloudDesign(provider), provider)).toMatch(/health_check_type +(= )"TCP"/);
+    expect(fileOf(cloudDesign(provider), `cloud/${provider}/README.md`)).toContain(
+      'It uses TCP checks',
+    );
   });
 });
 
 describe('AWS', () => {
   it('has a subnet in each zone of the endpoint', () => {
-    const all = block(main(design('aws'), 'aws'), 'resource "aws_lb" "api"');
+    const all = blockBody(mainTf(cloudDesign('aws'), 'aws'), 'resource "aws_lb" "api"');
     expect(all).toContain(
       'subnets = [var.subnet_ids.zone-a, var.subnet_ids.zone-b, var.subnet_ids.zone-c]',
     );
     expect(all).toContain('enable_cross_zone_load_balancing = true');
-    const two = design('aws', { zones: ['zone-a', 'zone-c'], crossZone: false });
-    const some = block(main(two, 'aws'), 'resource "aws_lb" "api"');
+    const two = cloudDesign('aws', { zones: ['zone-a', 'zone-c'], crossZone: false });
+    const some = blockBody(mainTf(two, 'aws'), 'resource "aws_lb" "api"');
     expect(some).toContain('subnets = [var.subnet_ids.zone-a, var.subnet_ids.zone-c]');
     expect(some).toContain('enable_cross_zone_load_balancing = false');
   });
 
   it('preserves no client addresses, whatever the targets are', () => {
     const group = (patch: Partial<CloudLoadBalancer>): string[] =>
-      block(main(design('aws', patch), 'aws'), 'resource "aws_lb_target_group" "api"');
+      blockBody(mainTf(cloudDesign('aws', patch), 'aws'), 'resource "aws_lb_target_group" "api"');
     expect(group({})).toEqual(
       expect.arrayContaining(['target_type = "ip"', 'preserve_client_ip = false']),
     );
@@ -194,12 +196,12 @@ describe('AWS', () => {
 
   it('uses one subnet if there are no zones', () => {
     const document = topology().stacked(3).cloudLoadBalancer('aws').build();
-    expect(main(document, 'aws')).toContain('[var.subnet_ids.main]');
+    expect(mainTf(document, 'aws')).toContain('[var.subnet_ids.main]');
   });
 
   it("opens the API to the design's networks, and asks if it faces the internet", () => {
     const clients = (patch: Partial<CloudLoadBalancer>): string[] =>
-      block(main(design('aws', patch), 'aws'), 'variable "client_cidrs"');
+      blockBody(mainTf(cloudDesign('aws', patch), 'aws'), 'variable "client_cidrs"');
     expect(clients({})).toContain('default = ["10.0.0.0/24"]');
     expect(clients({ scheme: 'internet-facing' }).join()).not.toContain('default');
   });
@@ -207,27 +209,30 @@ describe('AWS', () => {
 
 describe('Google Cloud', () => {
   it('adds masters only after they joined', () => {
-    const text = main(design('gcp'), 'gcp');
-    expect(block(text, 'variable "joined"')).toContain('default = ["master-1"]');
-    expect(fileOf(design('gcp'), 'RUNBOOK.md')).toContain('`joined`');
-    // The guest agent routes addresses of both schemes to the target itself.
-    const external = design('gcp', { scheme: 'internet-facing' });
-    expect(block(main(external, 'gcp'), 'variable "joined"')).toContain('default = ["master-1"]');
+    const text = mainTf(cloudDesign('gcp'), 'gcp');
+    expect(blockBody(text, 'variable "joined"')).toContain('default = ["master-1"]');
+    expect(fileOf(cloudDesign('gcp'), 'RUNBOOK.md')).toContain('`joined`');
+    // An internet-facing load balancer needs `joined` too, because Google's guest agent also routes
+    // its address to the target itself.
+    const external = cloudDesign('gcp', { scheme: 'internet-facing' });
+    expect(blockBody(mainTf(external, 'gcp'), 'variable "joined"')).toContain(
+      'default = ["master-1"]',
+    );
     expect(fileOf(external, 'RUNBOOK.md')).toContain('`joined`');
   });
 
   it('has one group a zone', () => {
-    const text = main(design('gcp'), 'gcp');
+    const text = mainTf(cloudDesign('gcp'), 'gcp');
     expect(text.match(/^resource "google_compute_instance_group" "zone-[abc]"/gm)).toHaveLength(3);
     expect(text.match(/^ {2}backend \{/gm)).toHaveLength(3);
     expect(text).toContain('["35.191.0.0/16", "130.211.0.0/22"]');
-    expect(main(design('gcp', { scheme: 'internet-facing' }), 'gcp')).toContain(
+    expect(mainTf(cloudDesign('gcp', { scheme: 'internet-facing' }), 'gcp')).toContain(
       '["35.191.0.0/16", "209.85.152.0/22", "209.85.204.0/22"]',
     );
   });
 
   it('notes what is not supported', () => {
-    expect(notesOf(design('gcp', { port: 443, crossZone: false, targetType: 'ip' }))).toEqual([
+    expect(notesOf(cloudDesign('gcp', { port: 443, crossZone: false, targetType: 'ip' }))).toEqual([
       ...['master-1', 'master-2', 'master-3'].map((name) =>
         expect.stringContaining(`“${name}” listens on 6443`),
       ),
@@ -240,11 +245,11 @@ describe('Google Cloud', () => {
 describe('Azure', () => {
   it('uses the address of the design, in all zones unless the design names one', () => {
     const lb = (patch: Partial<CloudLoadBalancer>): string[] =>
-      block(main(design('azure', patch), 'azure'), 'resource "azurerm_lb" "api"');
+      blockBody(mainTf(cloudDesign('azure', patch), 'azure'), 'resource "azurerm_lb" "api"');
     expect(lb({ address: '10.0.0.9' })).toContain('private_ip_address = "10.0.0.9"');
     expect(lb({})).toContain('private_ip_address_allocation = "Dynamic"');
     const zones = (patch: Partial<CloudLoadBalancer>): string[] =>
-      block(main(design('azure', patch), 'azure'), 'variable "zones"');
+      blockBody(mainTf(cloudDesign('azure', patch), 'azure'), 'variable "zones"');
     expect(zones({})).toContain('default = ["1", "2", "3"]');
     expect(zones({ zones: ['zone-a'] }).join()).not.toContain('default');
   });
@@ -260,26 +265,26 @@ describe('a master that connects to itself', () => {
     ['gcp', {}, '`joined` contains only the first master'],
     ['alibaba', {}, 'Test this on a master'],
   ] as const)('of %s with %j is explained in the README', (provider, patch, words) => {
-    expect(fileOf(design(provider, patch), `cloud/${provider}/README.md`)).toContain(words);
+    expect(fileOf(cloudDesign(provider, patch), `cloud/${provider}/README.md`)).toContain(words);
   });
 });
 
 it('says that an internal load balancer of Azure gives masters no way out', () => {
   const readme = (scheme: 'internal' | 'internet-facing') =>
-    fileOf(design('azure', { scheme }), 'cloud/azure/README.md');
+    fileOf(cloudDesign('azure', { scheme }), 'cloud/azure/README.md');
   expect(readme('internal')).toContain('Give the subnet of the masters a NAT gateway');
   expect(readme('internet-facing')).not.toContain('NAT gateway');
 });
 
 describe('Alibaba Cloud', () => {
   it('does not preserve client addresses, and needs two zones', () => {
-    const text = main(design('alibaba'), 'alibaba');
+    const text = mainTf(cloudDesign('alibaba'), 'alibaba');
     expect(text).toContain('preserve_client_ip_enabled = false');
-    // It connects from its vSwitches. 100.64.0.0/10 belongs to the classic load balancer.
-    expect(block(text, 'resource "alicloud_security_group_rule" "targets"')).toContain(
+    // The NLB connects from its vSwitches. Only the classic load balancer uses 100.64.0.0/10.
+    expect(blockBody(text, 'resource "alicloud_security_group_rule" "targets"')).toContain(
       'for_each = var.vswitch_cidrs',
     );
-    expect(notesOf(design('alibaba', { zones: ['zone-a'] }))).toEqual([
+    expect(notesOf(cloudDesign('alibaba', { zones: ['zone-a'] }))).toEqual([
       expect.stringContaining('at least two zones'),
     ]);
   });
@@ -287,19 +292,19 @@ describe('Alibaba Cloud', () => {
 
 describe('cloud load balancers', () => {
   it('of an unknown provider cause a note', () => {
-    const document = design('other');
+    const document = cloudDesign('other');
     expect(notesOf(document)).toEqual([expect.stringContaining('does not name its provider')]);
     expect(fileOf(document, 'README.md')).not.toContain('`cloud/`');
   });
 
   it('skip masters without an IPv4 address, and report it', () => {
-    const document = design('aws', {}, (builder) =>
+    const document = cloudDesign('aws', {}, (builder) =>
       builder.with(({ hosts }) => {
         Object.assign(hosts[0] ?? {}, { addresses: [] });
         Object.assign(hosts[1] ?? {}, { addresses: ['fd00::1'] });
       }),
     );
-    expect(main(document, 'aws')).toContain('10.0.0.13');
+    expect(mainTf(document, 'aws')).toContain('10.0.0.13');
     expect(notesOf(document)).toEqual([
       expect.stringContaining('missing from cloud/aws/main.tf'),
       expect.stringContaining('support only IPv4'),
@@ -319,11 +324,11 @@ describe('cloud load balancers', () => {
           if (each.id === 'lb1') Object.assign(each, { port: 8443 });
       })
       .build();
-    expect(main(document, 'aws')).toContain('id   = "10.0.0.12"\n      port = 8443\n');
+    expect(mainTf(document, 'aws')).toContain('id   = "10.0.0.12"\n      port = 8443\n');
   });
 
   it('get one folder each if two have the same provider', () => {
-    const document = design('aws', {}, (builder) =>
+    const document = cloudDesign('aws', {}, (builder) =>
       builder.with(({ endpoints, links }) => {
         const [first] = endpoints;
         if (first !== undefined) endpoints.push({ ...first, id: 'cloud-2', name: 'second' });
@@ -334,7 +339,7 @@ describe('cloud load balancers', () => {
         );
       }),
     );
-    expect(main(document, 'aws-2')).toContain('name     ');
+    expect(mainTf(document, 'aws-2')).toContain('name     ');
     expect(fileOf(document, 'RUNBOOK.md')).toContain('terraform -chdir=cloud/aws-2 apply');
   });
 });

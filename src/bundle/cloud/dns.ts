@@ -23,13 +23,14 @@ export const dnsExporter: Exporter = {
     const timeToLive = timeToLiveOf(endpoint);
     const name = host === undefined ? undefined : dnsName(host);
     const about = { endpoint: endpoint.name };
-    const absent = (said: Message): ExportResult => ({
+    const withoutFile = (said: Message): ExportResult => ({
       files: [],
       notes: [{ ...said, path: zoneFile, absent: true }],
     });
-    if (name === undefined) return absent(message(texts.name, about));
-    if (addresses.length === 0) return absent(message(texts.addresses, about));
-    // Fixed records would have no health checks. The page for the network team orders the name.
+    if (name === undefined) return withoutFile(message(texts.name, about));
+    if (addresses.length === 0) return withoutFile(message(texts.addresses, about));
+    // Writes no zone file, because static records have no health checks. The page for the network
+    // team requests the DNS name instead.
     if (endpoint.healthChecks === true) return { files: [], notes: [] };
     const content = fileText([
       ...commentBlock(

@@ -20,7 +20,10 @@ const texts = localizedTexts({
   own: 'Install your network plugin now, with the pod network {pods}. No node is Ready without a plugin.',
 });
 
-/** How long the spread of CoreDNS lasts. `docs/development/installers.md` has the sources. */
+/**
+ * For each installer, whether the CoreDNS pods stay spread after a restart or an upgrade.
+ * `docs/development/installers.md` has the sources.
+ */
 export const dnsFacts = localizedTexts({
   k3s: 'k3s starts with one CoreDNS pod, and `tools/spread-dns.sh` adds a second. The manifest of k3s spreads the pods and sets no number, so both stay after a restart or an upgrade.',
   rke2: 'RKE2 keeps the CoreDNS pods on different hosts, also after an upgrade. Different zones are only preferred, so run `tools/spread-dns.sh` as above after an upgrade or an outage.',
@@ -31,15 +34,15 @@ export const dnsFacts = localizedTexts({
 
 /** Where the operator runs kubectl and Helm. */
 export interface AdminShell {
-  /** The assignments that both programs need there, such as `KUBECONFIG=…`. */
+  /** The environment assignments for kubectl and Helm, such as `KUBECONFIG=…`. */
   readonly variables: string;
-  /** Absent for the operator's computer. */
+  /** The host on which they run. Undefined for the operator's computer. */
   readonly through?: AddressedHost;
-  /** The commands that give the HTTP proxy to a download on that host. */
+  /** Commands that set the HTTP proxy variables on `through` before a download. */
   readonly loadProxy?: readonly string[];
 }
 
-/** With `env`, because `retry` cannot run an assignment. */
+/** Starts with `env`, because the shell function `retry` cannot run `NAME=value command`. */
 const onOwnComputer: AdminShell = { variables: 'env KUBECONFIG=private/kubeconfig' };
 
 /** Returns `closingSteps` for the README of an installer. */
@@ -50,7 +53,8 @@ export function closingReadmeSteps(
 ): ReadmeStep[] {
   const { run, check } = closingSteps(clusterAccess(shell.variables, shell.through), {
     podNetwork: podNetworkItems(id, nodes, shell),
-    // The others apply their own rules again. With those of RKE2 and k0s, the patch could also block a rollout.
+    // Only on Talos does the script patch the scheduling rules of CoreDNS. The other installers
+    // restore their own rules, and on RKE2 and k0s the patch could block a rollout.
     dnsOptions: id === 'talos' ? [] : ['--keep-rules'],
   });
   return [

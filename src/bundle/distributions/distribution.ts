@@ -19,7 +19,7 @@ export interface DistributionGuide {
   /** How the first master is replaced while the others have the quorum. */
   readonly replacement: ReadmeStep;
   readonly facts: readonly Inline[];
-  /** How the cluster works again after etcd has lost its quorum. */
+  /** Steps that recover the cluster after etcd has lost its quorum. */
   readonly quorumSteps?: readonly ReadmeStep[] | undefined;
 }
 
@@ -30,5 +30,8 @@ export interface Distribution {
   readonly guide: (nodes: ClusterNodes) => DistributionGuide;
 }
 
-/** Makes the folder for secrets, which git ignores, because bundles are often in a repository. */
+/**
+ * Creates the folder `private` for secrets and makes git ignore it, because bundles are often kept
+ * in a repository.
+ */
 export const makeSecretsFolder = "mkdir -p -m 700 private && echo '*' >private/.gitignore";

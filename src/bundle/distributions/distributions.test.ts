@@ -8,7 +8,7 @@ import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { readinessOf } from '../readiness.ts';
 
-function exported(shape: DistributionShape, cluster: Partial<Cluster> = {}) {
+function bundleOf(shape: DistributionShape, cluster: Partial<Cluster> = {}) {
   const design = distributionDesign(shape);
   const { files } = buildDesignBundle(
     { ...design, cluster: { ...design.cluster, ...cluster } },
@@ -26,23 +26,23 @@ it.each([
   [{ installer: 'k3s', front: 'proxy' }, '12:6443 11:6443 11:6443 11:6443'],
 ] as const)('lets the nodes of %o join where a server responds', (shape, servers) => {
   expect(
-    exported(shape)('config.yaml')
+    bundleOf(shape)('config.yaml')
       .match(/(?<=^server: https:\/\/10\.0\.0\.).*/gm)
       ?.join(' '),
   ).toBe(servers);
 });
 
 it('keeps the files of a node out of the script of its load balancer', () => {
-  const file = exported({ installer: 'k3s', front: 'on masters' });
+  const file = bundleOf({ installer: 'k3s', front: 'on masters' });
   expect(file('install.sh')).toContain('haproxy');
   expect(file('install.sh')).not.toContain('rancher');
   expect(file('setup.sh')).toBe('');
 });
 
 it('lets the masters run pods only if there is no worker', () => {
-  expect(exported({ installer: 'k3s', workers: 0 })('config.yaml')).not.toContain('node-taint');
-  expect(exported({ installer: 'k3s' })('config.yaml')).toContain('node-taint');
-  expect(exported({ installer: 'k0s', workers: 0 })('k0sctl.yaml')).toContain('noTaints: true');
+  expect(bundleOf({ installer: 'k3s', workers: 0 })('config.yaml')).not.toContain('node-taint');
+  expect(bundleOf({ installer: 'k3s' })('config.yaml')).toContain('node-taint');
+  expect(bundleOf({ installer: 'k0s', workers: 0 })('k0sctl.yaml')).toContain('noTaints: true');
 });
 
 it.each([
@@ -51,17 +51,17 @@ it.each([
   ['on masters', 'nodeLocalLoadBalancing'],
 ] as const)('gives k0s with the front “%s” only %s', (front, key) => {
   expect(
-    exported({ installer: 'k0s', front })('k0sctl.yaml').match(/externalAddress|nodeLocal\w+/g),
+    bundleOf({ installer: 'k0s', front })('k0sctl.yaml').match(/externalAddress|nodeLocal\w+/g),
   ).toEqual([key]);
 });
 
 it('keeps k0sctl from reading a flag as a variable', () => {
   const apiServerOptions = [{ name: 'oidc-client-id', value: 'a$HOME' }];
-  expect(exported({ installer: 'k0s' }, { apiServerOptions })('k0sctl.yaml')).toContain('a$$HOME');
+  expect(bundleOf({ installer: 'k0s' }, { apiServerOptions })('k0sctl.yaml')).toContain('a$$HOME');
 });
 
 it('names what the files ignore, an unknown release, and the DNS record', () => {
-  const readme = exported(
+  const readme = bundleOf(
     { installer: 'k0s', setting: 'company' },
     { companyCa: true, kubernetesVersion: '1.36.0' },
   )('README.md');
@@ -77,21 +77,21 @@ it('is not ready with an etcd that no file installs', () => {
 });
 
 it('has the connections of each installer in the firewall table', () => {
-  const k0s = exported({ installer: 'k0s' })('firewall.csv');
+  const k0s = bundleOf({ installer: 'k0s' })('firewall.csv');
   expect(k0s).toContain('224.0.0.18');
   expect(k0s).not.toContain(',2379,');
-  const talos = exported({ installer: 'talos', front: 'pair' })('firewall.csv');
+  const talos = bundleOf({ installer: 'talos', front: 'pair' })('firewall.csv');
   expect(talos).toMatch(/^Clients outside.*10\.0\.0\.14,50000,/m);
   expect(talos).toMatch(/10\.0\.0\.14,[^,]+,10\.0\.0\.11,6443,/);
-  const k3s = exported({ installer: 'k3s' })('firewall.csv');
+  const k3s = bundleOf({ installer: 'k3s' })('firewall.csv');
   expect(k3s).toMatch(/10\.0\.0\.14,[^,]+,10\.0\.0\.11,10250,TCP,metrics/);
   expect(k3s).not.toContain('logs and exec');
 });
 
 it.each(['talos', 'k0s'] as const)('does not call the VIP of %s kube-vip', (installer) => {
-  const file = exported({ installer });
+  const file = bundleOf({ installer });
   const lines = ['.md', '.mmd', 'inventory.txt'].flatMap((end) => file(end).split('\n'));
-  // Ids of rules and of shapes stay.
+  // “kube-vip” may still appear in the ids of rules and shapes.
   expect(lines.filter((line) => !line.includes('%%') && /(?<![/:])kube-vip/.test(line))).toEqual(
     [],
   );
@@ -99,13 +99,13 @@ it.each(['talos', 'k0s'] as const)('does not call the VIP of %s kube-vip', (inst
 
 it('keeps Talos from adding /v2 to a mirror that has it', () => {
   const registryMirrors = ['docker.io=https://m.corp/v2/hub', 'quay.io=https://q.corp'];
-  const patch = exported({ installer: 'talos' }, { registryMirrors })('all.yaml');
+  const patch = bundleOf({ installer: 'talos' }, { registryMirrors })('all.yaml');
   expect(patch).toContain('/v2/hub\n    overridePath: true');
   expect(patch.match(/overridePath/g)).toHaveLength(1);
 });
 
 it('tells k0s its family, which a DNS name does not show', () => {
-  const file = exported(
+  const file = bundleOf(
     { installer: 'k0s', front: 'pair', setting: 'company' },
     { podSubnets: ['fd10::/56'], serviceSubnets: ['fd20::/112'] },
   );
@@ -115,14 +115,14 @@ it('tells k0s its family, which a DNS name does not show', () => {
 it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
   'has a step for the backup target of %s',
   (installer) => {
-    const readme = exported({ installer })('README.md');
+    const readme = bundleOf({ installer })('README.md');
     expect(readme).toMatch(/^\d+\. Set up a job .*`backup\.example\.internal`/m);
     expect(readme).not.toMatch(/ignore these.*Backup target/);
   },
 );
 
 it('does not claim to have the settings of an installer without its files', () => {
-  expect(exported({ installer: 'k0s', hasEtcdHosts: true })('README.md')).not.toContain(
+  expect(bundleOf({ installer: 'k0s', hasEtcdHosts: true })('README.md')).not.toContain(
     'have its settings',
   );
 });
@@ -142,7 +142,7 @@ describe.each([
     ['calico', 'udp/4789 tcp/5473', true],
     ['network.yaml', '', true],
   ])('is the same in files, text and firewall table for “%s”', (podNetwork, ports, isOff) => {
-    const file = exported({ installer }, { podNetwork });
+    const file = bundleOf({ installer }, { podNetwork });
     const readme = file('README.md');
     const rows = Array.from(
       readme.matchAll(/\| (\d*) \| (\S+) \| the network plugin/g),
@@ -157,7 +157,7 @@ describe.each([
   it.each(['cilium', 'calico'])(
     'is installed with Helm before the other closing steps: %s',
     (podNetwork) => {
-      const file = exported({ installer }, { podNetwork });
+      const file = bundleOf({ installer }, { podNetwork });
       const inputs = file('README.md').match(/(?<= <)(?:pod-network|tools)\/\S+/g) ?? [];
       const paths = [
         `pod-network/${podNetwork}-values.yaml`,
@@ -173,7 +173,7 @@ describe.each([
 
   it('stays on without IPv4', () => {
     const networks = { podSubnets: ['fd10::/56'], serviceSubnets: ['fd20::/112'] };
-    expect(exported({ installer }, networks)('README.md')).toMatch(/installs \S+, which needs/);
+    expect(bundleOf({ installer }, networks)('README.md')).toMatch(/installs \S+, which needs/);
   });
 
   it('is unknown in a running cluster', () => {
@@ -184,12 +184,12 @@ describe.each([
 });
 
 it('opens the pod network for servers that run only etcd', () => {
-  const table = exported({ installer: 'k3s', hasEtcdHosts: true })('firewall.csv');
+  const table = bundleOf({ installer: 'k3s', hasEtcdHosts: true })('firewall.csv');
   expect(table.match(/,8472,UDP/g)).toHaveLength(7 * 6);
 });
 
 it('lets the workers of k0s reach each other’s kubelets', () => {
-  expect(exported({ installer: 'k0s', workers: 2 })('firewall.csv')).toMatch(
+  expect(bundleOf({ installer: 'k0s', workers: 2 })('firewall.csv')).toMatch(
     /10\.0\.0\.14,[^,]+,10\.0\.0\.15,10250,/,
   );
 });
@@ -200,13 +200,13 @@ it.each([
   ['azure', 'calico', false],
   ['on-premises', '', false],
 ] as const)('warns of kube-router in %s with “%s”: %s', (environment, podNetwork, warns) => {
-  const readme = exported({ installer: 'k0s' }, { environment, podNetwork })('README.md');
+  const readme = bundleOf({ installer: 'k0s' }, { environment, podNetwork })('README.md');
   expect(readme.includes('Check the pod network before')).toBe(warns);
 });
 
 describe('a lost first master', () => {
   const advice = (shape: DistributionShape) =>
-    exported(shape)('README.md')
+    bundleOf(shape)('README.md')
       .split('\n## ')
       .find((section) => section.startsWith('If '));
 
@@ -229,7 +229,7 @@ it.each([
   ['rke2', /^\d+\. .*firewalld or `nm-cloud-setup`/m],
   ['talos', /^\d+\. .*`discovery\.talos\.dev`/m],
 ] as const)('has a step for the traffic of %s that the firewall table lacks', (installer, step) => {
-  expect(exported({ installer })('README.md')).toMatch(step);
+  expect(bundleOf({ installer })('README.md')).toMatch(step);
 });
 
 it.each([
@@ -247,7 +247,8 @@ it.each([
   expect(connectionCsv(indexTopology(design), 'en')).toMatch(/^etcd-3,.*kube-proxy to the API/m);
   const index = indexTopology(design);
   expect(runDiagnostics(index).map(({ rule }) => rule)).not.toContain('security/cert-short');
-  // An API server of RKE2 outlives its own member, and a TCP check keeps it in the pool.
+  // An API server of RKE2 keeps running when its local etcd member fails, and a TCP check keeps it
+  // in the pool.
   const { host, component } = computeVerdict(index).tolerates;
   expect([host?.tolerated, component?.tolerated]).toEqual([1, toleratedPrograms]);
 });
@@ -270,7 +271,7 @@ it.each([
 it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
   'names neither kubeadm nor setup.sh in the scripts for %s',
   (installer) => {
-    const file = exported({ installer, front: 'pair' });
+    const file = bundleOf({ installer, front: 'pair' });
     const scripts = file('install.sh') + file('verify.sh') + file('on').replace(file('.json'), '');
     expect(scripts.match(/.*(?:kubeadm|setup\.sh).*/g)).toBeNull();
   },

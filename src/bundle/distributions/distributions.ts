@@ -22,15 +22,15 @@ const texts = localizedTexts({
     'This design needs an etcd outside {installer}, for which Quorate writes no files. Use a stacked etcd on the masters, or set up etcd and the nodes yourself.',
 });
 
-const rancher = (id: RancherId): Distribution => ({
+const rancherDistribution = (id: RancherId): Distribution => ({
   fileOf: ({ folder }) => `${folder}${rancherFolder(id)}/config.yaml`,
   files: (nodes) => rancherFiles(id, nodes),
   guide: (nodes) => rancherGuide(id, nodes),
 });
 
 export const distributions: Readonly<Record<DistributionId, Distribution>> = {
-  k3s: rancher('k3s'),
-  rke2: rancher('rke2'),
+  k3s: rancherDistribution('k3s'),
+  rke2: rancherDistribution('rke2'),
   talos: { fileOf: talosHostPatch, files: talosFiles, guide: talosGuide },
   k0s: { fileOf: () => k0sctlPath, files: k0sFiles, guide: k0sGuide },
 };
