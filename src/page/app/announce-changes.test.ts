@@ -5,7 +5,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { onAnnounce } from '../ui/announce.ts';
 import { announceChanges } from './announce-changes.ts';
 
-function listen(language: 'en' | 'zh') {
+function recordAnnouncements(language: 'en' | 'zh') {
   const document = createDocumentStore('one', topology().zones(3).stacked(3).build());
   const session = createSessionStore();
   const heard: string[] = [];
@@ -15,7 +15,7 @@ function listen(language: 'en' | 'zh') {
 }
 
 it('announces edit, undo and redo once each, in the page language', () => {
-  const { document, heard } = listen('en');
+  const { document, heard } = recordAnnouncements('en');
   document.dispatch({ type: 'rename', id: 'm1', name: 'first' });
   document.undo();
   document.redo();
@@ -24,14 +24,14 @@ it('announces edit, undo and redo once each, in the page language', () => {
     expect.stringMatching(/^Undone: Rename/),
     expect.stringMatching(/^Redone: Rename/),
   ]);
-  const chinese = listen('zh');
+  const chinese = recordAnnouncements('zh');
   chinese.document.dispatch({ type: 'remove', ids: ['m1'] });
   chinese.document.undo();
   expect(chinese.heard.at(-1)).toMatch(/^已撤销：/);
 });
 
 it('does not repeat a continued edit, and ignores refused ones', () => {
-  const { document, heard } = listen('en');
+  const { document, heard } = recordAnnouncements('en');
   for (const name of ['a', 'ab', 'abc']) {
     document.dispatch({ type: 'rename', id: 'm1', name }, { mergeKey: 'name' });
   }
@@ -40,7 +40,7 @@ it('does not repeat a continued edit, and ignores refused ones', () => {
 });
 
 it('announces the number of selected elements, unless an edit selects them', async () => {
-  const { document, session, heard } = listen('en');
+  const { document, session, heard } = recordAnnouncements('en');
   session.select(['m1']);
   session.select(['m1', 'm2']);
   session.select([]);

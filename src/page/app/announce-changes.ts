@@ -27,7 +27,8 @@ export function announceChanges(
 ): () => void {
   const say = (text: Localized, data = {}): void =>
     announce(renderMessage(message(text, data), language()));
-  // Do not announce a selection that an edit made, because the edit itself is announced.
+  // The last revision whose edit has finished. While the document is ahead of it, a selection
+  // change comes from the edit, and only the edit is announced.
   let told = document.getState().revision;
   const stops = [
     document.subscribe((now, before) => {

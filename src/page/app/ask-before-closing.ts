@@ -14,8 +14,8 @@ export function askBeforeClosing(
     // Browsers from before 2024 need this, too.
     event.returnValue = true;
   };
-  // Only while there is something to lose: with this listener, some browsers load the page anew
-  // when the user comes back to it.
+  // Listen to `beforeunload` only while there are unsaved edits. With that listener, some browsers
+  // reload the page when the user navigates back to it.
   session.subscribe(({ saveState }, previous) => {
     if (saveState === previous.saveState) return;
     if (saveState === 'saved') removeEventListener('beforeunload', ask);

@@ -4,7 +4,7 @@ import type { Workspace } from '../platform/react/workspace.tsx';
 import { goesOnTyping, isTravel, typingPause } from '../store/calm-design.ts';
 import { hasSameAssessment } from '../store/has-same-assessment.ts';
 
-/** Milliseconds within which a key that is held down repeats. */
+/** Undo or redo steps less than this many milliseconds apart count as a held key. */
 const keyRepeat = 45;
 
 const texts = localizedTexts({
@@ -24,7 +24,8 @@ export function assessContinuously({ document, session }: Workspace): () => void
       ),
     onResult: (result) => {
       const { assessment: last, set } = session.getState();
-      // For another object, the canvas would look at all shapes and links again.
+      // Reuse the previous `stopped` object if it is equal. A new object would make the canvas
+      // recompute all shapes and links.
       const isSame = JSON.stringify(last?.stopped) === JSON.stringify(result.stopped);
       const assessment = last !== null && isSame ? { ...result, stopped: last.stopped } : result;
       set({ assessment, assessing: asking !== undefined, assessmentError: null });
@@ -41,7 +42,10 @@ export function assessContinuously({ document, session }: Workspace): () => void
     const { topology, revision } = document.getState();
     assessor.ask({ topology, revision, today: new Date().toISOString().slice(0, 10) });
   };
-  /** A note is a problem only if it contains a secret. The patterns are too large to load early. */
+  /**
+   * An edited note changes the assessment only if it contains a secret. `secrets.ts` is loaded on
+   * demand, because its patterns are large.
+   */
   const assessIfSecret = async (notes: unknown): Promise<void> => {
     const { findSecrets } = await import('../../design/model/secrets.ts');
     if (findSecrets(notes).length > 0) assess();
@@ -58,7 +62,8 @@ export function assessContinuously({ document, session }: Workspace): () => void
     session.getState().set({ assessing: true });
     const isHeld = isTravel(state, previous) && Date.now() - changedAt < keyRepeat;
     changedAt = Date.now();
-    // Asked at once, the worker computes while the page draws the edit.
+    // Delay the assessment while the user types or holds a key. Otherwise start it now, so that the
+    // worker computes while the page renders the edit.
     if (isHeld || goesOnTyping(state, previous)) asking ??= setTimeout(assess, typingPause);
     else assess();
   });

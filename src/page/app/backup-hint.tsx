@@ -10,9 +10,12 @@ import { useToasts } from '../ui/toast.tsx';
 import { texts } from './texts.ts';
 
 /** Milliseconds of work after which a backup is recommended. */
-const worthIt = 10 * 60_000;
-/** The same in Safari, which deletes the designs of a user who does not come back within a week. */
-const worthItInSafari = 60_000;
+const backupDelay = 10 * 60_000;
+/**
+ * Milliseconds of work before a backup is recommended in Safari, which deletes the designs of a
+ * user who does not return within a week.
+ */
+const safariBackupDelay = 60_000;
 
 /**
  * Recommends a backup from time to time, if the design is in no file and the browser may delete its
@@ -25,7 +28,7 @@ export function BackupHint(): null {
   const saveFile = useActions()['save-file'];
   const inBrowserOnly = useSession(({ saveState, disk }) => saveState === 'saved' && disk === null);
   useEffect(() => {
-    const work = isSafari() ? worthItInSafari : worthIt;
+    const work = isSafari() ? safariBackupDelay : backupDelay;
     if (!inBrowserOnly || !isBackupDue(workspace, Date.now(), work)) return;
     void requestPersistenceQuietly().then((promised) => {
       if (promised) return;
@@ -42,7 +45,10 @@ export function BackupHint(): null {
   return null;
 }
 
-/** Whether a backup is due, first after some work. If so, schedules the next one. */
+/**
+ * Whether to recommend a backup now. The first reminder is due after `work` milliseconds, and each
+ * reminder schedules the next.
+ */
 export function isBackupDue(
   { document, preferences }: Workspace,
   now: number,

@@ -6,7 +6,10 @@ import { topologyIndex, type Workspace } from '../platform/react/workspace.tsx';
 
 const unfit = { en: 'This change does not fit the design.' };
 
-/** Changes what is selected, otherwise the first element that the change fits. */
+/**
+ * Applies the layer change `id`, such as `more-masters`, to the selection or else to the first
+ * element that it fits. Selects the new elements.
+ */
 export function changeTopology({ document, session }: Workspace, id: LayerChangeId): void {
   const { topology: before, dispatch } = document.getState();
   const { selection, select, requestView, notify } = session.getState();

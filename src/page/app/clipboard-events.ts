@@ -4,7 +4,7 @@ import { canEdit } from './actions/action-helpers.ts';
 import { cutAs, selectedText } from './actions/clipboard.ts';
 
 /** Whether a clipboard event belongs to a text field, dialog, menu or editor, not to the canvas. */
-function concernsText(event: ClipboardEvent): boolean {
+function isOutsideCanvas(event: ClipboardEvent): boolean {
   if (isEditingText(event)) return true;
   const elsewhere = event
     .composedPath()
@@ -30,15 +30,15 @@ export function followClipboard(workspace: Workspace): () => void {
     return text;
   };
   const onCopy = (event: ClipboardEvent): void => {
-    if (!concernsText(event)) write(event);
+    if (!isOutsideCanvas(event)) write(event);
   };
   const onCut = (event: ClipboardEvent): void => {
-    if (concernsText(event) || !canEdit(workspace)) return;
+    if (isOutsideCanvas(event) || !canEdit(workspace)) return;
     const text = write(event);
     if (text !== undefined) cutAs(workspace, text);
   };
   const onPaste = (event: ClipboardEvent): void => {
-    if ((concernsText(event) && !isForCanvas(event)) || !canEdit(workspace)) return;
+    if ((isOutsideCanvas(event) && !isForCanvas(event)) || !canEdit(workspace)) return;
     const files = Array.from(event.clipboardData?.files ?? []);
     const text = event.clipboardData?.getData('text/plain') ?? '';
     event.preventDefault();

@@ -7,7 +7,7 @@ import { lazyDialog } from './lazy-dialog.tsx';
 import { showDesign } from './open-design.ts';
 import type { Services } from './services.ts';
 
-/** What a dialog can ask for as a prop. */
+/** The props that every dialog receives. */
 interface DialogProps extends Pick<Services, 'storage' | 'versions' | 'disk'> {
   /** Handles a text as if it were pasted on the canvas. */
   readonly onText: (text: string) => void;
@@ -17,8 +17,8 @@ interface DialogProps extends Pick<Services, 'storage' | 'versions' | 'disk'> {
   readonly onRemove: (id: string) => Promise<void>;
 }
 
-const palette = () => import('../features/command-palette/command-palette.tsx');
-const chooser = () => import('../features/command-palette/choose-target.tsx');
+const loadPalette = () => import('../features/command-palette/command-palette.tsx');
+const loadTargetChooser = () => import('../features/command-palette/choose-target.tsx');
 
 /** Loads each dialog when it opens. */
 export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<DialogProps>>>> = {
@@ -37,10 +37,10 @@ export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<Dial
   'copy-by-hand': async () => (await import('../features/export/copy-by-hand.tsx')).CopyByHand,
   'paste-rows': async () => (await import('../features/hosts/paste-dialog.tsx')).PasteDialog,
   'fix-all': async () => (await import('../features/problems/fix-all-dialog.tsx')).FixAllDialog,
-  connect: async () => (await chooser()).ConnectTo,
-  move: async () => (await chooser()).MoveTo,
-  commands: async () => (await palette()).CommandPalette,
-  find: async () => (await palette()).FindElement,
+  connect: async () => (await loadTargetChooser()).ConnectTo,
+  move: async () => (await loadTargetChooser()).MoveTo,
+  commands: async () => (await loadPalette()).CommandPalette,
+  find: async () => (await loadPalette()).FindElement,
   shortcuts: async () => (await import('./shortcuts-dialog.tsx')).ShortcutsDialog,
   parted: async () => (await import('./edit-conflict-dialog.tsx')).EditConflictDialog,
   'disk-changed': async () => (await import('./disk-changed-dialog.tsx')).DiskChangedDialog,

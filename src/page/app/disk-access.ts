@@ -1,7 +1,7 @@
 import { canWriteFiles } from '../platform/disk/file-pickers.ts';
 import type { Disk, DiskParts } from './disk.ts';
 
-/** Set once `quorate open` has been used at this address. */
+/** This `localStorage` key is set once `quorate open` has been used at this origin. */
 const servedKey = 'quorate.served';
 
 const hasLink = (): boolean => location.hash.startsWith('#file=');
@@ -18,7 +18,8 @@ function hasServedFiles(): boolean {
 /** Access to the user's files, loaded after the page. Null if the page cannot write to any. */
 export function diskAccess(parts: DiskParts): Disk | null {
   const isServed = hasServedFiles();
-  // An address of `quorate open` that is pasted into an open page does not load it again.
+  // Reload when a `quorate open` URL is pasted into an open tab. Only the hash changes, so the
+  // browser would not reload.
   addEventListener('hashchange', () => {
     if (hasLink()) location.reload();
   });
@@ -33,7 +34,8 @@ export function diskAccess(parts: DiskParts): Disk | null {
     return loading;
   };
   setTimeout(() => void load().catch(() => undefined), isServed ? 0 : 1000);
-  // It explains that `quorate open` has stopped, and could no longer be loaded then.
+  // Preload the dialog that reports that `quorate open` has stopped. By then, no server would be
+  // left to load it from.
   if (isServed) import('./disk-changed-dialog.tsx').catch(() => undefined);
   return {
     save: async () => (await load()).save(),

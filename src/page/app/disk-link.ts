@@ -32,10 +32,10 @@ export interface LinkParts {
  * with the edits that never reached the file.
  */
 export function openLink(link: FileLink, parts: LinkParts): Promise<void> {
-  return oneTabAtATime(link.id, () => open(link, parts));
+  return oneTabAtATime(link.id, () => openServedFile(link, parts));
 }
 
-async function open(
+async function openServedFile(
   link: FileLink,
   { document, session, files, saves, showStored }: LinkParts,
 ): Promise<void> {
@@ -44,7 +44,8 @@ async function open(
   const handle: ServedFileHandle = { ...link, kind: 'served', name: content?.name ?? '' };
   const known = await files.designOf(handle).catch(() => undefined);
   if (known !== undefined) {
-    // An old address must not replace the token of the current run.
+    // Store the link's token only if the server accepted it. An outdated URL must not replace the
+    // token of the running `quorate open`.
     if (content !== undefined) {
       await oneTabAtATime(known, async () => {
         const file = await files.load(known);
@@ -60,7 +61,8 @@ async function open(
   const decoded = readText(bytes, name);
   const reading = decoded.ok ? readDocument(decoded.text, name) : decoded;
   if (!reading.ok) return notify('error', message(texts.broken, { reason: reading.message }));
-  // Loaded first, so that no other design can be opened between the next two lines.
+  // Await `saves` before `showDesign`, so that no other design can be opened between `showDesign`
+  // and `saveTo`.
   const loaded = await saves();
   showDesign(document, session, newId(), reading.topology);
   await loaded.saveTo(handle, decoded.ok ? decoded.text : undefined);

@@ -69,30 +69,31 @@ export function startDisk(parts: DiskParts): Disk {
   const { document, session, designs } = parts;
   let starting: Promise<DiskSaves> | undefined;
   // Loaded on demand, because most designs have no file.
-  const saves = (): Promise<DiskSaves> =>
+  const loadSaves = (): Promise<DiskSaves> =>
     (starting ??= import('../platform/disk/disk-saves.ts').then(({ startDiskSaves }) =>
-      startDiskSaves(document, files, eventsOf(parts)),
+      startDiskSaves(document, files, diskEventHandlers(parts)),
     ));
   const startIfNeeded = async (): Promise<void> => {
     const { designId } = document.getState();
-    if (starting === undefined && (await files.load(designId)) !== undefined) await saves();
+    if (starting === undefined && (await files.load(designId)) !== undefined) await loadSaves();
   };
-  const look = (): void => void startIfNeeded().catch(() => undefined);
+  const startInBackground = (): void => void startIfNeeded().catch(() => undefined);
   document.subscribe((state, previous) => {
-    if (state.designId !== previous.designId) look();
+    if (state.designId !== previous.designId) startInBackground();
   });
 
   const saveAs = async (): Promise<boolean> => {
     const { topology } = document.getState();
     const name = `${fileSlug(topology.metadata.name, 'design')}.topology.json`;
-    // Such a browser writes only the files of `quorate open`.
+    // Without the File System Access API, download the design. That browser can write only to files
+    // served by `quorate open`.
     if (!canWriteFiles()) {
       saveFile(name, writeDocument(topology), 'application/json');
       session.getState().set({ inFile: topology });
       return true;
     }
     const handle = await pickTarget(name);
-    if (handle !== undefined) await (await saves()).saveTo(handle);
+    if (handle !== undefined) await (await loadSaves()).saveTo(handle);
     return handle !== undefined;
   };
   const showStored = async (id: string | undefined): Promise<boolean> => {
@@ -113,40 +114,44 @@ export function startDisk(parts: DiskParts): Disk {
   };
 
   const link = fileLinkIn(location.hash);
-  if (link === undefined) look();
+  if (link === undefined) startInBackground();
   else {
     // The token must not get into bookmarks and screenshots. A reload finds the stored design.
     history.replaceState(history.state, '', location.pathname + location.search);
     import('./disk-link.ts')
-      .then(({ openLink }) => openLink(link, { document, session, files, saves, showStored }))
+      .then(({ openLink }) =>
+        openLink(link, { document, session, files, saves: loadSaves, showStored }),
+      )
       .catch((error: unknown) =>
         session.getState().notify('error', message(texts.notOpened, { error: diskFault(error) })),
       )
-      .finally(look);
+      .finally(startInBackground);
   }
-  askWhileSaving(session, () => void saves().then(({ resume }) => resume()));
+  guardUnloadWhileSaving(session, () => void loadSaves().then(({ resume }) => resume()));
   return {
     saveAs,
     async save() {
       const state = session.getState().disk?.state;
       if (needsChoice(state)) session.getState().set({ dialog: { id: 'disk-changed' } });
-      else if (state === 'failed' || !(await (await saves()).save())) await saveAs();
+      else if (state === 'failed' || !(await (await loadSaves()).save())) await saveAs();
     },
     async open(handle, showNew) {
-      // The choice of a file allows only reading. Ask at once, while the browser still lets us.
+      // The file picker grants only read access. Request write access at once, while the browser
+      // still allows a prompt.
       const asked = hasFilePermission(handle, 'readwrite', true).catch(() => false);
       if (!(await reopen(handle))) {
         showNew();
-        await (await saves()).saveTo(handle);
+        await (await loadSaves()).saveTo(handle);
       }
-      if (await asked) await (await saves()).resume();
+      if (await asked) await (await loadSaves()).resume();
     },
     knows: async (handle) => (await files.designOf(handle).catch(() => undefined)) !== undefined,
     forget: (designId) => files.remove(designId),
     async settle(choice) {
       const { topology: mine } = document.getState();
-      const reading = await (await saves()).resolveConflict(choice);
-      // Own edits that the file lacks can be brought back one by one.
+      const reading = await (await loadSaves()).resolveConflict(choice);
+      // After taking the file's design, compare it with the user's, so that the replaced edits can
+      // be restored one by one.
       if (choice === 'theirs' && reading?.ok === true) {
         showChanges(session, session.getState().disk?.file ?? '', mine);
       }
@@ -160,13 +165,16 @@ function showChanges(session: SessionStore, file: string, before: Topology): voi
   session.getState().compare({ before: { id: 'disk', name, topology: before }, after: now });
 }
 
-/** Whether only the user can say what happens to the file. */
+/** Whether saving is blocked until the user decides in the `disk-changed` dialog. */
 function needsChoice(state: DiskState['state'] | undefined): boolean {
   return state === 'changed' || state === 'unreadable' || state === 'gone' || state === 'closed';
 }
 
-/** A closing page cannot write its file. The edit would be in the browser, but not in the commit. */
-function askWhileSaving(session: SessionStore, saveNow: () => void): void {
+/**
+ * Makes the browser ask before the page closes while a save to the file is pending. A closing page
+ * cannot write the file, so the user's next Git commit would lack the edit.
+ */
+function guardUnloadWhileSaving(session: SessionStore, saveNow: () => void): void {
   const ask = (event: BeforeUnloadEvent): void => {
     saveNow();
     event.preventDefault();
@@ -179,7 +187,7 @@ function askWhileSaving(session: SessionStore, saveNow: () => void): void {
   });
 }
 
-/** Longest time in milliseconds for which a file waits for the browser's storage. */
+/** Milliseconds that `isStored` waits at most for a pending save to the browser's storage. */
 const storageLimit = 2_000;
 
 async function isStored({ document, session, designs }: DiskParts): Promise<boolean> {
@@ -188,16 +196,17 @@ async function isStored({ document, session, designs }: DiskParts): Promise<bool
     await new Promise((resolve) => setTimeout(resolve, 25));
   }
   const { designId, topology } = document.getState();
-  // Without storage, tabs share nothing, and the file is all the more important.
+  // If the browser's storage failed, let the file be written anyway. Tabs then share nothing, and
+  // the file is the only copy.
   if (session.getState().saveState === 'failed') return true;
   const stored = await designs.load(designId).catch(() => undefined);
   return stored === undefined || holdSameDesign(stored.text, writeOwnText(topology));
 }
 
-function eventsOf(parts: DiskParts): DiskEvents {
+function diskEventHandlers(parts: DiskParts): DiskEvents {
   const { document, session, versions, language } = parts;
   let complained = false;
-  const keep = (file: string, topology: Topology): Promise<void> => {
+  const saveAsVersion = (file: string, topology: Topology): Promise<void> => {
     const name = renderMessage(message(texts.replaced, { file }), language());
     const words = { name, note: '', origin: 'restore' } as const;
     return versions.add(newVersion(document.getState().designId, topology, words));
@@ -205,14 +214,16 @@ function eventsOf(parts: DiskParts): DiskEvents {
   return {
     onState(disk) {
       const { disk: before, dialog, inFile, set } = session.getState();
-      // A served file is looked at twice a second.
+      // Update the store only on a change, because a file of `quorate open` is polled twice a
+      // second.
       if (!sameValue(disk, before)) set({ disk });
       if (disk?.state === 'saved') {
         complained = false;
         const { topology } = document.getState();
         if (inFile !== topology) set({ inFile: topology });
       }
-      // A narrow page, for example next to a terminal, does not show the state.
+      // Warn with a toast if edits cannot be saved. A narrow page, for example next to a terminal,
+      // does not show the save state.
       const isWaiting = needsChoice(disk?.state) && inFile !== document.getState().topology;
       if (disk !== null && disk.state !== 'changed' && isWaiting && isNarrow() && !complained) {
         complained = true;
@@ -220,7 +231,7 @@ function eventsOf(parts: DiskParts): DiskEvents {
       }
       const news = disk?.state === 'changed' && before?.state !== 'changed';
       if (news && dialog === null) set({ dialog: { id: 'disk-changed' } });
-      // The file is whole again, or has the same design.
+      // Close the dialog once the file is readable again or matches the design.
       if (dialog?.id === 'disk-changed' && !needsChoice(disk?.state)) set({ dialog: null });
     },
     onError(file, error) {
@@ -231,16 +242,17 @@ function eventsOf(parts: DiskParts): DiskEvents {
     onFollowed(file, topology) {
       const { compare } = session.getState();
       const shown = comparisonIn(session.getState());
-      // Several changes in a row, as an agent makes them, are one proposal.
+      // Keep the `before` of the open comparison, so that several changes to the file in a row, for
+      // example by a coding agent, appear as one.
       if (shown?.before.id === 'disk' && shown.after === now) {
         compare({ before: shown.before, after: now });
         return;
       }
-      // The design follows its file even without storage, and Undo still brings it back.
-      keep(file, topology).catch(() => undefined);
+      // Ignore a failure to save the replaced design as a version. Undo can still restore it.
+      saveAsVersion(file, topology).catch(() => undefined);
       showChanges(session, file, topology);
     },
-    onReplace: keep,
+    onReplace: saveAsVersion,
     isStored: () => isStored(parts),
   };
 }

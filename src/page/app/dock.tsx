@@ -12,8 +12,8 @@ import styles from './dock.module.css';
 import { texts } from './texts.ts';
 
 /**
- * Buttons near the thumb on a narrow page, which open the panels. While nothing can be edited, they
- * lead to what is worth reading.
+ * The bottom bar of a narrow page, with buttons that open the panels. In a read-only design or a
+ * simulation, it offers only the design, What if and the problems.
  */
 export function Dock(): ReactNode {
   const t = useTexts(texts);
@@ -24,7 +24,7 @@ export function Dock(): ReactNode {
   const open = useSession(shownPanel);
   const isImported = useSession((state) => state.imported !== null);
   const set = useSession((state) => state.set);
-  const toggling = (panel: PanelId) => ({
+  const toggleProps = (panel: PanelId) => ({
     checked: open === panel,
     run: () => set({ panel: open === panel ? null : panel }),
   });
@@ -37,10 +37,10 @@ export function Dock(): ReactNode {
         run={() => set({ panel: null, inspecting: false })}
       />
       {reading && (
-        <DockButton icon={FlaskConical} label={t('dock.whatIf')} {...toggling('what-if')} />
+        <DockButton icon={FlaskConical} label={t('dock.whatIf')} {...toggleProps('what-if')} />
       )}
       {isImported && !reading && (
-        <DockButton icon={FileInput} label={t('dock.import')} {...toggling('import')} />
+        <DockButton icon={FileInput} label={t('dock.import')} {...toggleProps('import')} />
       )}
       <DockAction id="show-problems">
         {problems.count > 0 && <Badge tone={problems.worst}>{problems.count}</Badge>}

@@ -26,7 +26,8 @@ export function FileDrop(): ReactNode {
       setHovering(true);
     };
     const onDragLeave = (event: DragEvent): void => {
-      // The pointer enters the next element before it leaves this one.
+      // `dragenter` of the next element fires before `dragleave` of this one. So leaving the last
+      // entered element means leaving the page.
       if (event.target === entered) setHovering(false);
     };
     const onDrop = (event: DragEvent): void => {

@@ -15,7 +15,7 @@ const texts = localizedTexts({
 });
 
 /** Maximum number of stored designs to try, in case some are damaged. */
-const lookedAt = 20;
+const maxCandidates = 20;
 
 export interface FirstDesign {
   readonly id: string;
@@ -39,19 +39,22 @@ export async function firstDesign(
     await storage.recover().catch(() => undefined);
     const own = ofTab === null ? undefined : await storage.load(ofTab);
     // Empty designs are not saved, so a missing one was empty.
-    if (ofTab !== null && own === undefined) return { ...empty(), id: ofTab };
+    if (ofTab !== null && own === undefined) return { ...emptyDesign(), id: ofTab };
     const candidates = own?.trashedAt === undefined && own !== undefined ? [own] : [];
-    const found = await firstReadable([...candidates, ...(await storage.listNewest(lookedAt))]);
+    const found = await firstReadable([
+      ...candidates,
+      ...(await storage.listNewest(maxCandidates)),
+    ]);
     if (found.damage !== undefined)
       notify('error', message(texts.damaged, { reason: found.damage }));
-    return found.design ?? empty();
+    return found.design ?? emptyDesign();
   } catch (error) {
     notify('warning', message(texts.noStorage, { error: storageFault(error) }));
-    return { ...empty(), stored: false };
+    return { ...emptyDesign(), stored: false };
   }
 }
 
-function empty(): FirstDesign {
+function emptyDesign(): FirstDesign {
   return { id: newId(), topology: blankTopology(), stored: true };
 }
 

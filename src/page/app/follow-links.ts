@@ -22,7 +22,7 @@ export function followLinks(workspace: Workspace, storage: DesignStorage): Promi
     history.replaceState(history.state, '', location.pathname + location.search);
     const { notify } = workspace.session.getState();
     try {
-      await openWord(workspace, storage, word);
+      await openSharedDesign(workspace, storage, word);
     } catch {
       notify('error', message(linkTexts.offline));
     }
@@ -31,7 +31,11 @@ export function followLinks(workspace: Workspace, storage: DesignStorage): Promi
   return follow();
 }
 
-async function openWord(workspace: Workspace, storage: DesignStorage, word: string): Promise<void> {
+async function openSharedDesign(
+  workspace: Workspace,
+  storage: DesignStorage,
+  word: string,
+): Promise<void> {
   const [{ readLink }, { receiveDesign }] = await Promise.all([
     import('../../design/share/read-link.ts'),
     import('./receive-design.ts'),

@@ -6,7 +6,7 @@ import { Button } from '../ui/button.tsx';
 import styles from './app.module.css';
 import { texts } from './texts.ts';
 
-/** “From 2 files” */
+/** The title of the import panel, such as “From 2 files”. */
 export function ImportTitle(): ReactNode {
   const t = useTexts(texts);
   const files = useSession((state) => state.imported?.files) ?? [];
@@ -16,7 +16,7 @@ export function ImportTitle(): ReactNode {
     : t('fromFiles', { count: files.length });
 }
 
-/** Brings back the assumptions of an import after another panel has replaced them. */
+/** A button that reopens the import panel after another panel has replaced it. */
 export function ImportButton(): ReactNode {
   const set = useSession((state) => state.set);
   const isShown = useSession((state) => state.imported !== null && !isReadOnly(state));

@@ -8,7 +8,7 @@ import { PanelFrame } from '../ui/panel-frame.tsx';
 import { ImportTitle } from './import-title.tsx';
 import { openFiles } from './open-files.ts';
 
-/** The panel after an import, with the same questions as above the problems. */
+/** The panel shown after an import. It has the same open questions as the Problems panel. */
 export function ImportedPanel(): ReactNode {
   const workspace = useWorkspace();
   const unknown = useSession((state) => state.assessment?.unknown) ?? [];

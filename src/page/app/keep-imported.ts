@@ -5,16 +5,21 @@ import type { SessionStore } from '../store/session-store.ts';
 
 export const asImported: Localized = { en: 'As imported' };
 
-/** Imported files describe the running cluster. Saves it as a version, from which plans can start. */
+/**
+ * Saves each imported design as a version. Imported files describe the running cluster, so change
+ * plans can start from that version.
+ */
 export function keepImported(session: SessionStore, versions: VersionStorage): void {
   session.subscribe(({ imported, language }, previous) => {
     const reading = imported?.readings.at(-1);
     if (imported === null || reading === undefined) return;
     if (imported.readings === previous.imported?.readings) return;
     const { title: note, result } = reading.candidate;
-    // A complete design has no recognised elements.
+    // Skip a file that already held a complete design. Its `elements` list is empty, because
+    // nothing had to be recognised.
     if (!result.ok || result.design.elements.length === 0) return;
-    // Automatic versions replace each other, but this one is needed as long as the cluster runs.
+    // Use `origin: 'user'`, because automatic versions replace each other and this one is needed as
+    // long as the cluster runs.
     const words = { name: inLanguage(asImported, language), note, origin: 'user' } as const;
     const version = newVersion(imported.designId, reading.topology, words);
     // Without storage, the design still opens. The page has already reported the missing storage.

@@ -7,7 +7,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { keepSimulation } from './keep-simulation.ts';
 import { comparisonIn, simulationIn } from '../store/mode.ts';
 
-function playing() {
+function startSimulation() {
   const document = createDocumentStore('one', topology().zones(3).stacked(3).build());
   const session = createSessionStore();
   keepSimulation({ document, session });
@@ -19,26 +19,26 @@ function playing() {
 
 describe('an edit during a simulation', () => {
   it('keeps the simulation running', () => {
-    const { document, session } = playing();
+    const { document, session } = startSimulation();
     const before = simulationIn(session.getState());
     document.getState().dispatch({ type: 'rename', id: 'm1', name: 'first' });
     expect(simulationIn(session.getState())).toBe(before);
   });
 
   it('removes the steps of deleted elements', () => {
-    const { document, steps } = playing();
+    const { document, steps } = startSimulation();
     document.getState().dispatch({ type: 'remove', ids: ['m1'] });
     expect(steps()).toEqual([{ action: 'fail', targets: ['m2'] }]);
   });
 
   it('ends the simulation if another design is opened', () => {
-    const { document, steps } = playing();
+    const { document, steps } = startSimulation();
     document.getState().open('two', topology().zones(1).stacked(1).build());
     expect(steps()).toBeUndefined();
   });
 
   it('ends a comparison only if another design is opened', () => {
-    const { document, session } = playing();
+    const { document, session } = startSimulation();
     const before = document.getState().topology;
     session.getState().enter({
       kind: 'compare',

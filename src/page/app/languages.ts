@@ -1,7 +1,7 @@
 import { addTranslations, type Language } from '../../design/model/message.ts';
 import { loadTranslations, type TranslationFile } from '../../locales/load-translations.ts';
 
-/** The texts of the first view. */
+/** Loaders for only those translations that the page needs at startup. */
 const firstTexts: Readonly<Partial<Record<Language, TranslationFile>>> = {
   zh: () => import('../../locales/zh.json?for=app/main.tsx'),
 };
@@ -9,7 +9,7 @@ const firstTexts: Readonly<Partial<Record<Language, TranslationFile>>> = {
 /** The language that the page was started with or switched to. */
 let chosen: Language = 'en';
 
-/** Loads the texts of the first view. Rejects if they cannot be loaded. */
+/** Loads the translations that the page needs at startup. Rejects if they cannot be loaded. */
 export async function loadFirstTexts(language: Language): Promise<void> {
   chosen = language;
   const file = await firstTexts[language]?.();

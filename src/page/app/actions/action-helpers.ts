@@ -15,7 +15,10 @@ export const reasons = localizedTexts({
   noComponents: 'The design has no load balancer, master, etcd member or worker yet.',
 });
 
-/** A condition that is met if `test` returns true. */
+/**
+ * Builds an entry for the `needs` of an action. It returns `reason` if `test` fails, which disables
+ * the action.
+ */
 export function actionCondition(
   test: (workspace: Workspace) => boolean,
   reason: Localized,

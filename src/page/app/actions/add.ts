@@ -7,7 +7,7 @@ import { paletteChoices, paletteKind, type PaletteKind } from '../../store/place
 import { needsEditing } from './action-helpers.ts';
 
 export const add = {
-  ...addElements(),
+  ...paletteActions(),
   // Opens a list of elements that can be added at the pointer.
   'quick-add': {
     icon: Plus,
@@ -18,7 +18,7 @@ export const add = {
 } satisfies ActionRows;
 
 /** One action for each palette entry. */
-function addElements() {
+function paletteActions() {
   const rows = paletteChoices.map((item): [string, ActionRow] => {
     const kind = paletteKind(item);
     const icon = kind === 'note' ? StickyNote : kindIcons[kind];

@@ -18,12 +18,12 @@ const texts = {
 } satisfies Record<string, Localized>;
 
 export const arrangeActions = {
-  // Puts every shape back into its slot.
+  // Discards all manual positions, so that every shape returns to its slot in the automatic layout.
   'tidy-layout': {
     icon: Grid2x2,
     needs: [
       needsEditing,
-      actionCondition((workspace) => outOfSlot(workspace).length > 0, texts.tidyAlready),
+      actionCondition((workspace) => manuallyPlacedIds(workspace).length > 0, texts.tidyAlready),
     ],
     run: tidyUp,
   },
@@ -32,24 +32,24 @@ export const arrangeActions = {
     icon: Ungroup,
     needs: [
       needsEditing,
-      actionCondition((workspace) => insideOf(workspace).length > 0, texts.notEmpty),
+      actionCondition((workspace) => childrenOfSelection(workspace).length > 0, texts.notEmpty),
     ],
-    run: ungroup,
+    run: ungroupSelection,
   },
   'spread-over-zones': {
     icon: Split,
     needs: [needsEditing, actionCondition(hasHosts, texts.hosts)],
-    run: spread,
+    run: spreadHosts,
   },
 } satisfies ActionRows;
 
-function outOfSlot({ document }: Workspace): readonly string[] {
+function manuallyPlacedIds({ document }: Workspace): readonly string[] {
   return Object.keys(document.getState().topology.layout);
 }
 
 function tidyUp(workspace: Workspace): void {
   const { document, session } = workspace;
-  const placements = Object.fromEntries(outOfSlot(workspace).map((id) => [id, null]));
+  const placements = Object.fromEntries(manuallyPlacedIds(workspace).map((id) => [id, null]));
   const commands = [{ type: 'set-layout', placements }] as const;
   session.getState().set({ isLayoutAnimated: true });
   document.getState().dispatch({ type: 'batch', label: message(texts.tidy), commands });
@@ -60,8 +60,11 @@ function hasHosts({ document }: Workspace): boolean {
   return document.getState().topology.hosts.length > 0;
 }
 
-/** Spreads several selected hosts, or else all hosts. A single location gets two siblings first. */
-async function spread(workspace: Workspace): Promise<void> {
+/**
+ * Spreads the selected hosts evenly over the main locations, or all hosts if fewer than two are
+ * selected. If there is only one location, two more are added first.
+ */
+async function spreadHosts(workspace: Workspace): Promise<void> {
   const { topology, dispatch } = workspace.document.getState();
   const { selection, notify, set } = workspace.session.getState();
   const index = withDeviceCards(topologyIndex(topology));
@@ -89,12 +92,12 @@ async function spread(workspace: Workspace): Promise<void> {
   if (!result.ok) notify('warning', result.reason);
 }
 
-function ungroup(workspace: Workspace): void {
+function ungroupSelection(workspace: Workspace): void {
   const { document, session } = workspace;
   const { topology, dispatch } = document.getState();
   const { domains } = topologyIndex(topology);
   const { selection, select, notify } = session.getState();
-  const inside = insideOf(workspace);
+  const inside = childrenOfSelection(workspace);
   const ids = [...selection].filter((id) => domains.has(id));
   const label = message(texts.ungrouped, { count: ids.length });
   const result = dispatch({ type: 'batch', label, commands: [{ type: 'remove', ids }] });
@@ -106,7 +109,7 @@ function ungroup(workspace: Workspace): void {
  * Ids of the direct contents of the selected containers, without elements that are selected
  * themselves.
  */
-function insideOf({ document, session }: Workspace): readonly string[] {
+function childrenOfSelection({ document, session }: Workspace): readonly string[] {
   const { domainsIn, hostsIn } = topologyIndex(document.getState().topology);
   const { selection } = session.getState();
   return [...selection]

@@ -8,7 +8,7 @@ const masters = actionCondition(
   { en: 'The design has no masters yet.' },
 );
 
-function changes(id: LayerChangeId): ActionRow {
+function layerChangeAction(id: LayerChangeId): ActionRow {
   return {
     needs: [needsEditing, masters],
     run: async (workspace) => {
@@ -19,10 +19,10 @@ function changes(id: LayerChangeId): ActionRow {
 }
 
 export const changeActions = {
-  'change-external-etcd': changes('external-etcd'),
-  'change-stacked-etcd': changes('stacked-etcd'),
-  'change-more-masters': changes('more-masters'),
-  'change-more-etcd': changes('more-etcd'),
+  'change-external-etcd': layerChangeAction('external-etcd'),
+  'change-stacked-etcd': layerChangeAction('stacked-etcd'),
+  'change-more-masters': layerChangeAction('more-masters'),
+  'change-more-etcd': layerChangeAction('more-etcd'),
   'change-front': { needs: [needsEditing, masters], run: opensDialog('front') },
-  'change-zone-like': changes('zone-like'),
+  'change-zone-like': layerChangeAction('zone-like'),
 } satisfies Record<string, ActionRow>;

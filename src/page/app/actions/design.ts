@@ -79,13 +79,13 @@ export const designActions = ({ disk }: Services) =>
       icon: GitCompareArrows,
       shortcuts: ['Shift+D', 'Shift+H'],
       searchWords: ['compare', 'diff', 'versions', 'restore', 'history', '比较', '版本', '恢复'],
-      run: showsChanges('changes'),
+      run: opensChangesTab('changes'),
     },
     'plan-change': {
       icon: ListOrdered,
       searchWords: ['upgrade', 'migrate', '升级', '迁移'],
       needs: [components],
-      run: showsChanges('steps'),
+      run: opensChangesTab('steps'),
     },
     'save-version': {
       icon: BookmarkPlus,
@@ -94,16 +94,23 @@ export const designActions = ({ disk }: Services) =>
     },
   }) satisfies ActionRows;
 
-/** Without a comparison, the panel chooses the earlier state once it has read the versions. */
-function showsChanges(tab: NonNullable<ShownComparison['tab']>) {
+/**
+ * Returns the `run` of an action that opens the Changes panel on `tab`. If nothing is being
+ * compared, `before` starts as `now`, and the panel replaces it once it has read the saved
+ * versions.
+ */
+function opensChangesTab(tab: NonNullable<ShownComparison['tab']>) {
   return ({ session }: Workspace): void => {
     const comparison = comparisonIn(session.getState()) ?? { before: now, after: now };
     session.getState().compare({ ...comparison, tab });
   };
 }
 
-/** Says why, if the browser would not open its file dialog now. */
-function canChoose({ session }: Workspace): boolean {
+/**
+ * Whether the browser would open its file dialog now, which needs a recent click or key press.
+ * Warns the user if not.
+ */
+function canOpenFileDialog({ session }: Workspace): boolean {
   // Undefined in browsers without `userActivation`.
   const activation = navigator.userActivation as UserActivation | undefined;
   if (activation?.isActive !== false) return true;
@@ -112,13 +119,13 @@ function canChoose({ session }: Workspace): boolean {
 }
 
 async function openFolder(workspace: Workspace): Promise<void> {
-  if (!canChoose(workspace)) return;
+  if (!canOpenFileDialog(workspace)) return;
   const chosen = await chooseFolder();
   await (await import('../open-files.ts')).openChosenFolder(workspace, chosen);
 }
 
 async function openFile(workspace: Workspace): Promise<void> {
-  if (!canChoose(workspace)) return;
+  if (!canOpenFileDialog(workspace)) return;
   const picked = await pickFiles();
   const files = picked === undefined ? await chooseFiles() : [...picked.keys()];
   const { openFiles } = await import('../open-files.ts');

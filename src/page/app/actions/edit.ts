@@ -48,13 +48,13 @@ export const edit = {
   undo: {
     icon: Undo2,
     shortcuts: ['Mod+Z'],
-    ...stepping('undo', reasons.nothingToUndo),
+    ...undoRedoAction('undo', reasons.nothingToUndo),
   },
   redo: {
     icon: Redo2,
     // On a Mac, Cmd+Y opens the browser history.
     shortcuts: isApplePlatform() ? ['Mod+Shift+Z'] : ['Mod+Shift+Z', 'Mod+Y'],
-    ...stepping('redo', { en: 'Nothing to redo.' }),
+    ...undoRedoAction('redo', { en: 'Nothing to redo.' }),
   },
   'copy-selection': {
     icon: Copy,
@@ -164,15 +164,19 @@ function hasSafeFix({ session }: Workspace): boolean {
 }
 
 /**
- * The step that undo or redo would apply. During a simulation, it is one of the simulation, because
- * the canvas would not show that an edit was undone.
+ * The label of the step that undo or redo would apply. During a simulation, they move through the
+ * simulation's steps, because the canvas would not show that an edit was undone.
  */
-function nextStep({ document, session }: Workspace, way: 'undo' | 'redo'): Message | undefined {
+function nextStepLabel(
+  { document, session }: Workspace,
+  way: 'undo' | 'redo',
+): Message | undefined {
   const { topology, history } = document.getState();
   const comparison = comparisonIn(session.getState());
   if (comparison !== null) {
     const { label, isEdit = false } = (way === 'undo' && comparison.decided) || {};
-    // The design may have been edited since, for example in another tab.
+    // Offer no undo if the decision in the comparison is no longer the last edit, for example after
+    // an edit in another tab.
     return isEdit && history.past.at(-1)?.label !== label ? undefined : label;
   }
   const simulation = simulationIn(session.getState());
@@ -183,11 +187,13 @@ function nextStep({ document, session }: Workspace, way: 'undo' | 'redo'): Messa
   return step && describeStep(topologyIndex(topology), step);
 }
 
-/** What undo and redo have in common. `none` says that there is no step. */
-function stepping(way: 'undo' | 'redo', none: Localized) {
+/**
+ * The fields that the undo and redo actions share. `none` is the reason shown if there is no step.
+ */
+function undoRedoAction(way: 'undo' | 'redo', none: Localized) {
   return {
-    needs: [actionCondition((workspace) => nextStep(workspace, way) !== undefined, none)],
-    labelData: (workspace) => ({ step: nextStep(workspace, way) ?? '' }),
+    needs: [actionCondition((workspace) => nextStepLabel(workspace, way) !== undefined, none)],
+    labelData: (workspace) => ({ step: nextStepLabel(workspace, way) ?? '' }),
     run: ({ document, session }) => {
       const { mode, simulate, select, enter } = session.getState();
       if (mode.kind === 'compare' && mode.comparison.decided !== undefined) {

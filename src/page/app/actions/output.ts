@@ -82,7 +82,10 @@ export const outputActions = ({ language, versions }: Services) =>
     export: { icon: ImageDown, needs: [content], run: opensDialog('export') },
   }) satisfies ActionRows;
 
-/** Every download of the zip: its name says whether it is a draft, and it saves a version. */
+/**
+ * Builds and downloads the zip, with `-draft` in its name if it is a draft. Then saves the exported
+ * design as a version.
+ */
 function downloadBundle({ document, session }: Workspace, versions: VersionStorage): Promise<void> {
   const { language, notify, set, zipHasExtras } = session.getState();
   const { topology, designId } = document.getState();

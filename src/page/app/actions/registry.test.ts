@@ -36,7 +36,7 @@ const byId = createActions({
 
 const actions = Object.values(byId);
 
-/** Keys that every editor takes from the browser, and what replaces them. */
+/** Browser shortcuts that editors usually override, each with what it does in Quorate. */
 const takenAsEverywhere: Readonly<Record<string, string>> = {
   'Mod+S': 'saves the design in place of the page',
   'Mod+O': 'opens a design in place of a page',
@@ -73,13 +73,13 @@ describe('actions', () => {
     );
     const mine = actions.flatMap(({ id, shortcuts = [] }) =>
       shortcuts
-        // See the next test.
+        // `Mod+Y` is not bound on a Mac, see the next test.
         .filter((key) => platform === 'pc' || key !== 'Mod+Y')
         .map((key) => ({ id, key, does: taken.get(formatShortcut(key, false)) })),
     );
     const clashes = mine.filter(({ key, does }) => does !== undefined || isAltCharacter(key));
     expect(clashes.filter(({ key }) => takenAsEverywhere[key] === undefined)).toEqual([]);
-    // Every exception must still have its key.
+    // Every entry of `takenAsEverywhere` must still be a shortcut in use.
     expect(Object.keys(takenAsEverywhere).toSorted()).toEqual(
       clashes.map(({ key }) => key).toSorted(),
     );

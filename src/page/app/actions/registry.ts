@@ -19,8 +19,8 @@ import { panels } from './panels.ts';
 import { select } from './select.ts';
 import { viewActions } from './view.ts';
 
-/** One table for each group. Lists of actions keep the order of its rows. */
-const tablesWith = (services: Services) =>
+/** All actions, in one table for each group. The page lists actions in the order of these rows. */
+const actionTables = (services: Services) =>
   ({
     edit,
     add,
@@ -34,7 +34,7 @@ const tablesWith = (services: Services) =>
     help,
   }) satisfies Record<ActionGroup, ActionRows>;
 
-type Tables = ReturnType<typeof tablesWith>;
+type Tables = ReturnType<typeof actionTables>;
 type Ids = { [Group in ActionGroup]: keyof Tables[Group] }[ActionGroup];
 type Rows = Readonly<Record<Ids, ActionRow>>;
 
@@ -43,7 +43,7 @@ declare module '../../platform/react/actions.tsx' {
 }
 
 export function createActions(services: Services): Actions {
-  const tables = tablesWith(services);
+  const tables = actionTables(services);
   const actions = actionGroups.flatMap((group) =>
     Object.entries<ActionRow>(tables[group]).map(([key, row]): [ActionId, Action] => {
       const id = key as ActionId;

@@ -18,7 +18,7 @@ export const select = {
       session.getState().select([...failureDomains, ...hosts, ...endpoints].map(({ id }) => id));
     },
   },
-  'clear-selection': { shortcuts: ['Escape'], run: closeFirst },
+  'clear-selection': { shortcuts: ['Escape'], run: closeTopmost },
   // Searches elements by name, address, role or problem.
   'find-element': {
     icon: Search,
@@ -36,7 +36,7 @@ export const select = {
  * 5. simulation or comparison
  * 6. panel beside the canvas
  */
-function closeFirst({ session }: Workspace): void {
+function closeTopmost({ session }: Workspace): void {
   const state = session.getState();
   const { mode, selection, select: choose, set, simulate, leave } = state;
   const size = shownSize(state);
