@@ -32,10 +32,10 @@ export function AnalysisPanel(): ReactElement {
   const { say } = useText();
   const topology = useDocument((state) => state.topology);
   const { latest, error } = useJob('causes', topology);
-  // The last answer stays until the next one is there, so that nothing jumps.
+  // Shows the previous result until the new one is computed, so that the layout does not jump.
   const { statement, explained } = latest?.result ?? {};
   const downtime = explained?.downtime;
-  const lead = (): ReactElement => {
+  const renderStatus = (): ReactElement => {
     if (error !== null) return <p role="alert">{t('failed', { error })}</p>;
     if (statement === undefined) return <Spinner label={t('computing')} showLabel />;
     return explained === null ? <p>{t('tooLarge')}</p> : <b>{say(statement.sentence)}</b>;
@@ -60,7 +60,7 @@ export function AnalysisPanel(): ReactElement {
         {explained && error === null ? (
           <Causes explained={explained} condition={statement?.condition} />
         ) : (
-          <div className={styles['lead']}>{lead()}</div>
+          <div className={styles['lead']}>{renderStatus()}</div>
         )}
         {explained !== undefined && (
           <>

@@ -16,7 +16,7 @@ import { describeOutcome, repairId } from '../../../verdict/advice/describe-repa
 import { asSentences } from '../../../verdict/statement/statement.ts';
 import { usePointedPreview } from '../../platform/react/preview.ts';
 
-/** The change that helps most, and the way to designs that survive more. */
+/** Shows the most useful change to the design, and a button that opens the goal dialog. */
 export function BestChange({ topology }: { topology: Topology }): ReactElement {
   const t = useTexts(texts);
   const set = useSession((state) => state.set);
@@ -36,7 +36,7 @@ export function BestChange({ topology }: { topology: Topology }): ReactElement {
             : t('failed', { error })}
         </p>
       ) : (
-        <Change change={change} />
+        <SuggestedChange change={change} />
       )}
       <Button size="s" onClick={() => set({ dialog: { id: 'goal' } })}>
         {t('better.find')}
@@ -45,7 +45,7 @@ export function BestChange({ topology }: { topology: Topology }): ReactElement {
   );
 }
 
-function Change({ change }: { change: NextChange }): ReactElement {
+function SuggestedChange({ change }: { change: NextChange }): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const edit = useEdit();

@@ -13,12 +13,12 @@ import styles from './analysis.module.css';
 import { texts } from './texts.ts';
 
 const fewCombinations = 6;
-/** The share of the downtime that “nearly all” leaves out. */
-const little = 0.05;
+/** The listed causes count as “nearly all” of the downtime if the rest is below this share. */
+const negligibleShare = 0.05;
 
 interface CausesProps {
   readonly explained: NamedDowntime;
-  /** What the verdict takes for granted. */
+  /** The assumption under which the verdict holds, shown as “This holds {condition}.” */
   readonly condition: Message | undefined;
 }
 
@@ -29,10 +29,11 @@ export function Causes({ explained, condition }: CausesProps): ReactElement {
   const { sentence, causes, otherMinutes, downtime, names } = explained;
   const { minutesPerYear: total, isMeasured } = downtime;
   const all = causes.flatMap(({ combinations }) => combinations);
-  // The canvas needs the simulator to show a combination. A click reports if it does not load.
+  // Preloads the simulator, which the canvas needs to show a combination. A load error is ignored
+  // here and reported when the user clicks a combination.
   useEffect(() => void loadSimulator().catch(() => undefined), []);
   const most = Math.max(otherMinutes, ...causes.map(({ minutes }) => minutes));
-  const share = (minutes: number): ReactElement => (
+  const shareCell = (minutes: number): ReactElement => (
     <td className={styles['share']}>
       <span>{isMeasured ? timeText(minutes, t) : shareText(minutes / total)}</span>
       <i style={{ width: `${(60 * minutes) / most}%` }} />
@@ -40,7 +41,7 @@ export function Causes({ explained, condition }: CausesProps): ReactElement {
   );
   const help = [
     condition && t('condition', { condition: say(condition) }),
-    otherMinutes < little * total && t(`these.${nounFor(all)}`, { count: all.length }),
+    otherMinutes < negligibleShare * total && t(`these.${nounFor(all)}`, { count: all.length }),
     !isMeasured && t('estimated'),
     all.length > 0 && t('click'),
   ];
@@ -64,7 +65,7 @@ export function Causes({ explained, condition }: CausesProps): ReactElement {
               <th scope="row">
                 <b>{say(name)}</b> <span className={styles['small']}>{say(effect)}</span>
               </th>
-              {share(minutes)}
+              {shareCell(minutes)}
               <Combinations combinations={combinations} names={names} />
             </tr>
           ))}
@@ -73,7 +74,7 @@ export function Causes({ explained, condition }: CausesProps): ReactElement {
               <th scope="row">
                 <b>{t('other')}</b>
               </th>
-              {share(otherMinutes)}
+              {shareCell(otherMinutes)}
             </tr>
           )}
         </tbody>
@@ -108,9 +109,9 @@ function Combinations({ combinations, names }: CombinationsProps): ReactElement 
   return (
     <td className={styles['combinations']}>
       {combinations.slice(0, count).map((ids) => (
-        <Lost key={ids.join(' ')} ids={ids}>
+        <CombinationButton key={ids.join(' ')} ids={ids}>
           {ids.map((id) => say(names.get(id)!)).join(' + ')}
-        </Lost>
+        </CombinationButton>
       ))}
       {more > 0 && (
         <button type="button" className={styles['link']} onClick={() => setCount(10 * count)}>
@@ -121,37 +122,47 @@ function Combinations({ combinations, names }: CombinationsProps): ReactElement 
   );
 }
 
-/** The pointer or the focus shows the combination on the canvas. A click opens “What if”. */
-function Lost({ ids, children }: { ids: Combination; children: string }): ReactElement {
+/**
+ * A button for a combination of failures. Hover or focus previews it on the canvas, and a click
+ * opens it in “What if”.
+ */
+function CombinationButton({
+  ids,
+  children,
+}: {
+  ids: Combination;
+  children: string;
+}): ReactElement {
   const { enter, leave, set, requestView } = useSessionCommands();
   const index = useTopologyIndex();
   const [isPointed, setPointed] = useState(false);
   useEffect(() => {
     if (!isPointed) return undefined;
-    enter({ kind: 'glance', simulation: losing(ids) });
+    enter({ kind: 'glance', simulation: simulationOfLoss(ids) });
     return () => leave('glance');
   }, [isPointed, ids, enter, leave]);
-  const ask = (): void => {
+  const openWhatIf = (): void => {
     set({ panel: null });
-    enter({ kind: 'simulate', simulation: losing(ids) });
+    enter({ kind: 'simulate', simulation: simulationOfLoss(ids) });
     requestView('fit');
   };
   return (
     <button
       type="button"
       className={styles['lost']}
-      // The analysis of an import also counts hosts that the files only suggest.
+      // Disabled if a failed element is not in the design. The analysis of an import also counts
+      // hosts that the files only suggest.
       disabled={!ids.every((id) => index.elements.has(elementOfEvent(index, id)))}
       onPointerEnter={() => setPointed(true)}
       onPointerLeave={() => setPointed(false)}
       onFocus={() => setPointed(true)}
       onBlur={() => setPointed(false)}
-      onClick={ask}
+      onClick={openWhatIf}
     >
       {children}
     </button>
   );
 }
 
-const losing = (ids: Combination): Simulation =>
+const simulationOfLoss = (ids: Combination): Simulation =>
   beginSimulation([{ action: 'fail', targets: [...ids] }]);

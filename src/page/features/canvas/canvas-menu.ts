@@ -14,7 +14,7 @@ import type { Scene } from './scene/use-scene.ts';
 import { useAdditions } from './use-additions.ts';
 import { texts } from './texts.ts';
 
-/** More links would make the menu longer than the page. */
+/** The most links in the submenu. More would make it longer than the page. */
 const mostLinks = 20;
 
 /** Where the menu was opened: on an element, or on the open canvas. */

@@ -13,7 +13,7 @@ export interface CanvasUi {
   readonly hint: Hint | undefined;
   /** Why the drop would be refused. */
   readonly refusal: Message | undefined;
-  /** The row in which the dragged shape will take its slot. */
+  /** The bounds of the row into which the dragged shape will snap. */
   readonly row: Rect | undefined;
   /** The design after the drop of the dragged palette entry. */
   readonly dropLayout: DropLayout | undefined;

@@ -3,7 +3,7 @@ export function focusShape(id: string | undefined): boolean {
   if (id === undefined) return false;
 
   const found = elementOf(id);
-  // The host has the focus for its only component.
+  // A component that shares the card of its host cannot be focused, so focus the host.
   const shape = found?.dataset['card'] === undefined ? found : elementOf(found.dataset['card']);
   shape?.focus({ preventScroll: true });
   return shape !== null;

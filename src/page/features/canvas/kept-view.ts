@@ -15,7 +15,7 @@ export function keptView(design: string): CanvasViewport | undefined {
 }
 
 /**
- * Keeps the view whenever the user leaves the page. Returns a function that stops.
+ * Saves the viewport whenever the page is hidden. Returns a function that removes the listener.
  * @param current the design and the view to open it with, or null to show all of it
  */
 export function keepView(

@@ -6,7 +6,7 @@ import { createCarrier } from './carrier.ts';
 
 const nodes = [{ id: 'h1' }, { id: 'c1', parentId: 'h1' }, { id: 'h2' }] as CanvasNode[];
 
-function canvas(): HTMLElement {
+function createCanvas(): HTMLElement {
   const element = document.createElement('div');
   for (const { id } of nodes) {
     const node = document.createElement('div');
@@ -17,20 +17,20 @@ function canvas(): HTMLElement {
   return element;
 }
 
-const places = (element: HTMLElement): string[] =>
+const translationsOf = (element: HTMLElement): string[] =>
   Array.from(element.children, (node) => (node as HTMLElement).style.translate);
 
 it('moves shapes with everything in them, and puts them down', () => {
-  const element = canvas();
+  const element = createCanvas();
   const carrier = createCarrier(element, nodes, [], new Set(['h1']));
   if (carrier === 'react') throw new Error('no links');
   carrier.carry({ x: 3, y: -4 });
-  expect(places(element)).toEqual(['3px -4px', '3px -4px', '']);
+  expect(translationsOf(element)).toEqual(['3px -4px', '3px -4px', '']);
   carrier.putDown();
-  expect(places(element)).toEqual(['', '', '']);
+  expect(translationsOf(element)).toEqual(['', '', '']);
 });
 
 it('leaves shapes with links to React', () => {
   const links = [{ source: 'c1', target: 'h2' }] as CanvasLink[];
-  expect(createCarrier(canvas(), nodes, links, new Set(['h1']))).toBe('react');
+  expect(createCarrier(createCanvas(), nodes, links, new Set(['h1']))).toBe('react');
 });

@@ -2,17 +2,19 @@ import type { Position } from '../../../../design/layout/rect.ts';
 import type { CanvasLink } from '../scene/links.ts';
 import type { CanvasNode } from '../scene/node-types.ts';
 
-/** Moves the elements of dragged shapes directly. Through React, a frame would take much longer. */
+/**
+ * Moves dragged shapes by setting their DOM styles. Rendering each frame in React is much slower.
+ */
 export interface Carrier {
-  /** Moves them to a distance from where React drew them last. */
+  /** Offsets the shapes from the position at which React last drew them. */
   readonly carry: (by: Position) => void;
-  /** Leaves their positions to React again. */
+  /** Removes the offset. */
   readonly putDown: () => void;
 }
 
 /**
- * Finds the elements of dragged shapes and of everything in them. `react` if links must follow, which
- * React Flow draws.
+ * Creates a `Carrier` for the dragged shapes and their descendants. Returns `'react'` if any of
+ * them has a link, because only React Flow can redraw links.
  */
 export function createCarrier(
   canvas: Element | null,
@@ -21,14 +23,14 @@ export function createCarrier(
   dragged: ReadonlySet<string>,
 ): Carrier | 'react' {
   const carried = new Set(dragged);
-  // Parents come first.
+  // One pass finds all descendants, because `nodes` lists parents before their children.
   for (const { id, parentId = '' } of nodes) if (carried.has(parentId)) carried.add(id);
   if (links.some(({ source, target }) => carried.has(source) || carried.has(target)))
     return 'react';
   const elements = Array.from(
     canvas?.querySelectorAll<HTMLElement>('.react-flow__node') ?? [],
   ).filter(({ dataset }) => carried.has(dataset['id'] ?? ''));
-  // React sets `transform`, so both add up.
+  // Uses the CSS property `translate`, which adds to the `transform` that React sets.
   const move = (translate: string): void => {
     for (const { style } of elements) style.translate = translate;
   };

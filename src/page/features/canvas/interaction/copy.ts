@@ -10,7 +10,7 @@ import type { Moved } from './spot.ts';
  * to the location at the pointer.
  */
 export function copyCommand(index: TopologyIndex, moved: readonly Moved[]): Command | undefined {
-  // A copy on the same host would duplicate the component there.
+  // Refuses to copy a component onto its own host, which would then run it twice.
   if (moved.some(({ id, spot }) => spot.host !== undefined && spot.host === hostOf(index, id))) {
     return undefined;
   }

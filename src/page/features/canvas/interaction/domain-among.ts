@@ -4,11 +4,12 @@ import { type Layout, onlyRegion } from '../../../../design/layout/layout.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
 
 /** Distance from its region at which a dragged zone leaves it, in canvas units. */
-const leaving = 80;
+const leaveDistance = 80;
 
 /**
- * The domain that a dragged domain goes to: the innermost one at the pointer that can
- * contain it. Beside the others, for example left of the first zone, it stays among them.
+ * The new parent of the dragged domain `id`: the innermost domain at the pointer that can contain
+ * it. If there is none, it keeps its parent if the pointer is near that parent, such as left of the
+ * first zone, or if the parent is the only region.
  * @param hit the domain at the pointer
  */
 export function domainAmong(
@@ -26,9 +27,9 @@ export function domainAmong(
   const rect = layout.shapes.get(home ?? '')?.rect;
   if (home === undefined || rect === undefined) return undefined;
   const isNear =
-    x > rect.x - leaving &&
-    x < rect.x + rect.width + leaving &&
-    y > rect.y - leaving &&
-    y < rect.y + rect.height + leaving;
+    x > rect.x - leaveDistance &&
+    x < rect.x + rect.width + leaveDistance &&
+    y > rect.y - leaveDistance &&
+    y < rect.y + rect.height + leaveDistance;
   return isNear || onlyRegion(index)?.id === home ? home : undefined;
 }

@@ -4,9 +4,8 @@ import type { Position } from '../../../../design/layout/rect.ts';
 import { type Moved, spotForShape, type DropSpot } from './spot.ts';
 
 /**
- * Finds the new positions of shapes that are dragged together. The pointer decides for the shape
- * that it holds. If that one moves to another location, the others follow. Otherwise each stays in
- * its own location.
+ * Finds the drop spots of shapes that are dragged together. `held` is the shape under the pointer.
+ * If it moves to another location, the others follow. Otherwise each stays in its own location.
  */
 export function movedShapes(
   index: TopologyIndex,
@@ -17,26 +16,34 @@ export function movedShapes(
 ): Moved[] {
   const under = spotForShape(index, layout, held, pointer, new Set(corners.keys()));
   const follows = index.components.has(held)
-    ? under.host !== homeOf(index, held).host
+    ? under.host !== currentSpotOf(index, held).host
     : under.domain !== layout.shapes.get(held)?.parent;
   return [...corners].flatMap(([shape, corner]) =>
     elementsShownBy(layout, [shape]).map((id): Moved => {
-      // In a wide design, a host can be in a rack that has no frame. It stays there.
+      // Keeps the stored location, not the drawn one. In a large design, a host can be in a rack
+      // that is drawn without a frame.
       const stays = !follows && (id !== held || !index.components.has(id));
-      return { id, corner, spot: stays ? homeOf(index, id) : spotBeside(index, id, under) };
+      return {
+        id,
+        corner,
+        spot: stays ? currentSpotOf(index, id) : allowedSpotFor(index, id, under),
+      };
     }),
   );
 }
 
 /** The current location of a shape. */
-function homeOf(index: TopologyIndex, id: string): DropSpot {
+function currentSpotOf(index: TopologyIndex, id: string): DropSpot {
   const host = index.components.get(id)?.host;
   if (host !== undefined) return { host, domain: index.hosts.get(host)?.failureDomain };
   return { domain: index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent };
 }
 
-/** The part of a position that can contain a shape. */
-function spotBeside(index: TopologyIndex, id: string, { host, domain }: DropSpot): DropSpot {
+/**
+ * Reduces a drop spot to the containers that element `id` can have: host and domain for a
+ * component, none for an endpoint, otherwise the domain.
+ */
+function allowedSpotFor(index: TopologyIndex, id: string, { host, domain }: DropSpot): DropSpot {
   if (index.endpoints.has(id)) return {};
   return index.components.has(id) ? { host, domain } : { domain };
 }

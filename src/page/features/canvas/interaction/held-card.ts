@@ -14,7 +14,10 @@ export interface HeldCard extends Size {
   readonly parts: readonly Component[];
 }
 
-/** The card of an element that a drop adds. A component has that of its new host. */
+/**
+ * The card to show under the pointer for the new element `id`. For a component, this is the card of
+ * its host in `after`, the design after the drop.
+ */
 export function heldCard(after: TopologyIndex, id: string): HeldCard | undefined {
   const width = cardWidthOf(after);
   const host = after.hosts.get(after.components.get(id)?.host ?? id);

@@ -18,7 +18,10 @@ export interface Hint {
   readonly beside?: 'stackedMaster' | 'stackedEtcd' | 'sharesMaster';
 }
 
-/** Undefined unless the entry joins a host. Otherwise its slot shows what a drop does. */
+/**
+ * The hint for a palette entry that is dragged over a host. Undefined elsewhere, because the
+ * preview already shows where the entry will go.
+ */
 export function hintForItem(
   index: TopologyIndex,
   item: PaletteChoice,
@@ -28,10 +31,10 @@ export function hintForItem(
   if (item.make === 'failure-domain' && place !== undefined)
     return { key: 'addAround', kind: item.kind, name: place };
   if (item.make !== 'component' || host === undefined || place === undefined) return undefined;
-  return { key: 'addOn', kind: item.kind, place, ...besideOn(index, item.kind, host) };
+  return { key: 'addOn', kind: item.kind, place, ...sharedHostHint(index, item.kind, host) };
 }
 
-/** Undefined if the drop changes only positions. */
+/** The hint for a drop of element `id` at `spot`. Undefined if it keeps its host or domain. */
 export function hintForMove(index: TopologyIndex, id: string, spot: DropSpot): Hint | undefined {
   const name = nameOf(index, id);
   if (name === undefined) return undefined;
@@ -42,7 +45,7 @@ export function hintForMove(index: TopologyIndex, id: string, spot: DropSpot): H
     if (place === undefined) return { key: 'moveToOwnHost', name };
     return spot.host === undefined
       ? { key: 'moveToOwnHostIn', name, place }
-      : { key: 'moveOn', name, place, ...besideOn(index, component.kind, spot.host) };
+      : { key: 'moveOn', name, place, ...sharedHostHint(index, component.kind, spot.host) };
   }
   const container = index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent;
   if (container === spot.domain) return undefined;
@@ -74,7 +77,11 @@ export function hintForCopies(index: TopologyIndex, moved: readonly Moved[]): Hi
     : { key: 'copy', name: nameOf(index, first.id) ?? '' };
 }
 
-function besideOn(index: TopologyIndex, kind: ComponentKind, host: string): Pick<Hint, 'beside'> {
+function sharedHostHint(
+  index: TopologyIndex,
+  kind: ComponentKind,
+  host: string,
+): Pick<Hint, 'beside'> {
   const there = new Set(index.componentsOnHost.get(host)?.map((each) => each.kind));
   if (kind === 'etcd' && there.has('control-plane')) return { beside: 'stackedMaster' };
   if (kind === 'control-plane' && there.has('etcd')) return { beside: 'stackedEtcd' };

@@ -14,12 +14,12 @@ import { hintForItem, hintForMove, hintForMoves } from './hint.ts';
 import { moveCommand } from './move.ts';
 import { spotForItem, spotForShape } from './spot.ts';
 
-function scene(document: Topology): { index: TopologyIndex; layout: Layout } {
+function indexAndLayout(document: Topology): { index: TopologyIndex; layout: Layout } {
   const index = indexTopology(document);
   return { index, layout: layoutTopology(index) };
 }
 
-function applied(document: Topology, command: Command | undefined): Topology {
+function applyOrThrow(document: Topology, command: Command | undefined): Topology {
   if (command === undefined) throw new Error('no command');
   const result = applyCommand(document, command);
   if (!result.ok) throw new Error(`refused: ${result.reason.text.en}`);
@@ -33,7 +33,7 @@ function middleOf(layout: Layout, id: string): Position {
 }
 
 const document = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
-const { index, layout } = scene(document);
+const { index, layout } = indexAndLayout(document);
 const emptyCanvas = { x: -4000, y: -4000 };
 const etcd = { make: 'component', kind: 'etcd' } as const;
 const worker = { make: 'component', kind: 'worker' } as const;
@@ -78,20 +78,23 @@ describe('dragging shapes', () => {
   };
 
   it('moves a host into the zone where it is dropped', () => {
-    const after = applied(document, drag('host-m1', middleOf(layout, 'zone-b')));
+    const after = applyOrThrow(document, drag('host-m1', middleOf(layout, 'zone-b')));
     expect(after.hosts.find(({ id }) => id === 'host-m1')?.failureDomain).toBe('zone-b');
   });
 
   it('moves a host to the empty canvas and keeps its position', () => {
-    const after = applied(document, drag('host-m1', emptyCanvas));
+    const after = applyOrThrow(document, drag('host-m1', emptyCanvas));
     expect(after.hosts.find(({ id }) => id === 'host-m1')?.failureDomain).toBeUndefined();
-    expect(scene(after).layout.shapes.get('host-m1')?.rect).toMatchObject({ x: -4100, y: -4020 });
+    expect(indexAndLayout(after).layout.shapes.get('host-m1')?.rect).toMatchObject({
+      x: -4100,
+      y: -4020,
+    });
   });
 
   it('moves a component to another host or zone, away from its master', () => {
-    const other = applied(document, drag('e1', middleOf(layout, 'host-lb2')));
+    const other = applyOrThrow(document, drag('e1', middleOf(layout, 'host-lb2')));
     expect(other.components.find(({ id }) => id === 'e1')?.host).toBe('host-lb2');
-    const own = applied(document, drag('e1', emptyCanvas));
+    const own = applyOrThrow(document, drag('e1', emptyCanvas));
     expect(own.hosts).toHaveLength(document.hosts.length + 1);
     expect(drag('e1', middleOf(layout, 'm1'))).toBeUndefined();
   });
@@ -109,7 +112,7 @@ describe('dragging shapes', () => {
       { id: 'host-m1', spot: { domain: 'zone-c' }, corner },
       { id: 'host-m2', spot: { domain: 'zone-c' }, corner },
     ]);
-    const after = applied(document, command);
+    const after = applyOrThrow(document, command);
     expect(command?.type).toBe('batch');
     expect(after.hosts.filter(({ failureDomain }) => failureDomain === 'zone-c')).toHaveLength(3);
   });
@@ -138,11 +141,11 @@ describe('dragging shapes', () => {
 
 describe('cards and their slots', () => {
   const rows = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
-  const slotOf = (id: string): Position => scene(rows).layout.shapes.get(id)!.rect;
+  const slotOf = (id: string): Position => indexAndLayout(rows).layout.shapes.get(id)!.rect;
   const drop = (design: Topology, id: string, corner: Position): Topology => {
-    const from = scene(design);
+    const from = indexAndLayout(design);
     const spot = spotForShape(from.index, from.layout, id, corner);
-    return applied(design, moveCommand(from.index, from.layout, [{ id, spot, corner }]));
+    return applyOrThrow(design, moveCommand(from.index, from.layout, [{ id, spot, corner }]));
   };
   const away = drop(rows, 'host-m3', { x: 700, y: 500 });
 
@@ -154,15 +157,15 @@ describe('cards and their slots', () => {
     const { x, y } = slotOf('host-m1');
     const back = drop(away, 'host-m3', { x: x - 30, y: y + 20 });
     expect(back.layout).toEqual({});
-    expect(scene(back).layout.shapes.get('host-m3')?.rect).toEqual(slotOf('host-m1'));
+    expect(indexAndLayout(back).layout.shapes.get('host-m3')?.rect).toEqual(slotOf('host-m1'));
   });
 
   it('a card that is dragged out of its zone moves no zone, and takes a slot in the next', () => {
     const out = drop(document, 'host-m1', emptyCanvas);
-    expect(scene(out).layout.shapes.get('zone-c')?.rect.y).toBe(
+    expect(indexAndLayout(out).layout.shapes.get('zone-c')?.rect.y).toBe(
       layout.shapes.get('zone-c')?.rect.y,
     );
-    expect(drop(out, 'host-m1', middleOf(scene(out).layout, 'zone-b')).layout).toEqual({});
+    expect(drop(out, 'host-m1', middleOf(indexAndLayout(out).layout, 'zone-b')).layout).toEqual({});
   });
 });
 
@@ -180,14 +183,14 @@ describe('shapes that are dragged together', () => {
     );
     expect(moved.map(({ spot }) => spot.domain)).toEqual(['zone-c', 'zone-c', 'zone-c']);
     expect(hintForMoves(index, moved)).toEqual({ key: 'moveManyIn', count: 3, place: 'zone-c' });
-    const after = applied(document, moveCommand(index, layout, moved));
+    const after = applyOrThrow(document, moveCommand(index, layout, moved));
     expect(after.hosts.filter(({ failureDomain }) => failureDomain === 'zone-c')).toHaveLength(4);
   });
 
   it('stay where they are when copies are put there', () => {
     const at = middleOf(layout, 'zone-c');
     const moved = movedShapes(index, layout, 'host-m1', corners('host-m1', 'host-lb1'), at);
-    const after = applied(document, copyCommand(index, moved));
+    const after = applyOrThrow(document, copyCommand(index, moved));
     expect(after.hosts.slice(0, document.hosts.length)).toEqual(document.hosts);
     const copies = after.hosts.slice(document.hosts.length);
     expect(copies.map(({ failureDomain }) => failureDomain)).toEqual(['zone-c', 'zone-c']);

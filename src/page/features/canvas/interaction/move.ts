@@ -15,8 +15,9 @@ const texts = localizedTexts({
 });
 
 /**
- * Returns one command for the whole drag. A shape that is dropped in a location, or in its row, goes
- * to its slot there. Anywhere else it stays. Undefined if nothing changes.
+ * Returns one command for the whole drag, or undefined if nothing changes. A shape that is dropped
+ * in a location or in its own row snaps to its automatic position. Elsewhere it stays where it was
+ * dropped.
  */
 export function moveCommand(
   index: TopologyIndex,
@@ -29,9 +30,10 @@ export function moveCommand(
   for (const each of moved) {
     const { id } = each;
     if (index.components.has(id)) continue;
-    // A stack is in a column, and so are its hosts after the drop.
-    const placement = layout.stackOf.has(id) ? undefined : freePlace(index, layout, each);
-    // A column ignores stored places, so a move in it keeps them.
+    // Hosts that are drawn as one stack get no manual position. They are always in a column.
+    const placement = layout.stackOf.has(id) ? undefined : manualPlacement(index, layout, each);
+    // Whether a stored manual position must be cleared. The single-column layout ignores these
+    // positions, so a move there leaves them unchanged.
     const returns = layout.isColumn !== true && Object.hasOwn(index.topology.layout, id);
     if (placement !== undefined || returns) placements[id] = placement ?? null;
     const order =
@@ -50,15 +52,21 @@ export function moveCommand(
   return { type: 'batch', label, commands };
 }
 
-/** Undefined if the shape stays in its host or domain. */
+/**
+ * The command that moves a shape to the host or domain of `spot`. Undefined if it is already there.
+ */
 function locationCommand(index: TopologyIndex, { id, spot }: Moved): Command | undefined {
   const host = index.components.get(id)?.host;
   const stays = host === undefined ? homeOf(index, id) === spot.domain : host === spot.host;
   return stays ? undefined : moveTo(withoutDeviceCards(index), id, spotTarget(spot) ?? null);
 }
 
-/** Where a shape stays. Undefined if it goes to its slot. */
-function freePlace(index: TopologyIndex, layout: Layout, moved: Moved): Placement | undefined {
+/** The manual position to store for a dropped shape. Undefined if it snaps to its automatic one. */
+function manualPlacement(
+  index: TopologyIndex,
+  layout: Layout,
+  moved: Moved,
+): Placement | undefined {
   const { id, spot, corner } = moved;
   const shape = layout.shapes.get(id);
   if (shape === undefined || layout.isColumn === true || spot.domain !== undefined)
@@ -66,7 +74,8 @@ function freePlace(index: TopologyIndex, layout: Layout, moved: Moved): Placemen
   if (rowAround(index, layout, moved) !== undefined) return undefined;
   return {
     ...storedPlacement(index.topology, id),
-    // Only in its slot is an endpoint as wide as what it reaches.
+    // Stores the width too. The layout stretches an endpoint over its targets only in its automatic
+    // position.
     ...(shape.kind === 'endpoint' && { width: shape.rect.width }),
     x: Math.round(corner.x),
     y: Math.round(corner.y),

@@ -10,8 +10,8 @@ import { layoutWithGaps } from '../scene/drop-layout.ts';
 import type { DraggedPositions } from '../scene/with-dragged.ts';
 
 /**
- * Positions of the shapes that make room for a dragged one. Only for a new order: if a shape goes to
- * another location, that one is highlighted instead.
+ * The new positions of the shapes that make room for a dragged shape. Empty unless `command` is a
+ * `reorder`. A move to another location highlights that location instead.
  */
 export function partedPlaces(
   index: TopologyIndex,

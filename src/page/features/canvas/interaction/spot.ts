@@ -13,7 +13,10 @@ import { domainAmong } from './domain-among.ts';
 export interface DropSpot {
   readonly host?: string | undefined;
   readonly domain?: string | undefined;
-  /** Whether a new location is over the cards. They then stand still, so that the user can aim at one. */
+  /**
+   * Set while a new failure domain is dragged over the host cards. The preview then does not move
+   * the cards, so that the user can aim at one.
+   */
   readonly isAmongCards?: true;
 }
 
@@ -89,12 +92,14 @@ export function spotForShape(
     : { host, domain };
 }
 
-/** A spot as the place of a new element. */
 export function placeAtSpot({ host, domain }: DropSpot): DropPlace {
   return { host, failureDomain: domain };
 }
 
-/** Quorate installs nothing on a device, so a device takes no component. */
+/**
+ * The host at `point`, unless it is a load balancer device. Quorate installs nothing on a device,
+ * so no component can be dropped there.
+ */
 function hostAt(layout: Layout, point: Position, except?: ReadonlySet<string>): string | undefined {
   const host = hitHost(layout, point, except);
   return host !== undefined && isDevice(host) ? undefined : host;

@@ -32,7 +32,7 @@ function drag(id: string, by: Position): Command | undefined {
   return moveCommand(index, layout, [{ id, spot, corner: { x: x + by.x, y: y + by.y } }]);
 }
 
-function applied(command: Command | undefined): Topology {
+function applyOrThrow(command: Command | undefined): Topology {
   const result = applyCommand(design, command!);
   if (!result.ok) throw new Error(result.reason.text.en);
   return result.topology;
@@ -57,12 +57,12 @@ describe('dragging in a table', () => {
   const column = rectOf('zone-b').x - rectOf('zone-a').x;
 
   it('puts a zone between two others, or before the first', () => {
-    expect(zonesOf(applied(drag('zone-c', { x: -column, y: 12 })))).toEqual([
+    expect(zonesOf(applyOrThrow(drag('zone-c', { x: -column, y: 12 })))).toEqual([
       'zone-a',
       'zone-c',
       'zone-b',
     ]);
-    const first = applied(drag('zone-c', { x: -2.6 * column, y: -30 }));
+    const first = applyOrThrow(drag('zone-c', { x: -2.6 * column, y: -30 }));
     expect(zonesOf(first)).toEqual(['zone-c', 'zone-a', 'zone-b']);
     expect(first.failureDomains.find(({ name }) => name === 'zone-c')?.parent).toBe('east');
   });
@@ -70,21 +70,21 @@ describe('dragging in a table', () => {
   it('changes nothing after a few pixels, and never stores a position', () => {
     for (const id of ['zone-b', 'host-m2', 'vip'])
       expect(drag(id, { x: 9, y: 12 })).toBeUndefined();
-    expect(applied(drag('host-m2', { x: column, y: 0 })).layout).toEqual({});
+    expect(applyOrThrow(drag('host-m2', { x: column, y: 0 })).layout).toEqual({});
   });
 
   it('moves a host to another zone, and changes the order in its row', () => {
-    const { hosts } = applied(drag('host-m2', { x: column, y: 30 }));
+    const { hosts } = applyOrThrow(drag('host-m2', { x: column, y: 30 }));
     expect(hosts.find(({ id }) => id === 'host-m2')?.failureDomain).toBe('zone-c');
     const [first, second] = index.hostsIn.get('zone-a')!.filter(({ name }) => /worker/.test(name));
     const step = rectOf(second!.id).x - rectOf(first!.id).x;
-    const order = applied(drag(first!.id, { x: step + 5, y: 3 })).hosts.map(({ id }) => id);
+    const order = applyOrThrow(drag(first!.id, { x: step + 5, y: 3 })).hosts.map(({ id }) => id);
     expect(order.indexOf(first!.id)).toBeGreaterThan(order.indexOf(second!.id));
   });
 
   it('keeps the order of the hosts when one of them changes its zone', () => {
     for (const x of [0.8 * column, 1.2 * column]) {
-      const { hosts } = applied(drag('host-m2', { x, y: 0 }));
+      const { hosts } = applyOrThrow(drag('host-m2', { x, y: 0 }));
       expect(hosts.map(({ id }) => id)).toEqual([...index.hosts.keys()]);
     }
   });
@@ -97,7 +97,7 @@ describe('dragging in a table', () => {
   it('drops copies into their slots', () => {
     const point = { x: 9000, y: 9000 };
     const copy = copyCommand(index, [{ id: 'host-m2', spot: {}, corner: point }]);
-    expect(applied(copy).layout).toEqual({});
+    expect(applyOrThrow(copy).layout).toEqual({});
   });
 });
 
@@ -106,9 +106,9 @@ describe('moving by keyboard in a table', () => {
     stepCommand(index, new Set([id]), id, by);
 
   it('moves a host to the next zone, and a zone past its neighbour', () => {
-    const { hosts } = applied(step('host-m1', 1));
+    const { hosts } = applyOrThrow(step('host-m1', 1));
     expect(hosts.find(({ id }) => id === 'host-m1')?.failureDomain).toBe('zone-b');
-    expect(zonesOf(applied(step('zone-a', 1)))).toEqual(['zone-b', 'zone-a', 'zone-c']);
+    expect(zonesOf(applyOrThrow(step('zone-a', 1)))).toEqual(['zone-b', 'zone-a', 'zone-c']);
   });
 
   it('does nothing at the end of the row', () => {

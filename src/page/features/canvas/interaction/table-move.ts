@@ -25,7 +25,9 @@ function slotOf({ shapes }: Layout, id: string): Rect | undefined {
   return shape?.slot ?? shape?.rect;
 }
 
-/** The row on the open canvas that has the middle of a dragged shape, if that is its own row. */
+/**
+ * The bounds of a dragged shape's own row outside all domains, if its centre is inside that row.
+ */
 export function rowAround(
   index: TopologyIndex,
   layout: Layout,
@@ -39,26 +41,40 @@ export function rowAround(
   if (own === undefined || slots.length === 0) return undefined;
   const row = bandAround(layout, boundsOf(slots));
   const middle = { x: corner.x + own.width / 2, y: corner.y + own.height / 2 };
-  // A high card leaves its row after the same distance as a low one.
+  // Shrinks the row for a tall card, so that it leaves the row after the same drag distance as a
+  // short card.
   const inset = Math.max(0, own.height - cardHeight) / 2;
   const core = { ...row, y: row.y + inset, height: row.height - 2 * inset };
   return containsPoint(core, middle) ? row : undefined;
 }
 
-/** Room of a row above and below its cards, and beside them for a card that passes the last one. */
-const around = { x: 96, y: 22 };
+/** Padding around the cards of a row. `x` leaves room to drag a card past the last one. */
+const rowPadding = { x: 96, y: 22 };
 
-/** The whole row of some slots, from its name in the margin to the other side of the drawing. */
+/**
+ * Widens `slots` to a full row, from the row label in the left margin to the right of the drawing.
+ */
 export function bandAround({ bounds, isColumn }: Layout, slots: Rect): Rect {
   if (isColumn === true) {
     return { x: bounds.x - 6, y: slots.y - 4, width: bounds.width + 12, height: slots.height + 8 };
   }
   const x = marginOf(bounds) - 16;
-  const right = Math.max(bounds.x + bounds.width + around.y, slots.x + slots.width + around.x);
-  return { x, y: slots.y - around.y, width: right - x, height: slots.height + 2 * around.y };
+  const right = Math.max(
+    bounds.x + bounds.width + rowPadding.y,
+    slots.x + slots.width + rowPadding.x,
+  );
+  return {
+    x,
+    y: slots.y - rowPadding.y,
+    width: right - x,
+    height: slots.height + 2 * rowPadding.y,
+  };
 }
 
-/** Puts a shape between its neighbours in the document, whose order the columns follow. */
+/**
+ * Returns the command that reorders a dropped shape among its siblings in the document, which sets
+ * the order on the canvas. Undefined if the order stays the same.
+ */
 export function orderCommand(
   index: TopologyIndex,
   layout: Layout,
@@ -69,11 +85,11 @@ export function orderCommand(
   // A host that changes its location keeps its position in the document. A new order would remain in
   // Hosts and Mermaid after its neighbour has moved on, although the canvas no longer shows that order.
   if (index.hosts.has(id) && homeOf(index, id) !== spot.domain) return undefined;
-  // Devices and hosts are in different lists.
+  // Orders load balancer devices and hosts separately, because they are stored in different lists.
   const row = rowOf(index, id, spot.domain).filter((each) => isDevice(each) === isDevice(id));
   const others = row.filter((each) => each !== id);
   const rects = others.flatMap((each) => slotOf(layout, each) ?? []);
-  const isBefore = comparer(own, corner, row.includes(id) ? [own, ...rects] : rects);
+  const isBefore = createIsBefore(own, corner, row.includes(id) ? [own, ...rects] : rects);
   const after = rects.findIndex(isBefore);
   const next = others[after < 0 ? others.length - 1 : after];
   if (next === undefined || (after < 0 ? others.length : after) === row.indexOf(id)) {
@@ -83,10 +99,14 @@ export function orderCommand(
 }
 
 /**
- * Returns whether a dragged shape comes before another: its leading edge has passed the middle of
- * the other. In several rows, the order is that of reading.
+ * Returns a predicate: does the dragged shape now come before `other`? In one row or column, it
+ * compares the leading edge with the centre of `other`. In a grid, it uses reading order.
  */
-function comparer(own: Rect, { x, y }: Position, all: readonly Rect[]): (other: Rect) => boolean {
+function createIsBefore(
+  own: Rect,
+  { x, y }: Position,
+  all: readonly Rect[],
+): (other: Rect) => boolean {
   const left = x < own.x ? x : x + own.width;
   const top = y < own.y ? y : y + own.height;
   const middle = y + own.height / 2;

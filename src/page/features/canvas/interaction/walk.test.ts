@@ -9,7 +9,7 @@ import { nextShape, type Direction } from './walk.ts';
 
 const directions: readonly Direction[] = ['left', 'right', 'up', 'down'];
 
-function walker(topology: Topology): {
+function createWalker(topology: Topology): {
   ids: readonly string[];
   step: (from: string, direction: Direction) => string | undefined;
   named: (name: string, ...way: readonly Direction[]) => string | undefined;
@@ -41,7 +41,7 @@ describe('the arrow keys', () => {
   it.each(templates.map(({ id, build }) => [id, build] as const))(
     'reach every shape of %s from every other',
     (_id, build) => {
-      const { ids, step } = walker(build());
+      const { ids, step } = createWalker(build());
       for (const start of ids) {
         const reached = new Set([start]);
         for (const id of reached) {
@@ -61,7 +61,7 @@ describe('the arrow keys', () => {
   it('enter a zone, pass it and leave it', () => {
     const build = templates.find(({ id }) => id === 'stacked-3-zones')?.build;
     if (build === undefined) throw new Error('no such starter');
-    const { named } = walker(build());
+    const { named } = createWalker(build());
     expect(named('region-1', 'down')).toBe('zone-a');
     expect(named('zone-a', 'right')).toBe('zone-b');
     expect(named('zone-b', 'left')).toBe('zone-a');

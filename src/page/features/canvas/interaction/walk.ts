@@ -5,7 +5,7 @@ import type { Rect } from '../../../../design/layout/rect.ts';
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
 /** Weight of the sideways distance, compared to the distance ahead. */
-const aside = 3;
+const sidewaysWeight = 3;
 
 /** Height of a container's upper edge, above all its contents. */
 const headHeight = 10;
@@ -23,25 +23,25 @@ export function nextShape(
 ): string | undefined {
   const start = rects.get(from);
   if (start === undefined) return undefined;
-  const here = headOf(layout, from, start);
+  const here = navigationRect(layout, from, start);
   let best: { id: string; far: number } | undefined;
   for (const [id, rect] of rects) {
     const isPart = layout.shapes.get(id)?.kind === 'component' && rect.width === cardIcon.size;
     if (id === from || isPart) continue;
-    const far = distance(here, headOf(layout, id, rect), direction);
+    const far = distanceTowards(here, navigationRect(layout, id, rect), direction);
     if (far !== undefined && (best === undefined || far < best.far)) best = { id, far };
   }
   return best?.id;
 }
 
-function headOf(layout: Layout, id: string, rect: Rect): Rect {
+function navigationRect(layout: Layout, id: string, rect: Rect): Rect {
   const kind = layout.shapes.get(id)?.kind;
   const isContainer = kind === 'host' || kind === 'failure-domain';
   return isContainer ? { ...rect, height: headHeight } : rect;
 }
 
 /** Distance to a shape. Undefined if it is not in that direction. */
-function distance(from: Rect, to: Rect, direction: Direction): number | undefined {
+function distanceTowards(from: Rect, to: Rect, direction: Direction): number | undefined {
   const right = to.x - (from.x + from.width);
   const left = from.x - (to.x + to.width);
   const down = to.y - (from.y + from.height);
@@ -52,5 +52,5 @@ function distance(from: Rect, to: Rect, direction: Direction): number | undefine
     direction === 'left' || direction === 'right' ? Math.max(up, down) : Math.max(left, right);
   // On a tie, prefer the most closely aligned shape, so that Down stays in its column.
   const offset = direction === 'left' || direction === 'right' ? to.y - from.y : to.x - from.x;
-  return ahead + aside * Math.max(0, sideways) + Math.abs(offset) / 1000;
+  return ahead + sidewaysWeight * Math.max(0, sideways) + Math.abs(offset) / 1000;
 }

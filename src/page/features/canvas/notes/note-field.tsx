@@ -16,35 +16,38 @@ interface NoteFieldProps {
   readonly text: string;
   readonly width: number;
   readonly longest: number;
-  /** Returns whether the writing has ended. `byKey` is false if the focus has gone elsewhere. */
+  /** Called to save the text. Returns false to keep the field open. `byKey` is false on blur. */
   readonly onEnd: (text: string, byKey: boolean) => boolean;
 }
 
-/** The text of a note while it is written. Every way out keeps the text, and undo takes it back. */
+/**
+ * The text area for editing a note. Enter, Escape and blur all save the text, which can be undone.
+ */
 export function NoteField({ label, text, width, longest, onEnd }: NoteFieldProps): ReactElement {
   const t = useTexts(texts);
   const [written, setWritten] = useState(text);
   const keys = useId();
   const field = useRef<HTMLTextAreaElement>(null);
-  // A field that is taken away loses the focus, which must not save the text again.
+  // Prevents a second save from the blur event that fires when the field is unmounted.
   const hasEnded = useRef(false);
   useLayoutEffect(() => {
     field.current?.focus({ preventScroll: true });
     field.current?.setSelectionRange(longest, longest);
   }, [longest]);
 
-  const end = (byKey: boolean): void => {
+  const finishEditing = (byKey: boolean): void => {
     if (hasEnded.current) return;
     hasEnded.current = true;
     hasEnded.current = onEnd(written, byKey);
   };
   const press = (event: KeyboardEvent): void => {
     event.stopPropagation();
-    // These keys belong to the input method. Safari ends the composition before its last key.
+    // Ignores keys during IME composition. Safari ends the composition before its last key, which
+    // has the code 229.
     if (event.nativeEvent.isComposing || event.nativeEvent.keyCode === 229) return;
     if (event.key !== 'Escape' && (event.key !== 'Enter' || event.shiftKey)) return;
     event.preventDefault();
-    end(true);
+    finishEditing(true);
   };
   return (
     <div className={styles['field']} style={{ width }} data-text={`${written} `}>
@@ -60,12 +63,13 @@ export function NoteField({ label, text, width, longest, onEnd }: NoteFieldProps
         value={written}
         onChange={(event) => setWritten(event.target.value)}
         onKeyDown={press}
-        // The field has the menu of the browser, with Paste, and not that of the canvas.
+        // Shows the browser's context menu, which has Paste, instead of the canvas menu.
         onContextMenu={(event) => event.stopPropagation()}
         onPointerDown={(event) => event.stopPropagation()}
         onBlur={() => {
-          // Somebody who fetches the text from another window comes back to the empty note.
-          if (document.hasFocus() || written !== '') end(false);
+          // An empty note stays open when the window loses the focus, so that the user can copy
+          // text from another window.
+          if (document.hasFocus() || written !== '') finishEditing(false);
         }}
       />
       <span id={keys} hidden>

@@ -2,7 +2,9 @@ import { hitDomain, hitHost } from '../../../../design/layout/hit.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
 
-/** The host or failure domain that gets a note that is dropped there. Undefined is the design. */
+/**
+ * The host or failure domain that owns a note dropped at `point`. Undefined means the whole design.
+ */
 export function noteOwnerAt(layout: Layout, point: Position): string | undefined {
   const host = hitHost(layout, point);
   if (host !== undefined) return host;
@@ -10,7 +12,10 @@ export function noteOwnerAt(layout: Layout, point: Position): string | undefined
   return domain !== undefined && isAroundAll(layout, domain) ? undefined : domain;
 }
 
-/** The owner after or before one: the design, then each failure domain, then each host. */
+/**
+ * The owner `step` places after `owner`, cycling through the design (undefined), the failure
+ * domains and the hosts.
+ */
 export function nextNoteOwner(
   layout: Layout,
   owner: string | undefined,
@@ -23,7 +28,9 @@ export function nextNoteOwner(
   return owners.at((owners.indexOf(owner) + step) % owners.length);
 }
 
-/** Whether a domain has only other domains in it and nothing beside it, as the only region has. */
+/**
+ * Whether domain `id` has subdomains and contains all other domains and hosts, like a sole region.
+ */
 function isAroundAll({ shapes }: Layout, id: string): boolean {
   const places = [...shapes.values()].filter(
     ({ kind }) => kind === 'host' || kind === 'failure-domain',

@@ -3,7 +3,7 @@ import { useEffect, type RefObject } from 'react';
 
 /** Between a note and the edge of the canvas, in CSS pixels. */
 const margin = 16;
-/** The canvas may still be moving by itself for so many milliseconds. */
+/** Milliseconds to wait for an automatic pan or zoom of the canvas to end. */
 const settling = 300;
 
 /**
@@ -17,28 +17,32 @@ export function useInSight(note: RefObject<HTMLElement | null>, place: string): 
     const element = note.current;
     const canvas = flow.getState().domNode;
     if (element === null || canvas === null) return undefined;
-    const show = (): void => {
-      // A note that the mouse has pressed must stay under it.
+    const panIntoView = (): void => {
+      // Pans only for keyboard focus. A note that was pressed with the mouse must stay under the
+      // pointer.
       if (element.querySelector(':focus-visible') === null) return;
       const [own, room] = [element.getBoundingClientRect(), canvas.getBoundingClientRect()];
-      const x = shift(own.left - room.left, room.right - own.right);
-      const y = shift(own.top - room.top, room.bottom - own.bottom);
+      const x = panDistance(own.left - room.left, room.right - own.right);
+      const y = panDistance(own.top - room.top, room.bottom - own.bottom);
       if (x !== 0 || y !== 0) void flow.getState().panBy({ x, y });
     };
-    const sizes = new ResizeObserver(show);
+    const sizes = new ResizeObserver(panIntoView);
     sizes.observe(element);
     sizes.observe(canvas);
-    element.addEventListener('focusin', show);
-    const timer = setTimeout(show, settling);
+    element.addEventListener('focusin', panIntoView);
+    const timer = setTimeout(panIntoView, settling);
     return () => {
       sizes.disconnect();
-      element.removeEventListener('focusin', show);
+      element.removeEventListener('focusin', panIntoView);
       clearTimeout(timer);
     };
   }, [flow, note, place]);
 }
 
-/** How far to move something that has so much room before and after it. */
-function shift(before: number, after: number): number {
+/**
+ * How far to pan on one axis to bring a note into view. `before` and `after` are its distances to
+ * the canvas edges, negative if it sticks out.
+ */
+function panDistance(before: number, after: number): number {
   return before < 0 ? margin - before : after < 0 ? Math.max(-before, after - margin) : 0;
 }

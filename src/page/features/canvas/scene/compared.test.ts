@@ -8,7 +8,7 @@ import { compareScene } from './compared.ts';
 
 const design = topology().zones(2).stacked(2).loadBalancers(2).vip('10.0.0.100').build();
 
-function edited(before: Topology, ...commands: Command[]): Topology {
+function applyAll(before: Topology, ...commands: Command[]): Topology {
   return commands.reduce((document, command) => {
     const result = applyCommand(document, command);
     if (!result.ok) throw new Error('refused');
@@ -18,7 +18,7 @@ function edited(before: Topology, ...commands: Command[]): Topology {
 
 describe('compareScene', () => {
   it('marks differences, including deleted shapes and previous positions', () => {
-    const after = edited(
+    const after = applyAll(
       design,
       { type: 'move-host', host: 'host-m1', failureDomain: 'zone-b' },
       { type: 'remove', ids: ['host-lb2'] },
@@ -38,7 +38,7 @@ describe('compareScene', () => {
   });
 
   it('draws a moved host where it was, too, and tells an earlier address', () => {
-    const after = edited(
+    const after = applyAll(
       design,
       { type: 'move-host', host: 'host-m1', failureDomain: 'zone-b' },
       { type: 'update-element', collection: 'hosts', id: 'host-m2', patch: { addresses: ['::1'] } },
@@ -50,21 +50,21 @@ describe('compareScene', () => {
   });
 
   it('never draws a deleted shape on top of its replacement', () => {
-    const placed = edited(design, {
+    const placed = applyAll(design, {
       type: 'set-layout',
       placements: { 'host-lb2': { x: 40, y: 600 } },
     });
-    const after = edited(
+    const after = applyAll(
       placed,
       { type: 'remove', ids: ['host-lb2'] },
       { type: 'set-layout', placements: { 'host-lb1': { x: 50, y: 610 } } },
     );
-    const both = edited(after, {
+    const both = applyAll(after, {
       type: 'move-host',
       host: 'host-lb1',
       failureDomain: placed.hosts.find(({ id }) => id === 'host-lb2')?.failureDomain ?? null,
     });
-    const replaced = edited(both, {
+    const replaced = applyAll(both, {
       type: 'set-layout',
       placements: { 'host-lb1': { x: 50, y: 610 } },
     });
