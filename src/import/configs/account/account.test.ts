@@ -9,9 +9,9 @@ import {
 } from '../../../testing/imported.ts';
 import { importClusters } from '../read-configs.ts';
 
-const masters = (network = '10.0.0'): string =>
+const mastersInventory = (network = '10.0.0'): string =>
   `[masters]\n${[1, 2, 3].map((n) => `master${n} ansible_host=${network}.1${n}\n`).join('')}`;
-const inventory = { inventory: masters() };
+const inventory = { inventory: mastersInventory() };
 const withVip = { ...inventory, 'haproxy.cfg': haproxyFile(), 'keepalived.conf': keepalivedFile() };
 
 describe('a design is incomplete', () => {
@@ -27,7 +27,7 @@ describe('a design is incomplete', () => {
     ],
     [
       'a host of an unknown group',
-      { inventory: `${masters()}[front]\nedge ansible_host=10.0.0.5\n` },
+      { inventory: `${mastersInventory()}[front]\nedge ansible_host=10.0.0.5\n` },
       'address 10.0.0.5',
     ],
     [
@@ -37,7 +37,7 @@ describe('a design is incomplete', () => {
     ],
     [
       'a host without an address',
-      { inventory: `${masters()}[front]\nedge\n[nfs]\nfiler\n` },
+      { inventory: `${mastersInventory()}[front]\nedge\n[nfs]\nfiler\n` },
       'host edge',
     ],
     [
@@ -47,7 +47,7 @@ describe('a design is incomplete', () => {
     ],
     [
       'a host in another network',
-      { inventory: `${masters()}[extra]\nfar ansible_host=172.16.0.5\n` },
+      { inventory: `${mastersInventory()}[extra]\nfar ansible_host=172.16.0.5\n` },
       'host far',
     ],
     ['a file that no reader knows', { 'lb/haproxy.cfg': 'include it\n' }, 'file lb/haproxy.cfg'],
@@ -57,8 +57,8 @@ describe('a design is incomplete', () => {
 
   it('if the inventory has a typing error, and a page has an example', async () => {
     const { leftOut } = await importFiles({
-      inventory: masters().replace('[masters]', '[masters'),
-      'README.md': `# Example\n\n\`\`\`\n${masters('192.0.2')}\`\`\`\n`,
+      inventory: mastersInventory().replace('[masters]', '[masters'),
+      'README.md': `# Example\n\n\`\`\`\n${mastersInventory('192.0.2')}\`\`\`\n`,
     });
     expect(leftOut).toEqual(expect.arrayContaining(['file inventory', 'address 10.0.0.11']));
   });
@@ -95,7 +95,7 @@ describe('a design is complete, and says nothing about the address', () => {
     ['a gateway', { 'net.yml': 'gateway: 10.0.0.1\n' }, '10.0.0.1'],
     [
       'a storage host',
-      { inventory: `${masters()}[nfs]\nfiler ansible_host=10.0.0.50\n` },
+      { inventory: `${mastersInventory()}[nfs]\nfiler ansible_host=10.0.0.50\n` },
       '10.0.0.50',
     ],
     ['the VIP of an ingress', { 'vars.yml': 'ingress_vip: 10.0.0.200\n' }, '10.0.0.200'],

@@ -24,24 +24,28 @@ const skippedFiles: Localized = {
 
 const mostListed = 12;
 
-/** A project is accounted for once for each of its inventories. */
+/**
+ * The lines of a file without comments, and the addresses in them. Memoised, because the files of a
+ * project are checked once for each of its inventories.
+ */
 const mentionsOf = memoizeWeak(({ text }: GivenConfig) => {
   const lines = statedLines(text);
-  // Quorate's firewall rules for two families list each host twice.
+  // Quorate's dual-stack firewall rules list each host twice, so their IPv6 addresses are skipped.
   const isTwice = /^table inet k8s_ha_/m.test(text) && text.includes('type ipv4_addr');
   const addresses = addressesIn(lines).filter(({ address }) => !(isTwice && address.includes(':')));
   return { lines, addresses };
 });
 
-/** What one design was made of. */
+/** An imported design, with the parsed files that it was built from. */
 export interface MadeDesign {
   readonly design: ImportedDesign;
   readonly sources: readonly ReadSource[];
 }
 
 /**
- * Accounts for the input: an address, host name or file that may matter is in one of the designs, or
- * makes the design incomplete. A note names the other files. Nothing else changes.
+ * Checks what an import missed. Each relevant address, host name or file that is in none of the
+ * designs is added to `checks.leftOut`, which marks the design as incomplete. A note lists the
+ * other skipped files.
  */
 export class Account {
   readonly #files: readonly GivenConfig[];
@@ -56,7 +60,9 @@ export class Account {
   readonly #names: ReadonlySet<string>;
   readonly #readers: ReadonlyMap<string, string>;
 
-  /** @param sources what the readers made of the files, also outside any design */
+  /**
+   * @param sources the results of the readers for all files, including files that no design uses
+   */
   constructor(
     files: readonly GivenConfig[],
     sources: readonly ReadSource[],
@@ -67,7 +73,7 @@ export class Account {
     this.#lines = new Map(files.map((given) => [given.file, mentionsOf(given).lines]));
     this.#readers = new Map(sources.map(({ file, reader }) => [file, reader]));
     const used = new Set([
-      ...designs.flatMap(({ topology }) => accountedIn(topology)),
+      ...designs.flatMap(({ topology }) => knownAddressesOf(topology)),
       ...sources.flatMap(({ facts }) =>
         facts.flatMap((fact) => ('explained' in fact && fact.explained) || []),
       ),
@@ -96,12 +102,14 @@ export class Account {
 
   of({ design, sources }: MadeDesign): ImportedDesign {
     const own = new Set(sources.flatMap(({ file, facts }) => (facts.length > 0 ? [file] : [])));
-    const ofOthers = (file: string): boolean =>
+    const isOfOtherDesign = (file: string): boolean =>
       !own.has(file) && this.#sources.some((each) => each.file === file && each.facts.length > 0);
     const addresses = this.#missingAddresses(design, sources, own);
     const leftOut = [
       ...unreadFiles(this.#files, this.#sources, sources),
-      ...this.#files.flatMap(({ file, leftOut: parts = [] }) => (ofOthers(file) ? [] : parts)),
+      ...this.#files.flatMap(({ file, leftOut: parts = [] }) =>
+        isOfOtherDesign(file) ? [] : parts,
+      ),
       ...addresses,
       ...this.#missingNames(sources, own, addresses),
       ...this.#missingPorts(design.topology, own),
@@ -131,7 +139,7 @@ export class Account {
     const placed = addressesOf(topology);
     const networks = new Set(placed.map(networkOf));
     const lacking = lackingUses(topology);
-    // A note that names an address says why the design lacks it.
+    // Addresses that an import note mentions. The note already explains why the design lacks them.
     const explained = new Set(
       addressesIn(notes.map(({ data }) => JSON.stringify(data ?? ''))).map(
         ({ address }) => address,
@@ -186,7 +194,10 @@ export class Account {
     );
   }
 
-  /** Names that differ only by their number from those of hosts, such as a third master. */
+  /**
+   * Finds names in the files that differ from a known host name only by their number, such as
+   * `master3` if only `master1` and `master2` were imported.
+   */
   #missingNames(
     sources: readonly ReadSource[],
     own: ReadonlySet<string>,
@@ -219,7 +230,7 @@ const numberedWorker = /(?:worker|node|minion|agent)[-_ ]?\d/i;
 
 /** An address that a file has and the design does not. */
 interface UnusedAddress {
-  /** What the words around it say that it is for. */
+  /** Its purpose, guessed from the words around it. */
   readonly use: AddressUse | undefined;
   /** It is in the /24 or /64 of an address of the design. */
   readonly isNear: boolean;
@@ -227,7 +238,7 @@ interface UnusedAddress {
   readonly fillsGap: boolean;
   /** A note of the import names it. */
   readonly isExplained: boolean;
-  /** Its file is a page, an example, a test or a saved copy. */
+  /** Its file is documentation, an example, a test or a backup copy. */
   readonly isInAside: boolean;
   /** Its file gave facts to the design. */
   readonly isInUsedFile: boolean;
@@ -237,11 +248,13 @@ interface UnusedAddress {
   readonly isNumberedWorker: boolean;
 }
 
-/** What the design may still need from the files. */
+/** Properties of the design that decide whether an unused address may be missing from it. */
 interface DesignGaps {
   readonly hasNoAddresses: boolean;
   readonly lacksBalancer: boolean;
-  /** All its facts come from pages and examples. */
+  /**
+   * All its facts come from documentation, examples and other files for which `isAside` is true.
+   */
   readonly isOnlyFromAsides: boolean;
   /** An inventory or `kubectl` gave its nodes. */
   readonly hasListOfNodes: boolean;
@@ -250,52 +263,61 @@ interface DesignGaps {
 /** Whether an unused address makes the design incomplete. */
 function mayBeMissing(address: UnusedAddress, design: DesignGaps): boolean {
   if (isExplainedSecondVip(address)) return false;
-  if (address.isInAside && !address.isInUsedFile) return fillsGapFromAside(address, design);
+  if (address.isInAside && !address.isInUsedFile) return fillsGapFromExample(address, design);
   if (address.use === undefined) return mayBeUnlabelledHost(address, design);
   // `master4: 10.0.0.14` next to masters in 10.0.0.0/24 is most likely of this cluster.
   return address.isNear || fillsGapInControlPlane(address) || outranksExamples(address, design);
 }
 
-/** The design has its VIP, and a note says why another one, such as that of an ingress, is not it. */
+/**
+ * Whether this is a further VIP, such as that of an ingress, which an import note already explains.
+ */
 function isExplainedSecondVip({ use, fillsGap, isExplained }: UnusedAddress): boolean {
   return use === 'vip' && !fillsGap && isExplained;
 }
 
 /**
- * A README is full of examples. Its `VIP: 10.0.0.100` counts only if the design has no VIP, and is in
- * that network or in none. A worker must also have a name such as `worker-2`, which examples lack,
- * and counts only if no inventory lists the nodes.
+ * Whether an address from documentation or an example may be one that the design lacks. A README's
+ * `VIP: 10.0.0.100` counts only if the design has no VIP, and has addresses in that network or none
+ * at all. A worker counts only with a name such as `worker-2`, which examples lack, and if no
+ * inventory lists the nodes.
  */
-function fillsGapFromAside(address: UnusedAddress, design: DesignGaps): boolean {
+function fillsGapFromExample(address: UnusedAddress, design: DesignGaps): boolean {
   const mayBeRealHost =
     address.use !== 'worker' || (address.isNumberedWorker && !design.hasListOfNodes);
   return address.fillsGap && mayBeRealHost && (address.isNear || design.hasNoAddresses);
 }
 
 /**
- * Nothing says what a bare `10.0.0.50` is. In the cluster's network, it can be a host if an inventory
- * or table has it, or the load balancer that the design lacks.
+ * Whether an address without a label, such as a bare `10.0.0.50`, may be a missing host. It must be
+ * in the cluster's network, and either an inventory or table lists it, or the design lacks a load
+ * balancer.
  */
 function mayBeUnlabelledHost({ isNear, isInHostList }: UnusedAddress, design: DesignGaps): boolean {
   return isNear && (isInHostList || design.lacksBalancer);
 }
 
 /**
- * `vip: 192.0.2.10` counts in any network if the design has no VIP. A worker does not, because many
- * imports have none, and the word “node” is everywhere.
+ * Whether the design lacks an address for this use: `vip: 192.0.2.10` counts in any network if the
+ * design has no VIP. Workers are excluded, because many imports have none, and the word “node” is
+ * everywhere.
  */
 function fillsGapInControlPlane({ use, fillsGap }: UnusedAddress): boolean {
   return fillsGap && use !== 'worker';
 }
 
-/** The design comes only from `examples/`, so a master in `vars.yml` can be the real one. */
+/**
+ * Whether the address is in a real config while the design comes only from examples. A master in
+ * `vars.yml` may then be the real one.
+ */
 function outranksExamples({ isInAside }: UnusedAddress, design: DesignGaps): boolean {
   return design.isOnlyFromAsides && !isInAside;
 }
 
 /**
- * A reader reports each host to which its own file gives no role. The report is dropped if another
- * file put the host into the design, or if its line is already reported for its address.
+ * Removes hosts from `checks.leftOut` that another file put into the design, or whose line is
+ * already reported in `addresses`. A reader sees one file, and reports each host without a role in
+ * that file.
  */
 function withoutFoundHosts(topology: Topology, addresses: readonly LeftOut[]): Topology {
   const known = new Set([
@@ -328,7 +350,7 @@ function addressesOf({ hosts, endpoints, cluster }: Topology): string[] {
 }
 
 /** Addresses that a design has, or lists already as left out. */
-function accountedIn(topology: Topology): string[] {
+function knownAddressesOf(topology: Topology): string[] {
   const listed = (topology.checks.leftOut ?? []).flatMap(({ about }) => about ?? []);
   return [...addressesOf(topology), ...listed.filter((each) => ipFamily(each) !== undefined)];
 }
@@ -337,7 +359,7 @@ function accountedIn(topology: Topology): string[] {
 function lackingUses(topology: Topology): ReadonlySet<AddressUse> {
   const { hosts, components, endpoints, cluster } = topology;
   const placed = new Set(hosts.flatMap(({ id, addresses }) => (addresses.length > 0 ? [id] : [])));
-  const lacks = (kind: string): boolean => {
+  const lacksAddress = (kind: string): boolean => {
     const all = components.filter((each) => each.kind === kind);
     return all.length === 0 || all.some(({ host }) => !placed.has(host));
   };
@@ -347,10 +369,10 @@ function lackingUses(topology: Topology): ReadonlySet<AddressUse> {
   const hasBalancers = components.some(({ kind }) => kind === 'load-balancer');
   const isLacking = {
     vip: !hasVip,
-    'load-balancer': hasBalancers ? lacks('load-balancer') : !hasVip,
-    etcd: lacks('etcd'),
-    'control-plane': lacks('control-plane'),
-    worker: lacks('worker'),
+    'load-balancer': hasBalancers ? lacksAddress('load-balancer') : !hasVip,
+    etcd: lacksAddress('etcd'),
+    'control-plane': lacksAddress('control-plane'),
+    worker: lacksAddress('worker'),
   };
   return new Set(
     (Object.keys(isLacking) as (keyof typeof isLacking)[]).filter((use) => isLacking[use]),

@@ -1,6 +1,8 @@
 import { canonicalIp, isUnicastHostAddress } from '../../../design/model/ip.ts';
 
-/** What the words around an address say that it is for. `other` is no part of the cluster. */
+/**
+ * The purpose of an address, guessed from the words around it. `other` means outside the cluster.
+ */
 export type AddressUse = 'other' | 'vip' | 'load-balancer' | 'etcd' | 'control-plane' | 'worker';
 
 export interface AddressMention {
@@ -9,7 +11,10 @@ export interface AddressMention {
   readonly use: AddressUse | undefined;
 }
 
-/** Specific words first. Each is looked for in lower case, with spaces between the words. */
+/**
+ * Keywords for each use. The first match wins, so specific ones come first. They are matched
+ * against lower-case words separated by spaces.
+ */
 const uses: readonly (readonly [AddressUse, RegExp])[] = [
   [
     'other',
@@ -39,17 +44,20 @@ const anyAddress = new RegExp(`${ipv4.source}|${ipv6.source}`, 'gi');
 /** Loopback, link-local and public resolvers, masks, and the first and last address of a network. */
 const ofNoHost = /^(?:127\.|255\.|169\.254\.|fe80|1\.1\.1\.1$|8\.8\.)|(?:\.0|\.255|::)$/;
 
-/** A line of generated data can be megabytes long. */
+/** Lines are truncated to this length, because a line of generated data can be megabytes long. */
 const longestLine = 2_000;
 
-/** The lines of a text, with empty ones for comments. */
+/** Splits a text into lines. Comment lines become empty, so that line numbers are kept. */
 export function statedLines(text: string): string[] {
   return text
     .split('\n')
     .map((line) => (/^\s{0,200}(?:[#;!]|\/\/)/.test(line) ? '' : line.slice(0, longestLine)));
 }
 
-/** The addresses of hosts in a text, each with what its key, its line or the heads above it say. */
+/**
+ * Finds the host addresses in `lines`. The use of each is guessed from its key, its line or the
+ * enclosing keys and sections.
+ */
 export function addressesIn(lines: readonly string[]): AddressMention[] {
   const found: AddressMention[] = [];
   /** The open sections and keys, the innermost last. */
@@ -69,7 +77,8 @@ export function addressesIn(lines: readonly string[]): AddressMention[] {
       if (address === undefined || ofNoHost.test(address) || !isUnicastHostAddress(address))
         continue;
       const above = heads.map((head) => purposeOf(head.text)).filter((use) => use !== undefined);
-      // A further address in a line is one more entry of a list, or another address of the host.
+      // A later address in a line without its own key inherits the use of the previous one. It is
+      // the next entry of a list, or another address of the same host.
       const own = isFirst
         ? (purposeOf(key) ?? purposeOf(line))
         : /[a-z]{2}/i.test(key.replace(/https?/, ''))
@@ -96,7 +105,8 @@ export function isOfOtherProgram(file: string): boolean {
 export function numberedNamesIn(lines: readonly string[]): ReadonlyMap<string, number> {
   const names = new Map<string, number>();
   for (const [at, line] of lines.entries()) {
-    // In `node0${i}`, the name goes on.
+    // The match includes a following `$`, `{` or similar, so that `node0${i}` is not read as
+    // `node0`.
     for (const [word] of line.toLowerCase().matchAll(/[\w.-]+[#$%{[]?/g)) {
       const [name = ''] = word.split('.');
       if (/\d$/.test(name) && !names.has(name)) names.set(name, at + 1);
@@ -105,7 +115,10 @@ export function numberedNamesIn(lines: readonly string[]): ReadonlyMap<string, n
   return names;
 }
 
-/** Settings such as `api_lb_port = 8443`. The ports of an API end in 443, unlike those of checks. */
+/**
+ * Finds settings such as `api_lb_port = 8443`. Only ports that end in 443 count, which excludes
+ * health check ports.
+ */
 export function apiPortsIn(lines: readonly string[]): { port: number; line: number }[] {
   return lines.flatMap((line, at) => {
     const [, key = '', port] =

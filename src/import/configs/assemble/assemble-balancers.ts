@@ -32,16 +32,18 @@ export interface FoundBalancer {
   readonly backends: ReadonlyMap<KnownHost, boolean>;
   /** Empty if no file describes the load balancer itself. */
   readonly places: readonly FileLine[];
-  /** What no file says about it. `settings` can have an assumed value there. */
+  /**
+   * Facts about the load balancer that no file states. `settings` can hold assumed values for them.
+   */
   readonly unknown: readonly FactId[];
 }
 
 /** Returns the load balancers from all files, one per host. */
 export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
   const found = new Map<KnownHost, FoundBalancer>();
-  const put = (machine: KnownHost, proxy: ProxyFact): void => {
+  const addBalancer = (machine: KnownHost, proxy: ProxyFact): void => {
     const before = found.get(machine);
-    if (before === undefined) found.set(machine, onMachine(evidence, machine, proxy));
+    if (before === undefined) found.set(machine, balancerFromConfig(evidence, machine, proxy));
     else if (before.settings.port !== proxy.settings.port) {
       const [place = proxy.at] = before.places;
       const data = { machine: evidence.nameOf(machine, 'lb'), place: placeText(place) };
@@ -49,35 +51,36 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
     }
   };
   const open: ProxyFact[] = [];
-  // The config of a program says more than an inventory, which does not even name the program.
-  const isVague = ({ settings }: ProxyFact): number => Number(settings.software === undefined);
-  for (const proxy of evidence.proxies.toSorted((a, b) => isVague(a) - isVague(b))) {
+  // Sorts proxies without `software` last. They come from an inventory, which has less detail than
+  // the proxy's own config.
+  const vaguenessOf = ({ settings }: ProxyFact): number => Number(settings.software === undefined);
+  for (const proxy of evidence.proxies.toSorted((a, b) => vaguenessOf(a) - vaguenessOf(b))) {
     noteBackends(evidence, proxy);
     const machine = evidence.machineOfProxy(proxy);
     if (isOnNode(proxy)) continue;
     if (machine === undefined) open.push(proxy);
-    else put(machine, proxy);
+    else addBalancer(machine, proxy);
   }
   const waiting = hostsNeedingLoadBalancer(evidence).filter((machine) => !found.has(machine));
   for (const [at, proxy] of open.entries()) {
-    // A single file applies to all of these hosts. Several files are assigned to the hosts in
-    // order.
+    // `open` has the configs whose host is unknown. A single one applies to all `waiting` hosts.
+    // Several are assigned to them in order.
     const machines = open.length === 1 ? waiting : waiting.slice(at, at + 1);
-    for (const machine of machines) put(machine, proxy);
-    // A template without its servers is no further load balancer.
+    for (const machine of machines) addBalancer(machine, proxy);
+    // A config without backends is a template, and adds no load balancer if one is already known.
     if (machines.length > 0 || (proxy.backends.length === 0 && found.size > 0)) continue;
     const named = hostOfEndpoint(evidence);
     if (named !== undefined && open.length === 1) {
-      put(named, proxy);
+      addBalancer(named, proxy);
       continue;
     }
     const [address] = unexplainedEndpoints(evidence);
     if (address === undefined) evidence.note(proxy.at, texts.oneMachine);
     const addresses = address === undefined ? [] : [address];
-    put({ names: [], addresses, places: [proxy.at] }, proxy);
+    addBalancer({ names: [], addresses, places: [proxy.at] }, proxy);
   }
   const rest = waiting.filter((machine) => !found.has(machine));
-  for (const machine of rest) found.set(machine, implied(evidence, machine));
+  for (const machine of rest) found.set(machine, impliedBalancer(evidence, machine));
   const unseen = rest.filter((machine) => found.get(machine)?.settings.software !== 'none');
   // Assigns names in order, so that the numbers do not depend on which one is used first.
   for (const machine of found.keys()) evidence.nameOf(machine, 'lb');
@@ -130,7 +133,7 @@ export function unexplainedEndpoints(evidence: Evidence): readonly string[] {
     const address = canonicalIp(endpointAddress ?? settings.endpoint ?? '');
     const isKnown =
       address === undefined ||
-      // Each node has a proxy there.
+      // A loopback endpoint is the local proxy of each node.
       isLoopback(address) ||
       evidence.find(address) !== undefined ||
       evidence.virtual.has(address);
@@ -138,13 +141,18 @@ export function unexplainedEndpoints(evidence: Evidence): readonly string[] {
   });
 }
 
-function onMachine(evidence: Evidence, machine: KnownHost, proxy: ProxyFact): FoundBalancer {
+function balancerFromConfig(
+  evidence: Evidence,
+  machine: KnownHost,
+  proxy: ProxyFact,
+): FoundBalancer {
   const backends = new Map<KnownHost, boolean>();
   for (const { machine: clue, standby } of proxy.backends) {
     const master = evidence.machineOf(clue);
     if (!backends.has(master)) backends.set(master, standby);
   }
-  // A template loops over servers that it does not name.
+  // A config without backends is a template that loops over its servers, so all masters are
+  // assumed.
   const isLoop = proxy.backends.length === 0;
   if (isLoop) for (const master of evidence.masters) backends.set(master, false);
   const isBound = proxy.boundTo.some((each) => evidence.virtual.has(canonicalIp(each) ?? ''));
@@ -166,7 +174,8 @@ function onMachine(evidence: Evidence, machine: KnownHost, proxy: ProxyFact): Fo
     isLoop ||
     Object.values(proxy.settings).includes(undefined) ||
     proxy.backends.some(({ port }) => port === undefined) ||
-    // LVS also depends on the routes of the masters.
+    // The settings of LVS are never fully known, because it also depends on the routes of the
+    // masters.
     stated.software === 'lvs';
   const unknown: FactId[] = [
     ...(stated.port === undefined ? (['port'] as const) : []),
@@ -181,11 +190,11 @@ function usualPort(evidence: Evidence, machine: KnownHost): number {
     ...evidence.clusters.flatMap(({ endpointPort }) => endpointPort ?? []),
     ...evidence.proxies.flatMap((proxy) => (isOnNode(proxy) ? [] : (proxy.settings.port ?? []))),
   ];
-  // On a master, kube-apiserver has its own port.
+  // On a master, 6443 is taken by kube-apiserver.
   return stated ?? (evidence.masters.has(machine) ? 8443 : 6443);
 }
 
-function implied(evidence: Evidence, machine: KnownHost): FoundBalancer {
+function impliedBalancer(evidence: Evidence, machine: KnownHost): FoundBalancer {
   const isListed = evidence.machines.some(
     (fact) => fact.roles.includes('load-balancer') && evidence.machineOf(fact.machine) === machine,
   );
@@ -219,7 +228,8 @@ function implied(evidence: Evidence, machine: KnownHost): FoundBalancer {
   };
   const backends = new Map([...evidence.masters].map((master) => [master, false]));
   const isChecked = evidence.virtualAddresses.some(({ software }) => software !== undefined);
-  // A load balancer listens where its clients connect, unless the API server does.
+  // The port of the API endpoint implies the load balancer's port, unless the API server on the
+  // same host uses that port.
   const isImplied =
     evidence.clusters.some(({ endpointPort }) => endpointPort !== undefined) &&
     !(evidence.masters.has(machine) && settings.port === evidence.apiServerPort);
@@ -228,7 +238,10 @@ function implied(evidence: Evidence, machine: KnownHost): FoundBalancer {
   return { machine, settings, backends, places: [], unknown: unknown ? [unknown] : [] };
 }
 
-/** Adds notes on masters that a proxy does not know, and on servers that are the same host. */
+/**
+ * Adds a note for each master that is missing from the proxy's backends, and for backends that are
+ * the same host.
+ */
 function noteBackends(evidence: Evidence, { at, backends }: ProxyFact): void {
   const seen = new Map<KnownHost, FileLine>();
   for (const { machine: clue, at: place } of backends) {
@@ -240,7 +253,8 @@ function noteBackends(evidence: Evidence, { at, backends }: ProxyFact): void {
   const named = evidence.etcd
     .flatMap(({ members }) => members.map((clue) => evidence.machineOf(clue)))
     .filter(({ names }) => names.some((name) => roleOfName(name) === 'control-plane'));
-  // An etcd member with the name of a master is one, if others of them are.
+  // etcd members with names such as `master3` count as masters if at least one of them is a
+  // backend.
   const likely = named.some((machine) => seen.has(machine)) ? named : [];
   for (const master of new Set([...evidence.masters, ...likely])) {
     const place = master.places.find(({ file }) => file !== at.file) ?? master.places[0];

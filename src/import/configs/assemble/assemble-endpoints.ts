@@ -63,7 +63,8 @@ export function clusterOf(
   const { name: installerName, networks } = installerOf({ installer });
   if (installer !== undefined) {
     noteInstaller(evidence, installer);
-    // A file that nobody has seen may set other networks, so these stay assumed.
+    // The installer's default networks are filled in, but not added to `told`: a file that was not
+    // imported may override them.
     settings['installer'] = installer;
     if (networks !== undefined) {
       settings['podSubnets'] ??= [networks.pods];
@@ -81,10 +82,11 @@ export function clusterOf(
     balancer?.machine.addresses[0] ??
     (balancer === undefined ? undefined : evidence.nameOf(balancer.machine, 'lb'));
   const isUnset = evidence.clusters.some(({ settings: { endpoint } }) => endpoint === '');
-  // The proxies of other installers need no name.
+  // A node proxy needs an endpoint name only with plain kubeadm.
   const needsNone = hasNodeProxy && address === undefined && !isPlainKubeadm({ installer });
   if (!told.has('endpoint') && !isUnset && !needsNone && evidence.masters.size > 0) {
-    // Clients then use the drawn endpoint, so the design stores no guess.
+    // Only notes the assumption. `settings.endpoint` stays unset, so clients use the design's VIP
+    // or load balancer.
     const text =
       address !== undefined ? texts.endpoint : hasNodeProxy ? texts.noName : texts.noEndpoint;
     evidence.assume(['endpoint'], text, { address: address ?? '' });
@@ -101,13 +103,16 @@ export function clusterOf(
       text === texts.usual ? data : { ...data, installer: installerName },
     );
   }
-  // containerd has one file for each registry.
+  // Collects the mirrors of all files, because containerd has one file for each registry.
   const mirrors = evidence.clusters.flatMap((fact) => fact.settings.registryMirrors ?? []);
   if (mirrors.length > 0) settings['registryMirrors'] = [...new Set(mirrors)];
   return { ...settings, ...mergeKeptFields(evidence) };
 }
 
-/** Settings that differ between clusters, although every design has a value for them. */
+/**
+ * Settings that get a default and an “assumed” note if no file states them, because they vary
+ * between clusters.
+ */
 const usualWhereUntold = [
   { key: 'kubernetesVersion', keyword: 'kubernetesVersion', fact: 'kubernetes-version' },
   { key: 'podSubnets', keyword: 'podSubnet', fact: 'pod-network' },
@@ -115,8 +120,10 @@ const usualWhereUntold = [
 ] as const;
 
 /**
- * Returns the API endpoint if no file describes what is in front of the masters.
- * @param hasNodeProxy only clients outside the cluster use it then
+ * Returns the API endpoint if it is a cloud or external load balancer, a DNS name or a single
+ * master.
+ * @param hasNodeProxy whether each node has a local proxy, so that only outside clients use the
+ * endpoint
  */
 export function impliedEndpointTarget(
   evidence: Evidence,
@@ -158,7 +165,8 @@ export function impliedEndpointTarget(
       isInvented: true,
     };
   }
-  // Each node resolves the name to itself.
+  // With a node proxy, the endpoint name resolves to each node's own proxy, so no endpoint is
+  // added.
   if (hasNodeProxy) return undefined;
   const master = evidence.find(endpointAddress ?? name);
   return master !== undefined && evidence.masters.has(master)

@@ -19,15 +19,18 @@ export interface FoundNodeProxy {
 }
 
 /**
- * Returns the proxy of the nodes. The first file counts, and an inventory only without one.
- * @param hasFront whether something else is in front of the masters. Installers then add no proxy
+ * Returns the local API proxy of the nodes. The first config wins, and an inventory is used only if
+ * there is no config.
+ * @param hasFront whether the masters have a VIP, load balancer or named endpoint. Installers then
+ * add no proxy
  */
 export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodeProxy | undefined {
   const builtIn = installerOf({ installer: installerIn(evidence) }).proxy;
-  const isBehindFront = builtIn === undefined ? hasFront : hasFront && !namesOnlyMaster(evidence);
+  const isBehindFront =
+    builtIn === undefined ? hasFront : hasFront && !isEndpointOneMaster(evidence);
   const found = [
     ...evidence.proxies,
-    ...(builtIn?.isAlways === true && builtIn.canBeOff !== true ? usualProxies(evidence) : []),
+    ...(builtIn?.isAlways === true && builtIn.canBeOff !== true ? builtInProxies(evidence) : []),
   ]
     .filter((proxy) => isOnNode(proxy) && !(proxy.isUsual === true && isBehindFront))
     .toSorted((a, b) => Number(a.backends.length === 0) - Number(b.backends.length === 0));
@@ -41,7 +44,7 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
   const settings = {
     software,
     port: port ?? evidence.apiServerPort,
-    // NGINX has none.
+    // NGINX has no active health check.
     healthCheck: software === 'nginx' ? undefined : isUnchecked ? ('none' as const) : healthCheck,
     checkInterval,
     checkFall,
@@ -58,7 +61,7 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
   const listsWorkers = evidence.machines.some(({ roles }) => roles.includes('worker'));
   const machines = found.flatMap((proxy): KnownHost[] => {
     if (proxy.machine !== undefined) return [evidence.machineOf(proxy.machine)];
-    // The file is on some node.
+    // If no file lists workers, adds an unnamed node for this config to run on.
     const isOnly = proxy === first && proxy.backends.length > 0 && !listsWorkers;
     return isOnly ? [{ names: [], addresses: [], places: [proxy.at] }] : [];
   });
@@ -69,7 +72,8 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
     backends,
     machines,
     places: found.map(({ at }) => at),
-    // An installer's variables name no backends, and leave the port to the API servers.
+    // Unset values count as unknown only in a real config. An installer's variables list no
+    // backends and default to the API server's port.
     isOpen:
       first.backends.length > 0 &&
       [...Object.values(first.settings), ...first.backends.map((each) => each.port)].includes(
@@ -78,8 +82,11 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
   };
 }
 
-/** The proxy that an installer always has, unless a file describes it. One master needs none. */
-function usualProxies({ clusters, masters, proxies }: Evidence): ProxyFact[] {
+/**
+ * Returns a fact for the installer's built-in node proxy, unless a file describes a node proxy or
+ * there is only one master.
+ */
+function builtInProxies({ clusters, masters, proxies }: Evidence): ProxyFact[] {
   const named = clusters.find(({ settings }) => settings.installer !== undefined);
   return named === undefined || masters.size < 2 || proxies.some(isOnNode)
     ? []
@@ -87,7 +94,7 @@ function usualProxies({ clusters, masters, proxies }: Evidence): ProxyFact[] {
 }
 
 /** Whether the API endpoint is a master, and nothing else is in front of the masters. */
-function namesOnlyMaster(evidence: Evidence): boolean {
+function isEndpointOneMaster(evidence: Evidence): boolean {
   const { clusters, machines, proxies, virtualAddresses, masters } = evidence;
   const [name = ''] = clusters.flatMap(({ settings }) => settings.endpoint || []);
   const host = evidence.find(name);

@@ -32,12 +32,12 @@ async function designOf(files: Files) {
   };
 }
 
-function haproxy(masters: readonly string[], bind = '*:6443'): string {
+function haproxyConfig(masters: readonly string[], bind = '*:6443'): string {
   const servers = masters.map((address, at) => `  server m${at + 1} ${address}:6443 check\n`);
   return `listen kube\n  bind ${bind}\n  timeout client 1m\n${servers.join('')}`;
 }
 
-function keepalived(priority: number, more = '', vip = '10.0.0.100/24'): string {
+function keepalivedConfig(priority: number, more = '', vip = '10.0.0.100/24'): string {
   return `vrrp_script chk {
   script "pidof haproxy"
   weight 2
@@ -61,9 +61,9 @@ const three = ['10.0.0.11', '10.0.0.12', '10.0.0.13'];
 describe('combining several files into one design', () => {
   it('adds the proxy to every host that can hold the VIP, and finds problems', async () => {
     const design = await designOf({
-      'haproxy.cfg': haproxy(three),
-      'keepalived.lb01.conf': keepalived(150, 'state MASTER'),
-      'keepalived.lb02.conf': keepalived(100),
+      'haproxy.cfg': haproxyConfig(three),
+      'keepalived.lb01.conf': keepalivedConfig(150, 'state MASTER'),
+      'keepalived.lb02.conf': keepalivedConfig(100),
     });
     expect(design.machines).toEqual([
       'lb01: load-balancer',
@@ -84,8 +84,8 @@ describe('combining several files into one design', () => {
 
   it('combines hosts with the same address: keepalived on the masters', async () => {
     const { machines, topology } = await designOf({
-      'haproxy.cfg': haproxy(three, '*:8443'),
-      'a.conf': keepalived(100, 'unicast_src_ip 10.0.0.11\n unicast_peer { 10.0.0.12 }'),
+      'haproxy.cfg': haproxyConfig(three, '*:8443'),
+      'a.conf': keepalivedConfig(100, 'unicast_src_ip 10.0.0.11\n unicast_peer { 10.0.0.12 }'),
     });
     expect(machines).toEqual([
       'm1 10.0.0.11: load-balancer, control-plane, etcd',
@@ -101,16 +101,19 @@ describe('combining several files into one design', () => {
 
   it('copies the interface of a host to its partner without a file', async () => {
     const own = 'interface ens9\n unicast_src_ip 10.0.0.21\n unicast_peer { 10.0.0.22 }';
-    const pair = await designOf({ 'haproxy.cfg': haproxy(three), 'a.conf': keepalived(100, own) });
+    const pair = await designOf({
+      'haproxy.cfg': haproxyConfig(three),
+      'a.conf': keepalivedConfig(100, own),
+    });
     expect(pair.topology.hosts.map((host) => host.interface).slice(0, 2)).toEqual(['ens9', 'ens9']);
   });
 
   it('identifies a host by the folder of its files', async () => {
     const { machines, vips } = await designOf({
-      'site/hosts/lb-1/etc/haproxy/haproxy.cfg': haproxy(three),
-      'site/hosts/lb-1/etc/keepalived/keepalived.conf': keepalived(101),
-      'site/hosts/lb-2/etc/haproxy/haproxy.cfg': haproxy(three.slice(0, 2)),
-      'site/hosts/lb-2/etc/keepalived/keepalived.conf': keepalived(100),
+      'site/hosts/lb-1/etc/haproxy/haproxy.cfg': haproxyConfig(three),
+      'site/hosts/lb-1/etc/keepalived/keepalived.conf': keepalivedConfig(101),
+      'site/hosts/lb-2/etc/haproxy/haproxy.cfg': haproxyConfig(three.slice(0, 2)),
+      'site/hosts/lb-2/etc/keepalived/keepalived.conf': keepalivedConfig(100),
     });
     expect(machines.slice(0, 2)).toEqual(['lb-1: load-balancer', 'lb-2: load-balancer']);
     expect(vips).toEqual(['10.0.0.100: lb-1, lb-2']);
@@ -118,7 +121,7 @@ describe('combining several files into one design', () => {
 
   it('identifies the host of a proxy by its address', async () => {
     const { machines, topology } = await designOf({
-      'haproxy.cfg': haproxy(three, '10.0.0.5:6443'),
+      'haproxy.cfg': haproxyConfig(three, '10.0.0.5:6443'),
     });
     expect(machines[0]).toBe('lb-1 10.0.0.5: load-balancer');
     expect(buildSite(indexTopology(topology)).endpoint.host).toBe('10.0.0.5');
@@ -126,9 +129,9 @@ describe('combining several files into one design', () => {
 
   it('distinguishes a proxy that listens on the VIP from one on all addresses', async () => {
     const { topology } = await designOf({
-      'haproxy.cfg': haproxy(three, '10.0.0.100:6443'),
-      'a.conf': keepalived(101),
-      'b.conf': keepalived(100),
+      'haproxy.cfg': haproxyConfig(three, '10.0.0.100:6443'),
+      'a.conf': keepalivedConfig(101),
+      'b.conf': keepalivedConfig(100),
     });
     const balancers = topology.components.filter(({ kind }) => kind === 'load-balancer');
     expect(balancers).toMatchObject([{ bindTo: 'vip' }, { bindTo: 'vip' }]);
@@ -139,40 +142,40 @@ describe('reporting contradictions with both locations', () => {
   it.each<[string, Files, RegExp]>([
     [
       'a master that one proxy does not know',
-      { 'a.cfg': haproxy(three, '10.0.0.5:6443'), 'b.cfg': haproxy(three.slice(0, 2)) },
+      { 'a.cfg': haproxyConfig(three, '10.0.0.5:6443'), 'b.cfg': haproxyConfig(three.slice(0, 2)) },
       /^b\.cfg:1: master “m3” \(a\.cfg:6\) is not a backend of this load balancer/,
     ],
     [
       'a name with two addresses',
       {
-        'a.cfg': haproxy(three, '10.0.0.5:6443'),
-        'b.cfg': haproxy(['10.0.0.11', '10.0.0.12', '10.0.0.23'], '10.0.0.6:6443'),
+        'a.cfg': haproxyConfig(three, '10.0.0.5:6443'),
+        'b.cfg': haproxyConfig(['10.0.0.11', '10.0.0.12', '10.0.0.23'], '10.0.0.6:6443'),
       },
       /^b\.cfg:6: “m3” is 10\.0\.0\.23 here, but 10\.0\.0\.13 in a\.cfg:6/,
     ],
     [
       'one address for two servers',
-      { 'a.cfg': haproxy(['10.0.0.11', '10.0.0.11']) },
+      { 'a.cfg': haproxyConfig(['10.0.0.11', '10.0.0.11']) },
       /^a\.cfg:5: this backend is the same host as the one in a\.cfg:4/,
     ],
     [
       'a proxy that forwards to its own VIP',
-      { 'a.cfg': haproxy(['10.0.0.100']), 'k.conf': keepalived(100) },
+      { 'a.cfg': haproxyConfig(['10.0.0.100']), 'k.conf': keepalivedConfig(100) },
       /^a\.cfg:4: this backend is the VIP that keepalived moves \(k\.conf:5\)/,
     ],
     [
       'two router ids for one address',
       {
-        'a.conf': keepalived(101),
-        'b.conf': keepalived(100).replace('virtual_router_id 7', 'virtual_router_id 8'),
+        'a.conf': keepalivedConfig(101),
+        'b.conf': keepalivedConfig(100).replace('virtual_router_id 7', 'virtual_router_id 8'),
       },
       /^a\.conf:5, b\.conf:5: the hosts differ in virtual_router_id/,
     ],
     [
       'a check of a port that nothing listens on',
       {
-        'a.cfg': haproxy(three),
-        'k.conf': keepalived(100).replace('pidof haproxy', 'nc -z 127.0.0.1 7443'),
+        'a.cfg': haproxyConfig(three),
+        'k.conf': keepalivedConfig(100).replace('pidof haproxy', 'nc -z 127.0.0.1 7443'),
       },
       /^k\.conf:5: the health check uses port 7443, where no load balancer listens/,
     ],
@@ -184,8 +187,11 @@ describe('reporting contradictions with both locations', () => {
 it('recognises what a check script requests', async () => {
   const checked = async (script: string) => {
     const { topology } = await designOf({
-      'haproxy.cfg': haproxy(three, '*:8443'),
-      'keepalived.conf': keepalived(100).replace('pidof haproxy', '/etc/keepalived/check_api.sh'),
+      'haproxy.cfg': haproxyConfig(three, '*:8443'),
+      'keepalived.conf': keepalivedConfig(100).replace(
+        'pidof haproxy',
+        '/etc/keepalived/check_api.sh',
+      ),
       'check_api.sh': script,
     });
     const [vip] = topology.endpoints;
@@ -198,7 +204,7 @@ it('recognises what a check script requests', async () => {
 });
 
 it('reads the files of a guide, with any line endings', async () => {
-  const guide = `# Load balancer\n\n\`\`\`\n${haproxy(three)}\`\`\`\n\nand on both\n\n~~~conf\n${keepalived(100)}~~~\n`;
+  const guide = `# Load balancer\n\n\`\`\`\n${haproxyConfig(three)}\`\`\`\n\nand on both\n\n~~~conf\n${keepalivedConfig(100)}~~~\n`;
   const { machines, vips } = await designOf({
     'guide.md': `\uFEFF${guide.replaceAll('\n', '\r\n')}`,
   });
@@ -208,8 +214,8 @@ it('reads the files of a guide, with any line endings', async () => {
 
 it('reports an unreadable file next to a readable one, and fails without one', async () => {
   const files = {
-    'haproxy.cfg': haproxy(three),
-    'keepalived.conf.j2': keepalived(100).replace('10.0.0.100', '{{ x }}'),
+    'haproxy.cfg': haproxyConfig(three),
+    'keepalived.conf.j2': keepalivedConfig(100).replace('10.0.0.100', '{{ x }}'),
   };
   expect((await designOf(files)).notes).toContainEqual(
     expect.stringMatching(
@@ -217,7 +223,7 @@ it('reports an unreadable file next to a readable one, and fails without one', a
     ),
   );
   await expect(
-    designOf({ 'keepalived.conf.j2': keepalived(100).replace('10.0.0.100', '{{ x }}') }),
+    designOf({ 'keepalived.conf.j2': keepalivedConfig(100).replace('10.0.0.100', '{{ x }}') }),
   ).rejects.toThrow('template');
   await expect(
     designOf({ 'haproxy.cfg': 'listen web\n bind :80\n server a 10.0.0.1:80\n' }),
@@ -226,8 +232,8 @@ it('reports an unreadable file next to a readable one, and fails without one', a
 
 it('reads host addresses from /etc/hosts without creating hosts', async () => {
   const { machines } = await designOf({
-    'haproxy.cfg': haproxy(['k8s-1', 'k8s-2']),
-    'keepalived.lb01.conf': keepalived(101),
+    'haproxy.cfg': haproxyConfig(['k8s-1', 'k8s-2']),
+    'keepalived.lb01.conf': keepalivedConfig(101),
     hosts: '127.0.0.1 localhost\n10.0.0.100 api\n10.0.0.21 lb01\n10.0.0.11\tk8s-1\n10.0.0.99 nas\n',
   });
   expect(machines).toEqual([
@@ -242,11 +248,11 @@ it('recognises an endpoint that is the address of a master', async () => {
   const { machines, vips, rules } = await designOf({
     hosts: '127.0.0.1 localhost\n10.0.0.11 m1\n10.0.0.12 m2\n',
     'nodes.ini': '[kube_control_plane]\nm1 ip=10.0.0.11\nm2 ip=10.0.0.12\n',
-    'a.conf': keepalived(101, address('10.0.0.11', '10.0.0.12')).replace(
+    'a.conf': keepalivedConfig(101, address('10.0.0.11', '10.0.0.12')).replace(
       'pidof haproxy',
       '/bin/true',
     ),
-    'b.conf': keepalived(100, address('10.0.0.12', '10.0.0.11')).replace(
+    'b.conf': keepalivedConfig(100, address('10.0.0.12', '10.0.0.11')).replace(
       'pidof haproxy',
       '/bin/true',
     ),

@@ -4,7 +4,10 @@ type Rows = {
   readonly [List in 'endpoints' | 'components' | 'links']: NonNullable<TopologyInput[List]>;
 };
 
-/** Stores the port that clients use on their endpoint. A lone load balancer gets an endpoint for it. */
+/**
+ * Sets the port that clients use on the first endpoint. If there is no endpoint, adds a DNS
+ * endpoint with that port in front of the load balancer.
+ */
 export function setClientPort(
   { endpoints, components, links }: Rows,
   { name, port }: { readonly name: string; readonly port: number },
