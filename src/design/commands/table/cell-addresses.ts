@@ -6,7 +6,7 @@ import { ipFamily, parseCidr } from '../../model/ip.ts';
  */
 export function addressesInCell(cell: string): string[] {
   const parts = cell
-    // Chinese keyboards also write full-width digits and dots.
+    // NFKC converts the full-width digits and dots of Chinese keyboards to ASCII.
     .normalize('NFKC')
     .replace(/ ?\/ ?/g, '/')
     .split(/[\s,;，；、]+/)

@@ -3,18 +3,23 @@ import { isEndpointName } from './list-names.ts';
 import type { Cells } from './merged-cells.ts';
 import { placeFields, placeIn, readRoles, type RowRole } from './words.ts';
 
-/** The company's own load balancer, of which a list has the devices, the address or both. */
+/**
+ * An external load balancer in a host list, which has rows for its devices, its address or both.
+ */
 export interface ListedBalancer {
   readonly name: string;
   /** Empty if the list has only the devices' own addresses, which clients do not use. */
   readonly address: string;
   readonly port: string;
   readonly devices: readonly Cells[];
-  /** The devices, and the row of the address. */
+  /** The rows of the devices, and the row with the address that clients use. */
   readonly rows: readonly Cells[];
 }
 
-/** Two rows with the role “F5” are two devices of one load balancer, and a VIP is their address. */
+/**
+ * Collects the external load balancer from the rows. Two rows with the role “F5” are two devices of
+ * one load balancer, and a VIP row gives their shared address.
+ */
 export function balancerInRows(all: readonly Cells[]): ListedBalancer | undefined {
   const withRole = (role: RowRole): Cells[] =>
     all.filter((row) => {
@@ -28,7 +33,8 @@ export function balancerInRows(all: readonly Cells[]): ListedBalancer | undefine
   const devices = boxes.filter(
     (row) =>
       placeFields.some((field) => placeIn(field, row[field]) !== '') ||
-      // Quorate writes this role for a whole load balancer.
+      // Quorate exports `external-lb` as the role of a whole load balancer, so that row is not a
+      // device.
       (boxes.length > 1 && row.role !== 'external-lb'),
   );
   const front = [...own, ...vips].find((row) => !devices.includes(row));

@@ -35,9 +35,9 @@ import { pairElements } from './pair-elements.ts';
 const usual = blankTopology().cluster;
 
 /**
- * The design with exactly the hosts, roles and locations of a list. Its settings stay, and so does its
- * API endpoint if that fits the new hosts.
- * @param read what the list gives on its own
+ * Replaces the hosts, roles and locations of `design` with those of a host list. Settings are kept,
+ * and so is the API endpoint if it fits the new hosts.
+ * @param read the design that was built from the list alone
  * @param namesSoftware whether the list names the software of its load balancers
  */
 export function withListedHosts(design: Topology, read: Topology, namesSoftware = false): Topology {
@@ -47,19 +47,19 @@ export function withListedHosts(design: Topology, read: Topology, namesSoftware 
   const fronts = listed.endpoints.length > 0 ? [] : fittingEndpoints(design, listed);
   const kept = keepOnly(design, new Set([...pairs.values(), ...fronts.map(({ id }) => id)]));
   const { hosts, components, clusters, endpoints, domains } = indexTopology(kept);
-  const examples = new Set([...(design.checks.examples ?? []), ...madeUpInterface(design)]);
-  for (const each of statedIn(listed)) examples.delete(each);
+  const examples = new Set([...(design.checks.examples ?? []), ...newExampleInterface(design)]);
+  for (const each of nonExampleValues(listed)) examples.delete(each);
   const drawn: Topology = {
     ...kept,
-    metadata: { ...kept.metadata, name: nameWithOtherHosts(design) },
+    metadata: { ...kept.metadata, name: nameAfterReplacing(design) },
     cluster: { ...kept.cluster, ...versionIn(listed), ...apiNameInList(listed) },
     failureDomains: inCountingOrder(listed.failureDomains).map(
       (each) =>
         applyPatch({ ...domains.get(each.id), ...each }, { parent: each.parent }) as typeof each,
     ),
-    hosts: listed.hosts.map((each) => listedHost(each, hosts.get(each.id), design, listed)),
+    hosts: listed.hosts.map((each) => mergeHost(each, hosts.get(each.id), design, listed)),
     components: listed.components.reduce<Component[]>((made, each) => {
-      made.push(listedComponent(each, components.get(each.id), design, made, namesSoftware));
+      made.push(mergeComponent(each, components.get(each.id), design, made, namesSoftware));
       return made;
     }, []),
     etcdClusters: listed.etcdClusters.map((each) => ({
@@ -68,41 +68,48 @@ export function withListedHosts(design: Topology, read: Topology, namesSoftware 
       members: each.members,
     })),
     endpoints: [
-      ...listed.endpoints.map((each) => listedEndpoint(each, endpoints.get(each.id))),
+      ...listed.endpoints.map((each) => mergeEndpoint(each, endpoints.get(each.id))),
       ...kept.endpoints.flatMap((each) =>
         listed.endpoints.length > 0 ? [] : [withNewHolders(each, design, listed)],
       ),
     ],
     links: listed.links,
-    checks: checksOf(kept, listed, fronts.length > 0),
+    checks: mergeChecks(kept, listed, fronts.length > 0),
     layout: {},
   };
-  const linked = edited(withExamples(drawn, examples), addMissingLinks);
+  const linked = withEdits(withExamples(drawn, examples), addMissingLinks);
   const subnets = listed.network.hostSubnets.map(({ cidr }) => cidr);
   return withFreeNetworks(withListedSubnets(withoutOldAddresses(design, linked), subnets));
 }
 
-/** The name of a template describes the hosts that a list replaces. */
-function nameWithOtherHosts({ hosts, metadata: { name } }: Topology): string {
+/**
+ * The design's name after its hosts are replaced. A template's name is reset, because it describes
+ * the old hosts.
+ */
+function nameAfterReplacing({ hosts, metadata: { name } }: Topology): string {
   return hosts.length > 0 && isTemplateName(name) ? blankTopology().metadata.name : name;
 }
 
 /** Whether a list is probably meant instead of the hosts of a design, and not in addition to them. */
 export function replacesHosts(design: Topology, listed: Topology): boolean {
   if (design.hosts.length === 0) return true;
-  const masters = (topology: Topology): number => indexTopology(topology).controlPlanes.length;
+  const countMasters = (topology: Topology): number => indexTopology(topology).controlPlanes.length;
   const roles = new Set(listed.components.map(({ kind }) => kind));
-  // One master beside three is a fourth, and masters beside two load balancers are the next layer.
+  // Whether the list can be the whole cluster. One master pasted into a design with three is an
+  // addition, and so are masters pasted into a design with only load balancers.
   const isWhole =
-    masters(design) > 0
-      ? masters(listed) * 3 > masters(design)
+    countMasters(design) > 0
+      ? countMasters(listed) * 3 > countMasters(design)
       : design.components.every(({ kind }) => roles.has(kind));
-  const isOther = !listed.hosts.every(hasGeneratedName) || startsOver(design, listed);
+  const isOther = !listed.hosts.every(hasGeneratedName) || restartsNumbering(design, listed);
   return isWhole && design.hosts.every(hasGeneratedName) && isOther;
 }
 
-/** Whether a list counts from the first master again, and does more than fill in drawn hosts. */
-function startsOver(design: Topology, listed: Topology): boolean {
+/**
+ * Whether the list restarts at `master-1` with a different set of hosts, while `design` has only
+ * example addresses.
+ */
+function restartsNumbering(design: Topology, listed: Topology): boolean {
   const lacksHostOf = (one: Topology, other: Topology): boolean =>
     other.hosts.some(({ name }) => !one.hosts.some((each) => each.name === name));
   return (
@@ -117,16 +124,16 @@ function hasGeneratedName({ name }: Host): boolean {
   return ['host', ...Object.values(componentPrefixes)].includes(name.replace(/-?(?<!\d)\d+$/, ''));
 }
 
-function edited(topology: Topology, edit: (draft: DesignDraft) => void): Topology {
+function withEdits(topology: Topology, edit: (draft: DesignDraft) => void): Topology {
   const draft = new DesignDraft(indexTopology(topology));
   edit(draft);
   return draft.index.topology;
 }
 
-/** A list without etcd gets the usual one, and the question whether that is right. */
+/** Adds stacked etcd if the list has no etcd, and records `etcd-placement` as an open question. */
 function withEtcd(listed: Topology): Topology {
   if (listed.components.some(({ kind }) => kind === 'etcd')) return listed;
-  const stacked = edited(listed, giveMastersEtcd);
+  const stacked = withEdits(listed, giveMastersEtcd);
   const unknown = [...(stacked.checks.unknown ?? []), { fact: 'etcd-placement' }];
   return { ...stacked, checks: { ...stacked.checks, unknown } };
 }
@@ -146,46 +153,53 @@ function withIdsOf(design: Topology, pairs: ReadonlyMap<string, string>, list: T
   const ids = new Map(
     Array.from(theirs, (id) => [id, pairs.get(id) ?? (used.has(id) ? freeId(id) : id)]),
   );
-  const to = (id: string): string => ids.get(id) ?? id;
-  const placed = <Each extends Pick<Host, 'failureDomain'>>(each: Each): Each =>
-    each.failureDomain === undefined ? each : { ...each, failureDomain: to(each.failureDomain) };
+  const mapId = (id: string): string => ids.get(id) ?? id;
+  const mapDomain = <Each extends Pick<Host, 'failureDomain'>>(each: Each): Each =>
+    each.failureDomain === undefined ? each : { ...each, failureDomain: mapId(each.failureDomain) };
   return {
     ...list,
     failureDomains: list.failureDomains.map((each) => ({
       ...each,
-      id: to(each.id),
-      ...(each.parent !== undefined && { parent: to(each.parent) }),
+      id: mapId(each.id),
+      ...(each.parent !== undefined && { parent: mapId(each.parent) }),
     })),
-    hosts: list.hosts.map((each) => ({ ...placed(each), id: to(each.id) })),
-    components: list.components.map((each) => ({ ...each, id: to(each.id), host: to(each.host) })),
+    hosts: list.hosts.map((each) => ({ ...mapDomain(each), id: mapId(each.id) })),
+    components: list.components.map((each) => ({
+      ...each,
+      id: mapId(each.id),
+      host: mapId(each.host),
+    })),
     etcdClusters: list.etcdClusters.map((each) => ({
       ...each,
-      id: to(each.id),
-      members: each.members.map((member) => ({ ...member, component: to(member.component) })),
+      id: mapId(each.id),
+      members: each.members.map((member) => ({ ...member, component: mapId(member.component) })),
     })),
     endpoints: list.endpoints.map((each) => ({
       ...each,
-      id: to(each.id),
-      ...(hasHolders(each) && { members: each.members.map(to) }),
-      ...(hasDevices(each) && { devices: each.devices.map(placed) }),
+      id: mapId(each.id),
+      ...(hasHolders(each) && { members: each.members.map(mapId) }),
+      ...(hasDevices(each) && { devices: each.devices.map(mapDomain) }),
     })),
     links: list.links.map((each) => ({
       ...each,
-      id: to(each.id),
-      from: to(each.from),
-      to: to(each.to),
+      id: mapId(each.id),
+      from: mapId(each.from),
+      to: mapId(each.to),
     })),
     checks: {
       ...list.checks,
       unknown: listedUnknown(list).map((each) => ({
         ...each,
-        ...(each.element !== undefined && { element: to(each.element) }),
+        ...(each.element !== undefined && { element: mapId(each.element) }),
       })),
     },
   };
 }
 
-/** A VIP needs load balancers. kube-vip and others go if the list brings load balancers instead. */
+/**
+ * The endpoints of `design` that suit the listed hosts. A VIP is kept only if the list has load
+ * balancers. Endpoints such as kube-vip are dropped if the list adds the first load balancers.
+ */
 function fittingEndpoints(design: Topology, listed: Topology): readonly Endpoint[] {
   const [had, has] = [design, listed].map((each) => indexTopology(each).loadBalancers.length > 0);
   return design.endpoints.filter((each) =>
@@ -193,7 +207,10 @@ function fittingEndpoints(design: Topology, listed: Topology): readonly Endpoint
   );
 }
 
-/** Removes the other elements with all that names them. The subnet of a zone goes with the zone. */
+/**
+ * Removes the elements that are not in `kept`, the references to them, and the subnets of removed
+ * zones.
+ */
 function keepOnly(design: Topology, kept: ReadonlySet<string>): Topology {
   const { network, failureDomains } = design;
   const ids = elementsOf(design).flatMap(({ id }) => (kept.has(id) ? [] : id));
@@ -201,35 +218,41 @@ function keepOnly(design: Topology, kept: ReadonlySet<string>): Topology {
   const hostSubnets = network.hostSubnets.filter(
     ({ failureDomain }) => !gone.some(({ id }) => id === failureDomain),
   );
-  // Removing a host would also remove an etcd member that the list only puts elsewhere.
+  // Moves kept components to a kept host first, because removing a host also removes its
+  // components.
   const [stays] = design.hosts.filter(({ id }) => kept.has(id));
   const components = design.components.map((each) =>
     kept.has(each.id) && !kept.has(each.host) ? { ...each, host: stays?.id ?? each.host } : each,
   );
-  return edited({ ...design, components, network: { ...network, hostSubnets } }, (draft) =>
+  return withEdits({ ...design, components, network: { ...network, hostSubnets } }, (draft) =>
     draft.run({ type: 'remove', ids }),
   );
 }
 
-/** Hosts get `eth0` if nobody names their interface. */
-function madeUpInterface({ hosts }: Topology): readonly string[] {
+/**
+ * Returns `eth0`, the default interface, to be marked as an example, unless a host already uses it.
+ */
+function newExampleInterface({ hosts }: Topology): readonly string[] {
   return hosts.some((each) => each.interface === exampleInterface) ? [] : [exampleInterface];
 }
 
-function statedIn(listed: Topology): readonly string[] {
+function nonExampleValues(listed: Topology): readonly string[] {
   return [
     ...listed.hosts.flatMap((host) => [...host.addresses, host.interface]),
     ...listed.endpoints.flatMap((each) => (hasAddress(each) ? each.address : [])),
   ].filter((value) => !isExample(listed, value));
 }
 
-/** A column of versions says which Kubernetes the masters run. */
+/**
+ * The Kubernetes version of the first listed master, as a patch for `cluster`. Empty if it has
+ * none.
+ */
 function versionIn(listed: Topology): { readonly kubernetesVersion?: string } {
   const version = indexTopology(listed).controlPlanes[0]?.version ?? '';
   return /^1\.\d{1,3}(?:\.\d{1,3})?$/.test(version) ? { kubernetesVersion: version } : {};
 }
 
-function listedHost(host: Host, own: Host | undefined, design: Topology, listed: Topology): Host {
+function mergeHost(host: Host, own: Host | undefined, design: Topology, listed: Topology): Host {
   const device = isExample(listed, host.interface)
     ? ((own ?? design.hosts.at(-1))?.interface ?? host.interface)
     : host.interface;
@@ -243,8 +266,11 @@ function listedHost(host: Host, own: Host | undefined, design: Topology, listed:
   }) as Host;
 }
 
-/** A further load balancer is like the others, because a VIP must behave the same on every host. */
-function listedComponent(
+/**
+ * Merges a listed component into `own`, the one it replaces. A new load balancer copies the
+ * settings of an existing one, because a VIP must behave the same on every host.
+ */
+function mergeComponent(
   component: Component,
   own: Component | undefined,
   design: Topology,
@@ -268,16 +294,16 @@ function listedComponent(
     id,
     host,
     name,
-    // The list has another port if it states one, or if the load balancer shares a master's host.
+    // A non-default port wins: the list states it, or the load balancer shares a master's host.
     port: port === usual.apiServerPort ? peer.port : port,
   };
 }
 
-function listedEndpoint(endpoint: Endpoint, own: Endpoint | undefined): Endpoint {
+function mergeEndpoint(endpoint: Endpoint, own: Endpoint | undefined): Endpoint {
   if (own === undefined) return endpoint;
   return {
     ...own,
-    // A VIP without a name in the list is read as “api-vip”.
+    // Takes the listed name, except “api-vip”, which is generated for a VIP without a name.
     ...(isEndpointName(endpoint.name) &&
       !/^api-vip(?:-\d)?$/.test(endpoint.name) && { name: endpoint.name }),
     ...(hasAddress(endpoint) && endpoint.address !== '' && { address: endpoint.address }),
@@ -295,7 +321,7 @@ function withNewHolders(endpoint: Endpoint, design: Topology, listed: Topology):
   return { ...endpoint, members: [...endpoint.members, ...added] };
 }
 
-function checksOf(design: Topology, listed: Topology, hasEndpoint: boolean): Topology['checks'] {
+function mergeChecks(design: Topology, listed: Topology, hasEndpoint: boolean): Topology['checks'] {
   const unknown = [
     ...(design.checks.unknown ?? []).filter(
       ({ fact }) => !layerFacts.some((each) => each === fact),
@@ -303,7 +329,7 @@ function checksOf(design: Topology, listed: Topology, hasEndpoint: boolean): Top
     ...listedUnknown(listed).filter(
       ({ fact }) => layerFacts.includes(fact) && !(hasEndpoint && fact === 'load-balancers'),
     ),
-    // An address alone does not show what answers there, unless the design has that endpoint.
+    // Keeps the question about each new endpoint, because an address alone does not show its kind.
     ...listedUnknown(listed).filter(
       ({ fact, element }) =>
         fact === 'invented' &&
@@ -319,22 +345,22 @@ function checksOf(design: Topology, listed: Topology, hasEndpoint: boolean): Top
 }
 
 /**
- * Removes what belonged to the old hosts: subnets that are empty now, and the address of a VIP in a
- * subnet that its hosts have left. The list does not say the new one.
+ * Removes the subnets that no longer have hosts, and clears the address of a VIP whose hosts have
+ * all left its subnet.
  */
 function withoutOldAddresses(before: Topology, after: Topology): Topology {
-  const isIn = (cidr: string, hosts: readonly Host[]): boolean =>
+  const hasHostIn = (cidr: string, hosts: readonly Host[]): boolean =>
     hosts.some(({ addresses }) => addresses.some((address) => cidrContains(cidr, address)));
-  return edited(after, (draft) => {
+  return withEdits(after, (draft) => {
     const { index } = draft;
     for (const vip of virtualIps(index)) {
       const isStranded = before.network.hostSubnets.some(
-        ({ cidr }) => cidrContains(cidr, vip.address) && !isIn(cidr, holdersOf(index, vip)),
+        ({ cidr }) => cidrContains(cidr, vip.address) && !hasHostIn(cidr, holdersOf(index, vip)),
       );
       if (isStranded) draft.patch('endpoints', vip.id, { address: '' });
     }
     const hostSubnets = after.network.hostSubnets.filter(
-      ({ cidr }) => isIn(cidr, after.hosts) || !isIn(cidr, before.hosts),
+      ({ cidr }) => hasHostIn(cidr, after.hosts) || !hasHostIn(cidr, before.hosts),
     );
     draft.run({ type: 'update-settings', part: 'network', patch: { hostSubnets } });
     const { endpoint } = after.cluster;

@@ -2,10 +2,12 @@ import { ipFamily } from '../../model/ip.ts';
 import { isMaster, looksLikeHostName, type Table } from './column-fields.ts';
 import { headField, placeFields, readRoles, type TableField } from './words.ts';
 
-/** The kind of location that a label such as `pve1`, `hyperv-a` or `Site Leeds` says itself. */
+/**
+ * The kind of location that a heading implies: `hypervisor` for `pve1`, `zone` for `Site Leeds`.
+ */
 export function placeOfLabel(label: string): (typeof placeFields)[number] | undefined {
   const words = label.match(/\p{L}+/gu) ?? [];
-  // “Proxmox hosts” is a topic, and no single hypervisor.
+  // The label must name one location. “Proxmox hosts” does not.
   const isOne = /\d$|[ _-][a-z]$/i.test(label) || /^(?:[Ss]ite|[Zz]one|DC):? \p{Lu}/u.test(label);
   if (!isOne || label.split(' ').length > 2) return undefined;
   const fields = new Set(
@@ -14,7 +16,9 @@ export function placeOfLabel(label: string): (typeof placeFields)[number] | unde
   return placeFields.findLast((field) => fields.has(field));
 }
 
-/** Whether a label is like “Masters”. In `node1: cp-1, cp-2`, it is where the hosts are. */
+/**
+ * Whether a heading names a role, such as “Masters”. `node1` in `node1: cp-1, cp-2` is a location.
+ */
 export function isRoleLabel(label: string): boolean {
   return (
     !/\d$/.test(label) && placeOfLabel(label) === undefined && roleOfLabel(label) !== undefined
@@ -32,7 +36,8 @@ function roleOfLabel(label: string): string | undefined {
 export function withHeadings(table: Table, headings: readonly (readonly string[])[]): Table {
   const all = [...new Set(headings.flat())];
   const others = all.filter((each) => !isRoleLabel(each));
-  // “Kubernetes nodes” above all hosts does not make them workers.
+  // Headings count as roles only if one means masters, so “Kubernetes nodes” does not make all
+  // hosts workers.
   const areRoles = all.some((each) => isRoleLabel(each) && isMaster(each));
   const fields = [...table.fields];
   const unread = new Set(table.unread);
@@ -66,7 +71,10 @@ export function withHeadings(table: Table, headings: readonly (readonly string[]
 
 const stemOf = (name = ''): string => name.replace(/\d/g, '').toLowerCase();
 
-/** Between full rows, one with only a word such as “Frankfurt” is a heading, and no host. */
+/**
+ * Treats rows with a single cell, such as “Frankfurt”, as headings, and copies them into the rows
+ * below.
+ */
 export function withHeadingRows(table: Table): Table {
   const { rows, fields, heads } = table;
   const filled = rows.map((row) => row.filter((cell) => cell !== ''));
@@ -80,13 +88,13 @@ export function withHeadingRows(table: Table): Table {
       (looksLikeHostName(cell) && placeOfLabel(cell) === undefined);
     return second === undefined && !isHost ? cell.replace(/^#+ ?|[:：]$/g, '') : undefined;
   });
-  const have = (field: TableField): boolean =>
+  const isAlwaysFilled = (field: TableField): boolean =>
     full.length > 1 && full.every((row) => row[fields.indexOf(field)]);
   const isHeaded =
     labels[0] !== undefined &&
     full.length > 1 &&
     (fields.includes('role') || fields.includes('address'));
-  if (!isHeaded && !have('address')) return table;
+  if (!isHeaded && !isAlwaysFilled('address')) return table;
   const isTitle = heads === undefined && labels.filter(Boolean).length === 1;
   const unread: string[] = [];
   const headings: string[][] = [];
@@ -95,7 +103,7 @@ export function withHeadingRows(table: Table): Table {
     if (label === undefined) headings.push(above);
     else if (isHeaded && at + 1 < rows.length && labels[at + 1] === undefined)
       above = isTitle ? [] : [label];
-    // The rest of a remark can be a password.
+    // Reports only the first word of an unused row, because the rest can be a password.
     else if (at > 0) unread.push(label.split(/[\s:：=]/)[0] ?? '');
   }
   const hosts = rows.filter((_row, at) => labels[at] === undefined);

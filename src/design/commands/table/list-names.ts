@@ -8,7 +8,10 @@ export function isEndpointName(name: string): boolean {
   return isHostName(name.toLowerCase()) && !/^vip$/i.test(name) && ipFamily(name) === undefined;
 }
 
-/** An endpoint with a DNS name gives it to the API. Of several, one can be that of an ingress. */
+/**
+ * The API's DNS name, taken from an endpoint's name, as a patch for `cluster`. If there are several
+ * endpoints, it must contain “api”, because another can belong to an ingress.
+ */
 export function apiNameInList({ endpoints }: Topology): { readonly endpoint?: string } {
   const endpoint = endpoints
     .map(({ name }) => name.toLowerCase())

@@ -1,7 +1,9 @@
 import { cidrContains, cidrsOverlap, parseCidr } from '../../model/ip.ts';
 import { limits, type Topology } from '../../model/topology.ts';
 
-/** The networks of addresses such as `10.0.0.11/24`. A network of one address is no subnet. */
+/**
+ * The subnets of the addresses in a cell: `10.0.0.11/24` gives `10.0.0.0/24`. Skips /32 and /128.
+ */
 export function subnetsInCell(cell = ''): string[] {
   const parts = cell
     .normalize('NFKC')
@@ -16,8 +18,8 @@ export function subnetsInCell(cell = ''): string[] {
 }
 
 /**
- * The design with the subnets of a list. It stays as it is if a host would be in none, because rules
- * take the subnets of a design for all that there are.
+ * Adds the `listed` subnets to the design. Changes nothing if a host would be outside all subnets,
+ * because the rules assume that `hostSubnets` is complete.
  */
 export function withListedSubnets(design: Topology, listed: readonly string[]): Topology {
   const { hosts, network } = design;

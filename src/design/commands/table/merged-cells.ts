@@ -36,7 +36,7 @@ export function cellsAbove(
     let above = '';
     for (const [at, cell] of cells.entries()) {
       if (field !== 'role' && cell !== '' && cell !== above) elsewhere.add(at);
-      // A rack name above belongs to another zone, so it does not apply here.
+      // A new zone resets `above`, so a rack name is not copied from the previous zone.
       if (cell !== '' || (field !== 'role' && elsewhere.has(at))) above = cell;
       else if (isMerged && above !== '' && (field !== 'role' || isOfHosts(above))) {
         taken[at] = { ...taken[at], [field]: above };

@@ -3,7 +3,7 @@ import { addressesInCell } from './cell-addresses.ts';
 import { looksLikeHostName } from './column-fields.ts';
 import { isRoleLabel, placeOfLabel } from './headings.ts';
 
-/** A line about one host, in a list that is no table. */
+/** A line about one host in an outline or a hosts file, with the headings above it. */
 export interface OutlineItem {
   readonly text: string;
   readonly headings: readonly string[];
@@ -11,16 +11,24 @@ export interface OutlineItem {
   readonly comment?: string;
 }
 
-/** The hosts of `pve1: a, b`, of lines below headings, or of a hosts file with comments. */
+/**
+ * Reads the hosts from lines such as `pve1: a, b`, from lines indented below headings, or from a
+ * hosts file with comments. Undefined for any other text.
+ */
 export function outlineItems(lines: readonly string[]): readonly OutlineItem[] | undefined {
-  return commentedItems(lines) ?? headedItems(lines.filter((line) => !/^\s*(?:#|$)/.test(line)));
+  return (
+    hostsFileItems(lines) ?? itemsUnderHeadings(lines.filter((line) => !/^\s*(?:#|$)/.test(line)))
+  );
 }
 
 const firstWord = (line: string): string => line.trim().split(/[\s,;[]/)[0] ?? '';
 const beginsWithAddress = (line: string): boolean =>
   ipFamily(addressesInCell(firstWord(line))[0] ?? '') !== undefined;
 
-/** For each line of a hosts file, its own comment or the one above its block. Roles do not count. */
+/**
+ * For each line of a hosts file, its own comment or the one above its block. Comments that name a
+ * role or have more than three words are ignored.
+ */
 export function commentsOfLines(lines: readonly string[]): string[] {
   let above = '';
   return lines.map((line) => {
@@ -38,7 +46,7 @@ export function commentsOfLines(lines: readonly string[]): string[] {
   });
 }
 
-function commentedItems(lines: readonly string[]): OutlineItem[] | undefined {
+function hostsFileItems(lines: readonly string[]): OutlineItem[] | undefined {
   const hosts = lines.map((line) => line.split('#')[0]?.trim() ?? '');
   if (!hosts.every((text) => text === '' || (beginsWithAddress(text) && !/[,;]/.test(text))))
     return undefined;
@@ -57,7 +65,7 @@ const depthOf = (line = ''): number => line.search(/[^\s*•-]/);
 /** Matches `odin (10.0.0.1)`, which is a host whatever its name is. */
 const nameWithAddress = /^[\s*•-]*[a-z][\w.-]* \([\d./]{7,18}\)/i;
 
-function headedItems(lines: readonly string[]): OutlineItem[] | undefined {
+function itemsUnderHeadings(lines: readonly string[]): OutlineItem[] | undefined {
   const items: OutlineItem[] = [];
   let open: { readonly depth: number; readonly label: string }[] = [];
   let isList = false;
@@ -86,7 +94,7 @@ function headedItems(lines: readonly string[]): OutlineItem[] | undefined {
       items.push({ text: text.replace(/\(([\d./]{7,18})\)(?: [-–—](?= ))?/, '$1'), headings });
     } else if (at > 0 || !isLabel || looksLikeHostName(label)) return undefined;
   }
-  // YAML and the configs of many programs have the same shape.
+  // Most items must look like hosts, because YAML and many config files are indented the same way.
   const hosts = items.filter(
     ({ text, headings }) =>
       (isList && (looksLikeHostName(firstWord(text)) || beginsWithAddress(text))) ||
@@ -96,7 +104,7 @@ function headedItems(lines: readonly string[]): OutlineItem[] | undefined {
   const addressed = lines.filter((line) => nameWithAddress.test(line));
   if (items.length < 2 || Math.max(hosts.length, addressed.length) * 2 <= items.length)
     return undefined;
-  // A heading above all other headings is the title.
+  // Drops a top heading that all items share, because it is the title and not a location.
   const hasTitle = items.every(
     ({ headings: [first = '', second] }) =>
       first === items[0]?.headings[0] &&

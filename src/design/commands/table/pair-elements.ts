@@ -4,8 +4,9 @@ import { locationKey } from '../../model/location-name.ts';
 import { componentKinds, type Component, type Host, type Topology } from '../../model/topology.ts';
 
 /**
- * For the ids of a list, the ids of the elements of the design that they replace. A location needs the
- * same name. A host needs only the same role, so `fra-cp-01` gets what was set for `master-1`.
+ * Maps each element id of `listed` to the id of the element in `design` that it replaces. Locations
+ * match by name. Hosts match by name, then by role, so `fra-cp-01` inherits the settings of
+ * `master-1`.
  */
 export function pairElements(design: Topology, listed: Topology): ReadonlyMap<string, string> {
   const pairs = new Map<string, string>();
@@ -31,7 +32,7 @@ export function pairElements(design: Topology, listed: Topology): ReadonlyMap<st
     );
     return main ?? 'host';
   };
-  const onHost = ({ kind, host }: Component, topology: Topology): string =>
+  const kindAndHostKey = ({ kind, host }: Component, topology: Topology): string =>
     `${kind} ${topology === design ? host : (pairs.get(host) ?? '')}`;
   pairBy(
     ({ failureDomains }) => failureDomains,
@@ -42,7 +43,7 @@ export function pairElements(design: Topology, listed: Topology): ReadonlyMap<st
     ({ name }) => name.toLowerCase(),
   );
   pairBy(({ hosts }) => hosts, mainRole);
-  pairBy(({ components }) => components, onHost);
+  pairBy(({ components }) => components, kindAndHostKey);
   pairBy(
     ({ components }) => components,
     ({ kind }) => kind,

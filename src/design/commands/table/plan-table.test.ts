@@ -113,7 +113,7 @@ describe('planning a table', () => {
 
 describe('merged cells', () => {
   /** The names of hosts and of the domains around them, innermost first. */
-  const placed = (design: Topology): string[] =>
+  const hostLocations = (design: Topology): string[] =>
     design.hosts.map(({ name, failureDomain }) =>
       [name, ...domainChain(indexTopology(design), failureDomain).map((each) => each.name)].join(),
     );
@@ -121,8 +121,8 @@ describe('merged cells', () => {
   it('put new hosts at the location of the rows above, with or without headings', () => {
     const rows = 'zone-a\tm1\t10.0.0.1\n\tm2\t10.0.0.2\nzone-b\tm3\t10.0.0.3\n\tm4\t10.0.0.4';
     const expected = ['m1,zone-a', 'm2,zone-a', 'm3,zone-b', 'm4,zone-b'];
-    expect(placed(pasteRows(empty, `zone\tname\tip\n${rows}`))).toEqual(expected);
-    expect(placed(pasteRows(empty, rows))).toEqual(expected);
+    expect(hostLocations(pasteRows(empty, `zone\tname\tip\n${rows}`))).toEqual(expected);
+    expect(hostLocations(pasteRows(empty, rows))).toEqual(expected);
     expect(mergedRows(empty, rows).map(({ filled }) => filled)).toEqual([
       {},
       { zone: 'zone-a' },
@@ -150,7 +150,7 @@ describe('merged cells', () => {
 
   it('include racks, but only within their zone', () => {
     const text = 'zone,rack,name\na,r1,m1\n,,m2\n,r2,m3\nb,,m4\n,,m5\n,r3,m6';
-    expect(placed(pasteRows(empty, text))).toEqual([
+    expect(hostLocations(pasteRows(empty, text))).toEqual([
       'm1,r1,a',
       'm2,r1,a',
       'm3,r2,a',
@@ -161,18 +161,26 @@ describe('merged cells', () => {
   });
 
   it('are none where a column begins empty or repeats itself', () => {
-    expect(placed(pasteRows(empty, 'name,zone\nm1,\nm2,a\nm3,'))).toEqual(['m1', 'm2,a', 'm3']);
-    expect(placed(pasteRows(empty, 'name,zone\nm1,a\nm2,a\nm3,'))).toEqual(['m1,a', 'm2,a', 'm3']);
+    expect(hostLocations(pasteRows(empty, 'name,zone\nm1,\nm2,a\nm3,'))).toEqual([
+      'm1',
+      'm2,a',
+      'm3',
+    ]);
+    expect(hostLocations(pasteRows(empty, 'name,zone\nm1,a\nm2,a\nm3,'))).toEqual([
+      'm1,a',
+      'm2,a',
+      'm3',
+    ]);
   });
 
   it('move no existing host, and ignore rows copied from a design', () => {
     const before = pasteRows(empty, 'name,zone\nm1,a\nm2,b');
     const after = pasteRows(before, 'name,zone,ip\nm1,c,\nm2,,10.0.0.2');
-    expect(placed(after)).toEqual(['m1,c', 'm2,b']);
+    expect(hostLocations(after)).toEqual(['m1,c', 'm2,b']);
     const design = topology().zones(2).host('m1', 'zone-a').host('m2', 'zone-b').host('free');
     const ids = design.build().hosts.map(({ id }) => id);
     const text = writeRows(indexTopology(design.build()), ids);
-    expect(placed(pasteRows(empty, text))).toEqual(['m1,zone-a', 'm2,zone-b', 'free']);
+    expect(hostLocations(pasteRows(empty, text))).toEqual(['m1,zone-a', 'm2,zone-b', 'free']);
   });
 });
 

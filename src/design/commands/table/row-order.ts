@@ -10,7 +10,7 @@ const layers: readonly ReturnType<typeof tierOf>[] = [
   'empty',
 ];
 
-/** The position of a host's layer on the way of a request. 0 for an endpoint. */
+/** The sort position of a host: the index of its layer in `layers`. 0 for an endpoint. */
 export function layerRank({ hosts, componentsOnHost }: TopologyIndex, id: string): number {
   return hosts.has(id) ? layers.indexOf(tierOf(componentsOnHost.get(id) ?? [])) : 0;
 }

@@ -5,15 +5,15 @@
 export const separators = ['\t', ';', ',', '|', 'blanks', 'blank'] as const;
 export type Separator = (typeof separators)[number];
 
-/** Splits a text into rows of cells. Rows without content, and lines that only draw, are left out. */
+/** Splits a text into rows of cells. Empty rows and table borders are left out. */
 export function splitCells(text: string, separator: Separator): string[][] {
   const rows =
     separator.length === 1 ? splitQuoted(text, separator) : splitAtBlanks(text, separator);
-  return rows.filter((row) => row.some((cell) => cell !== '') && !isDrawn(row));
+  return rows.filter((row) => row.some((cell) => cell !== '') && !isBorderRow(row));
 }
 
-/** `|---|:--:|`, `+------+`, or the fence around a code block. */
-function isDrawn(row: readonly string[]): boolean {
+/** Whether a row is only a border: `|---|:--:|`, `+------+`, or the fence of a code block. */
+function isBorderRow(row: readonly string[]): boolean {
   return row.every((cell) => /^(?:[-+=:|]{2,}|`{3,}\w*)?$/.test(cell));
 }
 
@@ -21,14 +21,17 @@ function splitAtBlanks(text: string, separator: Separator): string[][] {
   const gap = separator === 'blanks' ? / {2,}|\t/ : /[ \t]+/;
   const lines = withWideGaps(text.replaceAll('\u00A0', ' ').split(/\r?\n/));
   const rows = lines.map((line) =>
-    clean(line.replace(/(?:^|\s)#.*$/, ''))
+    cleanCell(line.replace(/(?:^|\s)#.*$/, ''))
       .split(gap)
-      .map(clean),
+      .map(cleanCell),
   );
   return separator === 'blanks' ? withEmptyCells(rows, lines) : rows;
 }
 
-/** Inserts the empty cells of each row whose cells all start where those of the fullest row do. */
+/**
+ * Restores the empty cells of a space-aligned table, by matching each cell's offset to the row with
+ * the most cells.
+ */
 function withEmptyCells(rows: readonly string[][], lines: readonly string[]): string[][] {
   const starts = rows.map((row, at) =>
     Array.from(lines[at]!.matchAll(/(?<=^ ?| {2})\S/g), ({ index }) => index).slice(0, row.length),
@@ -45,16 +48,16 @@ function withEmptyCells(rows: readonly string[][], lines: readonly string[]): st
 }
 
 /**
- * Widens the gaps of a table whose heads are underlined, as PowerShell prints it. The longest cell of
- * a column leaves only one space, which could also be inside a cell.
+ * Doubles the space before each column of a table with underlined headers, as PowerShell prints it.
+ * The longest cell is followed by only one space, which would not count as a separator.
  */
 function withWideGaps(lines: readonly string[]): readonly string[] {
   const ruleAt = lines.slice(0, 12).findIndex((line) => /^ *-{2,}(?: +-{2,}){1,40} *$/.test(line));
   if (ruleAt < 1) return lines;
   const starts = new Set(Array.from(lines[ruleAt]!.matchAll(/ -/g), ({ index }) => index));
-  const widened = (line: string): string =>
+  const widenGaps = (line: string): string =>
     line.replace(/ /g, (space, at: number) => (starts.has(at) ? '  ' : space));
-  return lines.map((line, at) => (at < ruleAt - 1 ? line : widened(line)));
+  return lines.map((line, at) => (at < ruleAt - 1 ? line : widenGaps(line)));
 }
 
 /** RFC 4180: a cell that starts with a quote ends at the next quote that is not doubled. */
@@ -79,7 +82,7 @@ function splitQuoted(text: string, separator: string): string[][] {
     while (at < text.length && text[at] !== separator && text[at] !== '\n' && text[at] !== '\r') {
       at += 1;
     }
-    row.push(clean(cell + text.slice(from, at)));
+    row.push(cleanCell(cell + text.slice(from, at)));
     if (text[at] === separator) {
       at += 1;
       if (at < text.length) continue;
@@ -94,7 +97,7 @@ function splitQuoted(text: string, separator: string): string[][] {
 }
 
 /** Trims a cell and removes the apostrophe that prevents it from being a formula. */
-function clean(cell: string): string {
+function cleanCell(cell: string): string {
   const text = cell.replace(/^[\s\u200B\uFEFF]+|(?<![\s\u200B\uFEFF])[\s\u200B\uFEFF]+$/gu, '');
   if (/^'[=+\-@]/.test(text)) return text.slice(1);
   // PowerShell prints addresses as `{a, b}`. It shortens a long list to `{a, b...}` or `{a, b...`.
@@ -102,13 +105,13 @@ function clean(cell: string): string {
     return text
       .slice(1, Math.max(text.lastIndexOf('}'), text.lastIndexOf(','), 1))
       .replace(/\.{3}|…/, '');
-  // Bold text and code in a Markdown table.
+  // Removes Markdown bold or code markers around the cell.
   return text.replace(/^(\*\*|`)([^*`]+)\1$/, '$2');
 }
 
 /**
- * Writes the lines of a drawn box, and the `||` of a header in wiki markup, as Markdown does. A cell
- * such as `private=10.0.0.1` loses the name of its network.
+ * Converts box-drawing characters and the `||` of wiki headers to Markdown's `|` and `-`. Also
+ * shortens a cell such as `private=10.0.0.1` to the address.
  */
 export function withPlainBars(text: string): string {
   return text

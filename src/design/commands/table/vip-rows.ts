@@ -23,27 +23,33 @@ export function vipInLine(
       line.replace(/[*`]/g, ''),
     ) ?? [];
   if (!knownRolesIn(label).includes('vip') || !ipFamily(address)) return undefined;
-  // Beside `cp1 master 10.0.0.1`, the line `api vip 10.0.0.10` is a row with a name.
+  // Skips a line like `api vip 10.0.0.10` next to `cp1 master 10.0.0.1`, because it is an ordinary
+  // table row.
   const isRow = [lines[at - 1], lines[at + 1]].map(addressPosition).includes(addressPosition(line));
   if (gap === ' ' && !program && isRow) return undefined;
   return [address, knownRolesIn(program).includes('kube-vip') ? 'kube-vip' : 'VIP'];
 }
 
-/** In “master + kube-vip”, the second role says which program holds the VIP of the API. */
+/**
+ * If all masters have a role like “master + kube-vip”, moves “kube-vip” to the API endpoint's row,
+ * which is added if missing.
+ */
 function withKubeVipRow(table: Table): Table {
   const { fields } = table;
   const role = fields.indexOf('role');
-  const has = (row: readonly string[], word: string): boolean =>
+  const hasRole = (row: readonly string[], word: string): boolean =>
     knownRolesIn(row[role]).some((each) => each === word);
-  const holds = (row: readonly string[]) => has(row, 'kube-vip') && has(row, 'control-plane');
-  const masters = table.rows.filter((row) => has(row, 'control-plane'));
-  // A row for the endpoint would run it on all masters, which is healthier than the list says.
-  if (masters.length === 0 || !masters.every(holds)) return table;
+  const runsKubeVip = (row: readonly string[]) =>
+    hasRole(row, 'kube-vip') && hasRole(row, 'control-plane');
+  const masters = table.rows.filter((row) => hasRole(row, 'control-plane'));
+  // A kube-vip row runs kube-vip on all masters, which would overstate the redundancy if only some
+  // have it.
+  if (masters.length === 0 || !masters.every(runsKubeVip)) return table;
   const rows = withApiVipFirst(table).rows.map((row) => {
     const others = knownRolesIn(row[role]).filter((each) => each !== 'kube-vip');
-    return holds(row) ? row.with(role, others.join(', ')) : row;
+    return runsKubeVip(row) ? row.with(role, others.join(', ')) : row;
   });
-  const at = rows.findIndex((row) => has(row, 'vip') || has(row, 'kube-vip'));
+  const at = rows.findIndex((row) => hasRole(row, 'vip') || hasRole(row, 'kube-vip'));
   const vip = rows[at] ?? fields.map((field) => (field === 'name' ? 'api-vip' : ''));
   return {
     ...table,
@@ -53,26 +59,33 @@ function withKubeVipRow(table: Table): Table {
 
 const markedVip = /(?<![\d.])(\d{1,3}(?:\.\d{1,3}){3}) ?\( ?(?:vip|虚拟 ?ip) ?\)/i;
 
-/** A row named “VIP” is one. In “master + VIP”, the address is that of the master. */
-function roleBesideVip(name = '', role = ''): string {
+/**
+ * Corrects a role cell. A row named “VIP” without a role gets the role VIP. “master + VIP” loses
+ * it, because the row's address is the master's.
+ */
+function correctVipRole(name = '', role = ''): string {
   const roles = knownRolesIn(role);
   if (roles.length === 0) return knownRolesIn(name).includes('vip') ? 'VIP' : role;
   const isHolder = roles.includes('vip') && roles.includes('control-plane');
   return isHolder ? roles.filter((each) => each !== 'vip').join(', ') : role;
 }
 
-/** A VIP can be a row that is only named so, or a marked address in the cell of its holder. */
+/**
+ * Adds a VIP row for each of `vips` and for each address like `10.0.0.10 (VIP)` in a host's cell. A
+ * row that is named “VIP” gets that role.
+ */
 function withMarkedVips(table: Table, vips: readonly StatedVip[]): Table {
   const [name = -1, role = -1, address = -1] = (['name', 'role', 'address'] as const).map((field) =>
     table.fields.indexOf(field),
   );
   if (address < 0) return table;
   const beside = new Map(vips);
-  // Without roles, only the word VIP in a name marks a VIP.
+  // Without a role column, synonyms of VIP are renamed to “VIP”, because only that word is
+  // recognised in names.
   const isVip = (cell = ''): boolean => !/vip/i.test(cell) && knownRolesIn(cell).includes('vip');
   const rows = table.rows.map((given) => {
     if (role < 0) return isVip(given[name]) ? given.with(name, 'VIP') : given;
-    const row = given.with(role, roleBesideVip(given[name], given[role]));
+    const row = given.with(role, correctVipRole(given[name], given[role]));
     const cell = (row[address] ?? '').normalize('NFKC');
     const vip = markedVip.exec(cell)?.[1];
     if (vip === undefined) return row;
@@ -91,7 +104,10 @@ function withMarkedVips(table: Table, vips: readonly StatedVip[]): Table {
   return { ...table, rows: [...rows, ...added] };
 }
 
-/** Clients use the first endpoint of a design, which must not be the VIP of the ingress. */
+/**
+ * Sorts the VIP rows so that the API's is first and the ingress's last, because clients use a
+ * design's first endpoint.
+ */
 export function withApiVipFirst(table: Table): Table {
   const [name, role] = [table.fields.indexOf('name'), table.fields.indexOf('role')];
   const vips = table.rows.filter((row) =>
