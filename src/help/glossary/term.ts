@@ -35,7 +35,7 @@ export interface Term<Text = Localized> {
   readonly name: Text;
   readonly question: Text;
   readonly what: Text;
-  /** What it has to do with the availability of the API. */
+  /** Why the term matters for the availability of the API. */
   readonly matters: Text;
   /** Effect of its loss. Absent for terms that cannot be lost. */
   readonly lost?: Text;
@@ -43,5 +43,5 @@ export interface Term<Text = Localized> {
   readonly related: readonly TermId[];
 }
 
-/** A term as its file defines it. */
+/** A term as written in the source, before `localizedTexts` converts its texts. */
 export type WrittenTerm = Term<WrittenText>;

@@ -5,7 +5,9 @@ import { drawPicture } from '../../picture/drawn/draw-picture.ts';
 import type { PictureOptions } from '../../picture/drawn/options.ts';
 import type { DesignExample } from './example.ts';
 
-/** Draws a design of a rule's page, and outlines what is wrong or right. */
+/**
+ * Draws the bad or good example design of a rule's help page, with the `marked` shapes outlined.
+ */
 export function drawExample(
   { design, marked }: DesignExample,
   tone: 'bad' | 'good',

@@ -20,7 +20,7 @@ import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 
 export type FixKind = Fix['kind'] | 'none';
 
-/** A rule with the designs of its test table that have the problem. */
+/** A rule together with the designs from its tests in which it reports a problem. */
 export interface ProvenRule {
   readonly rule: Rule;
   readonly invalid: readonly {
@@ -30,7 +30,7 @@ export interface ProvenRule {
   }[];
 }
 
-/** The label of a fix, with data from the first design in the table that gets it. */
+/** The label of a fix, with placeholder values from the first test design that gets this fix. */
 export interface FixExample {
   readonly kind: Fix['kind'];
   readonly text: Localized;
@@ -44,7 +44,7 @@ export interface DesignExample {
   readonly marked: readonly string[];
 }
 
-/** The parts of a rule's page that are not metadata. Plain data from the rule's test table. */
+/** The examples on a rule's help page, as plain data computed from the rule's test designs. */
 export interface RuleExample {
   readonly bad: DesignExample;
   /** The same design after the fix. Null without a fix, or if the fix is not enough. */
@@ -60,12 +60,16 @@ export interface RuleExample {
   readonly someUnfixed: boolean;
 }
 
-/** @throws if the table has no rejected design. */
+/**
+ * Computes the examples for a rule's help page.
+ *
+ * @throws if the rule has no invalid test design
+ */
 export function exampleOf(proven: ProvenRule): RuleExample {
   const { rule, invalid } = proven;
   const [first] = invalid;
   if (first === undefined) throw new Error(`${rule.id} has no rejected design`);
-  const good = goodDesign(rule, first);
+  const good = fixedDesignOf(rule, first);
   const changes = good === null ? [] : changesBetween(first.topology, good);
   const targets = runRuleOn(rule, first.topology).flatMap((diagnostic) =>
     diagnostic.targets.map(({ id }) => id),
@@ -83,7 +87,7 @@ export function exampleOf(proven: ProvenRule): RuleExample {
 
 function changesBetween(before: Topology, after: Topology): readonly ChangeDescription[] {
   const changes = describeDiff(diffTopologies(before, after), before, after);
-  // Links follow from their ends.
+  // Omit changed links if elements changed too, because they follow from those changes.
   const elements = changes.filter(({ group }) => group !== 'links');
   return elements.length === 0 ? changes : elements;
 }
@@ -100,10 +104,11 @@ function designExample(topology: Topology, concerned: readonly string[]): Design
 }
 
 /**
- * Only a fix shows what the rule advises. An accepted design from the tests can be worse than the bad
- * one: an isolated zone is no problem if all hosts are in one zone.
+ * Returns the bad design after the rule's fixes, or null if they do not improve it. A valid test
+ * design is no substitute, because it can be worse: with all hosts in one zone, no rule reports an
+ * isolated zone.
  */
-function goodDesign(rule: Rule, bad: ProvenRule['invalid'][number]): Topology | null {
+function fixedDesignOf(rule: Rule, bad: ProvenRule['invalid'][number]): Topology | null {
   if (bad.fix === 'none') return null;
   const fixed = fixEverything(rule, bad.topology);
   return fixed !== undefined && isBetter(fixed, bad.topology) ? fixed : null;

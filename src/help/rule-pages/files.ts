@@ -20,11 +20,14 @@ export interface RuleFiles {
    * language.
    */
   readonly pages: ReadonlyMap<string, string>;
-  /** The text of {@link RuleExamples}, which the designer loads when it shows a rule. */
+  /** The {@link RuleExamples} of each group as JSON, which the page loads when it shows a rule. */
   readonly examples: ReadonlyMap<RuleGroup, string>;
 }
 
-/** The lists of all rules for the repository, which has no pages of single rules. */
+/**
+ * Returns the Markdown index of all rules in each language, by path. It has no links, because the
+ * pages of single rules exist only in the built site.
+ */
 export function ruleLists(rules: readonly Rule[]): ReadonlyMap<string, string> {
   return new Map(
     languages.map((language) => [
@@ -34,7 +37,7 @@ export function ruleLists(rules: readonly Rule[]): ReadonlyMap<string, string> {
   );
 }
 
-/** The same rules and test tables give the same bytes. */
+/** Generates the help pages, pictures and examples of the rules. The output is deterministic. */
 export function ruleFiles(rules: readonly ProvenRule[]): RuleFiles {
   const pages = new Map<string, string>();
   const proven = rules.map((each) => ({ rule: each.rule, example: exampleOf(each) }));

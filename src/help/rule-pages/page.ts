@@ -68,7 +68,7 @@ export function rulePage(rule: Rule, example: RuleExample, language: Language): 
   const report = [
     generatedMark,
     heading(1, rule.title),
-    navigation(rule.id, language),
+    navigationLinks(rule.id, language),
     tableBlock(
       [pageWords.rule, rule.id],
       [
@@ -85,8 +85,8 @@ export function rulePage(rule: Rule, example: RuleExample, language: Language): 
       heading(2, pageWords.limits),
       tableBlock([pageWords.about, pageWords.limit], limits),
     ],
-    [heading(2, pageWords.bad), picture(rule.id, 'bad', example.bad, language)],
-    goodDesign(rule.id, example, language),
+    [heading(2, pageWords.bad), pictureWithLink(rule.id, 'bad', example.bad, language)],
+    goodDesignSection(rule.id, example, language),
     [heading(2, pageWords.sources), sourceList(rule.references)],
   ];
   return printMarkdown(report, language);
@@ -102,7 +102,7 @@ export function sourceList(references: readonly string[]): Block {
   );
 }
 
-function navigation(id: string, language: Language): Message {
+function navigationLinks(id: string, language: Language): Message {
   const others = inOtherLanguages(language, (other) => pageFile(nameOf(id), other));
   return joinWithSpaces(
     linkTo(`../${indexFile(language)}`, pageWords.all),
@@ -117,7 +117,7 @@ export function indexFile(language: Language): string {
 }
 
 /** The picture of a design, and a link that opens it in the designer of the same site. */
-function picture(
+function pictureWithLink(
   id: string,
   tone: 'bad' | 'good',
   { design }: DesignExample,
@@ -133,13 +133,17 @@ function picture(
   ];
 }
 
-function goodDesign(id: string, { good, changes }: RuleExample, language: Language): BlockPart {
+function goodDesignSection(
+  id: string,
+  { good, changes }: RuleExample,
+  language: Language,
+): BlockPart {
   return (
     good !== null && [
       heading(2, pageWords.good),
       pageWords.fixed,
       listBlock(changes.map((change) => changeText(change, language))),
-      picture(id, 'good', good, language),
+      pictureWithLink(id, 'good', good, language),
     ]
   );
 }

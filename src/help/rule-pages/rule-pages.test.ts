@@ -14,14 +14,14 @@ const collision = topology()
   .vip('10.0.0.100', { virtualRouterId: 300 })
   .build();
 
-function known(id: string): Rule {
+function requireRule(id: string): Rule {
   const rule = ruleById.get(id);
   if (rule === undefined) throw new Error(id);
   return rule;
 }
 
 const proven: ProvenRule = {
-  rule: known('lb/vrid-range'),
+  rule: requireRule('lb/vrid-range'),
   invalid: [{ topology: collision, fix: 'safe' }],
 };
 
@@ -50,7 +50,10 @@ describe('an example', () => {
     ],
   ])('shows no good design if the fix %s', (_, id, design) => {
     const invalid = [{ topology: design.build(), fix: 'suggestion' }] as const;
-    expect(exampleOf({ rule: known(id), invalid })).toMatchObject({ good: null, fixes: [{}] });
+    expect(exampleOf({ rule: requireRule(id), invalid })).toMatchObject({
+      good: null,
+      fixes: [{}],
+    });
   });
 
   it('needs a rejected design', () => {

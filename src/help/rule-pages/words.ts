@@ -72,12 +72,12 @@ export function severityText(rule: Rule, { severities }: RuleExample, language: 
   const others = severities.filter((each) => each !== rule.severity && each !== rule.raised?.to);
   if (others.length === 0) return severity;
   const names = others.map((each) => message(severityNames[each]));
-  return fill(sometimes, language, { severity, others: joinWithOr(names) });
+  return renderText(sometimes, language, { severity, others: joinWithOr(names) });
 }
 
 const partlyFixed: Localized = { en: '{kinds} (some problems have none)' };
 
-function fill(text: Localized, language: Language, data: MessageData): string {
+function renderText(text: Localized, language: Language, data: MessageData): string {
   return renderMessage(message(text, data), language);
 }
 
@@ -113,17 +113,17 @@ export function fixKindsText({ fixes }: RuleExample, language: Language): string
 export function fixText(example: RuleExample, language: Language): string {
   const kinds = fixKindsText(example, language);
   if (example.fixes.length === 0 || !example.someUnfixed) return kinds;
-  return fill(partlyFixed, language, { kinds });
+  return renderText(partlyFixed, language, { kinds });
 }
 
 const fixOfKind: Localized = { en: '{fix} ({kind}): ' };
 
 /** `Fix (safe)`, to put before the label of a fix. */
 export function fixHeading(kind: FixKind, language: Language): string {
-  return fill(fixOfKind, language, { fix: pageWords.fix, kind: fixNames[kind] });
+  return renderText(fixOfKind, language, { fix: pageWords.fix, kind: fixNames[kind] });
 }
 
-/** `Fix (safe): Set the port` */
+/** Puts the kind of a fix before its label: `Fix (safe): Set the port`. */
 export function fixLine(kind: FixKind, label: Message): Message {
   const start = message(fixOfKind, { fix: pageWords.fix, kind: fixNames[kind] });
   return concatInline(start, label);
@@ -131,13 +131,13 @@ export function fixLine(kind: FixKind, label: Message): Message {
 
 const changed: Localized = { en: '{kind}: {change}' };
 
-/** `Changed: VIP 10.0.0.100: virtual router ID: 300 → 51`. */
+/** Formats one change: `Changed: VIP 10.0.0.100: virtual router ID: 300 → 51`. */
 export function changeText(description: ChangeDescription, language: Language): string {
   const kind = changeNames[description.change];
-  return fill(changed, language, { kind, change: changeLine(description) });
+  return renderText(changed, language, { kind, change: changeLine(description) });
 }
 
-/** `50 ms`, `7`. */
+/** Formats a threshold with its unit, if it has one: `50 ms`, `7`. */
 export function limitText(value: number, unit: string): string {
   return unit === '' ? String(value) : `${value} ${unit}`;
 }

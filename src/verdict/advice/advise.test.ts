@@ -13,13 +13,13 @@ import { advise, bestRepair } from './advise.ts';
 import { designAfter } from './next-changes.ts';
 import { isSketch } from '../../design/graph/sketch.ts';
 
-const judged = (id: string) => {
+const repairOfTemplate = (id: string) => {
   const index = indexTopology(templateById(id)!.build());
   return { index, remedy: bestRepair(index) };
 };
 
 it.each(['bad-two-zones-2-1', 'bad-load-balancers-one-zone'])('repairs %s', (id) => {
-  const { index, remedy } = judged(id);
+  const { index, remedy } = repairOfTemplate(id);
   const { label, commands } = remedy!;
   const result = applyCommand(index.topology, { type: 'batch', label, commands });
   if (!result.ok) throw new Error('refused');
@@ -28,7 +28,7 @@ it.each(['bad-two-zones-2-1', 'bad-load-balancers-one-zone'])('repairs %s', (id)
 });
 
 it('offers nothing for a design that holds', () => {
-  expect(judged('stacked-3-zones').remedy).toBeUndefined();
+  expect(repairOfTemplate('stacked-3-zones').remedy).toBeUndefined();
 });
 
 it('names each change of a button that makes several', () => {
@@ -78,7 +78,7 @@ const anyZone: Demand = { kind: 'zone', survive: { hosts: 1, zones: 1, hostToo: 
 it.each(templates.flatMap(({ id, build }) => (isSketch(indexTopology(build())) ? [] : id)))(
   'makes %s survive a zone on demand',
   (id) => {
-    const { index } = judged(id);
+    const { index } = repairOfTemplate(id);
     const [repair = { commands: [] }] = runToEnd(advise(index, anyZone));
     expect(missingSurvival(anyZone, likelyCase(designAfter(index, repair)))).toBe(0);
   },
@@ -86,5 +86,5 @@ it.each(templates.flatMap(({ id, build }) => (isSketch(indexTopology(build())) ?
 
 it('has no repair for a demand that three zones cannot meet', () => {
   const demand = { ...anyZone, survive: { ...anyZone.survive, zones: 2 } };
-  expect(runToEnd(advise(judged('stacked-3-zones').index, demand))).toEqual([]);
+  expect(runToEnd(advise(repairOfTemplate('stacked-3-zones').index, demand))).toEqual([]);
 });

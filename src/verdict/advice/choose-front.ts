@@ -7,12 +7,16 @@ import type { Diagnostic } from '../diagnostics/diagnostic.ts';
 import { ruleById } from '../diagnostics/registry.ts';
 import { closeUnknownFact } from '../unknown/as-found.ts';
 
-/** Whether the remedy of a problem is another front. */
+/** Whether the problem is solved by choosing other load balancing in front of the masters. */
 export function asksForFront({ rule, messageId }: Diagnostic): boolean {
   return ruleById.get(rule)?.asksFront?.includes(messageId) === true;
 }
 
-/** Gives the design a kind of front, and with it the answer to what else may be in front of it. */
+/**
+ * Switches the load balancing in front of the masters to `front`, and returns the label of the
+ * edit. Also closes the open question about load balancers, and clears `noSharedVip` if there is
+ * now a VIP.
+ */
 export function chooseFront(draft: DesignDraft, front: FrontKind, only?: string): Message {
   switchFront(draft, front, only);
   if (isUnknown(draft.index.topology, 'load-balancers'))

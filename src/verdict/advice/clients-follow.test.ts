@@ -12,28 +12,31 @@ import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { layerChanges } from '../../design/commands/offers/layer-changes.ts';
 
-const single = (): Topology => templateById('single-master')!.build();
+const singleMaster = (): Topology => templateById('single-master')!.build();
 
-function edited(design: Topology, change: (design: Topology) => void): Topology {
+function editedCopy(design: Topology, change: (design: Topology) => void): Topology {
   const copy = structuredClone(design);
   change(copy);
   return copy;
 }
 
 const starts: readonly (readonly [string, Topology])[] = [
-  ['a name', single()],
+  ['a name', singleMaster()],
   [
     'the address of the master',
-    edited(single(), ({ cluster }) => (cluster.endpoint = '10.0.0.21')),
+    editedCopy(singleMaster(), ({ cluster }) => (cluster.endpoint = '10.0.0.21')),
   ],
-  ['the name of the host', edited(single(), ({ cluster }) => (cluster.endpoint = 'Master-1'))],
+  [
+    'the name of the host',
+    editedCopy(singleMaster(), ({ cluster }) => (cluster.endpoint = 'Master-1')),
+  ],
   [
     'a name without an endpoint',
-    edited(single(), (design) => Object.assign(design, { endpoints: [], links: [] })),
+    editedCopy(singleMaster(), (design) => Object.assign(design, { endpoints: [], links: [] })),
   ],
   [
     'an IPv6 address',
-    edited(single(), ({ cluster, hosts, network }) => {
+    editedCopy(singleMaster(), ({ cluster, hosts, network }) => {
       cluster.endpoint = '[fd00:0::21]';
       cluster.podSubnets = ['fd01::/48'];
       cluster.serviceSubnets = ['fd02::/112'];
@@ -43,7 +46,7 @@ const starts: readonly (readonly [string, Topology])[] = [
   ],
 ];
 
-/** Every built-in way to three masters. */
+/** Returns the result of each built-in edit that expands `design` to three masters. */
 function waysToGrow(design: Topology): (readonly [string, Topology])[] {
   const index = indexTopology(design);
   const fixed = runDiagnostics(index).flatMap((diagnostic) => {
@@ -79,7 +82,7 @@ it.each(starts)('clients use the new endpoint of a grown master: %s', (_, start)
 });
 
 it('names an API endpoint that still points to the first master', () => {
-  const grown = waysToGrow(single())[0]![1];
+  const grown = waysToGrow(singleMaster())[0]![1];
   grown.endpoints.unshift({ kind: 'direct', id: 'old', name: 'k8s-api' });
   grown.links.push({ kind: 'forwards', id: 'old-1', from: 'old', to: 'master-1', mode: 'active' });
   const index = indexTopology(grown);

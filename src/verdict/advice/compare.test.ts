@@ -15,19 +15,19 @@ const keyOf = (measure: Measure): string => Object.values(measure).join(' ');
 const trends = ({ rows }: DesignComparison): Record<string, string> =>
   Object.fromEntries(rows.map(({ measure, trend }) => [keyOf(measure), trend]));
 
-const crowded = () =>
+const balancersInOneZone = () =>
   topology('before')
     .profile('multi-zone')
     .zones(3)
     .stacked(3)
     .loadBalancers(2, { in: ['zone-a'] })
     .vip('10.0.0.9');
-const apart = () =>
+const balancersInTwoZones = () =>
   topology('after').profile('multi-zone').zones(3).stacked(3).loadBalancers(2).vip('10.0.0.9');
 
 describe('comparing two designs', () => {
   it('rates both and says which is better', () => {
-    const comparison = compare(crowded(), apart());
+    const comparison = compare(balancersInOneZone(), balancersInTwoZones());
     expect([comparison.a.name, comparison.b.name]).toEqual(['before', 'after']);
     expect(comparison.a.tolerates.zone).toEqual({ tolerated: 0, elements: 3, exhaustive: true });
     expect(comparison.b.tolerates.zone).toEqual({ tolerated: 1, elements: 3, exhaustive: true });
@@ -43,7 +43,7 @@ describe('comparing two designs', () => {
   });
 
   it('names what is worse in the second one', () => {
-    const { regressions } = compare(apart(), crowded());
+    const { regressions } = compare(balancersInTwoZones(), balancersInOneZone());
     expect(regressions.map(keyOf)).toEqual([
       'tolerance zone',
       'downtime api-writable',
@@ -53,7 +53,7 @@ describe('comparing two designs', () => {
   });
 
   it('counts the problems of either, worst first', () => {
-    const { rules } = compare(crowded(), apart());
+    const { rules } = compare(balancersInOneZone(), balancersInTwoZones());
     expect(rules[0]).toMatchObject({
       rule: 'failure-domain/zone-not-survived',
       severity: 'error',
@@ -64,7 +64,7 @@ describe('comparing two designs', () => {
   });
 
   it('omits what neither has, and does not rate what only one has', () => {
-    const comparison = compare(topology().stacked(3), apart());
+    const comparison = compare(topology().stacked(3), balancersInTwoZones());
     expect(trends(comparison)).toMatchObject({ 'tolerance zone': 'different', hosts: 'different' });
     expect(trends(comparison)).not.toHaveProperty('tolerance rack');
     expect(trends(comparison)).not.toHaveProperty('components worker');

@@ -10,10 +10,10 @@ import { compareLosses, compareVerdicts, effectsOf } from './consequences.ts';
 const mine = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 const move = (host: string, failureDomain: string) =>
   ({ type: 'move-host', host, failureDomain }) as const;
-const address = (id: string, value: string) =>
+const setAddress = (id: string, value: string) =>
   ({ type: 'update-element', collection: 'hosts', id, patch: { addresses: [value] } }) as const;
 
-function effects(after: Topology): string[] {
+function effectTexts(after: Topology): string[] {
   const keys = listChanges(mine, after).map(({ key }) => key);
   const steps = effectsOf(mine, after, keys);
   let step = steps.next();
@@ -23,15 +23,15 @@ function effects(after: Topology): string[] {
   );
 }
 
-function losses(after: Topology): string[] {
+function lossTexts(after: Topology): string[] {
   return compareLosses(indexTopology(mine), indexTopology(after)).map(
     (loss) => `${renderMessage(loss.name, 'en')} ${loss.before} ${loss.after}`,
   );
 }
 
 it('names the change that is fatal, and calls the others harmless', () => {
-  const theirs = runCommands(mine, move('host-m3', 'zone-b'), address('host-lb2', '10.0.0.77'));
-  expect(effects(theirs)).toEqual([
+  const theirs = runCommands(mine, move('host-m3', 'zone-b'), setAddress('host-lb2', '10.0.0.77'));
+  expect(effectTexts(theirs)).toEqual([
     '! Fails if zone-b is lost: only 1 of 3 etcd members is left.',
     'It survives the same.',
   ]);
@@ -41,7 +41,7 @@ it('names the change that is fatal, and calls the others harmless', () => {
     isWorse: true,
   });
   expect(compareVerdicts(theirs, mine).isWorse).toBe(false);
-  expect(losses(theirs)).toEqual([
+  expect(lossTexts(theirs)).toEqual([
     'Any one host works works',
     'zone-a works works',
     'zone-b works stops',
@@ -52,19 +52,19 @@ it('names the change that is fatal, and calls the others harmless', () => {
 it('finds changes that are fatal only together', () => {
   const theirs = runCommands(mine, move('host-lb1', 'zone-c'), move('host-lb2', 'zone-c'));
   const together = expect.stringMatching(/^! Fails if zone-c.*together with others/);
-  expect(effects(theirs)).toEqual([together, together]);
+  expect(effectTexts(theirs)).toEqual([together, together]);
 });
 
 it('promises nothing that depends on an unknown fact', () => {
-  const theirs = runCommands(mine, address('host-lb2', '10.0.7.5'));
+  const theirs = runCommands(mine, setAddress('host-lb2', '10.0.7.5'));
   const { after, isWorse } = compareVerdicts(mine, theirs);
   expect([after.state, isWorse]).toEqual(['depends', true]);
   expect(renderMessage(after.sentence, 'en')).toMatch(/, if .* share a subnet$/);
-  expect(losses(theirs)).toContain('zone-a works open');
+  expect(lossTexts(theirs)).toContain('zone-a works open');
 });
 
 it('does not call a change harmless that brings an error', () => {
   const patch = { podSubnets: ['10.0.0.0/8'] };
   const theirs = runCommands(mine, { type: 'update-settings', part: 'cluster', patch });
-  expect(effects(theirs)).toEqual([expect.stringMatching(/^! /)]);
+  expect(effectTexts(theirs)).toEqual([expect.stringMatching(/^! /)]);
 });

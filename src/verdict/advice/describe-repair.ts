@@ -12,7 +12,7 @@ export function describeOutcome({ cost, verdict }: Described): Message {
   return cost.length === 0 ? next : message(texts.both, { one: asSentences(cost), next });
 }
 
-/** The same, after the moves. */
+/** Lists the steps of a repair, followed by its cost and the resulting verdict. */
 export function describeRepair(repair: Described): Message {
   return message(texts.both, { one: asSentences(repair.moves), next: describeOutcome(repair) });
 }

@@ -7,13 +7,16 @@ import { cloudProviders } from '../../design/model/topology.ts';
 import { chooseFront } from './choose-front.ts';
 import { describeFrontEdit, frontChoices, type FrontChoice } from './front-choices.ts';
 
-/** The two switches of a DNS name. */
+/** The two on/off options of a DNS endpoint. */
 export interface DnsSwitches {
   readonly hasBalancers: boolean;
   readonly hasHealthChecks: boolean;
 }
 
-/** All that the chooser of the page offers: the fronts, and the variants of two of them. */
+/**
+ * The options that the page offers for “How do clients reach the API?”, with the variants of DNS
+ * and of the cloud load balancer.
+ */
 export interface FrontMenu {
   readonly fronts: readonly FrontChoice[];
   readonly dnsNames: readonly (FrontChoice & DnsSwitches)[];
@@ -22,7 +25,10 @@ export interface FrontMenu {
   readonly namedCloud: Cloud | undefined;
 }
 
-/** @param only the endpoint that the question is about, if the others must stay */
+/**
+ * Builds the options for “How do clients reach the API?”.
+ * @param only ID of the endpoint to replace, if the others must stay
+ */
 export function frontMenu(index: TopologyIndex, only?: string): FrontMenu {
   const fronts = frontChoices(index, only);
   const namedCloud = namedCloudOf(index, only);
@@ -33,7 +39,8 @@ export function frontMenu(index: TopologyIndex, only?: string): FrontMenu {
     const hasBalancers = hasHealthChecks ? index.loadBalancers.length > 0 : front === 'dns';
     const own = { ...choice, hasBalancers, hasHealthChecks };
     if (!hasHealthChecks) return [own];
-    // `dnsChecked` leaves the load balancers as they are, so the fourth variant takes two steps.
+    // `dnsChecked` neither adds nor removes load balancers. For its variant with the opposite
+    // `hasBalancers`, first switch to `dns` or `dnsMasters`.
     const draft = new DesignDraft(index);
     chooseFront(draft, hasBalancers ? 'dnsMasters' : 'dns', only);
     const at = index.topology.endpoints.findIndex(({ id }) => id === only);
@@ -63,7 +70,10 @@ export function frontMenu(index: TopologyIndex, only?: string): FrontMenu {
   return { fronts, dnsNames, clouds, namedCloud };
 }
 
-/** The load balancer counts first, because the bundle follows its `provider`. */
+/**
+ * Returns the design's cloud provider. The `provider` of a cloud load balancer wins over
+ * `cluster.environment`, because the bundle is generated for it.
+ */
 function namedCloudOf(index: TopologyIndex, only: string | undefined): Cloud | undefined {
   const endpoint = only === undefined ? apiEndpointOf(index) : index.endpoints.get(only);
   if (endpoint?.kind === 'cloud-lb' && !lacksCloudName(index.topology)) return endpoint.provider;

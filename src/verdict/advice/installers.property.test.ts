@@ -24,7 +24,10 @@ import { questionOf } from '../unknown/questions.ts';
 import { familiesWithFixes } from './diagnostic-fixes.ts';
 import { bestRepair } from './advise.ts';
 
-/** Designs whose checks work, of installers that refuse others. Some lack what an import can lack. */
+/**
+ * Designs with working health checks, for installers whose API servers reject anonymous `/readyz`
+ * requests. Some are incomplete, as imports can be.
+ */
 const designs = fc
   .tuple(
     arbitraryInstaller.filter((id) => installers[id].answersReadyz !== true),
@@ -36,13 +39,13 @@ const designs = fc
     return installedBy(installer, withTcpChecks({ ...design, checks }));
   });
 
-const asksReadyz = (index: TopologyIndex): boolean =>
+const hasReadyzCheck = (index: TopologyIndex): boolean =>
   [...index.loadBalancers, ...configuredProxies(index).map(asLoadBalancer)].some(
     ({ software, healthCheck }) => software !== 'nginx' && healthCheck === 'readyz',
   );
 
 /** Every edit that Quorate proposes: offers, fixes, answers and the main button. */
-function proposals(index: TopologyIndex): readonly (readonly [string, readonly Command[]])[] {
+function proposedEdits(index: TopologyIndex): readonly (readonly [string, readonly Command[]])[] {
   const offers = familiesWithFixes.flatMap((family) => [...family(index)]);
   const diagnostics = runDiagnostics(index);
   return [
@@ -64,10 +67,13 @@ it('proposes nothing that takes a master out of the pool', () => {
   fc.assert(
     fc.property(designs, (design) => {
       const label = verbatim('');
-      for (const [id, commands] of proposals(indexTopology(design))) {
+      for (const [id, commands] of proposedEdits(indexTopology(design))) {
         const result = applyCommand(design, { type: 'batch', label, commands });
         tried += commands.length > 0 ? 1 : 0;
-        expect([id, result.ok && asksReadyz(indexTopology(result.topology))]).toEqual([id, false]);
+        expect([id, result.ok && hasReadyzCheck(indexTopology(result.topology))]).toEqual([
+          id,
+          false,
+        ]);
       }
     }),
     { numRuns: Math.max(40, fc.readConfigureGlobal().numRuns ?? 0) },

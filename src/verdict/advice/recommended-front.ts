@@ -7,8 +7,8 @@ import { bestRepair } from './advise.ts';
 import { needsOtherFront } from './moves.ts';
 
 /**
- * The front of the best repair. If a design needs a front but has no such repair, for example a sketch,
- * the first one that fits. Undefined if its front can stay.
+ * Returns the kind of load balancing to recommend: that of the best repair, otherwise the first
+ * kind that fits. Undefined if the present load balancing can stay.
  */
 export function recommendedFront(index: TopologyIndex): FrontKind | undefined {
   const repair = bestRepair(index);
@@ -17,7 +17,10 @@ export function recommendedFront(index: TopologyIndex): FrontKind | undefined {
   return repair?.front ?? (isNeeded ? fittingFronts(index)[0] : undefined);
 }
 
-/** Whether the verdict still asks if a VIP can move, in a design that is likely in a cloud. */
+/**
+ * Whether the design is probably in a cloud, and it is still an open question whether its VIP can
+ * move between hosts.
+ */
 function hasDoubtfulVip(index: TopologyIndex): boolean {
   return (
     isLikelyInCloud(index.topology) &&

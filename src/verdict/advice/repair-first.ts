@@ -10,8 +10,9 @@ const texts = localizedTexts({
 });
 
 /**
- * Why a damaged cluster gets no other advice. More members would outweigh a dead one in the figures,
- * but adding the first of them raises the quorum.
+ * Returns a “First solve …” message if an imported cluster has faults or an etcd learner. It
+ * replaces all other advice: more members would improve the figures, but adding one next to a
+ * failed member raises the quorum.
  */
 export function repairFirst(index: TopologyIndex): Message | undefined {
   const { topology, componentsOnHost } = index;

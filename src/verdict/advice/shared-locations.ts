@@ -7,12 +7,12 @@ import {
 } from '../../design/graph/topology-index.ts';
 import { failureDomainKinds } from '../../design/model/schema/places.ts';
 
-// A host without a zone never fails with one. So a design looks better the less it says, unless both
-// designs are compared without the locations that only one of them has.
+// Helpers to compare two designs without the failure domains that only one of them has. A host
+// without a zone never fails with one, so the less detailed design would otherwise look better.
 
 /**
- * The kinds of locations that the second design states for fewer or for more of its control plane
- * than the first one.
+ * Returns the kinds of failure domain that `a` and `b` fill in to a different extent. `zone` →
+ * `fewer` means that `b` leaves more hosts without a zone. Workers are ignored.
  */
 export function unevenLocations(
   a: TopologyIndex,
