@@ -25,7 +25,8 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
   const config = `--config ${k0sctlPath}`;
   const hasVip = mastersVip(nodes) !== undefined;
   const password = [
-    // At most eight characters. With a letter first, YAML cannot read them as a number.
+    // A VRRP password has at most eight characters. It starts with `k`, so that YAML cannot read it
+    // as a number.
     '[ -s private/vrrp-password ] || echo "k$(openssl rand -hex 4 | cut -c 2-)" >private/vrrp-password',
     `export ${k0sPasswordVariable}="$(cat private/vrrp-password)"`,
   ];
@@ -36,7 +37,7 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
       [
         texts.apply,
         `k0sctl apply ${config} --dry-run`,
-        // It would wait for nodes that cannot be Ready yet.
+        // `--no-wait`, because no node is Ready until the user has installed the pod network.
         `k0sctl apply ${config}${bringsPodNetwork(cluster) ? ' --no-wait' : ''}`,
       ],
       [

@@ -38,7 +38,7 @@ export function k0sFiles(nodes: ClusterNodes): BundleFile[] {
     kind: 'Cluster',
     metadata: { name: hostnameSlug(cluster.clusterName, 'kubernetes') },
     spec: {
-      hosts: [...masters, ...workers].map((at) => ({ ...hostOf(nodes, at), environment })),
+      hosts: [...masters, ...workers].map((at) => ({ ...k0sctlHost(nodes, at), environment })),
       k0s: {
         version: distributionTag('k0s', cluster.kubernetesVersion),
         config: {
@@ -55,8 +55,9 @@ export function k0sFiles(nodes: ClusterNodes): BundleFile[] {
 }
 
 /**
- * The address that the nodes use. Without it, each worker gets a proxy. k0s cannot have both.
- * It has no port, because k0s would send joining masters to that port, too.
+ * Returns `api.externalAddress`, at which the nodes reach the API. If it is undefined, each worker
+ * gets a local proxy instead, because k0s cannot have both. The port is left out, because k0s would
+ * send joining masters to that port too.
  */
 export function k0sExternalAddress({ index, site }: ClusterNodes): string | undefined {
   return forwardsAllPorts(index) ? site.endpoint.host : undefined;
@@ -73,7 +74,7 @@ export function k0sBastion({ sshJumpHost = '' }: Cluster): YamlValue | undefined
   return address === undefined ? undefined : { address, user, port: Number(port) };
 }
 
-function hostOf(nodes: ClusterNodes, at: AddressedHost) {
+function k0sctlHost(nodes: ClusterNodes, at: AddressedHost) {
   const { address, access } = at;
   const node = describeNode(nodes.index, at);
   const isNode = node.runsWorkloads;
@@ -89,7 +90,7 @@ function hostOf(nodes: ClusterNodes, at: AddressedHost) {
     uploadBinary: true,
     installFlags: unlessEmpty([
       ...(isNode && labels.length > 0 ? [`--labels=${labels.join()}`] : []),
-      // k0sctl would give the kubelet only the private address.
+      // Sets `--node-ip` explicitly, because k0sctl would give the kubelet only `privateAddress`.
       ...(isNode && ips !== address ? [`--kubelet-extra-args=--node-ip=${ips}`] : []),
       ...(isMaster && nodes.cluster.podSubnets.every(isIpv6)
         ? ['--feature-gates=IPv6SingleStack=true']
@@ -98,7 +99,10 @@ function hostOf(nodes: ClusterNodes, at: AddressedHost) {
   };
 }
 
-/** k0sctl replaces `$NAME` anywhere in its file, and `$$` with one dollar. */
+/**
+ * Returns `flags` as `extraArgs`, with each `$` doubled, because k0sctl expands `$NAME` anywhere in
+ * its file.
+ */
 function extraArgs(flags: readonly ProgramOption[]): YamlValue | undefined {
   return flagMapping(
     flags.map(({ name, value }) => ({ name, value: value.split('$').join('$$') })),
@@ -115,7 +119,8 @@ function clusterSpec(nodes: ClusterNodes): YamlValue {
   const [podCIDR, IPv6podCIDR] = ipv4First('podSubnets');
   const [serviceCIDR, IPv6serviceCIDR] = ipv4First('serviceSubnets');
   const isDual = IPv6podCIDR !== undefined;
-  // k0s would give each node a /117, which is too small a part of a usual network.
+  // Sets the IPv6 node mask, because the /117 that k0s uses by default is too long for a usual pod
+  // network.
   const masks = podNetworks(index)
     .filter(({ cidr }) => isIpv6(cidr))
     .map(({ nodeMask }) => ({
@@ -142,7 +147,8 @@ function clusterSpec(nodes: ClusterNodes): YamlValue {
       podCIDR,
       serviceCIDR,
       dualStack: isDual ? { enabled: true, IPv6podCIDR, IPv6serviceCIDR } : undefined,
-      // Behind a DNS name, k0s assumes IPv4, and then looks up only the A records of that name.
+      // Set for IPv6, because k0s assumes IPv4 if the API has a DNS name, and then looks up only
+      // its A records.
       primaryAddressFamily: isIpv6(cluster.serviceSubnets[0] ?? '') ? 'IPv6' : undefined,
       clusterDomain: dnsName(cluster.dnsDomain),
       controlPlaneLoadBalancing: builtInVip(nodes),
@@ -152,7 +158,10 @@ function clusterSpec(nodes: ClusterNodes): YamlValue {
   };
 }
 
-/** By multicast, because unicast needs other values on each master, and k0sctl gives all the same. */
+/**
+ * Returns the settings for the keepalived built into k0s. It uses multicast, because unicast needs
+ * different values on each master, and k0sctl gives all masters the same config.
+ */
 function builtInVip(nodes: ClusterNodes): YamlValue | undefined {
   const { index, masters } = nodes;
   const vip = mastersVip(nodes);

@@ -23,7 +23,10 @@ const rights: readonly YamlValue[] = [
   { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: [...read, 'update'] },
 ];
 
-/** kube-vip as k3s and RKE2 run it. Their first server starts without the VIP, and applies this. */
+/**
+ * Returns the kube-vip DaemonSet and its RBAC for k3s and RKE2. The first server starts without the
+ * VIP, and then applies this manifest.
+ */
 export function kubeVipDaemonSet(nodes: ClusterNodes, { address, holders }: MastersVip): string {
   const { apiServerPort: port } = nodes.cluster;
   const device = commonInterface(nodes, holders);

@@ -25,7 +25,7 @@ const texts = localizedTexts({
   hostsFile: 'The files do not make each master resolve the name of “{name}” to its own address.',
 });
 
-/** Where the cluster from these files differs from the design. */
+/** Returns a note for each way in which the installed cluster would differ from the design. */
 export function distributionLimits(id: DistributionId, nodes: ClusterNodes): Message[] {
   const { cluster, etcd, index } = nodes;
   const { name: installer } = installers[id];

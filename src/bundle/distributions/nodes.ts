@@ -17,7 +17,10 @@ import { findsInterface, interfaceOf } from '../load-balancer/keepalived.ts';
 
 export type AddressedHost = SiteHost & { readonly address: string };
 
-/** A design that has all that the files of a distribution need. */
+/**
+ * The export context with the hosts by role, once it is certain that masters, etcd and all node
+ * addresses exist.
+ */
 export interface ClusterNodes extends ExportContext {
   readonly cluster: Cluster;
   readonly etcd: EtcdCluster;
@@ -34,7 +37,10 @@ export function httpsUrl(host: string, port: number): string {
   return `https://${urlHost(host)}:${port}`;
 }
 
-/** Where clients reach the API. A proxy on each node has no address, so they use a master. */
+/**
+ * Returns the name or address at which clients reach the API. Falls back to the first master, for
+ * example for a node-local proxy, which has no shared address.
+ */
 export function clientHost({ site: { endpoint }, masters }: ClusterNodes): string {
   const host = endpoint.endpoint?.kind === 'node-proxy' ? undefined : endpoint.host;
   return host ?? masters[0].address;
@@ -44,13 +50,16 @@ export function clientUrl(nodes: ClusterNodes): string {
   return httpsUrl(clientHost(nodes), nodes.site.endpoint.port);
 }
 
-/** The names in front of the masters. Each installer adds those of the master itself. */
+/**
+ * Returns the extra names for the API server certificate, such as the VIP and the DNS name. Each
+ * installer adds a master's own name and address itself.
+ */
 export function frontSans(nodes: ClusterNodes): string[] | undefined {
   const own = new Set(nodes.masters.flatMap(({ name, address }) => [name, address]));
   const further = new Set(nodes.masters.flatMap(({ addresses }) => addresses));
-  const isInFront = (name: string): boolean =>
+  const isEndpointName = (name: string): boolean =>
     name !== '127.0.0.1' && !own.has(name) && (!further.has(name) || name === clientHost(nodes));
-  return unlessEmpty(drawnSans(nodes).filter(isInFront));
+  return unlessEmpty(drawnSans(nodes).filter(isEndpointName));
 }
 
 /** The valid networks, with the family of the first service network first. */
@@ -79,7 +88,10 @@ export function mastersVip({ index, site, masters }: ClusterNodes): MastersVip |
   return holders.length === 0 ? undefined : { id: vip.id, address, holders };
 }
 
-/** The interface that the design names for all these hosts. Undefined if it is open, or differs. */
+/**
+ * Returns the network interface that all `hosts` have in the design. Undefined if they differ, or
+ * if one is detected on the host.
+ */
 export function commonInterface(
   { index }: ClusterNodes,
   hosts: readonly SiteHost[],
@@ -95,7 +107,10 @@ export function bringsPodNetwork(cluster: Cluster): boolean {
   return networkPluginOf(cluster).kind !== 'built-in';
 }
 
-/** The flags that make the installer's etcd that of the design. */
+/**
+ * Returns the etcd flags for the design's timers (unless they are the installer's defaults), its
+ * quota and its extra flags.
+ */
 export function distributionEtcdFlags({ cluster, etcd }: ClusterNodes): ProgramOption[] {
   const { heartbeatInterval, electionTimeout } = etcdTimersOf(etcd);
   const usual = usualEtcdTimers(cluster);
@@ -143,7 +158,10 @@ export function unlessEmpty<Item>(items: Item[]): Item[] | undefined {
   return items.length === 0 ? undefined : items;
 }
 
-/** A part of a YAML file, unless it has no value. */
+/**
+ * Returns `part`, or undefined if all its values are undefined, so that the YAML has no empty
+ * mapping.
+ */
 export function unlessBlank<Part extends object>(part: Part): Part | undefined {
   return Object.values(part).some((value) => value !== undefined) ? part : undefined;
 }

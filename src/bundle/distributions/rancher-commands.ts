@@ -15,7 +15,10 @@ import type { Cluster } from '../../design/model/topology.ts';
 
 export const rancherTokens = { server: ['token', 'agent-token'], agent: ['agent-token'] } as const;
 
-/** Returns a command for a node that installs a file from the copy of its folder. */
+/**
+ * Returns a command for a node that installs `source` from its uploaded bundle folder `$host` as
+ * `path`.
+ */
 export function installFromCopy(path: string, source = path): string {
   return `install -D -m 600 $host${source} ${path}`;
 }
@@ -33,7 +36,8 @@ export function copyNodeFiles(
     ...rancherFurtherFiles(id, nodes, mode).map(({ path }) => path),
     `${folder}/config.yaml`,
   ];
-  // A running node would fail at its next start with a new token, or lose its own settings.
+  // Stops on a host where the installer has already run. A new token would make its next start
+  // fail, and new files would overwrite its settings.
   const isUnused = `[ ! -d /var/lib/rancher/${id}/agent ] || { echo "${id} has run on $host already, so these commands must not replace its files"; exit 1; }`;
   return [
     runOnHosts(hosts, isUnused),
@@ -61,7 +65,7 @@ export function startRancherNode(
   const script = `$host/get-${id}.sh`;
   return [
     `ls ${rancherFolder(id)}/agent-token >/dev/null`,
-    // The request sends no secret, and the host does not have the authority of the cluster yet.
+    // `curl -k`, because the host does not have the cluster's CA yet. The request sends no secret.
     joinUrl !== undefined &&
       `timeout 600 sh -c "until curl -gksSf -m 5 -o /dev/null ${sh(`${joinUrl}/cacerts`)}; do sleep 5; done"`,
     ...loadRancherProxy(id, cluster, mode),
@@ -74,14 +78,19 @@ export function startRancherNode(
     .join(' && ');
 }
 
-/** Returns the commands for a node that give the HTTP proxy to the next ones. Empty without a proxy. */
+/**
+ * Returns commands that export the HTTP proxy variables in a node's shell. Empty without a proxy.
+ */
 export function loadRancherProxy(id: RancherId, cluster: Cluster, mode: RancherMode): string[] {
   return usesProxy(cluster)
     ? [`. /etc/default/${rancherUnit(id, mode)}`, 'export HTTP_PROXY HTTPS_PROXY NO_PROXY']
     : [];
 }
 
-/** How a node calls the program. RKE2 is installed in /opt if /usr/local is read-only or a mount. */
+/**
+ * Returns the command that runs `k3s` or `rke2` on a node. RKE2 is installed in /opt if /usr/local
+ * is read-only or a mount.
+ */
 export function rancherProgram(id: RancherId): string {
   return id === 'rke2' ? 'PATH=$PATH:/opt/rke2/bin rke2' : id;
 }

@@ -39,7 +39,10 @@ type Keys = Readonly<Record<string, YamlValue | undefined>>;
 
 export const rancherFolder = (id: RancherId) => `/etc/rancher/${id}` as const;
 
-/** Outside `etc/`, so that nobody installs it together with the other files. */
+/**
+ * The config that creates a new cluster. It is outside `etc/`, so that it is not installed with the
+ * other files.
+ */
 export const firstStartFile = 'first-start.yaml';
 
 export function rancherUnit(id: RancherId, mode: RancherMode): string {
@@ -49,39 +52,45 @@ export function rancherUnit(id: RancherId, mode: RancherMode): string {
 export function rancherFiles(id: RancherId, nodes: ClusterNodes): BundleFile[] {
   const { header, founder, servers, workers } = nodes;
   const config = `${rancherFolder(id)}/config.yaml` as const;
-  const yaml = (at: AddressedHost, path: `/${string}`, about: string, value: Keys): BundleFile =>
-    hostFile(at, path, 'yaml', printYaml([{ heading: [header, about], value }]));
-  const shared = sharedKeys(id, nodes);
-  const serverKeys = (at: AddressedHost): Keys => ({
-    ...nodeKeys(id, nodes, at),
-    ...roleKeys(nodes, at),
+  const yamlFile = (
+    at: AddressedHost,
+    path: `/${string}`,
+    about: string,
+    value: Keys,
+  ): BundleFile => hostFile(at, path, 'yaml', printYaml([{ heading: [header, about], value }]));
+  const shared = sharedSettings(id, nodes);
+  const serverSettings = (at: AddressedHost): Keys => ({
+    ...nodeSettings(id, nodes, at),
+    ...roleSettings(nodes, at),
     ...shared,
   });
   const joins = `${id} joins the cluster with this file, also after a reinstallation.`;
-  const further = (mode: RancherMode, hosts: readonly AddressedHost[]): BundleFile[] =>
+  const extraFilesFor = (mode: RancherMode, hosts: readonly AddressedHost[]): BundleFile[] =>
     rancherFurtherFiles(id, nodes, mode).flatMap(({ path, syntax, content }) =>
       hosts.map((at) => hostFile(at, path, syntax, content)),
     );
   return [
-    yaml(
+    yamlFile(
       founder,
       serverToJoin(nodes, founder) === undefined ? config : `/${firstStartFile}`,
       `On an empty disk, ${id} makes a NEW cluster with this file as ${config}.`,
-      { 'cluster-init': id === 'k3s' || undefined, ...serverKeys(founder) },
+      { 'cluster-init': id === 'k3s' || undefined, ...serverSettings(founder) },
     ),
     ...servers.flatMap((at) => {
       const server = serverToJoin(nodes, at);
-      return server === undefined ? [] : yaml(at, config, joins, { server, ...serverKeys(at) });
+      return server === undefined
+        ? []
+        : yamlFile(at, config, joins, { server, ...serverSettings(at) });
     }),
     ...workers.map((at) =>
-      yaml(at, config, joins, {
+      yamlFile(at, config, joins, {
         server: registrationUrl(nodes),
-        ...nodeKeys(id, nodes, at),
+        ...nodeSettings(id, nodes, at),
         'token-file': `${rancherFolder(id)}/agent-token`,
       }),
     ),
-    ...further('server', servers),
-    ...further('agent', workers),
+    ...extraFilesFor('server', servers),
+    ...extraFilesFor('agent', workers),
   ];
 }
 
@@ -90,7 +99,10 @@ export function registrationUrl(nodes: ClusterNodes): string {
   return httpsUrl(clientHost(nodes), joinPortOf(nodes.cluster, nodes.site.endpoint.port));
 }
 
-/** Undefined for the only host with etcd, which has nobody to join. */
+/**
+ * Returns the URL at which the server `at` joins the cluster. Undefined if no other server has
+ * etcd.
+ */
 export function serverToJoin(nodes: ClusterNodes, at: AddressedHost): string | undefined {
   const { cluster, servers } = nodes;
   const other = servers.find((each) => each !== at && each.etcd !== undefined);
@@ -100,7 +112,10 @@ export function serverToJoin(nodes: ClusterNodes, at: AddressedHost): string | u
     : httpsUrl(other.address, joinPortOf(cluster, cluster.apiServerPort));
 }
 
-/** Whether the endpoint leads to the founder at first, and never back to the server that joins. */
+/**
+ * Whether servers can join through the API endpoint. It must reach the first server (`founder`)
+ * from the start, and never route back to the joining server.
+ */
 export function serversJoinAtEndpoint(nodes: ClusterNodes): boolean {
   const { cluster, site, servers, founder } = nodes;
   const { endpoint } = site.endpoint;
@@ -109,11 +124,12 @@ export function serversJoinAtEndpoint(nodes: ClusterNodes): boolean {
   if (endpoint.kind === 'kube-vip') return mastersVip(nodes)?.holders.includes(founder) === true;
   // On Google Cloud, a target answers its own connections to the load balancer.
   if (endpoint.kind === 'cloud-lb' && endpoint.provider === 'gcp') return false;
-  // RKE2 itself has its port for joining, so a load balancer on a server cannot forward that.
+  // RKE2 listens on its join port on every server, so a load balancer on the same host cannot use
+  // that port.
   return cluster.installer === 'k3s' || servers.every((at) => at.loadBalancer === undefined);
 }
 
-function nodeKeys(id: RancherId, nodes: ClusterNodes, at: AddressedHost): Keys {
+function nodeSettings(id: RancherId, nodes: ClusterNodes, at: AddressedHost): Keys {
   const { name, ips, labels } = describeNode(nodes.index, at);
   const hasFlannel = id === 'k3s' && !bringsPodNetwork(nodes.cluster);
   return {
@@ -124,7 +140,7 @@ function nodeKeys(id: RancherId, nodes: ClusterNodes, at: AddressedHost): Keys {
   };
 }
 
-function roleKeys(nodes: ClusterNodes, at: AddressedHost): Keys {
+function roleSettings(nodes: ClusterNodes, at: AddressedHost): Keys {
   const { runsWorkloads } = describeNode(nodes.index, at);
   const isOnlyEtcd = at.controlPlane === undefined || undefined;
   return {
@@ -136,8 +152,11 @@ function roleKeys(nodes: ClusterNodes, at: AddressedHost): Keys {
   };
 }
 
-/** A server does not join if its networks or features differ, so all servers get the same keys. */
-function sharedKeys(id: RancherId, nodes: ClusterNodes): Keys {
+/**
+ * Returns the `config.yaml` settings that all servers share. A server cannot join if its networks
+ * or features differ.
+ */
+function sharedSettings(id: RancherId, nodes: ClusterNodes): Keys {
   const { cluster } = nodes;
   const pods = orderedNetworks(cluster, 'podSubnets');
   const isOwn = bringsPodNetwork(cluster);
@@ -154,7 +173,8 @@ function sharedKeys(id: RancherId, nodes: ClusterNodes): Keys {
           'https-listen-port': cluster.apiServerPort === 6443 ? undefined : cluster.apiServerPort,
           'flannel-backend': isOwn ? 'none' : undefined,
           'disable-network-policy': isOwn || undefined,
-          // Nobody routes the private addresses of IPv6 back to the pods.
+          // Masquerades private IPv6 pod addresses (fc00::/7), because replies to them would not be
+          // routed back.
           'flannel-ipv6-masq': (!isOwn && pods.some((each) => /^f[cd]/.test(each))) || undefined,
           'secrets-encryption': cluster.encryptSecrets === true || undefined,
         }

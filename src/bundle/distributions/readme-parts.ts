@@ -77,7 +77,7 @@ export function distributionReadme(
   const [replace, ...commands] = guide.replacement;
   return {
     facts: [...guide.facts, dnsFacts[id]],
-    steps: [...nameSteps(nodes), ...guide.steps, ...backups],
+    steps: [...dnsRecordSteps(nodes), ...guide.steps, ...backups],
     before: [heading(2, texts.limitsTitle), message(texts.never, { installer }), noteList(limits)],
     after: [
       heading(2, message(texts.lostTitle, { host: founder.name })),
@@ -98,8 +98,11 @@ export function distributionReadme(
   };
 }
 
-/** No file puts the name into `/etc/hosts`. A DNS endpoint has its own step. */
-function nameSteps(nodes: ClusterNodes): ReadmeStep[] {
+/**
+ * Returns the step that creates the DNS record of the API, because no file puts its name into
+ * `/etc/hosts`. A DNS endpoint has its own step.
+ */
+function dnsRecordSteps(nodes: ClusterNodes): ReadmeStep[] {
   const { endpoint, drawn = endpoint?.name ?? '' } = nodes.site.endpoint;
   const name = dnsName(clientHost(nodes));
   if (name === undefined || name === drawn || endpoint?.kind === 'dns') return [];
@@ -138,10 +141,10 @@ function backupSteps({ etcd, cluster, site, servers }: ClusterNodes): ReadmeStep
   return target === '' ? [] : [[message(texts.backup, { target: inlineCode(target) })]];
 }
 
-const codes = (all: readonly string[]) => all.map((each) => inlineCode(each));
+const asInlineCode = (all: readonly string[]) => all.map((each) => inlineCode(each));
 
 const portsOf = ({ ports, usesIpInIp }: NetworkPlugin) =>
-  codes([
+  asInlineCode([
     ...ports.map(({ protocol, port }) => `${protocol}/${port}`),
     ...(usesIpInIp ? ['IP-in-IP'] : []),
   ]);

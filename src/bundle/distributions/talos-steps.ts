@@ -35,7 +35,7 @@ const texts = localizedTexts({
     'A design has no gateway, so the nodes use DHCP for IPv4. For a static address, or for IPv6 without autoconfiguration, add a `LinkConfig` to `talos.yaml`.',
 });
 
-const configOf = ({ name }: AddressedHost): string => sh(`private/node-${name}.yaml`);
+const configPathOf = ({ name }: AddressedHost): string => sh(`private/node-${name}.yaml`);
 
 export function talosGuide(nodes: ClusterNodes): DistributionGuide {
   const { cluster, masters, workers, founder } = nodes;
@@ -78,7 +78,7 @@ export function talosGuide(nodes: ClusterNodes): DistributionGuide {
         ].join(' \\\n  '),
         ...all.map(
           (at) =>
-            `talosctl machineconfig patch private/${talosType(at)}.yaml --patch ${sh(`@${talosHostPatch(at)}`)} -o ${configOf(at)}`,
+            `talosctl machineconfig patch private/${talosType(at)}.yaml --patch ${sh(`@${talosHostPatch(at)}`)} -o ${configPathOf(at)}`,
         ),
         'for file in private/node-*.yaml; do talosctl validate --strict --mode metal --config "$file"; done',
       ],
@@ -86,13 +86,13 @@ export function talosGuide(nodes: ClusterNodes): DistributionGuide {
         texts.apply,
         ...all.map(
           (at) =>
-            `talosctl apply-config --insecure --nodes ${sh(at.address)} --file ${configOf(at)}`,
+            `talosctl apply-config --insecure --nodes ${sh(at.address)} --file ${configPathOf(at)}`,
         ),
       ],
       [
         message(texts.bootstrap, { host: inlineCode(founder.name) }),
         login,
-        // Not the VIP, which is gone when etcd needs repair.
+        // talosctl uses the masters' addresses, because the VIP is down when etcd needs repair.
         command('talosctl', 'config', 'endpoint', ...masters.map(({ address }) => address)),
         `talosctl bootstrap ${first}`,
         `talosctl kubeconfig private/kubeconfig ${first}`,

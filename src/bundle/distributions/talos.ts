@@ -37,21 +37,21 @@ export const talosType = ({ controlPlane }: SiteHost): string =>
 const apiVersion = 'v1alpha1';
 
 export function talosFiles(nodes: ClusterNodes): BundleFile[] {
-  const patch = (path: string, about: string, values: readonly YamlValue[]): BundleFile => {
+  const patchFile = (path: string, about: string, values: readonly YamlValue[]): BundleFile => {
     const heading = [nodes.header, `Talos patch for ${about}. README.md has the commands.`];
     const documents = values.map((value, at) => ({ value, heading: at === 0 ? heading : [] }));
     return { path, content: printYaml(documents), mode: 0o644, syntax: 'yaml' };
   };
   return [
-    patch(talosPatches.all, 'all nodes', forAll(nodes)),
-    patch(talosPatches.masters, 'the masters', [forMasters(nodes)]),
+    patchFile(talosPatches.all, 'all nodes', commonPatch(nodes)),
+    patchFile(talosPatches.masters, 'the masters', [mastersPatch(nodes)]),
     ...[...nodes.masters, ...nodes.workers].map((at) =>
-      patch(talosHostPatch(at), at.name, forHost(nodes, at)),
+      patchFile(talosHostPatch(at), at.name, hostPatch(nodes, at)),
     ),
   ];
 }
 
-function forAll(nodes: ClusterNodes): YamlValue[] {
+function commonPatch(nodes: ClusterNodes): YamlValue[] {
   const { cluster, index, site } = nodes;
   return [
     {
@@ -81,7 +81,7 @@ function forAll(nodes: ClusterNodes): YamlValue[] {
   ];
 }
 
-function forMasters(nodes: ClusterNodes): YamlValue {
+function mastersPatch(nodes: ClusterNodes): YamlValue {
   const { cluster } = nodes;
   return {
     machine: { type: 'controlplane' },
@@ -97,15 +97,19 @@ function forMasters(nodes: ClusterNodes): YamlValue {
   };
 }
 
-const only = (address: string): string => `${address}/${ipFamily(address) === 'IPv6' ? 128 : 32}`;
+const singleAddressCidr = (address: string): string =>
+  `${address}/${ipFamily(address) === 'IPv6' ? 128 : 32}`;
 
 /** Deletes a label that talosctl gives each master, and that keeps Services of type LoadBalancer off it. */
 const servesLoadBalancers = {
   'node.kubernetes.io/exclude-from-external-load-balancers': { $patch: 'delete' },
 };
 
-/** No document configures a link, because that would turn off DHCP on all others. */
-function forHost(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
+/**
+ * Returns the patch documents for one host. They have no `LinkConfig`, because configuring one
+ * interface turns off DHCP on all others.
+ */
+function hostPatch(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
   const vip = mastersVip(nodes);
   const link = at.host.interface.trim();
   const { name, ips, labels, runsWorkloads } = describeNode(nodes.index, at);
@@ -113,7 +117,7 @@ function forHost(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
     {
       machine: {
         type: talosType(at),
-        kubelet: { nodeIP: { validSubnets: ips.map(only) } },
+        kubelet: { nodeIP: { validSubnets: ips.map(singleAddressCidr) } },
         nodeLabels: unlessBlank({
           ...labels,
           ...(at.controlPlane && runsWorkloads && servesLoadBalancers),
@@ -121,7 +125,7 @@ function forHost(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
       },
       cluster: at.controlPlane && {
         allowSchedulingOnControlPlanes: runsWorkloads || undefined,
-        etcd: { advertisedSubnets: [only(at.address)] },
+        etcd: { advertisedSubnets: [singleAddressCidr(at.address)] },
       },
     },
     { apiVersion, kind: 'HostnameConfig', hostname: name, auto: 'off' },

@@ -20,7 +20,10 @@ export function downloadersOn({ site }: ExportContext, at: SiteHost): Downloader
   ];
 }
 
-/** `checks/downloads.sh`: runs on a host, and asks every source that the host is going to need. */
+/**
+ * `checks/downloads.sh`: runs on a host, and tests that it reaches every download source that it
+ * needs.
+ */
 export const downloadCheckExporter: Exporter = {
   id: 'download-check',
   title: { en: 'Download check' },
@@ -34,8 +37,8 @@ export const downloadCheckExporter: Exporter = {
   },
 };
 
-/** The functions that the checks of the list call. */
-const reaching: Readonly<Record<string, readonly string[]>> = {
+/** The bodies of the shell functions that `Download.check` calls, by name. */
+const checkFunctions: Readonly<Record<string, readonly string[]>> = {
   reach_own_sources: [
     'if [ "$manager" = apt ]; then',
     '    # Into a temporary folder, so that the host stays as it is.',
@@ -101,7 +104,7 @@ function downloadCheck(context: ExportContext): string {
       '    fi',
       '    wrong "cannot reach $2: $(echo "$said" | head -n 1)"',
       '}',
-      ...Object.entries(reaching)
+      ...Object.entries(checkFunctions)
         .filter(([name]) => checks.some((line) => line.includes(name)))
         .flatMap(([name, lines]) => [`${name}() {`, ...lines.map((line) => `    ${line}`), '}']),
       ...shellComments('The programs must not read this script as their input.'),

@@ -11,8 +11,9 @@ export function oldestContainerd({ kubernetesVersion }: Cluster): string {
 }
 
 /**
- * Where a host gets Docker's package of containerd if its own is too old. Undefined if the hosts use
- * a mirror for Kubernetes but have none for Docker, because they are not meant to use the Internet.
+ * Returns the repository of Docker's containerd package, for hosts whose own containerd is too old.
+ * Undefined if the design has a mirror for Kubernetes packages but none for Docker, because such
+ * hosts are not meant to use the Internet.
  */
 export function dockerSource(cluster: Cluster): string | undefined {
   const isOffline = mirrorIn(cluster, 'packageSource') !== undefined;

@@ -10,7 +10,7 @@ import { mirrorPage } from './mirror-page.ts';
 import { installFunctions } from '../install/install-functions.ts';
 
 const filesOf = (design: Topology) => buildBundle(design, { language: 'en' }).files;
-const read = (design: Topology, name: string): string =>
+const contentOf = (design: Topology, name: string): string =>
   filesOf(design).find(({ path }) => path === name)?.content ?? '';
 
 const publicServers =
@@ -52,7 +52,7 @@ it('asks the mirror of a registry instead of the registry', () => {
   const design = designs['external etcd']()
     .cluster({ registryMirrors: ['ghcr.io=https://mirror.example.com'] })
     .build();
-  expect(read(design, downloadCheckPath).match(/(?<=\) reach_registry )\S+/g)).toEqual([
+  expect(contentOf(design, downloadCheckPath).match(/(?<=\) reach_registry )\S+/g)).toEqual([
     'https://registry.k8s.io/v2/',
     'https://registry-1.docker.io/v2/',
     'https://mirror.example.com',
@@ -62,11 +62,15 @@ it('asks the mirror of a registry instead of the registry', () => {
 it.each(['cilium', 'calico'])('lets the masters ask for the chart of %s', (podNetwork) => {
   const design = () => designs['external etcd']().cluster({ podNetwork });
   const asks = /" masters "\*\) reach -fL https:\S+\/index\.yaml/;
-  expect(read(design().build(), downloadCheckPath)).toMatch(asks);
-  expect(read(design().build(), downloadCheckPath)).toContain('reach_registry https://quay.io/v2/');
-  expect(read(design().build(), 'checks/hosts.sh')).toContain("master-3 'sh -s -- nodes masters'");
+  expect(contentOf(design().build(), downloadCheckPath)).toMatch(asks);
+  expect(contentOf(design().build(), downloadCheckPath)).toContain(
+    'reach_registry https://quay.io/v2/',
+  );
+  expect(contentOf(design().build(), 'checks/hosts.sh')).toContain(
+    "master-3 'sh -s -- nodes masters'",
+  );
   const mirrored = design().cluster({ imageRegistry: 'registry.example.com/k8s' });
-  expect(read(mirrored.build(), downloadCheckPath)).not.toMatch(/index\.yaml|quay\.io/);
+  expect(contentOf(mirrored.build(), downloadCheckPath)).not.toMatch(/index\.yaml|quay\.io/);
 });
 
 it.each([
@@ -74,14 +78,15 @@ it.each([
   ['1.35.2', false],
 ])('lists the archive with etcdutl only if the image can lack it: %s', (kubernetesVersion, is) => {
   const design = designs['kube-vip']().cluster({ kubernetesVersion }).build();
-  expect(read(design, mirrorPage).includes('SHA256SUMS')).toBe(is);
+  expect(contentOf(design, mirrorPage).includes('SHA256SUMS')).toBe(is);
 });
 
 it('starts every script that an operator runs on a host with the same preamble', () => {
   const scripts = [...templates.map((each) => each.build()), bankDesign()]
     .flatMap(filesOf)
     .filter(({ path }) => /^hosts\/.*\.sh$|^tools\/packages\.sh$/.test(path))
-    // keepalived starts its checks with its own environment, and a profile is not a script.
+    // Skips keepalived's checks, which get keepalived's environment, and `profile.d` files, which
+    // are only sourced.
     .filter(({ path }) => !/\/etc\/(?:keepalived|profile\.d)\//.test(path));
   const without = scripts.filter(
     ({ content }) =>

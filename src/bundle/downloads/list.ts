@@ -38,11 +38,14 @@ export interface Download {
   /** Exact names, with their versions. */
   readonly names: readonly string[];
   readonly by: Downloader;
-  /** The servers that are asked, in order. Empty for the sources that a host has already. */
+  /**
+   * The servers to download from, in the order in which they are tried. Empty for the host's own
+   * apt or dnf sources.
+   */
   readonly from: readonly string[];
-  /** The settings that name another server. */
+  /** The cluster settings that can point this download to a mirror. */
   readonly settings: readonly (keyof Cluster)[];
-  /** What shows that the download is genuine. */
+  /** How the download is verified, such as by checksum or signature. */
   readonly proof: Localized;
   /** A line of `checks/downloads.sh`. Undefined if the scripts do not need this source on a host. */
   readonly check?: string;
@@ -83,13 +86,13 @@ export function downloadsOf(context: ExportContext): readonly Download[] {
       proof: texts.signed,
       check: 'reach_own_sources',
     },
-    ...(hasNodes ? [...packages(cluster), ...images(context)] : []),
+    ...(hasNodes ? [...packageDownloads(cluster), ...imageDownloads(context)] : []),
     ...etcdArchives(context),
-    ...(site.controlPlanes.length === 0 ? [] : manifests(cluster)),
+    ...(site.controlPlanes.length === 0 ? [] : podNetworkDownloads(cluster)),
   ];
 }
 
-function packages(cluster: Cluster): Download[] {
+function packageDownloads(cluster: Cluster): Download[] {
   const version = kubernetesRelease(cluster).tag.slice(1);
   const folder = packageFolder(mirrorIn(cluster, 'packageSource'), packagesOf(version).minor);
   const docker = dockerSource(cluster);
@@ -129,12 +132,16 @@ export function otherImages({ cluster, endpoints }: Topology): readonly string[]
   ];
 }
 
-function images({ index: { topology } }: ExportContext): Download[] {
+function imageDownloads({ index: { topology } }: ExportContext): Download[] {
   const { cluster } = topology;
   const mirrors = mirrorsOf(cluster);
-  const from = (registry: string, what: Localized, names: readonly string[]): Download => {
+  const registryDownload = (
+    registry: string,
+    what: Localized,
+    names: readonly string[],
+  ): Download => {
     const own = mirrors.get(registry.split('/', 1)[0] ?? '') ?? mirrors.get(anyRegistry) ?? [];
-    // A host with a mirror need not reach the registry itself.
+    // Checks only the mirrors if there are any, because the host then need not reach the registry.
     const asked = own.length === 0 ? [registryUrl(registry)] : own;
     return {
       what,
@@ -151,16 +158,21 @@ function images({ index: { topology } }: ExportContext): Download[] {
     otherImages(topology),
     (image) => fullRegistry(cluster) ?? image.slice(0, image.indexOf('/')),
   );
-  // With their own registry, people put it into the values of the chart.
+  // The chart's public registry is not needed if users have their own registry, which they enter in
+  // the chart's values.
   const usesChartRegistry =
     networkPluginOf(cluster).kind in pluginCharts && fullRegistry(cluster) === undefined;
   return [
-    from(imageRegistry(cluster) ?? usualRegistry, texts.kubernetesImages, [listImages(tag)]),
-    ...Array.from(others, ([registry, names]) => from(registry, texts.otherImages, names)),
+    registryDownload(imageRegistry(cluster) ?? usualRegistry, texts.kubernetesImages, [
+      listImages(tag),
+    ]),
+    ...Array.from(others, ([registry, names]) =>
+      registryDownload(registry, texts.otherImages, names),
+    ),
     ...(usesChartRegistry
       ? [
           {
-            ...from(chartImageRegistry, texts.chartImages, []),
+            ...registryDownload(chartImageRegistry, texts.chartImages, []),
             settings: ['registryMirrors'] as const,
           },
         ]
@@ -196,7 +208,7 @@ function etcdArchives(context: ExportContext): Download[] {
   ];
 }
 
-function manifests(cluster: Cluster): Download[] {
+function podNetworkDownloads(cluster: Cluster): Download[] {
   const plugin = networkPluginOf(cluster);
   const mirrorsImages = imageRegistry(cluster) !== undefined || mirrorsOf(cluster).size > 0;
   const common = {
@@ -221,7 +233,8 @@ function manifests(cluster: Cluster): Download[] {
           names: [`${plugin.kind} ${pluginChartVersions[plugin.kind]}`],
           by: 'masters',
           from: [pluginCharts[plugin.kind].repository],
-          // No setting names a mirror for charts, so a site without Internet could never pass.
+          // Skips the check if images are mirrored. Such a site may have no Internet access, and
+          // the design has no setting for a chart mirror.
           ...(!mirrorsImages && {
             check: command('reach', '-fL', `${pluginCharts[plugin.kind].repository}/index.yaml`),
           }),

@@ -9,14 +9,14 @@ function fileOf(document: Topology, path: string): string | undefined {
     ?.content;
 }
 
-function environment(document: Topology, host: string): Record<string, string> {
+function etcdEnvOf(document: Topology, host: string): Record<string, string> {
   const lines = (fileOf(document, `hosts/${host}/etc/etcd/etcd.env`) ?? '').split('\n');
   return Object.fromEntries(
     lines.flatMap((line) => (/^[A-Z]/.test(line) ? [line.split(/=(.*)/s).slice(0, 2)] : [])),
   ) as Record<string, string>;
 }
 
-const external = (patch: Partial<EtcdCluster> = {}) =>
+const withExternalEtcd = (patch: Partial<EtcdCluster> = {}) =>
   topology()
     .controlPlanes(1)
     .externalEtcd(3)
@@ -26,8 +26,8 @@ const external = (patch: Partial<EtcdCluster> = {}) =>
 
 describe('etcd.env', () => {
   it('gives all members the same cluster list and their own addresses', () => {
-    const document = external().build();
-    const members = ['etcd-1', 'etcd-2', 'etcd-3'].map((name) => environment(document, name));
+    const document = withExternalEtcd().build();
+    const members = ['etcd-1', 'etcd-2', 'etcd-3'].map((name) => etcdEnvOf(document, name));
     expect(new Set(members.map((each) => each['ETCD_INITIAL_CLUSTER']))).toEqual(
       new Set([
         'etcd-1=https://10.0.0.12:2380,etcd-2=https://10.0.0.13:2380,etcd-3=https://10.0.0.14:2380',
@@ -45,11 +45,11 @@ describe('etcd.env', () => {
 
   it('keeps its cluster token when the design changes, but not at another site', () => {
     const token = (document: Topology) =>
-      environment(document, 'etcd-1')['ETCD_INITIAL_CLUSTER_TOKEN'];
-    const document = external().build();
-    const renamed = external().build();
+      etcdEnvOf(document, 'etcd-1')['ETCD_INITIAL_CLUSTER_TOKEN'];
+    const document = withExternalEtcd().build();
+    const renamed = withExternalEtcd().build();
     renamed.metadata.name = 'another';
-    const moved = external().build();
+    const moved = withExternalEtcd().build();
     for (const host of moved.hosts)
       host.addresses = host.addresses.map((each) => each.replace('10.', '11.'));
     expect(token(renamed)).toBe(token(document));
@@ -63,19 +63,19 @@ describe('etcd.env', () => {
     ['3.7.1', 'ETCD_WATCH_PROGRESS_NOTIFY_INTERVAL', '5s'],
     ['newest', 'ETCD_FEATURE_GATES', 'InitialCorruptCheck=true'],
   ])('uses the settings of %s', (version, name, value) => {
-    expect(environment(external({ version }).build(), 'etcd-1')[name]).toBe(value);
+    expect(etcdEnvOf(withExternalEtcd({ version }).build(), 'etcd-1')[name]).toBe(value);
   });
 
   it('never sets a flag beside its feature gate, because etcd 3.6 exits then', () => {
     const options = [{ name: 'experimental-initial-corrupt-check', value: 'true' }];
-    const written = environment(external({ version: '3.6.8', options }).build(), 'etcd-1');
+    const written = etcdEnvOf(withExternalEtcd({ version: '3.6.8', options }).build(), 'etcd-1');
     expect(written['ETCD_FEATURE_GATES']).toBe('InitialCorruptCheck=true');
     expect(written).not.toHaveProperty('ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK');
   });
 
   it('replaces timers that etcd refuses with defaults, and reports it', () => {
-    const document = external({ heartbeatInterval: 500, electionTimeout: 1000 }).build();
-    expect(environment(document, 'etcd-1')).toMatchObject({
+    const document = withExternalEtcd({ heartbeatInterval: 500, electionTimeout: 1000 }).build();
+    expect(etcdEnvOf(document, 'etcd-1')).toMatchObject({
       ETCD_HEARTBEAT_INTERVAL: '100',
       ETCD_ELECTION_TIMEOUT: '1000',
     });
@@ -84,7 +84,7 @@ describe('etcd.env', () => {
   });
 
   it('prefers the flags of the design, and adds the others', () => {
-    const document = external({
+    const document = withExternalEtcd({
       options: [
         { name: 'snapshot-count', value: '5000' },
         { name: 'max-request-bytes', value: '1048576' },
@@ -92,7 +92,7 @@ describe('etcd.env', () => {
         { name: 'log-outputs', value: '/var/log/etcd "x"' },
       ],
     }).build();
-    expect(environment(document, 'etcd-2')).toMatchObject({
+    expect(etcdEnvOf(document, 'etcd-2')).toMatchObject({
       ETCD_SNAPSHOT_COUNT: '5000',
       ETCD_MAX_REQUEST_BYTES: '1048576',
       ETCD_LOG_OUTPUTS: '"/var/log/etcd \\"x\\""',
@@ -108,32 +108,32 @@ describe('etcd.env', () => {
     ['name', '7'],
     ['log-level', '7\nETCD_NAME=7'],
   ])('skips the flag %s and says why', (name, value) => {
-    const document = external({ options: [{ name, value }] }).build();
-    expect(Object.values(environment(document, 'etcd-1'))).not.toContain('7');
+    const document = withExternalEtcd({ options: [{ name, value }] }).build();
+    expect(Object.values(etcdEnvOf(document, 'etcd-1'))).not.toContain('7');
     expect(problemTexts(document)).toContainEqual(
       expect.stringMatching(new RegExp(`skipped: ${name}|flag ${name} is skipped`)),
     );
   });
 
   it('sets no quota if the design has none', () => {
-    const document = external({ quotaBackendBytes: 0 }).build();
-    expect(environment(document, 'etcd-1')).not.toHaveProperty('ETCD_QUOTA_BACKEND_BYTES');
+    const document = withExternalEtcd({ quotaBackendBytes: 0 }).build();
+    expect(etcdEnvOf(document, 'etcd-1')).not.toHaveProperty('ETCD_QUOTA_BACKEND_BYTES');
   });
 
   it('lets a learner join the existing cluster, unknown to the first members', () => {
-    const document = external({
+    const document = withExternalEtcd({
       members: [
         { component: 'e1', learner: false },
         { component: 'e2', learner: false },
         { component: 'e3', learner: true },
       ],
     }).build();
-    expect(environment(document, 'etcd-3')['ETCD_INITIAL_CLUSTER_STATE']).toBe('existing');
-    expect(environment(document, 'etcd-1')['ETCD_INITIAL_CLUSTER']).not.toContain('etcd-3');
+    expect(etcdEnvOf(document, 'etcd-3')['ETCD_INITIAL_CLUSTER_STATE']).toBe('existing');
+    expect(etcdEnvOf(document, 'etcd-1')['ETCD_INITIAL_CLUSTER']).not.toContain('etcd-3');
   });
 
   it('is skipped for all members if one has no address', () => {
-    const document = external()
+    const document = withExternalEtcd()
       .with(({ hosts }) => {
         const host = hosts.find(({ name }) => name === 'etcd-2');
         if (host) host.addresses = [];
@@ -149,14 +149,14 @@ describe('etcd.env', () => {
   });
 
   it('is readable for root and etcd only', () => {
-    const { files } = buildBundle(external().build(), { language: 'en' });
+    const { files } = buildBundle(withExternalEtcd().build(), { language: 'en' });
     expect(files.find(({ path }) => path.endsWith('etcd-1/etc/etcd/etcd.env'))?.mode).toBe(0o640);
   });
 });
 
 describe('gen-certs.sh', () => {
   it('requests certificates with every name and address of a member', () => {
-    const lines = (fileOf(external().build(), 'pki/gen-certs.sh') ?? '').split('\n');
+    const lines = (fileOf(withExternalEtcd().build(), 'pki/gen-certs.sh') ?? '').split('\n');
     expect(lines).toContain(
       'member etcd hosts/etcd-1 etcd-1 DNS:etcd-1,DNS:localhost,IP:10.0.0.12,IP:127.0.0.1,IP:::1',
     );
@@ -165,16 +165,18 @@ describe('gen-certs.sh', () => {
 
   it('sets the lifetime from the design', () => {
     const authority = (patch: Partial<EtcdCluster>) =>
-      (fileOf(external(patch).build(), 'pki/gen-certs.sh') ?? '')
+      (fileOf(withExternalEtcd(patch).build(), 'pki/gen-certs.sh') ?? '')
         .split('\n')
         .find((line) => line.startsWith('authority etcd'));
     expect(authority({ certificateDays: undefined })).toBe('authority etcd 365');
     expect(authority({ certificateDays: 730 })).toBe('authority etcd 730');
-    const document = external({ certificateDays: 730, certificateRenewal: true }).build();
+    const document = withExternalEtcd({ certificateDays: 730, certificateRenewal: true }).build();
     const readme = fileOf(document, 'pki/README.md');
     expect(readme).toContain('valid for 730 days');
     expect(readme).toContain('a job does this automatically');
-    expect(fileOf(external().build(), 'pki/README.md')).not.toContain('does this automatically');
+    expect(fileOf(withExternalEtcd().build(), 'pki/README.md')).not.toContain(
+      'does this automatically',
+    );
   });
 
   it('does not exist for stacked etcd, because kubeadm creates certificates', () => {
@@ -184,14 +186,14 @@ describe('gen-certs.sh', () => {
 
 describe('backups', () => {
   it('name the target of copies if the design has one', () => {
-    const document = external({ backupTarget: 's3://backups/etcd' }).build();
+    const document = withExternalEtcd({ backupTarget: 's3://backups/etcd' }).build();
     expect(fileOf(document, 'hosts/etcd-1/usr/local/sbin/etcd-backup.sh')).toContain(
       '# Backup target in the design: s3://backups/etcd',
     );
     expect(fileOf(document, 'RUNBOOK.md')).toContain('copies them to `s3://backups/etcd`.');
     const stacked = topology().stacked(3).build();
     expect(fileOf(stacked, 'RUNBOOK.md')).toContain('in the design: `backup.example.internal`.');
-    const silent = external({ backupTarget: ' ' }).build();
+    const silent = withExternalEtcd({ backupTarget: ' ' }).build();
     expect(fileOf(silent, 'hosts/etcd-1/usr/local/sbin/etcd-backup.sh')).not.toContain(
       'Backup target',
     );
@@ -201,8 +203,8 @@ describe('backups', () => {
 
 describe('the runbook', () => {
   it('explains how to upgrade a running cluster', () => {
-    const runbook = fileOf(external({ runningVersion: '3.5.33' }).build(), 'RUNBOOK.md');
+    const runbook = fileOf(withExternalEtcd({ runningVersion: '3.5.33' }).build(), 'RUNBOOK.md');
     expect(runbook).toContain('from `3.5.33` to `3.6.14`');
-    expect(fileOf(external().build(), 'RUNBOOK.md')).not.toContain('to `3.6.14`');
+    expect(fileOf(withExternalEtcd().build(), 'RUNBOOK.md')).not.toContain('to `3.6.14`');
   });
 });
