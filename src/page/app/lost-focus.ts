@@ -16,7 +16,7 @@ export function catchLostFocus(): void {
     region = target.closest('[data-region]');
     if (target instanceof HTMLElement && target.matches('.react-flow__node')) shape = target;
   };
-  const look = (): void => {
+  const restoreFocus = (): void => {
     // A hidden element keeps the focus until the next frame.
     const { activeElement, body } = document;
     if (last === null || isShown(last) || (activeElement !== body && activeElement !== last))
@@ -29,7 +29,7 @@ export function catchLostFocus(): void {
   // Wait, because other code may restore the focus itself. A menu does so only after its animation.
   const onKeyUp = (): void => {
     const patience = last?.closest('[role=menu]') ? 150 : 0;
-    requestAnimationFrame(() => setTimeout(look, patience));
+    requestAnimationFrame(() => setTimeout(restoreFocus, patience));
   };
   addEventListener('focusin', remember);
   addEventListener('keyup', onKeyUp);

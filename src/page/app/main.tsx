@@ -28,22 +28,23 @@ enforceTrustedTypes();
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 
-// A page that opens a design needs the canvas first. If it fails here, the page asks for it again.
+// Loads the canvas code early, for a page that opens a design. A failure is ignored, because
+// rendering tries again.
 const preloadCanvas = (): Promise<unknown> => loadCanvas().catch(() => undefined);
 if (location.hash !== '' || firstLook()?.dataset['design'] !== undefined) void preloadCanvas();
 
 const preferences = createPreferencesStore(preferenceStorage);
-const language = () => initialLanguage(preferences.getState().language, navigator.languages);
+const currentLanguage = () => initialLanguage(preferences.getState().language, navigator.languages);
 const versions = openVersionStorage();
 const [{ workspace, storage, disk, saveNow }] = await Promise.all([
-  startWorkspace(preferences, versions, language),
-  loadFirstTexts(language()),
+  startWorkspace(preferences, versions, currentLanguage),
+  loadFirstTexts(currentLanguage()),
 ]);
-workspace.session.getState().set({ language: language() });
-announceChanges(workspace, language);
+workspace.session.getState().set({ language: currentLanguage() });
+announceChanges(workspace, currentLanguage);
 reportLoadErrors(workspace);
-const theme = () => resolveTheme(preferences.getState().theme);
-// Not in development, where files change all the time.
+const currentTheme = () => resolveTheme(preferences.getState().theme);
+// Offer app updates only in production builds. In development, files change all the time.
 const updates = import.meta.env.PROD ? followUpdates(import.meta.url) : null;
 const services: Services = {
   workspace,
@@ -52,17 +53,17 @@ const services: Services = {
   disk,
   updates,
   saveNow,
-  language,
-  theme,
+  language: currentLanguage,
+  theme: currentTheme,
 };
 
-const follow = (): void => {
-  document.documentElement.dataset['theme'] = theme();
-  void followLanguage(language, workspace);
+const applyPreferences = (): void => {
+  document.documentElement.dataset['theme'] = currentTheme();
+  void followLanguage(currentLanguage, workspace);
 };
-preferences.subscribe(follow);
-matchMedia('(prefers-color-scheme: dark)').addEventListener('change', follow);
-follow();
+preferences.subscribe(applyPreferences);
+matchMedia('(prefers-color-scheme: dark)').addEventListener('change', applyPreferences);
+applyPreferences();
 followKeyboard();
 catchLostFocus();
 keepLook(root, () => {

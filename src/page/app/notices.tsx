@@ -5,7 +5,10 @@ import { useSession, useText, useWorkspace } from '../platform/react/workspace.t
 import { deletedHosts } from '../store/deleted-hosts.ts';
 import { useToasts } from '../ui/toast.tsx';
 
-/** Only the newest notice has a button, because the next edit outdates it. */
+/**
+ * The id of every toast with a button, so that a new one replaces the previous one. The next edit
+ * would make the old button outdated.
+ */
 const withAction = 'notice with a button';
 
 const undoText = { en: 'Undo' };

@@ -39,13 +39,13 @@ export const pastedFile = 'clipboard';
 const maxFileBytes = 20_000_000;
 
 /** Maximum number of file names in an error message. */
-const named = 8;
+const maxNamedFiles = 8;
 
 /**
  * Opens files: topologies, bundles, texts with Mermaid diagrams, and pictures that contain their
- * design. All config files together are one design. A design that this browser has, and the files of
- * the open design's cluster, show their changes. Spreadsheets open the paste dialog. A file that cannot
- * be read changes nothing.
+ * design. All config files together are one design. A design that this browser already has, or
+ * config files of the open design's cluster, are shown as a comparison. Spreadsheets open the paste
+ * dialog. A file that cannot be read changes nothing.
  * @param handles writable files. A design is then also saved to its file.
  * @param again whether the files replace those of the last import
  */
@@ -68,7 +68,7 @@ export async function openFiles(
     const { name } = file;
     const reading = await readSingleFile(file);
     const rows = files.length === 1 ? rowsIn(file, reading) : undefined;
-    if (rows !== undefined && !(await startsDesign(workspace, file))) {
+    if (rows !== undefined && !(await opensAsDesign(workspace, file))) {
       session.set({ dialog: { id: 'paste-rows', text: rows } });
       return;
     }
@@ -85,7 +85,7 @@ export async function openFiles(
       else designs.push({ file: name, ...whole });
     }
   }
-  // Files that are no configs alone can be a project together.
+  // If every file was refused on its own, try to import them together as one project.
   const isProject = files.length > 1 && refused.length === files.length;
   const configs = known.length > 0 || isProject ? await configsIn(files) : [];
   const clusters = configs.length > 0 ? await importClusters(configs) : [];
@@ -99,17 +99,20 @@ export async function openFiles(
     }
   }
   // In a dropped folder, files that cannot be read are expected, so report them only as a note.
-  const isAside = ({ file }: { readonly file: string }): boolean =>
+  const isSkippedInFolder = ({ file }: { readonly file: string }): boolean =>
     file.includes('/') && designs.length + candidates.length > 0;
-  const aside = refused.filter(isAside);
+  const aside = refused.filter(isSkippedInFolder);
   const [example] = aside;
-  // A design from config files has used some of them, and its notes name the others.
+  // Do not report skipped files if a cluster was imported. The import may have used some, and its
+  // notes name the rest.
   if (example !== undefined && !clusters.some(({ result }) => result.ok)) {
     session.notify('info', message(texts.aside, { count: aside.length, file: example.file }));
   }
-  const gaveValues = ({ file }: { readonly file: string }): boolean =>
+  const isUsedEnvFile = ({ file }: { readonly file: string }): boolean =>
     isEnvFile(file) && clusters.some(({ result }) => result.ok);
-  const [first, ...others] = refused.filter((each) => !isAside(each) && !gaveValues(each));
+  const [first, ...others] = refused.filter(
+    (each) => !isSkippedInFolder(each) && !isUsedEnvFile(each),
+  );
   if (first !== undefined) {
     session.notify(
       'error',
@@ -128,11 +131,12 @@ export async function openFiles(
     ...candidates,
   ];
   if (all.length === 0) return;
-  const chosen = firstToShow(all);
+  const chosen = bestCandidateIndex(all);
   const open = (): void =>
     showReading(workspace, { files, candidates: all }, { chosen, corrections: new Map() }, again);
   const { topology: design } = workspace.document.getState();
-  const running = again || all.length > 1 ? undefined : await runningIn(design, all[0], configs);
+  const running =
+    again || all.length > 1 ? undefined : await runningStateOf(design, all[0], configs);
   if (running === undefined) {
     open();
     return;
@@ -146,8 +150,11 @@ export function openChosenFolder(workspace: Workspace, chosen: readonly File[]):
   return openFiles(workspace, filesInChosenFolder(chosen));
 }
 
-/** A page can begin with a diagram of the load balancers alone, or of something else. */
-function firstToShow(candidates: readonly ImportCandidate[]): number {
+/**
+ * The index of the best candidate: the first complete design or one with masters. A document's
+ * first diagram may show only the load balancers, or something unrelated.
+ */
+function bestCandidateIndex(candidates: readonly ImportCandidate[]): number {
   const worth = candidates.map(({ result: { ok, design } }): number => {
     if (design === undefined) return 0;
     if (!ok) return 1;
@@ -159,8 +166,11 @@ function firstToShow(candidates: readonly ImportCandidate[]): number {
   return worth.indexOf(Math.max(...worth));
 }
 
-/** The design as it runs, if the config files are those of its cluster. */
-async function runningIn(
+/**
+ * The running state that `configs` describe. Undefined unless they belong to the cluster of
+ * `design`.
+ */
+async function runningStateOf(
   design: Topology,
   cluster: ImportCandidate | undefined,
   configs: readonly GivenConfig[],
@@ -184,7 +194,8 @@ export async function readCompared(design: Topology, files: readonly File[]): Pr
   if (hasConfigs) {
     const configs = await configsIn(files);
     const cluster = await importConfigs(configs);
-    const running = candidates.length > 0 ? undefined : await runningIn(design, cluster, configs);
+    const running =
+      candidates.length > 0 ? undefined : await runningStateOf(design, cluster, configs);
     if (running === undefined) candidates.push(cluster);
     else return { ok: true, designs: [{ ...running, name: cluster.title }], notes: running.notes };
   }
@@ -197,7 +208,10 @@ export async function readCompared(design: Topology, files: readonly File[]): Pr
     : { ok: true, designs };
 }
 
-/** Why no diagram of a file can be read, or corrected until it can. */
+/**
+ * The error message, with file and line, if no diagram of a file gives even a partial design that
+ * the user could correct.
+ */
 function failureOf(candidates: readonly ImportCandidate[]): Message | undefined {
   const [first] = candidates;
   if (first?.result.ok !== false || candidates.some(({ result }) => result.design))
@@ -208,8 +222,8 @@ function failureOf(candidates: readonly ImportCandidate[]): Message | undefined 
 }
 
 function namesOf(files: readonly { readonly file: string }[]): string {
-  const names = files.slice(0, named).map(({ file }) => file);
-  return names.join(', ') + (files.length > named ? ' …' : '');
+  const names = files.slice(0, maxNamedFiles).map(({ file }) => file);
+  return names.join(', ') + (files.length > maxNamedFiles ? ' …' : '');
 }
 
 /** The design of a file that contains one design and nothing to review. Undefined otherwise. */
@@ -237,7 +251,8 @@ async function configsIn(files: readonly File[]): Promise<readonly GivenConfig[]
       const content = await readContent(file);
       return content.ok ? content.bytes : undefined;
     };
-    // A list of nodes that the user chose can be larger than a file of a folder.
+    // Size 0 exempts a directly chosen file from the size limit for files in folders, because a
+    // node list can be large.
     const size = file.name.includes('/') ? file.size : 0;
     configs.push(...(await configTextsAmongOthers(file.name, size, bytesOf)));
   }
@@ -247,17 +262,18 @@ async function configsIn(files: readonly File[]): Promise<readonly GivenConfig[]
   );
 }
 
-/** The files of a folder have their path as their name. */
+/** Whether a file was chosen directly. Files from a folder have their path as their name. */
 const isChosenAlone = (file: string): boolean => !file.includes('/');
 
 /**
- * Whether a file with a table becomes a design, as on the command line. Its rows need a look first if
- * the open design has hosts, or if the user must say what a column means.
+ * Whether a host table is imported directly as a design, as on the command line. It goes to the
+ * paste dialog instead if the open design has hosts, or if a column or row is unclear.
  */
-async function startsDesign({ document }: Workspace, file: File): Promise<boolean> {
+async function opensAsDesign({ document }: Workspace, file: File): Promise<boolean> {
   if (document.getState().topology.hosts.length > 0) return false;
   const [{ result }, second] = await importClusters(await configsIn([file]));
-  // The preview of pasted rows can show only one cluster.
+  // Pasted rows go to the paste dialog, unless they have several clusters, which its preview cannot
+  // show.
   if (!result.ok || (file.name === pastedFile && second === undefined)) return false;
   const { components, checks } = result.design.topology;
   return (
@@ -267,7 +283,7 @@ async function startsDesign({ document }: Workspace, file: File): Promise<boolea
   );
 }
 
-/** The rows of a spreadsheet, which are looked at before they are applied. */
+/** The text for the paste dialog, if the file is a table or list of hosts. */
 function rowsIn(file: File, reading: FileReading): string | undefined {
   if (reading.ok) {
     const list = 'config' in reading && file.name === pastedFile && hostsFileAsList(reading.config);

@@ -25,7 +25,7 @@ export function openToRead(
   });
 }
 
-/** Makes the design that is being read one of this browser's own. */
+/** Opens the read-only design as an editable copy with a new id. */
 export function editCopy({ document, session }: Workspace): void {
   const { topology, open } = document.getState();
   const { leave, set } = session.getState();

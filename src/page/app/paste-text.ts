@@ -57,9 +57,9 @@ function pastePart({ document, session }: Workspace, text: string): void {
   const { topology: before, dispatch } = document.getState();
   const index = topologyIndex(before);
   const at: PastePlace = pointer?.() ?? {};
-  const host = takesAll(index, reading.part, at.host) ? at.host : undefined;
+  const host = hasRoomOnHost(index, reading.part, at.host) ? at.host : undefined;
   const { cut, set } = session.getState();
-  const comesBack = cut?.text.trim() === text.trim() && isGone(index, reading.part);
+  const comesBack = cut?.text.trim() === text.trim() && isAbsentFromDesign(index, reading.part);
   const from = comesBack ? cut?.from : undefined;
   const place = { ...at, host };
   const result = dispatch(planPaste(index, reading.part, place, from));
@@ -74,12 +74,12 @@ function pastePart({ document, session }: Workspace, text: string): void {
 }
 
 /** Whether no element of a part is in the design: it was cut, and the cut was not undone. */
-function isGone({ elements }: TopologyIndex, { topology }: CopiedPart): boolean {
+function isAbsentFromDesign({ elements }: TopologyIndex, { topology }: CopiedPart): boolean {
   return [...topology.components, ...topology.endpoints].every(({ id }) => !elements.has(id));
 }
 
 /** Whether a host has room for the pasted components, which means none of the same kind yet. */
-function takesAll(index: TopologyIndex, part: CopiedPart, host: string | undefined): boolean {
+function hasRoomOnHost(index: TopologyIndex, part: CopiedPart, host: string | undefined): boolean {
   const there = new Set(index.componentsOnHost.get(host ?? '')?.map(({ kind }) => kind));
   return part.topology.components
     .filter((component) => part.carriers.includes(component.host))

@@ -5,8 +5,8 @@ import { lazyPanels } from './panels.tsx';
 import { LazyOpenPanel } from './workbench.tsx';
 
 /**
- * Loads the code of Files and Mermaid after the first verdict, so that the first click does not wait
- * for it. The steps are small, because the page cannot react while it runs a loaded file.
+ * Preloads the code of the Files and Mermaid panels after the first verdict, so that the first
+ * click does not wait. It loads in small steps, because evaluating a module blocks the page.
  */
 export function preloadPanels({ document, session }: Workspace): Promise<void> {
   const hasVerdict = (): boolean => {

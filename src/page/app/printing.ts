@@ -2,7 +2,10 @@ import { hasContent } from '../../design/model/has-content.ts';
 import type { Workspace } from '../platform/react/workspace.tsx';
 import { loadAllTexts } from './languages.ts';
 
-/** Milliseconds after the first verdict. The code is large, and few people print at once. */
+/**
+ * Milliseconds from the first verdict until the print code is preloaded. It is large, and few
+ * people print at once.
+ */
 const delay = 3_000;
 
 let layPaper: ((workspace: Workspace) => void) | undefined;
@@ -11,7 +14,10 @@ async function loadPrinting(): Promise<void> {
   [{ layPaper }] = await Promise.all([import('../features/export/print-page.ts'), loadAllTexts()]);
 }
 
-/** Makes Print in the menu of the browser print the page for Word. Returns a function that ends it. */
+/**
+ * Makes the browser's Print command print the design document (the page for Word) instead of the
+ * editor. Returns a function that unsubscribes.
+ */
 export function followPrinting(workspace: Workspace): () => void {
   let soon: ReturnType<typeof setTimeout> | undefined;
   const stop = workspace.session.subscribe(({ assessment }) => {
@@ -28,7 +34,7 @@ export function followPrinting(workspace: Workspace): () => void {
   };
 }
 
-/** Unlike the browser, the page can wait for the code. */
+/** Loads the print code, then prints. The browser's own Print command cannot wait for that code. */
 export async function printPage(): Promise<void> {
   await loadPrinting();
   print();

@@ -15,8 +15,8 @@ export const receivedTexts = localizedTexts({
   published: 'As published',
 });
 
-/** Number of stored designs to look at. */
-const lookedAt = 50;
+/** How many of the newest stored designs are searched for a match. */
+const maxCandidates = 50;
 
 /**
  * Opens a design from a file or link. If this browser has the design in another state, shows the
@@ -30,8 +30,9 @@ export async function receiveDesign(
 ): Promise<void> {
   const { document, session, openDesign } = workspace;
   const openApart = (): void => openDesign(topology, { handle });
-  const known = await findKnown(workspace, storage, topology);
-  // A file that has nothing new can be opened to go on working in it.
+  const known = await findKnownDesign(workspace, storage, topology);
+  // Open it as its own design if it is unknown. Do the same for an unchanged writable file, so that
+  // the user can go on working in that file.
   if (known === undefined || (known.isEqual && handle !== undefined)) {
     openApart();
     if (edited === undefined) return;
@@ -58,17 +59,20 @@ interface Known {
   readonly isEqual: boolean;
 }
 
-/** An equal design, or else another state of it: the open design, then the newest stored one. */
-async function findKnown(
+/**
+ * Finds `given` among this browser's designs: an identical one, or else another revision of it. The
+ * open design is tried first, then stored ones, newest first.
+ */
+async function findKnownDesign(
   { document }: Workspace,
   storage: DesignStorage,
   given: Topology,
 ): Promise<Known | undefined> {
-  // Without storage, there is nothing to look at, and the design still opens.
-  const stored = await storage.listNewest(lookedAt).catch(() => []);
+  // If the storage fails, search no stored designs, so that the design still opens.
+  const stored = await storage.listNewest(maxCandidates).catch(() => []);
   const { designId, topology, readOnly } = document.getState();
   const text = writeOwnText(given);
-  // A design that is only read is not one of this browser's.
+  // Skip the open design if it is read-only, because this browser has not stored it.
   const states = readOnly
     ? []
     : [{ id: designId, topology, isEqual: holdSameDesign(writeOwnText(topology), text) }];

@@ -13,7 +13,8 @@ const left = new WeakMap<Element, HTMLElement>();
 export function goToRegion(step: 1 | -1): void {
   const regions = [...document.querySelectorAll('[data-region]')]
     .filter((region) => firstStop(region) !== undefined)
-    // The palette lies on the canvas and comes before it, as for the Tab key.
+    // Sort a nested region before its parent, so that the palette comes before the canvas, as with
+    // the Tab key.
     .sort((one, other) => Number(one.contains(other)) - Number(other.contains(one)));
   const { activeElement } = document;
   const here = activeElement?.closest('[data-region]') ?? null;
@@ -27,14 +28,14 @@ export function goToRegion(step: 1 | -1): void {
 
 /** The first tab stop of a region. Prefers the innermost part marked with `data-region-start`. */
 export function firstStop(region: Element): HTMLElement | undefined {
-  // React hides a view while the next one loads.
+  // Skip hidden parts: React hides the previous view while the next one loads.
   const start = [...region.querySelectorAll('[data-region-start]')].filter(isShown).at(-1) ?? null;
   for (const part of start === null ? [region] : [start, region]) {
     const stop = [...part.querySelectorAll<HTMLElement>(stops)].find(
       (each) => each.tabIndex >= 0 && !each.matches(':disabled') && isShown(each),
     );
     if (stop !== undefined) return stop;
-    // A view that is still loading has no stops.
+    // Focus the part itself if it has no tab stops, as while it is loading.
     if (part !== region && part instanceof HTMLElement && part.matches('[tabindex]')) return part;
   }
   return undefined;

@@ -74,7 +74,8 @@ export function ShortcutsDialog(): ReactNode {
       onClose={() => set({ dialog: null })}
       title={t('shortcuts.title')}
       description={t('shortcuts.description')}
-      // On the close button, the focus would open a tooltip, which would catch the first Escape.
+      // Focus the table. Focusing the close button would open its tooltip, which would catch the
+      // first Escape.
       initialFocus={table}
       footer={
         <Switch
@@ -123,7 +124,7 @@ export function ShortcutsDialog(): ReactNode {
 
 function Row({ id }: { id: ActionId }): ReactNode {
   const t = useTexts(actionTexts);
-  // Leave out what the action would change now, because the list explains the key.
+  // Leave the placeholders empty, so that the label is “Undo” without the name of the current step.
   const label = t(`actions.${id}`, { step: '', what: '', to: '' }).trim();
   const shortcuts = useActions()[id].shortcuts ?? [];
   return <KeyRow label={label} shortcuts={shortcuts} />;

@@ -62,7 +62,7 @@ const emptyWorkspace = (): Workspace => ({
 });
 
 describe('handleShortcut', () => {
-  // Test files share a page.
+  // Clear the DOM, because test files share it.
   afterEach(() => document.body.replaceChildren());
 
   it("runs no action in a dialog, and blocks the browser's shortcuts", () => {

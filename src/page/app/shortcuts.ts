@@ -46,8 +46,8 @@ export function handleShortcut(
   if (event.isComposing) return;
   const inText = isEditingText(event);
   if (isInOverlay(event)) {
-    // Otherwise the browser would save the page on Ctrl+S, and Firefox would search the web on
-    // Ctrl+K.
+    // Block the browser's default for our global shortcuts. Otherwise Ctrl+S would save the page,
+    // and Ctrl+K would search the web in Firefox.
     const taken = actions.some(
       ({ worksInText, shortcuts = [] }) =>
         worksInText === true &&

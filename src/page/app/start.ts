@@ -76,13 +76,14 @@ export async function startWorkspace(
   };
   const receive = async (next: Topology, origin: Origin & { name: Message }): Promise<void> => {
     const { handle } = origin;
-    // The design that is saved in a file follows it, also if its name was changed there.
+    // If a design is already saved to this file, reopen it instead of matching by name. The name
+    // may have been changed in the file.
     if (handle !== undefined && (await disk?.knows(handle))) return openDesign(next, { handle });
     await (await import('./receive-design.ts')).receiveDesign(workspace, storage, next, origin);
   };
   const workspace: Workspace = { document, session, preferences, openDesign };
   rememberInTab(document);
-  const { flush, losesEdits } = autosave(workspace, storage, stored);
+  const { flush, losesEdits } = setUpAutosave(workspace, storage, stored);
   askBeforeClosing(workspace, losesEdits);
   const saveNow = async (): Promise<boolean> => {
     await flush();
@@ -109,8 +110,11 @@ function rememberInTab(document: DocumentStore): void {
   });
 }
 
-/** @param stored whether the storage could be read. If not, the user was already told. */
-function autosave(
+/**
+ * Starts autosave, and reports its state, errors and conflicts to the user.
+ * @param stored whether the storage could be read. If not, the user was already told.
+ */
+function setUpAutosave(
   { document, session }: Workspace,
   storage: DesignStorage,
   stored: boolean,
@@ -122,7 +126,8 @@ function autosave(
   const onState: AutosaveEvents['onState'] = (saveState, error) => {
     session.getState().set({ saveState });
     if (saveState === 'saved') complained = false;
-    // Browsers agree more often once there is something to protect.
+    // Request persistent storage only after content was saved, because browsers then grant it more
+    // often.
     if (saveState === 'saved' && !asked && hasContent(document.getState().topology)) {
       asked = true;
       void requestPersistenceQuietly();

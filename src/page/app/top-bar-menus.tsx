@@ -13,7 +13,10 @@ const groups = [
   ['show-glossary', 'show-shortcuts', 'show-commands'],
 ] as const;
 
-/** What has no button of its own. A wide page has buttons for the first group. */
+/**
+ * The entries of the main menu. A wide page omits the first group, because it has buttons for those
+ * actions.
+ */
 export function MainEntries(): ReactNode {
   const items = groups.map(useMenuActions).slice(useNarrow() ? 0 : 1);
   return (
@@ -25,7 +28,10 @@ export function MainEntries(): ReactNode {
   );
 }
 
-/** The number of actions must not change between renders. */
+/**
+ * Turns actions into menu items. It calls a hook for each, so the length of `ids` must not change
+ * between renders.
+ */
 function useMenuActions(ids: readonly ActionId[]): readonly MenuItem[] {
   return ids.map((id): MenuItem => {
     // oxlint-disable-next-line react-hooks/rules-of-hooks -- the lists are constants

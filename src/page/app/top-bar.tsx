@@ -135,7 +135,8 @@ function DesignName(): ReactNode {
   const t = useTexts(texts);
   const name = useDocument((state) => state.topology.metadata.name);
   const dispatch = useDocument((state) => state.dispatch);
-  // Typing replaces the default name. A click can undo the selection that its focus made.
+  // Selects the default name, so that typing replaces it. Also runs on click, because a click can
+  // clear the selection made on focus.
   const selectDefault = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
     if (name === blankTopology().metadata.name) currentTarget.select();
   };

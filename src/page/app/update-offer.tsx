@@ -11,8 +11,8 @@ export interface UpdateOfferProps {
 }
 
 /**
- * Offers a new build, or to do without the installed one if new ones cannot be installed. If the
- * user accepts, saves the design and reloads the page.
+ * Shows a toast that offers a new version of the app, or to drop the offline copy if updates cannot
+ * be installed. If the user accepts, saves the design and reloads the page.
  */
 export function UpdateOffer({ updates, saveNow }: UpdateOfferProps): null {
   const t = useTexts(texts);

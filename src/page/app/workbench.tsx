@@ -21,7 +21,7 @@ import { texts } from './texts.ts';
 export const LazyOpenPanel = lazyFeature(async () => (await import('./panels.tsx')).OpenPanel);
 const Answer = lazyFeature(async () => (await import('../features/simulation/answer.tsx')).Answer);
 
-/** The canvas has the whole width. The palette and one panel lie over it. */
+/** The main area: a full-width canvas, overlaid by the palette and at most one panel. */
 export function Workbench({ services }: { services: Services }): ReactNode {
   const t = useTexts(texts);
   const boundary = useBoundaryLabels();
@@ -36,7 +36,8 @@ export function Workbench({ services }: { services: Services }): ReactNode {
   const covers = width === null;
   const panel = useSheetFocus(covers);
   const { set, leave } = useSessionCommands();
-  // Nothing can be added then, or the sheet has its place.
+  // Hide the palette if the design cannot be edited, or if a panel takes its space on a narrow
+  // page.
   const hidesPalette = useSession(isReadOnly) || readOnly || (narrow && shown !== null);
   const content = shown !== null && (
     <section

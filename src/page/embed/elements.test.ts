@@ -20,7 +20,7 @@ it.each(templates.map(({ id, build }) => [id, build] as const))(
     expect(listed).toEqual(
       [...failureDomains, ...hosts, ...components, ...endpoints].map(({ id }) => id),
     );
-    // The name of a single region is in the margin.
+    // A single region has no shape. Only its name is drawn, in the margin.
     const withoutShape = listed.filter((id) => !areas.has(id));
     expect(withoutShape).toEqual(
       failureDomains.filter(({ kind }) => kind === 'region').map(({ id }) => id),

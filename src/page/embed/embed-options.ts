@@ -9,7 +9,10 @@ export interface EmbedOptions {
   readonly src: string | null;
 }
 
-/** @param preferred Languages of the reader's browser, best first. */
+/**
+ * Reads the embed options from the query string.
+ * @param preferred Languages of the reader's browser, best first.
+ */
 export function wishesOf(search: string, preferred: readonly string[]): EmbedOptions {
   const query = new URLSearchParams(search);
   const theme = query.get('theme');

@@ -14,19 +14,19 @@ const maxBytes = 20_000_000;
 /** Loads the design for the page: from the fragment of the URL, or from the file at `src`. */
 export async function loadDesign(hash: string, src: string | null): Promise<Loaded> {
   const word = wordOfLink(hash);
-  if (word !== undefined) return readWord(word);
-  const no = (text: (typeof texts)[keyof typeof texts], data = {}): Loaded => ({
+  if (word !== undefined) return readSharedDesign(word);
+  const failure = (text: (typeof texts)[keyof typeof texts], data = {}): Loaded => ({
     ok: false,
     message: message(text, { src: src ?? '', ...data }),
   });
-  if (src === null) return no(texts.none);
-  const url = addressOf(src);
-  if (url?.origin !== location.origin) return no(texts.foreign);
+  if (src === null) return failure(texts.none);
+  const url = parseUrl(src);
+  if (url?.origin !== location.origin) return failure(texts.foreign);
   try {
     const answer = await fetch(url);
-    if (!answer.ok) return no(texts.missing, { reason: `HTTP ${answer.status}` });
+    if (!answer.ok) return failure(texts.missing, { reason: `HTTP ${answer.status}` });
     const bytes = await answer.arrayBuffer();
-    if (bytes.byteLength > maxBytes) return no(texts.tooLarge);
+    if (bytes.byteLength > maxBytes) return failure(texts.tooLarge);
     const text = new TextDecoder().decode(bytes);
     const topology = text.includes('\uFFFD') ? undefined : readOwnText(text);
     if (topology !== undefined) return { ok: true, topology };
@@ -37,11 +37,13 @@ export async function loadDesign(hash: string, src: string | null): Promise<Load
     const content = readText(new Uint8Array(bytes), src);
     return content.ok ? readDocument(content.text, src) : content;
   } catch (error) {
-    return no(texts.missing, { reason: error instanceof Error ? error.message : String(error) });
+    return failure(texts.missing, {
+      reason: error instanceof Error ? error.message : String(error),
+    });
   }
 }
 
-function addressOf(src: string): URL | undefined {
+function parseUrl(src: string): URL | undefined {
   try {
     return new URL(src, location.href);
   } catch {
@@ -53,7 +55,7 @@ function addressOf(src: string): URL | undefined {
  * Reads the design in a link. The reader that supports all formats and explains errors is loaded
  * only if our own format does not match.
  */
-async function readWord(word: string): Promise<Loaded> {
+async function readSharedDesign(word: string): Promise<Loaded> {
   const unpacked =
     word.startsWith(carriedPrefix) && unpackWord(word.slice(carriedPrefix.length), maxBytes);
   const topology = typeof unpacked === 'object' ? readOwnText(unpacked.text) : undefined;

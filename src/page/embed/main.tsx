@@ -24,25 +24,26 @@ document.documentElement.lang = languageTags[wishes.language];
 const shown = createRoot(root);
 let newest = 0;
 let loaded: Loaded | undefined;
-const paint = (): void => {
+const renderEmbed = (): void => {
   const theme = wishes.theme ?? (dark.matches ? 'dark' : 'light');
   document.documentElement.dataset['theme'] = theme;
   if (loaded === undefined) return;
   // A new key resets view and verdict of the previous design.
   shown.render(<Embed key={newest} loaded={loaded} theme={theme} speech={speech} />);
 };
-dark.addEventListener('change', paint);
-paint();
+dark.addEventListener('change', renderEmbed);
+renderEmbed();
 
-const show = async (): Promise<void> => {
+const loadAndRender = async (): Promise<void> => {
   newest += 1;
   const turn = newest;
   const next = await loadDesign(location.hash, wishes.src);
-  // The code that explains a damaged file loads later, and so do its texts.
+  // Load all translations for an error message, because its text is not among those loaded at
+  // startup.
   if (!next.ok) await loadTranslations(wishes.language);
   if (turn !== newest) return;
   loaded = next;
-  paint();
+  renderEmbed();
 };
-addEventListener('hashchange', () => void show());
-await show();
+addEventListener('hashchange', () => void loadAndRender());
+await loadAndRender();

@@ -23,7 +23,10 @@ import { severityTexts, texts, type Translator } from './texts.ts';
 import { usePan } from './use-pan.ts';
 import { useView } from './use-view.ts';
 
-/** On a phone held upright, the text of a narrow picture is larger. */
+/**
+ * The picture's width on a phone in portrait. A narrow picture is scaled down less, so its text is
+ * larger.
+ */
 const uprightWidth = 400;
 const zoomStep = 1.2;
 /** Distance that an arrow key moves the drawing, in CSS pixels. */

@@ -8,7 +8,7 @@ import type { PaletteItem } from '../../store/session-store.ts';
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */
 export interface Drop {
   readonly item: PaletteItem;
-  /** Undefined for the free canvas. */
+  /** Index of the drop target among locations and hosts. Undefined for empty canvas. */
   readonly on?: number | undefined;
 }
 

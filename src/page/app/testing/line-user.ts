@@ -22,19 +22,22 @@ import { verdictColour } from '../../../verdict/statement/statement.ts';
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */
 export interface PaletteDrop {
   readonly item: PaletteItem;
-  /** Undefined for the free canvas. */
+  /** Index of the drop target among locations and hosts. Undefined for empty canvas. */
   readonly on?: number | undefined;
 }
 
-/** More clicks than any drawing needs. */
+/** `followLine` fails after this many clicks, which is more than any design needs. */
 const mostClicks = 12;
 
 /** Gives each design its own id, because `chosenPlacesOf` remembers placements by that id. */
 let designCount = 0;
 
-/** Somebody who draws and follows the line, with the stores and the choices of the page. */
+/**
+ * A simulated user who drops palette items and clicks the buttons of the verdict line. It uses the
+ * page's real stores and logic.
+ */
 export class LineUser {
-  /** The actions and the sentences of the line, for the report of a failed test. */
+  /** A log of the user's actions, for the message of a failed test. */
   readonly story: string[] = [];
   readonly #stores;
   #assessment: Assessment | undefined;
@@ -81,7 +84,7 @@ export class LineUser {
     return this;
   }
 
-  /** False if the design refuses the edit. */
+  /** Logs and dispatches `command`. False if it is missing or refused. */
   edit(command: Command | undefined, how = 'edit'): boolean {
     if (command === undefined) return false;
     const label = renderMessage(commandLabel(this.index.topology, command), 'en');
@@ -89,7 +92,10 @@ export class LineUser {
     return this.#stores.document.getState().dispatch(command).ok;
   }
 
-  /** What the line offers. A sketch's choices are answers, too. */
+  /**
+   * The buttons of the verdict line. For an unfinished design, the choices of `nextSketchStep` are
+   * returned as `answers`.
+   */
   get buttons(): LineButtons {
     if (!isUnfinished(this.index)) return lineButtons(this.assessment);
     const answers = nextSketchStep(this.index)?.choices.map(({ label, command }) => ({
@@ -120,7 +126,10 @@ export class LineUser {
         : [];
   }
 
-  /** Clicks the first button of the line, as long as it changes the design. Returns what is left. */
+  /**
+   * Clicks the first button of the verdict line until it offers no more edits. Returns the
+   * remaining buttons.
+   */
   followLine(): LineButtons {
     for (let clicks = 0; clicks < mostClicks; clicks += 1) {
       const {
@@ -128,7 +137,8 @@ export class LineUser {
         edits: [first],
       } = this;
       if (first === undefined) return buttons;
-      // An answer can uncover errors. A remedy may only uncover the question of the front.
+      // Answering a question may reveal errors. A remedy must add none, except those that ask how
+      // clients reach the API (`asksFront`).
       const count = (): number => this.errors.filter(({ asksFront }) => !asksFront).length;
       const errors = buttons.are === 'remedy' ? count() : Infinity;
       this.click(first);
@@ -137,7 +147,7 @@ export class LineUser {
     return this.fail('The buttons do not end');
   }
 
-  /** Follows the line, which must end green. Returns its sentence. */
+  /** Calls `followLine` and fails unless the verdict ends green. Returns the verdict's sentence. */
   reachGreen(): string {
     this.followLine();
     if (verdictColour(this.assessment.statement) !== 'green')
@@ -153,7 +163,7 @@ export class LineUser {
   }
 }
 
-/** Mostly cards and zones, as people draw. */
+/** A random drop, weighted towards components and zones, which users draw most. */
 export const arbitraryDrop: fc.Arbitrary<PaletteDrop> = fc.record({
   item: fc.oneof(
     {

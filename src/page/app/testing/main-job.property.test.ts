@@ -56,7 +56,7 @@ const apiNames = [
 
 type Act = (user: LineUser) => void;
 
-function fill(
+function fillFromNetworks(
   user: LineUser,
   network: (zone: number, known: string) => string,
   byZone: boolean,
@@ -67,12 +67,12 @@ function fill(
     from: '',
   }));
   const { groups, addresses: given, command } = fillAddresses(user.index, choices);
-  // The form says why, and stays open.
+  // The address form would show an error here and apply nothing.
   if (given.size === 0 || groups.some(({ problem }) => problem !== undefined)) return false;
   return user.edit(command, choices.map((each) => each.network).join(' | '));
 }
 
-function type(user: LineUser, cell: HostsCell | undefined, text: string): void {
+function typeInCell(user: LineUser, cell: HostsCell | undefined, text: string): void {
   user.edit(cell && writeCell(user.index, cell, text), `type “${text}”`);
 }
 
@@ -85,17 +85,17 @@ const act: fc.Arbitrary<Act> = fc.oneof(
     arbitrary: fc.tuple(fc.constantFrom(...networks), fc.boolean()).map(
       ([network, byZone]): Act =>
         (user) =>
-          void fill(user, network, byZone),
+          void fillFromNetworks(user, network, byZone),
     ),
   },
   fc.tuple(fc.nat(20), fc.constantFrom(...addresses)).map(([at, text]): Act => (user) => {
     const cells = addressCells(user);
-    type(user, cells[at % cells.length], text);
+    typeInCell(user, cells[at % cells.length], text);
   }),
   fc.constantFrom(...apiNames).map(
     (text): Act =>
       (user) =>
-        type(user, { what: 'api-name' }, text),
+        typeInCell(user, { what: 'api-name' }, text),
   ),
   fc.constantFrom(...endpointKinds).map((kind): Act => (user) => {
     const [first] = user.index.topology.endpoints;
@@ -115,24 +115,27 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   fc.constant<Act>((user) => void user.followLine()),
 );
 
-/** Fills in the blue cells with values that fit those that the design has. */
+/**
+ * Fills in the cells of Hosts that still need a value (shown in blue), consistently with the
+ * design's other values.
+ */
 function fillIn(user: LineUser, isAfresh: boolean): void {
   const isIpv6 = parseCidr(user.index.topology.cluster.serviceSubnets[0] ?? '')?.family === 'IPv6';
   const usual = (zone: number): string => (isIpv6 ? `fd00:5${zone}::/64` : `172.31.${zone}.0/24`);
   const byZone = hasSeparateSubnets(user.index);
-  if (isAfresh || !fill(user, (zone, known) => known || usual(zone), byZone))
-    fill(user, usual, byZone && !isAfresh);
+  if (isAfresh || !fillFromNetworks(user, (zone, known) => known || usual(zone), byZone))
+    fillFromNetworks(user, usual, byZone && !isAfresh);
   for (const open of openValues(user.index)) {
-    if (open.what === 'api-name') type(user, { what: 'api-name' }, 'api.corp.test');
+    if (open.what === 'api-name') typeInCell(user, { what: 'api-name' }, 'api.corp.test');
     else if (open.what !== 'address') user.edit(acceptValue(user.index.topology, open), 'Enter');
   }
 }
 
 /**
- * Follows the line, then the fixes in Problems, and types over red cells. If the cells turn red
- * again, the network was a bad choice, and the user takes another one for all hosts.
+ * Clicks the verdict line's buttons, applies the fixes in Problems, and retypes cells with errors.
+ * If the errors return, picks another network for all hosts.
  */
-function finish(user: LineUser): void {
+function fixAllProblems(user: LineUser): void {
   let corrections = 0;
   for (let round = 0; round < 16; round += 1) {
     const buttons = user.followLine();
@@ -146,7 +149,7 @@ function finish(user: LineUser): void {
     if (red.length > 0) {
       corrections += 1;
       for (const cell of corrections > 2 ? [...red, ...addressCells(user)] : red)
-        type(user, cell, '');
+        typeInCell(user, cell, '');
       if (corrections > 2) fillIn(user, true);
     } else if (fix !== undefined) {
       user.edit({ type: 'batch', label: fix.label, commands: fix.commands }, 'fix');
@@ -167,7 +170,7 @@ it('leads to “Ready to install” after any drops and anything in Hosts', () =
         const user = new LineUser().drop(drops);
         if (isGreenFirst) user.reachGreen();
         for (const each of acts) each(user);
-        finish(user);
+        fixAllProblems(user);
         const bundle = buildDesignBundle(user.index.topology, 'en');
         const readiness = readinessOf(bundle);
         expect({ readiness, story: user.story }).toEqual({ readiness: 'ready', story: user.story });

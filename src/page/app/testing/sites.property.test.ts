@@ -42,7 +42,7 @@ const hostList = fc
     return `name,ip,role,site,hypervisor\n${rows.join('')}`;
   });
 
-const pasted = async (list: string): Promise<LineUser> =>
+const userAfterPasting = async (list: string): Promise<LineUser> =>
   new LineUser(withListedHosts(blankTopology(), await listedDesign(list)));
 
 /** Whether several sites have addresses, and each has its own subnet. */
@@ -59,7 +59,7 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
   const denial = countCases();
   return fc.assert(
     fc.asyncProperty(hostList, picks, async (list, numbers) => {
-      const user = await pasted(list);
+      const user = await userAfterPasting(list);
       const shown = new Set<string>();
       let isVipDenied = false;
       for (const number of numbers) {
@@ -69,7 +69,8 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
         const step = [sentence, ...edits.map(({ label }) => english(label))].join();
         if (shown.has(step)) user.fail('The step comes twice');
         shown.add(step);
-        // One load balancer serves, whatever the others cannot do.
+        // The verdict must not be `down`: one load balancer still serves the API, even if the
+        // others cannot take over.
         if (user.assessment.statement.state === 'down') user.fail('The API is called down');
         const fact = user.assessment.statement.facts[0]?.fact;
         user.click(edit);
@@ -97,7 +98,7 @@ it('gives each choice the verdict and the hosts that it announced, and a way on 
       hostList,
       fc.array(fc.nat(20), { minLength: 1, maxLength: 2 }),
       async (list, numbers) => {
-        const user = await pasted(list);
+        const user = await userAfterPasting(list);
         for (const number of numbers) {
           const names = (): string[] => user.index.topology.hosts.map(({ name }) => name);
           const before = names();
@@ -121,13 +122,13 @@ it('gives each choice the verdict and the hosts that it announced, and a way on 
 
 it('asks for the front of two sites, although no answer makes them green', async () => {
   const rows = ['lb1,lb,A', 'lb2,lb,B', 'm1,master+etcd,A', 'm2,master+etcd,A', 'm3,master+etcd,B'];
-  const user = await pasted(['name,role,site', ...rows].join('\n'));
+  const user = await userAfterPasting(['name,role,site', ...rows].join('\n'));
   expect([user.assessment.statement.state, user.buttons.are]).toEqual(['fails', 'front']);
 });
 
 it('puts new devices into racks, and does not count them among any two hosts', async () => {
   const rows = [1, 2, 3, 4, 5].map((n) => `m${n},master+etcd,R${n}`);
-  const user = await pasted(['name,role,rack', ...rows].join('\n'));
+  const user = await userAfterPasting(['name,role,rack', ...rows].join('\n'));
   user.click(frontChoices(user.index).find(({ front }) => front === 'external')!);
   expect(user.sentence).toBe('Survives any two hosts or one rack');
   expect(user.assessment.statement.notes.map(english).join()).toContain('one of them must stay up');
@@ -137,7 +138,7 @@ it('names the real host that the button moves to a third site', async () => {
   const rows = ['m1,10.1.0.11,A', 'm2,10.1.0.12,A', 'm3,10.2.0.11,B'].map(
     (row) => `${row},master+etcd`,
   );
-  const user = await pasted(['name,ip,site,role', ...rows].join('\n'));
+  const user = await userAfterPasting(['name,ip,site,role', ...rows].join('\n'));
   user.reachGreen();
   expect(user.story.join()).toContain('Move m2 to zone-a (m2 needs a new address)');
 });
@@ -155,7 +156,7 @@ it.each([
   const front = [`lb1,haproxy,${net}.5,fra`, `lb2,haproxy,${net}.6,${site}`, `api,vip,${net}.100,`];
   const list = ['name,role,ip,site', ...front, ...routedMasters].join('\n');
   const answered = async (answer: number): Promise<LineUser> => {
-    const user = await pasted(list);
+    const user = await userAfterPasting(list);
     if (site === 'fra') user.click(user.edits[0]!);
     expect(user.sentence).toContain('if fra and ams share a subnet');
     user.click(user.edits[answer]!);
@@ -171,7 +172,7 @@ it.each([
 
 it('asks where the hosts are that an answer has added', async () => {
   const rows = ['lb1,lb,A', 'lb2,lb,B', 'm1,master,A', 'm2,master,B'];
-  const user = await pasted(['name,role,site', ...rows].join('\n'));
+  const user = await userAfterPasting(['name,role,site', ...rows].join('\n'));
   user.click(user.edits.find(({ label }) => /on other hosts/i.test(english(label)))!);
   const { etcdMembers, hosts } = user.index;
   expect(etcdMembers.map(({ host }) => hosts.get(host)?.failureDomain)).toEqual([
@@ -186,7 +187,7 @@ it.each(['', 'Ashburn'])(
   async (site) => {
     const rows = ['m1,master+etcd,R1', 'm2,master+etcd,R2', 'm3,master+etcd,R3'];
     const workers = [2, 2, 3, 3].map((rack, at) => `w${at},worker,R${rack}`);
-    const user = await pasted(
+    const user = await userAfterPasting(
       ['name,role,rack,site', ...[...rows, ...workers].map((row) => `${row},${site}`)].join('\n'),
     );
     user.click(frontChoices(user.index).find(({ front }) => front === 'pair')!);
@@ -196,13 +197,13 @@ it.each(['', 'Ashburn'])(
 
 it('offers a VIP to load balancers that share none today', async () => {
   const rows = ['lb1,lb', 'lb2,lb', ...[1, 2, 3].map((n) => `m${n},master+etcd`)];
-  const user = await pasted(['name,role', ...rows].join('\n'));
+  const user = await userAfterPasting(['name,role', ...rows].join('\n'));
   user.click(user.edits.find(({ label }) => english(label) === 'They don’t')!);
   expect(user.assessment.remedy?.front).toBe('pair');
 });
 
 it('asks where etcd runs before it moves an assumed member', async () => {
-  const user = await pasted('name,role,site\nm1,master,A\nm2,master,A\nm3,master,B');
+  const user = await userAfterPasting('name,role,site\nm1,master,A\nm2,master,A\nm3,master,B');
   user.click(frontChoices(user.index).find(({ front }) => front === 'dns')!);
   expect(user.edits.map(({ label }) => english(label))).toEqual([
     'etcd runs on the masters',
