@@ -13,7 +13,8 @@ export const moveHost: CommandDefinition<'move-host'> = {
     const domain = failureDomain === null ? undefined : requireDomain(topology, failureDomain).id;
     if (host.failureDomain === domain) return topology;
     const patch = { failureDomain: domain };
-    // Otherwise the old answer would count again once the host leaves the hypervisor.
+    // Clear `ownMachine` when a host moves onto a hypervisor. Otherwise the stale value would apply
+    // again once the host leaves it.
     const isVirtual = domain !== undefined && requireDomain(topology, domain).kind === 'hypervisor';
     const ofHost = isVirtual ? { ...patch, ownMachine: undefined } : patch;
     const moved =

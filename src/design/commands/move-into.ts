@@ -17,7 +17,8 @@ export function moveTo(
   const index = withDeviceCards(given);
   const id = deviceIdOf(drawnId) ?? drawnId;
   if (index.components.has(id)) {
-    // Quorate installs nothing on a device.
+    // A component cannot move onto an external load balancer's device: Quorate installs nothing
+    // there.
     if (place !== null && isDevice(place)) return undefined;
     if (place === null) return planComponentMove(withoutDeviceCards(index), id, {});
     const target = index.hosts.has(place) ? { host: place } : { failureDomain: place };
@@ -31,7 +32,7 @@ export function moveTo(
   return { type: 'move-failure-domain', domain: id, parent: domain };
 }
 
-/** Returns the elements that are not inside another one of them. The others move along. */
+/** Filters out the ids that are inside another element of `ids`, because they move with it. */
 export function outermostElements(index: TopologyIndex, ids: readonly string[]): readonly string[] {
   const all = new Set(ids);
   return ids.filter((id) => {

@@ -8,7 +8,7 @@ import type {
   Topology,
 } from '../model/topology.ts';
 
-/** Prefixes of generated names, which are short and unique. The same edits give the same names. */
+/** The kind that shares a host with each kind if etcd is stacked. */
 
 const stackedWith: Partial<Record<ComponentKind, ComponentKind>> = {
   etcd: 'control-plane',
@@ -35,12 +35,12 @@ export function newComponentName(topology: Topology, kind: ComponentKind, host?:
   return number !== undefined && isFree ? alike : freeName(componentPrefixes[kind], names);
 }
 
-/** `host-1`… */
+/** Returns the first free name of `host-1`, `host-2` and so on. */
 export function newHostName(topology: Topology): string {
   return freeName('host', hostAndComponentNames(topology));
 }
 
-/** The component's own name, unless another host already has it. */
+/** Names a new host after its component, with a number added if another host has that name. */
 export function hostNameFor(topology: Topology, componentName: string): string {
   const names = topology.hosts.map((host) => host.name.toLowerCase());
   return names.includes(componentName.toLowerCase())
@@ -54,18 +54,18 @@ export function newDomainName(topology: Topology, kind: FailureDomainKind): stri
   if (kind !== 'zone') return freeName(kind, names);
   const used = new Set(names.map((name) => name.toLowerCase()));
   for (let n = 0; ; n += 1) {
-    const candidate = `zone-${letters(n)}`;
+    const candidate = `zone-${indexToLetters(n)}`;
     if (!used.has(candidate)) return candidate;
   }
 }
 
 /** 0 → a, 25 → z, 26 → aa. */
-function letters(n: number): string {
+function indexToLetters(n: number): string {
   const last = String.fromCharCode(97 + (n % 26));
-  return n < 26 ? last : letters(Math.floor(n / 26) - 1) + last;
+  return n < 26 ? last : indexToLetters(Math.floor(n / 26) - 1) + last;
 }
 
-/** `vip-1`, `cloud-lb-1`… */
+/** Returns a free name for an endpoint, such as `vip-1` or `cloud-lb-1`. */
 export function newEndpointName(topology: Topology, kind: EndpointKind): string {
   return freeName(
     shownKind(topology.cluster, kind),

@@ -6,13 +6,15 @@ import { addressesAfter } from './parts/free-addresses.ts';
 interface Wanted {
   readonly name: string;
   readonly failureDomain: string | undefined;
-  /** What it will run, if that is known. */
+  /** The kind of component that the host will run, if known. */
   readonly kind: ComponentKind | undefined;
-  /** By default, the next free one. */
+  /** By default, the next free addresses. */
   readonly addresses?: readonly string[] | undefined;
 }
 
-/** Creates a host. What nobody has said about it follows the hosts that are most like it. */
+/**
+ * Creates a host. Its default addresses and its interface are derived from the most similar hosts.
+ */
 export function newHost(topology: Topology, wanted: Wanted): Host {
   const { name, failureDomain, kind, addresses } = wanted;
   const withKind = new Set(
@@ -27,7 +29,8 @@ export function newHost(topology: Topology, wanted: Wanted): Host {
   return parseOrRefuse(hostSchema, {
     id: idSource(topology)('host'),
     name,
-    // The location decides about the subnet, but the kind about the hardware.
+    // The address preferably follows hosts in the same location, and the interface hosts with the
+    // same role.
     addresses: addresses ?? addressesAfter(topology, alike, around()),
     interface: (peers.findLast(isNear) ?? peers.at(-1) ?? alike.at(-1))?.interface,
     failureDomain,

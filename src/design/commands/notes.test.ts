@@ -25,15 +25,20 @@ import type { Command } from './command.ts';
 import { copyPart } from './parts/copy-part.ts';
 
 const plain = topology().zones(2).stacked(2).externalLoadBalancer(['zone-a']).build();
-const note = (text: string, on?: string): Command => ({
+const addNoteCommand = (text: string, on?: string): Command => ({
   type: 'add-note',
   text,
   ...(on && { on }),
 });
-const noted = runCommands(plain, note('Board'), note('Fibre', 'zone-a'), note('Loan', 'host-m1'));
-const shown = (design: Topology): string[] =>
+const noted = runCommands(
+  plain,
+  addNoteCommand('Board'),
+  addNoteCommand('Fibre', 'zone-a'),
+  addNoteCommand('Loan', 'host-m1'),
+);
+const listNotes = (design: Topology): string[] =>
   notesInDesign(design).map(({ text, on = 'design' }) => `${on}: ${text}`);
-const refusal = (design: Topology, command: Command): string => {
+const refusalText = (design: Topology, command: Command): string => {
   const result = applyCommand(design, command);
   return result.ok ? '' : renderMessage(result.reason, 'en');
 };
@@ -45,35 +50,39 @@ describe('a note', () => {
       { type: 'update-note', id: 'note-1', text: ' Two\nlines ', on: 'f5:device-1' },
       { type: 'update-note', id: 'note-2', on: null },
     );
-    expect(shown(changed)).toEqual(['f5:device-1: Two\nlines', 'design: Fibre', 'host-m1: Loan']);
+    expect(listNotes(changed)).toEqual([
+      'f5:device-1: Two\nlines',
+      'design: Fibre',
+      'host-m1: Loan',
+    ]);
     expect(parseTopology(changed).ok).toBe(true);
     const removals = [1, 2, 3].map((n): Command => ({ type: 'remove-note', id: `note-${n}` }));
     expect(runCommands(changed, ...removals)).toStrictEqual(plain);
   });
 
   it('is refused with the reason', () => {
-    expect(refusal(plain, note(' \n'))).toContain('Enter a text');
-    expect(refusal(plain, note('x'.repeat(1001)))).toContain('Shorten it');
-    expect(refusal(plain, note('x', 'm1'))).toContain('“m1” is none of them');
-    expect(refusal(plain, { type: 'remove-note', id: 'note-1' })).toContain('no longer exists');
-    const full = runCommands(plain, ...Array.from({ length: 200 }, () => note('x')));
-    expect(refusal(full, note('x'))).toContain('at most 200 notes');
+    expect(refusalText(plain, addNoteCommand(' \n'))).toContain('Enter a text');
+    expect(refusalText(plain, addNoteCommand('x'.repeat(1001)))).toContain('Shorten it');
+    expect(refusalText(plain, addNoteCommand('x', 'm1'))).toContain('“m1” is none of them');
+    expect(refusalText(plain, { type: 'remove-note', id: 'note-1' })).toContain('no longer exists');
+    const full = runCommands(plain, ...Array.from({ length: 200 }, () => addNoteCommand('x')));
+    expect(refusalText(full, addNoteCommand('x'))).toContain('at most 200 notes');
   });
 
   it('goes with its owner', () => {
-    expect(shown(runCommands(noted, { type: 'remove', ids: ['zone-a'] }))).toEqual([
+    expect(listNotes(runCommands(noted, { type: 'remove', ids: ['zone-a'] }))).toEqual([
       'design: Board',
       'host-m1: Loan',
     ]);
-    expect(shown(runCommands(noted, { type: 'remove', ids: ['zone-a'], contents: true }))).toEqual([
-      'design: Board',
-    ]);
+    expect(
+      listNotes(runCommands(noted, { type: 'remove', ids: ['zone-a'], contents: true })),
+    ).toEqual(['design: Board']);
   });
 
   it('belongs to the design if a file lacks its owner, but needs an id of its own', () => {
     const lost = { id: 'a', text: 'Lost', on: 'gone' };
     const read = parseTopology({ ...plain, notes: [lost] });
-    expect(read.ok && shown(read.topology)).toEqual(['design: Lost']);
+    expect(read.ok && listNotes(read.topology)).toEqual(['design: Lost']);
     expect(parseTopology({ ...plain, notes: [lost, lost] }).ok).toBe(false);
   });
 
@@ -88,7 +97,7 @@ describe('a note', () => {
       part,
       containers: {},
     });
-    expect(shown(pasted).slice(3)).toEqual([
+    expect(listNotes(pasted).slice(3)).toEqual([
       `${pasted.failureDomains.at(-1)?.id}: Fibre`,
       `${pasted.hosts.at(-1)?.id}: Loan`,
     ]);
@@ -108,10 +117,10 @@ describe('a note', () => {
 it('edits the description as a note of the design', () => {
   const described = { ...plain, metadata: { ...plain.metadata, description: 'Old' } };
   const id = descriptionNoteId;
-  expect(shown(described)).toEqual(['design: Old']);
+  expect(listNotes(described)).toEqual(['design: Old']);
   const changed = runCommands(described, { type: 'update-note', id, text: 'New' });
   expect([changed.metadata.description, changed.notes]).toEqual(['New', undefined]);
-  expect(shown(runCommands(described, { type: 'update-note', id, on: 'zone-b' }))).toEqual([
+  expect(listNotes(runCommands(described, { type: 'update-note', id, on: 'zone-b' }))).toEqual([
     'zone-b: Old',
   ]);
   expect(runCommands(described, { type: 'remove-note', id })).toEqual(plain);
@@ -123,7 +132,7 @@ describe('changes of notes', () => {
       noted,
       { type: 'update-note', id: 'note-1', on: 'zone-b' },
       { type: 'update-note', id: 'note-2', text: 'Copper' },
-      note('New'),
+      addNoteCommand('New'),
       { type: 'remove-note', id: 'note-3' },
     );
     const told = describeDiff(diffTopologies(noted, later), noted, later);
@@ -141,25 +150,30 @@ describe('changes of notes', () => {
   });
 
   it('are taken one by one, with the owner that they need', () => {
-    const less = runCommands(noted, { type: 'remove', ids: ['host-m1'] }, note('Other', 'zone-b'), {
-      type: 'update-note',
-      id: 'note-1',
-      text: 'Changed',
-    });
-    expect(shown(takeChange(noted, less, 'note note-1').topology)[0]).toBe('design: Changed');
-    expect(shown(takeChange(noted, less, 'element host-m1').topology)).not.toContain(
+    const less = runCommands(
+      noted,
+      { type: 'remove', ids: ['host-m1'] },
+      addNoteCommand('Other', 'zone-b'),
+      {
+        type: 'update-note',
+        id: 'note-1',
+        text: 'Changed',
+      },
+    );
+    expect(listNotes(takeChange(noted, less, 'note note-1').topology)[0]).toBe('design: Changed');
+    expect(listNotes(takeChange(noted, less, 'element host-m1').topology)).not.toContain(
       'design: Loan',
     );
     const back = takeChange(less, noted, 'note note-3').topology;
-    expect(shown(back)).toEqual(['design: Changed', 'zone-a: Fibre', 'host-m1: Loan']);
+    expect(listNotes(back)).toEqual(['design: Changed', 'zone-a: Fibre', 'host-m1: Loan']);
   });
 
   it('are merged, unless one side has removed the owner', () => {
-    const [mine, theirs] = [note('Mine', 'host-m1'), note('Theirs')].map((each) =>
-      runCommands(plain, each),
+    const [mine, theirs] = [addNoteCommand('Mine', 'host-m1'), addNoteCommand('Theirs')].map(
+      (each) => runCommands(plain, each),
     ) as [Topology, Topology];
     const merged = mergeDesigns(plain, mine, theirs);
-    expect(merged && shown(merged).toSorted()).toEqual(['design: Theirs', 'host-m1: Mine']);
+    expect(merged && listNotes(merged).toSorted()).toEqual(['design: Theirs', 'host-m1: Mine']);
     expect(mergeDesigns(plain, plain, plain)).toStrictEqual(plain);
     const without = runCommands(plain, { type: 'remove', ids: ['host-m1'] });
     expect(mergeDesigns(plain, mine, without)).toBeUndefined();

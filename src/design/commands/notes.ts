@@ -27,10 +27,11 @@ export const updateNote: CommandDefinition<'update-note'> = {
   apply(topology, { id, text, on }, edit) {
     if (id === descriptionNoteId) {
       const description = text?.trim() ?? topology.metadata.description;
-      // The description is about the whole design. On a host, it becomes a note like any other.
+      // The design's description is shown as a note. If it is moved to a host or domain, it becomes
+      // an ordinary note.
       return typeof on === 'string'
-        ? withNewNotes(described(topology, '', edit), [{ text: description, on }])
-        : described(topology, description, edit);
+        ? withNewNotes(withDescription(topology, '', edit), [{ text: description, on }])
+        : withDescription(topology, description, edit);
     }
     const notes = topology.notes ?? [];
     const note = notes.find((each) => each.id === id) ?? refuseCommand(texts.gone);
@@ -51,7 +52,7 @@ export const updateNote: CommandDefinition<'update-note'> = {
 
 export const removeNote: CommandDefinition<'remove-note'> = {
   apply(topology, { id }, edit) {
-    if (id === descriptionNoteId) return described(topology, '', edit);
+    if (id === descriptionNoteId) return withDescription(topology, '', edit);
     const notes = topology.notes ?? [];
     const left = notes.filter((each) => each.id !== id);
     return left.length === notes.length
@@ -86,7 +87,7 @@ export function withoutNotesOn(topology: Topology, removed: ReadonlySet<string>)
   return left.length === notes.length ? topology : withDesignNotes(topology, left);
 }
 
-function described(topology: Topology, description: string, edit: Edit): Topology {
+function withDescription(topology: Topology, description: string, edit: Edit): Topology {
   return edit(topology, { type: 'update-settings', part: 'metadata', patch: { description } });
 }
 

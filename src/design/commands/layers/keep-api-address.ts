@@ -8,9 +8,9 @@ import { DesignDraft } from '../draft.ts';
 import { freeAddress } from '../parts/proposed-addresses.ts';
 
 /**
- * Makes the address of the load balancer that clients used the address of its new VIP, and proposes
- * another one for the host. Certificates and kubeconfigs then stay valid. Does nothing if the host has
- * another role, because nodes and etcd members are known by their addresses.
+ * Moves the address that clients use from a load balancer's host to the new VIP, and proposes
+ * another one for the host. Certificates and kubeconfigs then stay valid. Does nothing if the host
+ * has another role, because nodes and etcd members are identified by their addresses.
  *
  * @param before the design without the VIP
  */
@@ -28,7 +28,7 @@ export function keepApiAddress(draft: DesignDraft, before: TopologyIndex): void 
   draft.run({ type: 'update-element', collection: 'hosts', id: host.id, patch, example: true });
 }
 
-/** Whether clients may use a VIP already, which the list of hosts does not show. */
+/** Whether the load balancers may already share a VIP that the imported host list does not show. */
 function mayShareVip(index: TopologyIndex): boolean {
   const isOpen = isUnknown(index.topology, 'load-balancers') && apiNameOf(index) === '';
   return isOpen && index.loadBalancers.length > 1;

@@ -1,11 +1,14 @@
 import { devicesOf } from '../../model/devices.ts';
 import type { DesignDraft } from '../draft.ts';
 
-/** Makes one location of two. What the design says about the one that goes then holds for the other. */
+/**
+ * Merges the location `goes` into `stays`, with its hosts, inner domains, notes and network
+ * settings.
+ */
 export function mergeLocations(draft: DesignDraft, stays: string, goes: string): void {
   const { topology, domainsIn } = draft.index;
   const { hosts, endpoints, network, notes = [] } = topology;
-  const to = (id: string): string => (id === goes ? stays : id);
+  const mergedId = (id: string): string => (id === goes ? stays : id);
   for (const { id, failureDomain } of [...hosts, ...endpoints.flatMap(devicesOf)]) {
     if (failureDomain === goes) draft.run({ type: 'move-host', host: id, failureDomain: stays });
   }
@@ -14,21 +17,22 @@ export function mergeLocations(draft: DesignDraft, stays: string, goes: string):
   }
   for (const each of endpoints) {
     if (each.kind === 'cloud-lb' && each.zones.includes(goes))
-      draft.patch('endpoints', each.id, { zones: [...new Set(each.zones.map(to))] });
+      draft.patch('endpoints', each.id, { zones: [...new Set(each.zones.map(mergedId))] });
   }
   for (const { id, on } of notes)
     if (on === goes) draft.run({ type: 'update-note', id, on: stays });
-  const moved = (each: { readonly failureDomain?: string | undefined }): object =>
+  const withMergedDomain = (each: { readonly failureDomain?: string | undefined }): object =>
     each.failureDomain === goes ? { ...each, failureDomain: stays } : each;
   const { hostSubnets, firewalls, roundTripTimes } = network;
-  // If both have a firewall, or a time to a third location, that of the one that stays counts.
+  // If both locations have a firewall, or a round-trip time to the same third location, the value
+  // of `stays` is kept.
   const hasFirewall = firewalls.some(({ failureDomain }) => failureDomain === stays);
   const timed = new Set(roundTripTimes.map((each) => [each.from, each.to].toSorted().join()));
   const patch = {
-    hostSubnets: hostSubnets.map(moved),
-    firewalls: hasFirewall ? firewalls : firewalls.map(moved),
+    hostSubnets: hostSubnets.map(withMergedDomain),
+    firewalls: hasFirewall ? firewalls : firewalls.map(withMergedDomain),
     roundTripTimes: roundTripTimes.map((each) => {
-      const ends = { from: to(each.from), to: to(each.to) };
+      const ends = { from: mergedId(each.from), to: mergedId(each.to) };
       const isNew = ends.from !== ends.to && !timed.has([ends.from, ends.to].toSorted().join());
       return isNew ? { ...each, ...ends } : each;
     }),

@@ -4,9 +4,11 @@ import type { ControlPlane, LoadBalancer, Endpoint } from '../../model/topology.
 import { DesignDraft } from '../draft.ts';
 import { addToHost } from './grow.ts';
 
-/** Adds the parts without which no request is answered. */
+/** This file adds the missing etcd members and links without which the API cannot work. */
 
-/** Hosts whose masters need an etcd member there. */
+/**
+ * Returns the hosts of the masters that lack a stacked etcd member. Empty if any etcd is external.
+ */
 export function hostsWithoutMember(index: TopologyIndex): readonly string[] {
   const isStacked = index.topology.etcdClusters.every(({ placement }) => placement === 'stacked');
   return isStacked ? [...new Set(mastersWithoutEtcd(index).map(({ host }) => host))] : [];

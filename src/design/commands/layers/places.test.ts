@@ -4,7 +4,7 @@ import { indexTopology } from '../../graph/topology-index.ts';
 import { DesignDraft } from '../draft.ts';
 import { ensureDomainFor, domainsForHosts } from './places.ts';
 
-const racks = () =>
+const designWithRacks = () =>
   topology()
     .domain('region', 'region')
     .zones(2, 'region')
@@ -13,7 +13,7 @@ const racks = () =>
 
 describe('possible locations for hosts', () => {
   it('are the innermost domains, and those that already contain hosts', () => {
-    const index = indexTopology(racks().host('x', 'region').build());
+    const index = indexTopology(designWithRacks().host('x', 'region').build());
     const ids = (kinds: readonly ('zone' | 'rack')[]) =>
       domainsForHosts(index, new Set(kinds)).map(({ id }) => id);
     expect(ids([])).toEqual(['region', 'zone-b', 'rack-1', 'rack-2']);
@@ -23,7 +23,7 @@ describe('possible locations for hosts', () => {
 });
 
 describe('location inside a domain', () => {
-  const draft = () => new DesignDraft(indexTopology(racks().host('x', 'rack-1').build()));
+  const draft = () => new DesignDraft(indexTopology(designWithRacks().host('x', 'rack-1').build()));
 
   it('is the emptiest one with the same kinds around it', () => {
     expect(ensureDomainFor(draft(), 'zone-a', 'rack-1')).toBe('rack-2');

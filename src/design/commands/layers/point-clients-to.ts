@@ -4,10 +4,10 @@ import type { Component, Endpoint } from '../../model/topology.ts';
 import { isUnknown } from '../../model/unknown.ts';
 import type { DesignDraft } from '../draft.ts';
 
-/** Makes an endpoint the one that clients use. Removes those that are only a name or an address. */
+/** Makes `id` the endpoint that clients use, and removes all other DNS and direct endpoints. */
 export function pointClientsTo(draft: DesignDraft, id: string): void {
   const replaced = draft.index.topology.endpoints.filter(
-    (each) => each.id !== id && !isProgram(each),
+    (each) => each.id !== id && !canFailOver(each),
   );
   if (replaced.length > 0) draft.run({ type: 'remove', ids: replaced.map((each) => each.id) });
   const [first] = draft.index.topology.endpoints;
@@ -20,12 +20,12 @@ export function pointClientsTo(draft: DesignDraft, id: string): void {
   draft.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });
 }
 
-/** The same for a new endpoint, unless clients already use one that can fail over. */
+/** Calls `pointClientsTo` for a new endpoint, unless clients already use one that can fail over. */
 export function pointClientsToNew(draft: DesignDraft, id: string): void {
   const endpointTarget = endpointTargetOf(draft.index);
-  if (endpointTarget === undefined || !isProgram(endpointTarget)) pointClientsTo(draft, id);
+  if (endpointTarget === undefined || !canFailOver(endpointTarget)) pointClientsTo(draft, id);
 }
 
-function isProgram(endpointTarget: Endpoint | Component): boolean {
+function canFailOver(endpointTarget: Endpoint | Component): boolean {
   return hasAddress(endpointTarget) || isBalancingEndpoint(endpointTarget);
 }

@@ -6,8 +6,9 @@ import { selfAccessProblem } from '../../model/self-access.ts';
 import type { DesignDraft } from '../draft.ts';
 
 /**
- * Sets the environment and each `provider`, which a stored design can have different. Gives the API
- * an example name if the masters of this cloud need a name to reach themselves.
+ * Sets `cluster.environment` and each load balancer's `provider` to `cloud`, because they can
+ * differ in a stored design. Gives the API an example name if the masters in this cloud need a name
+ * to reach themselves.
  */
 export function setCloud(draft: DesignDraft, cloud: Cloud): void {
   const { environment, endpoint: name } = draft.index.topology.cluster;
@@ -27,7 +28,10 @@ export function setCloud(draft: DesignDraft, cloud: Cloud): void {
     });
 }
 
-/** Removes the IP address that a cloud's load balancer took from a VIP, if clients need a name there. */
+/**
+ * Clears the IP address that a cloud load balancer inherited from a VIP, if its provider has one
+ * address per zone. Clients must use a DNS name there.
+ */
 export function dropZonalAddress(draft: DesignDraft, id: string): void {
   const balancer = draft.index.endpoints.get(id);
   if (balancer?.kind !== 'cloud-lb' || !hasAddressPerZone(balancer.provider)) return;

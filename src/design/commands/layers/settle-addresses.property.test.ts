@@ -11,7 +11,7 @@ import { DesignDraft } from '../draft.ts';
 import { offerFamilies } from '../offers/registry.ts';
 import { endpointOfKind, frontKinds, switchFront } from './front.ts';
 
-/** The API has one of the addresses that Quorate would propose first. */
+/** Designs whose API address is one of the first that Quorate would propose for a new host. */
 const designs = fc
   .record({
     address: fc.constantFrom('10.0.0.10', '10.0.0.11', '10.0.0.24', '10.0.0.25'),
@@ -28,7 +28,7 @@ const designs = fc
 
 type Edit = (draft: DesignDraft) => unknown;
 
-function after(index: TopologyIndex, edit: Edit): TopologyIndex {
+function indexAfterEdit(index: TopologyIndex, edit: Edit): TopologyIndex {
   const draft = new DesignDraft(index);
   edit(draft);
   return draft.refused ? index : draft.index;
@@ -45,9 +45,9 @@ const editsOf = (index: TopologyIndex): (readonly [string, Edit])[] => [
     .map(({ id, edit }) => [id, edit] as const),
 ];
 
-const ofHosts = (index: TopologyIndex) =>
+const hostAddresses = (index: TopologyIndex) =>
   index.topology.hosts.flatMap(({ addresses }) => addresses);
-const ofEndpoints = (index: TopologyIndex) =>
+const addressesOfEndpoints = (index: TopologyIndex) =>
   index.topology.endpoints.filter(hasAddress).map(({ address }) => address);
 
 it('proposes no address that has another owner before or after the edit', () => {
@@ -55,17 +55,17 @@ it('proposes no address that has another owner before or after the edit', () => 
   fc.assert(
     fc.property(designs, (design) => {
       for (const front of frontKinds) {
-        const before = after(indexTopology(design), (draft) => switchFront(draft, front));
+        const before = indexAfterEdit(indexTopology(design), (draft) => switchFront(draft, front));
         for (const [id, edit] of editsOf(before)) {
-          const now = after(before, edit);
-          const hosts = ofHosts(now);
-          const added = hosts.filter((each) => !ofHosts(before).includes(each));
+          const now = indexAfterEdit(before, edit);
+          const hosts = hostAddresses(now);
+          const added = hosts.filter((each) => !hostAddresses(before).includes(each));
           if (added.length > 0) reached(design);
           expect({
             id,
             shared: [before, now]
-              .flatMap(ofEndpoints)
-              .filter((each) => [...ofHosts(before), ...hosts].includes(each)),
+              .flatMap(addressesOfEndpoints)
+              .filter((each) => [...hostAddresses(before), ...hosts].includes(each)),
             twice: hosts.length - new Set(hosts).size,
             unmarked: added.filter((each) => !isExample(now.topology, each)),
           }).toEqual({ id, shared: [], twice: 0, unmarked: [] });

@@ -5,10 +5,10 @@ import { endpointAddresses } from '../parts/free-addresses.ts';
 import { freeAddress } from '../parts/proposed-addresses.ts';
 
 /**
- * Ends an edit that adds hosts: replaces each proposed address that an endpoint has before or after
- * the edit. In between, the address of an endpoint can look free.
+ * Replaces each proposed address of a new host that clashes with an endpoint's address from before
+ * or after the edit. Call it last, because an endpoint's address can look free during the edit.
  *
- * @param isProposed by default, Quorate has proposed every address of a new host
+ * @param isProposed whether Quorate chose an address. By default, true for all.
  */
 export function settleAddresses(
   draft: DesignDraft,
@@ -17,12 +17,12 @@ export function settleAddresses(
 ): void {
   const reserved = [before, draft.index].flatMap(({ topology }) => endpointAddresses(topology));
   for (const { id, addresses } of draft.index.topology.hosts) {
-    const mustGo = (address: string): boolean =>
+    const isClashing = (address: string): boolean =>
       reserved.includes(address) && isProposed(id, address);
-    if (before.hosts.has(id) || !addresses.some(mustGo)) continue;
+    if (before.hosts.has(id) || !addresses.some(isClashing)) continue;
     const { index } = draft;
     const free = addresses.flatMap((address) =>
-      mustGo(address)
+      isClashing(address)
         ? (freeAddress(index, subnetOf(index, address)?.cidr ?? '', before) ?? [])
         : address,
     );

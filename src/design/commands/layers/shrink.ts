@@ -6,8 +6,8 @@ import type { DesignDraft } from '../draft.ts';
 import { companionsOf } from './companions.ts';
 
 /**
- * Removes components of a layer, each time the last one in the location with the most, and returns them.
- * What belongs to them goes, too, and so does a host on which nothing else runs.
+ * Removes `count` components of a layer, always the last one in the fullest location, and returns
+ * them. Also removes their companions (such as a stacked etcd member) and hosts that become empty.
  */
 export function shrinkLayer(
   draft: DesignDraft,
@@ -15,7 +15,7 @@ export function shrinkLayer(
   count: number,
 ): readonly Component[] {
   const index = withDeviceCards(draft.index);
-  const chosen = surplus(index, layer, count);
+  const chosen = componentsToRemove(index, layer, count);
   removeWithHosts(
     draft,
     chosen.flatMap((each) => [each, ...companionsOf(index, each)]),
@@ -32,9 +32,13 @@ export function removeWithHosts(draft: DesignDraft, components: readonly Compone
   if (ids.length > 0) draft.run({ type: 'remove', ids: [...new Set(ids)] });
 }
 
-function surplus(index: TopologyIndex, layer: readonly Component[], count: number): Component[] {
+function componentsToRemove(
+  index: TopologyIndex,
+  layer: readonly Component[],
+  count: number,
+): Component[] {
   const { groups, outside } = groupByDomain(index, layer, mainLocationKind(index));
-  // Each component outside these locations counts as a separate one.
+  // A component outside all main locations forms its own pile.
   const piles = [...groups.map(({ members }) => [...members]), ...outside.map((each) => [each])];
   return Array.from({ length: count }).flatMap(() => {
     const most = Math.max(...piles.map((pile) => pile.length));

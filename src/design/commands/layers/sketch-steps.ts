@@ -18,15 +18,18 @@ const texts = localizedTexts({
   externalStep: 'Add three etcd hosts',
 });
 
-/** What a sketch needs next. The first choice is the usual one. */
+/**
+ * The next step for an unfinished design that lacks masters or etcd. The first choice is the usual
+ * one.
+ */
 export interface SketchStep {
   readonly sentence: Message;
   readonly choices: readonly { readonly label: Message; readonly command: Command }[];
 }
 
-/** Undefined for a design that has a verdict. */
+/** Returns the choices for adding the missing masters or etcd. Undefined if neither is missing. */
 export function nextSketchStep(index: TopologyIndex): SketchStep | undefined {
-  const choice = (label: Localized, step: Localized, build: (draft: DesignDraft) => void) => {
+  const buildChoice = (label: Localized, step: Localized, build: (draft: DesignDraft) => void) => {
     const draft = new DesignDraft(index);
     build(draft);
     const command = draft.batch(message(step));
@@ -42,18 +45,20 @@ export function nextSketchStep(index: TopologyIndex): SketchStep | undefined {
         sentence: message(texts.masters),
         choices: [
           ...mastersOnFreeHosts(index),
-          ...choice(texts.threeMasters, texts.threeMasters, (draft) => growMastersTo(draft, 3)),
+          ...buildChoice(texts.threeMasters, texts.threeMasters, (draft) =>
+            growMastersTo(draft, 3),
+          ),
         ],
       };
     case 'etcd':
       return {
         sentence: message(texts.etcd),
         choices: [
-          ...choice(texts.stacked, texts.stackedStep, (draft) => {
+          ...buildChoice(texts.stacked, texts.stackedStep, (draft) => {
             setPlacement(draft, 'stacked');
             giveMastersEtcd(draft);
           }),
-          ...choice(texts.external, texts.externalStep, (draft) => {
+          ...buildChoice(texts.external, texts.externalStep, (draft) => {
             setPlacement(draft, 'external');
             for (let left = 3; left > 0; left -= 1) growLayer(draft, 'etcd');
             giveMastersEtcd(draft);
@@ -68,11 +73,15 @@ function mastersOnFreeHosts(index: TopologyIndex): SketchStep['choices'] {
   const free = index.topology.hosts.filter(({ id }) => !index.componentsOnHost.get(id)?.length);
   const chosen: Host[] = [];
   const placesOf = (host: Host) => domainChain(index, host.failureDomain);
-  const shared = (host: Host): number =>
+  const countSharedDomains = (host: Host): number =>
     chosen.flatMap(placesOf).filter((place) => placesOf(host).includes(place)).length;
   while (chosen.length < Math.min(3, free.length)) {
     const left = free.filter((host) => !chosen.includes(host));
-    chosen.push(left.reduce((best, host) => (shared(host) < shared(best) ? host : best)));
+    chosen.push(
+      left.reduce((best, host) =>
+        countSharedDomains(host) < countSharedDomains(best) ? host : best,
+      ),
+    );
   }
   const draft = new DesignDraft(index);
   for (const { id } of chosen) addToHost(draft, id, 'control-plane');
@@ -82,7 +91,10 @@ function mastersOnFreeHosts(index: TopologyIndex): SketchStep['choices'] {
   return command === undefined ? [] : [{ label, command }];
 }
 
-/** A cluster whose members were deleted takes the new ones, with its settings. */
+/**
+ * Sets `placement` on existing etcd clusters. A cluster whose members were deleted is reused for
+ * the new ones, with its settings.
+ */
 function setPlacement(draft: DesignDraft, placement: EtcdCluster['placement']): void {
   for (const { id } of draft.index.topology.etcdClusters)
     draft.patch('etcdClusters', id, { placement });

@@ -14,31 +14,33 @@ import type { Command } from '../command.ts';
 import { countCases } from '../../../testing/count-cases.ts';
 import { switchEndpoint } from './switch-endpoint.ts';
 
-function after(design: Topology, command: Command | undefined): Topology {
+function applyOrThrow(design: Topology, command: Command | undefined): Topology {
   const result = command && applyCommand(design, command);
   if (result?.ok !== true) throw new Error(`refused: ${JSON.stringify(result)}`);
   return result.topology;
 }
 
-function sketch(masters: number, balancers: number): Topology {
+function drawDesign(masters: number, balancers: number): Topology {
   const drop = (kind: 'control-plane' | 'load-balancer', count: number): Command[] =>
     Array.from({ length: count }, () => ({ type: 'add-component', kind, target: {} }));
   const drawn = [
     ...drop('load-balancer', balancers),
     ...drop('control-plane', masters),
     { type: 'add-endpoint', kind: balancers > 0 ? 'vip' : 'kube-vip' } as const,
-  ].reduce(after, emptyTopology('sketch'));
+  ].reduce(applyOrThrow, emptyTopology('sketch'));
   return indexTopology(drawn)
     .controlPlanes.map(({ host }): Command => ({
       type: 'add-component',
       kind: 'etcd',
       target: { host },
     }))
-    .reduce(after, drawn);
+    .reduce(applyOrThrow, drawn);
 }
 
 const designs = fc.oneof(
-  fc.tuple(fc.integer({ min: 0, max: 3 }), fc.integer({ min: 0, max: 3 })).map((n) => sketch(...n)),
+  fc
+    .tuple(fc.integer({ min: 0, max: 3 }), fc.integer({ min: 0, max: 3 }))
+    .map((n) => drawDesign(...n)),
   fc.constantFrom(
     ...templates
       .map((each) => each.build())
@@ -57,7 +59,7 @@ it('leads from any kind to any kind: the API works, and no address is made up un
         for (const kind of kinds) {
           const [old] = design.endpoints;
           if (old?.kind === kind) continue;
-          design = after(design, switchEndpoint(indexTopology(design), old?.id ?? '', kind));
+          design = applyOrThrow(design, switchEndpoint(indexTopology(design), old?.id ?? '', kind));
           const index = indexTopology(design);
           expect(design.endpoints.map((each) => each.kind)).toEqual([kind]);
           expect(endpointTargetOf(index)).toBe(design.endpoints[0]);

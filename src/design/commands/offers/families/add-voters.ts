@@ -10,7 +10,7 @@ import { placeName, placesForNew } from '../places-to-try.ts';
  * etcd recommends at most seven members, and usually five (FAQ, "What is maximum cluster size?").
  */
 const mostVoters = 7;
-/** Number of first locations that are combined with a second one. */
+/** Limits the offers of two new voters: only this many locations are tried for the first voter. */
 const mostPairs = 4;
 
 const texts = localizedTexts({
@@ -37,25 +37,29 @@ export function* moreVoters(index: TopologyIndex): Iterable<Offer> {
     const count = votersOf(index, cluster).length;
     const even = count % 2 === 0;
     if (count === 0 || count + (even ? 1 : 2) > mostVoters) continue;
-    const places = placesFor(index, cluster);
-    if (even) for (const place of places) yield offer(index, cluster, [place]);
+    const places = placesForNewVoter(index, cluster);
+    if (even) for (const place of places) yield addVotersOffer(index, cluster, [place]);
     for (const first of even ? [] : places.slice(0, mostPairs)) {
       const then = new DesignDraft(index);
       addVoter(then, cluster, first);
-      for (const second of placesFor(then.index, cluster))
-        yield offer(index, cluster, [first, second]);
+      for (const second of placesForNewVoter(then.index, cluster))
+        yield addVotersOffer(index, cluster, [first, second]);
     }
   }
 }
 
 type Place = string | undefined;
 
-function placesFor(index: TopologyIndex, { id }: EtcdCluster): readonly Place[] {
+function placesForNewVoter(index: TopologyIndex, { id }: EtcdCluster): readonly Place[] {
   const cluster = index.clusters.get(id);
   return cluster === undefined ? [] : placesForNew(index, votersOf(index, cluster));
 }
 
-function offer(index: TopologyIndex, cluster: EtcdCluster, places: readonly Place[]): Offer {
+function addVotersOffer(
+  index: TopologyIndex,
+  cluster: EtcdCluster,
+  places: readonly Place[],
+): Offer {
   const [first, second] = places.map((place) => placeName(index, place));
   const [one, two] = isExternal(cluster)
     ? (['member', 'members'] as const)
