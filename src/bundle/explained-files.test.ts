@@ -10,7 +10,7 @@ import { localized } from '../design/model/message.ts';
 
 const files: readonly BundleFile[] = [
   ...templates.map((template) => template.build()),
-  // What no starter has.
+  // Covers features that no template has.
   topology()
     .zones(2)
     .stacked(3)

@@ -1,4 +1,4 @@
-/** The purpose of a file in the bundle, independent of its host, in the order of lists. */
+/** The categories of bundle files, in display order. */
 export const fileKinds = [
   'docs',
   'install',

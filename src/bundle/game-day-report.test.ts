@@ -11,31 +11,31 @@ import type { Topology } from '../design/model/topology.ts';
 import { buildDesignBundle } from './design-bundle.ts';
 import { gameDayReport } from './game-day-report.ts';
 
-const report = (document: Topology): string => gameDayReport(indexTopology(document), 'en') ?? '';
+const reportOf = (document: Topology): string => gameDayReport(indexTopology(document), 'en') ?? '';
 const pair = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment();
 
-function row(text: string, drill: string): string {
+function drillRow(text: string, drill: string): string {
   return text.split('\n').find((line) => line.startsWith(`| ${drill} |`)) ?? '';
 }
 
 describe('game day drills', () => {
-  const text = report(pair.build());
+  const text = reportOf(pair.build());
 
   it('say what to do, the expected result and its time', () => {
-    expect(row(text, 'lb-1: haproxy')).toMatch(
+    expect(drillRow(text, 'lb-1: haproxy')).toMatch(
       /`systemctl stop haproxy` \| The API serves reads and writes.*\| 6\.6 s \| `systemctl start haproxy`/,
     );
-    expect(row(text, 'lb-1: keepalived')).toContain('| 3.6 s |');
-    expect(row(text, 'master-1, master-2, master-3: etcd')).toContain(
+    expect(drillRow(text, 'lb-1: keepalived')).toContain('| 3.6 s |');
+    expect(drillRow(text, 'master-1, master-2, master-3: etcd')).toContain(
       'mv /etc/kubernetes/manifests/etcd.yaml /root/',
     );
-    expect(row(text, 'lb-1')).toContain('cut its power or network');
-    expect(row(text, 'zone-a isolated')).toContain('From zone-a: The API is unavailable');
+    expect(drillRow(text, 'lb-1')).toContain('cut its power or network');
+    expect(drillRow(text, 'zone-a isolated')).toContain('From zone-a: The API is unavailable');
   });
 
   it('share a row if action and result are equal', () => {
     expect(text.match(/kube-apiserver\.yaml \/root\//g)).toHaveLength(1);
-    expect(row(text, 'master-1, master-2, master-3')).toContain('cut its power or network');
+    expect(drillRow(text, 'master-1, master-2, master-3')).toContain('cut its power or network');
   });
 
   it('warn that the node of a stopped API server becomes NotReady', () => {
@@ -46,17 +46,17 @@ describe('game day drills', () => {
     expect(text).toContain('the times below assume that lb-1 holds it');
     const returns = pair.build();
     for (const endpoint of returns.endpoints) if (endpoint.kind === 'vip') endpoint.preempt = true;
-    expect(report(returns)).not.toContain('nopreempt');
+    expect(reportOf(returns)).not.toContain('nopreempt');
   });
 
   it('stop external etcd by its unit', () => {
-    const external = report(topology().controlPlanes(3).externalEtcd(3).build());
-    expect(row(external, 'etcd-1, etcd-2, etcd-3: etcd')).toContain('`systemctl stop etcd`');
+    const external = reportOf(topology().controlPlanes(3).externalEtcd(3).build());
+    expect(drillRow(external, 'etcd-1, etcd-2, etcd-3: etcd')).toContain('`systemctl stop etcd`');
   });
 
   it('are empty without masters, and limited if there are many', () => {
     expect(gameDayReport(indexTopology(topology().loadBalancers(2).build()), 'en')).toBeUndefined();
-    const many = report(topology().stacked(90).build());
+    const many = reportOf(topology().stacked(90).build());
     expect(many.split('\n').length).toBeLessThan(180);
     expect(many).toMatch(/And \d+ similar drills\./);
   });

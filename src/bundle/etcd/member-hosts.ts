@@ -16,7 +16,10 @@ export function stackedMasters(
   return context.site.hosts.filter((at) => pathsOn(at, written).has(file));
 }
 
-/** Notes on files that hosts of etcd members lack because the member itself could not be written. */
+/**
+ * Reports `paths` as missing on each etcd host whose main config (`etcd.env` or `join.yaml`) could
+ * not be written, for the same reason.
+ */
 export function absentOnMembers(
   context: ExportContext,
   paths: readonly `/${string}`[],

@@ -6,7 +6,7 @@ import { parseRelease, type Release } from '../../design/model/releases/release.
 import type { EtcdCluster, ProgramOption } from '../../design/model/topology.ts';
 
 /**
- * The user's flags that are written.
+ * Returns the user's extra etcd flags, without those that `whyEtcdFlagIsSkipped` rejects.
  * @param release the etcd version that reads them, which kubeadm chooses for stacked members
  */
 export function writtenOptions(

@@ -14,8 +14,11 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const now = Number(spawnSync('date', ['+%s'], { encoding: 'utf8' }).stdout);
 
-/** Runs the lines with an etcdutl that reports `revision` for each snapshot. Returns its options. */
-function restore(
+/**
+ * Runs the restore commands with a stub of etcdutl that reports `revision`. Returns the flags that
+ * the stub got, and the printed message.
+ */
+function runRestore(
   time: string,
   { revision = 7, size = 32, canRaise = true } = {},
 ): { readonly options: string; readonly message: string } {
@@ -48,7 +51,7 @@ esac
 
 /** The revision after a restore. */
 function revisionAfter(time: number, revision: number): number {
-  const { options } = restore(String(time), { revision });
+  const { options } = runRestore(String(time), { revision });
   return revision + Number(/--bump-revision (\d+)/.exec(options)?.[1]);
 }
 
@@ -61,20 +64,20 @@ it('never lowers the revision, whichever snapshot is restored', () => {
 });
 
 it('gives all members the same revision and a new cluster token', () => {
-  const { options } = restore(String(now));
+  const { options } = runRestore(String(now));
   expect(options).toContain(`--initial-cluster-token restored-${now}`);
-  expect(restore(String(now)).options.replace(/restored-\d+T\d+Z/, '')).toBe(
+  expect(runRestore(String(now)).options.replace(/restored-\d+T\d+Z/, '')).toBe(
     options.replace(/restored-\d+T\d+Z/, ''),
   );
 });
 
 it('also reads the database of a member, which has no checksum', () => {
-  expect(restore(String(now), { size: 1024 }).options).toContain('--skip-hash-check');
-  expect(restore(String(now), { size: 1056 }).options).not.toContain('--skip-hash-check');
+  expect(runRestore(String(now), { size: 1024 }).options).toContain('--skip-hash-check');
+  expect(runRestore(String(now), { size: 1056 }).options).not.toContain('--skip-hash-check');
 });
 
 it('does without if the program cannot raise the revision', () => {
-  expect(restore(String(now), { canRaise: false }).options).not.toContain('--bump-revision');
+  expect(runRestore(String(now), { canRaise: false }).options).not.toContain('--bump-revision');
 });
 
 it.each([
@@ -87,7 +90,7 @@ it.each([
   String(now - 200_000),
   `${now}00`,
 ])('accepts only a time about now: %s', (time) => {
-  const { options, message } = restore(time);
+  const { options, message } = runRestore(time);
   expect(options).toBe('');
   expect(message).toContain('TIME must be the current time');
 });

@@ -1,8 +1,8 @@
 import { shellComments } from '../../format/shell.ts';
 
 /**
- * Refuses a `$time` that is not about now. It names the new cluster and sets its revision, so an
- * old one would make the revision go down.
+ * Shell lines that exit unless `$time` is within a day of now. The restored revision and cluster
+ * token come from `$time`, so an old value would lower the revision.
  */
 export const checkTime: readonly string[] = [
   'now=$(date +%s)',
@@ -21,8 +21,8 @@ export const checkSnapshot: readonly string[] = [
 ];
 
 /**
- * Restores `$snapshot` into `$new`, a folder within `$data`, for member `$name` at `$peer` of
- * `$cluster`. With `$mode` `--dry-run` the script says so and ends.
+ * Returns shell lines that restore `$snapshot` into `$new`, a folder in `$data`, for member `$name`
+ * at `$peer` of `$cluster`. If `$mode` is `--dry-run`, they only print the command and exit.
  */
 export function restoreSnapshot(program: 'etcdctl' | 'etcdutl'): string[] {
   return [

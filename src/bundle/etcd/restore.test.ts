@@ -10,7 +10,7 @@ const scripts = buildBundle(design, { language: 'en' }).files.filter(({ path }) 
 );
 const content = scripts[0]?.content ?? '';
 
-function run(...args: readonly string[]) {
+function runScript(...args: readonly string[]) {
   return spawnSync('sh', ['-s', '--', ...args], { input: content, encoding: 'utf8' });
 }
 
@@ -49,7 +49,7 @@ it.each([
   [['snapshot.db', '1800000000', '--dryrun']],
   [['snapshot.db', '1800000000', '--dry-run', 'more']],
 ])('does nothing when called with wrong arguments: %j', (args) => {
-  const { status, stderr } = run(...args);
+  const { status, stderr } = runScript(...args);
   expect(status).toBe(1);
   expect(stderr).toContain('usage: etcd-restore.sh SNAPSHOT TIME [--dry-run]');
 });

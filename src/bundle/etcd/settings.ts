@@ -5,7 +5,7 @@ import type { EtcdCluster } from '../../design/model/topology.ts';
 import { hasUsableQuota } from '../../design/site/usable.ts';
 
 export interface EtcdSettings extends EtcdTimers {
-  /** 0: not set, so that etcd has its own. */
+  /** 0 leaves the flag unset, so etcd uses its default. */
   readonly quotaBackendBytes: number;
 }
 

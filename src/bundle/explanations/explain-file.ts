@@ -16,7 +16,7 @@ export const explanations: readonly Explanation[] = [
 ];
 
 export interface ExplainedLine {
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
   readonly text: string;
   readonly reason: Localized;

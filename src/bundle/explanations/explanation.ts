@@ -5,7 +5,7 @@ export interface LineReason {
   /** Matches the line, its indent taken off. The first line that matches is the one explained. */
   readonly line: RegExp;
   readonly reason: WrittenText;
-  /** Document and version, or the program that showed it. */
+  /** The evidence for `reason`: a document and its version, or the program that was tested. */
   readonly source: string;
 }
 
