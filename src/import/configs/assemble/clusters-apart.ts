@@ -4,7 +4,7 @@ import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type { Fact, HostReference } from '../facts.ts';
 import { isLoopback } from '../text/address-port.ts';
 
-/** What one reader found in one file, or in one block of a page. */
+/** The facts that one reader found in one file, or in one code block of a document. */
 export interface FactSource {
   readonly file: string;
   readonly reader: string;
@@ -12,14 +12,15 @@ export interface FactSource {
 }
 
 /**
- * Sorts sources by the cluster that they describe. Two lists of all masters without a common address
- * or name are two clusters, and so are masters with different API endpoints. A source that fits several
- * clusters equally well is in none of them, unless it only adds to others.
+ * Groups sources by the cluster that they describe. Two full lists of masters without a common
+ * address or name are two clusters, and so are masters with different API endpoints. A source that
+ * fits several clusters equally well is dropped, unless it is supplementary like /etc/hosts, which
+ * joins all of them.
  */
 export function clustersApart<Each extends FactSource>(
   sources: readonly Each[],
 ): (readonly Each[])[] {
-  const linked = joinedBy(
+  const linked = mergeBySharedKey(
     sources.map((source) => [source]),
     addressesOf,
   );
@@ -30,38 +31,43 @@ export function clustersApart<Each extends FactSource>(
         : [],
     ),
   );
-  const complete = merged(linked.filter(listsAllMasters), (one, other) =>
+  const complete = mergeGroupsIf(linked.filter(listsAllMasters), (one, other) =>
     isSameByNames(one, other, aliases),
   );
-  const partial = joinedBy(
+  const partial = mergeBySharedKey(
     linked.filter((group) => !listsAllMasters(group) && mastersOf(group).length > 0),
     endpointsOf,
   ).filter(
     (group) =>
       endpointsOf(group).length > 0 &&
-      complete.every((each) => endpointsOf(each).length > 0 && !shares(each, group, endpointsOf)),
+      complete.every(
+        (each) => endpointsOf(each).length > 0 && !haveCommonKey(each, group, endpointsOf),
+      ),
   );
   const clusters = [...complete, ...partial];
   if (clusters.length < 2) return [sources];
   const placed = new Set(clusters.flat());
   const members = clusters.map((cluster) => new Set(cluster));
   for (const group of linked.filter((each) => !each.some((source) => placed.has(source)))) {
-    const scores = clusters.map((cluster) => nearness(group, cluster));
+    const scores = clusters.map((cluster) => proximityScore(group, cluster));
     const nearest = members.filter((_, at) => scores[at] === Math.max(...scores));
     if (nearest.length > 1 && !group.every(onlyAdds)) continue;
     for (const cluster of nearest) for (const source of group) cluster.add(source);
   }
-  const start = (cluster: ReadonlySet<Each>): number =>
+  const firstSourceIndex = (cluster: ReadonlySet<Each>): number =>
     sources.findIndex((each) => cluster.has(each) && placed.has(each));
   return members
-    .toSorted((a, b) => start(a) - start(b))
+    .toSorted((a, b) => firstSourceIndex(a) - firstSourceIndex(b))
     .map((cluster) => sources.filter((source) => cluster.has(source)));
 }
 
 type Group = readonly FactSource[];
 
-/** Joins the groups that share a key. A folder can have thousands of files, so no pairs are compared. */
-function joinedBy<Each extends FactSource>(
+/**
+ * Merges groups that share a key, transitively. It uses an index instead of comparing pairs,
+ * because a folder can have thousands of files.
+ */
+function mergeBySharedKey<Each extends FactSource>(
   groups: readonly (readonly Each[])[],
   keysOf: (group: Group) => readonly string[],
 ): Each[][] {
@@ -86,7 +92,7 @@ function joinedBy<Each extends FactSource>(
   return all;
 }
 
-function merged<Each extends FactSource>(
+function mergeGroupsIf<Each extends FactSource>(
   groups: readonly (readonly Each[])[],
   belong: (one: Group, other: Group) => boolean,
 ): (readonly Each[])[] {
@@ -98,7 +104,11 @@ function merged<Each extends FactSource>(
   return all;
 }
 
-function shares(one: Group, other: Group, keysOf: (group: Group) => readonly string[]): boolean {
+function haveCommonKey(
+  one: Group,
+  other: Group,
+  keysOf: (group: Group) => readonly string[],
+): boolean {
   const keys = new Set(keysOf(other));
   return keys.size > 0 && keysOf(one).some((key) => keys.has(key));
 }
@@ -127,7 +137,10 @@ export const listsAllMasters = (group: Group): boolean =>
 const endpointsOf = (group: Group): string[] =>
   factsOf(group).flatMap((fact) => (fact.kind === 'cluster' && fact.settings.endpoint) || []);
 
-/** Lines of /etc/hosts do not count, because several clusters can share that file. */
+/**
+ * Returns the IP addresses that identify the cluster of a group. Hosts without a role, as in
+ * /etc/hosts, are ignored, because several clusters can share that file.
+ */
 const addressesOf = memoizeWeak((group: Group): readonly string[] =>
   factsOf(group)
     .flatMap((fact): readonly (string | undefined)[] => {
@@ -154,28 +167,32 @@ const addressesOf = memoizeWeak((group: Group): readonly string[] =>
 );
 
 /**
- * An inventory can have other addresses of the same hosts than a load balancer. But two inventories
- * with the same names are two clusters.
+ * Whether two groups are one cluster because their masters share a name: an inventory and a load
+ * balancer can use different addresses for one host. Two files of the same kind, such as two
+ * inventories, stay separate clusters.
  */
 function isSameByNames(
   one: Group,
   other: Group,
   aliases: ReadonlyMap<string, readonly string[]>,
 ): boolean {
-  const names = (group: Group): string[] =>
+  const masterNamesOf = (group: Group): string[] =>
     mastersOf(group)
       .flatMap((each) => [
         ...each.names,
         ...each.addresses.flatMap((address) => aliases.get(address) ?? []),
       ])
       .map((name) => name.toLowerCase().split('.')[0] ?? '');
-  const readers = (group: Group): string[] =>
+  const readersOf = (group: Group): string[] =>
     group.flatMap((source) => (masterAddresses([source]).length > 0 ? [source.reader] : []));
-  return shares(one, other, names) && !shares(one, other, readers);
+  return haveCommonKey(one, other, masterNamesOf) && !haveCommonKey(one, other, readersOf);
 }
 
-/** Common folders count most, then the same file, then the same network. */
-function nearness(group: Group, cluster: Group): number {
+/**
+ * Scores how likely `group` belongs to `cluster`. The longest common path prefix counts most, and a
+ * shared /24 breaks ties.
+ */
+function proximityScore(group: Group, cluster: Group): number {
   const depths = group.flatMap(({ file }) =>
     cluster.map((other) => {
       const [own, others] = [file.split('/'), other.file.split('/')];
@@ -188,7 +205,10 @@ function nearness(group: Group, cluster: Group): number {
   return 2 * depths.reduce((most, depth) => Math.max(most, depth), 0) + Number(isNear);
 }
 
-/** Whether a source says nothing without others, such as a script or /etc/hosts. */
+/**
+ * Whether a source only supplements others and describes no cluster alone, such as a script or
+ * /etc/hosts.
+ */
 export function onlyAdds({ facts }: Pick<FactSource, 'facts'>): boolean {
   return facts.every(
     (fact) =>

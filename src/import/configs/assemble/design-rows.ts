@@ -9,7 +9,7 @@ import { placesMessage } from './merged-notes.ts';
 
 const implied: Localized = { en: 'Inferred from the other files.' };
 
-/** The elements of a design in the making, each with the lines that it comes from. */
+/** Collects the elements of an imported design, each with the file lines that it comes from. */
 export class DesignRows extends ElementRows {
   /** Sorts elements so that the components of a host follow it. */
   byMachine(): readonly ImportedElement[] {
@@ -18,8 +18,8 @@ export class DesignRows extends ElementRows {
     for (const { host, id } of components) onHost.get(host)?.push(id);
     const ids = [...failureDomains.map(({ id }) => id), ...[...onHost.values()].flat()];
     const places = new Map(ids.map((id, at) => [id, at]));
-    const placeOf = ({ id }: ImportedElement): number => places.get(id) ?? ids.length;
-    return this.elements.toSorted((a, b) => placeOf(a) - placeOf(b));
+    const sortIndexOf = ({ id }: ImportedElement): number => places.get(id) ?? ids.length;
+    return this.elements.toSorted((a, b) => sortIndexOf(a) - sortIndexOf(b));
   }
 
   tell(id: string, name: string, readAs: string, places: readonly FileLine[]): void {

@@ -25,7 +25,7 @@ backend masters
   server master-3 10.0.0.23:6443 check
 `;
 
-async function read(files: Readonly<Record<string, string>>) {
+async function importDesign(files: Readonly<Record<string, string>>) {
   const { result } = await importConfigs(
     Object.entries(files).map(([file, text]) => ({ file, text })),
   );
@@ -33,7 +33,11 @@ async function read(files: Readonly<Record<string, string>>) {
   return { disagreements: [], ...result.design };
 }
 
-function answered(topology: Topology, question: Disagreement | undefined, text: string): Topology {
+function withAnswer(
+  topology: Topology,
+  question: Disagreement | undefined,
+  text: string,
+): Topology {
   const claim = question?.claims.find((each) => each.text === text);
   if (question === undefined || claim === undefined) throw new Error(`no answer ${text}`);
   expect(isUndecided(question, topology)).toBe(true);
@@ -46,7 +50,7 @@ function answered(topology: Topology, question: Disagreement | undefined, text: 
 const apiOf = (topology: Topology) => computeVerdict(indexTopology(topology)).intact.api;
 
 it.each([6443, 8443])('asks for the port of the load balancer, and %i settles it', async (port) => {
-  const { topology, disagreements } = await read({
+  const { topology, disagreements } = await importDesign({
     'kubeadm.yaml': kubeadm(),
     'haproxy.cfg': haproxy(8443),
   });
@@ -59,7 +63,7 @@ it.each([6443, 8443])('asks for the port of the load balancer, and %i settles it
     },
   ]);
   expect(apiOf(topology)).toBe('unavailable');
-  const after = answered(topology, disagreements[0], String(port));
+  const after = withAnswer(topology, disagreements[0], String(port));
   expect(indexTopology(after).loadBalancers).toMatchObject([{ port }]);
   expect(apiOf(after)).not.toBe('unavailable');
 });
@@ -70,7 +74,7 @@ it.each([
   ['dnsDomain', 'networking: { dnsDomain: X }', 'cluster.local', 'corp.example'],
   ['imageRegistry', 'imageRepository: X', 'registry.example/a', 'registry.example/b'],
 ] as const)('asks once for %s, with each value once', async (about, line, first, second) => {
-  const { topology, disagreements, notes } = await read({
+  const { topology, disagreements, notes } = await importDesign({
     'a.yaml': kubeadm(line.replace('X', first)),
     'b.yaml': kubeadm(line.replace('X', second)),
     'c.yaml': kubeadm(line.replace('X', second)),
@@ -78,12 +82,12 @@ it.each([
   });
   expect(disagreements).toMatchObject([{ about, claims: [{ text: first }, { text: second }] }]);
   expect(notes).toEqual(expect.arrayContaining([...(disagreements[0]?.notes ?? [])]));
-  expect(String(answered(topology, disagreements[0], second).cluster[about])).toBe(second);
+  expect(String(withAnswer(topology, disagreements[0], second).cluster[about])).toBe(second);
 });
 
 it('asks nothing if the files agree', async () => {
   const files = { 'kubeadm.yaml': kubeadm('', 8443), 'haproxy.cfg': haproxy(8443) };
-  expect((await read(files)).disagreements).toEqual([]);
+  expect((await importDesign(files)).disagreements).toEqual([]);
 });
 
 it.each([
@@ -91,11 +95,12 @@ it.each([
   ['a name', 'api.example', true],
   ['a load balancer of others', '10.0.0.10', false],
 ])('says if nothing is known to listen on the port of %s', async (_, endpoint, isSaid) => {
-  const { topology } = await read({
+  const { topology } = await importDesign({
     'kubeadm.yaml': kubeadm('', 8443).replace('10.0.0.10', endpoint),
     'hosts.ini': '[kube_control_plane]\nm1 ansible_host=10.0.0.21\nm2 ansible_host=10.0.0.22\n',
   });
-  // A load balancer that no file shows may listen there, so it is no error.
+  // The port problem is at most conditional, because a load balancer that no file shows may listen
+  // on that port.
   const { diagnostics, conditional } = checkDesign(indexTopology(topology));
   const isPort = ({ rule }: { rule: string }): boolean => rule === 'control-plane/endpoint-port';
   expect([diagnostics.some(isPort), conditional.some(isPort)]).toEqual([false, isSaid]);

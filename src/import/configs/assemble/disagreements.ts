@@ -40,7 +40,8 @@ export function differingSettings(evidence: Evidence): Disagreement[] {
     const [first, ...others] = claims;
     if (first === undefined || others.length === 0) return [];
     const setting = keywords[about];
-    // These decide whether clients reach the API.
+    // A conflict in the endpoint or port marks the design as incomplete, because they decide
+    // whether clients reach the API.
     const at = evidence.clusters.find(({ settings }) => settings[about])?.at;
     if (at && (about === 'endpoint' || about === 'apiServerPort'))
       evidence.leaveOut(at, 'conflict', setting);
@@ -53,9 +54,10 @@ export function differingSettings(evidence: Evidence): Disagreement[] {
 }
 
 /**
- * Returns the port that clients use if nothing listens on it. If both files are right, that is a
- * fault of the cluster, which a rule reports.
- * @param hasOwnPort whether the endpoint is a program that listens on this port
+ * Returns the port of the API endpoint if nothing listens on it. If the files are accurate, this is
+ * a real fault of the cluster, which a rule reports.
+ * @param hasOwnPort whether the endpoint is a node proxy or external load balancer that listens on
+ * this port
  */
 export function unusedPort(
   evidence: Evidence,

@@ -25,11 +25,11 @@ export function fittingTopology(document: TopologyInput): {
   const notes: Message[] = [];
   const skipped: LeftOut[] = [];
   let given: unknown = document;
-  for (const path of unfilledIn(document)) {
+  for (const path of unrenderedPaths(document)) {
     const about = /\{\{[ -]{0,9}([\w.]*)/.exec(String(valueAt(document, path)))?.[1];
     skipped.push({ kind: 'value', place: path.join('.'), about: about || '…' });
     const name = valueAt(document, path.with(-1, 'id')) ?? 'cluster';
-    given = changed(given, path, path.at(-1) === 'name' && path.length <= 3 ? name : undefined);
+    given = withValueAt(given, path, path.at(-1) === 'name' && path.length <= 3 ? name : undefined);
   }
   for (let round = 0; round < mostRounds; round += 1) {
     const read = topologySchema.safeParse(given);
@@ -38,9 +38,9 @@ export function fittingTopology(document: TopologyInput): {
     for (const { path } of read.error.issues.toReversed()) {
       const value = valueAt(given, path);
       if (typeof value === 'string' && value.length > limits.name) {
-        given = changed(given, path, value.slice(0, limits.name));
+        given = withValueAt(given, path, value.slice(0, limits.name));
       } else {
-        given = changed(given, path, undefined);
+        given = withValueAt(given, path, undefined);
         if (value !== undefined) {
           const setting = String(path.findLast((key) => typeof key === 'string') ?? '');
           const shown = String(value).slice(0, 40);
@@ -53,14 +53,14 @@ export function fittingTopology(document: TopologyInput): {
   return { topology: topologySchema.parse(given), notes };
 }
 
-/** The paths of the texts that still have a variable of a template, the last one first. */
-function unfilledIn(value: unknown, path: Path = []): Path[] {
+/** Returns the paths of the strings that still contain a `{{ variable }}`, the last one first. */
+function unrenderedPaths(value: unknown, path: Path = []): Path[] {
   if (typeof value === 'string') return value.includes('{{') ? [path] : [];
   const entries = typeof value === 'object' ? Object.entries(value ?? {}) : [];
-  // A fault quotes its file.
+  // Skips `faults`, which quote the imported file and may rightly contain `{{`.
   return entries
     .toReversed()
-    .flatMap(([key, each]) => (key === 'faults' ? [] : unfilledIn(each, [...path, key])));
+    .flatMap(([key, each]) => (key === 'faults' ? [] : unrenderedPaths(each, [...path, key])));
 }
 
 function valueAt(value: unknown, [key, ...rest]: Path): unknown {
@@ -69,9 +69,9 @@ function valueAt(value: unknown, [key, ...rest]: Path): unknown {
 }
 
 /** Returns a copy with another value at a path, or without the value if `to` is undefined. */
-function changed(value: unknown, [key, ...rest]: Path, to: unknown): unknown {
+function withValueAt(value: unknown, [key, ...rest]: Path, to: unknown): unknown {
   if (key === undefined || typeof value !== 'object' || value === null) return to;
-  const inner = changed((value as Readonly<Record<PropertyKey, unknown>>)[key], rest, to);
+  const inner = withValueAt((value as Readonly<Record<PropertyKey, unknown>>)[key], rest, to);
   if (Array.isArray(value)) {
     const before = value.slice(0, Number(key));
     return [...before, ...(inner === undefined ? [] : [inner]), ...value.slice(Number(key) + 1)];

@@ -14,8 +14,8 @@ type List = (typeof lists)[number];
 const ofHost = /(?:^|-)address$|^master$|^external-hostname$/;
 
 /**
- * Keeps of each host's flags only those of the whole cluster. A host's own address is none of them,
- * unless several hosts use the same one.
+ * Keeps only the flags that all hosts share, and reports the others as left out. An address flag
+ * such as `--bind-address` is kept only if several hosts have the same value.
  */
 export function withSharedFlags(facts: readonly Fact[]): {
   readonly facts: readonly Fact[];
@@ -56,7 +56,7 @@ function isOwnAddress({ name, value }: ProgramOption): boolean {
   return ofHost.test(name) && host !== '' && !isLoopback(canonicalIp(host) ?? host);
 }
 
-/** An endpoint without a port has that of the API servers, which only a master's own file may show. */
+/** Gives an endpoint without a port the API server's port, which may come from another file. */
 function withServerPort(facts: readonly Fact[]): readonly Fact[] {
   const [endpointPort] = facts.flatMap((fact) =>
     fact.kind === 'cluster' ? (fact.settings.apiServerPort ?? []) : [],
@@ -74,7 +74,10 @@ const etcdFlags = {
   quotaBackendBytes: 'quota-backend-bytes',
 } as const;
 
-/** A design has one value for all members of etcd, which is that of the first file. */
+/**
+ * Returns notes about etcd flags that differ between members. A design stores one value for all
+ * members, taken from the first file.
+ */
 function etcdDifferences(facts: readonly Fact[]): ConfigNote[] {
   const members = facts.filter((fact) => fact.kind === 'etcd');
   return (Object.keys(etcdFlags) as (keyof typeof etcdFlags)[]).flatMap((key) => {

@@ -2,8 +2,9 @@ import type { HostFact } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
 
 /**
- * Returns the fact that gives a host its location of one kind. The label of a node wins against a
- * list. Another location makes the design incomplete, because the verdict depends on it.
+ * Returns the fact that states a host's region, zone, rack or hypervisor. A node label wins over
+ * other files. A conflicting value marks the design as incomplete, because the verdict depends on
+ * it.
  * @param facts all facts of one host
  */
 export function locatingFact(

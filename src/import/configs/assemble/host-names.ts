@@ -11,14 +11,18 @@ export class HostNames {
   of(machine: KnownHost, role: string, api: readonly string[]): string {
     const known = this.#names.get(machine);
     if (known !== undefined) return known;
-    // The name of an etcd member is not suitable for a host that also has other components.
+    // Skips names such as `etcd-1` unless the host is named for its etcd role, and the API's DNS
+    // name unless it is the only name.
     const names = machine.names
       .filter((name) => role === 'etcd' || !/etcd/i.test(name))
-      .filter((name) => machine.names.length === 1 || !isWhole(name) || !api.includes(name));
-    // Without an address, only the fully qualified name leads to the host.
-    const whole = machine.addresses.length === 0 ? names.find(isWhole) : undefined;
-    const given = whole ?? names.find((name) => !isWhole(name)) ?? names[0];
-    // The label of a server in HAProxy can be any word, such as `Master_1`.
+      .filter(
+        (name) => machine.names.length === 1 || !isFullyQualified(name) || !api.includes(name),
+      );
+    // A host without an address keeps its fully qualified name, which is the only way to reach it.
+    const whole = machine.addresses.length === 0 ? names.find(isFullyQualified) : undefined;
+    const given = whole ?? names.find((name) => !isFullyQualified(name)) ?? names[0];
+    // Converts the name to a valid host name, because an HAProxy server label can be any word, such
+    // as `Master_1`.
     const wanted =
       given === undefined || isHostName(given)
         ? given
@@ -33,6 +37,6 @@ export class HostNames {
   }
 }
 
-function isWhole(name: string): boolean {
+function isFullyQualified(name: string): boolean {
   return name.includes('.');
 }

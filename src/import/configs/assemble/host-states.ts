@@ -10,11 +10,17 @@ type HostFault = NonNullable<Host['faults']>[number];
 
 const proxies = ['haproxy', 'nginx'];
 
-/** The name comes first, because several hosts can have one address. */
+/**
+ * Finds the host that a state describes. Names are tried before addresses, because several hosts
+ * can have one address.
+ */
 const hostOf = (evidence: Evidence, { of }: StateFact): KnownHost | undefined =>
   [...of.names, ...of.addresses].map((each) => evidence.find(each)).find(Boolean);
 
-/** Gives each host the faults of its state. A program counts only if the design needs it there. */
+/**
+ * Adds faults from the collected state of each host, such as a stopped or missing program. A
+ * program counts only if the design needs it on that host.
+ */
 export function withHostStates(
   evidence: Evidence,
   topology: Topology,
@@ -28,35 +34,38 @@ export function withHostStates(
       const { at, fault, programs } = state;
       const id = ids.get(hostOf(evidence, state));
       if (id === undefined) continue;
-      const add = (kind: HostFault['kind'], about?: string): void => {
+      const addFault = (kind: HostFault['kind'], about?: string): void => {
         const own = faults.get(id) ?? index.hosts.get(id)?.faults ?? [];
-        // Each master gives the same lists.
+        // Skips duplicates, because the same cluster-wide lists are collected on each master.
         if (own.some((each) => each.kind === kind && each.about === about)) return;
         const place = (fault ? placeText(at) : at.file).slice(-limits.name);
         faults.set(id, [...own, { kind, place, ...(about && { about }) }]);
       };
-      if (fault !== undefined) add(fault, state.about);
+      if (fault !== undefined) addFault(fault, state.about);
       if (programs === undefined) continue;
-      // With disable-etcd on some servers, etcd is drawn as external, but still runs inside k3s.
+      // A stopped k3s also stops its etcd. With `disable-etcd` on some servers, the design shows
+      // etcd as external, but it still runs inside k3s.
       if (
         programs.get('k3s') === 'stopped' &&
         evidence.machines.some(({ lacksEtcd }) => lacksEtcd) &&
         partsOfProgram(index, id, 'etcd').length > 0
       )
-        add('program-stopped', 'etcd');
+        addFault('program-stopped', 'etcd');
       const hasVip = evidence.virtual.size > 0;
       if (programs.get('kube-vip') === 'process' && !hasVip)
         evidence.leaveOut(at, 'unfound', 'kube-vip');
-      // A host can keep the config of the proxy that it had before.
+      // If HAProxy or NGINX runs, the other is not reported as stopped or missing: its config may
+      // be a leftover.
       const hasProxy = proxies.some((each) => programs.get(each) === 'runs');
       const isBalancer = index.loadBalancers.some(({ host }) => host === id);
       for (const program of usual) {
         const isProxy = proxies.includes(program);
         if ((isProxy && hasProxy) || partsOfProgram(index, id, program).length === 0) continue;
-        if (programs.get(program) === 'stopped') add('program-stopped', program);
-        // Not every installer gives each node a proxy.
+        if (programs.get(program) === 'stopped') addFault('program-stopped', program);
+        // A missing proxy is a fault only on a load balancer, because not every installer gives
+        // each node a proxy.
         else if (!programs.has(program) && (isBalancer || !isProxy))
-          add('program-missing', program);
+          addFault('program-missing', program);
       }
     }
   }
@@ -66,7 +75,10 @@ export function withHostStates(
   return { ...topology, hosts };
 }
 
-/** Without a record of `collect.sh`, the folder of a master shows its static pods. */
+/**
+ * Infers the running programs of each master from the static pod manifests in its folder. Used only
+ * if `collect.sh` recorded no programs.
+ */
 function statesOfFolders(evidence: Evidence): StateFact[] {
   const folderOf = ({ file }: FileLine): string | undefined =>
     folderOfHost(file, ['pods', 'configs', 'unit']) ??
@@ -89,7 +101,10 @@ function statesOfFolders(evidence: Evidence): StateFact[] {
   });
 }
 
-/** A collected load balancer without keepalived is a lost partner. With unicast, the others name it. */
+/**
+ * Adds load balancers whose collected state lacks keepalived as VRRP peers, so that it is reported
+ * as missing there. With unicast, the configs already list the peers.
+ */
 export function withLostPartners(facts: readonly Fact[]): readonly Fact[] {
   if (!facts.some(({ kind }) => kind === 'state')) return facts;
   const evidence = new Evidence(facts);

@@ -5,9 +5,8 @@ import { isLoopback } from '../text/address-port.ts';
 import { isOrdinaryFolder } from '../text/host-of-path.ts';
 
 /**
- * Files of one host often lie in one folder, but not each of them identifies the host. A
- * keepalived.conf that does not gets the address that the only load balancer of its folder listens
- * on.
+ * Uses folders to identify the host of a file. A keepalived.conf with an unknown host gets the bind
+ * address of the only load balancer config in its folder.
  */
 export function joinFolders(given: readonly Fact[]): readonly Fact[] {
   const facts = withFolderNames(given);
@@ -37,7 +36,10 @@ export function joinFolders(given: readonly Fact[]): readonly Fact[] {
   });
 }
 
-/** Folders side by side that each have a file of the same name are hosts, such as `edge-a`. */
+/**
+ * Uses folder names as host names if sibling folders have a file of the same name, as in
+ * `edge-a/haproxy.cfg` and `edge-b/haproxy.cfg`.
+ */
 function withFolderNames(facts: readonly Fact[]): readonly Fact[] {
   const isOfHost = (fact: Fact): fact is ProxyFact | VirtualAddressFact =>
     (fact.kind === 'proxy' && fact.backends.length > 0) ||

@@ -18,28 +18,31 @@ export interface KnownHost {
   readonly places: FileLine[];
 }
 
-/** `haproxy.cfg:12` */
+/** Formats a file and line as `haproxy.cfg:12`. */
 export function placeText({ file, line }: FileLine): string {
   return `${file}:${line}`;
 }
 
 /**
- * Combines the clues from all files into hosts. Clues that share an address or a name mean the same
- * host. But a shared name does not merge two hosts with different addresses, because programs use
- * the address.
+ * Merges the host references (clues) of all files into hosts. References that share an address or a
+ * name mean the same host. But a shared name does not merge two hosts with different addresses,
+ * because programs use the address.
  */
 export class KnownHosts {
   readonly notes: ConfigNote[] = [];
-  /** By `name` in lower case, and by address. */
+  /** Hosts by address and by `nameKey`. */
   readonly #known = new Map<string, KnownHost>();
-  /** For clues without a name or address, which belong to one file. */
+  /**
+   * The hosts of references without a name or address, which can be matched only by object
+   * identity.
+   */
   readonly #nameless = new Map<HostReference, KnownHost>();
   readonly #joined = new Map<KnownHost, KnownHost>();
 
   readonly #shared: ReadonlySet<string>;
   readonly #sharing: (readonly [KnownHost, readonly string[]])[] = [];
 
-  /** @param shared addresses that several hosts have, and that therefore join none */
+  /** @param shared addresses that several hosts have, which must not be used to merge hosts */
   constructor(shared: ReadonlySet<string>) {
     this.#shared = shared;
   }
@@ -140,7 +143,10 @@ export class KnownHosts {
 
 type PlacedClue = readonly [HostReference, FileLine];
 
-/** `cp1` is `cp1.example.com`, unless it has several domains, or addresses can tell the two apart. */
+/**
+ * Returns extra references that merge `cp1` with `cp1.example.com`. It skips a short name with
+ * several domains, and a pair in which both names have an address.
+ */
 export function shortNameClues(clues: readonly PlacedClue[]): PlacedClue[] {
   const named = clues.flatMap(([{ names, addresses }, at]) =>
     names.map((name) => ({ name: name.toLowerCase(), isPlaced: addresses.length > 0, at })),

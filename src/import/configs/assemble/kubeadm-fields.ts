@@ -21,7 +21,10 @@ const texts = localizedTexts({
   kept: 'The design has no properties for these kubeadm settings: {fields}. They are kept and exported unchanged.',
 });
 
-/** Merges the kept fields of all files. If two files differ, the first one counts. */
+/**
+ * Merges the kubeadm fields that are passed through unchanged, from all files. If two files differ,
+ * the first one wins.
+ */
 export function mergeKeptFields(evidence: Evidence): { readonly kubeadm?: KubeadmFields } {
   const first = new Map<string, (typeof evidence.clusters)[number]>();
   const kubeadm: Record<string, FieldTree> = {};
@@ -46,16 +49,16 @@ export function mergeKeptFields(evidence: Evidence): { readonly kubeadm?: Kubead
 }
 
 /**
- * Removes certificate names and volumes that follow from the design, and says which fields are
- * kept.
+ * Removes certSANs, volumes and NO_PROXY entries that the export derives from the design anyway. A
+ * note lists the remaining kubeadm fields.
  */
 export function withoutDrawnFields(topology: Topology): {
   readonly topology: Topology;
   readonly notes: readonly Message[];
 } {
   const { kubeadm, noProxy, ...cluster } = topology.cluster;
-  const exceptions = noProxy && withoutDrawnExceptions(noProxy, topology);
-  const left = kubeadm && withoutDrawn(kubeadm, topology);
+  const exceptions = noProxy && withoutDefaultNoProxy(noProxy, topology);
+  const left = kubeadm && withoutDerivedLists(kubeadm, topology);
   const all = [left, ...topology.hosts.map((host) => host.kubeadm)].flatMap(fieldLines);
   const fields = [...new Set(all.map(({ name }) => name))];
   return {
@@ -73,8 +76,8 @@ export function withoutDrawnFields(topology: Topology): {
   };
 }
 
-/** Removes exceptions from the proxy that every bundle has. */
-function withoutDrawnExceptions(exceptions: readonly string[], topology: Topology): string[] {
+/** Removes the NO_PROXY entries that the export always writes. */
+function withoutDefaultNoProxy(exceptions: readonly string[], topology: Topology): string[] {
   const index = indexTopology({
     ...topology,
     cluster: { ...topology.cluster, noProxy: undefined },
@@ -84,15 +87,18 @@ function withoutDrawnExceptions(exceptions: readonly string[], topology: Topolog
   return exceptions.filter((each) => !usual.has(proxyException(each) ?? each));
 }
 
-function withoutDrawn(kubeadm: KubeadmFields, topology: Topology): KubeadmFields | undefined {
+function withoutDerivedLists(
+  kubeadm: KubeadmFields,
+  topology: Topology,
+): KubeadmFields | undefined {
   const index = indexTopology(topology);
   const sans = drawnSans({ index, site: buildSite(index) });
-  // Without the kept volumes, the export would write all of these.
+  // Computes the `extraVolumes` that the export writes even without imported kubeadm fields.
   const bare = { ...topology.cluster, kubeadm: undefined };
   const written: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
     Object.entries(controlPlanePrograms).map(([program, { part }]) => [
       part,
-      extraVolumes(bare, program as keyof typeof controlPlanePrograms).map(sorted),
+      extraVolumes(bare, program as keyof typeof controlPlanePrograms).map(comparisonKey),
     ]),
   );
   const { ClusterConfiguration: document = {}, ...others } = kubeadm;
@@ -101,7 +107,9 @@ function withoutDrawn(kubeadm: KubeadmFields, topology: Topology): KubeadmFields
     const { certSANs, extraVolumes: volumes, ...rest } = value;
     const lists = {
       certSANs: itemsOf(certSANs).filter((name) => !sans.includes(String(name).toLowerCase())),
-      extraVolumes: itemsOf(volumes).filter((each) => !written[part]?.includes(sorted(each))),
+      extraVolumes: itemsOf(volumes).filter(
+        (each) => !written[part]?.includes(comparisonKey(each)),
+      ),
     };
     const tree = {
       ...rest,
@@ -121,6 +129,6 @@ function itemsOf(value: unknown): readonly unknown[] {
 }
 
 /** The entries of an object in a fixed order, for comparing. */
-function sorted(value: unknown): string {
+function comparisonKey(value: unknown): string {
   return JSON.stringify(isRecord(value) ? Object.entries(value).toSorted() : value);
 }

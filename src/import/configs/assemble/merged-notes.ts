@@ -22,7 +22,7 @@ export function placesMessage(places: readonly FileLine[]): Message {
 export function placedNotes(notes: readonly ConfigNote[]): Message[] {
   const places = new Map<string, { readonly said: Message; readonly at: string[] }>();
   for (const { at, message: said, leftOut } of notes) {
-    // The design has these in its own list.
+    // Notes with `leftOut` are skipped here, because `checks.leftOut` lists them.
     if (leftOut !== undefined) continue;
     const key = JSON.stringify(said);
     const known = places.get(key);
@@ -46,7 +46,7 @@ export function faultNotes(topology: Topology): Message[] {
   });
 }
 
-/** The parts of the files that notes call left out. */
+/** Converts notes with `leftOut` or `doubt` into entries for `checks.leftOut`. */
 export function leftOutIn(notes: readonly ConfigNote[]): LeftOut[] {
   return notes.flatMap(({ at, doubt, leftOut = doubt && { kind: doubt[0], about: doubt[1] } }) =>
     leftOut ? { ...leftOut, place: placeText(at) } : [],

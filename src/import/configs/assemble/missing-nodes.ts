@@ -19,7 +19,8 @@ export function missingNodes(evidence: Evidence): ReadonlyMap<KnownHost, Fault<'
   const missing = new Map<KnownHost, Fault<'not-a-node'>>();
   for (const entries of listed) {
     const machines = entries.map(([clue, at]) => [evidence.machineOf(clue), at] as const);
-    // Some clusters list no master as a node, and an external etcd has its own hosts.
+    // Skips a list in which no host is a node. Some clusters register no master as a node, and an
+    // external etcd has its own hosts.
     const [node] = nodes.filter(({ machine }) =>
       machines.some(([each]) => each === evidence.machineOf(machine)),
     );

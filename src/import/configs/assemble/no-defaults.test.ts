@@ -15,14 +15,14 @@ const rulesOf = (design: Topology): string[] => [
   ),
 ];
 
-const each = (line: (n: number) => string): string => [1, 2, 3].map(line).join('\n') + '\n';
-const nodes = (version: string, image = 'Ubuntu 24.04'): string =>
+const threeLines = (line: (n: number) => string): string => [1, 2, 3].map(line).join('\n') + '\n';
+const nodeTable = (version: string, image = 'Ubuntu 24.04'): string =>
   'NAME   STATUS   ROLES           AGE   VERSION          INTERNAL-IP   EXTERNAL-IP   OS-IMAGE\n' +
-  each(
+  threeLines(
     (n) =>
       `m${n}     Ready    control-plane${version.includes('k3s') ? ',etcd' : ''}   10d   ${version.padEnd(17)}10.0.0.1${n}     <none>        ${image}`,
   );
-const hosts = each((n) => `m${n} ansible_host=10.0.0.1${n}`);
+const hosts = threeLines((n) => `m${n} ansible_host=10.0.0.1${n}`);
 const balancers = '[haproxy]\nlb1 ansible_host=10.0.0.5\nlb2 ansible_host=10.0.0.6\n';
 const kubespray = `[kube_control_plane]\n${hosts}[etcd]\n${hosts}[kube_node]\nw1 ansible_host=10.0.0.21\n`;
 const keepalived = (priority: number, program: string): string => `vrrp_script check {
@@ -41,26 +41,34 @@ vrrp_instance api {
   }
 }
 `;
-const pair = (program: string) => ({
+const keepalivedPair = (program: string) => ({
   'lb1/keepalived.conf': keepalived(110, program),
   'lb2/keepalived.conf': keepalived(100, program),
 });
 const haproxy = (bind: string): string =>
-  `listen api\n  bind ${bind}\n  mode tcp\n${each((n) => `  server m${n} 10.0.0.1${n}:6443 check`)}`;
+  `listen api\n  bind ${bind}\n  mode tcp\n${threeLines((n) => `  server m${n} 10.0.0.1${n}:6443 check`)}`;
 
-/** Rules that these files can decide, because they are about hosts or about keepalived. */
+/**
+ * Rules that may report on these files, because they need only the hosts or the keepalived config.
+ */
 const decided =
   /^(?:failure-domain\/|lb\/(?:outside-clients|no-keepalived|check-isolated|tcp-check)|security\/vrrp)/;
 
 it.each([
-  ['a list of nodes', { 'nodes.txt': nodes('v1.34.1') }],
-  ['k3s behind keepalived', { 'nodes.txt': nodes('v1.34.1+k3s1'), ...pair('haproxy') }],
-  ['RKE2 behind keepalived', { 'nodes.txt': nodes('v1.34.1+rke2r1'), ...pair('haproxy') }],
+  ['a list of nodes', { 'nodes.txt': nodeTable('v1.34.1') }],
+  [
+    'k3s behind keepalived',
+    { 'nodes.txt': nodeTable('v1.34.1+k3s1'), ...keepalivedPair('haproxy') },
+  ],
+  [
+    'RKE2 behind keepalived',
+    { 'nodes.txt': nodeTable('v1.34.1+rke2r1'), ...keepalivedPair('haproxy') },
+  ],
   [
     'Talos behind keepalived',
-    { 'nodes.txt': nodes('v1.34.1', 'Talos (v1.11.0)'), ...pair('haproxy') },
+    { 'nodes.txt': nodeTable('v1.34.1', 'Talos (v1.11.0)'), ...keepalivedPair('haproxy') },
   ],
-  ['a check of NGINX', { 'nodes.txt': nodes('v1.34.1'), ...pair('nginx') }],
+  ['a check of NGINX', { 'nodes.txt': nodeTable('v1.34.1'), ...keepalivedPair('nginx') }],
   [
     'an inventory of k3s',
     { hosts: `[masters]\n${hosts}${balancers}[all:vars]\nk3s_version=v1.34.1+k3s1\n` },
@@ -78,7 +86,7 @@ it.each([
 
 it('knows the quota if a file has all options of etcd', async () => {
   const design = await designOf({
-    'nodes.txt': nodes('v1.34.1'),
+    'nodes.txt': nodeTable('v1.34.1'),
     'kubeadm.yaml':
       'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.34.1\n',
   });
@@ -86,7 +94,7 @@ it('knows the quota if a file has all options of etcd', async () => {
 });
 
 it.each([
-  [{ 'nodes.txt': nodes('v1.34.1+k3s1') }, 500],
+  [{ 'nodes.txt': nodeTable('v1.34.1+k3s1') }, 500],
   [{ 'inventory.ini': kubespray }, 250],
 ])('gives etcd the timers of its installer', async (files, heartbeatInterval) => {
   const [etcd] = (await designOf(files)).etcdClusters;
@@ -95,7 +103,7 @@ it.each([
 
 it('keeps the error that a load balancer lacks the port of RKE2’s supervisor', async () => {
   const design = await designOf({
-    'nodes.txt': nodes('v1.34.1+rke2r1'),
+    'nodes.txt': nodeTable('v1.34.1+rke2r1'),
     'lb1/haproxy.cfg': haproxy('*:6443'),
   });
   const found = runDiagnostics(indexTopology(design)).filter(

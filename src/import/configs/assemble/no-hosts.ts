@@ -11,7 +11,10 @@ const texts = localizedTexts({
     'this backend is the VIP that keepalived moves ({place}), so the load balancer forwards to itself.',
 });
 
-/** Takes the addresses of VIPs and pods out of the facts in which they would become hosts. */
+/**
+ * Removes VIPs and pod addresses from backends, etcd members and host facts, so that they do not
+ * become hosts.
+ */
 export function withOnlyHosts(given: readonly FactSource[]): {
   readonly sources: readonly FactSource[];
   readonly notes: readonly ConfigNote[];
@@ -21,7 +24,8 @@ export function withOnlyHosts(given: readonly FactSource[]): {
   );
   const pods = clusters.flatMap(({ settings }) => settings.podSubnets ?? []);
   const isOfPod = (address: string): boolean => pods.some((cidr) => cidrContains(cidr, address));
-  // A pod network that covers the masters, or a VIP that a list gives to a host, is a fault for the rules.
+  // Addresses are kept if the pod network covers all masters, or if a named host has the VIP as its
+  // first address. Both are real faults that rules must report.
   const arePodsApart = [...masters].some(
     ({ addresses }) => addresses.length > 0 && !addresses.some(isOfPod),
   );
@@ -36,14 +40,14 @@ export function withOnlyHosts(given: readonly FactSource[]): {
     at: FileLine,
     kind: 'backend' | 'address' | 'unmatched',
   ): boolean => {
-    // OpenShift's bootstrap server only serves until the masters run.
+    // Drops OpenShift's `bootstrap` backend, which only serves until the masters run.
     const isPassing = kind === 'backend' && masters.size > 3 && names.includes('bootstrap');
     const isOther = isPassing || virtual.has(address) || (arePodsApart && isOfPod(address));
     if (listed.has(address) || !isOther) return true;
     notes.push(leftOutNote(at, kind, address));
     return false;
   };
-  const cleaned = (fact: Fact): Fact | [] => {
+  const withoutNonHosts = (fact: Fact): Fact | [] => {
     if (fact.kind === 'etcd')
       return {
         ...fact,
@@ -65,11 +69,15 @@ export function withOnlyHosts(given: readonly FactSource[]): {
       return fact;
     const { names } = fact.machine;
     const addresses = fact.machine.addresses.filter((each) => !virtual.has(each));
-    // The holder of a VIP can report it as an address of its own.
+    // Removes only the VIP and keeps the host, because the current holder reports the VIP among its
+    // addresses.
     if (addresses.length > 0 || fact.isNode) return { ...fact, machine: { names, addresses } };
     return masters.size < 2 || fact.roles.length === 0 || isHost(fact.machine, fact.at, 'address')
       ? fact
       : [];
   };
-  return { sources: given.map((each) => ({ ...each, facts: each.facts.flatMap(cleaned) })), notes };
+  return {
+    sources: given.map((each) => ({ ...each, facts: each.facts.flatMap(withoutNonHosts) })),
+    notes,
+  };
 }

@@ -14,10 +14,13 @@ interface Sorted {
   readonly notes: readonly ConfigNote[];
 }
 
-/** A keepalived.conf makes its host a load balancer of the API only if nothing speaks against it. */
+/**
+ * Drops keepalived facts that would add false API load balancers: VIPs of other services, and hosts
+ * that the inventory does not list.
+ */
 export function withoutOtherHolders(given: readonly Fact[]): Sorted {
   const ofApi = withoutOtherVips(given);
-  const listed = onListedHosts(ofApi.facts);
+  const listed = assignToListedHosts(ofApi.facts);
   return { facts: listed.facts, notes: [...ofApi.notes, ...listed.notes] };
 }
 
@@ -29,7 +32,10 @@ const addressesOf = ({ settings, alongside = [] }: VirtualAddressFact): string[]
   ...alongside,
 ];
 
-/** Other hosts can share a VIP of their own, such as the workers for the ingress. */
+/**
+ * Drops VIPs that are not the API's and are held by other hosts, such as an ingress VIP on the
+ * workers.
+ */
 function withoutOtherVips(facts: readonly Fact[]): Sorted {
   const evidence = new Evidence(facts);
   const { proxies, clusters, virtualAddresses: vips, virtual } = evidence;
@@ -89,8 +95,11 @@ function withoutVipsOfOtherPrograms(facts: readonly Fact[], evidence: Evidence):
   };
 }
 
-/** If an inventory lists the load balancers, the name of a folder or a copy of a file adds none. */
-function onListedHosts(facts: readonly Fact[]): Sorted {
+/**
+ * If an inventory lists the load balancers, assigns proxy and keepalived configs with an unknown
+ * host to them. A folder name or a copied file then creates no extra host.
+ */
+function assignToListedHosts(facts: readonly Fact[]): Sorted {
   const evidence = new Evidence(facts);
   const hostsWith = (has: (roles: readonly string[]) => boolean) =>
     new Set(
@@ -112,16 +121,19 @@ function onListedHosts(facts: readonly Fact[]): Sorted {
   });
   const named = new Set(clues.map((clue) => evidence.machineOf(clue)));
   const unplaced = [...new Set(clues.filter(isUnplaced).map((clue) => evidence.machineOf(clue)))];
-  const inList = (host: ReturnType<Evidence['machineOf']>): HostReference | undefined =>
+  const referenceOf = (host: ReturnType<Evidence['machineOf']>): HostReference | undefined =>
     evidence.machines.find(({ machine }) => evidence.machineOf(machine) === host)?.machine;
-  // The files without a known host are those of the listed hosts that have none, in their order.
-  const free = [...listed].filter((host) => !named.has(host)).flatMap((host) => inList(host) ?? []);
+  // Listed load balancers without a config. Configs with an unknown host are assigned to them in
+  // order.
+  const free = [...listed]
+    .filter((host) => !named.has(host))
+    .flatMap((host) => referenceOf(host) ?? []);
   const hostOf = (clue: HostReference): HostReference | undefined =>
     isUnplaced(clue) ? free[unplaced.indexOf(evidence.machineOf(clue))] : clue;
   const notes: ConfigNote[] = [];
   const moved = facts.flatMap((fact): Fact[] => {
     if (!(isVrrp(fact) || fact.kind === 'proxy') || fact.machine === undefined) return [fact];
-    // One nameless file can be that of all listed hosts.
+    // A single config without a host stays unassigned, because it may apply to all listed hosts.
     if (unplaced.length === 1 && isNameless(fact.machine) && free.length > 0) return [fact];
     const machine = hostOf(fact.machine);
     const [about] = [...fact.machine.addresses, ...fact.machine.names];

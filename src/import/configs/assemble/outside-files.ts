@@ -7,7 +7,7 @@ import type { UnknownFact } from '../../../design/model/unknown.ts';
 import { filesFor } from '../../../verdict/diagnostics/support/connections.ts';
 import type { Evidence } from './evidence.ts';
 
-// Facts for which a default of the design would give a false verdict.
+// Handles values that the files do not state, and for which a default would give a false verdict.
 
 const ownBind: Localized = {
   en: 'each master has its own bind-address. The exported files for kubeadm lack it, so their API servers listen on all addresses.',
@@ -18,18 +18,24 @@ interface Settled {
   readonly unknown: readonly UnknownFact[];
 }
 
-/** Settles what the files leave open about the load balancers and etcd. */
+/**
+ * Handles load balancer and etcd settings that the files do not state: assumes values, marks them
+ * as unknown or adds waivers.
+ */
 export function withOutsideFacts(evidence: Evidence, drawn: Topology): Settled {
   const zones = withBalancerZones(evidence, drawn);
   const limits = withFileLimits(zones.topology);
   return {
-    topology: withLocalKubeVips(evidence, withOwnBinds(evidence, limits.topology)),
-    unknown: [...zones.unknown, ...limits.unknown, ...openInEtcd(evidence, drawn)],
+    topology: withKubeVipWaivers(evidence, withPortClashWaivers(evidence, limits.topology)),
+    unknown: [...zones.unknown, ...limits.unknown, ...unknownEtcdFacts(evidence, drawn)],
   };
 }
 
-/** An inventory, a list of members or an API server does not show the options of etcd. */
-function openInEtcd({ etcd }: Evidence, { etcdClusters }: Topology): UnknownFact[] {
+/**
+ * Returns the etcd settings that are unknown. An inventory, a member list or an API server's config
+ * does not show etcd's flags.
+ */
+function unknownEtcdFacts({ etcd }: Evidence, { etcdClusters }: Topology): UnknownFact[] {
   const hasQuota = etcd.some(
     ({ hasAllOptions, settings }) => hasAllOptions ?? settings.quotaBackendBytes !== undefined,
   );
@@ -40,7 +46,10 @@ function openInEtcd({ etcd }: Evidence, { etcdClusters }: Topology): UnknownFact
   ]);
 }
 
-/** Without zones, a cloud load balancer runs in all of them, which a file must have said. */
+/**
+ * Sets the zones of a cloud load balancer. In a design, no zones means all zones, so they are
+ * marked as unknown if no file states them.
+ */
 function withBalancerZones({ cloudBalancers: [fact] }: Evidence, topology: Topology): Settled {
   const balancer = topology.endpoints.find(({ kind }) => kind === 'cloud-lb');
   if (fact === undefined || balancer === undefined) return { topology, unknown: [] };
@@ -92,10 +101,10 @@ function withFileLimits(topology: Topology): Settled {
 }
 
 /**
- * A load balancer on the VIP can share its port with an API server on the address of the host. The
- * design has no property for that address, so a waiver records it.
+ * Waives `lb/port-clash` if a load balancer binds the VIP and the API server binds the host's
+ * address, so both can use one port. The design has no property for that bind address.
  */
-function withOwnBinds(evidence: Evidence, topology: Topology): Topology {
+function withPortClashWaivers(evidence: Evidence, topology: Topology): Topology {
   const bound = evidence.clusters.find(({ bindsOwnAddress }) => bindsOwnAddress);
   if (bound === undefined) return topology;
   const { components, cluster, checks } = topology;
@@ -118,7 +127,7 @@ function withOwnBinds(evidence: Evidence, topology: Topology): Topology {
 }
 
 /** Waives `lb/kube-vip-stays` for each VIP whose manifests all use the API server on their own host. */
-function withLocalKubeVips({ virtualAddresses }: Evidence, topology: Topology): Topology {
+function withKubeVipWaivers({ virtualAddresses }: Evidence, topology: Topology): Topology {
   const { cluster, endpoints, checks } = topology;
   if (installerOf(cluster).outlivedByKubeVip !== true) return topology;
   const isLocal = (address: string): boolean => {

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
 
 const threeMasters = ['m1 10.0.0.11', 'm2 10.0.0.12', 'm3 10.0.0.13'];
-const each = (make: (n: number) => readonly [string, string]): Record<string, string> =>
+const threeFiles = (make: (n: number) => readonly [string, string]): Record<string, string> =>
   Object.fromEntries([1, 2, 3].map(make));
-const nodes = (address: (n: number) => string): string =>
+const nodeTable = (address: (n: number) => string): string =>
   `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${[1, 2, 3].map((n) => `m${n}  Ready  control-plane  1d  v1.35.1  ${address(n)}\n`).join('')}`;
 const apiServer = (address: string): string => `kind: Pod
 spec:
@@ -29,7 +29,7 @@ describe('a lower list', () => {
   it('does not put its address of a host before that of the node', async () => {
     const { masters, notes } = await importFiles({
       'hosts.csv': 'name,ip,role\nm1,192.168.0.11,master\n',
-      'nodes.txt': nodes((n) => `10.0.0.1${n}`),
+      'nodes.txt': nodeTable((n) => `10.0.0.1${n}`),
     });
     expect(masters[0]).toBe('m1 10.0.0.11 192.168.0.11');
     expect(notes).toContain('“m1” is 10.0.0.11 here, but 192.168.0.11 in hosts.csv:2');
@@ -74,7 +74,7 @@ describe('a lower list', () => {
 
   it('adds no etcd that runs on the cluster, such as that of the pod network', async () => {
     const design = await importFiles({
-      'nodes.txt': nodes((n) => `10.0.0.1${n}`),
+      'nodes.txt': nodeTable((n) => `10.0.0.1${n}`),
       'calico.yaml': `kind: DaemonSet
 spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-client-urls=http://10.0.0.50:6666"]}]}}}
 `,
@@ -112,7 +112,7 @@ spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-cl
   it('adds the master that a load balancer lacks', async () => {
     const design = await importFiles({
       'haproxy.cfg': haproxyFile({ servers: ['m1 10.0.0.11:6443', 'm2 10.0.0.12:6443'] }),
-      ...each((n) => [`m${n}/${manifest}`, apiServer(`10.0.0.1${n}`)]),
+      ...threeFiles((n) => [`m${n}/${manifest}`, apiServer(`10.0.0.1${n}`)]),
     });
     expect(design).toMatchObject({ masters: threeMasters, leftOut: [] });
     expect(design.alarms).toContain('lb/backends-incomplete');
@@ -134,7 +134,7 @@ it('makes no masters of the hosts on which kubeadm only sets up etcd', async () 
   const members = [1, 2, 3].map((n) => `etcd-${n}=https://10.0.0.3${n}:2380`).join();
   const design = await importFiles({
     'lb-1/haproxy.cfg': haproxyFile(),
-    ...each((n) => [
+    ...threeFiles((n) => [
       `etcd-${n}/kubeadmcfg.yaml`,
       `apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
@@ -205,7 +205,7 @@ describe('the holders of a VIP', () => {
     const design = await importFiles({
       inventory:
         '[masters]\nm1 ansible_host=10.0.0.11\n[lb]\noak ansible_host=10.0.0.5\nelm ansible_host=10.0.0.6\n',
-      ...each((n) => [`site${n}/keepalived.conf`, keepalivedFile({ priority: `10${n}` })]),
+      ...threeFiles((n) => [`site${n}/keepalived.conf`, keepalivedFile({ priority: `10${n}` })]),
     });
     expect(design.balancers).toEqual(['oak 10.0.0.5', 'elm 10.0.0.6']);
     expect(design.leftOut).toEqual(['unmatched site3']);
@@ -214,14 +214,14 @@ describe('the holders of a VIP', () => {
 
 describe('an address that several hosts have', () => {
   it('does not join the nodes of a list', async () => {
-    const { masters } = await importFiles({ 'nodes.txt': nodes(() => '10.0.2.15') });
+    const { masters } = await importFiles({ 'nodes.txt': nodeTable(() => '10.0.2.15') });
     expect(masters).toEqual(['m1 10.0.2.15', 'm2 10.0.2.15', 'm3 10.0.2.15']);
   });
 
   it('does not join masters that advertise their load balancer', async () => {
     const { masters } = await importFiles({
-      'nodes.txt': nodes((n) => `10.0.0.1${n}`),
-      ...each((n) => [`m${n}/${manifest}`, apiServer('10.0.0.100')]),
+      'nodes.txt': nodeTable((n) => `10.0.0.1${n}`),
+      ...threeFiles((n) => [`m${n}/${manifest}`, apiServer('10.0.0.100')]),
     });
     expect(masters).toEqual(threeMasters);
   });
@@ -230,7 +230,7 @@ describe('an address that several hosts have', () => {
 it('does not mix a page with files that list the masters', async () => {
   const old = haproxyFile({ servers: ['m1 10.0.0.11:6443', 'old 10.0.0.19:6443'] });
   const design = await importFiles({
-    'nodes.txt': nodes((n) => `10.0.0.1${n}`),
+    'nodes.txt': nodeTable((n) => `10.0.0.1${n}`),
     'README.md': `# Guide\n\n\`\`\`\n${old}\`\`\`\n`,
   });
   expect(design).toMatchObject({ masters: threeMasters, balancers: [] });
@@ -239,7 +239,7 @@ it('does not mix a page with files that list the masters', async () => {
 describe('an etcd that the files do not settle', () => {
   it('is incomplete if they say both stacked and external', async () => {
     const { leftOut } = await importFiles({
-      'nodes.txt': nodes((n) => `10.0.0.1${n}`),
+      'nodes.txt': nodeTable((n) => `10.0.0.1${n}`),
       [`m1/${manifest}`]: apiServer('10.0.0.11'),
       [`m2/${manifest}`]: apiServer('10.0.0.12').replace('127.0.0.1', '10.0.0.31'),
     });
@@ -250,7 +250,7 @@ describe('an etcd that the files do not settle', () => {
     ['control-plane,master', true],
     ['control-plane,etcd,master', false],
   ])('is incomplete for k3s with the roles %s: %s', async (roles, isIncomplete) => {
-    const table = nodes((n) => `10.0.0.1${n}`)
+    const table = nodeTable((n) => `10.0.0.1${n}`)
       .replaceAll('control-plane', roles)
       .replaceAll('v1.35.1', 'v1.35.1+k3s1');
     const { leftOut } = await importFiles({ 'nodes.txt': table });
@@ -266,8 +266,8 @@ it.each([
 ])('invents no load balancer on %s… if the check is %j', async (start, check) => {
   const keepalived = keepalivedFile({ address: `${start}00`, script: '"/etc/check.sh"' });
   const design = await importFiles({
-    'nodes.txt': nodes((n) => `${start}${n}`),
-    ...each((n) => [`m${n}/keepalived.conf`, keepalived]),
+    'nodes.txt': nodeTable((n) => `${start}${n}`),
+    ...threeFiles((n) => [`m${n}/keepalived.conf`, keepalived]),
     'check.sh': `#!/bin/sh\n${check}\n`,
   });
   const balancers = design.topology.components.filter(({ kind }) => kind === 'load-balancer');

@@ -8,7 +8,7 @@ import { Evidence } from './evidence.ts';
 import { isNameless } from './join-folders.ts';
 import type { KnownHost } from './known-hosts.ts';
 
-/** What names the hosts of a role, the most reliable first. */
+/** The kinds of source that list the hosts of a role, the most reliable first. */
 const ranks = [
   'nodes',
   'inventory',
@@ -21,12 +21,15 @@ const ranks = [
 ] as const;
 type Rank = (typeof ranks)[number];
 
-const isBelow = (one: Rank, other: Rank): boolean => ranks.indexOf(one) > ranks.indexOf(other);
+const isLessReliable = (one: Rank, other: Rank): boolean =>
+  ranks.indexOf(one) > ranks.indexOf(other);
 
-/** These only guess at hosts, so nothing is lost if a list has the real ones. */
+/** Ranks that only guess at hosts. Their rejected entries are normally not reported as left out. */
 const guesses: ReadonlySet<Rank> = new Set(['planned', 'certificate', 'pattern']);
 
-/** Readers whose files name etcd as its clients reach it, which can be through a proxy. */
+/**
+ * Readers whose files have etcd's client URLs, which may point to a proxy instead of the members.
+ */
 const clientsOfEtcd = new Set(['kubeadm', 'kube-apiserver', 'k3s']);
 
 function rankOf(fact: Fact, reader: string): Rank {
@@ -34,7 +37,8 @@ function rankOf(fact: Fact, reader: string): Rank {
     if (fact.placement === 'external' && clientsOfEtcd.has(reader)) return 'backends';
     if (reader === 'etcdctl') return 'members';
     if (reader !== 'etcd' && reader !== 'kubeadm') return 'inventory';
-    // kubeadm gives a member only the list at the time when it joined.
+    // A stacked member's list ranks low, because kubeadm lists only the members that existed when
+    // it joined.
     return fact.placement === 'stacked' || fact.members.length < 2 ? 'own' : 'members';
   }
   if (fact.kind !== 'machine' || reader === 'haproxy') return 'backends';
@@ -57,8 +61,9 @@ interface Entry {
 }
 
 /**
- * Only the highest list of a role creates its hosts. A lower list adds one only if that is certainly
- * a further host, such as the master that a load balancer lacks. Other entries are left out.
+ * Takes the hosts of each role from its most reliable list (see `ranks`). A less reliable list adds
+ * a host only if it is certainly a different one, such as a master that a load balancer lacks.
+ * Other entries are left out.
  */
 export function withRanks(sources: readonly FactSource[]): {
   readonly facts: readonly Fact[];
@@ -71,18 +76,21 @@ export function withRanks(sources: readonly FactSource[]): {
 class Ranking {
   readonly #given: readonly (readonly [Fact, Rank])[];
   readonly #evidence: Evidence;
-  /** The entry of each host in its highest list. */
+  /** The accepted hosts of each role, each with its entry in the most reliable list. */
   readonly #hosts = {
     'control-plane': new Map<KnownHost, Entry>(),
     etcd: new Map<KnownHost, Entry>(),
     worker: new Map<KnownHost, Entry>(),
   };
-  /** Hosts that may be listed ones under another name or address. They get no role at all. */
+  /** Possible duplicates of accepted hosts under another name or address. They get no role. */
   readonly #doubles = new Set<KnownHost>();
   readonly #refused: Entry[] = [];
   readonly #strays = new Map<KnownHost, Entry>();
   readonly #isStacked: boolean;
-  /** Hosts to which a list with masters gives only other roles. No load balancer makes them masters. */
+  /**
+   * Hosts that an inventory or node list has only in roles other than master. Being a backend does
+   * not make them masters.
+   */
   readonly #others: ReadonlySet<KnownHost>;
 
   constructor(sources: readonly FactSource[]) {
@@ -100,7 +108,9 @@ class Ranking {
 
   #listedAsOthers(): Set<KnownHost> {
     const listed = this.#given.flatMap(([fact, rank]) =>
-      fact.kind === 'machine' && isBelow('members', rank) && fact.roles.length > 0 ? [fact] : [],
+      fact.kind === 'machine' && isLessReliable('members', rank) && fact.roles.length > 0
+        ? [fact]
+        : [],
     );
     const hostsOf = (isMaster: boolean): KnownHost[] =>
       listed
@@ -119,11 +129,14 @@ class Ranking {
     return fact.kind === 'etcd' && isListed ? fact.members.map((each) => [each, fact.at]) : [];
   }
 
-  /** The lists of a role, the highest first. The own files of all hosts are one list. */
+  /**
+   * Returns the host lists of a role, the most reliable first. Each file is one list, but all `own`
+   * entries form one list, as do all `planned` ones.
+   */
   #listsOf(role: ConfigRole): (readonly Entry[])[] {
     const entries = this.#given.flatMap(([fact, rank]) =>
       this.#cluesOf(fact, role).map(([clue, at]): Entry => {
-        // `server <ip>:6443` stands for any number of masters.
+        // A placeholder such as `server <ip>:6443` represents any number of masters.
         const isPattern = rank === 'backends' && isNameless(clue);
         return {
           clue,
@@ -149,15 +162,21 @@ class Ranking {
       (size, each) => (each.rank <= ranks.indexOf('backends') ? Math.max(size, each.size) : size),
       0,
     );
-    // An inventory with one name for three masters is an example, or a template.
-    const order = ({ rank, size, isPlaced }: (typeof lists)[number]): number =>
+    // Demotes a list without addresses that is shorter than the others. An inventory with one name
+    // for three masters is an example or a template.
+    const effectiveRank = ({ rank, size, isPlaced }: (typeof lists)[number]): number =>
       isPlaced || size >= most || rank === 0 ? rank : Math.max(rank, ranks.indexOf('planned'));
     return lists
-      .toSorted((a, b) => order(a) - order(b) || Number(b.isPlaced) - Number(a.isPlaced))
+      .toSorted(
+        (a, b) => effectiveRank(a) - effectiveRank(b) || Number(b.isPlaced) - Number(a.isPlaced),
+      )
       .map(({ list }) => list);
   }
 
-  /** Adds the hosts of one list to those that higher lists gave the role. */
+  /**
+   * Accepts or rejects each host of one list for `role`, compared with the hosts from more reliable
+   * lists.
+   */
   #take(role: 'control-plane' | 'etcd' | 'worker', given: readonly Entry[]): void {
     const hosts = this.#hosts[role];
     const list = given.filter(({ host }) => !this.#doubles.has(host));
@@ -173,9 +192,9 @@ class Ranking {
       const isDistinct = hasRole || differsFromHigher(host, higher);
       const isTaken =
         rank === 'pattern'
-          ? [...hosts.values()].every((first) => joinsFounder(entry, first)) &&
+          ? [...hosts.values()].every((first) => joinsFirstServer(entry, first)) &&
             this.#hasOnlyPatternsAsMasters()
-          : isTakenFromList(entry, higher, { hasRole, isDistinct });
+          : isAcceptedAsHost(entry, higher, { hasRole, isDistinct });
       if (isTaken) hosts.set(host, entry);
       else {
         this.#refused.push(entry);
@@ -184,19 +203,26 @@ class Ranking {
     }
   }
 
-  /** A master can keep the file with which workers join. That does not make it a worker. */
+  /**
+   * Whether the entry is a workers' join config that was left on a master, which does not make it a
+   * worker.
+   */
   #isJoinFileOnMaster({ role, rank, host }: Entry): boolean {
     return role === 'worker' && rank === 'own' && this.#hosts['control-plane'].has(host);
   }
 
-  /** HAProxy sends the API to `node-1`, which the inventory calls a worker. The inventory wins. */
+  /**
+   * Whether the entry is an API backend that the inventory lists in another role, such as worker.
+   * The inventory wins.
+   */
   #isBackendWithOtherRole({ role, rank, host }: Entry): boolean {
     return role === 'control-plane' && rank === 'backends' && this.#others.has(host);
   }
 
   /**
-   * A pattern such as `server <ip>:6443` gives a host only if no real master is known. Installers
-   * write a file for workers even if the cluster has none, so next to real masters it proves nothing.
+   * Whether all masters so far come from placeholders such as `server <ip>:6443`. Only then may a
+   * placeholder become a host, because installers write a file for workers even if the cluster has
+   * none.
    */
   #hasOnlyPatternsAsMasters(): boolean {
     return [...this.#hosts['control-plane'].values()].every(({ rank }) => rank === 'pattern');
@@ -234,7 +260,9 @@ class Ranking {
     });
   }
 
-  /** A backend that matches no master leads to one of those that the load balancer seems to lack. */
+  /**
+   * Maps each backend that matches no master to the next master that is missing from `backends`.
+   */
   #toMasters<Backend extends { readonly machine: HostReference }>(
     backends: readonly Backend[],
   ): Backend[] {
@@ -262,28 +290,31 @@ class Ranking {
         .toReversed()
         .map((entry) => [entry.host, entry]),
     );
-    const noted = (kind: LeftOutKind, entries: Iterable<Entry>): ConfigNote[] =>
+    const notesFor = (kind: LeftOutKind, entries: Iterable<Entry>): ConfigNote[] =>
       [...entries].flatMap(({ host, at }) => {
-        // The rest of a template’s loop can look like a name.
+        // Reports only names that start with a letter or digit, because leftover template syntax
+        // can be parsed as a name.
         const about = host.addresses[0] ?? host.names.find((name) => /^[\p{L}\p{N}]/u.test(name));
         return about === undefined ? [] : [leftOutNote(at, kind, about)];
       });
     return [
-      ...noted('unmatched', [...lost.values()].toReversed()),
-      ...noted('backend', this.#strays.values()),
+      ...notesFor('unmatched', [...lost.values()].toReversed()),
+      ...notesFor('backend', this.#strays.values()),
     ];
   }
 }
 
-/** How a list relates to the hosts that higher lists gave the same role. */
+/** How a host list compares with the hosts that more reliable (higher) lists gave the same role. */
 interface HigherLists {
-  /** The rank of the highest one. Undefined if no host has the role yet. */
+  /** The rank of the most reliable list. Undefined if no host has the role yet. */
   readonly topRank: Rank | undefined;
-  /** Whether the list names one of their hosts, so that both call hosts in the same way. */
+  /**
+   * Whether the list shares a host with the higher lists, which shows that they name hosts alike.
+   */
   readonly shareHost: boolean;
-  /** Whether each of their hosts that the list lacks has an address. */
+  /** Whether all hosts that only the higher lists contain have an address. */
   readonly othersHaveAddresses: boolean;
-  /** Whether one ranks above the hosts' own files, as an inventory does. */
+  /** Whether a higher list ranks above `own`, as an inventory does. */
   readonly haveRealList: boolean;
 }
 
@@ -294,23 +325,24 @@ function compareWithHigher(list: readonly Entry[], higher: readonly Entry[]): Hi
     topRank: higher[0]?.rank,
     shareHost: others.length < higher.length,
     othersHaveAddresses: others.every(({ host }) => hasAddress(host)),
-    haveRealList: higher.some(({ rank }) => isBelow('own', rank)),
+    haveRealList: higher.some(({ rank }) => isLessReliable('own', rank)),
   };
 }
 
 /**
- * Whether a host cannot be a listed one in disguise. The backend 10.0.0.13 can be the inventory's
- * `cp-3` as long as that has no address. The name `cp-4` is new if both lists also say `cp-1`.
+ * Whether `host` is certainly not a host of a higher list under another name. The backend 10.0.0.13
+ * may be the inventory's `cp-3` if that has no address. `cp-4` is new if both lists also have
+ * `cp-1`.
  */
 function differsFromHigher(host: KnownHost, higher: HigherLists): boolean {
   return hasAddress(host) ? higher.othersHaveAddresses : higher.shareHost;
 }
 
 /**
- * Whether an entry that no higher list has becomes a host.
- * @param host whether it has another role already, and whether it is certainly none of the listed
+ * Whether an entry that no more reliable list contains is accepted as a host.
+ * @param host whether it already has another role, and whether it is certainly not a duplicate
  */
-function isTakenFromList(
+function isAcceptedAsHost(
   { role, rank }: Entry,
   higher: HigherLists,
   host: { readonly hasRole: boolean; readonly isDistinct: boolean },
@@ -320,7 +352,7 @@ function isTakenFromList(
   // A certificate can have a spare name, such as `cp-4`, that the inventory rightly lacks.
   const isUnconfirmedGuess = guesses.has(rank) && higher.haveRealList && !host.hasRole;
   if (isUnconfirmedGuess || !host.isDistinct) return false;
-  // HAProxy has `cp-1` to `cp-4`, and the inventory only the first three.
+  // For example, HAProxy has `cp-1` to `cp-4`, and the inventory only the first three.
   const extendsHigherList = higher.shareHost;
   // No list needs to have all workers: each pool can have its own.
   const mayBeListedAnywhere = role === 'worker';
@@ -333,7 +365,10 @@ function hasAddress({ addresses }: KnownHost): boolean {
   return addresses.length > 0;
 }
 
-/** A server that joins is not the one that a command above it starts. How many join stays unknown. */
-function joinsFounder({ start, at }: Entry, first: Entry): boolean {
+/**
+ * Whether this entry joins the cluster that `first` initialises in the same file, which makes it a
+ * second host. The number of joining servers stays unknown.
+ */
+function joinsFirstServer({ start, at }: Entry, first: Entry): boolean {
   return start === 'joins' && first.start === 'founds' && at.file === first.at.file;
 }

@@ -11,7 +11,7 @@ import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 
 const three = [1, 2, 3];
-const onEach = (path: string, text: (n: number) => string): Record<string, string> =>
+const filePerMaster = (path: string, text: (n: number) => string): Record<string, string> =>
   Object.fromEntries(three.map((n) => [`m${n}/${path}`, text(n)]));
 const masters = `name,ip,role\n${three.map((n) => `m${n},10.0.0.1${n},master\n`).join('')}`;
 const kubeadm = (version = '1.35.1'): string => `apiVersion: kubeadm.k8s.io/v1beta4
@@ -19,10 +19,10 @@ kind: ClusterConfiguration
 kubernetesVersion: v${version}
 controlPlaneEndpoint: 10.0.0.100:6443
 `;
-const unchecked = (n: number): string =>
+const keepalivedWithoutCheck = (n: number): string =>
   keepalivedFile({ priority: `${110 - n}` }).replace(/track_script \{[^}]*\}/, '');
 
-async function judged(files: Readonly<Record<string, string>>) {
+async function importWithVerdict(files: Readonly<Record<string, string>>) {
   const found = await importFiles(files);
   const index = indexTopology(found.topology);
   const verdict = renderMessage(sayVerdict(index).sentence, 'en');
@@ -33,25 +33,27 @@ const unit = (flags: string): string => `[Service]
 ExecStart=/usr/local/bin/kube-apiserver --etcd-servers=https://127.0.0.1:2379 ${flags}
 `;
 const units = (flags: (n: number) => string): Record<string, string> =>
-  onEach('etc/systemd/system/kube-apiserver.service', (n) =>
+  filePerMaster('etc/systemd/system/kube-apiserver.service', (n) =>
     unit(`--advertise-address=10.0.0.1${n} ${flags(n)}`),
   );
 
 describe('the flags of one host', () => {
   it('are no settings of the cluster if they hold its own address', async () => {
-    const { alarms, topology } = await judged(units((n) => `--bind-address=10.0.0.1${n}`));
+    const { alarms, topology } = await importWithVerdict(
+      units((n) => `--bind-address=10.0.0.1${n}`),
+    );
     expect(topology.cluster.apiServerOptions).toEqual([]);
     expect(topology.cluster.installer).toBe('manual');
     expect(alarms).not.toContain('control-plane/bind-address');
   });
 
   it('are an error if all masters bind the address of the first', async () => {
-    const { alarms } = await judged(units(() => '--bind-address=10.0.0.11'));
+    const { alarms } = await importWithVerdict(units(() => '--bind-address=10.0.0.11'));
     expect(alarms).toContain('control-plane/bind-address');
   });
 
   it('are named if the masters differ', async () => {
-    const { topology } = await judged(
+    const { topology } = await importWithVerdict(
       units((n) => `--profiling=false --max-requests-inflight=${n}00`),
     );
     expect(topology.cluster.apiServerOptions).toEqual([{ name: 'profiling', value: 'false' }]);
@@ -63,10 +65,10 @@ describe('the flags of one host', () => {
   it('leave the port of the VIP to a load balancer', async () => {
     const files = (bind: (n: number) => string) => ({
       ...units(bind),
-      ...onEach('haproxy.cfg', () => haproxyFile({ bind: '10.0.0.100:6443 transparent' })),
-      ...onEach('keepalived.conf', (n) => keepalivedFile({ priority: `${110 - n}` })),
+      ...filePerMaster('haproxy.cfg', () => haproxyFile({ bind: '10.0.0.100:6443 transparent' })),
+      ...filePerMaster('keepalived.conf', (n) => keepalivedFile({ priority: `${110 - n}` })),
     });
-    const own = await judged(files((n) => `--bind-address=10.0.0.1${n}`));
+    const own = await importWithVerdict(files((n) => `--bind-address=10.0.0.1${n}`));
     expect(own.alarms).not.toContain('lb/port-clash');
     expect(own.verdict).toMatch(/^Survives/);
     const forKubeadm = installedBy('kubeadm', own.topology);
@@ -74,7 +76,7 @@ describe('the flags of one host', () => {
       JSON.stringify(buildDesignBundle(design, 'en').errors);
     expect(errorsOf(own.topology)).not.toContain('"listener"');
     expect(errorsOf(forKubeadm)).toContain('"listener"');
-    const all = await judged(files(() => ''));
+    const all = await importWithVerdict(files(() => ''));
     expect(all.verdict).toContain('HAProxy on m1, m2, m3 does not work');
   });
 });
@@ -92,14 +94,14 @@ etcd:
     extraArgs:
       initial-cluster: ${three.map((each) => `m${each}=https://10.0.0.3${each}:2380`).join()}
 `;
-  const { masters: found, members } = await importFiles(onEach('kubeadmcfg.yaml', member));
+  const { masters: found, members } = await importFiles(filePerMaster('kubeadmcfg.yaml', member));
   expect([found.length, members.length]).toEqual([0, 3]);
 });
 
 it('takes the port of the API servers for an endpoint without one', async () => {
   const init =
     'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint:\n  bindPort: 8443\n';
-  const { alarms, index } = await judged({
+  const { alarms, index } = await importWithVerdict({
     'hosts.csv': masters,
     'kubeadm.yaml': `${init}---\n${kubeadm().replace(':6443', '')}`,
   });
@@ -109,23 +111,23 @@ it('takes the port of the API servers for an endpoint without one', async () => 
 
 describe('etcd', () => {
   const members = (more: (n: number) => string) =>
-    onEach(
+    filePerMaster(
       'etcd.conf',
       (n) =>
         `ETCD_NAME=m${n}\nETCD_INITIAL_CLUSTER=${three.map((each) => `m${each}=https://10.0.0.1${each}:2380`).join()}\n${more(n)}\n`,
     );
   const rulesOf = async (files: Readonly<Record<string, string>>) =>
-    runDiagnostics((await judged(files)).index).map(({ rule }) => rule);
+    runDiagnostics((await importWithVerdict(files)).index).map(({ rule }) => rule);
 
   it('has an unknown quota if only its clients are imported', async () => {
     const clients = units(() => '');
-    expect((await judged(clients)).unknown).toContain('etcd-quota');
+    expect((await importWithVerdict(clients)).unknown).toContain('etcd-quota');
     expect(await rulesOf(clients)).not.toContain('etcd/quota-default');
     expect(await rulesOf({ ...clients, ...members(() => '') })).toContain('etcd/quota-default');
   });
 
   it('does not pair a stated timer with the default of an unknown one', async () => {
-    const { unknown, alarms } = await judged(
+    const { unknown, alarms } = await importWithVerdict(
       members(() => 'ETCD_HEARTBEAT_INTERVAL=500\nETCD_ELECTION_TIMEOUT="<unknown>"'),
     );
     expect(unknown).toContain('settings');
@@ -133,7 +135,7 @@ describe('etcd', () => {
   });
 
   it('says that its members have different timers', async () => {
-    const { notes } = await judged(members((n) => `ETCD_ELECTION_TIMEOUT=${n}000`));
+    const { notes } = await importWithVerdict(members((n) => `ETCD_ELECTION_TIMEOUT=${n}000`));
     expect(notes).toContain('election-timeout is 1000 here but 2000 in m2/etcd.conf');
   });
 });
@@ -141,15 +143,15 @@ describe('etcd', () => {
 describe('HAProxy', () => {
   it.each(['frontend api *:8443\n', 'frontend api :8443 # old\n'])('reads %j', async (head) => {
     const text = haproxyFile().replace(/^frontend api\n.*\n/, head);
-    const { index, unknown } = await judged({ 'haproxy.cfg': text });
+    const { index, unknown } = await importWithVerdict({ 'haproxy.cfg': text });
     expect(index.loadBalancers[0]?.port).toBe(8443);
     expect(unknown).not.toContain('port');
   });
 
   it('has an unknown port without “bind”, and no conflict on a master', async () => {
     const text = haproxyFile().replace(/ +bind.*\n/, '');
-    const { unknown, alarms } = await judged({
-      ...onEach('haproxy.cfg', () => text),
+    const { unknown, alarms } = await importWithVerdict({
+      ...filePerMaster('haproxy.cfg', () => text),
       'kubeadm.yaml': kubeadm(),
     });
     expect(unknown).toContain('port');
@@ -158,10 +160,10 @@ describe('HAProxy', () => {
 
   it('is not blamed for an open file limit that no file has', async () => {
     const text = (more: string): string => `global\n  maxconn 50000\n${more}${haproxyFile()}`;
-    const open = await judged({ 'haproxy.cfg': text('') });
+    const open = await importWithVerdict({ 'haproxy.cfg': text('') });
     expect(open.alarms).toEqual([]);
     expect(open.unknown).toContain('file-limit');
-    const low = await judged({ 'haproxy.cfg': text('  ulimit-n 4096\n') });
+    const low = await importWithVerdict({ 'haproxy.cfg': text('  ulimit-n 4096\n') });
     expect(low.alarms).toContain('lb/fd-limit');
   });
 });
@@ -172,15 +174,15 @@ describe('LVS', () => {
   const lvs = (kind: string) => ({
     'hosts.csv': masters,
     'kubeadm.yaml': kubeadm(),
-    ...onEach(
+    ...filePerMaster(
       'keepalived.conf',
       (n) =>
-        `${unchecked(n)}virtual_server 10.0.0.100 6443 {\n  delay_loop 6\n  lb_kind ${kind}\n${three.map(real).join('')}}\n`,
+        `${keepalivedWithoutCheck(n)}virtual_server 10.0.0.100 6443 {\n  delay_loop 6\n  lb_kind ${kind}\n${three.map(real).join('')}}\n`,
     ),
   });
 
   it('binds no port, and depends on settings of the hosts', async () => {
-    const { software, alarms, verdict } = await judged(lvs('DR'));
+    const { software, alarms, verdict } = await importWithVerdict(lvs('DR'));
     expect(software).toEqual(['lvs', 'lvs', 'lvs']);
     expect(alarms).toEqual([]);
     expect(verdict).toBe(
@@ -189,13 +191,13 @@ describe('LVS', () => {
   });
 
   it('reaches only its own master by NAT', async () => {
-    const { alarms, verdict } = await judged(lvs('NAT'));
+    const { alarms, verdict } = await importWithVerdict(lvs('NAT'));
     expect(alarms).toEqual(three.map(() => 'nat-between-masters'));
     expect(verdict).toBe('Fails if kube-apiserver on m1 stops');
   });
 
   it('is replaced in the bundle, which says so', async () => {
-    const { index, chosen } = completeDesign((await judged(lvs('NAT'))).topology);
+    const { index, chosen } = completeDesign((await importWithVerdict(lvs('NAT'))).topology);
     expect(chosen.map((each) => renderMessage(each, 'en'))).toContain(
       'keepalived runs without a proxy on m1, m2, m3. The files add HAProxy there, on port 8443.',
     );
@@ -205,12 +207,16 @@ describe('LVS', () => {
 
 describe('keepalived alone on the masters', () => {
   const direct = (text: (n: number) => string) =>
-    judged({ 'hosts.csv': masters, 'kubeadm.yaml': kubeadm(), ...onEach('keepalived.conf', text) });
+    importWithVerdict({
+      'hosts.csv': masters,
+      'kubeadm.yaml': kubeadm(),
+      ...filePerMaster('keepalived.conf', text),
+    });
   const checked = (script: string) => (n: number) =>
     keepalivedFile({ priority: `${110 - n}`, script: `"${script}"` });
 
   it('keeps the VIP on a failed API server without a check', async () => {
-    const { software, endpoints, alarms, verdict } = await direct(unchecked);
+    const { software, endpoints, alarms, verdict } = await direct(keepalivedWithoutCheck);
     expect([software[0], endpoints]).toEqual(['none', ['vip 10.0.0.100']]);
     expect(alarms).toEqual(['lb/check-missing']);
     expect(verdict).toBe('Fails if kube-apiserver on m1 stops');
@@ -227,7 +233,7 @@ describe('keepalived alone on the masters', () => {
   });
 
   it('gets a working HAProxy in the bundle, and no plan', async () => {
-    const { topology } = await direct(unchecked);
+    const { topology } = await direct(keepalivedWithoutCheck);
     const { index } = completeDesign(topology);
     expect(runDiagnostics(index).filter(({ severity }) => severity === 'error')).toEqual([]);
     const [said] = assumedValues(topology, topology, []);
@@ -251,7 +257,7 @@ spec:
     ['1.35.1', false],
   ])('runs on all masters as a DaemonSet, with Kubernetes %s', async (version, needsVip) => {
     const files = { 'hosts.csv': masters, 'kubeadm.yaml': kubeadm(version), 'ds.yaml': daemonSet };
-    const { topology, balancers, alarms } = await judged(files);
+    const { topology, balancers, alarms } = await importWithVerdict(files);
     expect([topology.hosts.length, balancers.length]).toEqual([3, 3]);
     expect(alarms.includes('started-by-api')).toBe(needsVip);
   });
@@ -259,7 +265,7 @@ spec:
 
 describe('a load balancer in Terraform', () => {
   const aws = (subnets: string) =>
-    judged({
+    importWithVerdict({
       'main.tf': `resource "aws_subnet" "k8s" {
   count             = 4
   availability_zone = ["a", "b", "c", "d"][count.index]
