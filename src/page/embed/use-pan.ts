@@ -38,9 +38,12 @@ export function usePan(
         move(now.x - before.x, now.y - before.y);
         return;
       }
-      const apart = (point: { x: number; y: number }): number =>
+      const distanceToOther = (point: { x: number; y: number }): number =>
         Math.max(1, Math.hypot(point.x - other.x, point.y - other.y));
-      zoom(apart(now) / apart(before), { x: (now.x + other.x) / 2, y: (now.y + other.y) / 2 });
+      zoom(distanceToOther(now) / distanceToOther(before), {
+        x: (now.x + other.x) / 2,
+        y: (now.y + other.y) / 2,
+      });
     };
     const onUp = ({ pointerId }: PointerEvent): void => {
       down.delete(pointerId);
@@ -55,7 +58,8 @@ export function usePan(
     element.addEventListener('pointermove', onMove);
     element.addEventListener('pointerup', onUp);
     element.addEventListener('pointercancel', onUp);
-    // React's listener is passive, so the browser would also zoom the page.
+    // A native listener, because React's is passive and could not stop the browser from zooming the
+    // page.
     element.addEventListener('wheel', onWheel, { passive: false });
     return () => {
       element.removeEventListener('pointerdown', onDown);

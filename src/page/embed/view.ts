@@ -14,7 +14,7 @@ const margin = 20;
 /** Fits the whole drawing into the frame, without enlarging it. */
 export function viewOfAll(drawing: Size, { width, height }: Size): FrameView {
   const room = { width: width - 2 * margin, height: height - 2 * margin };
-  const scale = clamp(Math.min(1, room.width / drawing.width, room.height / drawing.height));
+  const scale = clampScale(Math.min(1, room.width / drawing.width, room.height / drawing.height));
   return {
     scale,
     x: (width - drawing.width * scale) / 2,
@@ -24,7 +24,7 @@ export function viewOfAll(drawing: Size, { width, height }: Size): FrameView {
 
 /** Changes the scale and keeps the point `at` of the frame in place. */
 export function zoomView({ x, y, scale }: FrameView, factor: number, at: Position): FrameView {
-  const next = clamp(scale * factor);
+  const next = clampScale(scale * factor);
   const change = next / scale;
   return { scale: next, x: at.x - (at.x - x) * change, y: at.y - (at.y - y) * change };
 }
@@ -33,6 +33,6 @@ export function panView(view: FrameView, x: number, y: number): FrameView {
   return { ...view, x: view.x + x, y: view.y + y };
 }
 
-function clamp(scale: number): number {
+function clampScale(scale: number): number {
   return Math.min(scales.most, Math.max(scales.least, Number.isFinite(scale) ? scale : 1));
 }

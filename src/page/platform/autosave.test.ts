@@ -92,7 +92,7 @@ function open(storage: DesignStorage, id = 'one', name = 'start'): Page {
 
 const nameOf = ({ store }: Page): string => store.getState().topology.metadata.name;
 const edit = ({ store }: Page, name: string): void => void store.getState().dispatch(rename(name));
-const settle = (): Promise<unknown> => vi.advanceTimersByTimeAsync(autosaveDelay);
+const waitForAutosave = (): Promise<unknown> => vi.advanceTimersByTimeAsync(autosaveDelay);
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
@@ -110,10 +110,10 @@ describe('one tab', () => {
     edit(page, 'fir');
     await vi.advanceTimersByTimeAsync(autosaveDelay / 2);
     expect(shared.names()).toEqual(['first']);
-    await settle();
+    await waitForAutosave();
     expect(shared.names()).toEqual(['fir']);
     edit(page, 'second');
-    // Two writes at the same time: the second one finds the first, which is from the same page.
+    // Two overlapping writes from one page must not count as a conflict.
     const first = page.autosave.flush();
     edit(page, 'third');
     await Promise.all([first, page.autosave.flush()]);
@@ -127,11 +127,11 @@ describe('one tab', () => {
     const page = open(shared.page());
     shared.full = true;
     edit(page, 'lost?');
-    await settle();
+    await waitForAutosave();
     expect(page.states.at(-1)).toBe('failed');
     shared.full = false;
     edit(page, 'kept');
-    await settle();
+    await waitForAutosave();
     expect(shared.names()).toEqual(['kept']);
     expect([page.states.at(-1), page.parted]).toEqual(['saved', []]);
   });
@@ -158,11 +158,11 @@ describe('one tab', () => {
     expect(losesEdits()).toBe(false);
     shared.full = true;
     expect(losesEdits()).toBe(true);
-    await settle();
+    await waitForAutosave();
     expect(losesEdits()).toBe(true);
     shared.full = false;
     edit(page, 'saved');
-    await settle();
+    await waitForAutosave();
     expect(losesEdits()).toBe(false);
   });
 
@@ -171,7 +171,7 @@ describe('one tab', () => {
     shared.full = true;
     const page = open(shared.page());
     page.store.getState().open('two', emptyTopology('a template'));
-    await settle();
+    await waitForAutosave();
     expect([page.states.at(-1), page.autosave.losesEdits()]).toEqual(['failed', false]);
   });
 
@@ -201,7 +201,7 @@ describe('one tab', () => {
     const page = open(shared.page());
     edit(page, 'left');
     page.store.getState().open('two', emptyTopology('next'));
-    await settle();
+    await waitForAutosave();
     expect(shared.names()).toEqual(['left', 'next']);
   });
 
@@ -209,14 +209,14 @@ describe('one tab', () => {
     const shared = new Shared();
     const page = open(shared.page(), 'one', 'old');
     page.store.getState().open('new', blankTopology());
-    await settle();
+    await waitForAutosave();
     expect([shared.names(), page.states.at(-1)]).toEqual([[], 'saved']);
     page.store.getState().open('newer', blankTopology());
     dispatchEvent(new Event('pagehide'));
     expect(shared.names()).toEqual([]);
     edit(page, 'named');
     page.store.getState().undo();
-    await settle();
+    await waitForAutosave();
     expect(shared.names()).toEqual(['untitled']);
   });
 
@@ -229,7 +229,7 @@ describe('one tab', () => {
     const page = open(shared.page(), 'two');
     if (reading.ok) page.store.getState().open('one', reading.topology);
     edit(page, 'edited');
-    await settle();
+    await waitForAutosave();
     expect([shared.names(), page.parted]).toEqual([['edited'], []]);
   });
 
@@ -239,7 +239,7 @@ describe('one tab', () => {
     edit(page, 'left');
     dispatchEvent(new Event('pagehide'));
     edit(page, 'back');
-    await settle();
+    await waitForAutosave();
     expect([shared.names(), page.parted]).toEqual([['back'], []]);
   });
 });
@@ -249,21 +249,21 @@ describe('two tabs with the same design', () => {
     const shared = new Shared();
     const [a, b] = [open(shared.page()), open(shared.page())];
     edit(a, 'by a');
-    await settle();
+    await waitForAutosave();
     expect([nameOf(b), b.followed]).toEqual(['by a', 1]);
     edit(a, 'by a again');
-    await settle();
+    await waitForAutosave();
     // The changes of the other page can be undone here as one step, even after that page was
     // closed.
     expect(b.store.getState().history.past).toHaveLength(1);
     b.store.getState().undo();
-    await settle();
+    await waitForAutosave();
     expect([nameOf(a), nameOf(b)]).toEqual(['start', 'start']);
     edit(b, 'by b');
-    await settle();
+    await waitForAutosave();
     expect([nameOf(a), a.followed]).toEqual(['by b', 2]);
-    // Changes from another page are not written again, because the pages would never stop.
-    await settle();
+    // A change from another tab is not saved again, or the tabs would trigger each other forever.
+    await waitForAutosave();
     expect([a.followed, b.followed, shared.records.size]).toEqual([2, 2, 1]);
   });
 
@@ -272,7 +272,7 @@ describe('two tabs with the same design', () => {
     const [a, b] = [open(shared.page()), open(shared.page())];
     edit(a, 'by a');
     edit(b, 'by b');
-    await settle();
+    await waitForAutosave();
     expect(shared.names()).toEqual(['by a', 'by b']);
     expect([nameOf(a), nameOf(b)]).toEqual(['by a', 'by b']);
     expect([a.parted, b.parted]).toEqual([[], ['by a']]);
@@ -281,7 +281,7 @@ describe('two tabs with the same design', () => {
     // From now on they are two designs.
     edit(a, 'a again');
     edit(b, 'b again');
-    await settle();
+    await waitForAutosave();
     expect(shared.names()).toEqual(['a again', 'b again']);
   });
 
@@ -289,10 +289,10 @@ describe('two tabs with the same design', () => {
     const shared = new Shared();
     const [a, b] = [open(shared.page()), open(shared.page({ deaf: true }))];
     edit(a, 'by a');
-    await settle();
+    await waitForAutosave();
     expect(nameOf(b)).toBe('start');
     edit(b, 'by b');
-    await settle();
+    await waitForAutosave();
     expect(shared.names()).toEqual(['by a', 'by b']);
     expect(b.parted).toEqual(['by a']);
   });
@@ -301,18 +301,18 @@ describe('two tabs with the same design', () => {
     const shared = new Shared();
     const [page, other] = [open(shared.page()), shared.page()];
     edit(page, 'mine');
-    await settle();
+    await waitForAutosave();
     await other.change('one', (design) => ({ ...design, trashedAt: 1 }));
-    await settle();
+    await waitForAutosave();
     expect([nameOf(page), page.removed]).toEqual(['mine', [false]]);
     edit(page, 'back');
-    await settle();
+    await waitForAutosave();
     expect(shared.records.get('one')).not.toHaveProperty('trashedAt');
     await other.remove(['one']);
-    await settle();
+    await waitForAutosave();
     expect(page.removed).toEqual([false, true]);
     edit(page, 'back again');
-    await settle();
+    await waitForAutosave();
     expect([shared.names(), page.parted]).toEqual([['back again'], []]);
   });
 
@@ -320,11 +320,11 @@ describe('two tabs with the same design', () => {
     const shared = new Shared();
     const [page, other] = [open(shared.page()), shared.page()];
     edit(page, 'mine');
-    await settle();
-    // Both at the same time: the page has not yet seen the result.
+    await waitForAutosave();
+    // The design is trashed and this page opens another one before it learns of that.
     void other.change('one', (design) => ({ ...design, trashedAt: 1 }));
     page.store.getState().open('two', emptyTopology('another'));
-    await settle();
+    await waitForAutosave();
     expect(page.removed).toEqual([]);
   });
 
@@ -332,7 +332,7 @@ describe('two tabs with the same design', () => {
     const shared = new Shared();
     const [a, b] = [open(shared.page()), open(shared.page(), 'two', 'other')];
     edit(a, 'by a');
-    await settle();
+    await waitForAutosave();
     expect([nameOf(b), b.followed]).toEqual(['other', 0]);
   });
 });

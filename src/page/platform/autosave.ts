@@ -11,7 +11,10 @@ export type SaveState = 'saved' | 'saving' | 'failed';
 /** Shortest time in milliseconds between two writes. */
 export const autosaveDelay = 250;
 
-/** Milliseconds between two attempts while the storage is full. No event says that there is room. */
+/**
+ * Milliseconds between save attempts while the storage is full. No event reports that space was
+ * freed.
+ */
 export const retryDelay = 5000;
 
 export interface AutosaveEvents {
@@ -43,7 +46,7 @@ export interface Autosave {
 const blankText = writeOwnText(blankTopology());
 
 /** The text that the storage holds for a design that was just opened. Empty for a new design. */
-function keptTexts({ topology }: DocumentState): Set<string> {
+function storedTexts({ topology }: DocumentState): Set<string> {
   const text = storedTextOf(topology);
   return new Set(text === undefined ? [] : [text]);
 }
@@ -70,7 +73,7 @@ export function startAutosave(
   let failed = false;
   // Texts of the open design that this page has read or written. Any other text in the storage
   // comes from another tab.
-  let known = keptTexts(documentStore.getState());
+  let known = storedTexts(documentStore.getState());
 
   const recordOf = ({ topology, designId }: DocumentState): StoredDesign => ({
     id: designId,
@@ -78,7 +81,7 @@ export function startAutosave(
     savedAt: now(),
     text: writeOwnText(topology),
   });
-  /** A new design without any edits is not worth saving, and one that is only read is not ours. */
+  /** Whether to skip saving: the design is read-only, or blank and never edited. */
   const isUntouched = ({ history, readOnly }: DocumentState, { text }: StoredDesign): boolean =>
     readOnly || (text === blankText && history.past.length + history.future.length === 0);
   const stopTimer = (): void => {
@@ -118,10 +121,10 @@ export function startAutosave(
     } finally {
       inFlight -= 1;
     }
-    if (theirs !== undefined && known === texts) await part(theirs);
+    if (theirs !== undefined && known === texts) await saveAsCopy(theirs);
   };
   /** Saves the open design under a new id, because another tab changed the stored one. */
-  const part = async (theirs: StoredDesign): Promise<void> => {
+  const saveAsCopy = async (theirs: StoredDesign): Promise<void> => {
     stopTimer();
     known = new Set();
     following = true;
@@ -134,13 +137,13 @@ export function startAutosave(
     if (timer !== undefined) writing = write(documentStore.getState());
     return writing;
   };
-  const follow = async (id: string): Promise<void> => {
-    const isFree = (): boolean =>
+  const followOtherTab = async (id: string): Promise<void> => {
+    const isIdle = (): boolean =>
       documentStore.getState().designId === id && timer === undefined && inFlight === 0;
-    if (!isFree()) return;
+    if (!isIdle()) return;
     const theirs = await storage.load(id);
     // If there are unsaved edits, the next save detects the conflict.
-    if (!isFree()) return;
+    if (!isIdle()) return;
     // A design that was never saved cannot have been deleted.
     if (theirs === undefined ? known.size > 0 : theirs.trashedAt !== undefined) {
       onRemoved(theirs === undefined);
@@ -148,21 +151,21 @@ export function startAutosave(
     }
     if (theirs === undefined || known.has(theirs.text)) return;
     const reading = await readStoredDesign(theirs);
-    if (!reading.ok || !isFree()) return;
+    if (!reading.ok || !isIdle()) return;
     known = new Set([theirs.text]);
     following = true;
     documentStore.getState().follow(reading.topology);
     following = false;
     onFollowed();
   };
-  const stopListening = storage.onChange((id) => void follow(id).catch(() => undefined));
+  const stopListening = storage.onChange((id) => void followOtherTab(id).catch(() => undefined));
   const unsubscribe = documentStore.subscribe((state, previous) => {
     if (following) return;
     if (state.topology === previous.topology && state.designId === previous.designId) return;
     if (state.designId !== previous.designId) {
       // Save the last edits of the previous design before the timer applies to the new one.
       if (timer !== undefined) void write(previous);
-      known = keptTexts(state);
+      known = storedTexts(state);
       failed = false;
     }
     onState('saving');
@@ -171,9 +174,9 @@ export function startAutosave(
     timer ??= setTimeout(() => void flush(), pause);
   });
   const onHide = (): void => void flush();
-  // A closing page cannot wait for the storage to answer.
+  // Saves on `pagehide` with `saveAtOnce`, because a closing page cannot wait for IndexedDB.
   const onLeave = (): void => {
-    // Some fields hand over their text only when they lose the focus.
+    // Blur the focused field, because some fields commit their text only on blur.
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
     if (timer === undefined && inFlight === 0) return;
     stopTimer();

@@ -1,18 +1,19 @@
 import type { Host } from '../../design/model/topology.ts';
 import { placeStorage } from './text-storage.ts';
 
-/*
- * A new location may take only hosts whose location Quorate chose. A design cannot say that: three masters
- * in zone-a look the same, whoever put them there. So this device remembers it.
- */
+/* Remembers on this device which hosts Quorate placed automatically. Only those may be moved
+    into a newly added location. The design itself does not record who placed a host. */
 
-/** Older places are forgotten. A new location then leaves those hosts where they are. */
+/** How many automatic placements are remembered. Older ones then count as the user's own. */
 const mostPlaces = 2000;
 
-/** For a browser that stores nothing. */
+/** An in-memory copy of the keys, for a browser without `localStorage`. */
 let ofThisPage: readonly string[] = [];
 
-/** Ids repeat in other designs. A host that the user moves gets another key. */
+/**
+ * The key of one placement. It includes the design, because host ids repeat across designs, and the
+ * location, so that it stops matching once the user moves the host.
+ */
 const keyOf = (design: string, { id, failureDomain = '' }: Host): string =>
   `${design} ${id} ${failureDomain}`;
 
@@ -20,7 +21,10 @@ function knownKeys(): ReadonlySet<string> {
   return new Set([...(placeStorage.read()?.split('\n') ?? []), ...ofThisPage]);
 }
 
-/** Returns whether Quorate chose the location that a host of a design is in. */
+/**
+ * Returns a predicate: whether Quorate, and not the user, put a host of `design` in its current
+ * location.
+ */
 export function chosenPlacesOf(design: string): (host: Host) => boolean {
   let keys: ReadonlySet<string> | undefined;
   return (host) => (keys ??= knownKeys()).has(keyOf(design, host));

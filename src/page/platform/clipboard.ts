@@ -9,10 +9,11 @@ export async function writeClipboard(text: string | Promise<string>): Promise<vo
   if (clipboard === undefined) {
     if (!copyByEvent({ 'text/plain': await text })) throw new Error('the browser did not copy');
   } else if (typeof text === 'string' || typeof ClipboardItem === 'undefined') {
-    // Firefox has no `ClipboardItem` before 127, and allows a write some seconds after the click.
+    // Firefox before 127 has no `ClipboardItem`, but allows `writeText` for a few seconds after the
+    // click.
     await clipboard.writeText(await text);
   } else {
-    // Chrome takes no promise of a string before 133.
+    // Pass a promise of a `Blob`, because Chrome before 133 rejects a promise of a string.
     const type = 'text/plain';
     const blob = text.then((made) => new Blob([made], { type }));
     await clipboard.write([new ClipboardItem({ [type]: blob })]);

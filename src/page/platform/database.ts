@@ -4,7 +4,7 @@ import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
  * Longest time in milliseconds to open a database. If another tab blocks it, the browser never
  * answers.
  */
-const patience = 8_000;
+const openTimeout = 8_000;
 
 /**
  * Opens a database on first use, and again after the connection was lost. The connection closes
@@ -21,7 +21,7 @@ export function lazyDatabase<Schema extends DBSchema>(
   };
   return () => {
     if (opening === undefined) {
-      opening = inTime(
+      opening = withTimeout(
         openDB<Schema>(name, 1, {
           upgrade: create,
           terminated: forget,
@@ -37,10 +37,10 @@ export function lazyDatabase<Schema extends DBSchema>(
   };
 }
 
-function inTime<T>(answer: Promise<T>): Promise<T> {
+function withTimeout<T>(answer: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
-    const late = (): void => reject(new DOMException('no answer', 'TimeoutError'));
-    const timer = setTimeout(late, patience);
+    const onTimeout = (): void => reject(new DOMException('no answer', 'TimeoutError'));
+    const timer = setTimeout(onTimeout, openTimeout);
     answer.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }

@@ -6,7 +6,10 @@ import { pageAddress } from './page-address.ts';
 
 const openDesign: Localized = { en: 'Open this design in Quorate' };
 
-/** A link for the readers of a document. Undefined if they could not open it. */
+/**
+ * An “Open this design in Quorate” link for an exported document. Undefined if the page runs on the
+ * user's own computer or no share link can be made.
+ */
 export function designLink(
   topology: Topology,
   language: Language,

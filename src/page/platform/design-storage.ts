@@ -74,13 +74,13 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
     db.createObjectStore('designs', { keyPath: 'id' }).createIndex('savedAt', 'savedAt');
   });
   const channel = openChannel();
-  const tell = (ids: readonly string[]): void => channel?.postMessage(ids);
+  const notifyOtherTabs = (ids: readonly string[]): void => channel?.postMessage(ids);
   const listeners = new Set<(id: string) => void>();
-  const hear = (ids: readonly unknown[]): void => {
+  const notifyListeners = (ids: readonly unknown[]): void => {
     for (const id of ids) for (const listener of listeners) listener(String(id));
   };
   channel?.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-    if (Array.isArray(data)) hear(data as unknown[]);
+    if (Array.isArray(data)) notifyListeners(data as unknown[]);
   });
   const listNewest = async (limit: number): Promise<StoredDesign[]> => {
     const found: StoredDesign[] = [];
@@ -109,7 +109,8 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
     for (const one of left) {
       const design = recoverDesign(one, await load(one.design.id));
       const isApart = design?.id === one.key;
-      // The user must hear of a copy, so a page that stays open saves it.
+      // A closing page leaves a conflict copy for an open page to save, which can tell the user
+      // about it.
       if (isApart && isClosing) continue;
       settled.push(one.key);
       if (design === undefined || (isApart && (await load(one.key)) !== undefined)) continue;
@@ -118,12 +119,12 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
     }
     await Promise.all([...puts, transaction.done]);
     settled.forEach(forgetUnsaved);
-    hear(left.map(({ design }) => design.id));
+    notifyListeners(left.map(({ design }) => design.id));
     parted.forEach(onParted);
   };
   watchUnsaved(
     () => void recover().catch(() => undefined),
-    (id) => hear([id]),
+    (id) => notifyListeners([id]),
   );
   return {
     async save(design, over) {
@@ -135,7 +136,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
         return theirs;
       }
       await Promise.all([transaction.store.put(design), transaction.done]);
-      tell([design.id]);
+      notifyOtherTabs([design.id]);
       return undefined;
     },
     async saveAtOnce(design, over) {
@@ -145,7 +146,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       const transaction = (await database()).transaction('designs', 'readwrite');
       const put = transaction.store.put(design);
       transaction.commit();
-      tell([design.id]);
+      notifyOtherTabs([design.id]);
       await Promise.all([put, transaction.done]);
     },
     canSaveAtOnce: (design, over) => canSaveUnsaved({ design, over: [...over] }),
@@ -166,7 +167,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
         design === undefined ? undefined : transaction.store.put(make(repairRecord(design))),
         transaction.done,
       ]);
-      tell([id]);
+      notifyOtherTabs([id]);
     },
     async add(designs) {
       const transaction = (await database()).transaction('designs', 'readwrite');
@@ -174,7 +175,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       const there: unknown[] = taken.some(Boolean) ? await transaction.store.getAll() : [];
       const { puts, added } = planAdditions(designs, there.map(repairRecord), newId);
       await Promise.all([...puts.map((design) => transaction.store.put(design)), transaction.done]);
-      tell(puts.map(({ id }) => id));
+      notifyOtherTabs(puts.map(({ id }) => id));
       return added;
     },
     async remove(ids) {
@@ -183,7 +184,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       for (const { key, design } of unsavedDesigns())
         if (ids.includes(design.id)) forgetUnsaved(key);
       forgetLook(ids);
-      tell(ids);
+      notifyOtherTabs(ids);
     },
     onChange(listener) {
       listeners.add(listener);

@@ -4,15 +4,15 @@
  *   files can have any extension or none.
  */
 export function chooseFiles(accept = ''): Promise<File[]> {
-  return choose({ accept, multiple: true });
+  return showFileInput({ accept, multiple: true });
 }
 
 /** Lets the user choose a folder, and returns all files below it. Empty if the user cancels. */
 export function chooseFolder(): Promise<File[]> {
-  return choose({ webkitdirectory: true });
+  return showFileInput({ webkitdirectory: true });
 }
 
-function choose(settings: {
+function showFileInput(settings: {
   accept?: string;
   multiple?: true;
   webkitdirectory?: true;
@@ -37,6 +37,7 @@ export function saveFile(
   link.href = url;
   link.download = name;
   link.click();
-  // Revoke the URL much later: this cancels a download that a slow computer has not started yet.
+  // Wait a minute, because revoking the URL cancels a download that a slow computer has not started
+  // yet.
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }

@@ -9,7 +9,8 @@ import { runJob } from './jobs/client.ts';
 import { svgToPng } from './svg-to-png.ts';
 
 /**
- * The design as formatted text. Its picture is a PNG of twice the size, which all editors take.
+ * The design as formatted text. Its picture is a PNG, which all editors accept, at double
+ * resolution.
  * @throws PictureError if the picture cannot be drawn
  */
 export async function formattedDesign(

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzyMatch } from './fuzzy.ts';
 
 const score = (query: string, text: string): number => fuzzyMatch(query, text)?.score ?? 0;
-const marked = (query: string, text: string): string[] =>
+const matchedParts = (query: string, text: string): string[] =>
   (fuzzyMatch(query, text)?.ranges ?? []).map(([start, end]) => text.slice(start, end));
 
 describe('fuzzyMatch', () => {
@@ -17,18 +17,18 @@ describe('fuzzyMatch', () => {
   });
 
   it('accepts words in any order, but requires all of them', () => {
-    expect(marked('selection zoom', 'Zoom to selection')).toEqual(['Zoom', 'selection']);
+    expect(matchedParts('selection zoom', 'Zoom to selection')).toEqual(['Zoom', 'selection']);
     expect(fuzzyMatch('zoom away', 'Zoom to selection')).toBeUndefined();
   });
 
   it('finds Chinese text and full-width letters', () => {
-    expect(marked('对齐', '左对齐')).toEqual(['对齐']);
-    expect(marked('ｚｏｎｅ', 'add Zone')).toEqual(['Zone']);
+    expect(matchedParts('对齐', '左对齐')).toEqual(['对齐']);
+    expect(matchedParts('ｚｏｎｅ', 'add Zone')).toEqual(['Zone']);
     expect(score('缩选', '缩放到所选')).toBeGreaterThan(0);
   });
 
   it('finds numbers in names: m3 matches master-3', () => {
-    expect(marked('m3', 'master-3')).toEqual(['m', '3']);
+    expect(matchedParts('m3', 'master-3')).toEqual(['m', '3']);
     expect(score('10.0.1.1', '10.0.1.11')).toBeGreaterThan(0);
   });
 
@@ -66,7 +66,7 @@ describe('fuzzyMatch', () => {
 
   it('finishes even with countless possible matches', () => {
     const text = 'a '.repeat(2000);
-    expect(marked('a'.repeat(100), text)).toHaveLength(100);
+    expect(matchedParts('a'.repeat(100), text)).toHaveLength(100);
     expect(fuzzyMatch(`${'a'.repeat(100)}b`, text)).toBeUndefined();
   });
 });

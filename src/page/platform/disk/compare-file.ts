@@ -19,10 +19,13 @@ export async function compareInWorker(file: KeptFile): Promise<FileComparison> {
   }
 }
 
-/** The design with the changes of its file, too. Undefined if the two contradict each other. */
+/**
+ * Three-way merge of the design and its changed file, with the last known text as the base.
+ * Undefined on a conflict.
+ */
 export function mergedWithFile({ name, text, known, topology }: KeptFile): Topology | undefined {
   const [common, another] = known;
-  // After a crash during a write, nobody knows from which of two texts the file comes.
+  // Two known texts mean that a write was interrupted, so the merge base is unknown.
   if (common === undefined || another !== undefined) return undefined;
   const [base, theirs] = [readDocument(common, name), readDocument(text, name)];
   return base.ok && theirs.ok ? mergeDesigns(base.topology, topology, theirs.topology) : undefined;

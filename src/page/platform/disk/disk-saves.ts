@@ -29,7 +29,7 @@ export const diskDelay = 1_000;
  */
 export const steadyDelay = 300;
 
-/** Milliseconds between two looks at a file of `quorate open`, while the page is visible. */
+/** Milliseconds between polls of a file of `quorate open`, while the page is visible. */
 const watchDelay = 500;
 
 const unreadable: Localized = { en: 'Reason: {error}' };
@@ -72,7 +72,7 @@ export interface DiskSaves {
 interface Memory {
   /** The text of the file and the design that it contained, when both were last the same. */
   synced?: { readonly text: string; readonly topology: Topology };
-  /** What the file contained at the last look, if others wrote it, or why it could not be read. */
+  /** The externally written text, or the read error, found by the last poll of the file. */
   seen?: string | undefined;
   /** The design for which {@link seen} was already reported as a problem. */
   reported?: Topology | undefined;
@@ -116,43 +116,48 @@ export function startDiskSaves(
     try {
       await writeHandle(file.handle, next, tag);
     } catch (error) {
-      // Without an answer, the file can contain either, too.
+      // After a network error, keep both texts, because the write may have succeeded.
       if (!isFault(error, 'NetworkError')) await remember({ ...file, texts: [text] });
       throw error;
     }
     await remember({ ...file, texts: [next] });
   };
-  /** The design is stored first. Otherwise another tab would take its old state for an edit. */
-  const follow = async (file: DiskFile, text: string, topology: Topology): Promise<void> => {
-    documentStore.getState().dispatch(loading(file.handle.name, topology));
+  /**
+   * Loads the file's content into the design. Waits for autosave before remembering the text, or
+   * another tab would mistake its own stale design for an edit.
+   */
+  const loadFromFile = async (file: DiskFile, text: string, topology: Topology): Promise<void> => {
+    documentStore.getState().dispatch(loadFileCommand(file.handle.name, topology));
     await isStored();
     await remember({ ...file, texts: [text] });
   };
 
   const sync = async (designId: string): Promise<void> => {
     const own = memory;
-    const isLeft = (): boolean => documentStore.getState().designId !== designId;
+    const isOtherDesign = (): boolean => documentStore.getState().designId !== designId;
     current = await fileOf(designId);
-    if (isLeft()) return;
+    if (isOtherDesign()) return;
     if (current === undefined) return onState(null);
     const file = current;
     const { handle } = file;
     const { name } = handle;
     if (!(await mayUse(handle, 'read'))) return onState({ file: name, state: 'asks' });
     const found = await readHandle(handle).catch((error: unknown) => ({ text: undefined, error }));
-    if (isLeft()) return;
+    if (isOtherDesign()) return;
     const { topology } = documentStore.getState();
     const content = found.text ?? String(found.error);
     if (found.text !== undefined && file.texts.includes(found.text)) own.seen = undefined;
     else if (own.seen !== content) {
       own.seen = content;
       own.reported = undefined;
-      return lookAgain(steadyDelay);
-    } else if (own.reported === topology) return lookAgain(diskDelay);
-    /** Until the file changes, or the user decides. */
+      return scheduleSync(steadyDelay);
+    } else if (own.reported === topology) return scheduleSync(diskDelay);
+    /**
+     * Reports a problem and keeps polling. It stays until the file changes or the user resolves it.
+     */
     const report = (problem: Pick<DiskState, 'state' | 'reason'>): void => {
       own.reported = topology;
-      lookAgain(diskDelay);
+      scheduleSync(diskDelay);
       onState({ file: name, ...problem });
     };
     if (found.text === undefined) {
@@ -166,29 +171,30 @@ export function startDiskSaves(
       return;
     }
     const { text } = found;
-    const agree = (saved: string): void => {
+    const markSynced = (saved: string): void => {
       if (own.synced?.text !== saved) own.earlier.add(topology, saved);
       own.synced = { text: saved, topology };
       const isLast = documentStore.getState().topology === topology;
-      if (!isLeft()) onState({ file: name, state: isLast ? 'saved' : 'saving' });
+      if (!isOtherDesign()) onState({ file: name, state: isLast ? 'saved' : 'saving' });
     };
     // Nothing changed, for example when the user only returned to this tab.
-    if (own.synced?.topology === topology && own.synced.text === text) return agree(text);
+    if (own.synced?.topology === topology && own.synced.text === text) return markSynced(text);
     if (!(await isStored()) || documentStore.getState().topology !== topology) {
-      return lookAgain(steadyDelay);
+      return scheduleSync(steadyDelay);
     }
     const kept = { name, text, known: file.texts, topology };
     const standing = await compare(kept);
-    if (isLeft()) return;
+    if (isOtherDesign()) return;
     if (standing.kind === 'unreadable')
       return report({ state: 'unreadable', reason: standing.message });
     if (standing.kind === 'same') {
       if (!sameValue(file.texts, [text])) await remember({ ...file, texts: [text] });
-      // Another tab of this browser was the first to load a change from outside.
+      // Report an external change here too if another tab loaded it first and passed it on to this
+      // one.
       const { synced } = own;
       const isNews = found.isByPage === false && synced !== undefined && synced.text !== text;
       if (isNews && !sameValue(synced.topology, topology)) onFollowed(name, synced.topology);
-      return agree(text);
+      return markSynced(text);
     }
     // The design was edited during the comparison, so compare again.
     const isEdited = documentStore.getState().topology !== topology;
@@ -197,24 +203,25 @@ export function startDiskSaves(
       onState({ file: name, state: 'saving' });
       const next = own.earlier.textFor(topology, standing.next);
       await write(file, found, next);
-      return agree(next);
+      return markSynced(next);
     }
     if (!isEdited) {
       const next = standing.kind === 'ahead' ? standing.topology : mergedWithFile(kept);
       if (next === undefined) return report({ state: 'changed' });
       delete own.synced;
-      const followed = follow(file, text, next);
+      const followed = loadFromFile(file, text, next);
       if (standing.kind === 'ahead') {
         own.synced = { text, topology: documentStore.getState().topology };
         own.earlier.add(next, text);
       }
-      // Who edits on a second page needs no proposal for each edit.
+      // Show the comparison only for changes by other programs, not for each edit made in another
+      // Quorate page.
       if (found.isByPage !== true && !sameValue(next, topology)) onFollowed(name, topology);
       await followed;
     }
     again = true;
   };
-  const lookAgain = (delay: number): void => {
+  const scheduleSync = (delay: number): void => {
     timer ??= setTimeout(() => void run(), delay);
   };
   const run = (): Promise<void> => {
@@ -228,13 +235,14 @@ export function startDiskSaves(
         try {
           await oneTabAtATime(designId, () => sync(designId));
         } catch (error) {
-          // Somebody else wrote first, or `quorate open` has stopped. The next look shows which.
+          // Retry silently if another writer came first or `quorate open` has stopped. The next
+          // `sync` reports which.
           const isServed = current?.handle.kind === 'served';
           if (
             isServed &&
             (isFault(error, 'InvalidModificationError') || isFault(error, 'NetworkError'))
           ) {
-            lookAgain(steadyDelay);
+            scheduleSync(steadyDelay);
           } else {
             const file = current?.handle.name ?? '';
             onState({ file, state: 'failed' });
@@ -254,10 +262,10 @@ export function startDiskSaves(
       void run();
     } else if (state.topology !== previous.topology && current !== undefined) {
       if (told?.state === 'saved') onState({ ...told, state: 'saving' });
-      lookAgain(diskDelay);
+      scheduleSync(diskDelay);
     }
   });
-  const look = (): void => {
+  const syncNow = (): void => {
     if (current !== undefined) void run();
   };
   // On return, the file may have changed. On leaving, the last edits must be saved.
@@ -266,14 +274,14 @@ export function startDiskSaves(
     [window, 'blur'],
     [document, 'visibilitychange'],
   ] as const;
-  for (const [target, moment] of moments) target.addEventListener(moment, look);
+  for (const [target, moment] of moments) target.addEventListener(moment, syncNow);
   const watch = setInterval(() => {
     const isIdle = timer === undefined && running === undefined && told?.state !== 'failed';
     if (current?.handle.kind === 'served' && isIdle && !document.hidden) void run();
   }, watchDelay);
   void run();
 
-  const settle = async (
+  const applyChoice = async (
     file: DiskFile,
     choice: 'mine' | 'theirs',
   ): Promise<ReadResult | undefined> => {
@@ -287,13 +295,14 @@ export function startDiskSaves(
     const result = found && readDocument(found.text, name);
     if (found === undefined || result?.ok !== true) {
       if (choice === 'theirs') return result;
-      // The last whole text has the format and the comments. The edits follow with the next look.
+      // Restore the last valid text, to keep the file's format and comments. The next `sync` writes
+      // the edits into it.
       const whole = file.texts.findLast((text) => readDocument(text, name).ok);
       if (whole !== undefined) await writeHandle(file.handle, whole, found?.tag);
       await remember({ ...file, texts: [whole ?? found?.text ?? ''] });
     } else if (choice === 'theirs') {
       await onReplace(name, topology);
-      await follow(file, found.text, result.topology);
+      await loadFromFile(file, found.text, result.topology);
     } else {
       await onReplace(name, result.topology);
       await remember({ ...file, texts: [found.text] });
@@ -323,7 +332,7 @@ export function startDiskSaves(
       const { designId } = documentStore.getState();
       const result = await oneTabAtATime(designId, async () => {
         const file = await fileOf(designId);
-        return file && settle(file, choice);
+        return file && applyChoice(file, choice);
       });
       await run();
       return result;
@@ -332,12 +341,12 @@ export function startDiskSaves(
       unsubscribe();
       clearTimeout(timer);
       clearInterval(watch);
-      for (const [target, moment] of moments) target.removeEventListener(moment, look);
+      for (const [target, moment] of moments) target.removeEventListener(moment, syncNow);
     },
   };
 }
 
-function loading(file: string, topology: Topology): Command {
+function loadFileCommand(file: string, topology: Topology): Command {
   return { type: 'restore-version', label: message(load, { file }), topology };
 }
 

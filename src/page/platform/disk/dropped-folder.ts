@@ -19,7 +19,10 @@ export async function filesInFolder(folder: FileSystemDirectoryEntry): Promise<r
   return files;
 }
 
-/** Gives the files of a chosen folder the names and the order of a dropped one. */
+/**
+ * Names the files of a folder from the file dialog by their paths, and filters and sorts them as
+ * `filesInFolder` does.
+ */
 export function filesInChosenFolder(chosen: readonly File[]): readonly File[] {
   return chosen
     .map((file) => ({ file, parts: file.webkitRelativePath.split('/') }))

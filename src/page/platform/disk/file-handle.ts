@@ -8,7 +8,7 @@ export type FileHandle = FileSystemFileHandle | ServedFileHandle;
 
 export interface FileText {
   readonly text: string;
-  /** Only served files have these. */
+  /** `tag` and `isByPage` are set only for files of `quorate open`, see `ServedContent`. */
   readonly tag?: string;
   readonly isByPage?: boolean;
 }
@@ -21,13 +21,15 @@ export async function readHandle(handle: FileHandle): Promise<FileText> {
       : { bytes: new Uint8Array(await (await handle.getFile()).arrayBuffer()) };
   if (bytes === undefined) throw new DOMException(handle.name, 'NotFoundError');
   const content = readText(bytes, handle.name);
-  // A file in another encoding would be misread. A NUL character never equals a known text.
+  // Return NUL for a file that cannot be decoded, instead of garbled text. NUL never equals a known
+  // text.
   return { ...about, text: content.ok ? content.text : '\0' };
 }
 
 /**
- * Replaces a file in one go.
- * @param tag of the content that is replaced. Without it, a served file must be gone.
+ * Replaces the content of a file atomically.
+ * @param tag for a served file, the ETag of the content to replace. By default, the file must not
+ * exist.
  */
 export async function writeHandle(handle: FileHandle, text: string, tag = goneTag): Promise<void> {
   if (handle.kind === 'served') return writeServed(handle, text, tag);
@@ -41,7 +43,10 @@ export async function writeHandle(handle: FileHandle, text: string, tag = goneTa
   }
 }
 
-/** With `ask`, the user is asked, which needs a click or key press. */
+/**
+ * Whether the page may read or write the file. With `ask`, the browser prompts the user, which
+ * needs a click or key press.
+ */
 export async function mayUse(
   handle: FileHandle,
   mode: 'read' | 'readwrite',

@@ -23,14 +23,14 @@ interface Permissions {
 }
 
 /** The browser's file pickers, which return writable files. Undefined if it has none. */
-function pickers(): FilePickers | undefined {
+function filePickers(): FilePickers | undefined {
   const { showSaveFilePicker } = window as Partial<FilePickers>;
   return showSaveFilePicker === undefined ? undefined : (window as unknown as FilePickers);
 }
 
 /** Whether this browser allows pages to write to files that the user has chosen. */
 export function canWriteFiles(): boolean {
-  return pickers() !== undefined;
+  return filePickers() !== undefined;
 }
 
 /** Chosen files, each with the handle to write to it. Null if there is no handle. */
@@ -41,7 +41,7 @@ export type FilesOnDisk = ReadonlyMap<File, FileSystemFileHandle | null>;
  * an empty map if the user cancels.
  */
 export async function pickFiles(): Promise<FilesOnDisk | undefined> {
-  const handles = await orCancelled(pickers()?.showOpenFilePicker({ multiple: true }), []);
+  const handles = await orCancelled(filePickers()?.showOpenFilePicker({ multiple: true }), []);
   if (handles === undefined) return undefined;
   const files = new Map<File, FileSystemFileHandle>();
   for (const handle of handles) files.set(await handle.getFile(), handle);
@@ -78,7 +78,7 @@ export function pickTarget(suggestedName: string): Promise<FileSystemFileHandle 
     { description: 'JSON', accept: { 'application/json': ['.json'] } },
     { description: 'YAML', accept: { 'application/yaml': ['.yaml', '.yml'] } },
   ];
-  return orCancelled(pickers()?.showSaveFilePicker({ suggestedName, types }), undefined);
+  return orCancelled(filePickers()?.showSaveFilePicker({ suggestedName, types }), undefined);
 }
 
 async function orCancelled<T, U>(

@@ -16,13 +16,19 @@ export interface ServedContent {
   readonly name: string;
   /** Undefined if the file is gone. */
   readonly bytes: Uint8Array | undefined;
-  /** A write names it, so that it never replaces what the page has not seen. */
+  /**
+   * The ETag. A write sends it as `If-Match`, so that it never replaces content that the page has
+   * not read.
+   */
   readonly tag: string;
   /** Whether another page wrote it, and not git, an editor or an agent. */
   readonly isByPage: boolean;
 }
 
-/** Names of errors in the File System standard, so that all files have the same messages. */
+/**
+ * Maps HTTP statuses to the error names of the File System standard, so that served and local files
+ * share their messages.
+ */
 const faults: Readonly<Record<number, string>> = {
   412: 'InvalidModificationError',
   423: 'NoModificationAllowedError',
@@ -30,15 +36,18 @@ const faults: Readonly<Record<number, string>> = {
 };
 
 /** Milliseconds after which a server counts as stopped, for example with Ctrl+Z. */
-const patience = 15_000;
+const requestTimeout = 15_000;
 
-/** The page asks twice a second, so the server sends only content that has changed. */
+/**
+ * The last response, reused on HTTP 304. The page polls twice a second, so the server sends only
+ * changed content.
+ */
 let last: (ServedContent & { readonly id: string }) | undefined;
 
 /** Rejects with a `NetworkError` if `quorate open` does not serve the file any longer. */
 export async function readServed(link: FileLink): Promise<ServedContent> {
   const known = last?.id === link.id ? last : undefined;
-  const { status, headers, bytes } = await ask(link, 'GET', {
+  const { status, headers, bytes } = await requestFile(link, 'GET', {
     'if-none-match': known?.tag ?? '""',
   });
   if (status === 304 && known !== undefined) return known;
@@ -53,15 +62,23 @@ export async function readServed(link: FileLink): Promise<ServedContent> {
   return last;
 }
 
-/** Rejects with an `InvalidModificationError` if the file no longer has the tag. */
+/**
+ * Writes a file through `quorate open`. Rejects with an `InvalidModificationError` if its ETag is
+ * no longer `tag`.
+ */
 export async function writeServed(link: FileLink, text: string, tag: string): Promise<void> {
-  await ask(link, 'PUT', { 'if-match': tag }, text);
+  await requestFile(link, 'PUT', { 'if-match': tag }, text);
 }
 
-async function ask({ id, token }: FileLink, method: string, more: HeadersInit, body?: string) {
+async function requestFile(
+  { id, token }: FileLink,
+  method: string,
+  more: HeadersInit,
+  body?: string,
+) {
   const headers = new Headers(more);
   headers.set(fileHeaders.token, token);
-  const signal = AbortSignal.timeout(patience);
+  const signal = AbortSignal.timeout(requestTimeout);
   const answer = await fetch(filePath(id), { method, headers, body: body ?? null, signal })
     .then(async (response) => ({
       status: response.status,
@@ -69,7 +86,8 @@ async function ask({ id, token }: FileLink, method: string, more: HeadersInit, b
       bytes: new Uint8Array(await response.arrayBuffer()),
     }))
     .catch(() => undefined);
-  // Another program can answer on the same port, also with “200 OK”.
+  // Require the header of `quorate open`, because another program on the same port could also
+  // answer “200 OK”.
   if (answer?.headers.has(fileHeaders.name) !== true) {
     throw new DOMException('quorate open does not respond', 'NetworkError');
   }
