@@ -6,17 +6,22 @@ import { withApiVipFirst, withVipRows, type StatedVip } from './vip-rows.ts';
 import { knownRolesIn, storageDevice } from './words.ts';
 
 /**
- * Moves what other cells say about a host into its name, role and address, so that the preview
- * shows it and every reader needs only these.
+ * Normalises a table to one row per host or VIP, with the information of other cells moved into its
+ * name, role and address. The preview and later steps then need only these columns.
  * @param vips the VIPs that the text states outside the table
  */
 export function withWholeRows(given: Table, vips: readonly StatedVip[] = []): Table {
   const table = withOneHostInRow(withMarkedRoles(given));
-  const withRoles = withStorageNodes(withServers(withPrograms(withNamesOfRoles(table))));
-  return { ...table, ...withApiVipFirst(withRanges(withOwnNames(withVipRows(withRoles, vips)))) };
+  const withRoles = withStorageNodes(
+    withServersAsMasters(withProgramRoles(withNamesFromRoles(table))),
+  );
+  return {
+    ...table,
+    ...withApiVipFirst(withRangesExpanded(withNumberedNames(withVipRows(withRoles, vips)))),
+  };
 }
 
-/** Joins columns such as “Master” and “etcd”, which have a mark for each host, into one of roles. */
+/** Merges tick-box columns such as “Master” and “etcd” into one role column. */
 function withMarkedRoles(table: Table): Table {
   const { rows, heads = [], fields } = table;
   const isMarked = (cell = ''): boolean => /^(?:[x✓✔√●1y是]|yes|true)$/i.test(cell);
@@ -25,23 +30,27 @@ function withMarkedRoles(table: Table): Table {
     rows.every((row) => isMarked(row[at]) || /^(?:[-–0n否]?|no|false)$/i.test(row[at] ?? ''));
   const marks = fields.flatMap((field, at) => (field === null && hasMarks(at) ? at : []));
   if (fields.includes('role') || !marks.some((at) => isMaster(heads[at] ?? ''))) return table;
-  const others = <Cell>(row: readonly Cell[]): Cell[] => row.filter((_, at) => !marks.includes(at));
-  const named = (some: readonly number[]): string => some.map((at) => heads[at]).join(', ');
+  const withoutMarkColumns = <Cell>(row: readonly Cell[]): Cell[] =>
+    row.filter((_, at) => !marks.includes(at));
+  const joinHeaders = (some: readonly number[]): string => some.map((at) => heads[at]).join(', ');
   return {
     ...table,
     rows: rows.map((row) => [
-      ...others(row),
-      named(marks.filter((at) => isMarked(row[at]))) || 'host',
+      ...withoutMarkColumns(row),
+      joinHeaders(marks.filter((at) => isMarked(row[at]))) || 'host',
     ]),
-    heads: [...others(heads), named(marks)],
-    fields: [...others(fields), 'role'],
+    heads: [...withoutMarkColumns(heads), joinHeaders(marks)],
+    fields: [...withoutMarkColumns(fields), 'role'],
   };
 }
 
 const partsOf = (cell = '', gap = /[\n,;，；、]|<br ?\/?>/): string[] =>
   cell.split(gap).flatMap((part) => part.trim() || []);
 
-/** A row with several names is a row for each. It is unread if its other cells do not pair up. */
+/**
+ * Splits a row with several names into one row per host. If its other cells have a different number
+ * of values, the names go to `unread`.
+ */
 function withOneHostInRow(table: Table): Table {
   const { fields } = table;
   const unread = [...(table.unread ?? [])];
@@ -49,13 +58,14 @@ function withOneHostInRow(table: Table): Table {
     const names = partsOf(row[fields.indexOf('name')]);
     const cell = row[fields.indexOf('address')] ?? '';
     const addresses = partsOf(cell, /[\s,;，；、]|<br ?\/?>/);
-    // One host seldom has several addresses in one network.
+    // Several addresses in the same /24 probably belong to different hosts.
     const areNeighbours =
       new Set(addresses.map((each) => each.replace(/\.[\d/]{1,6}$/, ''))).size === 1;
     const count = fields.includes('name') ? names.length : areNeighbours ? addresses.length : 1;
     if (count < 2 || !names.every((name) => /^[\w.-]+$/.test(name))) return [row];
     const columns = fields.map((field, at) => {
-      if (field === 'address') return rangeIn(cell).length > 0 ? rangeIn(cell) : addresses;
+      if (field === 'address')
+        return addressesOfRange(cell).length > 0 ? addressesOfRange(cell) : addresses;
       return field === null
         ? [row[at] ?? '']
         : partsOf(row[at], field === 'role' ? /\n/ : undefined);
@@ -73,8 +83,10 @@ function withOneHostInRow(table: Table): Table {
   return { ...table, rows, ...(unread.length > 0 && { unread }) };
 }
 
-/** Under the head “Role”, many tables have the names: `k8s-master1`, `k8s-node1`. */
-function withNamesOfRoles(table: Table): Table {
+/**
+ * Copies the role column into a missing name column if it has host names, such as `k8s-master1`.
+ */
+function withNamesFromRoles(table: Table): Table {
   const { rows, heads, fields } = table;
   const role = fields.indexOf('role');
   if (heads === undefined || role < 0 || fields.includes('name')) return table;
@@ -91,21 +103,25 @@ function withNamesOfRoles(table: Table): Table {
 
 const serverWord = /(?<=^|[,;+/&、] ?)server(?: node)?(?= ?(?:$|[,;+/&、(]))/i;
 
-/** k3s and RKE2 call their masters servers. Beside masters, a server is just a host. */
-function withServers(table: Table): Table {
+/**
+ * Replaces the role “server”, as k3s and RKE2 call a master, with “master”, unless the table
+ * already has masters.
+ */
+function withServersAsMasters(table: Table): Table {
   const { rows, heads, fields } = table;
   const [name, role] = [fields.indexOf('name'), fields.indexOf('role')];
-  const cellOf = (row: readonly string[]): string => row[role] ?? '';
-  const servers = rows.filter((row) => serverWord.test(cellOf(row)));
-  if (servers.length === 0 || rows.some((row) => isMaster(cellOf(row)))) return table;
-  // Under “Type”, or next to names such as `k8s-node1`, the word says what a machine is.
+  const roleCellOf = (row: readonly string[]): string => row[role] ?? '';
+  const servers = rows.filter((row) => serverWord.test(roleCellOf(row)));
+  if (servers.length === 0 || rows.some((row) => isMaster(roleCellOf(row)))) return table;
+  // Under the header “Type”, or for a name such as `k8s-node1`, “server” means hardware and not a
+  // role.
   const isHardware =
     !/role|角色/i.test(heads?.[role] ?? 'role') ||
     servers.some((row) => knownRolesIn(row[name]).some((each) => each !== 'host'));
-  if (isHardware && !rows.some((row) => /\bagents?\b/i.test(cellOf(row)))) return table;
+  if (isHardware && !rows.some((row) => /\bagents?\b/i.test(roleCellOf(row)))) return table;
   return {
     ...table,
-    rows: rows.map((row) => row.with(role, cellOf(row).replace(serverWord, 'master'))),
+    rows: rows.map((row) => row.with(role, roleCellOf(row).replace(serverWord, 'master'))),
   };
 }
 
@@ -120,8 +136,11 @@ function withStorageNodes(table: Table): Table {
   return { ...table, rows };
 }
 
-/** A column of programs adds to the roles, or gives them if no other column does. */
-function withPrograms(table: Table): Table {
+/**
+ * Adds the roles implied by a column of programs, such as `kube-apiserver, etcd`. Creates the role
+ * column if there is none.
+ */
+function withProgramRoles(table: Table): Table {
   const { rows, heads, fields } = table;
   if (heads === undefined) return table;
   const role = fields.indexOf('role');
@@ -132,29 +151,32 @@ function withPrograms(table: Table): Table {
   const column = fields.findIndex((field, at) => {
     if (field !== null && field !== 'role') return false;
     if (role < 0) return listsPrograms(rows, at);
-    // If only the first master has a list, it may be meant for all of them.
+    // Every master must list programs, because a list for only the first may be meant for all of
+    // them.
     return masters.length > 0 && masters.every((row) => programsAt(row, at).size > 0);
   });
   if (column < 0) return table;
   if (role >= 0) {
-    const added = (row: readonly string[]): string => {
+    const extendedRoleCell = (row: readonly string[]): string => {
       const own = knownRolesIn(row[role]);
       const isHost = own.length > 0 && own.every((each) => componentKinds.some((k) => k === each));
       const more = isHost ? rolesOfPrograms(programsAt(row, column)) : [];
       const roles = [row[role], ...more.filter((each) => !own.includes(each))].join(', ');
       return withSoftwareOf(row[column], roles);
     };
-    return { ...table, rows: rows.map((row) => row.with(role, added(row))) };
+    return { ...table, rows: rows.map((row) => row.with(role, extendedRoleCell(row))) };
   }
   return {
-    rows: rows.map((row) => [...row, rolesOfList(row[column] ?? '')]),
+    rows: rows.map((row) => [...row, roleCellOfPrograms(row[column] ?? '')]),
     heads: [...heads, heads[column] ?? ''],
     fields: [...fields, 'role'],
   };
 }
 
-/** The roles of a host of which only the programs are known. The list itself if they give none. */
-function rolesOfList(cell: string): string {
+/**
+ * Converts a cell that lists programs into a role cell. Returns it unchanged if no role follows.
+ */
+function roleCellOfPrograms(cell: string): string {
   const found = programsIn(cell);
   const roles = new Set(rolesOfPrograms(found));
   if (found.has('kubelet') && !roles.has('control-plane')) roles.add('worker');
@@ -169,8 +191,11 @@ function withSoftwareOf(programs: string | undefined, roles: string): string {
   return isOpen && software !== undefined ? `${roles}, ${software}` : roles;
 }
 
-/** Rows that are all named “Load balancer” are several hosts if their addresses differ. */
-function withOwnNames(table: Table): Table {
+/**
+ * Gives numbered names to rows that share a role as their name, such as “Load balancer”, but have
+ * different addresses.
+ */
+function withNumberedNames(table: Table): Table {
   const [name, address] = [table.fields.indexOf('name'), table.fields.indexOf('address')];
   if (name < 0 || address < 0 || table.fields.includes('host')) return table;
   const addresses = new Map<string, string[]>();
@@ -189,23 +214,26 @@ function withOwnNames(table: Table): Table {
   return { ...table, rows };
 }
 
-/** A row with `10.0.0.11-13` or `10.0.0.11 ~ 10.0.0.13` stands for a host at each address. */
-function withRanges(table: Table): Table {
+/** Expands a row with `10.0.0.11-13` or `10.0.0.11 ~ 10.0.0.13` into one row per address. */
+function withRangesExpanded(table: Table): Table {
   const [name = -1, role = -1, address = -1] = (['name', 'role', 'address'] as const).map((field) =>
     table.fields.indexOf(field),
   );
   const taken = new Set(table.rows.map((row) => row[name]));
   const rows = table.rows.flatMap((row) => {
-    const addresses = rangeIn((row[address] ?? '').normalize('NFKC'));
+    const addresses = addressesOfRange((row[address] ?? '').normalize('NFKC'));
     if (addresses.length === 0) {
-      // Without addresses to count, only brackets tell `node[1-3]` from a host named `node1-3`.
+      // Without an address, only a name with brackets is expanded: `node[1-3]` is a range, but
+      // `node1-3` can be one host.
       const names = !row[address] && row[name]?.endsWith(']') ? namesOfRange(row[name]) : undefined;
       return names?.map((each) => row.with(name, each)) ?? [row];
     }
     const kind = componentKinds.find((each) => knownRolesIn(row[role] ?? row[name]).includes(each));
     const names =
       namesOfRange(row[name] ?? '', addresses.length) ??
-      addresses.map(() => takeName(kind === undefined ? 'host' : componentPrefixes[kind], taken));
+      addresses.map(() =>
+        takeFreeName(kind === undefined ? 'host' : componentPrefixes[kind], taken),
+      );
     return addresses.map((each, at) =>
       row.map((cell, column) =>
         column === address ? each : column === name ? (names[at] ?? '') : cell,
@@ -215,7 +243,7 @@ function withRanges(table: Table): Table {
   return { ...table, rows };
 }
 
-function rangeIn(cell: string): string[] {
+function addressesOfRange(cell: string): string[] {
   const [, network, from, to] =
     /^((?:\d{1,3}\.){3})(\d{1,3}) ?[-–~] ?\1?(\d{1,3})$/.exec(cell) ?? [];
   const length = Number(to) - Number(from) + 1;
@@ -224,14 +252,17 @@ function rangeIn(cell: string): string[] {
     : [];
 }
 
-function takeName(prefix: string, taken: Set<string | undefined>): string {
+function takeFreeName(prefix: string, taken: Set<string | undefined>): string {
   let number = 1;
   while (taken.has(`${prefix}-${number}`)) number += 1;
   taken.add(`${prefix}-${number}`);
   return `${prefix}-${number}`;
 }
 
-/** `node01-03`, `node[01:03]` and `node01 ~ node03` are three names. */
+/**
+ * Expands `node01-03`, `node[01:03]` or `node01 ~ node03` into three names. Undefined if the cell
+ * is not a range of `wanted` names.
+ */
 function namesOfRange(cell: string, wanted?: number): string[] | undefined {
   const [, prefix = '', from = '', to] =
     /^([a-z][\w.-]{0,50}?)\[?(\d{1,4}) ?(?:[-–~:]|\.\.) ?\1?(\d{1,4})\]?$/i.exec(cell) ?? [];

@@ -16,7 +16,7 @@ export function writeRows(index: TopologyIndex, ids: readonly string[]): string 
   return writeCells([fields, ...rows.map((row) => fields.map((field) => row[field] ?? ''))]);
 }
 
-/** Returns cells as a spreadsheet copies them. */
+/** Joins cells into tab-separated lines, the clipboard format of spreadsheets. */
 export function writeCells(rows: readonly (readonly string[])[]): string {
   return rows.map((row) => row.map(cellText).join('\t')).join('\n');
 }
@@ -24,19 +24,19 @@ export function writeCells(rows: readonly (readonly string[])[]): string {
 type Row = Partial<Record<TableField, string>>;
 
 function rowOf(index: TopologyIndex, id: string, holders: ReadonlySet<Host>): Row | undefined {
-  // In a spreadsheet, nothing would show that a value is an example.
-  const stated = (values: readonly string[]): string =>
+  // Omits example values, because a spreadsheet could not mark them as examples.
+  const joinNonExamples = (values: readonly string[]): string =>
     values.filter((each) => !isExample(index.topology, each)).join(', ');
   const domain = index.domains.get(id);
   if (domain !== undefined) {
-    return { name: domain.name, role: domain.kind, ...placeOf(index, domain.parent) };
+    return { name: domain.name, role: domain.kind, ...locationCells(index, domain.parent) };
   }
   const endpoint = index.endpoints.get(id);
   if (endpoint !== undefined) {
     return {
       name: endpoint.name,
       role: endpoint.kind,
-      ...(hasAddress(endpoint) && { address: stated([endpoint.address]) }),
+      ...(hasAddress(endpoint) && { address: joinNonExamples([endpoint.address]) }),
       ...(isOutsideBalancer(endpoint) && { port: String(endpoint.port) }),
     };
   }
@@ -44,9 +44,9 @@ function rowOf(index: TopologyIndex, id: string, holders: ReadonlySet<Host>): Ro
   const host = index.hosts.get(component?.host ?? id);
   if (host === undefined) return undefined;
   const at: Row = {
-    address: stated(host.addresses),
-    ...(holders.has(host) && { interface: stated([host.interface]) }),
-    ...placeOf(index, host.failureDomain),
+    address: joinNonExamples(host.addresses),
+    ...(holders.has(host) && { interface: joinNonExamples([host.interface]) }),
+    ...locationCells(index, host.failureDomain),
   };
   if (component === undefined) {
     const roles = index.componentsOnHost.get(host.id)?.map(({ kind }) => roleOf(kind)) ?? ['host'];
@@ -65,7 +65,7 @@ function rowOf(index: TopologyIndex, id: string, holders: ReadonlySet<Host>): Ro
 
 const roleOf = (kind: ComponentKind): string => (kind === 'control-plane' ? 'master' : kind);
 
-function placeOf(index: TopologyIndex, domain: string | undefined): Row {
+function locationCells(index: TopologyIndex, domain: string | undefined): Row {
   const row: Row = {};
   for (const { kind, name } of domainChain(index, domain)) {
     const field = placeFields.find((each) => each === kind);

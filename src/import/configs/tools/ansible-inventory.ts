@@ -6,11 +6,11 @@ export type Variables = ReadonlyMap<string, ConfigValue>;
 
 export interface InventoryHost {
   readonly name: string;
-  /** Where it is first mentioned. */
+  /** The line where the host is first mentioned. */
   readonly line: number;
   /** All groups that contain it, directly or through other groups. */
   readonly groups: ReadonlySet<string>;
-  /** Its own variables override those of its groups, and these override those of `all`. */
+  /** The effective variables: the host's override its groups', which override those of `all`. */
   readonly variables: Variables;
   readonly own: Variables;
 }
@@ -21,11 +21,11 @@ export interface Inventory {
   readonly groups: readonly string[];
   /** The hosts of a group in Ansible's order: its own, then those of its children. */
   readonly hostsIn: (group: string) => string[];
-  /** Of all hosts. */
+  /** The variables of the group `all`. */
   readonly variables: Variables;
 }
 
-/** A group as written. */
+/** An inventory group as written in the file, before inheritance is resolved. */
 interface Group {
   readonly hosts: Set<string>;
   readonly children: Set<string>;
@@ -98,8 +98,11 @@ class Inventories {
   }
 }
 
-/** Moves a sign into Unicode's private area and back. */
-const hidden = (sign: string): string => String.fromCharCode(sign.charCodeAt(0) ^ 0xe000);
+/**
+ * Maps a character to Unicode's private use area, or back, to hide it while a line is split into
+ * words.
+ */
+const toggleMask = (sign: string): string => String.fromCharCode(sign.charCodeAt(0) ^ 0xe000);
 
 const section = /^\[([^\]\s:]+)(?::(\w+))?\]\s*(?:[#;].*)?$/;
 
@@ -109,10 +112,11 @@ export function parseIniInventory(text: string): Inventory | undefined {
   let group = 'ungrouped';
   let kind = 'hosts';
   let sections = 0;
-  // Template expressions and gaps such as `<your IP>` become one word, and template commands are ignored.
+  // Masks spaces and quotes in `{{ … }}` and in placeholders such as `<your IP>`, so that each is
+  // read as one word.
   const lines = text
     .replace(/\{\{[^{}\n]*\}\}|<[^\s<>][^<>\n]{0,40}>|(?<==)\[\w[\w ]{0,40}\]/g, (mark) =>
-      mark.replace(/[ ="'#]/g, hidden),
+      mark.replace(/[ ="'#]/g, toggleMask),
     )
     .split('\n');
   for (const [at, raw] of lines.entries()) {
@@ -129,9 +133,11 @@ export function parseIniInventory(text: string): Inventory | undefined {
     } else {
       const words = line.match(/(?:[^\s"'#]|(?<=\S)#|"[^"]*"|'[^']*')+|#.*/g) ?? [];
       const [host = '', ...assignments] = words.filter((word) => !word.startsWith('#'));
-      // A continuation of a broken line, whose variable Ansible takes for a host.
+      // Skips the rest of a wrapped host line. Ansible would read its first variable as a host
+      // name.
       if (/^ansible_\w+=/.test(host)) continue;
-      // Such lines, like `key = value`, belong to another kind of file.
+      // A line like `key = value` outside a `:vars` section means that the file is not an
+      // inventory.
       if (host.includes('=') || assignments.some((word) => !/^\w+=/.test(word))) return undefined;
       if (kind === 'children') {
         found.group(group).children.add(host);
@@ -148,24 +154,28 @@ export function parseIniInventory(text: string): Inventory | undefined {
   return sections === 0 ? undefined : found.resolve();
 }
 
-/** Ansible evaluates the value as Python, which is similar enough to YAML. */
+/**
+ * Parses the value of an INI variable. Ansible evaluates lists and dicts as Python, which is close
+ * enough to read them as YAML.
+ */
 export function plainValue(raw: string, line: number): ConfigValue {
   const plain = raw
     .replace(/^(["'])(.*)\1(?:\s+[#;].*)?$/, '$2')
-    .replace(/[\uE020-\uE03D]/g, hidden)
+    .replace(/[\uE020-\uE03D]/g, toggleMask)
     .trim();
-  const inner = (): ConfigValue | undefined => {
+  const parseAsYaml = (): ConfigValue | undefined => {
     const read = readYamlFile(plain, new FileNotes(''), line - 1);
     return read.ok ? read.documents[0] : undefined;
   };
   return {
     line,
     text: () => (plain === '' || plain.startsWith('{') ? undefined : plain),
-    entries: () => (plain.startsWith('{') ? (inner()?.entries() ?? []) : []),
-    items: () => (plain.startsWith('[') ? inner()?.items() : undefined),
-    at: (...path) => (plain.startsWith('{') ? inner()?.at(...path) : undefined),
-    // Python has only these literals. `yes` is a text.
-    data: () => (/^(?:\[|\{(?![{%])|(?:\d+|True|False)$)/.test(plain) ? inner()?.data() : plain),
+    entries: () => (plain.startsWith('{') ? (parseAsYaml()?.entries() ?? []) : []),
+    items: () => (plain.startsWith('[') ? parseAsYaml()?.items() : undefined),
+    at: (...path) => (plain.startsWith('{') ? parseAsYaml()?.at(...path) : undefined),
+    // Only Python literals are converted, so `True` is a boolean but `yes` stays a string.
+    data: () =>
+      /^(?:\[|\{(?![{%])|(?:\d+|True|False)$)/.test(plain) ? parseAsYaml()?.data() : plain,
   };
 }
 
@@ -176,13 +186,13 @@ export function plainValue(raw: string, line: number): ConfigValue {
 export function yamlInventory(document: ConfigValue): Inventory | undefined {
   const found = new Inventories();
   const variablesOf = document.at('_meta', 'hostvars');
-  const read = (name: string, body: ConfigValue, depth: number): void => {
+  const readGroup = (name: string, body: ConfigValue, depth: number): void => {
     const group = found.group(name);
     for (const [key, value] of body.at('vars')?.entries() ?? []) group.variables.set(key, value);
     for (const [host, variables] of body.at('hosts')?.entries() ?? []) {
       found.host(name, host, variables.line, variables.entries());
     }
-    // Only JSON has lists of names, with the variables stored separately.
+    // The JSON form lists only host names, and has their variables in `_meta.hostvars`.
     for (const item of body.at('hosts')?.items() ?? []) {
       const host = item.text() ?? '';
       found.host(name, host, item.line, variablesOf?.at(host)?.entries() ?? []);
@@ -192,7 +202,7 @@ export function yamlInventory(document: ConfigValue): Inventory | undefined {
     }
     for (const [child, inner] of body.at('children')?.entries() ?? []) {
       if (name !== 'all') group.children.add(child);
-      if (depth < 20) read(child, inner, depth + 1);
+      if (depth < 20) readGroup(child, inner, depth + 1);
     }
   };
   for (const [name, body] of document.entries()) {
@@ -201,7 +211,7 @@ export function yamlInventory(document: ConfigValue): Inventory | undefined {
       const isListed = variablesOf !== undefined && held?.items() !== undefined;
       return isListed || (held?.entries() ?? []).length > 0;
     });
-    if (isGroup || body.at('vars') !== undefined) read(name, body, 0);
+    if (isGroup || body.at('vars') !== undefined) readGroup(name, body, 0);
   }
   return found.hosts.size === 0 ? undefined : found.resolve();
 }

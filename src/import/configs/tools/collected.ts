@@ -18,12 +18,12 @@ const questions = new Map([
   ['members.txt', 'etcdctl member list'],
 ]);
 
-const shown = (about: string): string => questions.get(about) ?? about;
+const gapLabel = (about: string): string => questions.get(about) ?? about;
 
-/** Something that `collect.sh` could not bring from a host. */
+/** A file or command output that `collect.sh` could not collect from a host. */
 export interface Gap {
   readonly kind: keyof typeof texts;
-  /** A path, a program, or the name of the file that would have the answer. */
+  /** A path, a program, or the output file of the failed command, such as `nodes.yaml`. */
   readonly about: string;
   readonly line: number;
   readonly message: Message;
@@ -37,28 +37,28 @@ export interface HostRecord {
   readonly gaps: readonly Gap[];
 }
 
-/** Undefined for any other text. */
+/** Parses the record that `collect.sh` writes for a host. Undefined for any other text. */
 export function readHostRecord(text: string): HostRecord | undefined {
   if (!text.startsWith(hostRecord.title)) return undefined;
   const rows = text.split(/\r?\n/).map((row, at) => {
     const [kind = '', ...rest] = row.split(' ');
     return { kind, about: rest.join(' '), line: at + 1 };
   });
-  const all = (...kinds: string[]) => rows.filter(({ kind }) => kinds.includes(kind));
-  const name = all('host')[0]?.about ?? '';
+  const rowsOfKind = (...kinds: string[]) => rows.filter(({ kind }) => kinds.includes(kind));
+  const name = rowsOfKind('host')[0]?.about ?? '';
   if (name === '') return undefined;
   return {
     name,
-    addresses: all('address').flatMap(({ about }) => canonicalIp(about) ?? []),
+    addresses: rowsOfKind('address').flatMap(({ about }) => canonicalIp(about) ?? []),
     programs: new Map(
-      all('unfound', 'process', 'runs', 'stopped').map(({ kind, about }) => [
+      rowsOfKind('unfound', 'process', 'runs', 'stopped').map(({ kind, about }) => [
         about,
         kind === 'runs' || kind === 'stopped' ? kind : 'process',
       ]),
     ),
     gaps: (Object.keys(texts) as Gap['kind'][]).flatMap((kind) =>
-      all(kind).map(({ about, line }) => {
-        const said = message(texts[kind], { host: name, about: shown(about) });
+      rowsOfKind(kind).map(({ about, line }) => {
+        const said = message(texts[kind], { host: name, about: gapLabel(about) });
         return { kind, about, line, message: said };
       }),
     ),
@@ -67,7 +67,7 @@ export function readHostRecord(text: string): HostRecord | undefined {
 
 export const hostNamed = (name: string): HostReference => ({ names: [name], addresses: [] });
 
-/** Gives each file in a folder of `collect.sh` its host, wherever the file was on that host. */
+/** Sets `host` on every file inside a per-host folder that `collect.sh` created. */
 export function withCollectedHosts(given: readonly GivenConfig[]): readonly GivenConfig[] {
   const folders = given.flatMap(({ file, text }) => {
     const host = readHostRecord(text)?.name;
@@ -98,7 +98,7 @@ export const collectedReader: ConfigReader = {
     if (programs && gaps[0]?.kind !== 'unreached')
       facts.push({ kind: 'state', at, of: machine, programs });
     const notes = gaps.map(({ kind, about, line }) =>
-      leftOutNote({ file, line }, kind, shown(about) || name),
+      leftOutNote({ file, line }, kind, gapLabel(about) || name),
     );
     return { ok: true, facts, notes };
   },

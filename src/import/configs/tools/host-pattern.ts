@@ -1,7 +1,10 @@
 /** Maximum number of hosts in a pattern, because a typing error could mean millions. */
 const mostHosts = 5_000;
 
-/** `node[1:3]`, `node[01:10:2].example.com` and `db-[a:c]`. A port after the name is ignored. */
+/**
+ * Expands an Ansible host range such as `node[1:3]`, `node[01:10:2].example.com` or `db-[a:c]`. A
+ * port after the name is dropped.
+ */
 export function hostsOfPattern(pattern: string): string[] {
   const [, before = '', first = '', last = '', step = '1', after = ''] =
     /^(.*?)\[(\w+):(\w+)(?::(\d+))?\](.*)$/.exec(pattern) ?? [];

@@ -16,8 +16,8 @@ const nothing: Localized = { en: 'This hosts file contains only its own host.' }
 export const hostsFileReader: ConfigReader = {
   id: 'hosts',
   name: '/etc/hosts',
-  // Without these conditions, rows of a spreadsheet or an inventory with groups could look the
-  // same.
+  // Requires a typical file name, `localhost`, a script that writes the file, or aliases. Address
+  // and name alone could be a spreadsheet or an inventory.
   canRead: (text, file) =>
     (!/^\[|=/m.test(text) &&
       /(?:^|[/\\])(?:etc[-_.])?(?:quorate-)?hosts(?:-joined)?(?:\.txt)?$/.test(file) &&
@@ -52,13 +52,15 @@ export const hostsFileReader: ConfigReader = {
     );
     const groups = new Map(masters.map(({ at }) => [comments[at.line - 1] ?? '', at]));
     groups.delete('');
-    // Whatever divides the masters into groups can be a location.
+    // Reports comments that divide the masters into groups as left out, because they may name
+    // locations.
     const notes = [...groups].flatMap(([comment, at]) =>
       groups.size > 1 && !placeOfLabel(comment) && !hostRoleOfName(comment)
         ? leftOutNote(at, 'comment', comment)
         : [],
     );
-    // The verdict asks about the comments instead, if they group the hosts as locations would.
+    // If the comments group the hosts like locations, they become an unused column, and the verdict
+    // asks about it instead.
     const list = listOfUnusedValues(
       notes.length > 0 ? ['#'] : [],
       facts.flatMap((fact) => {
@@ -75,13 +77,13 @@ export const hostsFileReader: ConfigReader = {
 };
 
 /**
- * Whether the comment of a line, or a line of comment above it, begins with words such as “API VIP”.
- * In `lb1 # VIP`, a host with a number holds the VIP.
+ * Whether the comment on or above a line begins with words such as “API VIP”. False for a numbered
+ * name, because `lb1 # VIP` only holds the VIP.
  */
 function isCalledVip([name = '']: readonly string[], line: string, above = ''): boolean {
   if (/\d$/.test(name.split('.')[0] ?? '')) return false;
   const comment = /#[#\s]*(.*)/.exec(line)?.[1] ?? /^\s*#[#\s]*(.*)/.exec(above)?.[1] ?? '';
-  // A comment with an address is about that address.
+  // Ignores a comment that contains an address, because it is about that address and not this line.
   if (comment.split(/\s+/).some((word) => canonicalIp(word) !== undefined)) return false;
   const words = comment.split(/[\s,，:：]+/, 3);
   return words.some((_word, at) => {

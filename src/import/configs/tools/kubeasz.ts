@@ -33,7 +33,7 @@ export function registryOfPause(image: string | undefined): string | undefined {
 
 /** Returns the cluster settings from kubeasz' variables. */
 export function kubeaszFacts(variables: Variables, file: string): ClusterFact[] {
-  const text = textIn(variables);
+  const text = variableReader(variables);
   const [[, first] = []] = [...variables].filter(([name]) => kubeaszVariables.test(name));
   const plugin = text('CLUSTER_NETWORK');
   const settings = omitUndefined({
@@ -42,10 +42,11 @@ export function kubeaszFacts(variables: Variables, file: string): ClusterFact[] 
     serviceSubnets: subnetsOf(text('SERVICE_CIDR') ?? text('SERVICE_CLUSTER_IP_RANGE')),
     dnsDomain: text('CLUSTER_DNS_DOMAIN')?.replace(/\.$/, ''),
     apiServerPort: readPort(text('SECURE_PORT') ?? text('APISERVER_SECURE_PORT')),
-    // The tag is often a placeholder.
+    // Bypasses `text`, which would drop the whole image name if its tag is a placeholder.
     imageRegistry: registryOfPause(variables.get('SANDBOX_IMAGE')?.text()),
     auditLog: /^(?:true|yes|on)$/i.test(text('ENABLE_CLUSTER_AUDIT') ?? '') || undefined,
-    // The ports of the others depend on settings that are not read.
+    // Plugins other than flannel become `none`, because their ports depend on settings that are not
+    // read.
     podNetwork: plugin === undefined || plugin === 'flannel' ? plugin : 'none',
   });
   if (first === undefined || Object.keys(settings).length === 0) return [];
@@ -63,7 +64,7 @@ export function kubeaszLoadBalancers(
   clueOfHost: (host: InventoryHost) => HostReference,
   file: string,
 ): (ProxyFact | VirtualAddressFact)[] {
-  const port = readPort(textIn(variables)('SECURE_PORT')) ?? 6443;
+  const port = readPort(variableReader(variables)('SECURE_PORT')) ?? 6443;
   const backends = masters.map((master) => ({
     at: { file, line: master.line },
     machine: clueOfHost(master),
@@ -73,12 +74,12 @@ export function kubeaszLoadBalancers(
   const [master] = masters;
   const isKubeasz = [...variables.keys()].some((name) => kubeaszVariables.test(name));
   if (balancers.length === 0 && isKubeasz && master !== undefined) {
-    // Then every node reaches the masters through its own proxy.
+    // Without load balancers, kubeasz runs a local proxy to the masters on every node.
     const at = { file, line: master.line };
-    return [{ kind: 'proxy', at, settings: nginxAt(port), boundTo: ['127.0.0.1'], backends }];
+    return [{ kind: 'proxy', at, settings: nginxSettings(port), boundTo: ['127.0.0.1'], backends }];
   }
   return balancers.flatMap((host) => {
-    const text = textIn(host.variables);
+    const text = variableReader(host.variables);
     const at: FileLine = { file, line: host.line };
     const machine = clueOfHost(host);
     const facts: (ProxyFact | VirtualAddressFact)[] = [];
@@ -88,7 +89,7 @@ export function kubeaszLoadBalancers(
         kind: 'proxy',
         at,
         machine,
-        settings: nginxAt(own),
+        settings: nginxSettings(own),
         boundTo: [],
         backends,
       });
@@ -109,7 +110,7 @@ export function kubeaszLoadBalancers(
           initialState: role === 'master' ? 'master' : 'backup',
         },
         ...omitUndefined({
-          // The priority of the master is fixed. The others get lower ones.
+          // kubeasz gives the VRRP master priority 120, and the backups lower ones.
           priority: wholeNumber(text('PRIORITY')) ?? (role === 'master' ? 120 : undefined),
           interface: text('LB_IF'),
         }),
@@ -119,7 +120,10 @@ export function kubeaszLoadBalancers(
   });
 }
 
-/** Source: roles/ex-lb/templates/keepalived-*.conf.j2, and its defaults for the router ID. */
+/**
+ * The keepalived settings of kubeasz. Source: roles/ex-lb/templates/keepalived-*.conf.j2, and the
+ * role's defaults for the router ID.
+ */
 const vrrp = {
   unicast: true,
   preempt: true,
@@ -130,12 +134,15 @@ const vrrp = {
   checkWeight: -60,
 } as const;
 
-/** kube-lb and l4lb are builds of NGINX. Source: roles/{kube-lb,ex-lb}/templates. */
-function nginxAt(port: number): ProxyAnswers {
+/**
+ * The settings of kubeasz' proxies kube-lb and l4lb, which are builds of NGINX. Source:
+ * roles/{kube-lb,ex-lb}/templates.
+ */
+function nginxSettings(port: number): ProxyAnswers {
   return { software: 'nginx', port, mode: 'tcp', healthCheck: 'tcp' };
 }
 
-function textIn(variables: Variables): (name: string) => string | undefined {
+function variableReader(variables: Variables): (name: string) => string | undefined {
   return (name) => {
     const value = variables.get(name)?.text();
     return value === undefined || hasPlaceholder(value) ? undefined : value;

@@ -23,7 +23,7 @@ const texts = localizedTexts({
 
 type Role = HostFact['roles'][number];
 
-/** Groups of kubekey 1 to 4. */
+/** The role of each host group in kubekey versions 1 to 4. */
 const roleOfGroup: Readonly<Record<string, Role>> = {
   master: 'control-plane',
   'control-plane': 'control-plane',
@@ -55,18 +55,18 @@ export const kubekeyReader: ConfigReader = {
       if (spec === undefined) return [];
       switch (document.at('kind')?.text()) {
         case 'Cluster': {
-          const found = machines(spec, 'roleGroups', file, notes);
+          const found = hostFacts(spec, 'roleGroups', file, notes);
           return [
             ...found,
-            ...logins(spec, file, notes),
-            ...clusterFacts(spec, membersAmong(found), file),
+            ...sshFacts(spec, file, notes),
+            ...clusterFacts(spec, etcdMembersAmong(found), file),
           ];
         }
         case 'Inventory': {
-          const found = machines(spec, 'groups', file, notes);
-          const members = membersAmong(found);
+          const found = hostFacts(spec, 'groups', file, notes);
+          const members = etcdMembersAmong(found);
           const at = { file, line: spec.line };
-          const known = [...found, ...logins(spec, file, notes)];
+          const known = [...found, ...sshFacts(spec, file, notes)];
           return members.length === 0
             ? known
             : [...known, { kind: 'etcd', at, members, settings: {} }];
@@ -94,8 +94,8 @@ export const kubekeyReader: ConfigReader = {
   },
 };
 
-/** The hosts are a list in earlier files, and a mapping from kubekey 4. */
-function logins(spec: ConfigValue, file: string, notes: FileNotes): Fact[] {
+/** Reads the SSH login from `spec.hosts`, which is a list before kubekey 4 and a mapping since. */
+function sshFacts(spec: ConfigValue, file: string, notes: FileNotes): Fact[] {
   const hosts = spec.at('hosts');
   const all = [...(hosts?.items() ?? []), ...(hosts?.entries() ?? []).map(([, host]) => host)];
   const given = all.map((host) => ({
@@ -106,11 +106,11 @@ function logins(spec: ConfigValue, file: string, notes: FileNotes): Fact[] {
   return loginFacts(given, file, notes);
 }
 
-function membersAmong(machines: readonly HostFact[]): HostReference[] {
+function etcdMembersAmong(machines: readonly HostFact[]): HostReference[] {
   return machines.flatMap(({ roles, machine }) => (roles.includes('etcd') ? [machine] : []));
 }
 
-function machines(
+function hostFacts(
   spec: ConfigValue,
   groupsKey: string,
   file: string,
@@ -146,7 +146,7 @@ function machines(
   });
 }
 
-/** A list in earlier files, and a mapping from kubekey 4. */
+/** The hosts by name. `hosts` is a list before kubekey 4 and a mapping since. */
 function hostsOf(hosts: ConfigValue | undefined): ReadonlyMap<string, KubekeyHost> {
   const named = (hosts?.items() ?? []).flatMap((host): [string, ConfigValue][] => {
     const name = host.at('name')?.text();
@@ -174,34 +174,34 @@ function hostsOf(hosts: ConfigValue | undefined): ReadonlyMap<string, KubekeyHos
 }
 
 function clusterFacts(spec: ConfigValue, members: readonly HostReference[], file: string): Fact[] {
-  const text = (...path: string[]): string | undefined => spec.at(...path)?.text();
+  const textAt = (...path: string[]): string | undefined => spec.at(...path)?.text();
   const endpoint = spec.at('controlPlaneEndpoint');
-  const address = text('controlPlaneEndpoint', 'address');
-  const type = text('etcd', 'type');
+  const address = textAt('controlPlaneEndpoint', 'address');
+  const type = textAt('etcd', 'type');
   return [
     {
       kind: 'cluster',
       at: { file, line: (spec.at('kubernetes') ?? spec).line },
       settings: omitUndefined({
-        kubernetesVersion: readKubernetesVersion(text('kubernetes', 'version')),
-        clusterName: text('kubernetes', 'clusterName'),
+        kubernetesVersion: readKubernetesVersion(textAt('kubernetes', 'version')),
+        clusterName: textAt('kubernetes', 'clusterName'),
         // By default, kubekey uses the name of the cluster as its domain.
-        dnsDomain: text('kubernetes', 'dnsDomain') ?? text('kubernetes', 'clusterName'),
-        podSubnets: subnetsOf(text('network', 'kubePodsCIDR')),
-        serviceSubnets: subnetsOf(text('network', 'kubeServiceCIDR')),
-        endpoint: text('controlPlaneEndpoint', 'domain') ?? address,
+        dnsDomain: textAt('kubernetes', 'dnsDomain') ?? textAt('kubernetes', 'clusterName'),
+        podSubnets: subnetsOf(textAt('network', 'kubePodsCIDR')),
+        serviceSubnets: subnetsOf(textAt('network', 'kubeServiceCIDR')),
+        endpoint: textAt('controlPlaneEndpoint', 'domain') ?? address,
         imageRegistry: privateRegistry(spec),
       }),
       ...omitUndefined({
-        endpointPort: readPort(text('controlPlaneEndpoint', 'port')),
+        endpointPort: readPort(textAt('controlPlaneEndpoint', 'port')),
         endpointAddress: address,
       }),
-      ...(text('kubernetes', 'proxyMode') === 'ipvs' &&
+      ...(textAt('kubernetes', 'proxyMode') === 'ipvs' &&
         spec.at('kubernetes', 'kubeProxyConfiguration', 'ipvs', 'excludeCIDRs') === undefined && {
           cleansIpvs: true,
         }),
     },
-    ...inFront(text('controlPlaneEndpoint', 'internalLoadbalancer'), address, {
+    ...builtInBalancerFacts(textAt('controlPlaneEndpoint', 'internalLoadbalancer'), address, {
       file,
       line: (endpoint ?? spec).line,
     }),
@@ -211,9 +211,9 @@ function clusterFacts(spec: ConfigValue, members: readonly HostReference[], file
       members,
       ...(type === undefined ? {} : { placement: type === 'kubeadm' ? 'stacked' : 'external' }),
       settings: omitUndefined({
-        heartbeatInterval: wholeNumber(text('etcd', 'heartbeatInterval')),
-        electionTimeout: wholeNumber(text('etcd', 'electionTimeout')),
-        quotaBackendBytes: wholeNumber(text('etcd', 'quotaBackendBytes')),
+        heartbeatInterval: wholeNumber(textAt('etcd', 'heartbeatInterval')),
+        electionTimeout: wholeNumber(textAt('etcd', 'electionTimeout')),
+        quotaBackendBytes: wholeNumber(textAt('etcd', 'quotaBackendBytes')),
       }),
     },
   ];
@@ -229,23 +229,23 @@ function privateRegistry(spec: ConfigValue): string | undefined {
 }
 
 function configFacts(spec: ConfigValue, file: string): Fact[] {
-  const text = (...path: string[]): string | undefined => {
+  const textAt = (...path: string[]): string | undefined => {
     const value = spec.at(...path)?.text();
     return value === undefined || hasPlaceholder(value) ? undefined : value;
   };
   const front = ['kubernetes', 'control_plane_endpoint'];
-  const vip = text(...front, 'kube_vip', 'address');
-  const type = text(...front, 'type')?.replace('_', '-');
-  const deployment = text('etcd', 'deployment_type');
+  const vip = textAt(...front, 'kube_vip', 'address');
+  const type = textAt(...front, 'type')?.replace('_', '-');
+  const deployment = textAt('etcd', 'deployment_type');
   const settings = omitUndefined({
-    kubernetesVersion: readKubernetesVersion(text('kubernetes', 'kube_version')),
-    clusterName: text('kubernetes', 'cluster_name'),
-    dnsDomain: text('dns', 'domain'),
-    podSubnets: subnetsOf(text('cni', 'pod_cidr')),
-    serviceSubnets: subnetsOf(text('cni', 'service_cidr')),
-    apiServerPort: readPort(text('kubernetes', 'apiserver', 'port')),
-    endpoint: text(...front, 'host'),
-    imageRegistry: registryOf(text('kubernetes', 'image_repository')),
+    kubernetesVersion: readKubernetesVersion(textAt('kubernetes', 'kube_version')),
+    clusterName: textAt('kubernetes', 'cluster_name'),
+    dnsDomain: textAt('dns', 'domain'),
+    podSubnets: subnetsOf(textAt('cni', 'pod_cidr')),
+    serviceSubnets: subnetsOf(textAt('cni', 'service_cidr')),
+    apiServerPort: readPort(textAt('kubernetes', 'apiserver', 'port')),
+    endpoint: textAt(...front, 'host'),
+    imageRegistry: registryOf(textAt('kubernetes', 'image_repository')),
   });
   return [
     {
@@ -253,11 +253,11 @@ function configFacts(spec: ConfigValue, file: string): Fact[] {
       at: { file, line: (spec.at('kubernetes') ?? spec).line },
       settings,
       ...omitUndefined({
-        endpointPort: readPort(text(...front, 'port')),
-        endpointAddress: type === 'kube-vip' ? vip : text(...front, 'local', 'address'),
+        endpointPort: readPort(textAt(...front, 'port')),
+        endpointAddress: type === 'kube-vip' ? vip : textAt(...front, 'local', 'address'),
       }),
     },
-    ...inFront(type, vip, { file, line: (spec.at(...front) ?? spec).line }),
+    ...builtInBalancerFacts(type, vip, { file, line: (spec.at(...front) ?? spec).line }),
     {
       kind: 'etcd',
       at: { file, line: (spec.at('etcd') ?? spec).line },
@@ -266,17 +266,21 @@ function configFacts(spec: ConfigValue, file: string): Fact[] {
         ? {}
         : { placement: deployment === 'internal' ? 'stacked' : 'external' }),
       settings: omitUndefined({
-        version: /^v?(3\.\d+\.\d+)$/.exec(text('etcd', 'etcd_version') ?? '')?.[1],
-        heartbeatInterval: wholeNumber(text('etcd', 'env', 'heartbeat_interval')),
-        electionTimeout: wholeNumber(text('etcd', 'env', 'election_timeout')),
-        quotaBackendBytes: wholeNumber(text('etcd', 'env', 'quota_backend_bytes')),
+        version: /^v?(3\.\d+\.\d+)$/.exec(textAt('etcd', 'etcd_version') ?? '')?.[1],
+        heartbeatInterval: wholeNumber(textAt('etcd', 'env', 'heartbeat_interval')),
+        electionTimeout: wholeNumber(textAt('etcd', 'env', 'election_timeout')),
+        quotaBackendBytes: wholeNumber(textAt('etcd', 'env', 'quota_backend_bytes')),
       }),
     },
   ];
 }
 
 /** Load balancing that kubekey itself sets up: kube-vip, or a proxy on every node. */
-function inFront(type: string | undefined, address: string | undefined, at: FileLine): Fact[] {
+function builtInBalancerFacts(
+  type: string | undefined,
+  address: string | undefined,
+  at: FileLine,
+): Fact[] {
   if (type === 'haproxy') {
     return [
       {

@@ -22,7 +22,9 @@ const modes = {
   etcd_deployment_type: /^(?:host|docker|kubeadm)?$/,
 };
 
-/** The port is that of the API servers. */
+/**
+ * Settings common to both local proxies. `port` is unset because they use the API servers' port.
+ */
 const forwarding = { mode: 'tcp', port: undefined } as const;
 
 /** What kubespray 2.2x writes into the configs of the proxies (`roles/kubernetes/node/templates`). */
@@ -45,24 +47,27 @@ const localProxies = {
 
 /** Returns the cluster settings from kubespray's variables. */
 export function kubesprayFacts(variables: Variables, file: string, notes: FileNotes): Fact[] {
-  // Kubespray's own guide sets one variable to another. Its playbooks are not followed.
-  const filled = (given: string | undefined): string | undefined => {
+  // Resolves a value that is just `{{ other_variable }}`, as in Kubespray's guide. Any other
+  // template gives undefined.
+  const resolveValue = (given: string | undefined): string | undefined => {
     const [, other] = /^\{\{ ?(\w+) ?\}\}$/.exec(given ?? '') ?? [];
     const value = other === undefined ? given : variables.get(other)?.text();
     return value === undefined || hasPlaceholder(value) ? undefined : value;
   };
-  const text = (name: string): string | undefined => filled(variables.get(name)?.text());
-  const placeOf = (...names: string[]): FileLine => {
+  const variableText = (name: string): string | undefined =>
+    resolveValue(variables.get(name)?.text());
+  const fileLineOf = (...names: string[]): FileLine => {
     const lines = names.flatMap((name) => variables.get(name)?.line ?? []);
     return { file, line: lines[0] ?? 1 };
   };
-  const networks = (...names: string[]): string[] | undefined => {
-    const found = names.flatMap((name) => subnetsOf(text(name)) ?? []);
+  const subnetsIn = (...names: string[]): string[] | undefined => {
+    const found = names.flatMap((name) => subnetsOf(variableText(name)) ?? []);
     return found.length === 0 ? undefined : found;
   };
-  // Every inventory has networks of both families, and says which of them are used.
+  // Reads a boolean variable. Inventories define both IPv4 and IPv6 subnets, so flags such as
+  // `ipv6_stack` decide which are used.
   const isOn = (name: string): boolean | undefined => {
-    const value = text(name)?.toLowerCase();
+    const value = variableText(name)?.toLowerCase();
     return value === undefined ? undefined : ['true', 'yes', 'on'].includes(value);
   };
   const usesIpv6 = isOn('ipv6_stack') ?? isOn('enable_dual_stack_networks');
@@ -71,60 +76,65 @@ export function kubesprayFacts(variables: Variables, file: string, notes: FileNo
     ...(usesIpv6 === false ? [] : ['_ipv6']),
   ];
   const balancer = variables.get('loadbalancer_apiserver');
-  const url = readAddressPort((text('kube_apiserver_endpoint') ?? '').replace(/(?<!\/)\/+$/, ''));
+  const url = readAddressPort(
+    (variableText('kube_apiserver_endpoint') ?? '').replace(/(?<!\/)\/+$/, ''),
+  );
   const written = balancer?.at('address')?.text();
-  const address = filled(written);
-  // With kube-vip, another file of the inventory gives the address.
+  const address = resolveValue(written);
+  // Reports an unresolved address, unless it refers to `kube_vip_address`, which another inventory
+  // file sets.
   if (written !== undefined && address === undefined && !written.includes('kube_vip_address'))
     notes.leaveOut(balancer?.line ?? 1, 'value', 'loadbalancer_apiserver');
   for (const [name, known] of Object.entries(modes))
-    if (!known.test(text(name) ?? '')) notes.leaveOut(placeOf(name).line, 'setting', name);
+    if (!known.test(variableText(name) ?? ''))
+      notes.leaveOut(fileLineOf(name).line, 'setting', name);
   const endpoint =
-    text('apiserver_loadbalancer_domain_name') ?? (url.host === '' ? address : url.host);
+    variableText('apiserver_loadbalancer_domain_name') ?? (url.host === '' ? address : url.host);
   const settings = omitUndefined({
-    kubernetesVersion: readKubernetesVersion(text('kube_version')),
-    dnsDomain: text('dns_domain') ?? text('cluster_name'),
-    podSubnets: networks(...families.map((family) => `kube_pods_subnet${family}`)),
-    serviceSubnets: networks(...families.map((family) => `kube_service_addresses${family}`)),
-    apiServerPort: readPort(text('kube_apiserver_port')),
+    kubernetesVersion: readKubernetesVersion(variableText('kube_version')),
+    dnsDomain: variableText('dns_domain') ?? variableText('cluster_name'),
+    podSubnets: subnetsIn(...families.map((family) => `kube_pods_subnet${family}`)),
+    serviceSubnets: subnetsIn(...families.map((family) => `kube_service_addresses${family}`)),
+    apiServerPort: readPort(variableText('kube_apiserver_port')),
     endpoint,
-    imageRegistry: registryOf(text('kube_image_repo')),
-    httpProxy: text('https_proxy') || text('http_proxy') || undefined,
-    noProxy: subnetsOf(text('additional_no_proxy') ?? text('no_proxy')),
+    imageRegistry: registryOf(variableText('kube_image_repo')),
+    httpProxy: variableText('https_proxy') || variableText('http_proxy') || undefined,
+    noProxy: subnetsOf(variableText('additional_no_proxy') ?? variableText('no_proxy')),
   });
-  const hasIpv6 = networks('kube_pods_subnet_ipv6', 'kube_service_addresses_ipv6') !== undefined;
+  const hasIpv6 = subnetsIn('kube_pods_subnet_ipv6', 'kube_service_addresses_ipv6') !== undefined;
   const facts: Fact[] = [];
   if (Object.keys(settings).length > 0 || usesIpv6 === true) {
     facts.push({
       kind: 'cluster',
-      at: placeOf('loadbalancer_apiserver', 'kube_version', 'kube_pods_subnet'),
+      at: fileLineOf('loadbalancer_apiserver', 'kube_version', 'kube_pods_subnet'),
       settings,
       ...(usesIpv6 === true ? { ipv6: 'on' } : hasIpv6 && { ipv6: 'if-on' }),
       ...omitUndefined({
-        endpointPort: readPort(filled(balancer?.at('port')?.text())) ?? url.port,
+        endpointPort: readPort(resolveValue(balancer?.at('port')?.text())) ?? url.port,
         endpointAddress: address === endpoint ? undefined : address,
       }),
     });
   }
-  const isLocal = text('loadbalancer_apiserver_localhost')?.toLowerCase();
+  const isLocal = variableText('loadbalancer_apiserver_localhost')?.toLowerCase();
   const isKubespray = [...variables.keys()].some((name) => kubesprayVariables.test(name));
   if (isKubespray && isLocal !== 'false' && balancer === undefined) {
     // Every node except the masters has its own proxy.
-    const software = text('loadbalancer_apiserver_type') === 'haproxy' ? 'haproxy' : 'nginx';
+    const software =
+      variableText('loadbalancer_apiserver_type') === 'haproxy' ? 'haproxy' : 'nginx';
     facts.push({
       kind: 'proxy',
-      at: placeOf('loadbalancer_apiserver_localhost', 'kube_version', 'kube_network_plugin'),
+      at: fileLineOf('loadbalancer_apiserver_localhost', 'kube_version', 'kube_network_plugin'),
       ...(isLocal !== 'true' && { isUsual: true }),
       ...localProxies[software],
       boundTo: ['127.0.0.1'],
       backends: [],
     });
   }
-  const etcd = etcdOf(text);
+  const etcd = etcdOf(variableText);
   if (etcd !== undefined) {
-    facts.push({ kind: 'etcd', at: placeOf('etcd_deployment_type'), members: [], ...etcd });
+    facts.push({ kind: 'etcd', at: fileLineOf('etcd_deployment_type'), members: [], ...etcd });
   }
-  const vip = text('kube_vip_address');
+  const vip = variableText('kube_vip_address');
   if (
     vip !== undefined &&
     isOn('kube_vip_enabled') &&
@@ -132,23 +142,23 @@ export function kubesprayFacts(variables: Variables, file: string, notes: FileNo
   ) {
     const [usesBgp, usesArp] = [isOn('kube_vip_bgp_enabled'), isOn('kube_vip_arp_enabled')];
     if (usesBgp && usesArp)
-      notes.leaveOut(placeOf('kube_vip_bgp_enabled').line, 'setting', 'kube_vip_bgp_enabled');
+      notes.leaveOut(fileLineOf('kube_vip_bgp_enabled').line, 'setting', 'kube_vip_bgp_enabled');
     facts.push({
       kind: 'virtual-address',
-      at: placeOf('kube_vip_address'),
+      at: fileLineOf('kube_vip_address'),
       by: 'kube-vip',
       peers: [],
       ...(usesBgp && !usesArp && { isRouted: true }),
       settings: { address: vip },
-      ...omitUndefined({ interface: text('kube_vip_interface') }),
+      ...omitUndefined({ interface: variableText('kube_vip_interface') }),
     });
   }
   return facts;
 }
 
 /**
- * All API servers use an etcd that runs as a service. An etcd in a static pod is only used by the
- * API server on the same host.
+ * Reads the etcd settings. Only `etcd_deployment_type: kubeadm` is `stacked`, because there each
+ * API server uses only its local member. etcd as a service is used by all of them.
  */
 function etcdOf(
   text: (name: string) => string | undefined,

@@ -21,21 +21,24 @@ export interface GivenLogin {
   readonly jumpHost?: string | undefined;
 }
 
-/** Returns the login that all hosts have. Nothing for the usual one. */
+/**
+ * Returns a fact with the SSH settings that all hosts share, omitting defaults. Adds a note if they
+ * differ.
+ */
 export function loginFacts(logins: readonly GivenLogin[], file: string, notes: FileNotes): Fact[] {
   const [first] = logins;
   let differ = false;
-  const common = (part: 'user' | 'port' | 'jumpHost'): string | undefined => {
+  const sharedValue = (part: 'user' | 'port' | 'jumpHost'): string | undefined => {
     const [one, ...others] = new Set(logins.flatMap((login) => login[part] ?? []));
     if (others.length > 0) differ = true;
     return others.length > 0 || one === undefined || hasPlaceholder(one) ? undefined : one;
   };
-  const user = common('user');
-  const port = readPort(common('port'));
+  const user = sharedValue('user');
+  const port = readPort(sharedValue('port'));
   const settings = omitUndefined<Pick<Cluster, 'sshUser' | 'sshPort' | 'sshJumpHost'>>({
-    sshUser: user === usualAccess.sshUser ? undefined : valid('sshUser', user),
+    sshUser: user === usualAccess.sshUser ? undefined : validSetting('sshUser', user),
     sshPort: port === usualAccess.sshPort ? undefined : port,
-    sshJumpHost: valid('sshJumpHost', common('jumpHost')),
+    sshJumpHost: validSetting('sshJumpHost', sharedValue('jumpHost')),
   });
   if (differ) notes.add(first?.line ?? 1, texts.logins);
   return Object.keys(settings).length === 0
@@ -43,7 +46,10 @@ export function loginFacts(logins: readonly GivenLogin[], file: string, notes: F
     : [{ kind: 'cluster', at: { file, line: first?.line ?? 1 }, settings }];
 }
 
-function valid(name: 'sshUser' | 'sshJumpHost', text: string | undefined): string | undefined {
+function validSetting(
+  name: 'sshUser' | 'sshJumpHost',
+  text: string | undefined,
+): string | undefined {
   return clusterSchema.shape[name].safeParse(text).success ? text : undefined;
 }
 
