@@ -71,7 +71,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
       edit(command);
     }
   };
-  const press = (event: KeyboardEvent, id: string): boolean => {
+  const handleKey = (event: KeyboardEvent, id: string): boolean => {
     const stops = nodes.filter(({ focusable }) => focusable !== false);
     const control = event.ctrlKey || event.metaKey;
     const direction = directions[event.key];
@@ -119,7 +119,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
       const id = shapeUnder(event.target);
       const enters = id === undefined && isTreeFocused(event.target) && event.key in directions;
       if (enters) goTo(nodes[0]?.id, true);
-      else if (id === undefined || event.altKey || !press(event, id)) return;
+      else if (id === undefined || event.altKey || !handleKey(event, id)) return;
       // Otherwise, React Flow would also react to these keys.
       event.preventDefault();
       event.stopPropagation();

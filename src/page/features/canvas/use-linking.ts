@@ -13,11 +13,14 @@ export interface Linking {
   readonly onConnectEnd: (event: unknown, state: FinalConnectionState) => void;
 }
 
-/** Handles drawing links. The core decides which connections are allowed, and why not. */
+/**
+ * Handles drawing links. `checkConnection` decides whether a link is allowed and gives the reason
+ * if not.
+ */
 export function useLinking(ui: CanvasUiStore): Linking {
   const { document, session } = useWorkspace();
   const edit = useEdit();
-  // Cached, because each pointer move over a shape asks again.
+  // Caches the last check, because React Flow repeats it on each pointer move over a shape.
   const asked = useRef<{ topology: object; pair: string; ok: boolean } | null>(null);
 
   const isValidConnection = useCallback<IsValidConnection<CanvasLink>>(

@@ -30,8 +30,8 @@ interface Plan {
 }
 
 /**
- * Follows the entry that is dragged out of the palette: shows what its drop would do, and does it.
- * Escape, or a release beside the canvas, adds nothing. Returns the card under the hand.
+ * Handles a drag from the palette: previews the drop, and adds the element on release. Escape, or a
+ * release outside the canvas, adds nothing. Returns the card to draw under the pointer.
  */
 export function usePaletteDrag(
   scene: Scene,
@@ -51,9 +51,9 @@ export function usePaletteDrag(
     let plan: Plan | undefined;
     let isLifted = false;
 
-    const lift = (item: PaletteChoice): void => {
+    const startDrag = (item: PaletteChoice): void => {
       const { layout } = latest.current;
-      const { after, id } = outcomeOf(workspace, item, {});
+      const { after, id } = dropResultOf(workspace, item, {});
       setHeld(item.make === 'note' ? 'note' : after && heldCard(after, id ?? ''));
       if (layout.shapes.size === 0) void flow.zoomTo(layout.isColumn === true ? 1 : fitZoom);
     };
@@ -76,12 +76,13 @@ export function usePaletteDrag(
       ) {
         session.getState().set({ draggedOver: placeAtSpot(spot) });
         const left = (paletteRoom + leastMargin - flow.getViewport().x) / flow.getZoom();
-        plan = showPlan(workspace, latest.current, ui, item, spot, left);
+        plan = showDropPreview(workspace, latest.current, ui, item, spot, left);
       }
       if (layout.shapes.size > 0 || plan.slot === undefined) return;
       const box = canvas.getBoundingClientRect();
-      const view = viewAround(plan.slot, { x: x - box.x, y: y - box.y }, flow.getZoom());
-      // A column is as wide as the canvas.
+      const view = viewportCentredAt(plan.slot, { x: x - box.x, y: y - box.y }, flow.getZoom());
+      // The single-column layout fills the width, so it stays centred and follows the pointer only
+      // vertically.
       const middle = (box.width - (ui.getState().dropLayout?.layout.bounds.width ?? 0)) / 2;
       void flow.setViewport(layout.isColumn === true ? { ...view, x: middle } : view);
     };
@@ -91,7 +92,7 @@ export function usePaletteDrag(
       const shift = ui.getState().dropLayout?.shift;
       addItem(workspace, item, placeAtSpot(spot));
       if (shift === undefined || design.getState().topology === topology) return;
-      // Everything stays on the screen where the preview had it.
+      // Pans by the offset of the preview, so that nothing jumps when the real layout replaces it.
       const { x, y, zoom } = flow.getViewport();
       void flow.setViewport({ x: x + shift.x * zoom, y: y + shift.y * zoom, zoom });
     };
@@ -107,9 +108,10 @@ export function usePaletteDrag(
     const onPointer = (event: PointerEvent): void => {
       const item = session.getState().draggedItem;
       if (item === null || !event.isPrimary) return;
-      if (!isLifted) lift(item);
+      if (!isLifted) startDrag(item);
       isLifted = true;
-      // Without a plan at the release, the drag may have begun before the canvas was there.
+      // Also plans on release if there is no plan yet. The drag may have begun before the canvas
+      // loaded.
       if (event.type === 'pointermove' || plan === undefined) follow(item, event);
       if (event.type === 'pointermove') return;
       if (plan !== undefined) drop(item, plan);
@@ -117,7 +119,7 @@ export function usePaletteDrag(
     };
     const onKeyDown = (event: KeyboardEvent): void => {
       if (session.getState().draggedItem === null) return;
-      // No shortcut may change the design below the preview.
+      // Blocks all shortcuts during the drag, so that the design cannot change under the preview.
       event.stopPropagation();
       if (event.key === 'Escape') end();
     };
@@ -132,8 +134,11 @@ export function usePaletteDrag(
   return held;
 }
 
-/** The design after a drop as it is drawn, and the element that the entry stands for. */
-function outcomeOf(
+/**
+ * Computes a drop without dispatching it: the resulting design and the id of the dropped element,
+ * or the reason for a refusal.
+ */
+function dropResultOf(
   workspace: Workspace,
   item: PaletteChoice,
   spot: DropSpot,
@@ -153,8 +158,11 @@ function outcomeOf(
   };
 }
 
-/** Shows the design after the drop. A host that takes the entry, or a location that would grow, is only marked. */
-function showPlan(
+/**
+ * Previews the design after the drop. If the target is a host, or a location that would get wider,
+ * it only highlights the target.
+ */
+function showDropPreview(
   workspace: Workspace,
   { index, layout }: Scene,
   ui: CanvasUiStore,
@@ -162,10 +170,11 @@ function showPlan(
   spot: DropSpot,
   left: number,
 ): Plan {
-  const { after, id, refusal } = outcomeOf(workspace, item, spot);
+  const { after, id, refusal } = dropResultOf(workspace, item, spot);
   const isShown = after !== index && spot.host === undefined && spot.isAmongCards !== true;
   const preview = after && isShown ? previewDropLayout(index, layout, after, left) : undefined;
-  // A zone that grew under the pointer would take the card that is on its way to the next one.
+  // Skips a preview that resizes a zone. The wider zone would catch a card that the user is
+  // dragging to the next one.
   const isStill =
     item.make === 'failure-domain' || (preview && keepsColumns(layout, preview.layout));
   const dropLayout = isStill ? preview : undefined;
@@ -184,14 +193,21 @@ function showPlan(
   return { spot, slot };
 }
 
-/** The view that has a slot under the pointer. It moves by whole dots, so the ground stands still. */
-function viewAround(
+/**
+ * The viewport that centres a rectangle under the pointer. It is rounded to the grid spacing, so
+ * that the background dots do not appear to move.
+ */
+function viewportCentredAt(
   { x, y, width, height }: Rect,
   pointer: Position,
   zoom: number,
 ): CanvasViewport {
   const step = dotGap * zoom;
-  const near = (to: number, middle: number): number =>
+  const snappedOffset = (to: number, middle: number): number =>
     Math.round((to - middle * zoom) / step) * step;
-  return { x: near(pointer.x, x + width / 2), y: near(pointer.y, y + height / 2), zoom };
+  return {
+    x: snappedOffset(pointer.x, x + width / 2),
+    y: snappedOffset(pointer.y, y + height / 2),
+    zoom,
+  };
 }

@@ -22,7 +22,10 @@ import type { Parted, DraggedPositions } from './scene/with-dragged.ts';
 
 const still: DraggedPositions = new Map();
 
-/** The last positions that React drew, and what moves the shapes from there. */
+/**
+ * The state of a drag when React last drew it, and the `Carrier` that offsets the shapes from
+ * there.
+ */
 interface Lifted {
   /** Position of the held shape. */
   readonly from: Position;
@@ -30,7 +33,7 @@ interface Lifted {
   carrier: Carrier | 'react' | undefined;
 }
 
-function putBack(lifted: Lifted | undefined): void {
+function clearCarrierOffset(lifted: Lifted | undefined): void {
   if (lifted?.carrier !== 'react') lifted?.carrier?.putDown();
 }
 
@@ -84,7 +87,7 @@ export function useShapeDrag(
           return;
         }
       }
-      putBack(last);
+      clearCarrierOffset(last);
       const carrier = last?.carrier === 'react' ? last.carrier : undefined;
       lifted.current = { from: held, transform, carrier };
       setDragged(places);
@@ -93,7 +96,7 @@ export function useShapeDrag(
   );
 
   const putDown = useCallback(() => {
-    putBack(lifted.current);
+    clearCarrierOffset(lifted.current);
     lifted.current = undefined;
     moved.current = [];
     shown.current = undefined;
@@ -128,12 +131,12 @@ export function useShapeDrag(
       if (escape.current?.signal.aborted === true) return;
       const pointer = pointOf(event);
       const at = toCanvas(pointer);
-      const origin = ({ parentId }: CanvasNode): Position =>
+      const parentOrigin = ({ parentId }: CanvasNode): Position =>
         layout.shapes.get(parentId ?? '')?.rect ?? { x: 0, y: 0 };
       show(node.position, new Map(nodes.map(({ id, position }) => [id, position])));
       const corners = nodes.map((each): [string, Position] => [
         each.id,
-        { x: origin(each).x + each.position.x, y: origin(each).y + each.position.y },
+        { x: parentOrigin(each).x + each.position.x, y: parentOrigin(each).y + each.position.y },
       ]);
       moved.current = movedShapes(index, layout, node.id, new Map(corners), at);
       const change = event.altKey ? undefined : moveCommand(index, layout, moved.current);

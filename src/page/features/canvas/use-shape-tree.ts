@@ -21,7 +21,7 @@ export function useShapeTree(
     tree?.setAttribute('aria-multiselectable', 'true');
     tree?.setAttribute('aria-label', label);
     tree?.setAttribute('aria-description', help);
-    // The shapes themselves are tab stops.
+    // The tree is a tab stop only while it is empty. Otherwise its shapes are.
     tree?.setAttribute('tabindex', empty ? '0' : '-1');
   }, [frame, label, help, empty]);
 }

@@ -4,7 +4,9 @@ import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 import type { SessionStore } from '../../store/session-store.ts';
 import type { Scene } from './scene/use-scene.ts';
 
-/** Opens Hosts with the rows of these hosts, which have no cards to edit. */
+/**
+ * Opens the Hosts panel, filtered to the hosts of a stack, which have no individual cards to edit.
+ */
 export function listStack(session: SessionStore, hosts: readonly string[]): void {
   session.getState().select(hosts, { inspect: false });
   session.getState().set({ panel: 'hosts', listedHosts: new Set(hosts) });

@@ -40,7 +40,7 @@ export function NoteField({ label, text, width, longest, onEnd }: NoteFieldProps
     hasEnded.current = true;
     hasEnded.current = onEnd(written, byKey);
   };
-  const press = (event: KeyboardEvent): void => {
+  const handleKey = (event: KeyboardEvent): void => {
     event.stopPropagation();
     // Ignores keys during IME composition. Safari ends the composition before its last key, which
     // has the code 229.
@@ -62,7 +62,7 @@ export function NoteField({ label, text, width, longest, onEnd }: NoteFieldProps
         maxLength={longest}
         value={written}
         onChange={(event) => setWritten(event.target.value)}
-        onKeyDown={press}
+        onKeyDown={handleKey}
         // Shows the browser's context menu, which has Paste, instead of the canvas menu.
         onContextMenu={(event) => event.stopPropagation()}
         onPointerDown={(event) => event.stopPropagation()}

@@ -15,7 +15,7 @@ import type { Endpoint, Host, Link, Topology } from '../../../../design/model/to
 import { membershipId } from '../../../../design/graph/connections.ts';
 import type { Mark } from './preview.ts';
 
-/** An element that moved, with the shape that stands for its previous location. */
+/** An element that moved. `from` is the id of the shape at its previous location. */
 export interface ComparedMove {
   readonly id: string;
   readonly from: string;
@@ -29,7 +29,7 @@ export interface ComparedScene {
   readonly layout: Layout;
   readonly marks: ReadonlyMap<string, Mark>;
   readonly moves: readonly ComparedMove[];
-  /** The earlier address or name of each shape that has another one now. */
+  /** The previous address or name of each shape whose address or name changed, by id. */
   readonly formerly: ReadonlyMap<string, string>;
 }
 
@@ -48,22 +48,28 @@ export function compareScene(from: Topology, to: Topology, traces = false): Comp
     ({ collection, place }) => traces && collection === 'hosts' && place?.from != null,
   );
   const ids = new Set(moved.map(({ id }) => id));
-  const { index, layout } = laidOut(withTraces(unionOf(before, after, diff), before, ids), after);
-  const traced = [...index.hosts.keys(), ...index.components.keys()].filter(isTrace);
+  const { index, layout } = layOutUnion(
+    withFormerCopies(unionOf(before, after, diff), before, ids),
+    after,
+  );
+  const traced = [...index.hosts.keys(), ...index.components.keys()].filter(isFormerCopy);
   return {
     index,
     later,
     layout,
-    marks: new Map([...marksOf(diff), ...traced.map((id) => [id, 'former'] as const)]),
+    marks: new Map([...changeMarksOf(diff), ...traced.map((id) => [id, 'former'] as const)]),
     moves: diff.elements.flatMap(({ id, place }) => {
-      const from = ids.has(id) ? traceOf(id) : place?.from;
+      const from = ids.has(id) ? formerCopyId(id) : place?.from;
       return from != null && layout.shapes.has(from) ? [{ id, from }] : [];
     }),
     formerly: formerValues(diff),
   };
 }
 
-/** Links that come or go with an element share their lines with others, which have not changed. */
+/**
+ * Drops the link changes that follow from adding or removing an element. These links share their
+ * lines with unchanged ones, which would look changed too.
+ */
 function withoutImpliedLinks(diff: TopologyDiff): TopologyDiff {
   const swapped = new Set(
     diff.elements.flatMap(({ id, before, after }) => (before && after ? [] : [id])),
@@ -75,12 +81,12 @@ function withoutImpliedLinks(diff: TopologyDiff): TopologyDiff {
   return { ...diff, elements };
 }
 
-/** No id of a design has a space. */
-const traceOf = (id: string): string => `former ${id}`;
-const isTrace = (id: string): boolean => id.startsWith(traceOf(''));
+/** The id of the copy that shows an element's earlier location. Real ids never contain a space. */
+const formerCopyId = (id: string): string => `former ${id}`;
+const isFormerCopy = (id: string): boolean => id.startsWith(formerCopyId(''));
 
 /** Adds an unconnected copy of each of these hosts, in its earlier location. */
-function withTraces(union: Topology, before: Topology, ids: ReadonlySet<string>): Topology {
+function withFormerCopies(union: Topology, before: Topology, ids: ReadonlySet<string>): Topology {
   if (ids.size === 0) return union;
   const zones = new Set(union.failureDomains.map(({ id }) => id));
   const hosts = before.hosts.filter(
@@ -90,14 +96,17 @@ function withTraces(union: Topology, before: Topology, ids: ReadonlySet<string>)
   const places = Object.entries(before.layout).filter(([id]) => copied.has(id));
   return {
     ...union,
-    hosts: [...union.hosts, ...hosts.map((host) => ({ ...host, id: traceOf(host.id) }))],
+    hosts: [...union.hosts, ...hosts.map((host) => ({ ...host, id: formerCopyId(host.id) }))],
     components: [
       ...union.components,
       ...before.components
         .filter(({ host }) => copied.has(host))
-        .map((each) => ({ ...each, id: traceOf(each.id), host: traceOf(each.host) })),
+        .map((each) => ({ ...each, id: formerCopyId(each.id), host: formerCopyId(each.host) })),
     ],
-    layout: { ...union.layout, ...Object.fromEntries(places.map(([id, at]) => [traceOf(id), at])) },
+    layout: {
+      ...union.layout,
+      ...Object.fromEntries(places.map(([id, at]) => [formerCopyId(id), at])),
+    },
   };
 }
 
@@ -115,7 +124,7 @@ function formerValues({ elements }: TopologyDiff): ReadonlyMap<string, string> {
   return values;
 }
 
-function marksOf({ elements }: TopologyDiff): ReadonlyMap<string, Mark> {
+function changeMarksOf({ elements }: TopologyDiff): ReadonlyMap<string, Mark> {
   const marks = new Map<string, Mark>();
   for (const { id, change, before, after } of elements) {
     // If another kind of element now has the same id, mark the new element.
@@ -135,7 +144,7 @@ function marksOf({ elements }: TopologyDiff): ReadonlyMap<string, Mark> {
  * Lays out the combined design. Deleted elements move aside if something else is now in their
  * place.
  */
-function laidOut(union: Topology, after: Topology): { index: TopologyIndex; layout: Layout } {
+function layOutUnion(union: Topology, after: Topology): { index: TopologyIndex; layout: Layout } {
   const index = indexTopology(union);
   const layout = layoutTopology(index);
   const there = new Set(

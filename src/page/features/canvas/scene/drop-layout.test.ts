@@ -7,11 +7,12 @@ import { additionTo, applyAddition } from '../../../store/plan-addition.ts';
 import type { PaletteItem } from '../../../store/session-store.ts';
 import { layoutWithGaps, previewDropLayout } from './drop-layout.ts';
 
-const drawn = (design: TopologyBuilder) =>
+const layoutFor = (design: TopologyBuilder) =>
   layoutWithGaps(indexTopology(design.build()), layoutTopology);
-const emptyIn = (design: TopologyBuilder) => drawn(design).emptyRows.map(({ kind }) => kind);
+const emptyLayersOf = (design: TopologyBuilder) =>
+  layoutFor(design).emptyRows.map(({ kind }) => kind);
 
-function dragged(design: TopologyBuilder, item: PaletteItem) {
+function previewDrop(design: TopologyBuilder, item: PaletteItem) {
   const built = design.build();
   const hosts = built.hosts.map((host) => ({ ...host, addresses: [] }));
   const index = indexTopology({ ...built, hosts });
@@ -20,19 +21,19 @@ function dragged(design: TopologyBuilder, item: PaletteItem) {
     additionTo(index, item, {}, () => true),
   );
   if (!result.ok) throw new Error(result.reason.text.en);
-  return previewDropLayout(index, drawn(design).layout, indexTopology(result.topology));
+  return previewDropLayout(index, layoutFor(design).layout, indexTopology(result.topology));
 }
 
 describe('empty rows', () => {
   it('are the layers that a begun design lacks', () => {
-    expect(emptyIn(topology())).toEqual([]);
-    expect(emptyIn(topology().loadBalancers(1))).toEqual(['control-plane', 'etcd']);
-    expect(emptyIn(topology().controlPlanes(1))).toEqual(['load-balancer', 'etcd']);
-    expect(emptyIn(topology().stacked(3).loadBalancers(2))).toEqual([]);
+    expect(emptyLayersOf(topology())).toEqual([]);
+    expect(emptyLayersOf(topology().loadBalancers(1))).toEqual(['control-plane', 'etcd']);
+    expect(emptyLayersOf(topology().controlPlanes(1))).toEqual(['load-balancer', 'etcd']);
+    expect(emptyLayersOf(topology().stacked(3).loadBalancers(2))).toEqual([]);
   });
 
   it('are no shapes, and lie in the zones if the hosts do', () => {
-    const { layout, emptyRows } = drawn(topology().zones(3));
+    const { layout, emptyRows } = layoutFor(topology().zones(3));
     expect([...layout.shapes.keys()]).toEqual(['zone-a', 'zone-b', 'zone-c']);
     const masters = emptyRows.find(({ kind }) => kind === 'control-plane')?.slots ?? [];
     expect(masters.map((slot) => hitDomain(layout, slot))).toEqual([...layout.shapes.keys()]);
@@ -42,13 +43,13 @@ describe('empty rows', () => {
 describe('the design after a drop', () => {
   it('keeps the rows where they are when the VIP comes above them', () => {
     const design = topology().loadBalancers(1);
-    const after = dragged(design, { make: 'component', kind: 'load-balancer' });
+    const after = previewDrop(design, { make: 'component', kind: 'load-balancer' });
     expect(after.marks.get(after.index.topology.endpoints[0]?.id ?? '')).toBe('added');
-    expect(after.emptyRows).toEqual(drawn(design).emptyRows);
+    expect(after.emptyRows).toEqual(layoutFor(design).emptyRows);
   });
 
   it('marks the hosts that a zone would take', () => {
-    const { index, marks } = dragged(topology().controlPlanes(2), {
+    const { index, marks } = previewDrop(topology().controlPlanes(2), {
       make: 'failure-domain',
       kind: 'zone',
     });

@@ -11,7 +11,7 @@ import { layoutWithEmptyRows, type EmptyRow } from './empty-rows.ts';
 import { compareTopologies, type Mark } from './preview.ts';
 import { layoutWithUnsure, type Unsure } from './unsure.ts';
 
-/** The shapes of a design, and the places of all that it lacks. */
+/** A layout with placeholders for missing layers and for hosts or zones that are unconfirmed. */
 export interface LayoutWithGaps {
   readonly layout: Layout;
   readonly emptyRows: readonly EmptyRow[];
@@ -28,13 +28,16 @@ export function layoutWithGaps(
 /** A design after a drop, drawn over the present one. */
 export interface DropLayout extends Omit<LayoutWithGaps, 'unsure'> {
   readonly index: TopologyIndex;
-  /** What comes, and what moves to another location. */
+  /** The elements that the drop adds or moves to another location. */
   readonly marks: ReadonlyMap<string, Mark>;
-  /** How far the drawing is from where its own layout has it, so that the present rows stay. */
+  /** The offset applied to the new layout, so that the existing rows do not move on the screen. */
   readonly shift: Position;
 }
 
-/** @param left where the palette ends on the canvas */
+/**
+ * Lays out `index`, the design after a drop, aligned with the layout `shown` on the screen.
+ * @param left the right edge of the palette, in canvas units
+ */
 export function previewDropLayout(
   before: TopologyIndex,
   shown: Layout,
@@ -43,20 +46,20 @@ export function previewDropLayout(
 ): DropLayout {
   const layOut = shown.isColumn === true ? layoutInColumn : layoutTopology;
   const { layout, emptyRows } = layoutWithGaps(index, layOut);
-  const shift = shiftOnto(shown, layout, left);
-  const moved = (rect: Rect): Rect => ({ ...rect, x: rect.x + shift.x, y: rect.y + shift.y });
+  const shift = alignmentOffset(shown, layout, left);
+  const shiftRect = (rect: Rect): Rect => ({ ...rect, x: rect.x + shift.x, y: rect.y + shift.y });
   const shapes = new Map(
     Array.from(layout.shapes, ([id, shape]) => [
       id,
-      { ...shape, rect: moved(shape.rect), ...(shape.slot && { slot: moved(shape.slot) }) },
+      { ...shape, rect: shiftRect(shape.rect), ...(shape.slot && { slot: shiftRect(shape.slot) }) },
     ]),
   );
   const lanes = new Map(Array.from(layout.lanes, ([id, lane]) => [id, movedLane(lane, shift)]));
   return {
     index,
-    layout: { ...layout, shapes, lanes, bounds: moved(layout.bounds) },
-    emptyRows: emptyRows.map(({ kind, slots }) => ({ kind, slots: slots.map(moved) })),
-    marks: marksOf(before, index),
+    layout: { ...layout, shapes, lanes, bounds: shiftRect(layout.bounds) },
+    emptyRows: emptyRows.map(({ kind, slots }) => ({ kind, slots: slots.map(shiftRect) })),
+    marks: changeMarksOf(before, index),
     shift,
   };
 }
@@ -73,10 +76,11 @@ const framesOf = ({ shapes }: Layout): Shape[] =>
   [...shapes.values()].filter(({ kind }) => kind === 'failure-domain');
 
 /**
- * Keeps the height of most cards, and the locations where they are. Without locations, or with a new
- * one, keeps the middle of the drawing. A column grows downwards.
+ * The offset that aligns `next` with `shown`, so that most cards keep their y and the failure
+ * domains their x. Without domains, or with a new one, it aligns the centres instead. The
+ * single-column layout is not shifted and grows downwards.
  */
-function shiftOnto(shown: Layout, next: Layout, left: number): Position {
+function alignmentOffset(shown: Layout, next: Layout, left: number): Position {
   if (shown.shapes.size === 0 || shown.isColumn === true) return { x: 0, y: 0 };
   const rises = Array.from(shown.shapes.values())
     .flatMap(({ id, kind, rect }) => {
@@ -84,8 +88,8 @@ function shiftOnto(shown: Layout, next: Layout, left: number): Position {
       return then === undefined ? [] : [rect.y - then.y];
     })
     .toSorted((a, b) => a - b);
-  const middle = ({ bounds }: Layout): number => bounds.x + bounds.width / 2;
-  // The names of the rows do not go under the palette.
+  const centreX = ({ bounds }: Layout): number => bounds.x + bounds.width / 2;
+  // The smallest x offset that keeps the row labels from sliding under the palette.
   const least = Math.min(left, marginOf(shown.bounds)) - marginOf(next.bounds);
   const [[was], frames] = [framesOf(shown), framesOf(next)];
   const is = frames.length === framesOf(shown).length ? frames[0] : undefined;
@@ -93,12 +97,12 @@ function shiftOnto(shown: Layout, next: Layout, left: number): Position {
     x:
       was && is
         ? was.rect.x - is.rect.x
-        : Math.round(Math.max(least, middle(shown) - middle(next))),
+        : Math.round(Math.max(least, centreX(shown) - centreX(next))),
     y: rises[rises.length >> 1] ?? (was && is ? was.rect.y - is.rect.y : 0),
   };
 }
 
-function marksOf(before: TopologyIndex, after: TopologyIndex): ReadonlyMap<string, Mark> {
+function changeMarksOf(before: TopologyIndex, after: TopologyIndex): ReadonlyMap<string, Mark> {
   const marks = new Map(
     [...compareTopologies(before.topology, after.topology)].filter(([, mark]) => mark === 'added'),
   );

@@ -5,7 +5,7 @@ import type { Rect } from '../../../../design/layout/rect.ts';
 import { componentSchema, hostSchema } from '../../../../design/model/topology.ts';
 import { isUnknown } from '../../../../design/model/unknown.ts';
 
-/** A layer that has no card yet, with the slots of its usual cards. */
+/** A layer without hosts, drawn as one placeholder for each host that it usually has. */
 export interface EmptyRow {
   readonly kind: keyof typeof usualCounts;
   readonly slots: readonly Rect[];
@@ -21,7 +21,8 @@ export function layoutWithEmptyRows(
   const kinds = emptyLayers(index);
   if (kinds.length === 0) return { layout: layoutOf(index), emptyRows: [] };
   const { topology } = index;
-  // No id of a design has a space.
+  // Placeholder hosts reserve the room. Their ids contain spaces, so they cannot clash with real
+  // ids.
   const cards = kinds.flatMap((kind) =>
     slotLocations(index, usualCounts[kind]).map((failureDomain, at) => ({
       kind,
@@ -60,7 +61,7 @@ export function layoutWithEmptyRows(
 
 function emptyLayers(index: TopologyIndex): readonly EmptyRow['kind'][] {
   const { hosts, endpoints, failureDomains, layout } = index.topology;
-  // An empty design has no rows, and neither has one that is drawn all by hand.
+  // No placeholder rows if the design is empty or every shape has a manual position.
   const shapes = [...endpoints, ...failureDomains, ...hosts];
   if (shapes.every(({ id }) => Object.hasOwn(layout, id))) return [];
   // Of the endpoints, only a VIP needs load balancers.
@@ -75,7 +76,10 @@ function emptyLayers(index: TopologyIndex): readonly EmptyRow['kind'][] {
   ];
 }
 
-/** The locations share the slots, unless the rows of the design are outside them. */
+/**
+ * The failure domain of each of `count` placeholders, chosen as for new hosts. All are undefined if
+ * an automatically placed host is outside every domain.
+ */
 function slotLocations(index: TopologyIndex, count: number): readonly (string | undefined)[] {
   const { topology } = index;
   const isOutside = topology.hosts.some(

@@ -8,7 +8,7 @@ import { createLayouter } from './keep-layout.ts';
 
 const design = topology().zones(2).stacked(3).loadBalancers(1).vip('10.0.0.100').build();
 
-function layoutsAround(command: Command) {
+function layoutsBeforeAndAfter(command: Command) {
   const result = applyCommand(design, command);
   if (!result.ok) throw new Error('refused');
   const layouter = createLayouter();
@@ -19,7 +19,11 @@ function layoutsAround(command: Command) {
 
 describe('the layout between edits', () => {
   it('keeps its object after an edit that moves nothing', () => {
-    const { before, after, afresh } = layoutsAround({ type: 'rename', id: 'host-m1', name: 'a' });
+    const { before, after, afresh } = layoutsBeforeAndAfter({
+      type: 'rename',
+      id: 'host-m1',
+      name: 'a',
+    });
     expect(after).toBe(before);
     expect(after).toEqual(afresh);
   });
@@ -30,7 +34,7 @@ describe('the layout between edits', () => {
     { type: 'move-component', component: 'e1', target: { host: 'host-lb1' } },
     { type: 'remove', ids: ['lb1'] },
   ])('updates after $type', (command) => {
-    const { before, after, afresh } = layoutsAround(command);
+    const { before, after, afresh } = layoutsBeforeAndAfter(command);
     expect(after).toEqual(afresh);
     expect(after).not.toEqual(before);
   });

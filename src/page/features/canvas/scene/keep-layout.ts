@@ -25,25 +25,26 @@ export function createLayouter(
 export function hasSameLayout(a: Topology, b: Topology): boolean {
   return (
     a.layout === b.layout &&
-    alike(
+    listsMatch(
       a.failureDomains,
       b.failureDomains,
       (one, two) => one.parent === two.parent && one.kind === two.kind && one.name === two.name,
     ) &&
-    alike(a.hosts, b.hosts, (one, two) => one.failureDomain === two.failureDomain) &&
-    alike(
+    listsMatch(a.hosts, b.hosts, (one, two) => one.failureDomain === two.failureDomain) &&
+    listsMatch(
       a.components,
       b.components,
       (one, two) => one.host === two.host && one.kind === two.kind,
     ) &&
-    // Rows follow the clusters of etcd, and an endpoint is as wide as what it reaches.
-    alike(a.etcdClusters, b.etcdClusters, (one, two) => one.members === two.members) &&
-    alike(a.endpoints, b.endpoints, (one, two) => one['members'] === two['members']) &&
+    // The rows also depend on etcd membership, and the width of an endpoint on its members and
+    // links.
+    listsMatch(a.etcdClusters, b.etcdClusters, (one, two) => one.members === two.members) &&
+    listsMatch(a.endpoints, b.endpoints, (one, two) => one['members'] === two['members']) &&
     a.links === b.links
   );
 }
 
-function alike<T extends { readonly id: string }>(
+function listsMatch<T extends { readonly id: string }>(
   a: readonly T[],
   b: readonly T[],
   same: (one: T, two: T) => boolean,

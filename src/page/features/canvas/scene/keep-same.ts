@@ -2,31 +2,32 @@ type Flat = Readonly<Record<string, unknown>>;
 
 /** Whether two objects have the same content. */
 export function hasSameContent(a: object, b: object): boolean {
-  return a === b || sameFlat(a as Flat, b as Flat);
+  return a === b || hasEqualEntries(a as Flat, b as Flat);
 }
 
-function sameFlat(a: Flat, b: Flat): boolean {
-  // Looking up a key is the slow part. Objects with the same keys in the same order need it once.
+function hasEqualEntries(a: Flat, b: Flat): boolean {
+  // Key lookups are slow, so the final check for extra keys in `b` is skipped if both objects have
+  // the same keys in the same order.
   const others = Object.keys(b);
   let at = 0;
   let isInOrder = true;
   for (const key in a) {
     const mine = a[key];
     const theirs = b[key];
-    if (mine !== theirs && !sameNested(mine, theirs)) return false;
+    if (mine !== theirs && !areEqualObjects(mine, theirs)) return false;
     isInOrder &&= others[at] === key;
     at += 1;
   }
   return (isInOrder && at === others.length) || others.every((key) => key in a);
 }
 
-function sameNested(a: unknown, b: unknown): boolean {
+function areEqualObjects(a: unknown, b: unknown): boolean {
   return (
     typeof a === 'object' &&
     typeof b === 'object' &&
     a !== null &&
     b !== null &&
-    sameFlat(a as Flat, b as Flat)
+    hasEqualEntries(a as Flat, b as Flat)
   );
 }
 

@@ -19,8 +19,8 @@ export interface Line extends Omit<Connection, 'kind'> {
   /** Not stored as a link in the design, so it cannot be selected or deleted. */
   readonly derived: boolean;
   /**
-   * Drawn only while one of its ends is selected, because it is inside a card, or because another
-   * line says the same.
+   * Hidden unless it is selected, has a selected end, or is marked by a change or a simulation. Set
+   * for lines inside one card and for lines that another line implies.
    */
   readonly quiet?: boolean;
 }
@@ -34,7 +34,10 @@ export interface DrawnLines {
 
 export type LinkEnd = { host: string | undefined; first: boolean; last: boolean };
 
-/** More detours would take too long to find, and could not be told apart. */
+/**
+ * The most lines that are routed around cards. More would be slow to compute and hard to tell
+ * apart.
+ */
 const mostDetours = 40;
 
 /** Cached, because the selection changes more often than the design. */
@@ -59,14 +62,15 @@ function connectionLines(index: TopologyIndex): Line[] {
     const { kind, from, to } = connection;
     const host = index.components.get(from)?.host;
     const isInside = host !== undefined && index.components.get(to)?.host === host;
-    // The line between the members already says that masters with a member reach the others.
-    const isStacked = kind === 'stores-in' && hasPeerOf(index, to, host);
+    // Hides the etcd links of a master that has a member of that cluster on its host. The line
+    // between the members implies them.
+    const isStacked = kind === 'stores-in' && hostHasClusterPeer(index, to, host);
     const quiet = isInside || isStacked || balancers.includes(from);
     return { ...connection, derived: false, quiet };
   });
 }
 
-function hasPeerOf(
+function hostHasClusterPeer(
   { componentsOnHost, clusterOfMember }: TopologyIndex,
   member: string,
   host = '',
@@ -89,7 +93,7 @@ function peerLines(index: TopologyIndex, { shapes }: Layout): Line[] {
   return groups.flatMap(({ id, kind, peers }) => {
     const ordered = peers
       .flatMap((peer) => shapes.get(peer) ?? [])
-      .map((shape) => ({ id: shape.id, rect: inSlot(shapes, shape) }))
+      .map((shape) => ({ id: shape.id, rect: automaticRectOf(shapes, shape) }))
       .toSorted((a, b) => a.rect.x - b.rect.x || a.rect.y - b.rect.y);
     const pairs = ordered.slice(1).map((to, at) => [ordered[at]?.id ?? '', to.id] as const);
     return pairs.map(([from, to]): Line => {
@@ -99,8 +103,11 @@ function peerLines(index: TopologyIndex, { shapes }: Layout): Line[] {
   });
 }
 
-/** Where a component would be with its card in its slot, so that a moved card keeps its neighbours. */
-function inSlot(shapes: Layout['shapes'], { parent = '', rect }: Shape): Rect {
+/**
+ * The rectangle by which a component is sorted: the automatic position of its host if the card was
+ * moved by hand. Its lines then keep the same neighbours.
+ */
+function automaticRectOf(shapes: Layout['shapes'], { parent = '', rect }: Shape): Rect {
   const card = shapes.get(parent);
   return card?.slot === undefined ? rect : card.slot;
 }
@@ -124,7 +131,10 @@ export function linkEndOf(index: TopologyIndex, layout: Layout, id: string): Lin
   return { host, first: rows[0]?.id === id, last: rows.at(-1)?.id === id };
 }
 
-/** Leads a line around the cards in its way, such as a moved one, or a master between two members. */
+/**
+ * Routes lines around the cards in their way, such as a moved card, or a master between two etcd
+ * members.
+ */
 function detoursOf(
   index: TopologyIndex,
   layout: Layout,
@@ -140,7 +150,7 @@ function detoursOf(
     const [shape, card] = [layout.shapes.get(id)?.rect, layout.shapes.get(host)?.rect];
     return shape && card && { shape, card, first, last };
   };
-  // Quiet lines come last, because they are rarely seen.
+  // `quiet` lines are usually hidden, so they are the last to get one of the limited detours.
   const ordered = lines.toSorted((a, b) => Number(a.quiet === true) - Number(b.quiet === true));
   for (const { id, kind, ...line } of ordered) {
     if (detours.size === mostDetours) break;

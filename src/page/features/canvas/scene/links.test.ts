@@ -25,7 +25,7 @@ function linksOf(document: Topology, ...selected: string[]): CanvasLink[] {
   });
 }
 
-const kinds = (links: readonly CanvasLink[]): Record<string, number> => {
+const countByKind = (links: readonly CanvasLink[]): Record<string, number> => {
   const counts: Record<string, number> = {};
   for (const { data } of links) {
     if (data !== undefined) counts[data.kind] = (counts[data.kind] ?? 0) + 1;
@@ -82,7 +82,7 @@ describe('projectLinks', () => {
     const links = linksOf(
       topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build(),
     );
-    expect(kinds(links)).toEqual({ forwards: 6, vrrp: 2, member: 2 });
+    expect(countByKind(links)).toEqual({ forwards: 6, vrrp: 2, member: 2 });
     expect(links.find(({ id }) => id === membershipId('vip', 'lb1'))).toMatchObject({
       source: 'vip',
       target: 'lb1',
@@ -92,7 +92,7 @@ describe('projectLinks', () => {
 
   it('connects masters to each member of an external cluster, and these to each other', () => {
     const links = linksOf(topology().controlPlanes(2).externalEtcd(3).build(), 'm1-etcd');
-    expect(kinds(links)).toEqual({ 'stores-in': 6, member: 2 });
+    expect(countByKind(links)).toEqual({ 'stores-in': 6, member: 2 });
     const selected = links.filter((link) => link.selected === true);
     expect(selected.map(({ source, target }) => `${source} ${target}`)).toEqual([
       'm1 e1',
@@ -111,9 +111,9 @@ describe('projectLinks', () => {
 
   it('joins load balancers on masters, and draws their links only for a selected one', () => {
     const document = templateById('lb-on-masters')!.build();
-    expect(kinds(linksOf(document))).toEqual({ vrrp: 3, member: 2, peer: 2 });
+    expect(countByKind(linksOf(document))).toEqual({ vrrp: 3, member: 2, peer: 2 });
     const [balancer] = document.components.filter(({ kind }) => kind === 'load-balancer');
-    expect(kinds(linksOf(document, balancer!.id))['forwards']).toBe(3);
+    expect(countByKind(linksOf(document, balancer!.id))['forwards']).toBe(3);
   });
 
   it('emphasises the links of the selected component or host', () => {

@@ -40,7 +40,10 @@ export type CanvasLink = Edge<LinkData, 'link'>;
 /** With this many links of one kind, they are drawn faintly until an end is selected. */
 const denseFrom = 13;
 
-/** Screen readers would meet all links before the first shape, whose description names its own. */
+/**
+ * Hides links from screen readers, which would read them all before the first shape. The
+ * description of each shape names its links.
+ */
 const unread = { 'aria-hidden': true } as const;
 
 export interface LinkInput {

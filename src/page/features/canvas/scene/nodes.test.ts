@@ -10,7 +10,7 @@ import type { CanvasNode } from './node-types.ts';
 import { withDragged } from './with-dragged.ts';
 import { dimmed } from './with-focus.ts';
 
-function project(
+function nodesFor(
   document: Topology,
   patch: Partial<NodeInput> = {},
   make?: MakeNode,
@@ -43,7 +43,7 @@ const document = topology()
 describe('projectNodes', () => {
   it('tells screen readers that a card is selected if its only component is', () => {
     const told = (id: string): string[] =>
-      project(document, { selection: new Set([id]) })
+      nodesFor(document, { selection: new Set([id]) })
         .filter(({ domAttributes: aria }) => aria?.['aria-selected'] && !aria['aria-hidden'])
         .map((node) => node.id);
     const { loadBalancers, controlPlanes } = indexTopology(document);
@@ -52,7 +52,7 @@ describe('projectNodes', () => {
   });
 
   it('lists every parent before its children', () => {
-    const nodes = project(document);
+    const nodes = nodesFor(document);
     const at = new Map(nodes.map(({ id }, position) => [id, position]));
     const early = nodes.filter(
       ({ id, parentId }) =>
@@ -65,7 +65,7 @@ describe('projectNodes', () => {
 
   it('contains the nesting level, because all shapes are siblings in the page', () => {
     const levels = new Map(
-      project(document).map(({ id, domAttributes }) => [id, domAttributes?.['aria-level']]),
+      nodesFor(document).map(({ id, domAttributes }) => [id, domAttributes?.['aria-level']]),
     );
     const chain = ['north', 'zone-a', 'host-m1', 'm1'].map((id) => levels.get(id));
     expect(chain).toEqual([1, 2, 3, 4]);
@@ -74,13 +74,13 @@ describe('projectNodes', () => {
   it('invites a drop onto an empty host, but not onto one that a preview removes', () => {
     const spare = topology().host('spare').build();
     const marks = new Map([['host-spare', 'removed' as const]]);
-    expect(project(spare)[0]?.data).toMatchObject({ empty: true });
-    expect(project(spare, { marks })[0]?.data).toMatchObject({ empty: false });
+    expect(nodesFor(spare)[0]?.data).toMatchObject({ empty: true });
+    expect(nodesFor(spare, { marks })[0]?.data).toMatchObject({ empty: false });
   });
 
   it('positions shapes relative to their parents', () => {
     const layout = layoutTopology(indexTopology(document));
-    const nodes = new Map(project(document).map((node) => [node.id, node]));
+    const nodes = new Map(nodesFor(document).map((node) => [node.id, node]));
     for (const { id, rect, parent } of layout.shapes.values()) {
       const outer = parent === undefined ? { x: 0, y: 0 } : layout.shapes.get(parent)?.rect;
       expect(nodes.get(id)?.position).toEqual({
@@ -95,16 +95,16 @@ describe('projectNodes', () => {
     const plain = topology().workers(1).build();
     const host = plain.hosts[0]?.id ?? '';
     const wide = { ...plain, layout: { [host]: { x: 0, y: 0, width: 400 } } };
-    const drawn = project(wide, {}, make);
-    expect(project(wide, {}, make).every((node, at) => node === drawn[at])).toBe(true);
+    const drawn = nodesFor(wide, {}, make);
+    expect(nodesFor(wide, {}, make).every((node, at) => node === drawn[at])).toBe(true);
     // Only the card around the component shrinks. Its links must follow.
-    expect(project(plain, {}, make)).toEqual(project(plain));
+    expect(nodesFor(plain, {}, make)).toEqual(nodesFor(plain));
   });
 
   it('keeps the data of shapes that a longer name only moves', () => {
     const make = createNodeMaker();
     const other = (design: Topology) =>
-      project(design, {}, make).find(({ id }) => id === 'host-m2');
+      nodesFor(design, {}, make).find(({ id }) => id === 'host-m2');
     const before = other(document);
     const hosts = document.hosts.map((host) =>
       host.id === 'host-m1' ? { ...host, name: 'a-name-that-needs-a-wider-card' } : host,
@@ -115,17 +115,17 @@ describe('projectNodes', () => {
   });
 
   it('dims unrelated shapes in focus mode', () => {
-    const nodes = project(document, { related: new Set(['host-m1']) });
+    const nodes = nodesFor(document, { related: new Set(['host-m1']) });
     expect(nodes.filter((node) => node.className !== dimmed)).toMatchObject([{ id: 'host-m1' }]);
   });
 
   it('lets a finger drag only selected shapes', () => {
-    const nodes = project(document, { isTouch: true, selection: new Set(['host-m1']) });
+    const nodes = nodesFor(document, { isTouch: true, selection: new Set(['host-m1']) });
     expect(nodes.filter((node) => node.draggable !== false)).toMatchObject([{ id: 'host-m1' }]);
   });
 
   it('moves dragged shapes to the pointer and above the others', () => {
-    const nodes = project(document);
+    const nodes = nodesFor(document);
     const dragged = withDragged(nodes, new Map([['host-m1', { x: 5, y: 7 }]]));
     const node = dragged.find(({ id }) => id === 'host-m1');
     const other = dragged.find(({ id }) => id === 'host-m2');
@@ -140,7 +140,7 @@ describe('projectNodes', () => {
   });
 
   it('draws a cluster in the margin, where it cannot be moved', () => {
-    const nodes = project(topology().controlPlanes(3).externalEtcd(3).build());
+    const nodes = nodesFor(topology().controlPlanes(3).externalEtcd(3).build());
     expect(nodes.find(({ type }) => type === 'cluster')).toMatchObject({
       id: 'etcd',
       draggable: false,
@@ -149,14 +149,14 @@ describe('projectNodes', () => {
   });
 
   it('renders only the shapes that an edit changed', () => {
-    const before = project(document);
+    const before = nodesFor(document);
     const renamed = structuredClone(document);
     const host = renamed.hosts.find(({ id }) => id === 'host-m1');
     if (host !== undefined) host.name = 'other';
-    const after = keepSame(before, project(renamed));
+    const after = keepSame(before, nodesFor(renamed));
     expect(after.filter((node, at) => node !== before[at]).map(({ id }) => id)).toEqual([
       'host-m1',
-      // It had the name of its host, and was drawn with its role.
+      // The master changes too: it was labelled with its role while it had the name of its host.
       'm1',
     ]);
   });

@@ -47,20 +47,26 @@ export function compareTopologies(before: Topology, after: Topology): ReadonlyMa
   return marks;
 }
 
-/** A VIP or cluster that only gains or loses members is not marked, because the members are. */
+/**
+ * Drops the `changed` mark of a VIP or cluster that only gains or loses members, because the
+ * members are already marked.
+ */
 export function withoutGrown(
   marks: readonly (readonly [id: string, mark: Mark])[],
   before: TopologyIndex,
   after: TopologyIndex,
 ): ReadonlyMap<string, Mark> {
-  const parts = ({ elements }: TopologyIndex, id: string): readonly [number, string] => {
+  const memberCountAndRest = (
+    { elements }: TopologyIndex,
+    id: string,
+  ): readonly [number, string] => {
     const { members, ...rest } = { members: [], ...elements.get(id) };
     return [Array.isArray(members) ? members.length : 0, JSON.stringify(rest)];
   };
   return new Map(
     marks.filter(([id, mark]) => {
       if (mark !== 'changed') return true;
-      const [was, is] = [parts(before, id), parts(after, id)];
+      const [was, is] = [memberCountAndRest(before, id), memberCountAndRest(after, id)];
       return was[0] === is[0] || was[1] !== is[1];
     }),
   );

@@ -40,8 +40,9 @@ export interface DiagnosticMarks {
 }
 
 /**
- * Creates a function that returns its last result while the signs on all shapes stay the same. Each
- * edit is followed by an assessment, which would otherwise make the canvas look at all shapes again.
+ * Creates a function that computes the severity and problem count of each element, and returns its
+ * previous object if they are equal. Otherwise the assessment after each edit would make the canvas
+ * recompute all shapes.
  */
 export function createDiagnosticMarks(): (diagnostics: readonly Diagnostic[]) => DiagnosticMarks {
   let last: DiagnosticMarks = { severities: new Map(), counts: new Map() };

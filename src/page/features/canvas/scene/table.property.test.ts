@@ -15,7 +15,7 @@ import { drawnLines, linkEndOf } from './lines.ts';
 
 const upTo = (max: number, min = 0) => fc.integer({ min, max });
 
-/** Designs as architects have them, with each host in any location, or in none. */
+/** Generates realistic designs, with each host in any location or in none. */
 const designs = fc
   .record({
     zones: upTo(5),
@@ -48,14 +48,14 @@ const designs = fc
       failureDomain:
         design.failureDomains[(places[at] ?? 0) % (design.failureDomains.length + 1)]?.id,
     }));
-    // Members on masters and on hosts of their own are one cluster, as with a witness.
+    // Merges stacked and external etcd members into one cluster, as in a design with a witness.
     const all = design.etcdClusters.flatMap((cluster) => cluster.members);
     const etcdClusters = design.etcdClusters.slice(-1).map((each) => ({ ...each, members: all }));
     const links = [...new Map(design.links.map((link) => [link.id, link])).values()];
     return withDeviceCards(indexTopology({ ...design, hosts, etcdClusters, links }));
   });
 
-function forAll(check: (index: TopologyIndex, layout: Layout) => void): void {
+function forAllLayouts(check: (index: TopologyIndex, layout: Layout) => void): void {
   fc.assert(
     fc.property(designs, (index) => check(index, layoutTopology(index))),
     { numRuns: 150 },
@@ -65,8 +65,8 @@ function forAll(check: (index: TopologyIndex, layout: Layout) => void): void {
 const cardsOf = ({ shapes }: Layout): Shape[] =>
   [...shapes.values()].filter(({ kind }) => kind !== 'component' && kind !== 'failure-domain');
 
-/** The feet of the frames, which have their names. */
-function namesOf({ shapes }: Layout): Rect[] {
+/** The strips at the bottom of the domain frames, where their names are drawn. */
+function nameRectsOf({ shapes }: Layout): Rect[] {
   return [...shapes.values()].flatMap(({ kind, rect }) =>
     kind === 'failure-domain'
       ? [{ ...rect, y: rect.y + rect.height - domainHeaderHeight + 8, height: 18 }]
@@ -75,14 +75,14 @@ function namesOf({ shapes }: Layout): Rect[] {
 }
 
 it('lets no card cover another card or the name of a location', () => {
-  forAll((_, layout) => {
-    const rects = [...cardsOf(layout).map(({ rect }) => rect), ...namesOf(layout)];
+  forAllLayouts((_, layout) => {
+    const rects = [...cardsOf(layout).map(({ rect }) => rect), ...nameRectsOf(layout)];
     expect(rects.filter((a) => rects.some((b) => a !== b && rectsOverlap(a, b)))).toEqual([]);
   });
 });
 
 it('has one row for each layer, and a witness in the row of the masters', () => {
-  forAll((index, layout) => {
+  forAllLayouts((index, layout) => {
     const cards = cardsOf(layout).filter(({ kind }) => kind !== 'endpoint');
     const isEtcdOnMasters = index.controlPlanes.every(({ host }) =>
       index.etcdMembers.some((member) => member.host === host),
@@ -91,7 +91,8 @@ it('has one row for each layer, and a witness in the row of the masters', () => 
       const layer = layerOfHost(index, index.componentsOnHost.get(id));
       return isEtcdOnMasters && layer.startsWith('etcd:') ? 'control-plane' : layer;
     };
-    // A witness begins lower than the masters, so that all members are level.
+    // Compares hosts by the y of their etcd member, if any. A witness card starts lower than the
+    // masters, so that the members line up.
     const levelOf = ({ id, rect }: Shape): number => {
       const member = layout.shapes.get(index.etcdMembers.find(({ host }) => host === id)?.id ?? '');
       return member === undefined ? rect.y : member.rect.y + member.rect.height / 2;
@@ -103,7 +104,7 @@ it('has one row for each layer, and a witness in the row of the masters', () => 
 });
 
 it('leads no line behind a card or through a name', () => {
-  forAll((index, layout) => {
+  forAllLayouts((index, layout) => {
     const { lines, lanes, detours } = drawnLines(index, layout);
     const endAt = (id: string) => {
       const { host = id, first, last } = linkEndOf(index, layout, id);
@@ -114,7 +115,7 @@ it('leads no line behind a card or through a name', () => {
         last,
       };
     };
-    const obstacles = [...cardsOf(layout).map(({ rect }) => rect), ...namesOf(layout)];
+    const obstacles = [...cardsOf(layout).map(({ rect }) => rect), ...nameRectsOf(layout)];
     const hidden = lines.filter(({ id, kind, quiet, ...line }) => {
       const [from, to] = [endAt(line.from), endAt(line.to)];
       const spots = spotsOnPath(canvasPath(from, to, kind, lanes.get(id), detours.get(id))[0]);
@@ -126,7 +127,7 @@ it('leads no line behind a card or through a name', () => {
 });
 
 it('draws each link between two cards, and joins all members of etcd', () => {
-  forAll((index, layout) => {
+  forAllLayouts((index, layout) => {
     const { lines } = drawnLines(index, layout);
     const drawn = new Set(lines.map(({ element }) => element));
     const hostOf = (id: string): string => index.components.get(id)?.host ?? id;

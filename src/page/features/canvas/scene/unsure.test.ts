@@ -8,16 +8,16 @@ import { layoutWithUnsure } from './unsure.ts';
 
 const design = topology().stacked(3).loadBalancers(1).workers(9).build();
 
-function laidOut(...facts: readonly string[]) {
+function layoutWithUnknown(...facts: readonly string[]) {
   const checks = { ...design.checks, unknown: facts.map((fact) => ({ fact })) };
   const index = indexTopology({ ...design, checks });
   return layoutWithUnsure(index, (of) => ({ layout: layoutTopology(of) }));
 }
 
 it('leaves room for hosts that may exist, without making them shapes', () => {
-  const { layout, unsure } = laidOut('load-balancers', 'masters');
+  const { layout, unsure } = layoutWithUnknown('load-balancers', 'masters');
   expect(unsure.map(({ fact }) => fact)).toEqual(['load-balancers', 'masters']);
-  expect([...layout.shapes.keys()]).toEqual([...laidOut().layout.shapes.keys()]);
+  expect([...layout.shapes.keys()]).toEqual([...layoutWithUnknown().layout.shapes.keys()]);
   for (const { rect } of unsure) {
     expect([...layout.shapes.values()].filter((shape) => rectsOverlap(shape.rect, rect))).toEqual(
       [],
@@ -26,12 +26,12 @@ it('leaves room for hosts that may exist, without making them shapes', () => {
 });
 
 it('frames all hosts while their zones are unknown', () => {
-  const { layout, unsure } = laidOut('zones');
+  const { layout, unsure } = layoutWithUnknown('zones');
   expect(unsure).toHaveLength(1);
   const frame = unsure[0]!.rect;
   expect(boundsOf([frame, ...[...layout.shapes.values()].map(({ rect }) => rect)])).toEqual(frame);
 });
 
 it('asks nothing about a design that is known', () => {
-  expect(laidOut().unsure).toEqual([]);
+  expect(layoutWithUnknown().unsure).toEqual([]);
 });

@@ -4,13 +4,16 @@ import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
 import type { Component, Host } from '../../../../design/model/topology.ts';
 import { isUnknown } from '../../../../design/model/unknown.ts';
 
-/** The place of something that may exist, but that no file and no person has confirmed. */
+/**
+ * A placeholder for hosts or zones that may exist, but that neither an imported file nor the user
+ * has confirmed.
+ */
 export interface Unsure {
   readonly fact: 'load-balancers' | 'masters' | 'zones';
   readonly rect: Rect;
 }
 
-/** Between the hosts and the frame that asks for their zones. */
+/** Padding between the hosts and the “Zones?” frame around them. */
 const around = 8;
 
 /**
@@ -24,7 +27,8 @@ export function layoutWithUnsure<Laid extends { readonly layout: Layout }>(
   if (topology.checks.unknown === undefined) {
     return { ...layoutOf(index), unsure: [] };
   }
-  // With two load balancers, the question is whether they share a VIP.
+  // Only a single load balancer gets a placeholder for another. With two, the open question is
+  // whether they share a VIP.
   const layers = [
     ['load-balancers', loadBalancers.length === 1 ? loadBalancers[0] : undefined],
     ['masters', controlPlanes.at(-1)],
@@ -39,7 +43,8 @@ export function layoutWithUnsure<Laid extends { readonly layout: Layout }>(
       .map((part): Component => ({ ...part, id: `${host.id} ${part.id}`, host: host.id }));
     return [{ fact, host, parts }];
   });
-  // The copy of a member joins its cluster, because the rows depend on the clusters of all masters.
+  // Adds the placeholder's etcd member to the original's cluster, because the row layout depends on
+  // the clusters of all masters.
   const etcdClusters = topology.etcdClusters.map((cluster) => ({
     ...cluster,
     members: cluster.members.flatMap((member) => [

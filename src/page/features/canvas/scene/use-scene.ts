@@ -46,11 +46,11 @@ export interface Scene {
   readonly layout: Layout;
   /** The box around all shapes on the screen, also those of a preview. */
   readonly bounds: Rect;
-  /** What the margin says beside the rows. */
+  /** The row labels in the left margin. */
   readonly labels: readonly LayerLabel[];
-  /** The same without a preview. */
+  /** The row labels of the design itself, ignoring any preview. */
   readonly restLabels: readonly LayerLabel[];
-  /** What may exist, as far as anybody has said. */
+  /** Placeholders for hosts and zones that may exist but are unconfirmed. */
   readonly unsure: readonly Unsure[];
   readonly notesAt: NotesAt;
   readonly emptyRows: readonly EmptyRow[];
@@ -64,7 +64,7 @@ export interface Scene {
   readonly simulating: boolean;
   /** Whether two states are compared. The design is then read-only. */
   readonly comparing: boolean;
-  /** Whether the design is somebody else's. A tap then asks what happens if the shape fails. */
+  /** Whether the design is open read-only. A tap on a shape then simulates its failure. */
   readonly reading: boolean;
   /** Elements that moved between the compared states. */
   readonly ways: readonly ComparedMove[];
@@ -80,8 +80,8 @@ const noneSelected: ReadonlySet<string> = new Set();
 const noRows: readonly EmptyRow[] = [];
 const noFailures: readonly string[] = [];
 /**
- * Notes grow while the view is zoomed out. The view follows their boxes, so those cannot follow the
- * zoom, and have room for notes of this scale.
+ * The fixed scale at which notes count when the view is fitted. Their real scale depends on the
+ * zoom, which would make the fit circular.
  */
 const noteRoom = 1.3;
 
@@ -96,18 +96,19 @@ export function useScene(dropLayout?: DropLayout): Scene {
   const compared = useComparedScene();
   const comparing = compared !== null;
   const index = compared?.index ?? now;
-  // In the result of a drop, only what would change is blue.
+  // Hides the selection during a drop preview, so that only the changes are highlighted.
   const selection = useSession((state) =>
     dropLayout === undefined ? state.selection : noneSelected,
   );
-  // The table of hosts previews addresses, which show by themselves that they are examples.
+  // Previews from the Hosts panel get no change marks. They show addresses, which are already
+  // styled as examples.
   const isMarked = useSession((state) => state.panel !== 'hosts');
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   const commands = useSession(previewIn);
   const previewsFront = useSession(isChoosingFront) && commands !== null;
 
   const { language } = useText();
-  // A phone has no room for a margin.
+  // Narrow screens get no row labels, because there is no room for the margin.
   const narrow = useNarrow();
   const simulation = useSession(shownSimulationIn);
   const failed = useMemo(
@@ -128,7 +129,7 @@ export function useScene(dropLayout?: DropLayout): Scene {
   const drawn = useMemo(() => {
     if (compared !== null) {
       const layout = isColumn ? layoutInColumn(index) : compared.layout;
-      // The margin counts the later state alone.
+      // The row labels count only the elements of the later state.
       return { ...compared, layout, labels: labelsOf(compared.later, layout) };
     }
     const drawing = layoutWithGaps(index, layouter);
@@ -140,7 +141,8 @@ export function useScene(dropLayout?: DropLayout): Scene {
     }
     if (commands === null) return undefined;
     const { topology, marks } = previewCommands(design.topology, commands);
-    // Removed elements stay in the picture, but the lines of two fronts would hide each other.
+    // Removed elements stay in the picture, except in the preview of another API endpoint, where
+    // old and new lines would overlap.
     const both = compareScene(design.topology, topology);
     const previewed = previewsFront ? both.later : both.index;
     const drawing = layoutWithGaps(previewed, isColumn ? layoutInColumn : layoutTopology);
@@ -150,7 +152,7 @@ export function useScene(dropLayout?: DropLayout): Scene {
   }, [design, dropLayout, commands, previewsFront, isColumn, isMarked, labelsOf]);
   const shown = preview ?? drawn;
   const simulating = simulation !== null;
-  // Nothing is wrong with a sketch for being unfinished.
+  // An unfinished design shows no problems and no stopped elements on the canvas.
   const isDraft = isUnfinished(design);
   const stopped = useSession((state) => (isDraft ? undefined : state.assessment?.stopped));
   const played = useMemo(() => {
@@ -158,7 +160,8 @@ export function useScene(dropLayout?: DropLayout): Scene {
     if (result !== null) return result.scene();
     return stopped && sceneAtRest(stopped);
   }, [result, preview, comparing, stopped]);
-  // During a simulation, a comparison or the preview of a front, hide the problems of the design.
+  // Hides the problems during a simulation, a comparison or the preview of another API endpoint,
+  // and for an unfinished design.
   const shownDiagnostics =
     (simulating || comparing || previewsFront || isDraft ? undefined : diagnostics) ??
     noDiagnostics;
@@ -181,7 +184,8 @@ export function useScene(dropLayout?: DropLayout): Scene {
   );
 
   const isTouch = useTouch();
-  // The maker has already compared the looks.
+  // Comparing by identity is enough, because `makeNode` returns the same object for an unchanged
+  // shape.
   const [keepNodes] = useState(() => createKeeper<CanvasNode>(Object.is));
   const [makeNode] = useState(createNodeMaker);
   const nodes = useMemo(() => {
@@ -244,7 +248,8 @@ export function useScene(dropLayout?: DropLayout): Scene {
 /** The comparison on the canvas. Null if there is none. */
 function useComparedScene(): ComparedScene | null {
   const comparison = useSession(comparisonIn);
-  // Without a comparison, the canvas must not render for each letter that the user types.
+  // Subscribes to the design only during a comparison. Otherwise each typed letter would render the
+  // canvas.
   const design = useDocument((state) => comparison && state.topology);
   const before = comparison && (comparison.before.topology ?? design);
   const after = comparison && (comparison.after.topology ?? design);

@@ -29,7 +29,7 @@ export function useShapeDescriptions(
   const { pick, say } = useText();
   return useMemo(
     () =>
-      saidOnce((id) => {
+      memoizeById((id) => {
         const stack = layout.shapes.get(id);
         if (stack?.kind === 'stack') return describeStack(index, stack, found, played, t, pick);
         const only = index.hosts.has(id) ? soleComponent(index, id)?.id : undefined;
@@ -48,7 +48,7 @@ export function useShapeDescriptions(
   );
 }
 
-function saidOnce(say: Say): Say {
+function memoizeById(say: Say): Say {
   const told = new Map<string, string>();
   return (id) => {
     const known = told.get(id) ?? say(id);

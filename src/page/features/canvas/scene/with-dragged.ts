@@ -39,7 +39,7 @@ export function withParted(
   if (parted === undefined) return nodes;
   const dragged = new Set(parted.dragged);
   return nodes.map((node): CanvasNode => {
-    // Parents come first.
+    // Also counts the descendants of dragged shapes as dragged. `nodes` lists parents first.
     if (dragged.has(node.parentId ?? '')) dragged.add(node.id);
     if (dragged.has(node.id)) return node;
     const position = parted.places.get(node.id) ?? node.position;

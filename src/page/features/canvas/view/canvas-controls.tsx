@@ -11,9 +11,9 @@ import styles from '../canvas.module.css';
 import { texts } from '../texts.ts';
 
 /**
- * The zoom and “Tidy up”, in the lower left corner of the canvas.
- * @param column a design that fills the width. The controls would cover it, so they appear only when
- *   it has left its place.
+ * The zoom controls and “Tidy up”, in the lower left corner of the canvas.
+ * @param column the bounds of a single-column layout. The controls would cover it, so they appear
+ * only after the user has panned or zoomed away from it.
  */
 export const CanvasControls = memo(function CanvasControls({
   column,

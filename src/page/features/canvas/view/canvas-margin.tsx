@@ -23,7 +23,10 @@ function useSmallSize(): number {
   return useStore(({ transform }) => textSize(12, zoomStepOf(transform[2])));
 }
 
-/** Begins after the words, which grow while the view is zoomed out. */
+/**
+ * The arrow from the clients label to the endpoint. It starts after the text, which grows as the
+ * view zooms out.
+ */
 function Arrow({ to }: { to: number }): ReactElement {
   const from = Math.min(to - 14, Math.max(100, clientsWidth * useSmallSize() + 4));
   const end = to - 2;
@@ -35,10 +38,13 @@ function Arrow({ to }: { to: number }): ReactElement {
   );
 }
 
-/** In em: the buttons of a counter, and each line below them. */
+/** The heights, in em, of a counter's buttons and of each text line below them. */
 const [counterHeight, lineHeight] = [2.3, 1.05];
 
-/** Text grows while the view is zoomed out, so it is left out if it could reach the next label. */
+/**
+ * The detail text of a row label. It grows as the view zooms out, and is hidden if it could overlap
+ * the next label.
+ */
 function LayerDetail({ text, room }: { text: string; room: number }): ReactElement | null {
   const fits = (counterHeight + lineHeight * linesOfDetail(text)) * useSmallSize() <= room;
   return fits ? <span className={styles['detail']}>{text}</span> : null;
@@ -53,7 +59,8 @@ interface LayerNameProps {
 /** The name of a layer, and how many of it the API needs. */
 export function LayerName({ title, needs, lacks }: LayerNameProps): ReactElement {
   const size = useSmallSize();
-  // Without room for “needs 1 of 2 · 1 up”, its last phrase stays. Some fonts have a wide dot.
+  // If “needs 1 of 2 · 1 up” does not fit, only “1 up” is shown. The extra `size` allows for fonts
+  // with a wide dot.
   const fits = widthOf(needs, { size, bold: lacks !== undefined }) + size <= labelWidth + 6;
   return (
     <span className={styles['words']}>
@@ -103,7 +110,7 @@ export const CanvasMargin = memo(function CanvasMargin({
                 <span style={{ width: `${clientsWidth}em`, whiteSpace: 'normal' }}>{needs}</span>
               </span>
             ) : (
-              // The second line is the room for the counter.
+              // For workers, a blank second line reserves the space for the +/− counter.
               <LayerName title={name} needs={key === 'worker' ? '\u00a0' : needs} lacks={lacks} />
             )}
             {detail && (

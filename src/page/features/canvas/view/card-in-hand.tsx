@@ -52,7 +52,7 @@ export function CardInHand({ card }: { card: HeldCard | 'note' }): ReactElement 
 function Card({ card: { kind, name, parts } }: { card: HeldCard }): ReactElement {
   const { pick } = useText();
   const family = kindFamilyOf(kind);
-  const head = <Named kind={kind} name={name} />;
+  const head = <IconAndName kind={kind} name={name} />;
   if (family === 'endpoint') {
     return (
       <div className={styles['endpoint']} data-family={family}>
@@ -72,7 +72,7 @@ function Card({ card: { kind, name, parts } }: { card: HeldCard }): ReactElement
       <div className={styles['hostHead']}>{head}</div>
       {parts.map((part) => (
         <div key={part.id} className={styles['component']} data-family={kindFamilyOf(part.kind)}>
-          <Named
+          <IconAndName
             kind={part.kind}
             name={part.name === name ? pick(roleNames[part.kind]) : part.name}
           />
@@ -82,7 +82,7 @@ function Card({ card: { kind, name, parts } }: { card: HeldCard }): ReactElement
   );
 }
 
-function Named({ kind, name }: Pick<HeldCard, 'kind' | 'name'>): ReactElement {
+function IconAndName({ kind, name }: Pick<HeldCard, 'kind' | 'name'>): ReactElement {
   const Icon = kindIcons[kind];
   return (
     <>

@@ -9,7 +9,7 @@ import { paletteKind, type PaletteKind } from '../../../store/place-item.ts';
 import { testIds } from '../../../ui/test-ids.ts';
 import styles from './empty-canvas.module.css';
 
-/** Follows and ends a drag from the palette while the canvas has not arrived. */
+/** Handles a drag from the palette while the code of the canvas is still loading. */
 export function EarlyDrag(): ReactElement {
   const workspace = useWorkspace();
   const ground = useRef<HTMLDivElement>(null);
@@ -41,7 +41,10 @@ export function EarlyDrag(): ReactElement {
   );
 }
 
-/** Names only the kind, because the shapes and their layout come with the canvas. */
+/**
+ * A simple dragged card that shows only the kind, because the code for real shapes is not loaded
+ * yet.
+ */
 function PlainCard({ kind, at }: { kind: PaletteKind; at: Position }): ReactElement {
   const { language } = useText();
   const Icon = kind === 'note' ? StickyNote : kindIcons[kind];

@@ -24,8 +24,8 @@ const example = [
   .join('\n');
 
 /**
- * A field for the hosts of a new design. It takes everything that can be pasted on the canvas, and
- * leaves it to the canvas.
+ * A text field for the host list of a new design. It passes its text on as a paste event, so it
+ * accepts everything that can be pasted on the canvas.
  */
 export function HostList(): ReactElement {
   const t = useTexts(texts);

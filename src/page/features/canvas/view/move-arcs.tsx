@@ -4,7 +4,10 @@ import type { Rect } from '../../../../design/layout/rect.ts';
 import type { Scene } from '../scene/use-scene.ts';
 import styles from './link.module.css';
 
-/** Depth of an arc below its lower end, in canvas units. Notes are on the upper edges of cards. */
+/**
+ * How far an arc dips below its lower end, in canvas units. Arcs run below the cards, because
+ * labels are on their upper edges.
+ */
 const sag = 30;
 
 /** Draws an arc with an arrow from the old to the new position of each moved element. */
@@ -33,7 +36,7 @@ export function MoveArcs({ scene }: { scene: Scene }): ReactElement | null {
             <path
               key={id}
               className={styles['way']}
-              d={archOf(start, end)}
+              d={arcPath(start, end)}
               markerEnd="url(#way-arrow)"
             />
           );
@@ -43,7 +46,7 @@ export function MoveArcs({ scene }: { scene: Scene }): ReactElement | null {
   );
 }
 
-function archOf(from: Rect, to: Rect): string {
+function arcPath(from: Rect, to: Rect): string {
   const [x1, x2] = [from.x + from.width / 2, to.x + to.width / 2];
   const [y1, y2] = [from.y + from.height, to.y + to.height];
   const bottom = Math.max(y1, y2) + sag;

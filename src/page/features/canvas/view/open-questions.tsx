@@ -7,7 +7,9 @@ import type { Unsure } from '../scene/unsure.ts';
 import { texts } from '../texts.ts';
 import styles from './open-questions.module.css';
 
-/** Dashed places for what nobody has said. Each leads to the panel with its question. */
+/**
+ * Dashed placeholders for unconfirmed hosts and zones. A click opens the panel with the question.
+ */
 export function QuestionPlaces({ unsure }: { unsure: readonly Unsure[] }): ReactElement {
   const t = useTexts(texts);
   const { session } = useWorkspace();

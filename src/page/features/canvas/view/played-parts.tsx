@@ -11,7 +11,10 @@ const fateIcons = {
   impaired: CircleAlert,
 };
 
-/** Warns of a shape that runs, but not as it should. What has failed is struck out. */
+/**
+ * The warning icon of a shape that is unusable or impaired in a simulation. Failed shapes get none,
+ * because they are struck through.
+ */
 export function PlayedMark(props: {
   played: PlayedShape;
   fate: NonNullable<PlayedShape['fate']>;
@@ -27,7 +30,10 @@ export function PlayedMark(props: {
   );
 }
 
-/** The address that a shape has taken over, and when. A device holds no address of its own. */
+/**
+ * Shows the address that a shape took over in a failover, and after how long. A load balancer
+ * device holds no address, so it shows only “takes over”.
+ */
 export function HeldAddress({ played }: { played: PlayedShape }): ReactElement | null {
   const t = useTexts(texts);
   const { holds, took, takes } = played;

@@ -10,11 +10,14 @@ import { useCanvasUi } from '../canvas-ui.ts';
 import type { Scene } from '../scene/use-scene.ts';
 import styles from './rows.module.css';
 
-function at({ x, y, width, height }: Rect): CSSProperties {
+function rectStyle({ x, y, width, height }: Rect): CSSProperties {
   return { transform: `translate(${x}px, ${y}px)`, width, height };
 }
 
-/** The grey slots of the layers that a design lacks. The line above the canvas says the same. */
+/**
+ * Grey placeholders for the layers that a design lacks. They are hidden from screen readers,
+ * because the verdict line has the same information.
+ */
 export function EmptyRows({ scene }: { scene: Scene }): ReactElement {
   const { pick } = useText();
   // A phone has no margin, so the first slot has the name.
@@ -27,12 +30,15 @@ export function EmptyRows({ scene }: { scene: Scene }): ReactElement {
         return (
           <div key={kind} aria-hidden data-testid={testIds.emptyRow}>
             {hasMargin && slots[0] !== undefined && (
-              <span className={styles['name']} style={at({ ...slots[0], x, width: labelWidth })}>
+              <span
+                className={styles['name']}
+                style={rectStyle({ ...slots[0], x, width: labelWidth })}
+              >
                 {name}
               </span>
             )}
             {slots.map((slot, n) => (
-              <span key={`${slot.x} ${slot.y}`} className={styles['slot']} style={at(slot)}>
+              <span key={`${slot.x} ${slot.y}`} className={styles['slot']} style={rectStyle(slot)}>
                 {!hasMargin && n === 0 && name}
               </span>
             ))}
@@ -48,7 +54,7 @@ export function TintedRow(): ReactElement | null {
   const row = useCanvasUi((state) => state.row);
   return row === undefined ? null : (
     <ViewportPortal>
-      <div className={styles['tint']} style={at(row)} />
+      <div className={styles['tint']} style={rectStyle(row)} />
     </ViewportPortal>
   );
 }

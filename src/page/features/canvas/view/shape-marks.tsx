@@ -29,7 +29,7 @@ export function ShapeMarks({ data }: { data: CanvasNode['data'] }): ReactElement
       {played?.cutFrom !== undefined && <PlayedCut cutFrom={played.cutFrom} />}
       {mark !== undefined && <PreviewMark mark={mark} data={data} />}
       {severity !== undefined && (
-        <StateBadge
+        <SeverityBadge
           severity={severity}
           count={diagnosticCount}
           hosts={'down' in data ? (data as StackData).hosts : undefined}
@@ -42,14 +42,14 @@ export function ShapeMarks({ data }: { data: CanvasNode['data'] }): ReactElement
   );
 }
 
-/** The tooltip of a sign says so many problems. */
-const mostSaid = 4;
+/** The most problems that the tooltip of a badge lists. */
+const mostListed = 4;
 
 /**
- * The worst problem of a shape. Its tooltip says the problems, and a click opens the worst one. By
- * keyboard, the inspector has them.
+ * A badge with the worst severity of a shape. Its tooltip lists the problems, and a click opens the
+ * worst one. Keyboard users find them in the inspector.
  */
-function StateBadge(props: {
+function SeverityBadge(props: {
   severity: Severity;
   count: number;
   hosts: readonly string[] | undefined;
@@ -60,7 +60,7 @@ function StateBadge(props: {
   const { document, session } = useWorkspace();
   const id = useNodeId() ?? '';
   const [said, setSaid] = useState('');
-  // Only on request, because hundreds of shapes can have a sign.
+  // Looks up the problems only on hover or click, because hundreds of shapes can have a badge.
   const problems = (): readonly ExplainedDiagnostic[] => {
     const index = topologyIndex(document.getState().topology);
     const meant = new Set(
@@ -81,7 +81,7 @@ function StateBadge(props: {
       onPointerEnter={() =>
         setSaid(
           problems()
-            .slice(0, mostSaid)
+            .slice(0, mostListed)
             .map((each) => say(each.texts.message))
             .join('\n'),
         )
