@@ -32,14 +32,14 @@ export const remove: CommandDefinition<'remove'> = {
       if (!index.elements.has(id) && !devicesIn(topology).has(id))
         refuseCommand(texts.gone, { id });
     }
-    if (contents !== true) return without(topology, index, withDependants(index, ids));
+    if (contents !== true) return withoutElements(topology, index, withDependants(index, ids));
     const all = withContents(withDeviceCards(index), ids);
     const { network } = topology;
     const hostSubnets = network.hostSubnets.filter(
       ({ failureDomain }) => failureDomain === undefined || !all.has(failureDomain),
     );
     const rest = { ...topology, network: { ...network, hostSubnets } };
-    return without(rest, index, withDependants(index, all));
+    return withoutElements(rest, index, withDependants(index, all));
   },
   label(before, { ids }) {
     const [only] = ids;
@@ -87,35 +87,39 @@ function withDependants(index: TopologyIndex, ids: Iterable<string>): ReadonlySe
   return removed;
 }
 
-function without(topology: Topology, index: TopologyIndex, removed: ReadonlySet<string>): Topology {
-  const stays = ({ id }: { readonly id: string }): boolean => !removed.has(id);
+function withoutElements(
+  topology: Topology,
+  index: TopologyIndex,
+  removed: ReadonlySet<string>,
+): Topology {
+  const isKept = ({ id }: { readonly id: string }): boolean => !removed.has(id);
   const remaining = (ids: string[]): string[] => ids.filter((id) => !removed.has(id));
-  const up = (id: string | undefined): string | undefined =>
+  const remainingAncestor = (id: string | undefined): string | undefined =>
     nearestRemainingDomain(index, id, removed);
-  const lift = <T extends { failureDomain?: string | undefined }>(element: T): T =>
+  const moveToAncestor = <T extends { failureDomain?: string | undefined }>(element: T): T =>
     element.failureDomain !== undefined && removed.has(element.failureDomain)
-      ? (applyPatch(element, { failureDomain: up(element.failureDomain) }) as T)
+      ? (applyPatch(element, { failureDomain: remainingAncestor(element.failureDomain) }) as T)
       : element;
   return {
     ...withoutNotesOn(topology, removed),
     failureDomains: topology.failureDomains
-      .filter(stays)
+      .filter(isKept)
       .map((domain) =>
         domain.parent !== undefined && removed.has(domain.parent)
-          ? (applyPatch(domain, { parent: up(domain.parent) }) as typeof domain)
+          ? (applyPatch(domain, { parent: remainingAncestor(domain.parent) }) as typeof domain)
           : domain,
       ),
-    hosts: topology.hosts.filter(stays).map(lift),
-    components: topology.components.filter(stays),
-    etcdClusters: topology.etcdClusters.filter(stays).map((cluster) => ({
+    hosts: topology.hosts.filter(isKept).map(moveToAncestor),
+    components: topology.components.filter(isKept),
+    etcdClusters: topology.etcdClusters.filter(isKept).map((cluster) => ({
       ...cluster,
       members: cluster.members.filter(({ component }) => !removed.has(component)),
     })),
-    endpoints: topology.endpoints.filter(stays).map((endpoint) => {
+    endpoints: topology.endpoints.filter(isKept).map((endpoint) => {
       if (endpoint.kind === 'external-lb') {
         const all = devicesOf(endpoint);
         return withDevices(endpoint, (devices) =>
-          devices.filter((_, at) => !removed.has(all[at]?.id ?? '')).map(lift),
+          devices.filter((_, at) => !removed.has(all[at]?.id ?? '')).map(moveToAncestor),
         );
       }
       if (endpoint.kind === 'cloud-lb') {
@@ -125,13 +129,13 @@ function without(topology: Topology, index: TopologyIndex, removed: ReadonlySet<
         ? { ...endpoint, members: remaining(endpoint.members) }
         : endpoint;
     }),
-    links: topology.links.filter(stays),
+    links: topology.links.filter(isKept),
     network: {
       ...topology.network,
       roundTripTimes: topology.network.roundTripTimes.filter(
         ({ from, to }) => !removed.has(from) && !removed.has(to),
       ),
-      hostSubnets: topology.network.hostSubnets.map(lift),
+      hostSubnets: topology.network.hostSubnets.map(moveToAncestor),
       firewalls: topology.network.firewalls.filter(
         ({ failureDomain }) => !removed.has(failureDomain),
       ),

@@ -8,8 +8,9 @@ import type { Topology } from '../../model/topology.ts';
 import { layerChanges } from './layer-changes.ts';
 
 /**
- * Notes about a fact that only the user knows, and about what holds in every design with zones. In a
- * cloud, each zone has its own subnet, so only the user knows the addresses in a new one.
+ * Rules whose notes are expected: they ask for facts that only the user has, or apply to every
+ * design with zones. In a cloud, these facts include the addresses in a new zone, which has its own
+ * subnet.
  */
 const usualNotes = [
   'etcd/rtt-missing',
@@ -33,7 +34,7 @@ function countProblems(design: Topology): ReadonlyMap<string, number> {
 describe('changes of topology', () => {
   it.each(templates)('add no problem to $id, nor do two in a row', ({ id, build }) => {
     const worse: string[] = [];
-    // A change that takes back the first one brings back the problems of the template.
+    // The template's own problems are allowed, because a second change can undo the first.
     const own = countProblems(build());
     const tryAll = (design: Topology, path: string, more: number): void => {
       const before = countProblems(design);

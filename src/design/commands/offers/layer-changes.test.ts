@@ -21,7 +21,7 @@ function changesOf(design: Topology, ids?: Iterable<string>): readonly LayerChan
   return layerChanges(index, ids ?? index.elements.keys());
 }
 
-function apply(design: Topology, ...ids: readonly LayerChangeId[]): Topology {
+function applyChanges(design: Topology, ...ids: readonly LayerChangeId[]): Topology {
   return ids.reduce((before, id) => {
     const change = changesOf(before).find((each) => each.id === id);
     if (change === undefined) throw new Error(`${id} is not offered`);
@@ -33,7 +33,7 @@ const labels = (changes: readonly LayerChange[]): readonly string[] =>
   changes.map(({ label }) => renderMessage(label, 'en'));
 
 /** Hosts as `zone/name address: components`. */
-function hostsOf(design: Topology, pattern: RegExp): readonly string[] {
+function describeHosts(design: Topology, pattern: RegExp): readonly string[] {
   const index = indexTopology(design);
   return design.hosts
     .filter(({ name }) => pattern.test(name))
@@ -70,8 +70,8 @@ describe('changes of topology', () => {
 describe('etcd', () => {
   it('moves to its own hosts and back, with its names, and in its zones', () => {
     const design = template('stacked-3-zones');
-    const external = apply(design, 'external-etcd');
-    expect(hostsOf(external, /etcd|master/)).toEqual([
+    const external = applyChanges(design, 'external-etcd');
+    expect(describeHosts(external, /etcd|master/)).toEqual([
       'zone-a/master-1 10.0.0.21: master-1',
       'zone-b/master-2 10.0.0.22: master-2',
       'zone-c/master-3 10.0.0.23: master-3',
@@ -80,7 +80,7 @@ describe('etcd', () => {
       'zone-c/etcd-3 10.0.0.26: etcd-3',
     ]);
     expect(external.links.filter(({ kind }) => kind === 'stores-in')).toHaveLength(3);
-    const back = apply(external, 'stacked-etcd');
+    const back = applyChanges(external, 'stacked-etcd');
     expect(back.hosts).toEqual(design.hosts);
     expect(back.components.toSorted((a, b) => a.id.localeCompare(b.id))).toEqual(
       design.components.toSorted((a, b) => a.id.localeCompare(b.id)),
@@ -114,7 +114,7 @@ describe('etcd', () => {
   it('gives new hosts no address if the addresses show no network', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('').build();
     design.hosts.forEach((host, n) => (host.addresses = [`10.0.${n}.7`]));
-    expect(hostsOf(apply(design, 'external-etcd'), /^e/)).toEqual([
+    expect(describeHosts(applyChanges(design, 'external-etcd'), /^e/)).toEqual([
       '/etcd-1 : etcd-1',
       '/etcd-2 : etcd-2',
       '/etcd-3 : etcd-3',
@@ -124,8 +124,8 @@ describe('etcd', () => {
 
 describe('masters', () => {
   it('grow from one to three, with load balancers, and to five', () => {
-    const three = apply(template('single-master'), 'more-masters');
-    expect(hostsOf(three, /./)).toEqual([
+    const three = applyChanges(template('single-master'), 'more-masters');
+    expect(describeHosts(three, /./)).toEqual([
       '/master-1 10.0.0.21: master-1 etcd-1',
       '/master-2 10.0.0.22: master-2 etcd-2',
       '/master-3 10.0.0.23: master-3 etcd-3',
@@ -133,37 +133,39 @@ describe('masters', () => {
       '/lb-2 10.0.0.25: lb-2',
     ]);
     expect(three.endpoints.map(({ kind }) => kind)).toEqual(['vip']);
-    const index = indexTopology(apply(three, 'more-masters'));
+    const index = indexTopology(applyChanges(three, 'more-masters'));
     expect(index.controlPlanes).toHaveLength(5);
     expect(votersOf(index, index.topology.etcdClusters[0]!)).toHaveLength(5);
   });
 
   it('keep a load balancer on each if all have one', () => {
-    const five = apply(template('lb-on-masters'), 'more-masters');
-    expect(hostsOf(five, /master-5/)).toEqual(['zone-b/master-5 10.0.0.25: lb-5 master-5 etcd-5']);
+    const five = applyChanges(template('lb-on-masters'), 'more-masters');
+    expect(describeHosts(five, /master-5/)).toEqual([
+      'zone-b/master-5 10.0.0.25: lb-5 master-5 etcd-5',
+    ]);
   });
 });
 
 describe('load balancers', () => {
   it('are replaced by an external load balancer and back', () => {
     const design = template('stacked-3-zones');
-    const external = apply(design, 'external-load-balancer');
-    expect(hostsOf(external, /lb/)).toEqual([]);
+    const external = applyChanges(design, 'external-load-balancer');
+    expect(describeHosts(external, /lb/)).toEqual([]);
     expect(external.endpoints.map(({ kind }) => kind)).toEqual(['external-lb']);
     expect(external.endpoints).toMatchObject([{ devices: [{ name: 'lb-1' }, { name: 'lb-2' }] }]);
     expect(external.links).toHaveLength(3);
-    const back = apply(external, 'vip');
+    const back = applyChanges(external, 'vip');
     expect(back.endpoints).toMatchObject([{ kind: 'vip', address: '10.0.0.10' }]);
     expect(back.links).toHaveLength(6);
   });
 
   it('are replaced by a proxy on each node and back', () => {
     const design = template('stacked-3-zones');
-    const proxies = apply(design, 'node-proxy');
-    expect(hostsOf(proxies, /lb/)).toEqual([]);
+    const proxies = applyChanges(design, 'node-proxy');
+    expect(describeHosts(proxies, /lb/)).toEqual([]);
     expect(proxies.endpoints.map(({ kind }) => kind)).toEqual(['node-proxy']);
     expect(proxies.cluster.endpoint).toBe(design.cluster.endpoint);
-    expect(apply(proxies, 'vip').endpoints.map(({ kind }) => kind)).toEqual(['vip']);
+    expect(applyChanges(proxies, 'vip').endpoints.map(({ kind }) => kind)).toEqual(['vip']);
   });
 
   it('give the API a name if nodes use an address', () => {
@@ -173,7 +175,7 @@ describe('load balancers', () => {
       .loadBalancers(2)
       .vip('10.0.0.100')
       .cluster({ endpoint: '10.0.0.100' });
-    const proxies = apply(design.build(), 'node-proxy');
+    const proxies = applyChanges(design.build(), 'node-proxy');
     expect(proxies.cluster.endpoint).toBe('api.kubernetes.internal');
   });
 
@@ -183,23 +185,23 @@ describe('load balancers', () => {
       .loadBalancers(2)
       .vip('10.0.0.100')
       .cluster({ endpoint: '10.0.0.100' });
-    const external = apply(design.build(), 'external-load-balancer');
+    const external = applyChanges(design.build(), 'external-load-balancer');
     expect(external.endpoints).toMatchObject([{ kind: 'external-lb', address: '10.0.0.100' }]);
-    expect(apply(external, 'vip').endpoints).toMatchObject([
+    expect(applyChanges(external, 'vip').endpoints).toMatchObject([
       { kind: 'vip', address: '10.0.0.100' },
     ]);
   });
 
   it('get a second one and a VIP', () => {
-    const pair = apply(template('stacked'), 'vip');
+    const pair = applyChanges(template('stacked'), 'vip');
     expect(pair.endpoints).toMatchObject([{ kind: 'vip', members: ['LB', 'lb-1'] }]);
   });
 });
 
 describe('zones', () => {
   it('are added with everything in them', () => {
-    const five = apply(template('stacked-3-zones'), 'zone-like');
-    expect(hostsOf(five, /[45]$/)).toEqual([
+    const five = applyChanges(template('stacked-3-zones'), 'zone-like');
+    expect(describeHosts(five, /[45]$/)).toEqual([
       'zone-d/master-4 10.0.0.24: master-4 etcd-4',
       'zone-d/worker-4 10.0.0.44: worker-4',
       'zone-e/master-5 10.0.0.25: master-5 etcd-5',
@@ -209,8 +211,8 @@ describe('zones', () => {
   });
 
   it('share all hosts evenly', () => {
-    const spread = apply(template('stacked'), 'vip', 'spread');
-    expect(hostsOf(spread, /./).map((host) => host.split(' ')[0])).toEqual([
+    const spread = applyChanges(template('stacked'), 'vip', 'spread');
+    expect(describeHosts(spread, /./).map((host) => host.split(' ')[0])).toEqual([
       'zone-a/lb',
       'zone-a/node1',
       'zone-b/node2',
@@ -225,6 +227,6 @@ it('another load balancer joins the VIP and goes into the emptiest zone', () => 
   const index = indexTopology(design);
   const command = addAnother(index, index.loadBalancers[0]!);
   const after = run(design, command!);
-  expect(hostsOf(after, /^lb/).at(-1)).toBe('zone-c/lb-3 10.0.0.13: lb-3');
+  expect(describeHosts(after, /^lb/).at(-1)).toBe('zone-c/lb-3 10.0.0.13: lb-3');
   expect(indexTopology(after).vipsOf.size).toBe(3);
 });

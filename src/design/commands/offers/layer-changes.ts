@@ -14,9 +14,9 @@ export interface LayerChange {
 }
 
 /**
- * Returns the changes for the layers that the elements belong to, each with a different id. They
- * keep names and links, and add no problem to the design.
- * @param only the change to look for, if there is no need for the others
+ * Returns the whole-layer changes (such as “Expand to 5 masters”) that are possible for the layers
+ * of the elements `ids`. They keep names and links, and add no problem to the design.
+ * @param only compute only this change
  */
 export function layerChanges(
   index: TopologyIndex,
@@ -55,6 +55,6 @@ function layerOf(index: TopologyIndex, id: string): string | undefined {
   if (kind === 'control-plane') return 'masters';
   if (kind === 'load-balancer' || index.endpoints.has(id)) return 'front';
   if (!index.domains.has(id)) return (index.clusters.get(id) ?? index.clusterOfMember.get(id))?.id;
-  // Of a region, the last zone.
+  // A zone is its own layer. For a region, use its last zone.
   return domainsOfKind(index, 'zone').findLast((zone) => [zone.id, zone.parent].includes(id))?.id;
 }

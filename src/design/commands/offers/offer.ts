@@ -5,20 +5,30 @@ import { DesignDraft } from '../draft.ts';
 import type { LayerChangeId } from './layer-change-ids.ts';
 import { addsRuledOutVip } from '../../graph/vip-obstacle.ts';
 
-/** A change that a design could get. Only its evaluation shows whether it helps. */
+/** A candidate change to a design. Whether it is an improvement is evaluated later. */
 export interface Offer {
   /** Unique in a design, and always the same for the same design. */
   readonly id: string;
-  /** Of the offers with the same choice, only the best is advised, such as the best zone for a host. */
+  /**
+   * Groups alternatives, such as moves of one host to different zones. Only the best of a group is
+   * recommended.
+   */
   readonly choice?: string;
   readonly label: Message;
-  /** For a change of a whole layer, which the inspector shows and which has an action. */
+  /**
+   * Set if the offer changes a whole layer. The inspector shows such offers, and each has an
+   * action.
+   */
   readonly layer?: {
     readonly change: LayerChangeId;
-    /** `masters`, `front`, or the id of an etcd cluster or a zone. */
+    /**
+     * The layers that it is shown for: `masters`, `front`, or the id of an etcd cluster or a zone.
+     */
     readonly of: readonly string[];
   };
-  /** It is another design, not a better one. So it is never advised. */
+  /**
+   * True if the offer is never recommended, because it gives a different design, not a better one.
+   */
   readonly onRequest?: boolean;
   readonly edit: (draft: DesignDraft) => void;
 }
@@ -32,10 +42,13 @@ export type OfferFamily = (index: TopologyIndex) => Iterable<Offer>;
 /** Maximum number of elements that advice may change. A larger change is a redesign. */
 export const mostTouched = 40;
 
-/** An offer that the design accepts. */
+/** An offer that was tried successfully, with the commands that apply it. */
 export interface PossibleOffer extends Offer {
   readonly commands: readonly Command[];
-  /** An answer of the user is against it. So it is never proposed, but its id still applies it. */
+  /**
+   * True if the offer adds a VIP that the user has ruled out. It is then never proposed, but can
+   * still be applied by its id.
+   */
   readonly isRuledOut: boolean;
 }
 
@@ -55,7 +68,10 @@ export function* possibleOffers(
   }
 }
 
-/** The edit of an offer whose label needs the result, so that it was drafted already. */
+/**
+ * Returns an `Offer.edit` that replays the commands of a finished draft. For offers that had to run
+ * their edit already to compute their label.
+ */
 export function replayDraft({ commands = [] }: Pick<DesignDraft, 'commands'>): Offer['edit'] {
   return (draft) => {
     for (const command of commands) draft.run(command);

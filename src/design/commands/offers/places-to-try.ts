@@ -6,12 +6,12 @@ import type { Component, FailureDomain, FailureDomainKind, Host } from '../../mo
 const mostPlaces = 12;
 
 /**
- * Returns the locations to which a host could move: other domains within the same kinds of domains,
- * those with the fewest components first. Of equivalent locations, only one is returned.
+ * Returns the locations to which a host could move, emptiest first. They are nested like its
+ * current one: a host in a rack moves only to racks. Of equivalent locations, only one is returned.
  */
 export function placesForMove(index: TopologyIndex, host: Host): readonly string[] {
   if (host.failureDomain === undefined) return [];
-  return differentPlaces(index, enclosingKinds(index, host.failureDomain), host.failureDomain);
+  return distinctPlaces(index, enclosingKinds(index, host.failureDomain), host.failureDomain);
 }
 
 /**
@@ -27,7 +27,7 @@ export function placesForNew(
   );
   const [first = new Set<FailureDomainKind>(['zone'])] = around;
   const shared = [...first].filter((kind) => around.every((kinds) => kinds.has(kind)));
-  const places = differentPlaces(index, new Set(shared));
+  const places = distinctPlaces(index, new Set(shared));
   return places.length > 0 ? places : [undefined];
 }
 
@@ -36,7 +36,7 @@ export function placeName(index: TopologyIndex, place: string | undefined): stri
   return place === undefined ? '' : (index.domains.get(place)?.name ?? '');
 }
 
-function differentPlaces(
+function distinctPlaces(
   index: TopologyIndex,
   kinds: ReadonlySet<FailureDomainKind>,
   except?: string,
@@ -45,7 +45,7 @@ function differentPlaces(
   const seen = new Set<string>();
   return domainsForHosts(index, kinds)
     .filter(({ id }) => id !== except)
-    .map(({ id }) => ({ id, ...likeness(index, held, id) }))
+    .map(({ id }) => ({ id, ...placeKeyAndLoad(index, held, id) }))
     .filter(({ key }) => !seen.has(key) && seen.add(key))
     .toSorted((a, b) => a.count - b.count)
     .slice(0, mostPlaces)
@@ -73,7 +73,7 @@ function componentKeysByDomain(
   return held;
 }
 
-function likeness(
+function placeKeyAndLoad(
   index: TopologyIndex,
   held: ReadonlyMap<FailureDomain, readonly string[]>,
   place: string,

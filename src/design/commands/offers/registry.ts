@@ -13,7 +13,7 @@ import { thirdZone } from './families/third-zone.ts';
 import { zoneChanges } from './families/zones.ts';
 import type { OfferFamily } from './offer.ts';
 
-/** The families with changes of a whole layer, in the order in which the inspector shows them. */
+/** The offer generators that change a whole layer, in the order of the inspector. */
 export const layerFamilies: readonly OfferFamily[] = [
   otherPlacement,
   largerLayer,
@@ -22,8 +22,9 @@ export const layerFamilies: readonly OfferFamily[] = [
 ];
 
 /**
- * Every change that is offered, besides the fixes of rules. Advice ranks them by minutes, the
- * inspector shows those of the selected layers, and `edit` applies any by its id.
+ * All offer generators, except the fixes of rules. Advice ranks their offers by minutes of
+ * downtime, the inspector shows those of the selected layers, and `quorate edit` applies any by its
+ * id.
  */
 export const offerFamilies: readonly OfferFamily[] = [
   hostMoves,

@@ -20,7 +20,7 @@ export function copyLinks(
     before.endpoints.flatMap(({ id, kind }) => (kind === 'direct' ? [id] : [])),
   );
   for (const link of before.links) {
-    // A direct endpoint can have only one master.
+    // Skip the link of a direct endpoint, which can point to only one master.
     if (direct.has(link.from)) continue;
     const from = copies.get(link.from) ?? link.from;
     const to = copies.get(link.to) ?? link.to;
@@ -45,7 +45,7 @@ export function copyLinks(
   const endpoints = after.endpoints.map((endpoint) => {
     const original = copied.get(endpoint.id);
     const was = originals.get(original ?? endpoint.id);
-    const joined = (now: readonly string[], then: readonly string[]): string[] => [
+    const withCopiedIds = (now: readonly string[], then: readonly string[]): string[] => [
       ...new Set([
         ...now,
         ...then.flatMap(
@@ -54,18 +54,20 @@ export function copyLinks(
       ]),
     ];
     if (endpoint.kind === 'cloud-lb' && was?.kind === 'cloud-lb') {
-      return { ...endpoint, zones: joined(endpoint.zones, was.zones) };
+      return { ...endpoint, zones: withCopiedIds(endpoint.zones, was.zones) };
     }
     if (hasDevices(endpoint) && hasDevices(was)) {
-      // A device has one location, so the copy of a location is not added to the original.
+      // A device is in only one location, so it keeps the one that it has. Otherwise it gets its
+      // original's location, or the copy of it.
       const devices = endpoint.devices.map((device, at) => {
-        const place = device.failureDomain ?? joined([], [was.devices[at]?.failureDomain ?? ''])[0];
+        const place =
+          device.failureDomain ?? withCopiedIds([], [was.devices[at]?.failureDomain ?? ''])[0];
         return place === undefined ? device : { ...device, failureDomain: place };
       });
       return { ...endpoint, devices };
     }
     return hasHolders(endpoint) && hasHolders(was)
-      ? { ...endpoint, members: joined(endpoint.members, was.members) }
+      ? { ...endpoint, members: withCopiedIds(endpoint.members, was.members) }
       : endpoint;
   });
   return addLinks({ ...after, endpoints }, links);

@@ -55,10 +55,10 @@ export function copyPart(index: TopologyIndex, selection: Iterable<string>): Cop
       ...withDesignNotes(emptyPart(topology.metadata.name).topology, notes),
       failureDomains: topology.failureDomains
         .filter(({ id }) => kept.has(id))
-        .map((domain) => withoutOutside(domain, 'parent', kept)),
+        .map((domain) => withoutUncopiedParent(domain, 'parent', kept)),
       hosts: topology.hosts
         .filter(({ id }) => kept.has(id))
-        .map((host) => withoutOutside(host, 'failureDomain', kept)),
+        .map((host) => withoutUncopiedParent(host, 'failureDomain', kept)),
       components,
       etcdClusters,
       endpoints: topology.endpoints
@@ -76,7 +76,7 @@ export function copyPart(index: TopologyIndex, selection: Iterable<string>): Cop
   };
 }
 
-function withoutOutside<T extends object, K extends keyof T & string>(
+function withoutUncopiedParent<T extends object, K extends keyof T & string>(
   element: T,
   key: K,
   kept: ReadonlySet<string>,

@@ -15,7 +15,7 @@ import type { Command } from '../command.ts';
 import { copyPart, isEmptyPart } from './copy-part.ts';
 import { pastedRoots, planDuplicate, planPaste, type PastePlace } from './plan-paste.ts';
 
-function copied(design: Topology, ids: Iterable<string>): CopiedPart {
+function copySelection(design: Topology, ids: Iterable<string>): CopiedPart {
   const index = indexTopology(design);
   return copyPart(index, ids);
 }
@@ -27,39 +27,39 @@ function run(design: Topology, command: Command | undefined): Topology {
   return result.topology;
 }
 
-function pasted(design: Topology, part: CopiedPart, place: PastePlace = {}): Topology {
+function afterPaste(design: Topology, part: CopiedPart, place: PastePlace = {}): Topology {
   const index = indexTopology(design);
   return run(design, planPaste(index, part, place));
 }
 
-function duplicated(design: Topology, ids: Iterable<string>): Topology {
+function afterDuplicate(design: Topology, ids: Iterable<string>): Topology {
   const index = indexTopology(design);
   return run(design, planDuplicate(index, ids));
 }
 
-const stacked = (): Topology => {
+const stackedDesign = (): Topology => {
   const design = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
   design.network.hostSubnets.push({ cidr: '10.0.0.0/24', stretched: true });
   return design;
 };
-const added = <K extends 'hosts' | 'components' | 'links' | 'etcdClusters' | 'endpoints'>(
+const addedElements = <K extends 'hosts' | 'components' | 'links' | 'etcdClusters' | 'endpoints'>(
   before: Topology,
   after: Topology,
   list: K,
 ): Topology[K][number][] => after[list].slice(before[list].length) as Topology[K][number][];
 
 it('gives a copied load balancer none of the faults in the files of the original', () => {
-  const design = stacked();
+  const design = stackedDesign();
   const original = design.components.find(({ id }) => id === 'lb1');
   Object.assign(original ?? {}, { faults: [{ kind: 'masters-down', place: 'haproxy.cfg:3' }] });
-  const copies = added(design, duplicated(design, ['lb1']), 'components');
+  const copies = addedElements(design, afterDuplicate(design, ['lb1']), 'components');
   expect(copies.map((copy) => [copy.kind, 'faults' in copy])).toEqual([['load-balancer', false]]);
 });
 
 describe('copyPart', () => {
   it('includes the hosts of a zone, their components and the links between them', () => {
-    const design = stacked();
-    const part = copied(design, ['zone-a']);
+    const design = stackedDesign();
+    const part = copySelection(design, ['zone-a']);
     expect(part.topology.failureDomains.map(({ id }) => id)).toEqual(['zone-a']);
     expect(part.topology.hosts.every((host) => host.failureDomain === 'zone-a')).toBe(true);
     const kept = new Set(part.topology.components.map(({ id }) => id));
@@ -69,77 +69,82 @@ describe('copyPart', () => {
   });
 
   it('includes the host of a component', () => {
-    const part = copied(stacked(), ['m1']);
+    const part = copySelection(stackedDesign(), ['m1']);
     expect(part.carriers).toEqual(['host-m1']);
     expect(part.topology.components.map(({ id }) => id)).toEqual(['m1']);
   });
 
   it('ignores links without their ends', () => {
-    const design = stacked();
-    expect(isEmptyPart(copied(design, [design.links[0]?.id ?? '']))).toBe(true);
+    const design = stackedDesign();
+    expect(isEmptyPart(copySelection(design, [design.links[0]?.id ?? '']))).toBe(true);
   });
 });
 
 describe('pasting', () => {
   it('gives new ids, unique names and the next free addresses of the subnet', () => {
-    const before = stacked();
-    const after = duplicated(before, ['host-m1']);
-    const [host] = added(before, after, 'hosts');
+    const before = stackedDesign();
+    const after = afterDuplicate(before, ['host-m1']);
+    const [host] = addedElements(before, after, 'hosts');
     const taken = new Set(before.hosts.flatMap((each) => each.addresses));
     expect(host?.failureDomain).toBe('zone-a');
     expect(before.hosts.map(({ name }) => name)).not.toContain(host?.name);
     expect(host?.addresses).toHaveLength(1);
     expect(taken.has(host?.addresses[0] ?? '')).toBe(false);
     expect(host?.addresses[0]).toMatch(/^10\.0\.0\./);
-    // Its etcd member joins the cluster of the others.
+    // The copy's etcd member joins the existing cluster.
     expect(after.etcdClusters).toHaveLength(1);
     expect(after.etcdClusters[0]?.members).toHaveLength(4);
   });
 
   it('leaves the address empty if no subnet defines the free ones', () => {
-    const before = stacked();
+    const before = stackedDesign();
     before.network.hostSubnets = [];
-    expect(added(before, duplicated(before, ['host-m1']), 'hosts')[0]?.addresses).toEqual([]);
+    expect(
+      addedElements(before, afterDuplicate(before, ['host-m1']), 'hosts')[0]?.addresses,
+    ).toEqual([]);
   });
 
   it('keeps names and addresses in another design, with a new cluster', () => {
-    const after = pasted(emptyTopology('other'), copied(stacked(), ['zone-a', 'zone-b', 'zone-c']));
+    const after = afterPaste(
+      emptyTopology('other'),
+      copySelection(stackedDesign(), ['zone-a', 'zone-b', 'zone-c']),
+    );
     const names = (design: Topology): string[] => design.hosts.map(({ name }) => name);
-    expect(names(after)).toEqual(names(stacked()));
-    expect(after.hosts[0]?.addresses).toEqual(stacked().hosts[0]?.addresses);
+    expect(names(after)).toEqual(names(stackedDesign()));
+    expect(after.hosts[0]?.addresses).toEqual(stackedDesign().hosts[0]?.addresses);
     expect(after.etcdClusters[0]?.members).toHaveLength(3);
-    expect(after.links).toHaveLength(stacked().links.length);
+    expect(after.links).toHaveLength(stackedDesign().links.length);
   });
 
   it('puts a single component on the target host, or on a new one', () => {
-    const before = stacked();
-    const part = copied(before, ['lb1']);
-    const onto = pasted(before, part, { host: 'host-m3' });
-    expect(added(before, onto, 'hosts')).toEqual([]);
-    expect(added(before, onto, 'components')[0]).toMatchObject({ host: 'host-m3' });
-    const free = pasted(before, part, { domain: 'zone-b' });
-    const [host] = added(before, free, 'hosts');
+    const before = stackedDesign();
+    const part = copySelection(before, ['lb1']);
+    const onto = afterPaste(before, part, { host: 'host-m3' });
+    expect(addedElements(before, onto, 'hosts')).toEqual([]);
+    expect(addedElements(before, onto, 'components')[0]).toMatchObject({ host: 'host-m3' });
+    const free = afterPaste(before, part, { domain: 'zone-b' });
+    const [host] = addedElements(before, free, 'hosts');
     expect(host?.failureDomain).toBe('zone-b');
-    expect(added(before, free, 'components')[0]).toMatchObject({ host: host?.id });
+    expect(addedElements(before, free, 'components')[0]).toMatchObject({ host: host?.id });
   });
 
   it('puts copies into their slots, also those of moved cards', () => {
-    const before = { ...stacked(), layout: { 'zone-a': { x: 5000, y: 700 } } };
-    const after = pasted(before, copied(before, ['zone-a']), {});
+    const before = { ...stackedDesign(), layout: { 'zone-a': { x: 5000, y: 700 } } };
+    const after = afterPaste(before, copySelection(before, ['zone-a']), {});
     expect(after.layout).toEqual(before.layout);
   });
 
   it('puts a zone next to the zone where it is pasted', () => {
-    const before = stacked();
-    const after = pasted(before, copied(before, ['zone-a']), { domain: 'zone-b' });
+    const before = stackedDesign();
+    const after = afterPaste(before, copySelection(before, ['zone-a']), { domain: 'zone-b' });
     expect(after.failureDomains.at(-1)).toMatchObject({ name: 'zone-d' });
     expect(after.failureDomains.at(-1)?.parent).toBeUndefined();
   });
 
   it('gives a second VIP of the same load balancers a new router id and address', () => {
-    const before = stacked();
-    const after = duplicated(before, ['vip']);
-    const [vip] = added(before, after, 'endpoints');
+    const before = stackedDesign();
+    const after = afterDuplicate(before, ['vip']);
+    const [vip] = addedElements(before, after, 'endpoints');
     expect(vip).toMatchObject({ kind: 'vip', virtualRouterId: 52, members: ['lb1', 'lb2'] });
     expect(vip).not.toMatchObject({ address: '10.0.0.100' });
   });
@@ -147,13 +152,13 @@ describe('pasting', () => {
 
 describe('copies in the design of their originals', () => {
   it('join the same etcd cluster, load balancers and VIP', () => {
-    const before = stacked();
-    const after = duplicated(before, ['zone-a']);
+    const before = stackedDesign();
+    const after = afterDuplicate(before, ['zone-a']);
     const index = indexTopology(after);
-    const [master] = added(before, after, 'components').filter(
+    const [master] = addedElements(before, after, 'components').filter(
       ({ kind }) => kind === 'control-plane',
     );
-    const [balancer] = added(before, after, 'components').filter(
+    const [balancer] = addedElements(before, after, 'components').filter(
       ({ kind }) => kind === 'load-balancer',
     );
     const masters = index.controlPlanes.map(({ id }) => id);
@@ -169,9 +174,9 @@ describe('copies in the design of their originals', () => {
   });
 
   it('join it also when they are pasted as text', () => {
-    const before = stacked();
-    const after = pasted(before, copied(before, ['host-m1']), { domain: 'zone-b' });
-    const [master] = added(before, after, 'components');
+    const before = stackedDesign();
+    const after = afterPaste(before, copySelection(before, ['host-m1']), { domain: 'zone-b' });
+    const [master] = addedElements(before, after, 'components');
     expect(after.etcdClusters[0]?.members).toHaveLength(4);
     expect(after.links.filter(({ to }) => to === master?.id).map(({ from }) => from)).toEqual([
       'lb1',
@@ -180,8 +185,8 @@ describe('copies in the design of their originals', () => {
   });
 
   it('are a cluster of their own if masters and endpoint are copied together', () => {
-    const before = stacked();
-    const after = duplicated(before, [
+    const before = stackedDesign();
+    const after = afterDuplicate(before, [
       ...before.failureDomains.map(({ id }) => id),
       ...before.endpoints.map(({ id }) => id),
     ]);
@@ -202,9 +207,9 @@ describe('copies in the design of their originals', () => {
       );
       return [...links, ...members].toSorted();
     };
-    const design = stacked();
+    const design = stackedDesign();
     for (const cut of [['zone-a'], ['host-lb1'], ['vip']]) {
-      const part = copied(design, cut);
+      const part = copySelection(design, cut);
       const left = run(design, { type: 'remove', ids: cut, contents: true });
       const index = indexTopology(left);
       const back = run(left, planPaste(index, part, {}, design));
@@ -215,9 +220,9 @@ describe('copies in the design of their originals', () => {
   it('join an external cluster too', () => {
     const before = templateById('external-5-5-3-zones')?.build() ?? emptyTopology('');
     const zone = before.failureDomains.find(({ kind }) => kind === 'zone');
-    const after = duplicated(before, [zone?.id ?? '']);
+    const after = afterDuplicate(before, [zone?.id ?? '']);
     expect(after.etcdClusters).toHaveLength(1);
-    const masters = added(before, after, 'components').filter(
+    const masters = addedElements(before, after, 'components').filter(
       ({ kind }) => kind === 'control-plane',
     );
     for (const { id } of masters) {
@@ -238,7 +243,7 @@ describe('any part of any design', () => {
       fc.property(cases, fc.boolean(), ([from, into, picks], same) => {
         const all = [...usedIds(from)];
         const ids = picks.map((n) => all[n % Math.max(1, all.length)] ?? '');
-        const part = copied(from, ids);
+        const part = copySelection(from, ids);
         fc.pre(!isEmptyPart(part));
         const text = writePart(part);
         expect(looksLikePart(text)).toBe(true);
@@ -246,7 +251,7 @@ describe('any part of any design', () => {
         if (!reading.ok) throw new Error(reading.message.text.en);
         expect(rootsOf(reading.part)).toEqual(rootsOf(part));
         const target = same ? from : into;
-        const after = pasted(target, reading.part, {});
+        const after = afterPaste(target, reading.part, {});
         expect(parseTopology(JSON.parse(JSON.stringify(after))).ok).toBe(true);
         expect(after.hosts.slice(0, target.hosts.length)).toEqual(target.hosts);
         expect(after.components.length).toBe(

@@ -8,9 +8,9 @@ import type { Command } from '../command.ts';
 import { copyPart, isEmptyPart } from './copy-part.ts';
 import { nearestAllowedContainer } from './paste.ts';
 
-/** Where to put a part. */
+/** Where to paste a copied selection. */
 export interface PastePlace {
-  /** For components whose host is not in the part. */
+  /** The host that receives components that were copied without their host. */
   readonly host?: string | undefined;
   readonly domain?: string | undefined;
 }
@@ -54,8 +54,8 @@ export function planDuplicate(
 }
 
 /**
- * Adds copies of devices to an edit that duplicates other shapes. A part cannot contain a device
- * without its endpoint, so each copy is a new device of the same endpoint.
+ * Extends the duplicate edit `others` with an `add-device` for each selected device. A `CopiedPart`
+ * cannot contain a device without its endpoint.
  * @param places all shapes that are duplicated, with the location of their copy
  */
 export function withDeviceCopies(
@@ -65,7 +65,7 @@ export function withDeviceCopies(
 ): Command | undefined {
   const copies = [...places].flatMap(([id, failureDomain]): Command[] => {
     const endpoint = devicesIn(topology).get(deviceIdOf(id) ?? '')?.endpoint.id;
-    // The copy of an endpoint has its devices already.
+    // Skip a device whose endpoint is duplicated too, because that copy includes its devices.
     if (endpoint === undefined || places.has(endpoint)) return [];
     return [
       { type: 'add-device', endpoint, ...(failureDomain !== undefined && { failureDomain }) },
@@ -87,27 +87,28 @@ export function planCopy(index: TopologyIndex, id: string, container: string | u
   };
 }
 
-/** Returns the top-level shapes that a paste has added: new ones in no new container. */
+/** Returns the ids of the shapes that a paste added, without those inside another added shape. */
 export function pastedRoots(before: Topology, after: Topology): readonly string[] {
-  // Each undo asks. Most elements keep their place in their list, and then need no search.
+  // This runs on every undo, so it first compares ids at the same list position, which avoids most
+  // searches.
   const isNew =
     (earlier: readonly { readonly id: string }[]) =>
     ({ id }: { readonly id: string }, at: number): boolean =>
       earlier[at]?.id !== id && !hasId(before, id);
-  const stands = (container: string | undefined): boolean =>
+  const existedBefore = (container: string | undefined): boolean =>
     container === undefined || hasId(before, container);
   const hadDevices = (endpoint: string): boolean =>
     before.endpoints.some(({ id, kind }) => id === endpoint && kind === 'external-lb');
   return [
     ...after.failureDomains
       .filter(isNew(before.failureDomains))
-      .filter((each) => stands(each.parent)),
-    ...after.hosts.filter(isNew(before.hosts)).filter((each) => stands(each.failureDomain)),
+      .filter((each) => existedBefore(each.parent)),
+    ...after.hosts.filter(isNew(before.hosts)).filter((each) => existedBefore(each.failureDomain)),
     ...after.endpoints.filter(isNew(before.endpoints)),
     ...[...devicesIn(after).values()].filter(
       (each) => !hasId(before, each.id) && hadDevices(each.endpoint.id),
     ),
-    ...after.components.filter(isNew(before.components)).filter((each) => stands(each.host)),
+    ...after.components.filter(isNew(before.components)).filter((each) => existedBefore(each.host)),
   ].map(({ id }) => id);
 }
 

@@ -53,13 +53,14 @@ export const endpointRequest = editRequest({
         ? apiEndpointOf(editor.index)
         : (editor.index.endpoints.get(of) ?? refuseCommand(texts.noEndpoint));
     const before = editor.index;
-    const id = add ? addEndpointOf(editor, kind).id : switchTo(editor, old, kind);
+    const id = add ? addEndpointOf(editor, kind).id : switchEndpointKind(editor, old, kind);
     if (!add && of === undefined) leadClientsTo(editor, id);
     if (name !== undefined) editor.run({ type: 'rename', id, name });
     if (provider !== undefined) {
       const patch = { provider, ...selfAccessFor(provider) };
       editor.run({ type: 'update-element', collection: 'endpoints', id, patch });
-      // `other` is the default, so `followCloud` sees no change.
+      // Set the environment here, because `followCloud` sees no change if `provider` is the
+      // default, `other`.
       if (lacksCloudName(editor.index.topology))
         editor.run({ type: 'update-settings', part: 'cluster', patch: { environment: provider } });
     }
@@ -69,7 +70,7 @@ export const endpointRequest = editRequest({
     if (address !== undefined) setEndpointAddress(editor, id, address);
     runDraft(editor, (draft) => settleAddresses(draft, before));
     if (devices === undefined) return;
-    // Devices that stay keep their notes and their steps in scenarios.
+    // Reuse existing devices by name, so that they keep their notes and their steps in scenarios.
     const own = devicesOf(editor.index.endpoints.get(id)!);
     for (const device of devices) {
       const { location: failureDomain } = device;
@@ -89,8 +90,12 @@ export function addEndpointOf(editor: RequestEditor, kind: EndpointKind, name?: 
   return editor.index.topology.endpoints.at(-1)!;
 }
 
-/** The same as the choice in the inspector. Returns the id of the endpoint. */
-function switchTo(editor: RequestEditor, old: Endpoint | undefined, kind: EndpointKind): string {
+/** Switches `old` to an endpoint of `kind`, as the inspector does, and returns its id. */
+function switchEndpointKind(
+  editor: RequestEditor,
+  old: Endpoint | undefined,
+  kind: EndpointKind,
+): string {
   const draft = new DesignDraft(editor.index);
   const id = endpointOfKind(draft, old, kind);
   if (draft.refused) refuseCommand(texts.impossible);
@@ -103,7 +108,10 @@ export function leadClientsTo(editor: RequestEditor, id: string): void {
   runDraft(editor, (draft) => pointClientsToNew(draft, id));
 }
 
-/** An endpoint without an address of its own is known by the name in the settings. */
+/**
+ * Sets the address of an endpoint. For a kind without an address field, sets `cluster.endpoint`
+ * instead.
+ */
 function setEndpointAddress(editor: RequestEditor, id: string, given: string): void {
   const endpoint = editor.index.endpoints.get(id)!;
   if (!hasAddress(endpoint)) {
@@ -116,7 +124,10 @@ function setEndpointAddress(editor: RequestEditor, id: string, given: string): v
   confirmEndpoint(editor);
 }
 
-/** Whoever names the address of an endpoint says which one clients use. */
+/**
+ * Settles the open question of which endpoint clients use, by resetting `cluster.endpoint`. Called
+ * when the user gives an endpoint's address, which implies the answer.
+ */
 export function confirmEndpoint(editor: RequestEditor): void {
   if (isUnknown(editor.index.topology, 'endpoint')) {
     editor.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });

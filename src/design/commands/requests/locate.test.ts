@@ -7,7 +7,7 @@ import { locateHost, type NamedLocation } from './locate.ts';
 import type { RequestEditor } from './request.ts';
 
 /** Gives hosts of a design with three zones a location, and returns where all masters are. */
-function located(...wanted: readonly (readonly [number, NamedLocation])[]): string[] {
+function locateMasters(...wanted: readonly (readonly [number, NamedLocation])[]): string[] {
   const before = indexTopology(topology().zones(3).stacked(3).build());
   let index = before;
   const editor: RequestEditor = {
@@ -36,7 +36,7 @@ function located(...wanted: readonly (readonly [number, NamedLocation])[]): stri
 describe('a named location', () => {
   it('keeps what the names do not contradict', () => {
     expect(
-      located(
+      locateMasters(
         [0, { hypervisor: 'esx1' }],
         [0, { rack: 'r1' }],
         [0, { zone: 'zone-a' }],
@@ -48,14 +48,18 @@ describe('a named location', () => {
 
   it('moves only the host to another zone', () => {
     expect(
-      located([0, { rack: 'r1' }], [1, { zone: 'zone-a', rack: 'r1' }], [0, { zone: 'zone-c' }]),
+      locateMasters(
+        [0, { rack: 'r1' }],
+        [1, { zone: 'zone-a', rack: 'r1' }],
+        [0, { zone: 'zone-c' }],
+      ),
     ).toEqual(['zone-c', 'zone-a/r1', 'zone-c']);
   });
 
   it.each([{ rack: 'r1' }, { zone: 'zone-b', rack: 'r1' }])(
     'is refused if %j would take a host out of its zone',
     (named) => {
-      expect(() => located([0, { rack: 'r1' }], [1, named])).toThrow(
+      expect(() => locateMasters([0, { rack: 'r1' }], [1, named])).toThrow(
         'r1 is in zone-a, not in zone-b',
       );
     },

@@ -17,17 +17,17 @@ const texts = localizedTexts({
 /** Where a host is, by name: `{ zone: 'dc1', hypervisor: 'esx1' }`. */
 export type NamedLocation = { readonly [Kind in FailureDomainKind]?: string | undefined };
 
-/** A hypervisor contains no other location. */
+/** The kinds of location with `hypervisor` last, because it contains no other location. */
 const outermostFirst = failureDomainKinds.toSorted(
   (a, b) => Number(a === 'hypervisor') - Number(b === 'hypervisor'),
 );
 
 /**
- * Returns the location for a host, after it has added and nested the named ones. What the names do
- * not contradict stays true: a host that gets a hypervisor stays in its zone, and a host that gets a
- * region takes its zone along.
- * @param now the location of the host so far
- * @param before the design before the edit, to tell which locations are new
+ * Finds or creates the locations in `named`, nests them, and returns the id of the one for the
+ * host. Levels that are not named are kept: a host that gets a hypervisor stays in its zone, and if
+ * it gets a region, its zone moves there.
+ * @param now the current location of the host
+ * @param before the design before the edit, to detect new locations
  */
 export function locateHost(
   editor: RequestEditor,
@@ -40,11 +40,13 @@ export function locateHost(
     const name = named[kind];
     if (name === undefined) continue;
     const id = findLocation(editor, kind, name, outer) ?? addLocation(editor, kind, name, place);
-    // Two hosts in different zones that both get a new rack “r1” must not end up in one zone.
+    // A location that this edit created for another host must also fit into this host's container.
+    // Otherwise two hosts in different zones that both get a new rack “r1” would end up in one
+    // zone.
     const isShared = kind !== 'zone' && !before.domains.has(id) && !isInside(editor, place, id);
     const around = isShared ? containerFor(editor, kind, place) : outer;
     if (around !== undefined) nestIn(editor, id, around);
-    if (!isInside(editor, place, id) && !takeAlong(editor, place, id)) place = id;
+    if (!isInside(editor, place, id) && !tryMoveInto(editor, place, id)) place = id;
     outer = id;
   }
   return place;
@@ -54,7 +56,10 @@ function isInside({ index }: RequestEditor, inner: string | undefined, outer: st
   return domainChain(index, inner).some(({ id }) => id === outer);
 }
 
-/** The word “zone” also stands for a location of another kind, if no zone has the name. */
+/**
+ * Finds a location by kind and name, preferably inside `outer`. If `kind` is `zone` and no zone
+ * matches, all kinds are searched.
+ */
 function findLocation(
   editor: RequestEditor,
   kind: FailureDomainKind,
@@ -65,7 +70,8 @@ function findLocation(
   const tests: readonly ((each: FailureDomain) => boolean)[] = [
     (each) => each.name === name,
     (each) => isSameLocation(each.name, name),
-    // Ids such as `zone-1` look like names that people choose, so they count only where needed.
+    // Match by id only if the location's name is ambiguous, because an id such as `zone-1` could be
+    // meant as a name.
     (each) => each.id === name && all.some((other) => other !== each && other.name === each.name),
   ];
   const ofKind = all.filter((each) => each.kind === kind);
@@ -104,15 +110,18 @@ function addLocation(
 }
 
 function nestIn(editor: RequestEditor, id: string, outer: string): void {
-  if (isInside(editor, id, outer) || takeAlong(editor, id, outer)) return;
+  if (isInside(editor, id, outer) || tryMoveInto(editor, id, outer)) return;
   const { domains } = editor.index;
   const { name, parent = '' } = domains.get(id)!;
   const [actual = '', wanted = ''] = [parent, outer].map((each) => domains.get(each)?.name);
   refuseCommand(texts.elsewhere, { name, actual, wanted });
 }
 
-/** Moves `place`, or a location around it, into `outer`, if it leaves no other location for that. */
-function takeAlong(editor: RequestEditor, place: string | undefined, outer: string): boolean {
+/**
+ * Moves `place` or one of its ancestors into `outer`, but only if it then stays inside its current
+ * parent. Returns whether anything moved.
+ */
+function tryMoveInto(editor: RequestEditor, place: string | undefined, outer: string): boolean {
   const { index } = editor;
   const moved = domainChain(index, place).find(
     ({ id, kind, parent }) =>

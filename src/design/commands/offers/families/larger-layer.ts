@@ -9,7 +9,10 @@ const texts = localizedTexts({
   etcd: 'Expand to {count} etcd members',
 });
 
-/** Odd, because an even number tolerates no more failures. More than five are rarely useful. */
+/**
+ * Layer sizes to offer. An even size tolerates no more failures, and more than five is rarely
+ * useful.
+ */
 const sizes = [3, 5];
 
 const nextSize = (now: number): number | undefined =>

@@ -3,7 +3,7 @@ import { offersOf, heldBy } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { hostMoves } from './move-host.ts';
 
-const ids = (design: ReturnType<typeof topology>): string[] =>
+const offerIds = (design: ReturnType<typeof topology>): string[] =>
   offersOf(hostMoves, design.build()).map(({ id }) => id);
 
 describe('moving a host', () => {
@@ -12,7 +12,7 @@ describe('moving a host', () => {
       .zones(3)
       .loadBalancers(2, { in: ['zone-a'] })
       .vip('');
-    expect(ids(design)).toEqual(['move-host:host-lb1:zone-b']);
+    expect(offerIds(design)).toEqual(['move-host:host-lb1:zone-b']);
   });
 
   it('tries the emptier zone first and leaves workers alone', () => {
@@ -20,7 +20,7 @@ describe('moving a host', () => {
       .zones(3)
       .stacked(3, { in: ['zone-a', 'zone-a', 'zone-b'] })
       .workers(2);
-    expect(ids(design)).toEqual([
+    expect(offerIds(design)).toEqual([
       'move-host:host-m1:zone-c',
       'move-host:host-m1:zone-b',
       'move-host:host-m3:zone-c',
@@ -35,7 +35,7 @@ describe('moving a host', () => {
       .domain('rack', 'rack-b', 'zone-b')
       .domain('zone', 'zone-c')
       .loadBalancers(2, { in: ['rack-a'] });
-    expect(ids(design)).toEqual(['move-host:host-lb1:rack-b']);
+    expect(offerIds(design)).toEqual(['move-host:host-lb1:rack-b']);
   });
 
   it('distinguishes components with different settings', () => {
@@ -67,6 +67,6 @@ describe('moving a host', () => {
   });
 
   it('ignores hosts outside of all domains', () => {
-    expect(ids(topology().stacked(3))).toEqual([]);
+    expect(offerIds(topology().stacked(3))).toEqual([]);
   });
 });

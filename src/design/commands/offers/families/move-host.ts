@@ -8,7 +8,7 @@ import { relocateHost } from '../../layers/relocate.ts';
 
 /** Moves a host with a load balancer, master or etcd member to another zone or rack. */
 export function* hostMoves(index: TopologyIndex): Iterable<Offer> {
-  for (const host of differentHosts(index)) {
+  for (const host of representativeHosts(index)) {
     for (const failureDomain of placesForMove(index, host)) {
       const command: Command = { type: 'move-host', host: host.id, failureDomain };
       yield {
@@ -22,7 +22,7 @@ export function* hostMoves(index: TopologyIndex): Iterable<Offer> {
 }
 
 /** Returns only one of several equivalent hosts in the same location. */
-function differentHosts(index: TopologyIndex): readonly Host[] {
+function representativeHosts(index: TopologyIndex): readonly Host[] {
   const seen = new Set<string>();
   return index.topology.hosts.filter((host) => {
     const carried = (index.componentsOnHost.get(host.id) ?? [])

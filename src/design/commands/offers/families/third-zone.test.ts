@@ -3,15 +3,16 @@ import { offersOf, heldBy } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { thirdZone } from './third-zone.ts';
 
-const heldByZone = (made: { after: Parameters<typeof heldBy>[0] }) => heldBy(made.after, 'etcd');
+const etcdCountByZone = (made: { after: Parameters<typeof heldBy>[0] }) =>
+  heldBy(made.after, 'etcd');
 
 describe('a third zone', () => {
   it('gets one voter of each cluster that is in two zones', () => {
     const odd = offersOf(thirdZone, topology().zones(2).stacked(3).build());
     expect(odd[0]?.label).toBe('Place an etcd member of etcd in a third zone, zone-c');
-    expect(Object.values(heldByZone(odd[0]!)).toSorted()).toEqual([1, 1, 1]);
+    expect(Object.values(etcdCountByZone(odd[0]!)).toSorted()).toEqual([1, 1, 1]);
     const even = offersOf(thirdZone, topology().zones(2).externalEtcd(4).build());
-    expect(Object.values(heldByZone(even[0]!)).toSorted()).toEqual([1, 2, 2]);
+    expect(Object.values(etcdCountByZone(even[0]!)).toSorted()).toEqual([1, 2, 2]);
   });
 
   it('spreads everything that was in one or two zones', () => {
@@ -20,7 +21,7 @@ describe('a third zone', () => {
     expect(made.map(({ label }) => label)).toEqual([
       'Spread everything across three zones. New: zone-b, zone-c',
     ]);
-    expect(Object.values(heldByZone(made[0]!))).toEqual([1, 1, 1]);
+    expect(Object.values(etcdCountByZone(made[0]!))).toEqual([1, 1, 1]);
     expect(Object.values(heldBy(made[0]!.after, 'load-balancer'))).toEqual([1, 1]);
   });
 

@@ -17,7 +17,7 @@ const texts = localizedTexts({
  * Offers this for one voter of each cluster in two zones, and for the whole design.
  */
 export function* thirdZone(index: TopologyIndex): Iterable<Offer> {
-  for (const cluster of index.topology.etcdClusters) yield* witness(index, cluster);
+  for (const cluster of index.topology.etcdClusters) yield* witnessOffers(index, cluster);
   const zones = domainsOfKind(index, 'zone');
   if (zones.length === 0 || zones.length > 2) return;
   if (apiComponents(index).length > mostTouched) return;
@@ -28,7 +28,7 @@ export function* thirdZone(index: TopologyIndex): Iterable<Offer> {
   yield { id: 'third-zone', label: message(texts.three, data), edit: replayDraft(draft) };
 }
 
-function* witness(index: TopologyIndex, cluster: EtcdCluster): Iterable<Offer> {
+function* witnessOffers(index: TopologyIndex, cluster: EtcdCluster): Iterable<Offer> {
   const voters = votersOf(index, cluster);
   const { groups, outside } = groupByDomain(index, voters, 'zone');
   if (voters.length > mostTouched || groups.length !== 2 || outside.length > 0) return;

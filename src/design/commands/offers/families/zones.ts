@@ -16,11 +16,11 @@ export function* zoneChanges(index: TopologyIndex): Iterable<Offer> {
   const zones = domainsOfKind(index, 'zone');
   const voters = index.etcdMembers.filter((member) => !index.learners.has(member.id));
   const { groups } = groupByDomain(index, voters, 'zone');
-  // A zone with the only load balancer would be needed by all others.
+  // Do not offer spreading with a single load balancer, because all zones would depend on its zone.
   const canSpread = index.controlPlanes.length >= 3 && index.loadBalancers.length !== 1;
   for (const { id, name } of zones) {
     const own = groups.find(({ domain }) => domain.id === id)?.members.length ?? 0;
-    // With an even number of voters, the new zone would not help.
+    // Add two copies of the zone if one copy would make the odd number of voters even.
     const count = own % 2 === 1 && voters.length % 2 === 1 ? 2 : 1;
     if (own > 0 && voters.length + count * own > mostVoters) continue;
     yield {
