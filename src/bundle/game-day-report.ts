@@ -28,7 +28,9 @@ import {
 } from '../design/model/message.ts';
 import { isPreempting, vrrpSettings } from '../design/model/vrrp-settings.ts';
 
-/** Maximum number of drills on the page, more than fit into one day. */
+/**
+ * The maximum number of drills in each section of the report, already more than fit into one day.
+ */
 const mostDrills = 60;
 
 const texts = localizedTexts({
@@ -62,13 +64,13 @@ const texts = localizedTexts({
 interface Drill {
   /** The host or failure domain. */
   readonly name: string;
-  /** Puts the names of hosts or failure domains into a phrase. */
+  /** The template for the drill's title, such as “{name} isolated”. */
   readonly what: Localized;
   readonly program?: string;
   readonly run: Inline;
   readonly undo: Inline;
   readonly scenario: Scenario;
-  /** An earlier drill teaches the same. */
+  /** Whether the drill is equivalent to an earlier one. It is then counted, but not listed. */
   readonly repeats?: boolean;
 }
 
@@ -96,7 +98,7 @@ export function gameDayReport(index: TopologyIndex, language: Language): string 
     texts.intro,
     texts.client,
     isPlainKubeadm(index.topology.cluster) && nodeOfStoppedMaster,
-    movedVips(index),
+    vipResetNotes(index),
     section(texts.programs, programDrills(index)),
     section(texts.hosts, hostDrills(index)),
     section(texts.zones, domainDrills(index)),
@@ -105,10 +107,10 @@ export function gameDayReport(index: TopologyIndex, language: Language): string 
 }
 
 /**
- * The predictions assume the original holder of a VIP, but keepalived does not return to it after a
- * drill. Returns notes on these VIPs.
+ * Returns a reminder to move each VIP with `nopreempt` back after a drill, because the predicted
+ * times assume its original holder.
  */
-function movedVips(index: TopologyIndex): Message[] {
+function vipResetNotes(index: TopologyIndex): Message[] {
   return index.topology.endpoints.flatMap((endpoint) => {
     if (endpoint.kind !== 'vip' || isPreempting(vrrpSettings(endpoint))) return [];
     const [holder, next] = vipMembers(index, endpoint);
@@ -122,7 +124,7 @@ function movedVips(index: TopologyIndex): Message[] {
 function rowsOf(index: TopologyIndex, drills: readonly Drill[], language: Language): Inline[][] {
   const rows = new Map<string, { drill: Drill; names: string[]; results: readonly string[] }>();
   for (const drill of drills) {
-    const results = resultOf(index, drill.scenario, language);
+    const results = outcomeCells(index, drill.scenario, language);
     const key = JSON.stringify([drill.what, drill.program, drill.run, results]);
     const row = rows.get(key) ?? { drill, names: [], results };
     row.names.push(drill.name);
@@ -136,8 +138,8 @@ function rowsOf(index: TopologyIndex, drills: readonly Drill[], language: Langua
   ]);
 }
 
-/** What to expect, and how long it lasts. */
-function resultOf(index: TopologyIndex, scenario: Scenario, language: Language): string[] {
+/** Returns two table cells: the expected outcome of `scenario`, and the recovery time. */
+function outcomeCells(index: TopologyIndex, scenario: Scenario, language: Language): string[] {
   const { sentence, sides } = explainOutcome(index, scenario);
   const times = sides.flatMap(({ moves, interruptions }) =>
     [...moves, ...interruptions].flatMap(({ takes }) => (takes === null ? [] : [takes.max])),
@@ -150,7 +152,7 @@ function resultOf(index: TopologyIndex, scenario: Scenario, language: Language):
 }
 
 function programDrills(index: TopologyIndex): Drill[] {
-  const unit = (at: SiteHost, name: string, failed: string): Drill => ({
+  const stopServiceDrill = (at: SiteHost, name: string, failed: string): Drill => ({
     name: at.name,
     what: texts.program,
     program: name,
@@ -158,7 +160,7 @@ function programDrills(index: TopologyIndex): Drill[] {
     undo: inlineCode(`systemctl start ${name}`),
     scenario: { failed: [failed] },
   });
-  const pod = (at: SiteHost, name: string, failed: string): Drill => ({
+  const stopPodDrill = (at: SiteHost, name: string, failed: string): Drill => ({
     name: at.name,
     what: texts.program,
     program: name,
@@ -168,7 +170,8 @@ function programDrills(index: TopologyIndex): Drill[] {
   });
   return drilledHosts(index).flatMap((at) => {
     const { loadBalancer } = at;
-    // Other installers start these programs in their own ways.
+    // Drills that stop kube-apiserver or etcd exist only for kubeadm, because other installers
+    // start them differently.
     const { controlPlane, etcd }: Partial<SiteHost> = isPlainKubeadm(index.topology.cluster)
       ? at
       : {};
@@ -177,16 +180,16 @@ function programDrills(index: TopologyIndex): Drill[] {
     return [
       ...(loadBalancer === undefined || !hasProxy(loadBalancer)
         ? []
-        : [unit(at, loadBalancer.software, `${loadBalancer.id}:proxy`)]),
+        : [stopServiceDrill(at, loadBalancer.software, `${loadBalancer.id}:proxy`)]),
       ...(loadBalancer !== undefined && index.vipsOf.has(loadBalancer.id)
-        ? [unit(at, 'keepalived', `${loadBalancer.id}:keepalived`)]
+        ? [stopServiceDrill(at, 'keepalived', `${loadBalancer.id}:keepalived`)]
         : []),
       ...(controlPlane === undefined
         ? []
-        : [pod(at, 'kube-apiserver', `${controlPlane.id}:kube-apiserver`)]),
+        : [stopPodDrill(at, 'kube-apiserver', `${controlPlane.id}:kube-apiserver`)]),
       ...(etcd === undefined
         ? []
-        : [stacked ? pod(at, 'etcd', etcd.id) : unit(at, 'etcd', etcd.id)]),
+        : [stacked ? stopPodDrill(at, 'etcd', etcd.id) : stopServiceDrill(at, 'etcd', etcd.id)]),
     ];
   });
 }

@@ -24,8 +24,11 @@ export const hostChecksExporter: Exporter = {
   },
 };
 
-/** Runs on the host. Prints one line, and fails if something is wrong. */
-const onHost = (context: ExportContext): string => `disk=$1
+/**
+ * Returns the script that checks a host's requirements, ports and etcd disk. It prints one line,
+ * and fails if it finds a problem.
+ */
+const remoteCheckScript = (context: ExportContext): string => `disk=$1
 shift
 problems= note=
 wrong() { problems="$problems\${problems:+; }$*"; }
@@ -62,7 +65,7 @@ echo "\${problems:-ready$note}"
 [ -z "$problems" ]
 `;
 
-/** Several hosts at once, and all of them also after a failure. */
+/** Runs a command on several hosts in parallel, and continues if it fails on one. */
 const askAll = './on --each --together --input';
 
 const namesOf = (hosts: readonly SiteHost[]): string => hosts.map(({ name }) => name).join(',');
@@ -92,7 +95,7 @@ function hostChecks(context: ExportContext): string {
       'check() {',
       '    hosts=$1',
       '    shift',
-      hereDocument(`${askAll} "$hosts" "export host; sh -s -- $*"`, onHost(context)),
+      hereDocument(`${askAll} "$hosts" "export host; sh -s -- $*"`, remoteCheckScript(context)),
       '}',
       ...Array.from(
         groups,
@@ -105,7 +108,10 @@ function hostChecks(context: ExportContext): string {
   );
 }
 
-/** One line for all hosts with the same roles. */
+/**
+ * Returns the commands that run `checks/downloads.sh`, one for each group of hosts with the same
+ * roles.
+ */
 function downloadChecks(context: ExportContext): string[] {
   const byRoles = groupBy(context.site.hosts, (at) => downloadersOn(context, at).join(' '));
   return Array.from(byRoles, ([roles, hosts]) => {

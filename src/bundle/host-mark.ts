@@ -3,15 +3,15 @@ import type { Site, SiteHost } from '../design/site/site.ts';
 import { defineFunction, shellComments } from '../format/shell.ts';
 import { plainText } from '../format/text.ts';
 
-/** Says which cluster a host belongs to. `runner/ask-host.sh` reads it. */
+/** The marker file on a host that names its cluster. `runner/ask-host.sh` reads it. */
 export const markFile = '/etc/quorate/cluster';
 
-/** The name in the mark, which a person types before something is destroyed. */
+/** The cluster name in `markFile`. The operator must type it to confirm a destructive action. */
 export function markedName({ clusterName }: Cluster): string {
   return plainText(clusterName).trim() || 'kubernetes';
 }
 
-/** The masters in the mark. They tell clusters with the same name apart. */
+/** The masters' addresses for `markFile`, which distinguish clusters with the same name. */
 export function markedMasters({ controlPlanes }: Site): string {
   return controlPlanes.map(({ name, address = name }) => address).join(' ');
 }

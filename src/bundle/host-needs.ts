@@ -11,9 +11,9 @@ import { findsInterface, interfaceOf } from './load-balancer/keepalived.ts';
 import { hasHolders } from '../design/model/schema/endpoint-traits.ts';
 
 /**
- * What a host must bring, because the installation cannot supply it. Each is shell code that calls
- * `wrong` with the cause and its remedy. Step 0 asks all of them, and install.sh repeats those that
- * show that it runs on the right host.
+ * Shell checks of the host requirements that the installation cannot provide. Each calls `wrong`
+ * with the cause and its remedy. Step 0 runs them all, and install.sh repeats those that verify
+ * that it is on the right host.
  */
 export const hostNeeds = {
   name: [
@@ -46,9 +46,9 @@ export const hostNeeds = {
   ],
 } as const satisfies Record<string, readonly string[]>;
 
-/** Shell code for any host of the design, which has its name in `$host`. */
+/** Returns shell code that runs the `hostNeeds` checks that apply to the host named in `$host`. */
 export function askHostNeeds(context: ExportContext): string[] {
-  const only = (condition: string, lines: readonly string[]): string[] => [
+  const shellIf = (condition: string, lines: readonly string[]): string[] => [
     `if ${condition}; then`,
     ...lines.map((line) => `    ${line}`),
     'fi',
@@ -56,19 +56,21 @@ export function askHostNeeds(context: ExportContext): string[] {
   return [
     "address='' interface='' kubelet='' needs_cpus='' needs_memory=''",
     'case $host in',
-    ...context.site.hosts.map((at) => `    ${sh(at.name)}) ${factsOf(context, at).join(' ')} ;;`),
+    ...context.site.hosts.map(
+      (at) => `    ${sh(at.name)}) ${requirementVariables(context, at).join(' ')} ;;`,
+    ),
     'esac',
     ...hostNeeds.name,
-    ...only('[ -n "$address" ] && command -v ip >/dev/null', hostNeeds.address),
-    ...only('[ -n "$interface" ] && command -v ip >/dev/null', hostNeeds.interface),
+    ...shellIf('[ -n "$address" ] && command -v ip >/dev/null', hostNeeds.address),
+    ...shellIf('[ -n "$interface" ] && command -v ip >/dev/null', hostNeeds.interface),
     ...hostNeeds.clock,
-    ...only('[ -n "$needs_cpus" ]', hostNeeds.cpus),
-    ...only('[ -n "$needs_memory" ]', hostNeeds.memory),
-    ...only('[ "$kubelet" = cgroup2 ]', hostNeeds.cgroups),
+    ...shellIf('[ -n "$needs_cpus" ]', hostNeeds.cpus),
+    ...shellIf('[ -n "$needs_memory" ]', hostNeeds.memory),
+    ...shellIf('[ "$kubelet" = cgroup2 ]', hostNeeds.cgroups),
   ];
 }
 
-function factsOf({ index, site }: ExportContext, at: SiteHost): string[] {
+function requirementVariables({ index, site }: ExportContext, at: SiteHost): string[] {
   const { cluster, endpoints } = index.topology;
   const node = at.controlPlane ?? at.worker;
   const holdsVip = endpoints.some(

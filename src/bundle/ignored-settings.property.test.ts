@@ -16,7 +16,10 @@ import { runDiagnostics } from '../verdict/diagnostics/run.ts';
 import { buildBundle } from './bundle.ts';
 import { completeDesign } from './complete-design.ts';
 
-/** Null marks a fact that describes the site for the verdict and the rules, and configures nothing. */
+/**
+ * A changed value for each setting. Null marks a setting that only the verdict and the rules read,
+ * so no file depends on it.
+ */
 type Changes<Element, Owner extends 'cluster' | 'host'> = {
   [Key in keyof (typeof properties)[Owner]['shape'] & keyof Element]: Element[Key] | null;
 };
@@ -143,7 +146,8 @@ it('reports a problem beforehand if the export cannot write a file', () => {
     fc.property(
       fc.oneof(arbitraryDesign, arbitrarySoundDesign, shaped, shaped.map(inIpv6)),
       (given) => {
-        // A design whose files for kubeadm have notes, such as a master without etcd, needs any error.
+        // If even the files for kubeadm have notes, for example for a master without etcd, any
+        // error counts as a report.
         const isComplete = bundleOf(chooseInstaller('kubeadm', given)).notes.length === 0;
         const unannounced = withFiles.flatMap((installer) => {
           const design = chooseInstaller(installer, given);

@@ -33,7 +33,9 @@ const alwaysOn: Readonly<Partial<Record<InstallerId, readonly string[]>>> = {
 
 const mostNames = 8;
 
-/** Returns sentences on the settings of the cluster and its hosts that change no file for an installer. */
+/**
+ * Returns notes that list the cluster and host settings that the files for installer `id` ignore.
+ */
 export function ignoredSettingNotes(id: InstallerId, context: ExportContext): Message[] {
   const { name: installer } = installers[id];
   const settings = [
@@ -95,7 +97,10 @@ function ignoredEtcdKeys(id: InstallerId, context: ExportContext): string[] {
   return keys.filter((key) => isSet(etcd[key]));
 }
 
-/** Only a VIP and the Flannel of k3s use the interface of a host. */
+/**
+ * Returns the hosts whose `interface` is set but has no effect. Only a VIP and the Flannel of k3s
+ * use it.
+ */
 function hostsWithIgnoredInterface(id: InstallerId, { index, site }: ExportContext): SiteHost[] {
   const vipHolders = new Set(
     virtualIps(index).flatMap((vip) => {

@@ -8,10 +8,10 @@ import { buildBundle } from './bundle.ts';
 
 const registry = 'registry.example.com:5000/k8s';
 
-const design = (cluster: Partial<Cluster>): Topology =>
+const designWith = (cluster: Partial<Cluster>): Topology =>
   topology().cluster(cluster).stacked(3).workers(1).kubeVip('10.0.0.100').build();
 
-function bundle(document: Topology) {
+function bundleOf(document: Topology) {
   const { files, notes } = buildBundle(document, { language: 'en' });
   return {
     notes: [...notes.map((note) => renderMessage(note.message, 'en')), ...problemTexts(document)],
@@ -20,7 +20,7 @@ function bundle(document: Topology) {
 }
 
 it('names the image registry in every file that pulls images', () => {
-  const { file, notes } = bundle(design({ imageRegistry: registry }));
+  const { file, notes } = bundleOf(designWith({ imageRegistry: registry }));
   expect(file('kubeadm/init.yaml')).toContain(`\nimageRepository: ${registry}\n`);
   expect(file('kubeadm/kube-vip.yaml')).toMatch(
     /image: registry\.example\.com:5000\/k8s\/kube-vip:v/,
@@ -31,7 +31,8 @@ it('names the image registry in every file that pulls images', () => {
   );
   expect(file('what-to-mirror.md')).toContain(`"docker://${registry}/\${image##*/}"`);
   expect(file('flannel.sh')).toContain(`s#image: .*/#image: ${registry}/#`);
-  // Their own settings would move only some of their images.
+  // The files for Kubespray and KubeKey omit the registry, because their setting would apply to
+  // only some images.
   expect(file('k8s-cluster.yml') + file('kubekey/config.yaml')).not.toContain(registry);
   expect(file('tools/README.md')).toContain('settings of the design: Image registry.');
   expect(notes.join()).not.toContain('registry');
@@ -39,7 +40,7 @@ it('names the image registry in every file that pulls images', () => {
 
 it('pulls other images from their own registries if a mirror has only those of Kubernetes', () => {
   const mirror = 'registry.aliyuncs.com/google_containers';
-  const { file } = bundle(design({ imageRegistry: mirror }));
+  const { file } = bundleOf(designWith({ imageRegistry: mirror }));
   expect(file('kubeadm/init.yaml')).toContain(`\nimageRepository: ${mirror}\n`);
   expect(file('kubeadm/kube-vip.yaml')).toContain('image: ghcr.io/kube-vip/kube-vip:v');
   expect(file('what-to-mirror.md')).not.toContain('skopeo');
@@ -47,7 +48,7 @@ it('pulls other images from their own registries if a mirror has only those of K
 
 it('writes the same files as before without a registry, or with the usual one', () => {
   const [none, usual] = [{}, { imageRegistry: 'registry.k8s.io' }].map((cluster) =>
-    bundle(design(cluster)),
+    bundleOf(designWith(cluster)),
   );
   for (const path of ['kubeadm/init.yaml', 'worker-1/install.sh', 'checks/hosts.sh']) {
     const lines = [none, usual].map((each) => each?.file(path).split('\n').slice(3));
@@ -57,12 +58,12 @@ it('writes the same files as before without a registry, or with the usual one', 
 });
 
 it('gives containerd and installations the proxy, but no traffic inside the cluster', () => {
-  const document = design({
+  const document = designWith({
     httpProxy: 'proxy.example.com:3128/',
     noProxy: ['*.example.com', '192.168.1.5/16', 'a"; reboot #'],
   });
   document.network.hostSubnets = [{ cidr: '10.0.0.0/25', stretched: false }];
-  const { file, notes } = bundle(document);
+  const { file, notes } = bundleOf(document);
   const exceptions =
     'localhost,127.0.0.0/8,::1,10.0.0.0/25,10.244.0.0/16,10.96.0.0/16,api.example.internal,.svc,.cluster.local,.example.com,192.168.0.0/16';
   expect(file('worker-1/etc/http-proxy.env')).toContain(`
@@ -88,7 +89,7 @@ it.each([
   ['https://mirror.example.com/kubernetes/', 'kubernetes/core:/stable:/v1.34/'],
   ['https://mirror.example.com/k8s/core/stable', 'k8s/core/stable/v1.34/'],
 ])('installs packages from %s', (packageSource, folder) => {
-  const { file, notes } = bundle(design({ packageSource }));
+  const { file, notes } = bundleOf(designWith({ packageSource }));
   const script = file('tools/packages.sh');
   expect(script).toContain(`\nkubernetes=https://mirror.example.com/${folder}\n`);
   expect(script).not.toContain('docker.com');
@@ -101,14 +102,14 @@ it.each([
 it.each(['mirror', 'https://me:geheim@mirror.example.com', 'https://a.example.com/$(reboot)'])(
   'installs packages from the public source instead of %s',
   (packageSource) => {
-    const { file, notes } = bundle(design({ packageSource }));
+    const { file, notes } = bundleOf(designWith({ packageSource }));
     expect(file('tools/packages.sh')).toContain('\nkubernetes=https://pkgs.k8s.io/core:');
     expect(notes).toContainEqual(expect.stringContaining('package source'));
   },
 );
 
 it('turns on the audit log with a policy, but not in place of the user’s flags', () => {
-  const { file } = bundle(design({ auditLog: true }));
+  const { file } = bundleOf(designWith({ auditLog: true }));
   const init = file('kubeadm/init.yaml');
   expect(init).toContain('value: /etc/kubernetes/audit-policy.yaml');
   expect(init).toContain('mountPath: /etc/kubernetes/audit-policy.yaml');
@@ -116,23 +117,23 @@ it('turns on the audit log with a policy, but not in place of the user’s flags
   expect(file('master-2/etc/kubernetes/audit-policy.yaml')).toContain('level: Metadata');
   expect(file('worker-1/etc/kubernetes/audit-policy.yaml')).toBe('');
   const own = [{ name: 'audit-policy-file', value: '/etc/own.yaml' }];
-  const other = bundle(design({ auditLog: true, apiServerOptions: own }));
+  const other = bundleOf(designWith({ auditLog: true, apiServerOptions: own }));
   expect(other.file('kubeadm/init.yaml')).not.toContain('audit-policy.yaml');
   expect(other.file('kubeadm/init.yaml')).toContain('audit-log-maxage');
   expect(other.file('etc/kubernetes/audit-policy.yaml')).toBe('');
 });
 
 it('lets the company sign the authorities before kubeadm looks for them', () => {
-  const runbook = bundle(design({ companyCa: true })).file('RUNBOOK.md');
+  const runbook = bundleOf(designWith({ companyCa: true })).file('RUNBOOK.md');
   const placed = 'kubernetes:ca front-proxy:front-proxy-ca etcd:etcd/ca; do ca=${pair%%:*}; to=';
-  // Again before each attempt, because `kubeadm reset` deletes them.
+  // The CA files are copied again before each attempt, because `kubeadm reset` deletes them.
   expect(runbook.split('kubeadm init --config')[0]?.split(placed)).toHaveLength(3);
   expect(runbook).toContain('kubeadm does not renew the authorities');
-  expect(bundle(design({})).file('RUNBOOK.md')).not.toContain('kubernetes-ca');
+  expect(bundleOf(designWith({})).file('RUNBOOK.md')).not.toContain('kubernetes-ca');
 });
 
 it('encrypts Secrets with a key that only the masters have', () => {
-  const { file } = bundle(design({ encryptSecrets: true }));
+  const { file } = bundleOf(designWith({ encryptSecrets: true }));
   expect(file('kubeadm/init.yaml')).toContain('value: /etc/kubernetes/pki/encryption.yaml');
   // kubeadm mounts this folder itself.
   expect(file('kubeadm/init.yaml')).not.toContain('mountPath: /etc/kubernetes/pki');
@@ -144,7 +145,7 @@ it('encrypts Secrets with a key that only the masters have', () => {
   expect(makesKey).toBeGreaterThan(0);
   expect(makesKey).toBeLessThan(runbook.indexOf('kubeadm/init.sh'));
   expect(runbook).toContain('## Change the key for Secrets');
-  expect(bundle(design({})).file('RUNBOOK.md')).not.toContain('encryption.sh');
+  expect(bundleOf(designWith({})).file('RUNBOOK.md')).not.toContain('encryption.sh');
 });
 
 it.each([
@@ -158,21 +159,26 @@ it.each([
   ['weave', 'The design leaves the network plugin to you.'],
   ['none', 'The design leaves the network plugin to you.'],
 ])('installs the pod network from %s', (podNetwork, line) => {
-  const runbook = bundle(design({ podNetwork, imageRegistry: registry })).file('RUNBOOK.md');
+  const runbook = bundleOf(designWith({ podNetwork, imageRegistry: registry })).file('RUNBOOK.md');
   expect(runbook).toContain(line);
   expect(runbook).not.toContain('flannel');
 });
 
 it('never writes the password of a proxy', () => {
-  const { file, notes } = bundle(design({ httpProxy: 'http://me:geheim@proxy.example.com' }));
+  const { file, notes } = bundleOf(designWith({ httpProxy: 'http://me:geheim@proxy.example.com' }));
   expect(file('etc/http-proxy.env')).toBe('');
   expect(notes).toContainEqual(expect.stringContaining('or it has a password'));
   expect(notes.join() + file('topology.json')).not.toContain('geheim');
 });
 
 it('lists the settings that an installer does not get', () => {
-  const { file } = bundle(
-    design({ imageRegistry: registry, sshUser: 'ops', sshJumpHost: 'jump', podNetwork: 'none' }),
+  const { file } = bundleOf(
+    designWith({
+      imageRegistry: registry,
+      sshUser: 'ops',
+      sshJumpHost: 'jump',
+      podNetwork: 'none',
+    }),
   );
   const limits = file('tools/README.md');
   expect(limits).toContain(
@@ -184,7 +190,7 @@ it('lists the settings that an installer does not get', () => {
 });
 
 it('says that a registry is not valid', () => {
-  const { file, notes } = bundle(design({ imageRegistry: 'harbor"; reboot #' }));
+  const { file, notes } = bundleOf(designWith({ imageRegistry: 'harbor"; reboot #' }));
   expect(file('kubeadm/init.yaml')).not.toContain('reboot');
   expect(notes).toContainEqual(
     expect.stringContaining('The image registry does not have the form'),
@@ -192,13 +198,13 @@ it('says that a registry is not valid', () => {
 });
 
 it('reads a folder of Docker Hub in an older design as kubeadm does', () => {
-  const old = design({ kubeadm: { ClusterConfiguration: { imageRepository: 'mirror' } } });
+  const old = designWith({ kubeadm: { ClusterConfiguration: { imageRepository: 'mirror' } } });
   const read = parseTopology(JSON.parse(JSON.stringify(old)));
   expect(read.ok && read.topology.cluster).toMatchObject({ imageRegistry: 'docker.io/mirror' });
 });
 
 it('reads the registry of older designs, which is among the kept fields', () => {
-  const old = design({ kubeadm: { ClusterConfiguration: { imageRepository: registry } } });
+  const old = designWith({ kubeadm: { ClusterConfiguration: { imageRepository: registry } } });
   const read = parseTopology(JSON.parse(JSON.stringify(old)));
   expect(read.ok && read.topology.cluster).toMatchObject({ imageRegistry: registry });
   expect(read.ok && read.topology.cluster).not.toHaveProperty('kubeadm');

@@ -2,7 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { installFunctions } from './install-functions.ts';
 
-/** Runs the lines in a folder without certificates, on a host that lacks one file. */
+/**
+ * Runs the certificate staging of install.sh from a folder without certificates, on a host that
+ * lacks the file `missing`. Returns the exit status.
+ */
 function statusWithout(missing: string): number | null {
   const host = [
     installFunctions,

@@ -6,7 +6,7 @@ import { mirrorsFolder, mirrorsOf } from '../../design/site/registry-mirrors.ts'
 
 /** A setting that install.sh checks and changes in the config of containerd. */
 interface Wanted {
-  /** The variable of install.sh without which the setting is not needed. */
+  /** The setting is needed only if this variable of install.sh is set. */
   readonly onlyWith?: string;
   /** A pattern of the shell that the config matches if it has the setting. */
   readonly pattern: string;
@@ -15,7 +15,10 @@ interface Wanted {
   readonly edits: readonly string[];
 }
 
-/** The default config of some releases of containerd 2.0 and 2.1 has no such line. */
+/**
+ * The systemd cgroup driver. The line is added instead of edited, because some defaults of
+ * containerd 2.0 and 2.1 lack it.
+ */
 const driver: Wanted = {
   pattern: '*"SystemdCgroup = true"*',
   inWords: 'SystemdCgroup = true',
@@ -23,8 +26,9 @@ const driver: Wanted = {
 };
 
 /**
- * Debian's build looks in /usr/lib/cni, so nodes would be Ready, but no pod would start. containerd 2
- * has another `bin_dir`, whose programs must approve every image.
+ * Sets the CNI folder. Debian's containerd uses /usr/lib/cni, so nodes would be Ready, but no pod
+ * would start. The edit must not touch the other `bin_dir` of containerd 2, which is for image
+ * verifiers.
  */
 const networkPlugins: Wanted = {
   pattern: '*/opt/cni/bin*',
@@ -33,8 +37,8 @@ const networkPlugins: Wanted = {
 };
 
 /**
- * Every pod needs the pause image. containerd asks for another version than kubeadm lists, and the
- * registry need not have that one.
+ * Makes containerd use the pause image that kubeadm lists. Its default is another version, which
+ * the design's registry may not have.
  */
 const pauseImage: Wanted = {
   onlyWith: 'registry',
@@ -43,7 +47,10 @@ const pauseImage: Wanted = {
   edits: [`s#[^\\"' ]*/pause:[^\\"' ]*#$pause#`],
 };
 
-/** Other plug-ins have a `config_path`, too. */
+/**
+ * Sets the folder of registry mirrors. Edits only the `registry` section, because other plug-ins
+ * also have a `config_path`.
+ */
 const mirrors: Wanted = {
   onlyWith: 'has_mirrors',
   pattern: `*${mirrorsFolder}*`,
@@ -51,7 +58,10 @@ const mirrors: Wanted = {
   edits: [`/[.]registry]/,/config_path/s#config_path = .*#config_path = '${mirrorsFolder}'#`],
 };
 
-/** containerd reads the proxy when it starts. Containers keep running during a restart. */
+/**
+ * Restarts containerd if the proxy settings changed, because it reads them only at its start.
+ * Containers keep running.
+ */
 const restartForProxy = defineFunction('restart_containerd_for_new_proxy', [
   `if has_changed ${proxyFile} || has_changed /etc/systemd/system/containerd.service.d/; then`,
   '    run systemctl try-restart containerd',
@@ -73,14 +83,15 @@ export function configureContainerd(
   ];
 }
 
-const forEachSetting = (line: (wanted: Wanted) => string): string[] =>
+const linePerSetting = (line: (wanted: Wanted) => string): string[] =>
   [driver, networkPlugins, pauseImage, mirrors].map((each) =>
     each.onlyWith === undefined ? line(each) : `[ -z "$${each.onlyWith}" ] || ${line(each)}`,
   );
 
 /**
- * The kubelet uses the cgroup driver `systemd`, and pods restart again and again if containerd uses
- * another one. Some packages also turn off the plug-in that the kubelet needs.
+ * The shell functions that configure containerd. It must use the kubelet's cgroup driver,
+ * `systemd`, or pods keep restarting. Some packages also turn off the CRI plug-in that the kubelet
+ * needs.
  */
 export const containerdFunctions: readonly string[] = [
   ...restartForProxy,
@@ -88,7 +99,7 @@ export const containerdFunctions: readonly string[] = [
     '# Without kubeadm, this script must run again anyway.',
     '[ -z "$registry" ] || [ -n "$pause" ] || return 0',
     'found=$(containerd config dump 2>/dev/null)',
-    ...forEachSetting(({ pattern }) => `case $found in ${pattern}) ;; *) return 1 ;; esac`),
+    ...linePerSetting(({ pattern }) => `case $found in ${pattern}) ;; *) return 1 ;; esac`),
     '# An earlier bundle has made the network plugins verify images, so that pulls fail.',
     '! echo "$found" | grep -A1 image-verifier | grep -q /opt/cni/bin',
   ]),
@@ -102,9 +113,9 @@ export const containerdFunctions: readonly string[] = [
     '        grep /pause:) || pause=',
     'fi',
     'wanted=',
-    ...forEachSetting(({ inWords }) => `wanted="\${wanted:+$wanted and }${inWords}"`),
+    ...linePerSetting(({ inWords }) => `wanted="\${wanted:+$wanted and }${inWords}"`),
     'set --',
-    ...forEachSetting(
+    ...linePerSetting(
       ({ edits }) => `set -- "$@" ${edits.map((edit) => `-e "${edit}"`).join(' ')}`,
     ),
     'if ! command -v containerd >/dev/null || has_settings; then',

@@ -3,14 +3,17 @@ import { interfaceComments } from '../../design/site/found-interface.ts';
 import { defineFunction, shellComments, sh } from '../../format/shell.ts';
 
 /**
- * Prints the name of the interface that has an address.
- * @param address a quoted word
+ * Returns a shell command that prints the name of the interface with `address`.
+ * @param address already quoted for the shell
  */
 export function printInterfaceWith(address: string): string {
   return `ip -o address show to ${address} | awk '{ print $2; exit }'`;
 }
 
-/** Defines `fill_in_interface`, which makes copies of files with the interface of the host. */
+/**
+ * Defines `fill_in_interface`, which detects the host's network interface and writes it into
+ * temporary copies of the given files.
+ */
 export const interfaceFunction = defineFunction('fill_in_interface PATH...', [
   ...shellComments(
     'The design names no interface, so the VIP goes to the one with the address of this host.',

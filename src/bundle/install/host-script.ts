@@ -1,6 +1,9 @@
 import { shellComments, script } from '../../format/shell.ts';
 
-/** What makes a script work the same on a company's host as on a bare one. */
+/**
+ * The first lines of host scripts. They normalise the umask, proxy variables and `PATH`, which
+ * companies often customise.
+ */
 export const hostPreamble: readonly string[] = [
   ...shellComments('Hardened hosts have 027 or 077. Then other users could not enter new folders.'),
   'umask 022',
@@ -12,7 +15,10 @@ export const hostPreamble: readonly string[] = [
   'PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin',
 ];
 
-/** A script that runs as root on a host. One that downloads sets the proxy of the design itself. */
+/**
+ * Returns a script that runs as root on a host. `hostPreamble` unsets the proxy variables, so a
+ * script that downloads must set the design's proxy itself.
+ */
 export function hostScript(heading: readonly string[], lines: readonly string[]): string {
   return script(heading, [...hostPreamble, ...lines]);
 }

@@ -15,7 +15,10 @@ import { passwordFunctions } from './vrrp-password.ts';
 
 export const installFunctionsName = 'install-functions.sh';
 
-/** The logic of every install.sh. Its header names no design, so that a person reviews it only once. */
+/**
+ * The shell functions that every install.sh calls. The header has no design hash, so the file is
+ * the same in all bundles and needs only one review.
+ */
 export const installFunctions = hostScript(
   [
     `Made by Quorate ${toolVersion}.`,

@@ -3,7 +3,10 @@ import { nodeProxyAddress } from '../../design/model/node-proxy.ts';
 import { hostsFragment, joinedHostsFragment } from '../kubernetes/node-settings.ts';
 import { activeNodeProxyManifest } from '../shell/remote.ts';
 
-/** Defines `use_names FILE`, which puts its lines between two markers and leaves all others. */
+/**
+ * Defines `use_names FILE`, which replaces the block between Quorate's markers in `/etc/hosts` with
+ * the lines of FILE.
+ */
 export const useNames: readonly string[] = [
   ...shellComments(
     'use_names FILE: puts the names between two markers in /etc/hosts. cloud-init can write that file ' +
@@ -37,10 +40,16 @@ export function kubeletUsesProxy(port: number): string {
   return `${kubeletConnections(port)} | grep -qF " ${nodeProxyAddress}:${port} "`;
 }
 
-/** How a node comes to resolve the API's name to itself, after it has joined. */
+/**
+ * What serves the API's name locally once a node has joined: its own API server, or its node-local
+ * proxy.
+ */
 export type OwnEndpoint = 'api-server' | { readonly proxyPort: number };
 
-/** The line of install.sh that lets a node find the API and the other hosts. */
+/**
+ * Returns the line of install.sh that writes the names of the API and the other hosts to
+ * `/etc/hosts`.
+ */
 export function installNames(own: OwnEndpoint | undefined): string {
   if (own === undefined) return 'update_etc_hosts';
   return own === 'api-server'
@@ -49,7 +58,7 @@ export function installNames(own: OwnEndpoint | undefined): string {
 }
 
 const proxy = `${nodeProxyAddress}:$1`;
-const untilJoined = (manifest: string): string =>
+const returnUnlessJoined = (manifest: string): string =>
   `if [ "$dry_run" = yes ] || [ ! -e ${manifest} ]; then update_etc_hosts; return; fi`;
 
 export const nameFunctions: readonly string[] = [
@@ -59,11 +68,11 @@ export const nameFunctions: readonly string[] = [
     'With the next two functions, a host that has joined resolves the API endpoint to its own address.',
   ),
   ...defineFunction('update_etc_hosts_for_own_api_server', [
-    untilJoined('/etc/kubernetes/manifests/kube-apiserver.yaml'),
+    returnUnlessJoined('/etc/kubernetes/manifests/kube-apiserver.yaml'),
     `use_names ${joinedHostsFragment}`,
   ]),
   ...defineFunction('update_etc_hosts_for_own_proxy PORT', [
-    untilJoined(activeNodeProxyManifest),
+    returnUnlessJoined(activeNodeProxyManifest),
     'tries=0',
     `until [ -n "$(ss -Hltn "src ${proxy}")" ]; do`,
     '    tries=$((tries + 1))',

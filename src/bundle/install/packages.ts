@@ -20,7 +20,7 @@ const onPath = (name: string, deb: string, rpm = deb): Program => ({
   rpm,
 });
 
-const service = (name: string): Program => ({
+const serviceProgram = (name: string): Program => ({
   found: command('has_service', name),
   deb: name,
   rpm: name,
@@ -42,9 +42,9 @@ const programs = {
   semanage: onPath('semanage', 'policycoreutils-python-utils'),
   // The firewall unit starts nft by this path.
   nft: { found: '[ -x /usr/sbin/nft ]', deb: 'nftables', rpm: 'nftables' },
-  keepalived: service('keepalived'),
-  haproxy: service('haproxy'),
-  nginx: service('nginx'),
+  keepalived: serviceProgram('keepalived'),
+  haproxy: serviceProgram('haproxy'),
+  nginx: serviceProgram('nginx'),
   'nginx-stream': {
     found: 'has_stream_module',
     deb: 'libnginx-mod-stream',

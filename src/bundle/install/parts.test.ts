@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function sh(lines: readonly string[]) {
+function runShell(lines: readonly string[]) {
   const script = [installFunctions.replaceAll('/etc/', `${folder}/`), ...lines].join('\n');
   return spawnSync('sh', ['-c', script], { encoding: 'utf8', cwd: folder });
 }
@@ -22,7 +22,7 @@ it.each([
   ['prodmaster2', 1],
 ])('compares host names like Kubernetes, ignoring case: %s', (name, status) => {
   const own = ['id() { echo 0; }', `uname() { echo ${name}; }`, 'host=prodmaster1'];
-  expect(sh([...own, 'check_host']).status).toBe(status);
+  expect(runShell([...own, 'check_host']).status).toBe(status);
 });
 
 it('shows in a dry run what it would replace, but no secrets', () => {
@@ -36,7 +36,7 @@ it('shows in a dry run what it would replace, but no secrets', () => {
     writeFileSync(path.join(today, name), old);
     writeFileSync(path.join(folder, `.${today}`, name), 'frontend kube-apiserver\n');
   }
-  const { stdout, status } = sh([
+  const { stdout, status } = runShell([
     'dry_run=yes',
     `stage ${today}/haproxy.cfg 0644 root root`,
     `stage ${today}/server.key 0640 root etcd`,
@@ -59,7 +59,7 @@ it.each([
     'systemctl() { echo "$*"; }',
     'dry_run=no stamp=1',
   ];
-  const { status, stdout } = sh([...programs, 'configure_containerd']);
+  const { status, stdout } = runShell([...programs, 'configure_containerd']);
   const config = path.join(folder, 'containerd/config.toml');
   const written = existsSync(config) ? readFileSync(config, 'utf8') : '';
   expect({ status, written }).toEqual({ status: 0, written: wanted });
@@ -81,7 +81,7 @@ SystemdCgroup = true
   mkdirSync(path.dirname(config));
   writeFileSync(config, usual.replace('containerd/image-verifier', 'cni'));
   writeFileSync(path.join(folder, 'default'), usual);
-  const { status } = sh([
+  const { status } = runShell([
     'containerd() { if [ "$2" = dump ]; then cat containerd/config.toml; else cat default; fi; }',
     'systemctl() { :; }',
     'dry_run=no stamp=1',
@@ -96,5 +96,5 @@ it.each([
 ])('accepts status 143 of keepalived only if a script has its own user: %j', (conf, status) => {
   mkdirSync(path.join(folder, 'keepalived'));
   writeFileSync(path.join(folder, 'keepalived/keepalived.conf.new'), conf);
-  expect(sh(['keepalived() { return 143; }', 'check_keepalived']).status).toBe(status);
+  expect(runShell(['keepalived() { return 143; }', 'check_keepalived']).status).toBe(status);
 });

@@ -32,7 +32,10 @@ const checkHost = defineFunction('check_host', [
   ...hostNeeds.name,
 ]);
 
-/** Checks the addresses. Otherwise the host could take over the address of another one. */
+/**
+ * Checks that the host has the interface and address from the design. Otherwise it could take over
+ * another host's address.
+ */
 const checkNetwork = defineFunction('check_network', [
   'if ! command -v ip >/dev/null; then',
   '    say "not checked, because ip is not installed: the addresses of this host"',

@@ -45,7 +45,10 @@ const stageEtcdClient = defineFunction(
   ),
 );
 
-/** A host that has all its certificates needs none in its folder, so the CA's key can stay offline. */
+/**
+ * Returns shell lines that stage the certificates at `paths`. If the bundle folder has none, the
+ * host keeps its installed ones, so the CA key can stay offline.
+ */
 function stageCertificates(paths: readonly string[], group: string, keyMode: string): string[] {
   const modeOf = (path: string): string => (path.endsWith('.key') ? keyMode : '0644');
   return [
@@ -100,7 +103,10 @@ const applyNodeSettings = defineFunction('apply_kernel_settings', [
   'run sysctl -q -p /etc/sysctl.d/90-k8s.conf',
 ]);
 
-/** The kubelet starts the proxy again if its manifest has changed. */
+/**
+ * Updates the active manifest of the node-local proxy if it differs. The kubelet then restarts the
+ * proxy.
+ */
 const updateNodeProxy = defineFunction('update_node_proxy', [
   ...shellComments('Before the join, the kubelet must find no manifest. join.sh adds it.'),
   `if [ -e ${activeNodeProxyManifest} ] &&`,

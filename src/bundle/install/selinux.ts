@@ -39,7 +39,7 @@ export const selinuxFunctions: readonly string[] = [
   ]),
 ];
 
-/** @param ports that the load balancer listens on */
+/** @param ports the ports that the load balancer listens on */
 export function allowInSelinux(services: readonly Service[], ports: readonly number[]): string[] {
   const type = services.map((name) => policy[name].portType).find((found) => found !== undefined);
   return [

@@ -28,14 +28,14 @@ export function openSystemFirewall(
 ): string[] {
   const { cluster, network } = context.index.topology;
   if (network.hostFirewall === false || at.address === undefined) return [];
-  const ports = portsOf(context, at, installed);
+  const ports = portsToOpen(context, at, installed);
   if (ports.length === 0) return [];
   const pods = installed.kubernetes
     ? cluster.podSubnets.flatMap((subnet) => parseCidr(subnet)?.text ?? [])
     : [];
   return [
     command('open_ports', ...ports),
-    ...(installed.keepalived ? [command('allow_vrrp', ...vrrpInUfw(context, at))] : []),
+    ...(installed.keepalived ? [command('allow_vrrp', ...ufwVrrpRules(context, at))] : []),
     ...pods.map((subnet) => command('allow_pod_subnet', subnet)),
   ];
 }
@@ -84,7 +84,7 @@ export const systemFirewallFunctions: readonly string[] = [
   ]),
 ];
 
-function portsOf(context: ExportContext, at: SiteHost, installed: Installed): string[] {
+function portsToOpen(context: ExportContext, at: SiteHost, installed: Installed): string[] {
   const { cluster } = context.index.topology;
   const isMaster = installed.kubernetes && at.controlPlane !== undefined;
   const tcp = [
@@ -106,7 +106,7 @@ function portsOf(context: ExportContext, at: SiteHost, installed: Installed): st
   ];
 }
 
-function vrrpInUfw({ index, site }: ExportContext, at: SiteHost): string[] {
+function ufwVrrpRules({ index, site }: ExportContext, at: SiteHost): string[] {
   const rules = (index.vipsOf.get(at.loadBalancer?.id ?? '') ?? []).flatMap((vip) => {
     if (!vip.unicast) return `to ${ipFamily(vip.address) === 'IPv6' ? 'ff02::12' : '224.0.0.18'}`;
     return vipMembers(index, vip)

@@ -23,8 +23,8 @@ const scriptWith = (line: string): string =>
     folder,
   );
 
-/** Runs the lines on files in a folder of the test. */
-function run(password: string | undefined, dryRun = 'no') {
+/** Runs `add_vrrp_password` on a keepalived.conf in the test's temporary folder. */
+function runAddPassword(password: string | undefined, dryRun = 'no') {
   const staged = path.join(folder, 'keepalived.conf.new');
   writeFileSync(staged, conf);
   if (password !== undefined) writeFileSync(path.join(folder, 'vrrp-password'), password);
@@ -40,7 +40,7 @@ function run(password: string | undefined, dryRun = 'no') {
 }
 
 it('puts the password into its instance alone, readable for root alone', () => {
-  const { status, text, mode, stdout } = run('s3cret\n');
+  const { status, text, mode, stdout } = runAddPassword('s3cret\n');
   expect(status).toBe(0);
   expect(text).toBe(
     conf.replace(
@@ -57,7 +57,7 @@ it('counts a config as installed only with its password and its settings', () =>
   mkdirSync(path.join(folder, folder), { recursive: true });
   writeFileSync(path.join(folder, installed), conf);
   const script = scriptWith(`is_installed ${installed}`);
-  const { text } = run('s3cret\n');
+  const { text } = runAddPassword('s3cret\n');
   const statuses = [text, conf, text.replace('BACKUP', 'MASTER')].map((each) => {
     writeFileSync(installed, each);
     return spawnSync('sh', ['-c', script], { cwd: folder }).status;
@@ -71,15 +71,15 @@ it("keeps keepalived's existing password on this host", () => {
     path.join(folder, 'keepalived.conf'),
     today.replace('longer-than8', 'k8sHApw1long'),
   );
-  expect(run(undefined).text).toContain('auth_pass k8sHApw1\n');
+  expect(runAddPassword(undefined).text).toContain('auth_pass k8sHApw1\n');
   writeFileSync(path.join(folder, 'keepalived.conf'), today);
-  expect(run('other').text).toContain('auth_pass other\n');
+  expect(runAddPassword('other').text).toContain('auth_pass other\n');
 });
 
 it.each([undefined, '', 'nine99999', 'a b', 'a$(id)', '"x"'])(
   'stops before any change if the password is missing or too long: %j',
   (password) => {
-    const { status, stderr, text } = run(password);
+    const { status, stderr, text } = runAddPassword(password);
     expect(status).toBe(1);
     expect(stderr).toContain('no VRRP password: save the same 1 to 8 letters or digits');
     expect(text).toBe(conf);
@@ -87,7 +87,7 @@ it.each([undefined, '', 'nine99999', 'a b', 'a$(id)', '"x"'])(
 );
 
 it('only reports in a dry run', () => {
-  expect(run(undefined, 'yes')).toMatchObject({ status: 0, text: conf });
+  expect(runAddPassword(undefined, 'yes')).toMatchObject({ status: 0, text: conf });
 });
 
 it('is required for VRRP 2 with authentication, also in the runbook', () => {

@@ -6,8 +6,8 @@ import { buildSite, type Site } from '../../design/site/site.ts';
 import { isCheckedName } from '../../design/model/dns-settings.ts';
 
 /**
- * What clients outside the cluster connect to. With a proxy on each node, that is another endpoint
- * with the same port, or any master.
+ * Returns the endpoint for clients outside the cluster. They cannot use a node-local proxy, so they
+ * get another endpoint with the same port, or else the masters.
  */
 function endpointOutside({ topology }: TopologyIndex, { endpoint }: Site): Site['endpoint'] {
   const endpoints = topology.endpoints.filter(({ kind }) => kind !== 'node-proxy');
@@ -25,7 +25,7 @@ export const adminHostsExporter: Exporter = {
     const { host } = site.endpoint;
     const outside = endpointOutside(index, site);
     const name = host === undefined ? undefined : dnsName(host);
-    // A line for the name would hide its health checks.
+    // Skips a DNS name with health checks, because an entry in `/etc/hosts` would bypass them.
     if (name !== undefined && !isCheckedName(outside.endpoint)) {
       outside.addresses.forEach((address, at) => {
         const comment = 'The API endpoint. Remove this line if DNS resolves the name.';

@@ -2,12 +2,13 @@
 import { installerPaths, pathsOnHosts } from '../../design/model/installer-paths.ts';
 import { command } from '../../format/shell.ts';
 
-const existing = (paths: readonly string[]): string => command('existing', ...paths);
+const listExistingFiles = (paths: readonly string[]): string => command('existing', ...paths);
 const { kubeadm, k3s, rke2 } = installerPaths;
 
 /**
- * Replaces whole values at known keys, so that each file keeps its syntax. A value that begins with
- * `$` only says where the secret is. Then it puts a space before each line.
+ * Defines the shell filter `without_secrets`. It replaces the values of known secret keys with
+ * `removed`, keeping the file's syntax, and indents each line by one space. A value that starts
+ * with `$` is only a reference, so it is kept.
  */
 const withoutSecrets = String.raw`without_secrets() {
     awk -v q="'" '
@@ -124,7 +125,7 @@ given() {
 words() { printf '%s\n' "$*" | tr ' ' '\n'; }`;
 
 const readPrograms = String.raw`static_pods() {
-    for pod in $(${existing(kubeadm.pods)}); do
+    for pod in $(${listExistingFiles(kubeadm.pods)}); do
         images=$(grep -E '^[ -]*"?image"?:' "$root$pod")
         for program in kube-apiserver kube-controller-manager kube-scheduler etcd kube-vip keepalived; do
             has "$images" "[ /\"]$program(-amd64|-arm64|-iptables)?([:@\"]|\$)" || continue
@@ -161,11 +162,11 @@ units() {
     done
 }
 rancher() {
-    for part in $(${existing(pathsOnHosts(['configs']))}); do
+    for part in $(${listExistingFiles(pathsOnHosts(['configs']))}); do
         copy "$part"
         installer=yes
     done
-    for unit in $(${existing(k3s.unit)}); do
+    for unit in $(${listExistingFiles(k3s.unit)}); do
         # The installer writes each word on its own line, so a secret would be apart from its flag.
         own=$(for part in "$unit" $(existing "$unit.d/*.conf"); do text_of "$part"; done |
             sed -E -e ':a' -e '/\\$/{' -e '$!N' -e 's/[[:space:]]*\\\n[[:space:]]*/ /' -e 'ta' -e '}' |
@@ -174,7 +175,7 @@ rancher() {
         send "$unit" "$own$nl$(sed -nE 's/^K3S_(DATASTORE_ENDPOINT|CLUSTER_INIT|NODE_NAME|URL)=/Environment=&/p' "$root$unit.env" 2>/dev/null)"
         if runs k3s; then note "runs k3s"; else note "stopped k3s"; fi
     done
-    for part in $(${existing([...k3s.pods, ...rke2.pods, ...pathsOnHosts(['addons'])])}); do
+    for part in $(${listExistingFiles([...k3s.pods, ...rke2.pods, ...pathsOnHosts(['addons'])])}); do
         case $part in *.yaml | *.yml | *.json) ;; *) continue ;; esac
         grep -Eqs '^[^#]*image"?:.*kube-vip(-iptables)?([:@"]|$)' "$root$part" || continue
         if grep -Eq 'kind"?: *"?Secret' "$root$part"; then note "unread $part"; else copy "$part"; fi
@@ -252,7 +253,7 @@ ask() {
         !depth')"
 }
 kubernetes() {
-    config=$(${existing(pathsOnHosts(['kubeconfig']))} | head -n 1)
+    config=$(${listExistingFiles(pathsOnHosts(['kubeconfig']))} | head -n 1)
     case $config:$programs in :*" kube-apiserver "*) config=$(existing /root/.kube/config) ;; esac
     [ -n "$config" ] || return 0
     cache=$(mktemp -d) || return 0
@@ -327,9 +328,9 @@ const main = String.raw`main() {
 main </dev/null`;
 
 /**
- * Needs `$salt`. Prints `name NAME`, then each file as `file PATH` and its lines after a space,
- * then the lines of the host's record after `note`, then `end`. With `QUORATE_ROOT`, a folder stands
- * for the host.
+ * The script that collects a host's configs. It needs `$salt`. It prints `name NAME`, then `file
+ * PATH` and the indented lines of each file, then `note …` lines, then `end`. `QUORATE_ROOT` makes
+ * it read a folder instead of `/`.
  */
 export const collectOnHost = `${[withoutSecrets, readFiles, readPrograms, askCluster, main]
   .join('\n')
