@@ -15,22 +15,22 @@ interface Folded {
   readonly to: readonly number[];
 }
 
-/** Every letter that a user types searches the same texts again. */
+/** Cache of `foldText`, because every keystroke searches the same texts again. */
 const known = new Map<string, Folded>();
 const mostKnown = 20_000;
 
-function fold(text: string): Folded {
+function foldText(text: string): Folded {
   let folded = known.get(text);
   if (folded === undefined) {
     if (known.size >= mostKnown) known.clear();
-    folded = foldAnew(text);
+    folded = foldUncached(text);
     known.set(text, folded);
   }
   return folded;
 }
 
 /** Normalises case and width (ｈａ → ha) and keeps the original positions. */
-function foldAnew(text: string): Folded {
+function foldUncached(text: string): Folded {
   let folded = '';
   const from: number[] = [];
   const to: number[] = [];
@@ -63,10 +63,10 @@ function beginsWord(text: string, at: number): boolean {
  * also match, so `zts` finds “Zoom to selection”.
  */
 export function fuzzyMatch(query: string, text: string): FuzzyMatch | undefined {
-  const phrase = fold(query).text.trim();
+  const phrase = foldText(query).text.trim();
   if (phrase === '') return undefined;
-  const folded = fold(text);
-  const whole = matchPart(phrase, folded.text);
+  const folded = foldText(text);
+  const whole = matchSubstring(phrase, folded.text);
   if (whole !== undefined) {
     return { score: whole.score, ranges: rangesOf(folded, new Set(whole.units)) };
   }
@@ -74,7 +74,7 @@ export function fuzzyMatch(query: string, text: string): FuzzyMatch | undefined 
   let score = 0;
   const units = new Set<number>();
   for (const word of words) {
-    const found = matchPart(word, folded.text) ?? matchLetters(word, folded.text);
+    const found = matchSubstring(word, folded.text) ?? matchAbbreviation(word, folded.text);
     if (found === undefined) return undefined;
     score += found.score;
     for (const unit of found.units) units.add(unit);
@@ -87,7 +87,7 @@ interface WordMatch {
   readonly units: readonly number[];
 }
 
-function matchPart(word: string, text: string): WordMatch | undefined {
+function matchSubstring(word: string, text: string): WordMatch | undefined {
   let at = text.indexOf(word);
   if (at < 0) return undefined;
   const first = at;
@@ -101,12 +101,12 @@ function matchPart(word: string, text: string): WordMatch | undefined {
   return { score: (at < 0 ? 50 : 70) + 10 * share, units };
 }
 
-function matchLetters(word: string, text: string): WordMatch | undefined {
+function matchAbbreviation(word: string, text: string): WordMatch | undefined {
   if (word.length < 2) return undefined;
   let best: WordMatch | undefined;
   for (let start = text.indexOf(word[0] ?? ''); start >= 0;) {
     if (beginsWord(text, start)) {
-      const found = lettersFrom(word, text, start);
+      const found = matchAbbreviationAt(word, text, start);
       if (found !== undefined && found.score > (best?.score ?? 0)) best = found;
     }
     start = text.indexOf(word[0] ?? '', start + 1);
@@ -114,8 +114,11 @@ function matchLetters(word: string, text: string): WordMatch | undefined {
   return best;
 }
 
-/** Each letter must follow the previous one directly or begin a word. Looser matches are chance. */
-function lettersFrom(word: string, text: string, start: number): WordMatch | undefined {
+/**
+ * Matches `word` as an abbreviation from `start`. Each letter must follow the previous one directly
+ * or begin a word, because looser matches are accidental.
+ */
+function matchAbbreviationAt(word: string, text: string, start: number): WordMatch | undefined {
   const units = [start];
   let jumps = 0;
   for (const wanted of Array.from({ length: word.length - 1 }, (_, n) => word[n + 1])) {

@@ -51,7 +51,7 @@ export async function saveSteps(
   await transaction.done;
 }
 
-/** Returns the steps of a design with this stored text. */
+/** Loads the stored undo steps of a design. `text` is the saved design at which they must end. */
 export async function loadSteps(designId: string, text: string): Promise<UndoSteps | undefined> {
   const row = await (await database()).get('steps', designId);
   return row && undoStepsTo(text, row);
@@ -60,8 +60,8 @@ export async function loadSteps(designId: string, text: string): Promise<UndoSte
 const latest = message({ en: 'Latest edits' });
 
 /**
- * Returns steps that lead to a stored text. If the page closed before it stored its last steps, one
- * step stands for them.
+ * Returns undo steps that end at the saved design `text`. Edits made after the steps were stored
+ * become one step, “Latest edits”. Undefined if the steps have an outdated format.
  */
 export function undoStepsTo(
   text: string,
@@ -72,7 +72,9 @@ export function undoStepsTo(
     ? { past, future }
     : { past: [...past, { topology, label: latest }], future: [] };
   const states = [steps.past[0], steps.past.at(-1), steps.future[0]];
-  return states.every((step) => step === undefined || isCurrent(step.topology)) ? steps : undefined;
+  return states.every((step) => step === undefined || hasCurrentFormat(step.topology))
+    ? steps
+    : undefined;
 }
 
 export async function forgetSteps(designId: string): Promise<void> {
@@ -80,7 +82,7 @@ export async function forgetSteps(designId: string): Promise<void> {
 }
 
 /** Whether a design has all properties that this version expects, so that it can be shown as is. */
-function isCurrent(topology: Topology): boolean {
+function hasCurrentFormat(topology: Topology): boolean {
   const text = writeOwnText(topology);
   const read = readOwnText(text);
   return read !== undefined && holdSameDesign(text, writeOwnText(read));

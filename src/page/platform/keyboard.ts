@@ -8,7 +8,8 @@ export function followKeyboard(): void {
     const covered = Math.max(0, Math.round(innerHeight - viewport.height * viewport.scale));
     document.documentElement.style.setProperty('--keyboard', `${covered}px`);
     if (covered === 0) return;
-    // Safari also scrolled the whole page to show the field. Scrolling its container is enough.
+    // Undo Safari's scrolling of the whole page to the focused field. Scrolling the field's
+    // container is enough.
     scrollTo(0, 0);
     const { activeElement } = document;
     const onCanvas = activeElement?.closest('[role=application]') !== null;

@@ -40,7 +40,7 @@ export async function withMermaid<T>(
     try {
       mermaid = await loaded;
     } catch (error) {
-      // The network may be back at the next use.
+      // Forget the failed import, so that the next call tries again.
       loaded = undefined;
       throw error;
     }

@@ -48,7 +48,10 @@ export async function renderDiagram(text: string, theme: DiagramTheme): Promise<
   }
 }
 
-/** Runs Mermaid with a measure that keeps it from breaking words. Only Mermaid uses this measure. */
+/**
+ * Runs `draw` with `getComputedTextLength` patched to return 0 for text that must not wrap, so that
+ * Mermaid keeps words whole. Only Mermaid calls that method.
+ */
 async function withWholeWords<T>(draw: () => Promise<T>): Promise<T> {
   const { prototype } = SVGTextContentElement;
   // oxlint-disable-next-line typescript/unbound-method -- called with its element below

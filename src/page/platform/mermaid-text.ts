@@ -20,18 +20,24 @@ export interface MermaidWork {
   readonly drafts?: { readonly [View in ViewId]?: MermaidDraft | undefined };
 }
 
-/** By design. It survives the closing of the panel and edits on the canvas. */
+/**
+ * The state of the Mermaid panel, by design id. It survives closing the panel and edits on the
+ * canvas.
+ */
 export const mermaidWork = createStore<Readonly<Record<string, MermaidWork | undefined>>>(
   () => ({}),
 );
 
-/** The views that have a tab. One with a typed text stays, even if the design no longer fills it. */
+/**
+ * The views that have a tab in the Mermaid panel: those offered for the design, and any with a
+ * draft that the user typed.
+ */
 export function tabsOf(index: TopologyIndex, work: MermaidWork | undefined): readonly ViewId[] {
   const offered = offeredViews(index);
   return viewIds.filter((id) => offered.includes(id) || work?.drafts?.[id] !== undefined);
 }
 
-/** The chosen view, as long as it has a tab. */
+/** The view that the user chose, or the default view if that one has no tab. */
 export function shownViewOf(index: TopologyIndex, work: MermaidWork | undefined): ViewId {
   return tabsOf(index, work).find((id) => id === work?.view) ?? firstViewOf(index);
 }

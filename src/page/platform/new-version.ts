@@ -3,7 +3,7 @@ import { writeDocument } from '../../design/persistence/write-document.ts';
 import { newId } from './new-id.ts';
 import type { StoredVersion } from './version-storage.ts';
 
-/** A state of a design as a version that is saved now. */
+/** Creates a version record of `topology`, with a new id and the current time. */
 export function newVersion(
   designId: string,
   topology: Topology,

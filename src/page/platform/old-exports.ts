@@ -37,17 +37,17 @@ export async function adoptOldExports(
   for (const row of rows) {
     const text = designIn(row);
     const { designId, exportedAt: savedAt } = row;
-    // Two tabs that do this at once write the same version.
+    // The id is deterministic, so that two tabs that migrate at once write the same version.
     const id = `export-${designId}-${savedAt}`;
     if (text !== undefined) {
       await add({ id, designId, name: '', note: '', savedAt, origin: 'export', text });
     }
   }
-  // Another tab may delay the deletion, and nothing depends on it.
+  // Do not wait: another tab may block the deletion, and nothing depends on it.
   deleteDB(name).catch(() => undefined);
 }
 
-/** Undefined for a damaged bundle. */
+/** The text of `topology.json` in an old export. Undefined if the bundle is damaged. */
 function designIn({ packed }: OldExport): string | undefined {
   try {
     const text = strFromU8(gunzipSync(new Uint8Array(packed)));

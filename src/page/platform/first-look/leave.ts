@@ -1,13 +1,17 @@
 export const firstLookId = 'first-look';
 
-/** The first look, while it covers the page. `data-design` is the id of the design that it shows. */
+/**
+ * The first look: a static placeholder that covers the page while the app loads. Null once it is
+ * removed. `data-design` is the id of the design that it shows.
+ */
 export function firstLook(): HTMLElement | null {
   return document.getElementById(firstLookId);
 }
 
 /**
- * Removes the first look once the page is whole, or as soon as the user does something.
- * @param whole gets the id of the design that the first look shows, if there is one
+ * Removes the static placeholder (the first look) when `whole` settles, or at the user's first
+ * input.
+ * @param whole gets the id of the design in the placeholder, and resolves when the page has loaded
  */
 export function leaveFirstLook(whole: (design: string | undefined) => Promise<unknown>): void {
   const look = firstLook();

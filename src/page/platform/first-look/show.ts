@@ -12,7 +12,7 @@ import { readLook, windowSize } from './kept-look.ts';
 interface Known {
   readonly language?: Language | null;
   readonly theme?: string;
-  /** Null until something is drawn. */
+  /** Null until the user has drawn a design, so null indicates a first visit. */
   readonly backupDue?: number | null;
 }
 
@@ -38,44 +38,50 @@ function keptPage(): HTMLElement | undefined {
   if (kept.size !== windowSize()) return undefined;
   const style = document.createElement('style');
   style.textContent = kept.styles;
-  const host = covering(style, buildElements(kept.page));
+  const host = createOverlay(style, buildElements(kept.page));
   host.dataset['design'] = kept.design;
   return host;
 }
 
-/** The page of a first visit. */
-function preparedPage(): HTMLElement | undefined {
+/**
+ * The prerendered start page for this language and window size. Undefined unless this is a first
+ * visit.
+ */
+function prerenderedPage(): HTMLElement | undefined {
   if (backupDue !== null || readLook() !== null) return undefined;
   const prepared = Array.from(document.querySelectorAll<HTMLTemplateElement>('template[data-for]'));
   const fitting = prepared.find(
     ({ lang, dataset }) => lang === shownLanguage && matchMedia(dataset['for'] ?? '').matches,
   );
   const styles = document.querySelectorAll('head style');
-  return fitting && covering(...[...styles, fitting.content].map((node) => node.cloneNode(true)));
+  return (
+    fitting && createOverlay(...[...styles, fitting.content].map((node) => node.cloneNode(true)))
+  );
 }
 
-function covering(...nodes: readonly Node[]): HTMLElement {
+function createOverlay(...nodes: readonly Node[]): HTMLElement {
   const host = document.createElement('div');
   host.id = firstLookId;
   host.dataset['theme'] = shownTheme;
-  // Nobody can use it, and screen readers wait for the page itself.
+  // The placeholder is inert, so that it takes no input and screen readers skip it.
   host.inert = true;
-  // Closed, so that the program does not take its elements for those of the page.
+  // A closed shadow root, so that the app's DOM queries do not find the placeholder's elements.
   host.attachShadow({ mode: 'closed' }).append(...nodes);
   return host;
 }
 
-// A link with a design opens another one than the last.
-const look = location.hash === '' ? (keptPage() ?? preparedPage()) : undefined;
+// Show no placeholder if the URL has a fragment, because that opens its own design.
+const look = location.hash === '' ? (keptPage() ?? prerenderedPage()) : undefined;
 if (look !== undefined) document.body.append(look);
 
 const program = document.currentScript?.dataset['program'];
 if (program !== undefined) {
   const start = (): void => {
-    // Without the program, the page must not look usable.
+    // Remove the placeholder if the app fails to load, so that the page does not look usable.
     import(/* @vite-ignore */ program).catch(() => look?.remove());
   };
-  // The browser paints first. It does not in the background.
+  // Start the app after the placeholder is painted. A background tab does not paint, so start at
+  // once there.
   if (look === undefined || document.hidden) start();
   else requestAnimationFrame(() => setTimeout(start));
 }

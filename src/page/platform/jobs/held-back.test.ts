@@ -5,7 +5,7 @@ import { topology } from '../../../testing/topology-builder.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { dueDiagnostics } from './held-back.ts';
 
-function shown(design: Topology): string[] {
+function shownRules(design: Topology): string[] {
   const index = indexTopology(design);
   const found = runDiagnostics(index).filter(({ isGap }) => !isGap);
   return dueDiagnostics(index, found).map(({ rule }) => rule);
@@ -13,9 +13,9 @@ function shown(design: Topology): string[] {
 
 it('shows no problem of a sketch, except a value that is typed and wrong', () => {
   const sketch = topology().loadBalancers(2).controlPlanes(1).build();
-  expect(shown(sketch)).toEqual([]);
+  expect(shownRules(sketch)).toEqual([]);
   sketch.hosts[0]!.addresses = ['10.0.0.300'];
-  expect(shown(sketch)).toEqual(['network/ip-invalid']);
+  expect(shownRules(sketch)).toEqual(['network/ip-invalid']);
 });
 
 it('warns of the backup from the first real address on', () => {
@@ -30,8 +30,9 @@ it('warns of the backup from the first real address on', () => {
         for (const host of hosts.slice(addressed)) host.addresses = [];
       })
       .build();
-  expect(shown(design(0))).not.toContain('etcd/no-backup');
-  for (const addressed of [1, 4, 5]) expect(shown(design(addressed))).toContain('etcd/no-backup');
+  expect(shownRules(design(0))).not.toContain('etcd/no-backup');
+  for (const addressed of [1, 4, 5])
+    expect(shownRules(design(addressed))).toContain('etcd/no-backup');
 });
 
 it.each([2, 3, 4, 5].flatMap((masters) => [0, 1, 2, 3].map((zones) => ({ masters, zones }))))(
@@ -44,10 +45,10 @@ it.each([2, 3, 4, 5].flatMap((masters) => [0, 1, 2, 3].map((zones) => ({ masters
         .stacked(masters)
         .oneSegment()
         .cluster({ endpoint: '' });
-    const left = shown(design().kubeVip('10.0.0.100').build()).filter(
+    const left = shownRules(design().kubeVip('10.0.0.100').build()).filter(
       (rule) => !/^lb\/|-not-survived$|isolation$/.test(rule),
     );
-    expect(shown(design().build())).toEqual(left);
+    expect(shownRules(design().build())).toEqual(left);
     expect(left.some((rule) => rule.includes('/two-'))).toBe(masters === 2 || zones === 2);
   },
 );

@@ -24,7 +24,7 @@ const design = topology().zones(3).stacked(3).build();
 
 it('answers with the result of a job, or with its error', async () => {
   const { replies, settled, ask } = await start();
-  // On a slow computer, the job would report its progress.
+  // Freeze the clock, or the job would also report progress on a slow computer.
   vi.spyOn(performance, 'now').mockReturnValue(0);
   ask({ name: 'failures', input: design });
   await settled(1);

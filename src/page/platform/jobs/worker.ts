@@ -1,7 +1,7 @@
 import { languagesIn, loadTranslations } from '../../../locales/load-translations.ts';
 import { jobs, type JobName, type JobQuestion } from './jobs.ts';
 
-/** Milliseconds of work between two looks for other messages. */
+/** Milliseconds that a job runs before it yields, so that the worker can receive `stop`. */
 const slice = 30;
 /** Milliseconds before the first progress report, and between two reports. */
 const firstProgress = 200;
@@ -12,22 +12,22 @@ let stopped = false;
 
 addEventListener('message', ({ data }: MessageEvent<JobQuestion<JobName> | 'stop'>) => {
   stopped = data === 'stop';
-  if (data !== 'stop') void answer(data);
+  if (data !== 'stop') void handleRequest(data);
 });
 
-async function answer({ name, input }: JobQuestion<JobName>): Promise<void> {
+async function handleRequest({ name, input }: JobQuestion<JobName>): Promise<void> {
   try {
     // The compiler cannot see that the input belongs to this job.
     const run = (await jobs[name]()) as (input: unknown) => unknown;
     if ('language' in input) await Promise.all(languagesIn(input).map(loadTranslations));
     const work = run(input);
-    postMessage({ result: isSteps(work) ? await runSteps(work) : work });
+    postMessage({ result: isGenerator(work) ? await runSteps(work) : work });
   } catch (error) {
     postMessage({ error: String(error) });
   }
 }
 
-function isSteps(work: unknown): work is Generator<unknown> {
+function isGenerator(work: unknown): work is Generator<unknown> {
   return typeof work === 'object' && work !== null && Symbol.iterator in work && 'next' in work;
 }
 

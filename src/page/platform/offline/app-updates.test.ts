@@ -19,7 +19,7 @@ class Registration extends EventTarget {
   waiting: Worker | null = null;
   readonly update = vi.fn<() => Promise<void>>(async () => undefined);
   readonly unregister = vi.fn<() => Promise<boolean>>(async () => true);
-  /** A newer build is found, completely downloaded, and waits. */
+  /** Simulates a newer build that is found, installed and waiting to activate. */
   find(): Worker {
     const worker = new Worker();
     this.installing = worker;

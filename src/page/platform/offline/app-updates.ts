@@ -6,7 +6,7 @@ export interface AppUpdates {
   offers(): number;
   /** Whether newer builds cannot be installed. Only true on the visit that reports the problem. */
   isStuck(): boolean;
-  /** Calls back when one of these changes, until the returned function is called. */
+  /** Calls `listener` when `offers` or `isStuck` changes. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;
   /** Reloads the page with the latest build. The caller must save first. */
   apply(): void;
@@ -31,8 +31,11 @@ export interface UpdateBrowser {
 /** Milliseconds to wait for a new worker to take over. */
 const TAKEOVER_TIMEOUT = 5000;
 
-/** A single failed download means little: the network failed, or the server was being updated. */
-const patience = 3;
+/**
+ * Failed installs in a row after which updates count as stuck. A single failure may be the network,
+ * or a deployment in progress.
+ */
+const maxFailures = 3;
 
 /**
  * Stores the app on this device and looks for newer builds. Nothing is replaced before `apply`. A
@@ -49,20 +52,20 @@ export function followUpdates(entry: string, page: UpdateBrowser = browserPage()
   let applying = false;
   let registration: ServiceWorkerRegistration | undefined;
 
-  const tell = (): void => {
+  const notifyListeners = (): void => {
     for (const listener of listeners) listener();
   };
   const offer = (): void => {
     offers += 1;
     page.failures.write(0);
-    tell();
+    notifyListeners();
   };
   const countFailure = (): void => {
     const count = page.failures.read() + 1;
     page.failures.write(count);
-    if (count !== patience) return;
+    if (count !== maxFailures) return;
     stuck = true;
-    tell();
+    notifyListeners();
   };
   const offerWaiting = (): void => {
     if (registration?.waiting && workers?.controller) offer();
@@ -78,14 +81,15 @@ export function followUpdates(entry: string, page: UpdateBrowser = browserPage()
   };
 
   const start = async (container: ServiceWorkerContainer): Promise<void> => {
-    // The first service worker takes control of a page that already runs the same build.
+    // On a first visit, the first `controllerchange` is not an update: the page already runs that
+    // build.
     let controlled = container.controller !== null;
     container.addEventListener('controllerchange', () => {
       if (applying) page.reload();
       else if (controlled) offer(); // another tab applied the update
       controlled = true;
     });
-    await hold(page.locks, runningLock(entry));
+    await holdSharedLock(page.locks, runningLock(entry));
     container.controller?.postMessage('tidy' satisfies WorkerMessage);
     await page.settled();
     const found = await container.register(workerFile, { updateViaCache: 'none' });
@@ -93,11 +97,11 @@ export function followUpdates(entry: string, page: UpdateBrowser = browserPage()
     found.addEventListener('updatefound', () => watch(found.installing));
     watch(found.installing);
     offerWaiting();
-    page.nowAndThen(() => void found.update().catch(offlineNow));
+    page.nowAndThen(() => void found.update().catch(ignoreFailure));
   };
   // Service workers can be forbidden (private mode, blocked storage). The app then needs the
   // network.
-  if (workers !== undefined) void start(workers).catch(offlineNow);
+  if (workers !== undefined) void start(workers).catch(ignoreFailure);
 
   return {
     offers: () => offers,
@@ -114,17 +118,17 @@ export function followUpdates(entry: string, page: UpdateBrowser = browserPage()
       waiting.postMessage('activate' satisfies WorkerMessage);
     },
     leaveInstalled() {
-      void registration?.unregister().catch(offlineNow).then(page.reload);
+      void registration?.unregister().catch(ignoreFailure).then(page.reload);
     },
   };
 }
 
-function offlineNow(): void {
+function ignoreFailure(): void {
   // Not an error: the running build continues, and the next check may reach the server.
 }
 
 /** Takes a shared lock. The browser releases it when the page closes or crashes. */
-function hold(locks: LockManager | undefined, name: string): Promise<void> {
+function holdSharedLock(locks: LockManager | undefined, name: string): Promise<void> {
   return new Promise((resolve) => {
     if (locks === undefined) return resolve();
     const forEver = new Promise<never>(() => {});
@@ -159,13 +163,13 @@ function browserPage(): UpdateBrowser {
     },
     nowAndThen: (callback) => {
       let last = Date.now();
-      const look = (): void => {
+      const callIfDue = (): void => {
         if (document.visibilityState !== 'visible' || Date.now() - last < HOUR) return;
         last = Date.now();
         callback();
       };
-      document.addEventListener('visibilitychange', look);
-      setInterval(look, HOUR / 4);
+      document.addEventListener('visibilitychange', callIfDue);
+      setInterval(callIfDue, HOUR / 4);
     },
     failures: {
       read: () => Number(localStorage.getItem(failuresKey)) || 0,

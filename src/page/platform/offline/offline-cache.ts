@@ -45,10 +45,10 @@ export function createOfflineCache(
   const keyOf = (path: string): string =>
     `${scope}${path}?sha256=${encodeURIComponent(hashes.get(path) ?? '')}`;
 
-  const others = async (): Promise<string[]> =>
+  const otherCacheNames = async (): Promise<string[]> =>
     (await caches.keys()).filter((other) => other.startsWith(prefix) && other !== name);
 
-  const ask = async (path: string, cache: RequestCache): Promise<Response> => {
+  const fetchVerified = async (path: string, cache: RequestCache): Promise<Response> => {
     const integrity = `sha256-${hashes.get(path)}`;
     const response = await fetch(scope + path, { integrity, cache, priority: 'low' });
     if (!response.ok) throw new Error(`${path}: status ${response.status}`);
@@ -56,24 +56,24 @@ export function createOfflineCache(
   };
 
   /** Downloads a file of exactly this build: the browser checks the hash. */
-  const load = async (path: string): Promise<Response> => {
+  const download = async (path: string): Promise<Response> => {
     // Files in `assets/` have a hash in their names, so the browser's cached copy is always right.
     // For other files, ask the server, because a proxy may hold an old copy.
     const response = path.startsWith('assets/')
-      ? await ask(path, 'force-cache').catch(() => ask(path, 'reload'))
-      : await ask(path, 'no-cache');
+      ? await fetchVerified(path, 'force-cache').catch(() => fetchVerified(path, 'reload'))
+      : await fetchVerified(path, 'no-cache');
     if (!response.redirected) return response;
     // Some hosts redirect `.html` addresses, but a browser rejects a redirected response for a page
     // load. Copy the response to remove the redirect.
     return new Response(await response.blob(), { headers: response.headers });
   };
 
-  const stored = async (path: string, request: Request): Promise<Response> => {
+  const serveCached = async (path: string, request: Request): Promise<Response> => {
     const cache = await caches.open(name);
     const hit = await cache.match(keyOf(path), { ignoreVary: true });
     if (hit) return hit;
     try {
-      const response = await load(path);
+      const response = await download(path);
       await cache.put(keyOf(path), response.clone());
       return response;
     } catch {
@@ -82,9 +82,9 @@ export function createOfflineCache(
     }
   };
 
-  /** A part of an earlier build, for a page that still uses it. */
-  const earlier = async (path: string, request: Request): Promise<Response> => {
-    for (const other of await others()) {
+  /** Serves an asset from the cache of an earlier build, for a page that still runs that build. */
+  const serveFromOldBuild = async (path: string, request: Request): Promise<Response> => {
+    for (const other of await otherCacheNames()) {
       const cache = await caches.open(other);
       const hit = await cache.match(scope + path, { ignoreSearch: true, ignoreVary: true });
       if (hit) return hit;
@@ -98,24 +98,28 @@ export function createOfflineCache(
   return {
     async install() {
       const cache = await caches.open(name);
-      const before = await Promise.all((await others()).map((other) => caches.open(other)));
-      const kept = async (path: string): Promise<Response | undefined> => {
+      const before = await Promise.all(
+        (await otherCacheNames()).map((other) => caches.open(other)),
+      );
+      const findInOldCaches = async (path: string): Promise<Response | undefined> => {
         for (const other of before) {
           const hit = await other.match(keyOf(path), { ignoreVary: true });
           if (hit) return hit;
         }
         return undefined;
       };
-      const take = async (path: string): Promise<void> => {
-        const response = (await kept(path)) ?? (path in files ? await load(path) : undefined);
+      const cacheFile = async (path: string): Promise<void> => {
+        const response =
+          (await findInOldCaches(path)) ?? (path in files ? await download(path) : undefined);
         if (response) await cache.put(keyOf(path), response);
       };
       const queue = [...hashes.keys()];
-      const lane = async (): Promise<void> => {
-        for (let path = queue.shift(); path !== undefined; path = queue.shift()) await take(path);
+      const drainQueue = async (): Promise<void> => {
+        for (let path = queue.shift(); path !== undefined; path = queue.shift())
+          await cacheFile(path);
       };
       try {
-        await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, lane));
+        await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, drainQueue));
       } catch (error) {
         queue.length = 0;
         await caches.delete(name);
@@ -129,16 +133,17 @@ export function createOfflineCache(
       const path = pathname.slice(new URL(scope).pathname.length);
       if (request.mode === 'navigate') {
         const page = pageAt(path);
-        if (page !== undefined) return stored(page, request);
-        // The page loads its files by relative paths, so it must be opened at its own URL.
+        if (page !== undefined) return serveCached(page, request);
+        // When offline, redirect an unknown path to the app's root. Serving the page here would
+        // break its relative URLs.
         return fetch(request).catch(() => Response.redirect(scope));
       }
-      if (hashes.has(path)) return stored(path, request);
-      return path.startsWith('assets/') ? earlier(path, request) : undefined;
+      if (hashes.has(path)) return serveCached(path, request);
+      return path.startsWith('assets/') ? serveFromOldBuild(path, request) : undefined;
     },
 
     async tidy() {
-      const [before, entries] = [await others(), await running()];
+      const [before, entries] = [await otherCacheNames(), await running()];
       if (updating()) return;
       for (const other of before) {
         const cache = await caches.open(other);

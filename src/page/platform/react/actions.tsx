@@ -27,8 +27,7 @@ export const actionGroups = [
 export type ActionGroup = (typeof actionGroups)[number];
 
 /**
- * What a condition of an action returns: why it is not met, and what to do about it. Undefined if
- * it is met.
+ * A precondition of an action. Returns why it is not met and what to do, or undefined if it is met.
  */
 export type UnmetNeed = (workspace: Workspace) => Localized | undefined;
 
@@ -57,8 +56,8 @@ export interface ActionRow {
 export type ActionRows = Readonly<Record<string, ActionRow>>;
 
 /**
- * The type of the tables in `app/actions`. They add themselves here, so that features can use their
- * ids without importing them.
+ * `app/actions/registry.ts` fills this interface by declaration merging, so that features can use
+ * the action ids without importing the actions.
  */
 export interface ActionTables {}
 export type ActionId = keyof ActionTables;
@@ -143,8 +142,8 @@ export function useAction(id: ActionId): ActionView {
     [workspace],
   );
   // Compare the shown values as text: every edit changes the stores, but rarely what is shown.
-  const shown = (): string => Object.values(state()).join(' ');
-  useSyncExternalStore(follow, shown, shown);
+  const getSnapshot = (): string => Object.values(state()).join(' ');
+  useSyncExternalStore(follow, getSnapshot, getSnapshot);
   return {
     id,
     ...state(),

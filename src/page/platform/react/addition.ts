@@ -9,7 +9,10 @@ import { topologyIndex, type Workspace } from './workspace.tsx';
 
 type Stores = Pick<Workspace, 'document' | 'session'>;
 
-/** What a palette entry would do. Without a place, it goes where a click on the entry puts it. */
+/**
+ * Plans the addition of a palette entry without applying it. Without `place`, as for a click, it
+ * uses the first suggested location that accepts the entry.
+ */
 export function planAddition(
   { document, session }: Stores,
   item: PaletteItem | { readonly make: 'note' },
@@ -68,7 +71,10 @@ export function markChosenPlaces({ document }: Stores, before: Topology, except?
   keepChosenPlaces(designId, cards(before), cards(topology));
 }
 
-/** What the note is dropped on, or else the one selected host or location. */
+/**
+ * The id of the host or location that a new note belongs to: the drop target or, without a drop,
+ * the only selected element.
+ */
 function ownerOfNote(
   { document, session }: Stores,
   place: DropPlace | undefined,

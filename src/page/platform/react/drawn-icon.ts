@@ -4,9 +4,9 @@ import { createElement, type FunctionComponent } from 'react';
 export type DrawnIcon = FunctionComponent<Omit<LucideProps, 'ref'>>;
 
 /**
- * Draws an icon of 24 by 24 units as one SVG path. Unlike Lucide's icons, it has no `viewBox`, which
- * makes the browser compute the layers of the page again in each frame. The build replaces Lucide's
- * icons with these, see tools/build/vite-icons.mjs.
+ * Draws an icon of 24 by 24 units as one SVG path. It avoids the `viewBox` of Lucide's icons,
+ * because a `viewBox` makes the browser recompute the page's layers in each frame. The build
+ * replaces Lucide's icons with these, see tools/build/vite-icons.mjs.
  */
 export function drawnIcon(strokes: string): DrawnIcon {
   return ({ size = 24, className, strokeWidth = 2, ...others }) =>

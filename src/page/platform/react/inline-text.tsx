@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { spansOf, type Inline } from '../../../report/blocks/inline.ts';
 import { useText } from './workspace.tsx';
 
-/** A line of a report, with its code and its strong parts. */
+/** Renders inline report text with its code and bold spans. */
 export function InlineText({ text }: { readonly text: Inline }): ReactNode {
   const { language } = useText();
   /* oxlint-disable react/no-array-index-key -- spans have no identity but their place */

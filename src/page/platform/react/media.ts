@@ -1,6 +1,9 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
 
-/** Whether a media query matches, with updates. Keeps the list, which is slow to create. */
+/**
+ * Whether a media query matches. Re-renders on a change, and memoises the `MediaQueryList`, which
+ * is slow to create.
+ */
 export function useMedia(query: string): boolean {
   const list = useMemo(() => matchMedia(query), [query]);
   const follow = useCallback(

@@ -6,22 +6,23 @@ import { useMedia } from './media.ts';
  */
 export const narrowQuery = '(width < 900px), (height < 500px) and (pointer: coarse)';
 
-// A list is slow to create, so it is kept. It belongs to one window, and each test has its own.
+// Caches the `MediaQueryList`, which is slow to create. The key is `matchMedia`, because each test
+// has its own window.
 const narrowLists = new WeakMap<typeof matchMedia, MediaQueryList>();
 
-/** Whether the page is too small for columns. Not updated. */
+/** Whether the page is too small for columns right now. `useNarrow` also follows changes. */
 export function isNarrow(): boolean {
   const list = narrowLists.get(matchMedia) ?? matchMedia(narrowQuery);
   narrowLists.set(matchMedia, list);
   return list.matches;
 }
 
-/** Whether the page is as small as a phone, upright or on its side. Not updated. */
+/** Whether the page is as small as a phone right now, in portrait or landscape. */
 export function isPhone(): boolean {
   return matchMedia('(width < 600px), (height < 500px) and (pointer: coarse)').matches;
 }
 
-/** Whether the page is too small for columns, with updates. */
+/** Whether the page is too small for columns. Re-renders when that changes. */
 export function useNarrow(): boolean {
   return useMedia(narrowQuery);
 }
