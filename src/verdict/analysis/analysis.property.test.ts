@@ -15,7 +15,7 @@ import { controlPlaneProcesses } from './structure/units.ts';
 import type { ClusterState, Scenario } from './verdict.ts';
 
 /** Everything that can fail, in document order. */
-function failable(topology: Topology): string[] {
+function idsThatCanFail(topology: Topology): string[] {
   const { failureDomains, hosts, components, etcdClusters, endpoints, links } = topology;
   return [
     ...[...failureDomains, ...hosts].map(({ id }) => id),
@@ -36,7 +36,7 @@ function failable(topology: Topology): string[] {
   ];
 }
 
-/** Sets by size, then in lexicographic order. */
+/** Yields all subsets of `items`, by size, then in lexicographic order. */
 function* subsets<T>(items: readonly T[]): Generator<T[]> {
   function* ofSize(size: number, from: number): Generator<T[]> {
     if (size === 0) yield [];
@@ -47,7 +47,7 @@ function* subsets<T>(items: readonly T[]): Generator<T[]> {
   for (let size = 0; size <= items.length; size += 1) yield* ofSize(size, 0);
 }
 
-function comparable(state: ClusterState) {
+function comparableState(state: ClusterState) {
   return {
     api: state.api,
     reads: state.reads,
@@ -69,10 +69,15 @@ function expectSame(
   side?: Set<string>,
 ): void {
   const naive = naiveState(topology, new Set(failed), side);
-  expect(states.map(comparable)).toEqual([{ ...naive, share: Number(naive.share.toFixed(12)) }]);
+  expect(states.map(comparableState)).toEqual([
+    { ...naive, share: Number(naive.share.toFixed(12)) },
+  ]);
 }
 
-/** The naive evaluator knows only these problems. The others stop nothing while they are waived. */
+/**
+ * The rules that the naive reference evaluator models. All others are waived, so that they disable
+ * nothing.
+ */
 const known = [
   'lb/external-devices',
   'lb/imported-fault',
@@ -98,7 +103,7 @@ describe('evaluateScenario against the naive evaluator', () => {
       fc.property(anyDesign, fc.infiniteStream(fc.nat()), (topology, picks) => {
         expect(findIntegrityIssues(topology)).toEqual([]);
         const index = indexTopology(topology);
-        const all = failable(topology);
+        const all = idsThatCanFail(topology);
         const some = new Set<string>();
         for (const pick of picks.take(6)) some.add(all[pick % all.length]!);
         for (const failed of subsets([...some])) {
@@ -116,9 +121,10 @@ describe('evaluateScenario against the naive evaluator', () => {
         fc.array(fc.nat(2), { minLength: 12, maxLength: 12 }),
         fc.array(fc.nat(), { maxLength: 3 }),
         (topology, sides, picks) => {
-          // The naive evaluator finds the side of a device only for cuts, which are tested below.
+          // Skip external load balancers. The naive evaluator places their devices only for `cuts`,
+          // which are tested below.
           fc.pre(topology.endpoints.every(({ kind }) => kind !== 'external-lb'));
-          const all = failable(topology);
+          const all = idsThatCanFail(topology);
           const failed = picks.map((pick) => all[pick % all.length]!);
           const group = (side: number): string[] =>
             topology.hosts.flatMap(({ id }, i) => (sides[i] === side ? [id] : []));
@@ -139,7 +145,7 @@ describe('evaluateScenario against the naive evaluator', () => {
 
 describe('locations that are disconnected from each other', () => {
   /** Whether a host is the location or inside it, found by following the parents. */
-  const liesIn = (topology: Topology, host: string, place: string): boolean => {
+  const isInside = (topology: Topology, host: string, place: string): boolean => {
     let at = topology.hosts.find(({ id }) => id === host)?.failureDomain;
     for (; at !== undefined && at !== place;) {
       const domain = at;
@@ -148,9 +154,9 @@ describe('locations that are disconnected from each other', () => {
     return host === place || at === place;
   };
   const isCut = (topology: Topology, [a, b]: string[], x: string, y: string): boolean => {
-    const [xa, ya] = [liesIn(topology, x, a!), liesIn(topology, y, a!)];
+    const [xa, ya] = [isInside(topology, x, a!), isInside(topology, y, a!)];
     if (b === undefined) return xa !== ya;
-    const [xb, yb] = [liesIn(topology, x, b), liesIn(topology, y, b)];
+    const [xb, yb] = [isInside(topology, x, b), isInside(topology, y, b)];
     return ((xa && yb) || (xb && ya)) && !(xa && xb && ya && yb);
   };
   const someCuts = fc.array(fc.tuple(fc.nat(20), fc.option(fc.nat(20), { freq: 4 })), {
@@ -170,7 +176,7 @@ describe('locations that are disconnected from each other', () => {
           const cuts = drawn
             .map(([a, b]) => (b === null ? [at(a)] : [at(a), at(b)]))
             .filter(([a, b]) => a !== b);
-          const all = failable(topology);
+          const all = idsThatCanFail(topology);
           const failed = picks.map((pick) => all[pick % all.length]!);
           const reaches = (x: string, y: string): boolean =>
             !cuts.some((cut) => isCut(topology, cut, x, y));
@@ -183,7 +189,7 @@ describe('locations that are disconnected from each other', () => {
             for (const client of state.hosts) {
               const naive = naiveStateAt(topology, new Set(failed), { client, reaches });
               const share = Number(naive.share.toFixed(12));
-              expect(comparable(state)).toEqual({ ...naive, share });
+              expect(comparableState(state)).toEqual({ ...naive, share });
             }
           }
           const rows = states.map(({ hosts: [host] }) =>
@@ -203,7 +209,7 @@ describe('locations that are disconnected from each other', () => {
         fc.array(fc.nat(2), { minLength: 12, maxLength: 12 }),
         fc.array(fc.nat(), { maxLength: 2 }),
         (topology, sides, picks) => {
-          const all = failable(topology);
+          const all = idsThatCanFail(topology);
           const failed = picks.map((pick) => all[pick % all.length]!);
           const partition = [0, 1, 2].map((side) =>
             topology.hosts.flatMap(({ id }, i) => (sides[i] === side ? [id] : [])),
@@ -351,7 +357,7 @@ describe('every design', () => {
           }
           topology.endpoints = topology.endpoints.filter(({ kind }) => kind === 'vip');
           const index = indexTopology(topology);
-          const all = failable(topology);
+          const all = idsThatCanFail(topology);
           const isUp = (failed: string[]): boolean =>
             evaluateScenario(index, { failed })[0]?.api !== 'unavailable';
           const links = new Set(topology.links.map(({ id }) => id));

@@ -8,7 +8,7 @@ import { neededWithoutZone } from './needed-hosts.ts';
 import { failureModelOf, type FailureModel } from './structure/failure-model.ts';
 import { toleranceKinds, type Tolerance, type Verdict } from './verdict.ts';
 
-/** Bounds the size of `single`, which grows with the square of the design. */
+/** Limits the size of `Verdict.single`, which grows with the square of the number of elements. */
 const singleWork = 4_000_000;
 
 /**
@@ -29,7 +29,7 @@ export const computeVerdict = memoizeWeak((index: TopologyIndex): Verdict => {
     ...(withoutZone && { withoutZone }),
     intact: judge.state([]),
     tolerates,
-    single: singleStates(plan, judge),
+    single: singleFailureStates(plan, judge),
   };
 });
 
@@ -47,7 +47,10 @@ function tolerancesOf(judge: ScenarioEvaluator): Verdict['tolerates'] {
   return Object.fromEntries(tolerances) as Verdict['tolerates'];
 }
 
-/** Null if the design has no such elements. */
+/**
+ * Returns how many of `elements` may fail together, with the smallest fatal set and its result.
+ * Null if `elements` is empty.
+ */
 export function toleranceAmong(
   judge: ScenarioEvaluator,
   elements: readonly string[],
@@ -59,7 +62,7 @@ export function toleranceAmong(
   return { ...found, elements: elements.length, consequence };
 }
 
-function singleStates(plan: FailureModel, judge: ScenarioEvaluator): Verdict['single'] {
+function singleFailureStates(plan: FailureModel, judge: ScenarioEvaluator): Verdict['single'] {
   const elements = singleElements(plan);
   const most = Math.max(1, Math.floor(singleWork / Math.max(1, elements.length)));
   return elements.slice(0, most).map((id) => ({ id, state: judge.state([id]) }));

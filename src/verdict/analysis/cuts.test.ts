@@ -5,7 +5,7 @@ import { evaluateScenario } from './evaluate.ts';
 import { reachOf } from './structure/reach.ts';
 import type { SideState } from './verdict.ts';
 
-const sides = (builder: TopologyBuilder, ...cuts: string[][]): readonly SideState[] =>
+const statesAfterCuts = (builder: TopologyBuilder, ...cuts: string[][]): readonly SideState[] =>
   evaluateScenario(indexTopology(builder.build()), { failed: [], cuts });
 
 /** zone-a: m1, lb1 · zone-b: m2, lb2 · zone-c: m3. */
@@ -14,7 +14,7 @@ const stacked = (): TopologyBuilder =>
 
 describe('an isolated location', () => {
   it('is described from inside and outside', () => {
-    const [inside, outside] = sides(stacked(), ['zone-a']);
+    const [inside, outside] = statesAfterCuts(stacked(), ['zone-a']);
     expect(inside).toMatchObject({
       hosts: ['host-m1', 'host-lb1'],
       api: 'unavailable',
@@ -26,15 +26,15 @@ describe('an isolated location', () => {
 
   it('changes nothing if nothing else exists, or for an unknown location', () => {
     const one = topology().zones(1).stacked(3).loadBalancers(2).vip('');
-    expect(sides(one, ['zone-a'])).toHaveLength(1);
-    expect(sides(stacked(), ['nowhere'])).toHaveLength(1);
-    expect(sides(stacked(), ['zone-a', 'nowhere'])).toHaveLength(1);
-    expect(sides(stacked(), ['zone-a', 'zone-a'])).toHaveLength(1);
-    expect(sides(topology(), ['zone-a'])).toMatchObject([{ hosts: [] }]);
+    expect(statesAfterCuts(one, ['zone-a'])).toHaveLength(1);
+    expect(statesAfterCuts(stacked(), ['nowhere'])).toHaveLength(1);
+    expect(statesAfterCuts(stacked(), ['zone-a', 'nowhere'])).toHaveLength(1);
+    expect(statesAfterCuts(stacked(), ['zone-a', 'zone-a'])).toHaveLength(1);
+    expect(statesAfterCuts(topology(), ['zone-a'])).toMatchObject([{ hosts: [] }]);
   });
 
   it('can be inside another location, which loses contact to it', () => {
-    const states = sides(stacked(), ['zone-a', 'host-m1']);
+    const states = statesAfterCuts(stacked(), ['zone-a', 'host-m1']);
     expect(states.map(({ hosts }) => hosts)).toEqual([
       ['host-lb1'],
       ['host-m1'],
@@ -50,7 +50,7 @@ describe('two disconnected locations', () => {
       .stacked(3)
       .loadBalancers(2, { in: ['zone-c'] })
       .vip('');
-    const states = sides(one, ['zone-a', 'zone-b']);
+    const states = statesAfterCuts(one, ['zone-a', 'zone-b']);
     // e3 is the leader and reaches e1 and e2.
     expect(states.map(({ hosts, api, cause }) => [hosts[0], api, cause])).toEqual([
       ['host-m1', 'available', null],
@@ -66,7 +66,7 @@ describe('two disconnected locations', () => {
 
   it('keep the quorum if everybody reaches the leader', () => {
     const external = topology().zones(3).controlPlanes(3).externalEtcd(3).loadBalancers(1).vip('');
-    const [state] = sides(external, ['host-e1', 'host-e2']);
+    const [state] = statesAfterCuts(external, ['host-e1', 'host-e2']);
     expect(state).toMatchObject({
       api: 'available',
       etcd: [{ up: 3, quorum: true }],
@@ -77,7 +77,9 @@ describe('two disconnected locations', () => {
   it('reduce the quorum to those that reach the leader', () => {
     const four = topology().zones(4).stacked(4).loadBalancers(1).vip('');
     // e1 and e2 each reach two others, but not each other. e3 and e4 reach all.
-    expect(sides(four, ['zone-a', 'zone-b'])[0]?.etcd).toMatchObject([{ up: 4, quorum: true }]);
+    expect(statesAfterCuts(four, ['zone-a', 'zone-b'])[0]?.etcd).toMatchObject([
+      { up: 4, quorum: true },
+    ]);
     // Two pairs that are connected only through a host without a member, so no member reaches three
     // of four.
     const pairs = [
@@ -86,26 +88,26 @@ describe('two disconnected locations', () => {
       ['zone-a', 'zone-b'],
       ['zone-c', 'zone-d'],
     ];
-    for (const { etcd, causes } of sides(four.host('between'), ...pairs)) {
+    for (const { etcd, causes } of statesAfterCuts(four.host('between'), ...pairs)) {
       expect(etcd).toMatchObject([{ up: 4, quorum: false }]);
       expect(causes).toContain('no-quorum');
     }
   });
 
   it('give the VIP two holders if the load balancers cannot reach each other', () => {
-    const states = sides(stacked(), ['host-lb1', 'host-lb2']);
+    const states = statesAfterCuts(stacked(), ['host-lb1', 'host-lb2']);
     expect(states.map(({ hosts, vipHolders }) => [hosts, vipHolders[0]?.holder])).toEqual([
       [['host-lb1'], 'lb1'],
       [['host-lb2'], 'lb2'],
       [['host-m1', 'host-m2', 'host-m3'], 'lb1'],
     ]);
-    // The masters reach both, so their connections break.
+    // The masters reach both holders of the VIP, so their connections break.
     expect(states.map(({ api }) => api)).toEqual(['degraded', 'degraded', 'unavailable']);
     expect(states[2]?.vipHolders).toEqual([{ endpoint: 'vip', holder: 'lb1', others: ['lb2'] }]);
   });
 
   it('take the VIP from clients that cannot reach its holder', () => {
-    const states = sides(stacked(), ['host-lb1', 'zone-c']);
+    const states = statesAfterCuts(stacked(), ['host-lb1', 'zone-c']);
     const ofZoneC = states.find(({ hosts }) => hosts.includes('host-m3'));
     // lb2 receives advertisements from lb1 and does not take the VIP.
     expect(ofZoneC).toMatchObject({
@@ -116,9 +118,9 @@ describe('two disconnected locations', () => {
   });
 
   it('let a load balancer use only the masters that it reaches', () => {
-    const states = sides(stacked(), ['host-lb1', 'host-m1'], ['host-lb1', 'host-m2']);
+    const states = statesAfterCuts(stacked(), ['host-lb1', 'host-m1'], ['host-lb1', 'host-m2']);
     expect(states.at(-1)).toMatchObject({ api: 'degraded', lostSpares: ['control-plane'] });
-    const none = sides(
+    const none = statesAfterCuts(
       stacked(),
       ['host-lb1', 'host-m1'],
       ['host-lb1', 'host-m2'],
@@ -140,11 +142,11 @@ describe('two disconnected locations', () => {
       .loadBalancers(2)
       .vip('10.0.0.100', { check: 'backends' });
     const cuts = ['host-m1', 'host-m2', 'host-m3'].map((master) => ['host-lb1', master]);
-    const seen = (states: ReturnType<typeof sides>) =>
+    const seen = (states: ReturnType<typeof statesAfterCuts>) =>
       states
         .filter(({ hosts }) => !hosts.includes('host-lb1'))
         .map(({ api, vipHolders }) => [api, vipHolders[0]?.holder]);
-    expect(seen(sides(checked, ...cuts))).toEqual([
+    expect(seen(statesAfterCuts(checked, ...cuts))).toEqual([
       ['degraded', 'lb2'],
       ['degraded', 'lb2'],
     ]);
@@ -152,7 +154,7 @@ describe('two disconnected locations', () => {
 
   it('leave a kube-vip address with its single holder', () => {
     const kubeVip = topology().zones(3).stacked(3).kubeVip('');
-    const states = sides(kubeVip, ['zone-a', 'zone-b']);
+    const states = statesAfterCuts(kubeVip, ['zone-a', 'zone-b']);
     expect(states.map(({ api, vipHolders }) => [api, vipHolders[0]?.holder])).toEqual([
       ['available', 'm1'],
       ['unavailable', null],

@@ -33,8 +33,8 @@ export function describeCause(
 ): Message {
   const twice = cause === 'no-endpoint' ? describeHeldTwice(index, state) : undefined;
   if (twice !== undefined) return twice;
-  if (isHeldInVain(state, cause)) return describeHolder(index, state);
-  const kept = cause === 'no-control-plane' ? describeKeptByMaster(index, state) : undefined;
+  if (isHeldInVain(state, cause)) return describeUnusableVip(index, state);
+  const kept = cause === 'no-control-plane' ? describeVipStuckOnMaster(index, state) : undefined;
   if (kept !== undefined) return kept;
   if (cause !== 'no-quorum') return message(causeTexts[cause]);
   const cluster = clusterToName(index, state);
@@ -43,8 +43,11 @@ export function describeCause(
   return message(causeTexts['no-quorum'], { up, voters, quorumSize });
 }
 
-/** Other masters work, but the VIP does not move to them, and no load balancer forwards to them. */
-function describeKeptByMaster(index: TopologyIndex, state: ClusterState): Message | undefined {
+/**
+ * Describes a VIP that is stuck on a master with a broken API server, while other masters work.
+ * Undefined if that is not the case.
+ */
+function describeVipStuckOnMaster(index: TopologyIndex, state: ClusterState): Message | undefined {
   if (state.usableControlPlanes.length === 0) return undefined;
   for (const { endpoint, holder, unused } of state.vipHolders) {
     const part = index.components.get(holder ?? '');
@@ -55,8 +58,11 @@ function describeKeptByMaster(index: TopologyIndex, state: ClusterState): Messag
   return undefined;
 }
 
-/** The holder has either failed, or it works where no client reaches the VIP. */
-function describeHolder(index: TopologyIndex, { vipHolders }: ClusterState): Message {
+/**
+ * Explains why a VIP that has a holder does not serve: a known fault of the VIP or its holder,
+ * otherwise a failed load balancer.
+ */
+function describeUnusableVip(index: TopologyIndex, { vipHolders }: ClusterState): Message {
   const held = new Set(
     vipHolders.flatMap(({ endpoint, holder, unused }) =>
       holder === null || unused === true ? [] : [endpoint, partId(endpoint, holder)],

@@ -14,7 +14,7 @@ const texts = localizedTexts({
 
 export function describeSurvival(survival: Survival, kind: FailureDomainKind): Message {
   const { zones } = survival;
-  // Who survives a zone survives any of its hosts.
+  // A design that survives N zone failures also survives N host failures.
   const hosts = Math.max(survival.hosts, zones);
   if (hosts === 0) return message(texts.survivesNothing);
   const data = { number: smallNumberWord(hosts), count: hosts, zones: zoneNoun(kind, zones) };
@@ -23,7 +23,10 @@ export function describeSurvival(survival: Survival, kind: FailureDomainKind): M
   return message(texts.survivesBoth, { ...data, other: smallNumberWord(zones) });
 }
 
-/** The whole demand: “Survives any two hosts or one zone. Also survives a host while a zone is down” */
+/**
+ * Describes the failures that a design must survive: “Survives any two hosts or one zone. Also
+ * survives a host while a zone is down”
+ */
 export function describeDemand({ survive, kind }: Demand): Message {
   const what = describeSurvival(survive, kind);
   return survive.hostToo ? inTurn(texts.both, [what, describeHostMore(kind)]) : what;

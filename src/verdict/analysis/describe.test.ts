@@ -6,13 +6,13 @@ import { computeVerdict } from './compute-verdict.ts';
 import { describeState, describeVerdict } from './describe.ts';
 import { evaluateScenario } from './evaluate.ts';
 
-function sentences(builder: TopologyBuilder, ...failed: string[]): { en: string; zh: string } {
+function stateSentences(builder: TopologyBuilder, ...failed: string[]): { en: string; zh: string } {
   const index = indexTopology(builder.build());
   const said = describeState(index, evaluateScenario(index, { failed })[0]!);
   return { en: renderMessage(said, 'en'), zh: renderMessage(said, 'zh') };
 }
 
-function weakest(builder: TopologyBuilder): Record<string, string | null> {
+function weakestPoints(builder: TopologyBuilder): Record<string, string | null> {
   const index = indexTopology(builder.build());
   return Object.fromEntries(
     describeVerdict(index, computeVerdict(index)).map((part) => [
@@ -22,20 +22,20 @@ function weakest(builder: TopologyBuilder): Record<string, string | null> {
   );
 }
 
-const external = (): TopologyBuilder =>
+const withExternalEtcd = (): TopologyBuilder =>
   topology().zones(2).controlPlanes(3).externalEtcd(3).loadBalancers(2).vip('');
 
 describe('describeState', () => {
   it('explains a state in one sentence, in both languages', () => {
-    expect(sentences(external())).toEqual({
+    expect(stateSentences(withExternalEtcd())).toEqual({
       en: 'The API serves reads and writes.',
       zh: 'API 可正常读写。',
     });
-    expect(sentences(external(), 'e1', 'lb1')).toEqual({
+    expect(stateSentences(withExternalEtcd(), 'e1', 'lb1')).toEqual({
       en: 'The API serves reads and writes, but has no redundancy left: only one load balancer or endpoint, only 2 of 3 etcd voters.',
       zh: 'API 可正常读写，但已无冗余：负载均衡器或入口仅剩一个、3 个 etcd 投票成员中只有 2 个可用。',
     });
-    expect(sentences(external(), 'lb1', 'lb2', 'e1', 'e2')).toEqual({
+    expect(stateSentences(withExternalEtcd(), 'lb1', 'lb2', 'e1', 'e2')).toEqual({
       en: 'The API is unavailable: nothing answers at the address that clients use; etcd has no quorum (1 of 3 voters is up, 2 needed). Workloads keep running, but nothing can be changed or rescheduled.',
       zh: 'API 不可用：客户端使用的地址无响应；etcd 达不到法定人数，3 个投票成员中有 1 个可用，需要 2 个。运行中的工作负载不受影响，但无法变更或重新调度。',
     });
@@ -43,37 +43,37 @@ describe('describeState', () => {
 
   it('mentions stale reads and the share of failed requests', () => {
     const tcp = topology().stacked(3).loadBalancers(1, { healthCheck: 'tcp' }).vip('');
-    expect(sentences(tcp, 'e1').en).toMatch(/^33% of API requests keep failing/);
-    expect(sentences(tcp, 'e1', 'e2').en).toMatch(/or serves only stale reads: etcd has no/);
+    expect(stateSentences(tcp, 'e1').en).toMatch(/^33% of API requests keep failing/);
+    expect(stateSentences(tcp, 'e1', 'e2').en).toMatch(/or serves only stale reads: etcd has no/);
   });
 
   it('distinguishes a VIP kept by a failed load balancer from a missing one', () => {
     const kept = topology().stacked(3).loadBalancers(2).vip('', { check: 'none' });
-    expect(sentences(kept, 'lb1').en).toMatch(
+    expect(stateSentences(kept, 'lb1').en).toMatch(
       /unavailable: a failed load balancer still holds the VIP\./,
     );
-    expect(weakest(kept)).toMatchObject({
+    expect(weakestPoints(kept)).toMatchObject({
       'component 0/8': 'lb-1 (a failed load balancer still holds the VIP)',
     });
   });
 
   it('distinguishes etcd without space from an outage', () => {
-    expect(sentences(external(), 'etcd:space').en).toBe(
+    expect(stateSentences(withExternalEtcd(), 'etcd:space').en).toBe(
       'The API serves reads but no writes: etcd is out of space (NOSPACE alarm). Workloads keep running, but nothing can be changed or rescheduled.',
     );
-    expect(sentences(external(), 'etcd:space', 'lb1', 'lb2').en).toMatch(
+    expect(stateSentences(withExternalEtcd(), 'etcd:space', 'lb1', 'lb2').en).toMatch(
       /^The API is unavailable: nothing answers at the address that clients use; etcd is out of space/,
     );
   });
 
   it('supports designs without etcd', () => {
-    expect(sentences(topology().controlPlanes(1)).en).toContain('etcd has no voting member');
+    expect(stateSentences(topology().controlPlanes(1)).en).toContain('etcd has no voting member');
   });
 });
 
 describe('describeVerdict', () => {
   it('names what the design does not survive, with the numbers', () => {
-    expect(weakest(external())).toEqual({
+    expect(weakestPoints(withExternalEtcd())).toEqual({
       'component 1/8': 'etcd-1, etcd-2 (2 of 3 etcd voters)',
       'host 1/8': 'etcd-1, etcd-2 (2 of 3 etcd voters)',
       'zone 0/2': 'zone-a (2 of 3 etcd voters)',
@@ -81,17 +81,17 @@ describe('describeVerdict', () => {
   });
 
   it('names the quorum if the VIP is lost only because of it', () => {
-    expect(weakest(topology().stacked(3).kubeVip('10.0.0.100'))['host 1/3']).toBe(
+    expect(weakestPoints(topology().stacked(3).kubeVip('10.0.0.100'))['host 1/3']).toBe(
       'master-1, master-2 (2 of 3 etcd voters)',
     );
   });
 
   it('shortens long lists and reports a design that is down without a failure', () => {
     const five = topology().stacked(9).loadBalancers(9).vip('');
-    expect(weakest(five)['host 4/18']).toBe(
+    expect(weakestPoints(five)['host 4/18']).toBe(
       'master-1, master-2, master-3, master-4, and 1 more (5 of 9 etcd voters)',
     );
-    expect(weakest(topology().stacked(1).vip(''))['host 0/1']).toBe(
+    expect(weakestPoints(topology().stacked(1).vip(''))['host 0/1']).toBe(
       'with no failure (clients reach no load balancer or endpoint)',
     );
   });
@@ -102,7 +102,7 @@ describe('describeVerdict', () => {
       .with(({ hosts }) => {
         hosts[0]!.name = '{part0_name} $& <script>';
       });
-    expect(weakest(named)['host 0/1']).toBe('{part0_name} $& <script> (1 of 1 etcd voter)');
+    expect(weakestPoints(named)['host 0/1']).toBe('{part0_name} $& <script> (1 of 1 etcd voter)');
   });
 
   it('names no weakness if all elements of a kind may fail', () => {
@@ -110,6 +110,6 @@ describe('describeVerdict', () => {
     rack.with(({ hosts }) => {
       hosts[0]!.failureDomain = 'rack';
     });
-    expect(weakest(rack)['rack 1/1']).toBeNull();
+    expect(weakestPoints(rack)['rack 1/1']).toBeNull();
   });
 });

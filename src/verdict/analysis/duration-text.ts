@@ -10,11 +10,11 @@ const text: Localized = { en: '{range} s' };
 export function durationText(duration: Duration | null): Message {
   if (duration === null) return message(text, { range: '?' });
   const { min, max } = duration;
-  const [from, to] = [rounded(min), rounded(max)];
+  const [from, to] = [formatSeconds(min), formatSeconds(max)];
   const range = from === to ? from : `${from}–${to}`;
   return message(text, { range });
 }
 
-function rounded(seconds: number): string {
+function formatSeconds(seconds: number): string {
   return String(seconds < 10 ? Math.round(seconds * 10) / 10 : Math.round(seconds));
 }

@@ -5,7 +5,7 @@ import type { Endpoint, ForwardsLink, Topology } from '../../design/model/topolo
 import { evaluateScenario } from './evaluate.ts';
 import type { SideState } from './verdict.ts';
 
-function after(builder: TopologyBuilder, ...failed: string[]): SideState {
+function stateAfter(builder: TopologyBuilder, ...failed: string[]): SideState {
   return evaluateScenario(indexTopology(builder.build()), { failed })[0]!;
 }
 
@@ -23,18 +23,18 @@ describe('VIP', () => {
   const pair = (): TopologyBuilder => topology().stacked(3).loadBalancers(2).vip('');
 
   it('works while its address is still empty', () => {
-    expect(after(pair()).api).toBe('available');
+    expect(stateAfter(pair()).api).toBe('available');
   });
 
   it('stays with a holder that reaches no master, though another could serve', () => {
-    const state = after(pair(), 'lb1-m1', 'lb1-m2', 'lb1-m3');
+    const state = stateAfter(pair(), 'lb1-m1', 'lb1-m2', 'lb1-m3');
     expect(state).toMatchObject({
       api: 'unavailable',
       cause: 'no-control-plane',
       servingLoadBalancers: ['lb2'],
       vipHolders: [{ endpoint: 'vip', holder: 'lb1' }],
     });
-    expect(after(pair(), 'lb1-m1', 'lb1-m2', 'lb1-m3', 'lb1').api).toBe('degraded');
+    expect(stateAfter(pair(), 'lb1-m1', 'lb1-m2', 'lb1-m3', 'lb1').api).toBe('degraded');
   });
 
   it('goes to the highest priority, then the higher address, then by order', () => {
@@ -49,7 +49,7 @@ describe('VIP', () => {
         });
       });
     const holder = (builder: TopologyBuilder): string | null | undefined =>
-      after(builder).vipHolders[0]?.holder;
+      stateAfter(builder).vipHolders[0]?.holder;
     expect(holder(pair())).toBe('lb1');
     expect(holder(tie(['10.0.0.9', '10.0.0.10']))).toBe('lb2');
     expect(holder(tie(['10.0.0.10', '10.0.0.9']))).toBe('lb1');
@@ -68,18 +68,18 @@ describe('VIP', () => {
         const left = ['lb1-m3', 'lb2-m1', 'lb2-m2'];
         document.links = document.links.filter(({ id }) => !left.includes(id));
       });
-    expect(after(divided, 'm3').lostSpares).toEqual(['endpoint']);
-    expect(after(divided, 'm1').lostSpares).toEqual(['control-plane']);
+    expect(stateAfter(divided, 'm3').lostSpares).toEqual(['endpoint']);
+    expect(stateAfter(divided, 'm1').lostSpares).toEqual(['control-plane']);
   });
 
   it('a member without keepalived serves only clients of another endpoint', () => {
-    expect(after(pair(), 'lb1:keepalived').servingLoadBalancers).toEqual(['lb2']);
+    expect(stateAfter(pair(), 'lb1:keepalived').servingLoadBalancers).toEqual(['lb2']);
     const named = pair().with(addEndpoint('dns', 'lb1', 'lb2'));
-    expect(after(named, 'lb1:keepalived').servingLoadBalancers).toEqual(['lb1', 'lb2']);
+    expect(stateAfter(named, 'lb1:keepalived').servingLoadBalancers).toEqual(['lb1', 'lb2']);
   });
 
   it('has no holder without members', () => {
-    expect(after(topology().stacked(3).vip(''))).toMatchObject({
+    expect(stateAfter(topology().stacked(3).vip(''))).toMatchObject({
       causes: ['no-endpoint'],
       vipHolders: [{ endpoint: 'vip', holder: null }],
     });
@@ -91,11 +91,11 @@ describe('health checks', () => {
     topology().stacked(3).loadBalancers(2, patch).vip('');
 
   it('readyz removes a master that lost etcd', () => {
-    expect(after(stacked({ healthCheck: 'readyz' }), 'e1')).toMatchObject({
+    expect(stateAfter(stacked({ healthCheck: 'readyz' }), 'e1')).toMatchObject({
       api: 'degraded',
       failingShare: 0,
     });
-    expect(after(stacked({ healthCheck: 'readyz' }), 'e1', 'e2')).toMatchObject({
+    expect(stateAfter(stacked({ healthCheck: 'readyz' }), 'e1', 'e2')).toMatchObject({
       api: 'unavailable',
       reads: 'none',
     });
@@ -105,10 +105,13 @@ describe('health checks', () => {
     ['a TCP check', { healthCheck: 'tcp' } as const],
     ['NGINX, whatever its check says,', { software: 'nginx', healthCheck: 'readyz' } as const],
   ])('%s keeps a master that lost etcd', (_, patch) => {
-    expect(after(stacked(patch), 'e1')).toMatchObject({ api: 'partial', failingShare: 1 / 3 });
-    expect(after(stacked(patch), 'e1', 'm2').failingShare).toBe(1 / 2);
-    expect(after(stacked(patch), 'host-m1')).toMatchObject({ api: 'degraded', failingShare: 0 });
-    expect(after(stacked(patch), 'e1', 'e2')).toMatchObject({
+    expect(stateAfter(stacked(patch), 'e1')).toMatchObject({ api: 'partial', failingShare: 1 / 3 });
+    expect(stateAfter(stacked(patch), 'e1', 'm2').failingShare).toBe(1 / 2);
+    expect(stateAfter(stacked(patch), 'host-m1')).toMatchObject({
+      api: 'degraded',
+      failingShare: 0,
+    });
+    expect(stateAfter(stacked(patch), 'e1', 'e2')).toMatchObject({
       api: 'unavailable',
       reads: 'stale',
       cause: 'no-quorum',
@@ -116,7 +119,7 @@ describe('health checks', () => {
   });
 
   it('without any API server nothing answers, not even stale reads', () => {
-    expect(after(stacked({ healthCheck: 'tcp' }), 'm1', 'm2', 'm3').reads).toBe('none');
+    expect(stateAfter(stacked({ healthCheck: 'tcp' }), 'm1', 'm2', 'm3').reads).toBe('none');
   });
 });
 
@@ -133,13 +136,13 @@ describe('standby links', () => {
       });
 
   it('take over when the health check finds no active one', () => {
-    expect(after(withStandby('readyz', ['m2', 'm3']), 'm1').api).not.toBe('unavailable');
-    expect(after(withStandby('tcp', ['m2', 'm3']), 'm1').api).not.toBe('unavailable');
+    expect(stateAfter(withStandby('readyz', ['m2', 'm3']), 'm1').api).not.toBe('unavailable');
+    expect(stateAfter(withStandby('tcp', ['m2', 'm3']), 'm1').api).not.toBe('unavailable');
   });
 
   it('do not take over while a TCP check still succeeds for an active one', () => {
-    expect(after(withStandby('readyz', ['m2', 'm3']), 'e1').api).toBe('degraded');
-    expect(after(withStandby('tcp', ['m2', 'm3']), 'e1')).toMatchObject({
+    expect(stateAfter(withStandby('readyz', ['m2', 'm3']), 'e1').api).toBe('degraded');
+    expect(stateAfter(withStandby('tcp', ['m2', 'm3']), 'e1')).toMatchObject({
       api: 'unavailable',
       cause: 'no-control-plane',
       reads: 'stale',
@@ -147,7 +150,7 @@ describe('standby links', () => {
   });
 
   it('count as active if a load balancer has only standby links', () => {
-    expect(after(withStandby('tcp', ['m1', 'm2', 'm3']), 'e1').failingShare).toBe(1 / 3);
+    expect(stateAfter(withStandby('tcp', ['m1', 'm2', 'm3']), 'e1').failingShare).toBe(1 / 3);
   });
 });
 
@@ -155,15 +158,15 @@ describe('kube-vip', () => {
   const design = (): TopologyBuilder => topology().stacked(3).kubeVip('');
 
   it('uses the first usable member', () => {
-    expect(after(design()).vipHolders).toEqual([{ endpoint: 'kube-vip', holder: 'm1' }]);
-    expect(after(design(), 'e1').vipHolders).toEqual([{ endpoint: 'kube-vip', holder: 'm2' }]);
-    const moved = after(design(), 'm1:kube-vip');
+    expect(stateAfter(design()).vipHolders).toEqual([{ endpoint: 'kube-vip', holder: 'm1' }]);
+    expect(stateAfter(design(), 'e1').vipHolders).toEqual([{ endpoint: 'kube-vip', holder: 'm2' }]);
+    const moved = stateAfter(design(), 'm1:kube-vip');
     expect(moved.vipHolders).toEqual([{ endpoint: 'kube-vip', holder: 'm2' }]);
     expect(moved.usableControlPlanes).toContain('m1');
   });
 
   it('has no address without quorum', () => {
-    expect(after(design(), 'host-m1', 'host-m2')).toMatchObject({
+    expect(stateAfter(design(), 'host-m1', 'host-m2')).toMatchObject({
       reads: 'none',
       causes: ['no-endpoint', 'no-quorum'],
       vipHolders: [{ endpoint: 'kube-vip', holder: null }],
@@ -183,29 +186,29 @@ describe('cloud load balancer', () => {
       });
 
   it('survives a zone, and fails alone or with its region', () => {
-    expect(after(design(), 'zone-a').api).toBe('degraded');
-    expect(after(design(), 'cloud').causes).toEqual(['no-endpoint']);
-    expect(after(design(), 'region').causes).toEqual(['no-endpoint', 'no-quorum']);
-    expect(after(design(), 'zone-a', 'zone-b').causes).toEqual(['no-quorum']);
-    expect(after(design(), 'zone-a', 'zone-b', 'zone-c').causes).toEqual([
+    expect(stateAfter(design(), 'zone-a').api).toBe('degraded');
+    expect(stateAfter(design(), 'cloud').causes).toEqual(['no-endpoint']);
+    expect(stateAfter(design(), 'region').causes).toEqual(['no-endpoint', 'no-quorum']);
+    expect(stateAfter(design(), 'zone-a', 'zone-b').causes).toEqual(['no-quorum']);
+    expect(stateAfter(design(), 'zone-a', 'zone-b', 'zone-c').causes).toEqual([
       'no-endpoint',
       'no-quorum',
     ]);
   });
 
   it('fails with its only zone and forwards to no other', () => {
-    expect(after(design(['zone-a']), 'zone-a').causes).toEqual(['no-endpoint']);
-    expect(after(design(['zone-a']), 'm1').causes).toEqual(['no-control-plane']);
+    expect(stateAfter(design(['zone-a']), 'zone-a').causes).toEqual(['no-endpoint']);
+    expect(stateAfter(design(['zone-a']), 'm1').causes).toEqual(['no-control-plane']);
   });
 
   it('works as long as one of its zones does', () => {
     const two = design(['zone-a', 'zone-b']);
-    expect(after(two, 'zone-a').api).not.toBe('unavailable');
-    expect(after(two, 'zone-a', 'zone-b').causes).toEqual(['no-endpoint', 'no-quorum']);
+    expect(stateAfter(two, 'zone-a').api).not.toBe('unavailable');
+    expect(stateAfter(two, 'zone-a', 'zone-b').causes).toEqual(['no-endpoint', 'no-quorum']);
   });
 
   it('removes masters without quorum', () => {
-    expect(after(design(), 'e1', 'e2')).toMatchObject({ reads: 'none', cause: 'no-quorum' });
+    expect(stateAfter(design(), 'e1', 'e2')).toMatchObject({ reads: 'none', cause: 'no-quorum' });
   });
 
   it('can forward to load balancers, which then need no keepalived', () => {
@@ -228,30 +231,32 @@ describe('cloud load balancer', () => {
         }
       });
     const failed = ['lb1:keepalived', 'lb2'];
-    expect(after(before, ...failed)).toMatchObject({ servingLoadBalancers: ['lb1'] });
-    expect(after(before, ...failed).api).not.toBe('unavailable');
-    expect(after(before, 'lb1', 'lb2').causes).toEqual(['no-control-plane']);
+    expect(stateAfter(before, ...failed)).toMatchObject({ servingLoadBalancers: ['lb1'] });
+    expect(stateAfter(before, ...failed).api).not.toBe('unavailable');
+    expect(stateAfter(before, 'lb1', 'lb2').causes).toEqual(['no-control-plane']);
   });
 });
 
 describe('external load balancer', () => {
   /** Two data centres and a small third site, which has no device. */
-  const bank = (...devices: string[]): TopologyBuilder =>
+  const withExternalDevices = (...devices: string[]): TopologyBuilder =>
     topology().zones(3).stacked(3).externalLoadBalancer(devices);
 
   it('works as long as one device does, and uses masters at every site', () => {
-    const pair = bank('zone-a', 'zone-b');
-    expect(after(pair).api).toBe('available');
-    expect(after(pair, 'zone-a').api).toBe('degraded');
-    expect(after(pair, 'm1', 'm2').api).toBe('degraded');
-    expect(after(pair, 'f5').causes).toEqual(['no-endpoint']);
-    expect(after(bank('zone-a', 'zone-a'), 'zone-a').causes).toEqual(['no-endpoint']);
-    expect(after(bank('zone-a'), 'zone-a').causes).toEqual(['no-endpoint']);
+    const pair = withExternalDevices('zone-a', 'zone-b');
+    expect(stateAfter(pair).api).toBe('available');
+    expect(stateAfter(pair, 'zone-a').api).toBe('degraded');
+    expect(stateAfter(pair, 'm1', 'm2').api).toBe('degraded');
+    expect(stateAfter(pair, 'f5').causes).toEqual(['no-endpoint']);
+    expect(stateAfter(withExternalDevices('zone-a', 'zone-a'), 'zone-a').causes).toEqual([
+      'no-endpoint',
+    ]);
+    expect(stateAfter(withExternalDevices('zone-a'), 'zone-a').causes).toEqual(['no-endpoint']);
   });
 
   it('fails if a firewall keeps the devices from the masters', () => {
     const closed = (...allow: string[]): TopologyBuilder =>
-      bank('zone-a', 'zone-a').with(({ network }) => {
+      withExternalDevices('zone-a', 'zone-a').with(({ network }) => {
         for (const failureDomain of ['zone-b', 'zone-c']) {
           network.firewalls.push({
             failureDomain,
@@ -259,33 +264,33 @@ describe('external load balancer', () => {
           });
         }
       });
-    expect(after(closed('tcp/6443')).api).toBe('available');
-    expect(after(closed()).api).toBe('unavailable');
+    expect(stateAfter(closed('tcp/6443')).api).toBe('available');
+    expect(stateAfter(closed()).api).toBe('unavailable');
   });
 
   it('may fail with any site of its masters if nobody knows where its devices are', () => {
-    expect(after(bank()).api).toBe('available');
+    expect(stateAfter(withExternalDevices()).api).toBe('available');
     for (const zone of ['zone-a', 'zone-b', 'zone-c']) {
-      expect(after(bank(), zone).causes).toEqual(['no-endpoint']);
+      expect(stateAfter(withExternalDevices(), zone).causes).toEqual(['no-endpoint']);
     }
   });
 
   it('may fail with the site of its only device whose location is known', () => {
-    const half = bank('zone-a').with(({ endpoints }) => {
+    const half = withExternalDevices('zone-a').with(({ endpoints }) => {
       for (const each of endpoints) {
         if (each.kind === 'external-lb') each.devices.push({ name: 'f5-2' });
       }
     });
-    expect(after(half, 'zone-a').causes).toEqual(['no-endpoint']);
-    expect(after(half, 'zone-b').api).toBe('degraded');
+    expect(stateAfter(half, 'zone-a').causes).toEqual(['no-endpoint']);
+    expect(stateAfter(half, 'zone-b').api).toBe('degraded');
   });
 
   it('loses one device after the other', () => {
-    const pair = bank('zone-a', 'zone-b');
-    expect(after(pair, 'f5:device-1').api).toBe('degraded');
-    expect(after(pair, 'f5:device-1', 'f5:device-2').causes).toEqual(['no-endpoint']);
-    expect(after(pair, 'f5:device-1', 'zone-b').causes).toEqual(['no-endpoint']);
-    expect(after(pair, 'f5:device-1', 'zone-a').api).toBe('degraded');
+    const pair = withExternalDevices('zone-a', 'zone-b');
+    expect(stateAfter(pair, 'f5:device-1').api).toBe('degraded');
+    expect(stateAfter(pair, 'f5:device-1', 'f5:device-2').causes).toEqual(['no-endpoint']);
+    expect(stateAfter(pair, 'f5:device-1', 'zone-b').causes).toEqual(['no-endpoint']);
+    expect(stateAfter(pair, 'f5:device-1', 'zone-a').api).toBe('degraded');
   });
 });
 
@@ -294,12 +299,12 @@ describe('DNS, direct and no endpoint', () => {
     const dns = topology()
       .stacked(3)
       .with(addEndpoint('dns', 'm1', 'm2', 'm3'));
-    expect(after(dns).api).toBe('available');
-    expect(after(dns, 'host-m1').api).toBe('degraded');
-    expect(after(dns, 'ep-m2').api).toBe('available');
-    expect(after(dns, 'e1')).toMatchObject({ api: 'partial', failingShare: 1 / 3 });
-    expect(after(dns, 'e1', 'm2').failingShare).toBe(1 / 2);
-    expect(after(dns, 'e1', 'e2')).toMatchObject({ api: 'unavailable', reads: 'stale' });
+    expect(stateAfter(dns).api).toBe('available');
+    expect(stateAfter(dns, 'host-m1').api).toBe('degraded');
+    expect(stateAfter(dns, 'ep-m2').api).toBe('available');
+    expect(stateAfter(dns, 'e1')).toMatchObject({ api: 'partial', failingShare: 1 / 3 });
+    expect(stateAfter(dns, 'e1', 'm2').failingShare).toBe(1 / 2);
+    expect(stateAfter(dns, 'e1', 'e2')).toMatchObject({ api: 'unavailable', reads: 'stale' });
   });
 
   it('DNS has no endpoint once all its load balancers have failed', () => {
@@ -307,46 +312,46 @@ describe('DNS, direct and no endpoint', () => {
       .stacked(3)
       .loadBalancers(2)
       .with(addEndpoint('dns', 'lb1', 'lb2'));
-    expect(after(dns, 'lb1').api).toBe('degraded');
-    expect(after(dns, 'lb1-m1', 'lb1-m2', 'lb1-m3').failingShare).toBe(1 / 2);
-    expect(after(dns, 'lb1:proxy', 'lb2:proxy').causes).toEqual(['no-endpoint']);
+    expect(stateAfter(dns, 'lb1').api).toBe('degraded');
+    expect(stateAfter(dns, 'lb1-m1', 'lb1-m2', 'lb1-m3').failingShare).toBe(1 / 2);
+    expect(stateAfter(dns, 'lb1:proxy', 'lb2:proxy').causes).toEqual(['no-endpoint']);
   });
 
   it('health checks remove a target that cannot answer, if they may ask /readyz', () => {
     const checked = (...targets: string[]) =>
       topology().stacked(3).loadBalancers(2).dnsName(targets, { healthChecks: true });
-    expect(after(checked('lb1', 'lb2'), 'lb1-m1', 'lb1-m2', 'lb1-m3').api).toBe('degraded');
-    expect(after(checked('m1', 'm2', 'm3'), 'e1').api).toBe('degraded');
-    expect(after(checked('m1', 'm2', 'm3').cluster({ installer: 'rke2' }), 'e1').api).toBe(
+    expect(stateAfter(checked('lb1', 'lb2'), 'lb1-m1', 'lb1-m2', 'lb1-m3').api).toBe('degraded');
+    expect(stateAfter(checked('m1', 'm2', 'm3'), 'e1').api).toBe('degraded');
+    expect(stateAfter(checked('m1', 'm2', 'm3').cluster({ installer: 'rke2' }), 'e1').api).toBe(
       'partial',
     );
   });
 
   it('a direct endpoint equals its single master', () => {
     const direct = topology().stacked(3).with(addEndpoint('direct', 'm2'));
-    expect(after(direct, 'host-m1').api).not.toBe('unavailable');
-    expect(after(direct, 'host-m2').causes).toEqual(['no-control-plane']);
-    expect(after(direct, 'e1', 'e3')).toMatchObject({ cause: 'no-quorum', reads: 'stale' });
+    expect(stateAfter(direct, 'host-m1').api).not.toBe('unavailable');
+    expect(stateAfter(direct, 'host-m2').causes).toEqual(['no-control-plane']);
+    expect(stateAfter(direct, 'e1', 'e3')).toMatchObject({ cause: 'no-quorum', reads: 'stale' });
   });
 
   it('without an endpoint, clients use only the first load balancer', () => {
     const none = topology().stacked(3).loadBalancers(2);
-    expect(after(none).servingEndpoints).toEqual(['lb1']);
-    expect(after(none, 'lb2').api).toBe('available');
-    expect(after(none, 'lb1').causes).toEqual(['no-endpoint']);
+    expect(stateAfter(none).servingEndpoints).toEqual(['lb1']);
+    expect(stateAfter(none, 'lb2').api).toBe('available');
+    expect(stateAfter(none, 'lb1').causes).toEqual(['no-endpoint']);
   });
 
   it('without a load balancer too, they use only the first master', () => {
     const none = topology().stacked(3);
-    expect(after(none).servingEndpoints).toEqual(['m1']);
-    expect(after(none, 'host-m2').api).not.toBe('unavailable');
-    expect(after(none, 'host-m1').causes).toEqual(['no-control-plane']);
+    expect(stateAfter(none).servingEndpoints).toEqual(['m1']);
+    expect(stateAfter(none, 'host-m2').api).not.toBe('unavailable');
+    expect(stateAfter(none, 'host-m1').causes).toEqual(['no-control-plane']);
   });
 
   it('counts only the endpoint that clients know', () => {
     const two = topology().stacked(3).loadBalancers(1).vip('').with(addEndpoint('direct', 'm1'));
-    expect(after(two, 'm1')).toMatchObject({ servingEndpoints: ['vip'] });
-    expect(after(two, 'lb1')).toMatchObject({ api: 'unavailable', servingEndpoints: [] });
+    expect(stateAfter(two, 'm1')).toMatchObject({ servingEndpoints: ['vip'] });
+    expect(stateAfter(two, 'lb1')).toMatchObject({ api: 'unavailable', servingEndpoints: [] });
   });
 
   it('one working endpoint of several is enough if clients know them all', () => {
@@ -355,8 +360,8 @@ describe('DNS, direct and no endpoint', () => {
     two.with(({ checks }) => {
       checks.waivers = [{ rule, severity: 'off', reason: 'The name has both addresses' }];
     });
-    expect(after(two, 'lb1')).toMatchObject({ api: 'degraded', servingEndpoints: ['ep'] });
-    expect(after(two, 'm1')).toMatchObject({ servingEndpoints: ['vip'] });
-    expect(after(two, 'm1', 'lb1').api).toBe('unavailable');
+    expect(stateAfter(two, 'lb1')).toMatchObject({ api: 'degraded', servingEndpoints: ['ep'] });
+    expect(stateAfter(two, 'm1')).toMatchObject({ servingEndpoints: ['vip'] });
+    expect(stateAfter(two, 'm1', 'lb1').api).toBe('unavailable');
   });
 });

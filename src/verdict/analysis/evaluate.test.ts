@@ -5,7 +5,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { evaluateScenario } from './evaluate.ts';
 import type { SideState } from './verdict.ts';
 
-function after(builder: TopologyBuilder, ...failed: string[]): SideState {
+function stateAfter(builder: TopologyBuilder, ...failed: string[]): SideState {
   const states = evaluateScenario(indexTopology(builder.build()), { failed });
   expect(states).toHaveLength(1);
   return states[0]!;
@@ -13,7 +13,7 @@ function after(builder: TopologyBuilder, ...failed: string[]): SideState {
 
 const stacked = (): TopologyBuilder =>
   topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100');
-const external = (): TopologyBuilder =>
+const withExternalEtcd = (): TopologyBuilder =>
   topology().zones(3).controlPlanes(3).externalEtcd(3).loadBalancers(2).vip('10.0.0.100');
 
 describe('a VIP on a host whose load balancer failed', () => {
@@ -25,7 +25,7 @@ describe('a VIP on a host whose load balancer failed', () => {
     ['a weight above the gap', { preempt: true, checkWeight: -20 }],
     ['a check that asks for more', { check: 'backends' }],
   ])('moves with %s', (_, patch) => {
-    expect(after(vip(patch), 'lb1:proxy')).toMatchObject({
+    expect(stateAfter(vip(patch), 'lb1:proxy')).toMatchObject({
       api: 'degraded',
       vipHolders: [{ holder: 'lb2' }],
     });
@@ -37,14 +37,14 @@ describe('a VIP on a host whose load balancer failed', () => {
     ['a weight and nopreempt', { checkWeight: -20 }],
     ['a weight within the gap', { preempt: true, checkWeight: -10 }],
   ])('stays with %s, until keepalived or the host fails too', (_, patch) => {
-    expect(after(vip(patch), 'lb1:proxy')).toMatchObject({
+    expect(stateAfter(vip(patch), 'lb1:proxy')).toMatchObject({
       api: 'unavailable',
       cause: 'no-endpoint',
       vipHolders: [{ holder: 'lb1' }],
     });
-    expect(after(vip(patch), 'lb2:proxy').api).not.toBe('unavailable');
+    expect(stateAfter(vip(patch), 'lb2:proxy').api).not.toBe('unavailable');
     for (const more of ['lb1:keepalived', 'host-lb1']) {
-      expect(after(vip(patch), 'lb1:proxy', more).vipHolders).toEqual([
+      expect(stateAfter(vip(patch), 'lb1:proxy', more).vipHolders).toEqual([
         { endpoint: 'vip', holder: 'lb2' },
       ]);
     }
@@ -53,7 +53,7 @@ describe('a VIP on a host whose load balancer failed', () => {
 
 describe('running parts', () => {
   it('an intact design serves reads and writes', () => {
-    expect(after(stacked())).toMatchObject({
+    expect(stateAfter(stacked())).toMatchObject({
       api: 'available',
       reads: 'current',
       cause: null,
@@ -69,7 +69,7 @@ describe('running parts', () => {
   });
 
   it('a failed host takes its components down, workers too', () => {
-    const state = after(stacked().workers(1), 'host-m2', 'host-w1');
+    const state = stateAfter(stacked().workers(1), 'host-m2', 'host-w1');
     expect(state.up).not.toContain('m2');
     expect(state.up).not.toContain('e2');
     expect(state.up).not.toContain('w1');
@@ -83,19 +83,19 @@ describe('running parts', () => {
       .domain('zone', 'zone', 'region')
       .domain('rack', 'rack', 'zone')
       .stacked(1, { in: ['rack'] });
-    expect(after(nested, 'region').up).toEqual([]);
-    expect(after(nested, 'rack').up).toEqual([]);
-    expect(after(nested).up).toEqual(['host-m1', 'm1', 'e1']);
+    expect(stateAfter(nested, 'region').up).toEqual([]);
+    expect(stateAfter(nested, 'rack').up).toEqual([]);
+    expect(stateAfter(nested).up).toEqual(['host-m1', 'm1', 'e1']);
   });
 
   it('handles circular domains and unknown ids', () => {
     const circle = topology().domain('zone', 'a', 'b').domain('zone', 'b', 'a');
     circle.stacked(1, { in: ['a'] });
-    expect(after(circle, 'b', 'nobody').up).toEqual([]);
+    expect(stateAfter(circle, 'b', 'nobody').up).toEqual([]);
   });
 
   it('nothing is up in an empty design', () => {
-    expect(after(topology())).toMatchObject({
+    expect(stateAfter(topology())).toMatchObject({
       api: 'unavailable',
       reads: 'none',
       causes: ['no-endpoint', 'no-quorum'],
@@ -106,7 +106,7 @@ describe('running parts', () => {
 
 describe('etcd', () => {
   it('counts the quorum against all voters, not only the remaining ones', () => {
-    const state = after(external(), 'e1', 'e2');
+    const state = stateAfter(withExternalEtcd(), 'e1', 'e2');
     expect(state.etcd[0]).toEqual({
       cluster: 'etcd',
       voters: 3,
@@ -119,35 +119,35 @@ describe('etcd', () => {
 
   it('four voters need three', () => {
     const four = topology().stacked(4).loadBalancers(1).vip('');
-    expect(after(four, 'host-m1').etcd[0]?.quorum).toBe(true);
-    expect(after(four, 'host-m1', 'host-m2').etcd[0]).toMatchObject({ up: 2, quorum: false });
+    expect(stateAfter(four, 'host-m1').etcd[0]?.quorum).toBe(true);
+    expect(stateAfter(four, 'host-m1', 'host-m2').etcd[0]).toMatchObject({ up: 2, quorum: false });
   });
 
   it('a learner neither votes nor makes its master usable', () => {
     const learner = stacked().with(({ etcdClusters }) => {
       etcdClusters[0]!.members[2]!.learner = true;
     });
-    const state = after(learner);
+    const state = stateAfter(learner);
     expect(state.etcd[0]).toMatchObject({ voters: 2, quorumSize: 2 });
     expect(state.usableControlPlanes).toEqual(['m1', 'm2']);
-    expect(after(learner, 'e3').api).toBe('available');
-    expect(after(learner, 'e1').cause).toBe('no-quorum');
+    expect(stateAfter(learner, 'e3').api).toBe('available');
+    expect(stateAfter(learner, 'e1').cause).toBe('no-quorum');
   });
 
   it('a stacked master needs its own member, an external one needs any', () => {
-    expect(after(stacked(), 'e1').usableControlPlanes).toEqual(['m2', 'm3']);
-    expect(after(external(), 'e1').usableControlPlanes).toEqual(['m1', 'm2', 'm3']);
+    expect(stateAfter(stacked(), 'e1').usableControlPlanes).toEqual(['m2', 'm3']);
+    expect(stateAfter(withExternalEtcd(), 'e1').usableControlPlanes).toEqual(['m1', 'm2', 'm3']);
   });
 
   it('a master with external etcd depends on its configured endpoints', () => {
-    const oneEndpoint = external().with((document) => {
+    const oneEndpoint = withExternalEtcd().with((document) => {
       document.links = document.links.map((link) =>
         link.kind === 'stores-in' && link.from === 'm1' ? { ...link, to: 'e1' } : link,
       );
     });
-    expect(after(oneEndpoint).usableControlPlanes).toEqual(['m1', 'm2', 'm3']);
-    expect(after(oneEndpoint, 'e1').usableControlPlanes).toEqual(['m2', 'm3']);
-    expect(after(oneEndpoint, 'm1-etcd').usableControlPlanes).toEqual(['m2', 'm3']);
+    expect(stateAfter(oneEndpoint).usableControlPlanes).toEqual(['m1', 'm2', 'm3']);
+    expect(stateAfter(oneEndpoint, 'e1').usableControlPlanes).toEqual(['m2', 'm3']);
+    expect(stateAfter(oneEndpoint, 'm1-etcd').usableControlPlanes).toEqual(['m2', 'm3']);
   });
 
   it('evaluates each cluster separately', () => {
@@ -165,7 +165,7 @@ describe('etcd', () => {
           members: [{ component: 'own', learner: false }],
         });
       });
-    const state = after(two, 'e1');
+    const state = stateAfter(two, 'e1');
     expect(state.etcd.map(({ quorum }) => quorum)).toEqual([false, true]);
     expect(state.usableControlPlanes).toEqual(['m2']);
     expect(state.api).not.toBe('unavailable');
@@ -179,15 +179,15 @@ describe('parts of a component', () => {
     ['lb1', 'lb2'],
     ['lb2:keepalived', 'lb1'],
   ])('after %s the VIP is held by %s', (failed, holder) => {
-    const state = after(stacked(), failed);
+    const state = stateAfter(stacked(), failed);
     expect(state.vipHolders).toEqual([{ endpoint: 'vip', holder }]);
     expect(state.servingLoadBalancers).toEqual([holder]);
     expect(state).toMatchObject({ api: 'degraded', lostSpares: ['endpoint'] });
   });
 
   it('only the kube-apiserver of a master matters to the API', () => {
-    expect(after(stacked(), 'm1:kube-apiserver').usableControlPlanes).toEqual(['m2', 'm3']);
-    const state = after(stacked(), 'm1:kube-controller-manager', 'm1:kube-scheduler');
+    expect(stateAfter(stacked(), 'm1:kube-apiserver').usableControlPlanes).toEqual(['m2', 'm3']);
+    const state = stateAfter(stacked(), 'm1:kube-controller-manager', 'm1:kube-scheduler');
     expect(state.usableControlPlanes).toEqual(['m1', 'm2', 'm3']);
     expect(state.api).toBe('available');
   });
@@ -195,7 +195,7 @@ describe('parts of a component', () => {
 
 describe('etcd without space', () => {
   it('answers reads but no writes, and stops the controllers', () => {
-    expect(after(external(), 'etcd:space')).toMatchObject({
+    expect(stateAfter(withExternalEtcd(), 'etcd:space')).toMatchObject({
       api: 'unavailable',
       reads: 'current',
       cause: 'no-space',
@@ -209,14 +209,14 @@ describe('etcd without space', () => {
   });
 
   it('matters only if a master uses the cluster', () => {
-    const unused = external().with((document) => {
+    const unused = withExternalEtcd().with((document) => {
       document.etcdClusters.push({ ...document.etcdClusters[0]!, id: 'other', members: [] });
     });
-    expect(after(unused, 'other:space')).toMatchObject({ api: 'available', outOfSpace: [] });
+    expect(stateAfter(unused, 'other:space')).toMatchObject({ api: 'available', outOfSpace: [] });
   });
 
   it('takes the address from kube-vip, which cannot renew its lease', () => {
-    expect(after(topology().stacked(3).kubeVip(''), 'etcd:space')).toMatchObject({
+    expect(stateAfter(topology().stacked(3).kubeVip(''), 'etcd:space')).toMatchObject({
       reads: 'none',
       causes: ['no-endpoint', 'no-space'],
       vipHolders: [{ endpoint: 'kube-vip', holder: null }],
@@ -226,7 +226,7 @@ describe('etcd without space', () => {
 
 describe('controllers', () => {
   it('work through the API server on the same host, without an endpoint', () => {
-    const state = after(stacked(), 'lb1', 'lb2');
+    const state = stateAfter(stacked(), 'lb1', 'lb2');
     expect(state).toMatchObject({
       api: 'unavailable',
       controllers: { controllerManager: true, scheduler: true },
@@ -235,8 +235,8 @@ describe('controllers', () => {
 
   it('need one usable master that runs them', () => {
     const others = ['m2:kube-scheduler', 'm3:kube-scheduler'];
-    expect(after(stacked(), ...others).controllers.scheduler).toBe(true);
-    expect(after(stacked(), ...others, 'm1:kube-apiserver')).toMatchObject({
+    expect(stateAfter(stacked(), ...others).controllers.scheduler).toBe(true);
+    expect(stateAfter(stacked(), ...others, 'm1:kube-apiserver')).toMatchObject({
       api: 'available',
       controllers: { controllerManager: true, scheduler: false },
     });
@@ -249,34 +249,38 @@ describe('degraded', () => {
     ['host-m1', ['etcd']],
     ['e1', ['etcd']],
   ])('after %s the redundancy is lost in %j', (failed, lostSpares) => {
-    expect(after(stacked(), failed)).toMatchObject({ api: 'degraded', lostSpares });
+    expect(stateAfter(stacked(), failed)).toMatchObject({ api: 'degraded', lostSpares });
   });
 
   it('counts masters apart from etcd', () => {
-    expect(after(external(), 'm1').api).toBe('available');
-    expect(after(external(), 'm1', 'm2')).toMatchObject({ lostSpares: ['control-plane'] });
+    expect(stateAfter(withExternalEtcd(), 'm1').api).toBe('available');
+    expect(stateAfter(withExternalEtcd(), 'm1', 'm2')).toMatchObject({
+      lostSpares: ['control-plane'],
+    });
   });
 
   it('five members can lose one without being degraded', () => {
-    expect(after(topology().stacked(5).loadBalancers(3).vip(''), 'host-m1').api).toBe('available');
+    expect(stateAfter(topology().stacked(5).loadBalancers(3).vip(''), 'host-m1').api).toBe(
+      'available',
+    );
   });
 
   it('a layer without redundancy does not count as degraded', () => {
     const single = topology().stacked(1).loadBalancers(2).vip('');
-    expect(after(single).api).toBe('available');
-    expect(after(single, 'lb1').lostSpares).toEqual(['endpoint']);
+    expect(stateAfter(single).api).toBe('available');
+    expect(stateAfter(single, 'lb1').lostSpares).toEqual(['endpoint']);
   });
 });
 
 describe('causes', () => {
   it('names the first that holds and lists all', () => {
-    expect(after(stacked(), 'host-lb1', 'host-lb2').causes).toEqual(['no-endpoint']);
-    expect(after(external(), 'm1', 'm2', 'm3').causes).toEqual(['no-control-plane']);
-    expect(after(external(), 'lb1', 'lb2', 'e1', 'e2')).toMatchObject({
+    expect(stateAfter(stacked(), 'host-lb1', 'host-lb2').causes).toEqual(['no-endpoint']);
+    expect(stateAfter(withExternalEtcd(), 'm1', 'm2', 'm3').causes).toEqual(['no-control-plane']);
+    expect(stateAfter(withExternalEtcd(), 'lb1', 'lb2', 'e1', 'e2')).toMatchObject({
       cause: 'no-endpoint',
       causes: ['no-endpoint', 'no-quorum'],
     });
-    expect(after(external(), 'lb1', 'lb2', 'm1', 'm2', 'm3').causes).toEqual([
+    expect(stateAfter(withExternalEtcd(), 'lb1', 'lb2', 'm1', 'm2', 'm3').causes).toEqual([
       'no-endpoint',
       'no-control-plane',
     ]);

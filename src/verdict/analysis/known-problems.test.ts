@@ -10,12 +10,12 @@ type Change = (design: Topology) => void;
 type Case = readonly [what: string, design: TopologyBuilder, verdict: RegExp];
 
 /** Two load balancers with a VIP, and three stacked masters in three zones. */
-const pair = (): TopologyBuilder =>
+const withBalancerPair = (): TopologyBuilder =>
   topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100');
-const external = (): TopologyBuilder =>
+const withExternalEtcd = (): TopologyBuilder =>
   topology().zones(3).controlPlanes(3).externalEtcd(5).loadBalancers(2).vip('10.0.0.100');
 
-const closes =
+const firewallAllowing =
   (allow: readonly string[], ...zones: readonly string[]): Change =>
   ({ network }) => {
     network.firewalls = zones.map((failureDomain) => ({ failureDomain, allow: [...allow] }));
@@ -40,8 +40,12 @@ const allZones = ['zone-a', 'zone-b', 'zone-c'] as const;
 const down = /^No request reaches a working API: /;
 
 const unreachable: readonly Case[] = [
-  ['all zones', pair().with(closes(['tcp/22'], ...allZones)), down],
-  ['all zones, in another order', pair().with(closes([], 'zone-c', 'zone-a', 'zone-b')), down],
+  ['all zones', withBalancerPair().with(firewallAllowing(['tcp/22'], ...allZones)), down],
+  [
+    'all zones, in another order',
+    withBalancerPair().with(firewallAllowing([], 'zone-c', 'zone-a', 'zone-b')),
+    down,
+  ],
   [
     'a cloud load balancer outside',
     topology()
@@ -49,14 +53,14 @@ const unreachable: readonly Case[] = [
       .controlPlanes(3)
       .externalEtcd(5)
       .cloudLoadBalancer()
-      .with(closes([], ...allZones)),
+      .with(firewallAllowing([], ...allZones)),
     down,
   ],
   [
     'IPv6',
-    pair()
+    withBalancerPair()
       .with(moveToIpv6)
-      .with(closes(['vrrp'], ...allZones)),
+      .with(firewallAllowing(['vrrp'], ...allZones)),
     down,
   ],
   [
@@ -65,12 +69,12 @@ const unreachable: readonly Case[] = [
       .zones(3)
       .stacked(3)
       .kubeVip('10.0.0.100')
-      .with(closes(['tcp/2379-2380'], ...allZones)),
+      .with(firewallAllowing(['tcp/2379-2380'], ...allZones)),
     /a firewall keeps some nodes from master-1, master-2, master-3\.$/,
   ],
   [
     'only the port of kube-apiserver',
-    pair().with(closes(['vrrp', 'tcp/2379-2380', 'tcp/10250'], ...allZones)),
+    withBalancerPair().with(firewallAllowing(['vrrp', 'tcp/2379-2380', 'tcp/10250'], ...allZones)),
     down,
   ],
 ];
@@ -78,12 +82,12 @@ const unreachable: readonly Case[] = [
 const withoutEtcd: readonly Case[] = [
   [
     'between members, with one zone left over',
-    external().with(closes(['vrrp', 'tcp/6443'], 'zone-a', 'zone-b')),
+    withExternalEtcd().with(firewallAllowing(['vrrp', 'tcp/6443'], 'zone-a', 'zone-b')),
     /etcd-1, etcd-2, etcd-3, … do not reach the other etcd members\.$/,
   ],
   [
     'between masters and members',
-    external().with(closes(['vrrp', 'tcp/6443', 'tcp/2380'], ...allZones)),
+    withExternalEtcd().with(firewallAllowing(['vrrp', 'tcp/6443', 'tcp/2380'], ...allZones)),
     // Each master still reaches the members in its zone.
     /^Survives/,
   ],
@@ -95,19 +99,19 @@ const withoutEtcd: readonly Case[] = [
       .externalEtcd(3, { in: ['zone-b'] })
       .loadBalancers(2, { in: ['zone-a'] })
       .vip('10.0.0.100')
-      .with(closes(['vrrp', 'tcp/6443', 'tcp/2380'], 'zone-b')),
+      .with(firewallAllowing(['vrrp', 'tcp/6443', 'tcp/2380'], 'zone-b')),
     /master-1, master-2, master-3 get no answer from etcd-1, etcd-2, etcd-3\.$/,
   ],
   [
     'around one of three zones, so that one more failure is fatal',
-    external().with(closes(['vrrp', 'tcp/6443', 'tcp/2379'], 'zone-a')),
+    withExternalEtcd().with(firewallAllowing(['vrrp', 'tcp/6443', 'tcp/2379'], 'zone-a')),
     /^Fails if etcd-2, etcd-3 or etcd-5 is lost: etcd-1, etcd-4 do not reach the other etcd members\./,
   ],
   [
     'IPv6',
-    external()
+    withExternalEtcd()
       .with(moveToIpv6)
-      .with(closes(['vrrp', 'tcp/6443'], ...allZones)),
+      .with(firewallAllowing(['vrrp', 'tcp/6443'], ...allZones)),
     /do not reach the other etcd members\.$/,
   ],
 ];
@@ -115,22 +119,22 @@ const withoutEtcd: readonly Case[] = [
 const notStarting: readonly Case[] = [
   [
     'etcd on a name',
-    pair().with(etcdOption('listen-client-urls', 'https://etcd.example.internal:2379')),
+    withBalancerPair().with(etcdOption('listen-client-urls', 'https://etcd.example.internal:2379')),
     /etcd-1, etcd-2, etcd-3 do not work\.$/,
   ],
   [
     'external etcd on a name, for peers',
-    external().with(etcdOption('listen-peer-urls', 'https://etcd.example.internal:2380')),
+    withExternalEtcd().with(etcdOption('listen-peer-urls', 'https://etcd.example.internal:2380')),
     /do not work\.$/,
   ],
   [
     'kube-apiserver with services of the other family first',
-    pair().cluster({ serviceSubnets: ['fd00:2::/112', '10.96.0.0/16'] }),
+    withBalancerPair().cluster({ serviceSubnets: ['fd00:2::/112', '10.96.0.0/16'] }),
     /kube-apiserver does not start on master-1, master-2, master-3\.$/,
   ],
   [
     'the same in IPv6',
-    pair()
+    withBalancerPair()
       .with(moveToIpv6)
       .cluster({ serviceSubnets: ['10.96.0.0/16', 'fd02::/112'] }),
     /kube-apiserver does not start on master-1, master-2, master-3\.$/,
@@ -142,16 +146,20 @@ const notStarting: readonly Case[] = [
   ],
   [
     'etcd with a flag that its version removed',
-    pair().with(etcdOption('enable-v2', 'true')),
+    withBalancerPair().with(etcdOption('enable-v2', 'true')),
     /etcd-1, etcd-2, etcd-3 do not work\.$/,
   ],
 ];
 
 const heldTwice: readonly Case[] = [
-  ['a firewall around one', pair().with(closes(['tcp/1-65535'], 'zone-a')), /^Two hosts hold vip/],
+  [
+    'a firewall around one',
+    withBalancerPair().with(firewallAllowing(['tcp/1-65535'], 'zone-a')),
+    /^Two hosts hold vip/,
+  ],
   [
     'a firewall around the other',
-    pair().with(closes(['tcp/1-65535'], 'zone-b')),
+    withBalancerPair().with(firewallAllowing(['tcp/1-65535'], 'zone-b')),
     /^Two hosts hold vip/,
   ],
   [
@@ -161,14 +169,14 @@ const heldTwice: readonly Case[] = [
       .stacked(3)
       .loadBalancers(3)
       .vip('10.0.0.100')
-      .with(closes(['tcp/1-65535'], 'zone-b')),
+      .with(firewallAllowing(['tcp/1-65535'], 'zone-b')),
     /^Two hosts hold vip/,
   ],
   [
     'IPv6',
-    pair()
+    withBalancerPair()
       .with(moveToIpv6)
-      .with(closes(['tcp/1-65535'], 'zone-a')),
+      .with(firewallAllowing(['tcp/1-65535'], 'zone-a')),
     /^Two hosts hold vip/,
   ],
   [
@@ -191,17 +199,17 @@ const toOtherSubnet =
 const stuck: readonly Case[] = [
   [
     'the standby',
-    pair().with(toOtherSubnet('10.0.7.1', 'host-lb2')),
+    withBalancerPair().with(toOtherSubnet('10.0.7.1', 'host-lb2')),
     /share a subnet\. Otherwise: Fails if lb-1 is lost\./,
   ],
   [
     'the first',
-    pair().with(toOtherSubnet('10.0.7.1', 'host-lb1')),
+    withBalancerPair().with(toOtherSubnet('10.0.7.1', 'host-lb1')),
     /share a subnet\. Otherwise: No request reaches/,
   ],
   [
     'IPv6',
-    pair().with(moveToIpv6).with(toOtherSubnet('fd00:7::1', 'host-lb2')),
+    withBalancerPair().with(moveToIpv6).with(toOtherSubnet('fd00:7::1', 'host-lb2')),
     /share a subnet\. Otherwise: Fails if lb-1 is lost\./,
   ],
   [
@@ -214,7 +222,7 @@ const stuck: readonly Case[] = [
     topology().stacked(3).kubeVip('10.0.0.100').with(toOtherSubnet('10.0.7.1', 'host-m1')),
     /share a subnet\. Otherwise: Fails if master-2 is lost/,
   ],
-  ['a public cloud', pair().cluster({ environment: 'aws' }), /vip does not work\.$/],
+  ['a public cloud', withBalancerPair().cluster({ environment: 'aws' }), /vip does not work\.$/],
 ];
 
 describe.each([
@@ -233,7 +241,9 @@ describe.each([
 });
 
 it('does not say that a VIP moves to a host where nobody reaches it', () => {
-  const index = indexTopology(pair().with(toOtherSubnet('10.0.7.1', 'host-lb2')).build());
+  const index = indexTopology(
+    withBalancerPair().with(toOtherSubnet('10.0.7.1', 'host-lb2')).build(),
+  );
   const { api, sides } = explainScenario(index, { failed: ['host-lb1'] });
   expect([api, sides.map(({ moves }) => moves.map(({ to }) => to))]).toEqual([
     'unavailable',
@@ -243,9 +253,9 @@ it('does not say that a VIP moves to a host where nobody reaches it', () => {
 
 it('lets load balancers on one side of a firewall share the VIP', () => {
   const three = topology().zones(3).stacked(3).loadBalancers(3).vip('10.0.0.100');
-  const index = indexTopology(three.with(closes(['tcp/1-65535'], 'zone-b')).build());
+  const index = indexTopology(three.with(firewallAllowing(['tcp/1-65535'], 'zone-b')).build());
   const apiWithout = (...failed: string[]) => explainScenario(index, { failed }).api;
   expect(apiWithout('host-lb1')).toBe('unavailable');
-  // The others hear each other.
+  // The remaining load balancers still receive each other's VRRP advertisements.
   expect(apiWithout('host-lb2')).toBe('available');
 });

@@ -4,9 +4,9 @@ import type { Structure } from './structure/structure.ts';
 import type { LosingLink } from './verdict.ts';
 
 /**
- * The links on which requests are lost while others are answered, after a run of `fn`. A link is one
- * if its target answers nothing, and fewer requests would fail without it. So only the structure
- * function knows who notices a failed target.
+ * Returns the links on which requests fail during a partial outage, after `fn.run()`. A link counts
+ * if its target does not answer and removing it lowers the failing share. This avoids repeating the
+ * health check logic of `StructureFunction`.
  */
 export function losingLinks(plan: FailureModel, fn: StructureFunction): LosingLink[] {
   if (!fn.serves || fn.share === 0) return [];
@@ -18,7 +18,7 @@ export function losingLinks(plan: FailureModel, fn: StructureFunction): LosingLi
     return endpoint.targets.flatMap((target, position): LosingLink[] => {
       const { balancer, master } = target;
       if (holder >= 0 && holder !== position) return [];
-      // The proxies on the nodes are endpoint and load balancer in one.
+      // A node proxy has no separate load balancer ID, so it falls back to the endpoint's.
       const to = plan.masterIds[master] ?? plan.balancerIds[balancer] ?? from;
       if (fn.targetServes(target)) {
         return lostBackends(fn, balancer).map((each) => ({ from: to, to: plan.masterIds[each]! }));
@@ -32,7 +32,7 @@ export function losingLinks(plan: FailureModel, fn: StructureFunction): LosingLi
   });
 }
 
-/** Positions of the masters at which a load balancer loses requests. */
+/** Returns the indexes of the failed masters to which load balancer `at` still sends requests. */
 function lostBackends(fn: StructureFunction, at: number): number[] {
   const { balancers } = fn.structure;
   const [balancer, share = 0] = [balancers[at], fn.balancerShare[at]];
@@ -50,7 +50,7 @@ function lostBackends(fn: StructureFunction, at: number): number[] {
   });
 }
 
-/** The same failures in a changed structure. */
+/** Evaluates the current failures of `fn` on a copy of its structure with `change` applied. */
 function runWith(fn: StructureFunction, change: Partial<Structure>): StructureFunction {
   const other = new StructureFunction({ ...fn.structure, ...change });
   other.dead.set(fn.dead);

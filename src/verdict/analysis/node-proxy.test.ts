@@ -7,33 +7,37 @@ import { explainScenario } from './scenario/explain-scenario.ts';
 import { tellFailure } from './scenario/tell-failure.ts';
 import { simulateScene } from './scenario/simulate-scene.ts';
 
-const drawn = (): TopologyBuilder => topology().zones(3).stacked(3).workers(3).nodeProxy();
+const withNodeProxies = (): TopologyBuilder =>
+  topology().zones(3).stacked(3).workers(3).nodeProxy();
 
-function fail(design: TopologyBuilder, ...failed: string[]) {
+function explainFailure(design: TopologyBuilder, ...failed: string[]) {
   const index = indexTopology(design.build());
   const scenario = { failed };
   const report = explainScenario(index, scenario);
   const [side] = report.sides;
-  const say = (messages: readonly Parameters<typeof renderMessage>[0][] = []): string[] =>
+  const renderAll = (messages: readonly Parameters<typeof renderMessage>[0][] = []): string[] =>
     messages.map((each) => renderMessage(each, 'en'));
   return {
     api: report.api,
-    outcome: say([tellFailure(index, { scenario, report })!.sentence])[0],
+    outcome: renderAll([tellFailure(index, { scenario, report })!.sentence])[0],
     sentence: renderMessage(report.sentence, 'en'),
-    consequences: say(side?.consequences),
-    interruptions: say(side?.interruptions.map(({ what }) => what)),
+    consequences: renderAll(side?.consequences),
+    interruptions: renderAll(side?.interruptions.map(({ what }) => what)),
     shapes: simulateScene(index, scenario, report).shapes,
   };
 }
 
 describe('a proxy on each node', () => {
   it('survives any host and any zone without a load balancer', () => {
-    const { tolerates } = computeVerdict(indexTopology(drawn().build()));
+    const { tolerates } = computeVerdict(indexTopology(withNodeProxies().build()));
     expect([tolerates.host?.tolerated, tolerates.zone?.tolerated]).toEqual([1, 1]);
   });
 
   it('leaves only its own node without the API when it fails', () => {
-    const { api, outcome, sentence, consequences, shapes } = fail(drawn(), 'w1:proxy');
+    const { api, outcome, sentence, consequences, shapes } = explainFailure(
+      withNodeProxies(),
+      'w1:proxy',
+    );
     expect(api).toBe('available');
     expect(outcome).toMatch(/: the API keeps working$/);
     expect(sentence).toBe('The API serves reads and writes. Only worker-1 cannot reach it.');
@@ -43,20 +47,20 @@ describe('a proxy on each node', () => {
   });
 
   it('tries another master after its timeout', () => {
-    const { api, interruptions, consequences } = fail(drawn(), 'host-m2');
+    const { api, interruptions, consequences } = explainFailure(withNodeProxies(), 'host-m2');
     expect(api).toBe('degraded');
     expect(interruptions.join(' ')).toContain('wait up to 2 s');
     expect(consequences.join(' ')).not.toContain('kubectl');
   });
 
   it('tells that kubectl outside uses the first master', () => {
-    const { consequences } = fail(drawn(), 'host-m1');
+    const { consequences } = explainFailure(withNodeProxies(), 'host-m1');
     expect(consequences.join(' ')).toContain('no longer works with the address of master-1');
   });
 
   it('leaves another endpoint to clients outside', () => {
-    const design = drawn().loadBalancers(1).vip('10.0.0.100');
-    const { api, consequences } = fail(design, 'lb1');
+    const design = withNodeProxies().loadBalancers(1).vip('10.0.0.100');
+    const { api, consequences } = explainFailure(design, 'lb1');
     expect(api).toBe('available');
     expect(consequences.join(' ')).toContain('no longer works with');
   });

@@ -4,7 +4,7 @@ import { hostsWithout } from '../../design/graph/unplaced.ts';
 import type { Demand } from '../../design/model/demand.ts';
 import { missingSurvival } from './missing-survival.ts';
 
-/** Whether a design survives what it must. */
+/** Whether a design survives all host and zone failures that the `Demand` asks for. */
 export function isReached(
   { survive, kind }: Demand,
   index: TopologyIndex,

@@ -11,11 +11,11 @@ function analysis(document: Topology, options: AnalysisOptions = {}) {
   return runToEnd(analyseExactly(indexTopology(document), options));
 }
 
-const sound = (): Topology => topology().zones(3).stacked(3).loadBalancers(2).vip('').build();
+const soundDesign = (): Topology => topology().zones(3).stacked(3).loadBalancers(2).vip('').build();
 
 describe('analyse', () => {
   it('sorts by importance and marks values set on an element', () => {
-    const document = sound();
+    const document = soundDesign();
     document.failureDomains[0]!.availability = 0.9;
     const { events, importance } = analysis(document);
     expect(importance?.[0]?.id).toBe('zone-a');
@@ -28,7 +28,7 @@ describe('analyse', () => {
   });
 
   it('uses the assumptions of the design', () => {
-    const document = sound();
+    const document = soundDesign();
     const before = availabilityOf(indexTopology(document))!.unavailability;
     document.assumptions.availability.host = 1;
     document.assumptions.availability['etcd-space'] = 0.99;
@@ -54,7 +54,7 @@ describe('analyse', () => {
   });
 
   it('handles circular domains', () => {
-    const document = sound();
+    const document = soundDesign();
     document.failureDomains[0]!.parent = 'zone-b';
     document.failureDomains[1]!.parent = 'zone-a';
     const { availability, limits } = analysis(document);

@@ -125,7 +125,7 @@ function* boundedSearch(
   }
 }
 
-/** Removes the list of affected units from an event, because only the plan can use it. */
+/** Copies an event without `kills` and `figure`, which only the analysis itself needs. */
 function plainEvent({ id, kind, unavailability, overridden }: PlannedEvent): FailureEvent {
   return { id, kind, unavailability, overridden };
 }

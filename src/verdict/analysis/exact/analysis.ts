@@ -37,27 +37,33 @@ export interface ServiceAvailability {
 }
 
 /**
- * What the design itself is responsible for. A region that holds everything is where the design is,
- * and no choice. With it, all designs would seem equally good.
+ * The downtime without outages of the region that contains the whole cluster. No layout avoids
+ * those, and they would hide the differences between designs.
  */
 export interface OwnDowntime {
-  /** Probability that the service is unavailable while that region is up. */
+  /** Probability that the service is unavailable while the enclosing region is up. */
   readonly unavailability: number;
   readonly minutesPerYear: number;
-  /** Id of that region. Null if no region holds everything. */
+  /** ID of the region that contains the whole cluster. Null if there is none. */
   readonly region: string | null;
-  /** Minutes per year that it is down. */
+  /** Minutes per year that the enclosing region is down. */
   readonly regionMinutesPerYear: number;
   /**
-   * Whether the figures behind it are measured. A provider's threshold for refunds says nothing
-   * about the downtime, so nobody should buy hosts because of it.
+   * Whether the availability figures used are realistic. False if one is only a provider's SLA or a
+   * guess, which is no basis for buying hosts.
    */
   readonly isMeasured: boolean;
-  /** Whether one failure can make only some requests fail. That time counts in full. */
+  /**
+   * Whether a single failure can cause a partial outage, in which some requests fail. It counts as
+   * full downtime.
+   */
   readonly countsPartial: boolean;
 }
 
-/** From each part, `choose` different blocks are taken, and one element from each block. */
+/**
+ * One part of a group of cut sets. A set takes `choose` different `blocks`, and one element from
+ * each.
+ */
 export interface CutSetPart {
   readonly choose: number;
   readonly blocks: readonly (readonly string[])[];

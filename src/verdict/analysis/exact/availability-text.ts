@@ -44,7 +44,7 @@ export function percentFor(unavailability: number, digits = 2): string | null {
   return decimals === 0 ? text : `${text.slice(0, -decimals)}.${text.slice(-decimals)}`;
 }
 
-/** `99.982 %`; see {@link percentFor}. */
+/** Formats an availability, such as `99.982%`. See {@link percentFor}. */
 export function availabilityText(unavailability: number, digits = 2): Message {
   const number = percentFor(unavailability, digits);
   return number === null
@@ -56,14 +56,18 @@ export function availabilityText(unavailability: number, digits = 2): Message {
 export function downtimeText(minutes: number, digits = 2): Message {
   if (minutes === 0) return message(units.minutes, { number: 0 });
   if (minutes < leastDowntime) return message(units.less);
-  if (minutes < 0.995) return message(units.seconds, { number: short(minutes * 60, digits) });
-  if (minutes < 2880) return message(units.minutes, { number: short(minutes, digits) });
-  return message(units.days, { number: short(minutes / 1440, digits) });
+  if (minutes < 0.995)
+    return message(units.seconds, { number: roundToDigits(minutes * 60, digits) });
+  if (minutes < 2880) return message(units.minutes, { number: roundToDigits(minutes, digits) });
+  return message(units.days, { number: roundToDigits(minutes / 1440, digits) });
 }
 
 const unmeasured: Localized = { en: 'downtime not measured' };
 
-/** `2.3 min/year`, unless nobody measured the figures behind it. */
+/**
+ * Formats the downtime as `2.3 min/year`, or as “downtime not measured” if it rests on SLAs or
+ * guesses.
+ */
 export function ownDowntimeText(own: OwnDowntime): Message {
   return own.isMeasured
     ? withPartialFailures(downtimeText(own.minutesPerYear), own)
@@ -72,7 +76,10 @@ export function ownDowntimeText(own: OwnDowntime): Message {
 
 const partial: Localized = { en: '{downtime}, counting partial outages in full' };
 
-/** Without this, nobody could tell why a TCP check turns a minute into hours. */
+/**
+ * Appends “counting partial outages in full” if that applies. It explains why a TCP health check
+ * raises the downtime from a minute to hours.
+ */
 export function withPartialFailures(downtime: Message, own: OwnDowntime): Message {
   return own.isMeasured && own.countsPartial ? message(partial, { downtime }) : downtime;
 }
@@ -85,7 +92,7 @@ const rough = localizedTexts({
   unmeasured: 'Downtime not measured',
 });
 
-/** The downtime per year in words that anyone can repeat, such as `About 1 hour down a year`. */
+/** Formats the downtime per year in round numbers: `About 1 hour down a year`. */
 export function roughDowntime({ minutesPerYear: minutes, isMeasured }: OwnDowntime): Message {
   if (!isMeasured) return message(rough.unmeasured);
   if (minutes < 1) return message(rough.none);
@@ -94,7 +101,7 @@ export function roughDowntime({ minutesPerYear: minutes, isMeasured }: OwnDownti
   return message(rough.days, { count: Math.round(minutes / 1440) });
 }
 
-/** `99.982 % ≈ 95 min/year`. */
+/** Formats an unavailability as `99.982% ≈ 95 min/year`. */
 export function availabilityAndDowntime(unavailability: number): Message {
   const percent = percentFor(unavailability);
   const time = downtimeText(unavailability * minutesPerYear);
@@ -109,16 +116,20 @@ export function shareText(share: number): string {
   if (percent > 0 && percent < 0.1) return '< 0.1%';
   if (percent > 99.9 && percent < 100) return '> 99.9%';
   const number =
-    percent === 0 ? '0' : percent < 9.95 || percent > 99 ? trimmed(percent) : percent.toFixed(0);
+    percent === 0
+      ? '0'
+      : percent < 9.95 || percent > 99
+        ? withOneDecimal(percent)
+        : percent.toFixed(0);
   return `${number}%`;
 }
 
-function trimmed(percent: number): string {
+function withOneDecimal(percent: number): string {
   return percent === 100 ? '100' : percent.toFixed(1);
 }
 
 /** Rounds to a number of digits, but never rounds off digits before the decimal point. */
-function short(number: number, digits: number): string {
+function roundToDigits(number: number, digits: number): string {
   const before = Math.floor(Math.log10(number) + 1e-9) + 1;
   const text = number.toFixed(Math.max(0, Math.min(digits - before, digits - 1)));
   // 9.96 with two digits is 10, not 10.0.
@@ -127,7 +138,7 @@ function short(number: number, digits: number): string {
     : text;
 }
 
-/** A probability in per cent for a field, without the noise of binary fractions. */
+/** Converts a probability to per cent for an input field, and rounds off floating-point noise. */
 export function toPercent(availability: number): number {
   return Number((availability * 100).toPrecision(12));
 }

@@ -8,7 +8,7 @@ import { withinBudget } from './node-store.ts';
 import { ownDowntime } from './own-downtime.ts';
 import { computeProbabilities } from './probability.ts';
 
-/** Node limit for a figure that must appear immediately. */
+/** Maximum number of decision diagram nodes for `availabilityOf`, which must return at once. */
 const quickBudget = 200_000;
 
 /** Maximum number of events, because operations on decision diagrams recurse once per event. */

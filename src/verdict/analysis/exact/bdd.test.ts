@@ -8,7 +8,7 @@ import { BudgetExceeded } from './node-store.ts';
 const events = 6;
 const sets = [...Array(2 ** events).keys()];
 
-function holds(bdds: BddManager, root: Bdd, set: number): boolean {
+function evaluateBdd(bdds: BddManager, root: Bdd, set: number): boolean {
   let at = root;
   while (at > yes) {
     const failed = (set >> bdds.nodes.event[at]!) % 2 === 1;
@@ -37,10 +37,10 @@ describe('BddManager', () => {
         const bdds = new BddManager(10_000);
         const [f, g, h] = [a, b, c].map((members) => functionOf(bdds, members)) as [Bdd, Bdd, Bdd];
         for (const set of sets) {
-          expect(holds(bdds, bdds.and(f, g), set)).toBe(a.has(set) && b.has(set));
-          expect(holds(bdds, bdds.or(f, g), set)).toBe(a.has(set) || b.has(set));
-          expect(holds(bdds, bdds.not(f), set)).toBe(!a.has(set));
-          expect(holds(bdds, bdds.ite(f, g, h), set)).toBe((a.has(set) ? b : c).has(set));
+          expect(evaluateBdd(bdds, bdds.and(f, g), set)).toBe(a.has(set) && b.has(set));
+          expect(evaluateBdd(bdds, bdds.or(f, g), set)).toBe(a.has(set) || b.has(set));
+          expect(evaluateBdd(bdds, bdds.not(f), set)).toBe(!a.has(set));
+          expect(evaluateBdd(bdds, bdds.ite(f, g, h), set)).toBe((a.has(set) ? b : c).has(set));
         }
       }),
       { numRuns: 50 },
@@ -72,7 +72,7 @@ describe('BddManager', () => {
     expect(bdds.nodes.size).toBeGreaterThan(4096 / 4);
     for (let set = 0; set < 2 ** wide; set += 997) {
       const expected = (set & (set >> (wide / 2)) & (2 ** (wide / 2) - 1)) !== 0;
-      expect(holds(bdds, all, set)).toBe(expected);
+      expect(evaluateBdd(bdds, all, set)).toBe(expected);
     }
   });
 
@@ -112,13 +112,13 @@ describe('atLeastFailed', () => {
     chain.some((event) => (set >> event) % 2 === 1);
 
   /** Sets of failures for which the diagram is wrong, up to the given number. */
-  function mistakes(chains: readonly Chain[]): number[][] {
+  function wronglyEvaluatedSets(chains: readonly Chain[]): number[][] {
     const bdds = new BddManager(100_000);
     return Array.from({ length: chains.length + 2 }, (_, count) => {
       const root = atLeastFailed(bdds, chains, count);
       return sets.filter((set) => {
         const failed = chains.filter((chain) => failedIn(chain, set)).length;
-        return holds(bdds, root, set) !== failed >= count;
+        return evaluateBdd(bdds, root, set) !== failed >= count;
       });
     });
   }
@@ -128,7 +128,7 @@ describe('atLeastFailed', () => {
   it('counts chains in tree order', () => {
     // Two zones (0, 3) with hosts, one voter on the zone itself, two alike, one that never fails.
     const chains = [[0, 1], [0, 2], [0], [3, 4], [3, 5], [3, 5], []];
-    expect(mistakes(chains)).toEqual(none(chains));
+    expect(wronglyEvaluatedSets(chains)).toEqual(none(chains));
   });
 
   it('counts any chains', () => {
@@ -137,7 +137,7 @@ describe('atLeastFailed', () => {
       .map((list) => list.sort((a, b) => a - b));
     fc.assert(
       fc.property(fc.array(chain, { maxLength: 5 }), (chains) => {
-        expect(mistakes(chains)).toEqual(none(chains));
+        expect(wronglyEvaluatedSets(chains)).toEqual(none(chains));
       }),
       { numRuns: 100 },
     );

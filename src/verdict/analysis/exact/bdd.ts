@@ -8,7 +8,10 @@ export type Bdd = number;
 export const no: Bdd = 0;
 export const yes: Bdd = 1;
 
-/** Third operand in the cache for operations that have only two. */
+/**
+ * Operation codes. `and` and `or` have two operands, and use these as the third part of their cache
+ * key.
+ */
 const and = -1;
 const or = -2;
 

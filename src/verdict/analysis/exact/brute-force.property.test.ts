@@ -26,7 +26,7 @@ const figure = fc.oneof(
   { weight: 1, arbitrary: fc.constant(0) },
 );
 
-/** Problems because of which some parts never work. */
+/** Edits that misconfigure a design, so that some of its parts never work. */
 const problems: Readonly<Record<string, (topology: Topology) => void>> = {
   http: ({ components }) => {
     const balancer = components.find((each) => each.kind === 'load-balancer');
@@ -58,7 +58,8 @@ function blockAllBut({ failureDomains: [domain], network }: Topology, allow: str
 }
 
 /**
- * Designs of any shape with figures of any size. Elements that would be too many to try never fail.
+ * Random designs with random availabilities. Elements beyond `mostEvents` are set never to fail, to
+ * keep brute force feasible.
  */
 const assumedDesign = fc
   .record({
@@ -67,7 +68,7 @@ const assumedDesign = fc
       minLength: mostEvents,
       maxLength: mostEvents,
     }),
-    /** Which of too many elements can fail, chosen in turn. */
+    /** Offset that selects which elements can fail, if there are more than `mostEvents`. */
     start: fc.nat(30),
     processes: fc.subarray([...processes, 'etcd-space'], { maxLength: 2 }),
     wrong: fc.subarray(Object.keys(problems), { maxLength: 2 }),
@@ -99,7 +100,7 @@ const assumedDesign = fc
  * Whether each service is unavailable, for every set of failures. The bits of the index are the
  * set.
  */
-function everySet(topology: Topology, events: readonly PlannedEvent[]) {
+function truthTables(topology: Topology, events: readonly PlannedEvent[]) {
   const { structure } = failureModelOf(indexTopology(topology));
   const fn = new StructureFunction(structure);
   const down = Object.fromEntries(
@@ -143,7 +144,7 @@ function minimalSets(down: Uint8Array): number[] {
 }
 
 /** The relative difference from the expected value, or the absolute one if that is 0. */
-function relative(found: number | undefined, expected: number): number {
+function relativeError(found: number | undefined, expected: number): number {
   return Math.abs((found ?? Number.NaN) - expected) / (expected === 0 ? 1 : expected);
 }
 
@@ -153,11 +154,11 @@ describe('the exact analysis against every set of failures', () => {
       fc.property(assumedDesign, (topology) => {
         const plan = failureModelOf(indexTopology(topology));
         const events = planEvents(plan);
-        const down = everySet(topology, events);
+        const down = truthTables(topology, events);
         for (const service of services) {
           const expected = probabilityOf(down[service], events);
           const diagram = unavailabilityByDiagram(plan, events, service, 1_000_000);
-          expect(relative(diagram, expected)).toBeLessThan(1e-12);
+          expect(relativeError(diagram, expected)).toBeLessThan(1e-12);
         }
       }),
     );
@@ -168,7 +169,7 @@ describe('the exact analysis against every set of failures', () => {
       fc.property(assumedDesign, (topology) => {
         const index = indexTopology(topology);
         const events = planEvents(failureModelOf(index));
-        const minimal = minimalSets(everySet(topology, events)['api-writable']);
+        const minimal = minimalSets(truthTables(topology, events)['api-writable']);
         const expected = minimal
           .filter((set) => set !== 0)
           .map((set) => events.filter((_, at) => (set >> at) % 2 === 1).map(({ id }) => id));
@@ -200,7 +201,7 @@ describe('the exact analysis against every set of failures', () => {
       fc.property(assumedDesign, (topology) => {
         const index = indexTopology(topology);
         const events = planEvents(failureModelOf(index));
-        const down = everySet(topology, events)['api-writable'];
+        const down = truthTables(topology, events)['api-writable'];
         const whole = probabilityOf(down, events);
         const given = (at: number, unavailability: number): number =>
           probabilityOf(
@@ -227,9 +228,10 @@ describe('the exact analysis against every set of failures', () => {
         (topology, picks) => {
           const index = indexTopology(topology);
           const events = planEvents(failureModelOf(index));
-          const down = everySet(topology, events);
+          const down = truthTables(topology, events);
           const stopped = stopsOf(index).flatMap(({ ids }) => ids);
-          // The other implementation knows no addresses, and fails whole parts only.
+          // Skip designs that the naive evaluator cannot model. It ignores addresses, and fails
+          // only whole elements and processes.
           fc.pre(topology.hosts.every(({ addresses }) => addresses.length === 0));
           fc.pre(stopped.every((id) => /^[^:]+(?::(?:proxy|keepalived|kube-[a-z-]+))?$/.test(id)));
           for (const pick of picks) {

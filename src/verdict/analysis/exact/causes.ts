@@ -35,7 +35,7 @@ export interface DowntimeByCause<Kind> {
 
 /** Larger combinations are listed until less than this share of the downtime is unexplained. */
 const negligible = 0.01;
-/** Sets of failures of one size that can be sorted into causes in a moment. */
+/** Maximum number of cut sets of one size to group into causes. More would be too slow. */
 const mostSets = 30_000;
 
 /**
@@ -49,10 +49,10 @@ export function downtimeByCause<Kind>(
   const plan = failureModelOf(index);
   const events = planEvents(plan);
   if (events.length > mostDiagramEvents) return null;
-  return withinBudget(() => split(plan, events, kindOf)) ?? null;
+  return withinBudget(() => splitDowntime(plan, events, kindOf)) ?? null;
 }
 
-function split<Kind>(
+function splitDowntime<Kind>(
   plan: FailureModel,
   all: readonly PlannedEvent[],
   kindOf: (combination: Combination) => Kind,
@@ -92,13 +92,19 @@ function split<Kind>(
   };
 }
 
-/** Turns sets of failed programs, hosts and locations into combinations that people can picture. */
+/**
+ * Simplifies cut sets for display: a failed program is replaced by its host, and redundant
+ * combinations are dropped.
+ */
 class Losses {
   readonly #plan: FailureModel;
   readonly #events: readonly PlannedEvent[];
   readonly #bdds: BddManager;
   readonly #fn: StructureFunction;
-  /** For each event, its host. A location or an endpoint is its own. */
+  /**
+   * For each event, the ID of the host that it happens on. An event without a host keeps its own
+   * ID.
+   */
   readonly #owners: readonly string[];
   readonly #found: Combination[] = [];
 
@@ -114,7 +120,9 @@ class Losses {
     });
   }
 
-  /** The combinations of these sets that contain no earlier combination. */
+  /**
+   * Converts cut sets to combinations, and returns those that contain no combination found earlier.
+   */
   newIn(sets: readonly CutSet[]): readonly Combination[] {
     const known = this.#found.length;
     const lifted = sets.map((set) => ({
@@ -124,13 +132,17 @@ class Losses {
     for (const { ids, owners } of lifted.toSorted((a, b) => a.owners.length - b.owners.length)) {
       const isLost = (id: string): boolean => owners.includes(id) || ids.includes(id);
       if (this.#found.some((earlier) => earlier.every(isLost))) continue;
-      // A broken program can do more harm than a lost host, if a health check does not notice it.
+      // Name the hosts only if losing them is fatal too. A broken program that the health check
+      // misses can do more harm than a lost host.
       this.#found.push(this.#isFatal(owners) ? owners : ids);
     }
     return this.#found.slice(known);
   }
 
-  /** The function “each of these has failed, or a program on it has”. */
+  /**
+   * Returns the BDD for “every element of `combination` has failed”. A host also counts as failed
+   * if a program on it has.
+   */
   allFail(combination: Combination): Bdd {
     const bdds = this.#bdds;
     const fails = (id: string): Bdd =>

@@ -37,7 +37,7 @@ export class Compiler {
   constructor(bdds: BddManager, plan: FailureModel, events: readonly Failing[]) {
     this.#bdds = bdds;
     this.#broken = new Set(plan.structure.broken);
-    this.#structure = withLostMaster(plan.structure, this.#broken);
+    this.#structure = redirectBrokenLinks(plan.structure, this.#broken);
     this.#chains = chainsOf(plan.structure, events);
     const used = new Set(plan.structure.masters.flatMap((master) => master.cluster));
     used.delete(-1);
@@ -57,8 +57,8 @@ export class Compiler {
   }
 
   /**
-   * If all masters use one etcd cluster, its quorum is checked only here, and the functions below
-   * assume it. Without quorum, nothing works anyway.
+   * Returns “`failure`, or etcd has lost its quorum” if all masters use one etcd cluster. The other
+   * methods can then assume quorum.
    */
   #unlessQuorum(failure: Bdd): Bdd {
     if (this.#onlyCluster < 0) return failure;
@@ -134,7 +134,7 @@ export class Compiler {
     return cluster === this.#onlyCluster ? alone : this.#bdds.or(alone, this.#quorumLost(cluster));
   }
 
-  /** No master is usable. */
+  /** Returns the BDD for “none of `masters` is usable”. */
   #allMastersUnusable(masters: Iterable<number>): Bdd {
     const set = [...new Set(masters)].sort((a, b) => a - b);
     const key = set.join(' ');
@@ -157,7 +157,10 @@ export class Compiler {
     return all;
   }
 
-  /** The load balancer's proxy is up, but sends no request to a usable master. */
+  /**
+   * Returns the BDD for “the load balancer sends no request to a usable master”, assuming that its
+   * proxy is up.
+   */
   #servesNothing(balancer: BalancerPlan): Bdd {
     const { masters, actives, checks } = balancer;
     if (checks === 'readyz') return this.#allMastersUnusable(masters);
@@ -171,7 +174,10 @@ export class Compiler {
     );
   }
 
-  /** The load balancer's health check finds none of its masters up, active or standby. */
+  /**
+   * Returns the BDD for “the load balancer's health check fails on all masters, active and
+   * standby”.
+   */
   #findsNothing({ masters, checks }: BalancerPlan): Bdd {
     if (checks === 'nothing') return masters.length === 0 ? yes : no;
     return checks === 'readyz'
@@ -179,7 +185,10 @@ export class Compiler {
       : this.#allApiserversDown(masters);
   }
 
-  /** The load balancer's proxy is up, but some or all requests fail. */
+  /**
+   * Returns the BDD for “some or all requests through the load balancer fail”, assuming that its
+   * proxy is up.
+   */
   #failsSome(balancer: BalancerPlan): Bdd {
     const { masters, actives, checks } = balancer;
     if (checks === 'readyz') return this.#allMastersUnusable(masters);
@@ -224,7 +233,7 @@ export class Compiler {
     );
   }
 
-  /** Some requests through this endpoint are not answered. */
+  /** Returns the BDD for “some requests through this endpoint fail”. */
   #endpointTargetFails(endpointTarget: EndpointPlan): Bdd {
     switch (endpointTarget.kind) {
       case 'vip':
@@ -261,18 +270,21 @@ export class Compiler {
     const chainOf = ({ keepalived, proxy }: BalancerPlan): Chain =>
       joinChains(this.#chains[keepalived]!, this.#chains[proxy]!);
     const backends = new Set(first.masters);
-    const alike = ({ checks, masters }: BalancerPlan, at: number): boolean =>
+    const isLikeFirst = ({ checks, masters }: BalancerPlan, at: number): boolean =>
       checks === 'readyz' &&
       !this.#broken.has(targets[at]!.link) &&
       new Set(masters).size === backends.size &&
       masters.every((master) => backends.has(master));
-    if (!staysAfterFailure && split.length === 0 && members.every(alike)) {
-      // It does not matter which load balancer holds the VIP.
+    if (!staysAfterFailure && split.length === 0 && members.every(isLikeFirst)) {
+      // Shortcut: all load balancers are equivalent, so it does not matter which one holds the VIP.
       const nobody = atLeastFailed(this.#bdds, members.map(chainOf), members.length);
       return this.#bdds.or(nobody, this.#servesNothing(first));
     }
     let failure = yes;
-    /** Later members, with the functions "it can hold the VIP too". */
+    /**
+     * The load balancers later in `members`, each with the BDD for “it can hold the VIP”. Used to
+     * detect a split brain.
+     */
     const later: { readonly balancer: number; readonly holds: Bdd }[] = [];
     for (const [at, member] of [...members.entries()].toReversed()) {
       const processes = staysAfterFailure
@@ -313,13 +325,16 @@ export class Compiler {
     return this.#bdds.or(nowhere, this.#bdds.or(nobody, some));
   }
 
-  /** Each target that clients do not skip must answer every request, and there must be one. */
+  /**
+   * Returns the BDD for the failure of a DNS, direct or node proxy endpoint: clients skip all
+   * targets, or one that they use fails some requests.
+   */
   #nameFails({ targets, checksReadyz = false }: EndpointPlan): Bdd {
-    const skipped = (target: TargetPlan): Bdd =>
+    const isSkipped = (target: TargetPlan): Bdd =>
       checksReadyz ? this.#targetServesNothing(target) : this.#targetRefuses(target);
-    let failure = this.#every(targets, skipped);
+    let failure = this.#every(targets, isSkipped);
     for (const target of targets) {
-      const loses = this.#bdds.ite(skipped(target), no, this.#targetFailsSome(target));
+      const loses = this.#bdds.ite(isSkipped(target), no, this.#targetFailsSome(target));
       failure = this.#bdds.or(failure, loses);
     }
     return failure;
@@ -349,23 +364,21 @@ export class Compiler {
     return this.#bdds.or(this.#failed(link), some);
   }
 
-  /**
-   * There is no usable master with a running controller manager, or none with a running scheduler.
-   */
+  /** Returns the BDD for “no usable master runs a controller manager, or none runs a scheduler”. */
   #noController(): Bdd {
-    const none = (process: 'controllerManager' | 'scheduler'): Bdd =>
+    const noneRunning = (process: 'controllerManager' | 'scheduler'): Bdd =>
       this.#every([...this.#structure.masters.keys()], (at) =>
         this.#bdds.or(this.#failed(this.#structure.masters[at]![process]), this.#takesNoWrites(at)),
       );
-    return this.#bdds.or(none('controllerManager'), none('scheduler'));
+    return this.#bdds.or(noneRunning('controllerManager'), noneRunning('scheduler'));
   }
 }
 
 /**
- * Links of load balancers have no events: they work, or never do. Instead of the masters behind
- * broken links, the load balancers use one that never works.
+ * Points each broken link of a load balancer at an added dummy master that is always down. The
+ * compiler can then ignore these links, which have no failure events.
  */
-function withLostMaster(structure: Structure, broken: ReadonlySet<number>): Structure {
+function redirectBrokenLinks(structure: Structure, broken: ReadonlySet<number>): Structure {
   const [unit] = broken;
   if (unit === undefined) return structure;
   const lost = structure.masters.length;

@@ -17,7 +17,7 @@ export function groupCutSets(
   idOf: (event: number) => string,
 ): readonly CutSetGroup[] {
   const family = new Set(sets.map(keyOf));
-  const classOf = classes(sets, family);
+  const classOf = equivalenceClasses(sets, family);
   const bySignature = new Map<string, { members: CutSet[]; parts: ReadonlyMap<number, number> }>();
   for (const set of sets) {
     const parts = countBy(set, (event) => classOf.get(event)!);
@@ -71,7 +71,10 @@ function countBy<T>(items: readonly T[], keyFor: (item: T) => number): Map<numbe
 }
 
 /** Maps each event to its equivalence class, which is named after its first event. */
-function classes(sets: readonly CutSet[], family: ReadonlySet<string>): Map<number, number> {
+function equivalenceClasses(
+  sets: readonly CutSet[],
+  family: ReadonlySet<string>,
+): Map<number, number> {
   const holders = new Map<number, CutSet[]>();
   for (const set of sets) {
     for (const event of set) {
@@ -99,10 +102,12 @@ function mayBeSwapped(
   const [ofOne, ofOther] = [holders.get(one) ?? [], holders.get(other) ?? []];
   if (ofOne.length !== ofOther.length) return false;
   // Both events are in the same number of sets, so checking one direction is enough.
-  return ofOne.every((set) => set.includes(other) || family.has(keyOf(replaced(set, one, other))));
+  return ofOne.every(
+    (set) => set.includes(other) || family.has(keyOf(replaceEvent(set, one, other))),
+  );
 }
 
-function replaced(set: CutSet, one: number, other: number): number[] {
+function replaceEvent(set: CutSet, one: number, other: number): number[] {
   return set.map((event) => (event === one ? other : event)).sort((a, b) => a - b);
 }
 
@@ -120,8 +125,10 @@ function mergeBlocks(
     if (open.get(signatureOf(group)) !== group) continue;
     const blocks = group.parts.filter(({ choose }) => choose === 1).map(({ own }) => own);
     const rest = group.parts.filter(({ choose }) => choose !== 1);
-    const all = widen(group, blocks, open);
-    const taken = choices(all, blocks.length).map((choice) => signature(rest, choice));
+    const all = extendBlocks(group, blocks, open);
+    const taken = combinationsOf(all, blocks.length).map((choice) =>
+      signatureOfParts(rest, choice),
+    );
     let count = 0;
     for (const key of taken) {
       count += open.get(key)?.count ?? 0;
@@ -135,14 +142,14 @@ function mergeBlocks(
     merged.push({
       example: group.example,
       count,
-      parts: blocks.length === 0 ? parts : [...parts, ...splitWhere(blockPart)],
+      parts: blocks.length === 0 ? parts : [...parts, ...simplifyPart(blockPart)],
     });
   }
   return merged;
 }
 
-/** If there is only one block, lists its elements instead. */
-function splitWhere(part: {
+/** Simplifies a part that takes an element from every block into one “one of …” part per block. */
+function simplifyPart(part: {
   choose: number;
   blocks: readonly (readonly number[])[];
 }): MergedGroup['parts'] {
@@ -156,7 +163,7 @@ function splitWhere(part: {
 }
 
 /** Returns the largest superset of the group's blocks in which every choice is a group. */
-function widen(
+function extendBlocks(
   group: Group,
   blocks: readonly number[],
   open: ReadonlyMap<string, Group>,
@@ -171,8 +178,8 @@ function widen(
   );
   for (const candidate of candidates) {
     if (all.includes(candidate) || rest.some(({ own }) => own === candidate)) continue;
-    const fits = choices(all, blocks.length - 1).every((choice) =>
-      open.has(signature(rest, [...choice, candidate])),
+    const fits = combinationsOf(all, blocks.length - 1).every((choice) =>
+      open.has(signatureOfParts(rest, [...choice, candidate])),
     );
     if (fits) all = [...all, candidate];
   }
@@ -180,13 +187,13 @@ function widen(
 }
 
 function signatureOf({ parts }: Group): string {
-  return signature(
+  return signatureOfParts(
     parts.filter(({ choose }) => choose !== 1),
     parts.filter(({ choose }) => choose === 1).map(({ own }) => own),
   );
 }
 
-function signature(rest: Group['parts'], blocks: readonly number[]): string {
+function signatureOfParts(rest: Group['parts'], blocks: readonly number[]): string {
   const parts = [...rest.map(({ own, choose }) => [own, choose]), ...blocks.map((own) => [own, 1])];
   return parts
     .sort(([a = 0], [b = 0]) => a - b)
@@ -195,9 +202,9 @@ function signature(rest: Group['parts'], blocks: readonly number[]): string {
 }
 
 /** Returns all combinations of `many` items. */
-function choices<T>(items: readonly T[], many: number): T[][] {
+function combinationsOf<T>(items: readonly T[], many: number): T[][] {
   if (many === 0) return [[]];
   return items.flatMap((item, at) =>
-    choices(items.slice(at + 1), many - 1).map((rest) => [item, ...rest]),
+    combinationsOf(items.slice(at + 1), many - 1).map((rest) => [item, ...rest]),
   );
 }

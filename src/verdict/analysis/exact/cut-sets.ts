@@ -22,13 +22,13 @@ const exact = Number.MAX_SAFE_INTEGER;
 /** All minimal cut sets, from a decision diagram. */
 export function fromFamily(solutions: MinimalSolutions, root: Family): CutSetSource {
   const counts = countsBelow(solutions, root);
-  const countByOrder = ordersOf(counts, solutions, root).slice(1);
+  const countByOrder = countsByOrder(counts, solutions, root).slice(1);
   return {
     countByOrder,
     completeUpTo: null,
     ofOrder: (order, skip, most) => {
       const page: Page = { skip, most, found: [] };
-      list(solutions, counts, root, order, [], page);
+      collectPage(solutions, counts, root, order, [], page);
       return page.found;
     },
   };
@@ -37,12 +37,15 @@ export function fromFamily(solutions: MinimalSolutions, root: Family): CutSetSou
 /** For each node, the number of sets of each size. Larger sizes than the array have none. */
 type Counts = readonly (Float64Array | undefined)[];
 
-/** Floating-point counts are inexact beyond 2^53, but still show where sets exist. */
+/**
+ * Counts the sets of each size below every node. The counts are inexact beyond 2^53, but still show
+ * where sets exist.
+ */
 function countsBelow({ nodes }: MinimalSolutions, root: Family): Counts {
   const counts: (Float64Array | undefined)[] = [];
   counts[noSet] = new Float64Array(0);
   counts[emptySet] = Float64Array.of(1);
-  for (const node of reachable(nodes, root)) {
+  for (const node of reachableNodes(nodes, root)) {
     const low = counts[nodes.low[node]!]!;
     const high = counts[nodes.high[node]!]!;
     const sum = new Float64Array(Math.max(low.length, high.length + 1));
@@ -53,7 +56,11 @@ function countsBelow({ nodes }: MinimalSolutions, root: Family): Counts {
   return counts;
 }
 
-function ordersOf(counts: Counts, solutions: MinimalSolutions, root: Family): readonly bigint[] {
+function countsByOrder(
+  counts: Counts,
+  solutions: MinimalSolutions,
+  root: Family,
+): readonly bigint[] {
   const whole = counts[root]!;
   if (whole.every((count) => count <= exact)) return Array.from(whole, (count) => BigInt(count));
   return exactCounts(solutions, root);
@@ -63,7 +70,7 @@ function exactCounts({ nodes }: MinimalSolutions, root: Family): readonly bigint
   const counts: (readonly bigint[])[] = [];
   counts[noSet] = [];
   counts[emptySet] = [1n];
-  for (const node of reachable(nodes, root)) {
+  for (const node of reachableNodes(nodes, root)) {
     const low = counts[nodes.low[node]!]!;
     const high = counts[nodes.high[node]!]!;
     const length = Math.max(low.length, high.length + 1);
@@ -76,7 +83,7 @@ function exactCounts({ nodes }: MinimalSolutions, root: Family): readonly bigint
 }
 
 /** Returns the root and all nodes below it, children first. */
-function reachable({ low, high }: MinimalSolutions['nodes'], root: Family): number[] {
+function reachableNodes({ low, high }: MinimalSolutions['nodes'], root: Family): number[] {
   const reached = new Uint8Array(root + 1);
   reached[root] = 1;
   const found: number[] = [];
@@ -96,8 +103,11 @@ interface Page {
   readonly found: CutSet[];
 }
 
-/** Visits only branches with sets of the required size, and skips whole branches where possible. */
-function list(
+/**
+ * Collects the cut sets with `left` more events below `node` into `page`. Uses `counts` to skip
+ * whole branches.
+ */
+function collectPage(
   solutions: MinimalSolutions,
   counts: Counts,
   node: Family,
@@ -117,9 +127,9 @@ function list(
   }
   const { event, low, high } = solutions.nodes;
   chosen.push(event[node]!);
-  list(solutions, counts, high[node]!, left - 1, chosen, page);
+  collectPage(solutions, counts, high[node]!, left - 1, chosen, page);
   chosen.pop();
-  list(solutions, counts, low[node]!, left, chosen, page);
+  collectPage(solutions, counts, low[node]!, left, chosen, page);
 }
 
 /**
@@ -137,7 +147,7 @@ export function* searchCutSets(
 ): Generator<number, CutSetSource> {
   const fn = new StructureFunction(plan.structure);
   const byOrder: CutSet[][] = [];
-  const works = affordableOrders(events.length, partsOf(plan), mostWork);
+  const works = affordableOrders(events.length, evaluationCost(plan), mostWork);
   const total = works.reduce((sum, work) => sum + work, 0);
   let done = 0;
   for (const [at, work] of works.entries()) {
@@ -145,7 +155,7 @@ export function* searchCutSets(
     const smaller = byOrder.flat();
     const found: CutSet[] = [];
     const chosen: number[] = [];
-    const steps = extend(events, fn, breaks, order, 0, chosen, () => {
+    const steps = visitFatalSets(events, fn, breaks, order, 0, chosen, () => {
       const failed = new Set(chosen);
       if (smaller.some((set) => set.every((event) => failed.has(event)))) return;
       found.push([...chosen]);
@@ -164,7 +174,7 @@ export function* searchCutSets(
 }
 
 /** Cost of one evaluation of the structure. */
-function partsOf({ structure }: FailureModel): number {
+function evaluationCost({ structure }: FailureModel): number {
   const { clusters, masters, balancers, endpointTargets } = structure;
   let parts = 1 + masters.length;
   for (const { voters } of clusters) parts += voters.length;
@@ -178,7 +188,7 @@ function affordableOrders(events: number, parts: number, mostWork: number): numb
   const works: number[] = [];
   let left = mostWork;
   for (let order = 1; order <= events; order += 1) {
-    const work = combinations(events, order) * parts;
+    const work = countCombinations(events, order) * parts;
     left -= work;
     if (left < 0) break;
     works.push(work);
@@ -187,7 +197,7 @@ function affordableOrders(events: number, parts: number, mostWork: number): numb
 }
 
 /** Visits all sets that make the service unavailable, except supersets of sets that already do. */
-function* extend(
+function* visitFatalSets(
   events: readonly Failing[],
   fn: StructureFunction,
   breaks: (fn: StructureFunction) => boolean,
@@ -203,14 +213,15 @@ function* extend(
     fn.run();
     if (missing === 1) {
       if (breaks(fn)) visit();
-    } else if (!breaks(fn)) yield* extend(events, fn, breaks, missing - 1, at + 1, chosen, visit);
+    } else if (!breaks(fn))
+      yield* visitFatalSets(events, fn, breaks, missing - 1, at + 1, chosen, visit);
     fn.repair(kills);
     chosen.pop();
     if (chosen.length === 0) yield at / events.length;
   }
 }
 
-function combinations(n: number, k: number): number {
+function countCombinations(n: number, k: number): number {
   let result = 1;
   for (let i = 0; i < k; i += 1) result = (result * (n - i)) / (i + 1);
   return result;

@@ -6,7 +6,7 @@ import type { Topology } from '../../../design/model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { explainDowntime } from './describe-causes.ts';
 
-function explained(design: Topology) {
+function downtimeTexts(design: Topology) {
   const { sentence, causes, otherMinutes } = explainDowntime(indexTopology(design))!;
   return {
     sentence: renderMessage(sentence, 'en'),
@@ -23,7 +23,7 @@ function explained(design: Topology) {
 const threeZones = (): Topology => templateById('stacked-3-zones')!.build();
 
 it('has one row for each cause, in which a host stands for its programs', () => {
-  expect(explained(threeZones())).toEqual({
+  expect(downtimeTexts(threeZones())).toEqual({
     sentence: 'No single failure stops the API. Two at the same time can.',
     otherMinutes: 0,
     rows: [
@@ -37,7 +37,7 @@ it('has one row for each cause, in which a host stands for its programs', () => 
 });
 
 it('begins with a single failure that stops the API', () => {
-  const { sentence, rows } = explained(topology().stacked(1).build());
+  const { sentence, rows } = downtimeTexts(topology().stacked(1).build());
   expect(sentence).toBe('One failure can stop the API.');
   expect(rows[0]?.[0]).toBe('the only master');
 });
@@ -45,7 +45,7 @@ it('begins with a single failure that stops the API', () => {
 it('says so even if that element is assumed never to fail', () => {
   const design = topology().zones(2).stacked(3).kubeVip('10.0.0.100').build();
   design.assumptions.availability.zone = 1;
-  expect(explained(design).sentence).toBe('One failure can stop the API.');
+  expect(downtimeTexts(design).sentence).toBe('One failure can stop the API.');
 });
 
 it.each([
@@ -53,5 +53,5 @@ it.each([
   [['zone-a'], /^One failure can stop the API/],
 ])('agrees with the verdict about devices in %j', (zones, sentence) => {
   const design = topology().zones(3).stacked(3).externalLoadBalancer(zones).build();
-  expect(explained(design).sentence).toMatch(sentence);
+  expect(downtimeTexts(design).sentence).toMatch(sentence);
 });

@@ -45,7 +45,7 @@ const mostBlocks = 12;
 export function describeCutSetGroup(index: TopologyIndex, group: CutSetGroup): Message {
   if (group.parts.length === 0) return message(texts.asDrawn);
   const phrases = group.parts.flatMap((part) => describePart(index, part));
-  const said = (among: readonly Phrase[]): Message =>
+  const joinPhrases = (among: readonly Phrase[]): Message =>
     inTurn(
       texts.and,
       among.map(({ text }) => text),
@@ -53,8 +53,8 @@ export function describeCutSetGroup(index: TopologyIndex, group: CutSetGroup): M
   const lists = phrases.filter(({ list }) => list);
   const plain = phrases.filter(({ list }) => !list);
   return lists.length === 0 || plain.length === 0
-    ? said(phrases)
-    : message(texts.andLists, { plain: said(plain), lists: said(lists) });
+    ? joinPhrases(phrases)
+    : message(texts.andLists, { plain: joinPhrases(plain), lists: joinPhrases(lists) });
 }
 
 export function describeLimit(limit: Limit): Message {
@@ -69,7 +69,8 @@ interface Phrase {
 function describePart(index: TopologyIndex, { choose, blocks }: CutSetPart): Phrase[] {
   const every = choose >= blocks.length;
   const single = blocks.every((block) => block.length === 1);
-  if (every && !(single && choose > fewNames)) return blocks.map((block) => oneOf(index, block));
+  if (every && !(single && choose > fewNames))
+    return blocks.map((block) => describeBlock(index, block));
   const shown = blocks.slice(0, mostBlocks).map((block) => {
     const names = inTurn(texts.or, namesOf(index, block));
     return block.length === 1 ? names : message(texts.block, { list: names });
@@ -80,8 +81,8 @@ function describePart(index: TopologyIndex, { choose, blocks }: CutSetPart): Phr
   return [{ text: message(template, { choose, list }), list: true }];
 }
 
-/** One element from a block. */
-function oneOf(index: TopologyIndex, block: readonly string[]): Phrase {
+/** Returns “one of a, b, c”, or only the name if the block has one element. */
+function describeBlock(index: TopologyIndex, block: readonly string[]): Phrase {
   const list = namesOf(index, block);
   return block.length === 1
     ? { text: verbatim(list), list: false }

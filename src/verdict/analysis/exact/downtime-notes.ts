@@ -20,14 +20,17 @@ const texts = localizedTexts({
 });
 
 /**
- * Whether a design shows neither zones nor regions. Otherwise it would seem more available the less
- * of its surroundings is drawn.
+ * Whether a design has neither zones nor regions. Its downtime then needs a caveat, because it
+ * counts no site failures and looks too low.
  */
 export function lacksZones({ failureDomains }: Topology): boolean {
   return failureDomains.every(({ kind }) => kind !== 'zone' && kind !== 'region');
 }
 
-/** What the downtime of a design leaves out, and whether anybody should rely on it. */
+/**
+ * Returns the caveats for a downtime figure: which failures it omits, and whether it rests on SLAs
+ * or guesses.
+ */
 export function downtimeNotes(
   topology: Topology,
   own: OwnDowntime | undefined,
@@ -46,12 +49,15 @@ export function downtimeNotes(
 const withoutZones: Localized = { en: '{downtime}, without zone failures' };
 const oneZone: Localized = { en: '{downtime}, all in one zone' };
 
-/** “About 1 minute down a year, without zone failures” */
+/**
+ * Describes the downtime with its main caveat: “About 1 minute down a year, without zone failures”.
+ */
 export function describeOwnDowntime(topology: Topology, own: OwnDowntime): Message {
   const downtime = withPartialFailures(roughDowntime(own), own);
   if (!own.isMeasured) return downtime;
   if (lacksZones(topology)) return message(withoutZones, { downtime });
-  // The page calls this after each edit, so the zones are counted before an index is built.
+  // Count the zones first, to avoid the slower `indexTopology`. The page calls this after each
+  // edit.
   const zones = topology.failureDomains.filter(({ kind }) => kind === 'zone');
   return zones.length === 1 && onlyZone(indexTopology(topology))
     ? message(oneZone, { downtime })

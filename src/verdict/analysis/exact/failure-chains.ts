@@ -1,12 +1,12 @@
 import { no, yes, type Bdd, type BddManager } from './bdd.ts';
 
 /**
- * Ascending events, each of which takes a part of the design down: failures of its domains, its
- * host and its own processes.
+ * The numbers of all events that take one part down, ascending: failures of its domains, its host
+ * and its own processes.
  */
 export type Chain = readonly number[];
 
-/** The first event of a part that never works. */
+/** A pseudo-event that has always happened. It starts the chain of a part that never works. */
 export const always = -1;
 
 /** The function "some event of the chain has happened". */
@@ -38,7 +38,7 @@ export function atLeastFailed(bdds: BddManager, chains: readonly Chain[], count:
     return atLeastFailed(bdds, sound, count - chains.length + sound.length);
   }
   const sorted = chains.toSorted(compareChains);
-  const tree = followTree(sorted);
+  const tree = prefixTreeOf(sorted);
   return tree === undefined
     ? buildByCombining(bdds, sorted, count)
     : buildDirectly(bdds, sorted, tree, count);
@@ -51,8 +51,11 @@ interface Tree {
   readonly end: ReadonlyMap<number, number>;
 }
 
-/** Undefined if the chains are not the paths of one tree in the order of the events. */
-function followTree(chains: readonly Chain[]): Tree | undefined {
+/**
+ * Finds the shared prefixes of sorted chains. Undefined if the chains are not the paths of one tree
+ * in the order of the events.
+ */
+function prefixTreeOf(chains: readonly Chain[]): Tree | undefined {
   const shared: number[] = [];
   const end = new Map<number, number>();
   let before: Chain = [];
@@ -86,7 +89,7 @@ function buildDirectly(
    * before it have failed.
    */
   const from: Int32Array[] = [];
-  const decided = (at: number, failed: number): Bdd => {
+  const bddFrom = (at: number, failed: number): Bdd => {
     if (failed >= count) return yes;
     if (failed + total - at < count) return no;
     return from[at]![failed]!;
@@ -98,16 +101,16 @@ function buildDirectly(
     const row = new Int32Array(most + 1);
     from[at] = row;
     for (let failed = fewest; failed <= most; failed += 1) {
-      let rest = decided(at + 1, failed);
+      let rest = bddFrom(at + 1, failed);
       for (let depth = chain.length - 1; depth >= shared[at]!; depth -= 1) {
         const event = chain[depth]!;
         const after = end.get(event)!;
-        rest = bdds.node(event, rest, decided(after, failed + after - at));
+        rest = bdds.node(event, rest, bddFrom(after, failed + after - at));
       }
       row[failed] = rest;
     }
   }
-  return decided(0, 0);
+  return bddFrom(0, 0);
 }
 
 /** Adds one chain at a time: `reached[n]` means that at least n chains so far have failed. */

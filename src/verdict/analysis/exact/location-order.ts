@@ -25,7 +25,7 @@ export function inLocationOrder({
     // Not recursive, because a file may nest domains without limit.
     const open = [root];
     for (let id = open.pop(); id !== undefined; id = open.pop()) {
-      // Nothing below matters either, as in the many racks of workers.
+      // Skip the whole subtree of a domain that does not affect the API, such as a rack of workers.
       if (order.has(id) || !matters.has(id)) continue;
       order.add(id);
       for (const host of index.hostsIn.get(id) ?? []) enterHost(host.id);

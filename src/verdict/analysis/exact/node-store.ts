@@ -76,9 +76,9 @@ export class NodeStore {
 
   #grow(): void {
     const capacity = this.capacity * 2;
-    this.event = enlarged(this.event, capacity);
-    this.low = enlarged(this.low, capacity);
-    this.high = enlarged(this.high, capacity);
+    this.event = growArray(this.event, capacity);
+    this.low = growArray(this.low, capacity);
+    this.high = growArray(this.high, capacity);
     this.#table = new Int32Array(capacity * 2);
     for (let node = 2; node < this.#size - 1; node += 1) this.#enter(node);
   }
@@ -91,13 +91,13 @@ export class NodeStore {
   }
 }
 
-function enlarged(old: Int32Array, capacity: number): Int32Array<ArrayBuffer> {
+function growArray(old: Int32Array, capacity: number): Int32Array<ArrayBuffer> {
   const copy = new Int32Array(capacity);
   copy.set(old);
   return copy;
 }
 
-/** Spreads three numbers over 32 bits. */
+/** Hashes three integers to 32 bits. */
 export function hashTriple(a: number, b: number, c: number): number {
   let mixed = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b) ^ Math.imul(c, 0xc2b2ae35);
   mixed ^= mixed >>> 15;

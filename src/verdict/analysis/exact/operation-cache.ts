@@ -6,7 +6,7 @@ export const operationsPerNode = 2;
 /** Three operands and the result. */
 const lineLength = 4;
 const firstLines = 1 << 12;
-/** 64 MB. */
+/** Limits the cache to 64 MB. */
 const mostLines = 1 << 22;
 
 /**
@@ -34,7 +34,7 @@ export class OperationCache {
       : -1;
   }
 
-  /** Returns the result, so that an operation can end with it. */
+  /** Stores `result` and returns it, so that callers can write `return cache.set(…)`. */
   set(a: number, b: number, c: number, result: number): number {
     this.#left -= 1;
     if (this.#left < 0) throw new BudgetExceeded();

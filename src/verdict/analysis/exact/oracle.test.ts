@@ -12,7 +12,7 @@ const results = Object.entries(oracleResults());
 /** Largest relative difference that counts as rounding. */
 const rounding = 1e-12;
 
-function relative(found: number | undefined, expected: number): number {
+function relativeError(found: number | undefined, expected: number): number {
   return Math.abs((found ?? Number.NaN) - expected) / expected;
 }
 
@@ -22,7 +22,7 @@ describe('an independent tool', () => {
     const events = planEvents(plan);
     const found = unavailabilityByDiagram(plan, events, 'api-writable', 2_000_000);
     expect(events.length).toBe(result.basicEvents);
-    expect(relative(found, Number(result.unavailability))).toBeLessThan(rounding);
+    expect(relativeError(found, Number(result.unavailability))).toBeLessThan(rounding);
   });
 
   it.each(results)(

@@ -7,7 +7,10 @@ import type { PlannedEvent } from './events.ts';
 import { isMeasured } from './figures.ts';
 import { StructureFunction } from '../structure/structure-function.ts';
 
-/** Takes the region out of an unavailability that holds everything. */
+/**
+ * Returns the downtime without outages of the region that contains the whole cluster.
+ * `unavailability` includes them.
+ */
 export function ownDowntime(
   plan: FailureModel,
   events: readonly PlannedEvent[],
@@ -15,7 +18,8 @@ export function ownDowntime(
 ): OwnDowntime {
   const id = regionAround(plan);
   const region = events.find((event) => event.id === id)?.unavailability ?? 0;
-  // If the region fails, every service is down. So the rest is what remains while it is up.
+  // Solves `unavailability = region + (1 - region) * own`, because every service is down while the
+  // region is.
   const own = region === 1 ? 0 : Math.max(0, (unavailability - region) / (1 - region));
   const { topology } = plan.index;
   return {
@@ -23,14 +27,14 @@ export function ownDowntime(
     minutesPerYear: own * minutesPerYear,
     region: id ?? null,
     regionMinutesPerYear: region * minutesPerYear,
-    countsPartial: failsInPart(plan, events),
+    countsPartial: canFailPartially(plan, events),
     isMeasured: events.every(
       (event) => event.overridden || event.id === id || isMeasured(topology, event.figure),
     ),
   };
 }
 
-function failsInPart({ structure }: FailureModel, events: readonly PlannedEvent[]): boolean {
+function canFailPartially({ structure }: FailureModel, events: readonly PlannedEvent[]): boolean {
   const fn = new StructureFunction(structure);
   return events.some(({ kills }) => {
     fn.fail(kills);

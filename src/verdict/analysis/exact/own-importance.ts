@@ -1,8 +1,8 @@
 import { minutesPerYear, type Analysis, type Importance } from './analysis.ts';
 
 /**
- * How much each event matters while the region works that holds everything. That region would
- * otherwise have nearly the whole share of the downtime. Null if the analysis exceeded its budget.
+ * Rescales the importance of each event, assuming that the region around the whole cluster is up.
+ * That region would otherwise dominate the downtime. Null if the analysis exceeded its budget.
  */
 export function ownImportance({
   importance,

@@ -11,7 +11,10 @@ export interface Probabilities {
   readonly holds: Float64Array;
 }
 
-/** Sums only positive terms, so that a tiny probability keeps its digits. */
+/**
+ * Computes for each BDD node the probability that it is true. Sums only positive terms, so that a
+ * tiny probability keeps its precision.
+ */
 export function computeProbabilities(
   bdds: BddManager,
   root: Bdd,

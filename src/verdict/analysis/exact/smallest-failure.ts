@@ -9,7 +9,10 @@ import { searchCutSets } from './cut-sets.ts';
 import { inLocationOrder } from './location-order.ts';
 import { BudgetExceeded, withinBudget } from './node-store.ts';
 
-/** Limits for a moment's work: nodes of a decision diagram, and structure parts to evaluate. */
+/**
+ * Limits that keep the search interactive: nodes of a decision diagram, and structure parts to
+ * evaluate.
+ */
 const mostNodes = 200_000;
 const searchWork = 20_000_000;
 
@@ -25,13 +28,13 @@ export function smallestFailure(
   elements: readonly string[],
   nodes = mostNodes,
 ): SmallestFailure {
-  const found = withinBudget(() => fromDiagram(plan, elements, nodes));
-  if (found === undefined) return bySearch(plan, elements);
+  const found = withinBudget(() => smallestByDiagram(plan, elements, nodes));
+  if (found === undefined) return smallestBySearch(plan, elements);
   const tolerated = found === null ? elements.length : Math.max(0, found.length - 1);
   return { tolerated, counterExample: found, exhaustive: true };
 }
 
-function fromDiagram(
+function smallestByDiagram(
   plan: FailureModel,
   elements: readonly string[],
   nodes: number,
@@ -40,16 +43,16 @@ function fromDiagram(
   const known = new Set(elements);
   const ordered = inLocationOrder(plan).filter((id) => known.has(id));
   const bdds = new BddManager(nodes);
-  const root = new Compiler(bdds, plan, failing(plan, ordered)).failureOf('api-readable');
+  const root = new Compiler(bdds, plan, failureEventsOf(plan, ordered)).failureOf('api-readable');
   return new Cheapest(bdds, root, ordered).first(elements);
 }
 
-function bySearch(plan: FailureModel, elements: readonly string[]): SmallestFailure {
+function smallestBySearch(plan: FailureModel, elements: readonly string[]): SmallestFailure {
   const fn = new StructureFunction(plan.structure);
   fn.run();
   if (!fn.survives) return { tolerated: 0, counterExample: [], exhaustive: true };
   const { countByOrder, completeUpTo, ofOrder } = runToEnd(
-    searchCutSets(plan, failing(plan, elements), ({ survives }) => !survives, searchWork),
+    searchCutSets(plan, failureEventsOf(plan, elements), ({ survives }) => !survives, searchWork),
   );
   const tolerated = countByOrder.findIndex((count) => count > 0n);
   if (tolerated < 0) {
@@ -60,7 +63,7 @@ function bySearch(plan: FailureModel, elements: readonly string[]): SmallestFail
   return { tolerated, counterExample: first.map((at) => elements[at]!), exhaustive: true };
 }
 
-function failing({ units }: FailureModel, ids: readonly string[]): Failing[] {
+function failureEventsOf({ units }: FailureModel, ids: readonly string[]): Failing[] {
   return ids.map((id) => ({ kills: units.unitsFailingWith(id) }));
 }
 

@@ -23,10 +23,10 @@ const texts = localizedTexts({
   twice: 'More than one host holds {addresses}.',
 });
 
-/** Maximum number of sides named in one sentence. */
+/** Maximum number of sides of a network partition that one sentence names. */
 const mostSides = 4;
 
-const intact = memoizeWeak((index: TopologyIndex) => new Situation(index, { failed: [] }));
+const intactSituation = memoizeWeak((index: TopologyIndex) => new Situation(index, { failed: [] }));
 
 const worstFirst: readonly ApiState[] = ['unavailable', 'partial', 'degraded', 'available'];
 
@@ -44,8 +44,8 @@ export function explainScenario(
   scenario: Scenario,
   before?: Scenario,
 ): ScenarioReport {
-  const earlier = before === undefined ? intact(index) : new Situation(index, before);
-  return report(earlier, new Situation(index, scenario, earlier));
+  const earlier = before === undefined ? intactSituation(index) : new Situation(index, before);
+  return buildReport(earlier, new Situation(index, scenario, earlier));
 }
 
 /**
@@ -55,21 +55,24 @@ export function* explainSteps(
   index: TopologyIndex,
   steps: readonly ScenarioStep[],
 ): Generator<ScenarioReport, void> {
-  let before = intact(index);
+  let before = intactSituation(index);
   for (const [at] of steps.entries()) {
     const now = new Situation(index, scenarioAfter(steps.slice(0, at + 1)), before);
-    yield report(before, now);
+    yield buildReport(before, now);
     before = now;
   }
 }
 
 /** {@link explainScenario} without the consequences, which take a third of the time with many nodes. */
 export function explainOutcome(index: TopologyIndex, scenario: Scenario): ScenarioOutcome {
-  return outcome(intact(index), new Situation(index, scenario, intact(index)));
+  return buildOutcome(
+    intactSituation(index),
+    new Situation(index, scenario, intactSituation(index)),
+  );
 }
 
-function report(earlier: Situation, now: Situation): ScenarioReport {
-  const found = outcome(earlier, now);
+function buildReport(earlier: Situation, now: Situation): ScenarioReport {
+  const found = buildOutcome(earlier, now);
   const sides = found.sides.map((side) => ({
     ...side,
     consequences: describeConsequences(now, side.state),
@@ -77,7 +80,7 @@ function report(earlier: Situation, now: Situation): ScenarioReport {
   return { ...found, sides };
 }
 
-function outcome(earlier: Situation, now: Situation): ScenarioOutcome {
+function buildOutcome(earlier: Situation, now: Situation): ScenarioOutcome {
   const { index } = now;
   const sides = now.sides.map((state): SideOutcome => {
     const place = sideLocation(now, state);
@@ -97,14 +100,14 @@ function outcome(earlier: Situation, now: Situation): ScenarioOutcome {
   const heldTwice = splitAddresses(now).map(({ endpoint }) => endpoint);
   return {
     api: worstFirst.find((api) => sides.some(({ state }) => state.api === api)) ?? 'unavailable',
-    sentence: wholeSentence(index, sides, heldTwice),
+    sentence: summarySentence(index, sides, heldTwice),
     sides,
     heldTwice,
     returned: earlier.scenario.failed.filter((id) => !now.scenario.failed.includes(id)),
   };
 }
 
-function wholeSentence(
+function summarySentence(
   index: TopologyIndex,
   sides: readonly SideOutcome[],
   heldTwice: readonly string[],

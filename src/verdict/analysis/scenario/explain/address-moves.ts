@@ -61,27 +61,33 @@ const texts = localizedTexts({
   untilMoved: 'the time until {endpoint} moves',
 });
 
-/** Returns the VIPs that have moved or become unavailable for clients on a side. */
+/**
+ * Returns the VIPs that have moved or become unavailable for the clients on `side`, with duration
+ * and reason.
+ */
 export function addressMoves(before: Situation, now: Situation, side: SideState): AddressMove[] {
   return now.holderChanges(before, side).flatMap((change): AddressMove[] => {
     const { endpoint, from, stays } = change;
-    if (stays || isUntimed(now, change)) return [];
-    // A host in another subnet takes the VIP, but no router delivers to it there.
+    if (stays || hasUnknownDuration(now, change)) return [];
+    // Treat the VIP as lost if its new holder cannot serve it, for example because that host is in
+    // another subnet.
     const isLost = change.to !== null && isStopped(now.index, partId(endpoint.id, change.to));
     const to = isLost ? null : change.to;
     if (to === from) return [];
     const { takes, why } =
       endpoint.kind === 'vip'
-        ? vrrpMove(before, now, endpoint, from, to)
-        : leaseMove(now, from, to);
+        ? vrrpMoveTiming(before, now, endpoint, from, to)
+        : leaseMoveTiming(now, from, to);
     return [{ endpoint: endpoint.id, from, to, takes, why }];
   });
 }
 
-/** Returns the moves of a VIP on the masters whose timers Quorate does not know. */
+/**
+ * Returns the failovers of an installer's built-in VRRP VIP, as interruptions of unknown duration.
+ */
 export function untimedMoves(before: Situation, now: Situation, side: SideState): Interruption[] {
   return now.holderChanges(before, side).flatMap((change): Interruption[] => {
-    if (!isUntimed(now, change)) return [];
+    if (!hasUnknownDuration(now, change)) return [];
     const data = {
       installer: installerOf(now.index.topology.cluster).name,
       endpoint: spokenName(now.index, change.endpoint.id),
@@ -93,7 +99,7 @@ export function untimedMoves(before: Situation, now: Situation, side: SideState)
   });
 }
 
-function isUntimed(now: Situation, { endpoint, from, to, stays }: HolderChange): boolean {
+function hasUnknownDuration(now: Situation, { endpoint, from, to, stays }: HolderChange): boolean {
   const moves = endpoint.kind === 'kube-vip' && !stays && to !== null && to !== from;
   return moves && installerOf(now.index.topology.cluster).vip === 'vrrp';
 }
@@ -114,7 +120,7 @@ interface Timing {
   readonly why: Message;
 }
 
-function vrrpMove(
+function vrrpMoveTiming(
   before: Situation,
   now: Situation,
   vip: VipEndpoint,
@@ -178,7 +184,7 @@ function vrrpMove(
   };
 }
 
-function leaseMove(now: Situation, from: string | null, to: string | null): Timing {
+function leaseMoveTiming(now: Situation, from: string | null, to: string | null): Timing {
   const { topology } = now.index;
   const { vip } = installerOf(topology.cluster);
   const lease = kubeVipLeaseOf(topology);
@@ -188,7 +194,8 @@ function leaseMove(now: Situation, from: string | null, to: string | null): Timi
     return { takes: null, why: message(hasLease ? texts.leaseLost : texts.noMaster, { deadline }) };
   }
   if (vip === 'etcd') {
-    // An election takes up to two timeouts. The new leader restarts each session, and adds a third.
+    // Add three etcd election timeouts: up to two for an election, and one by which the new leader
+    // extends each session that it restarts.
     const max = talosVipSession + 3 * longestElectionTimeout(topology);
     return { takes: { min: 0, max }, why: message(texts.session, { seconds: talosVipSession }) };
   }

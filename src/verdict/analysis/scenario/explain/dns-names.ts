@@ -35,13 +35,18 @@ const texts = localizedTexts({
     'Clients of {endpoint} can still connect to {names}, so they try no other address. Their requests fail.',
 });
 
-/** Seconds until the health checks have removed an address. The last one can time out. */
+/**
+ * Seconds until DNS health checks remove a failed address, including the timeout of the last check.
+ */
 const checks = dnsCheckTimers.interval * dnsCheckTimers.fall + haproxyTimers.check;
 
-/** Ids of the targets of a name. Those with a closed port cost no time, and are in no list. */
+/**
+ * IDs of the targets of a DNS name, by state: `unready` accepts connections but fails requests, and
+ * `silent` times out. A target that refuses connections causes no delay and is omitted.
+ */
 type Targets = Record<'serving' | 'unready' | 'silent', string[]>;
 
-function targetsOf(now: Situation, side: SideState, name: DnsEndpoint): Targets {
+function targetsByState(now: Situation, side: SideState, name: DnsEndpoint): Targets {
   const targets: Targets = { serving: [], unready: [], silent: [] };
   for (const { component, link } of backendsOf(now.index, name.id)) {
     const { id, host, kind } = component;
@@ -54,11 +59,11 @@ function targetsOf(now: Situation, side: SideState, name: DnsEndpoint): Targets 
   return targets;
 }
 
-function waitAt({ serving, unready, silent }: Targets): number {
+function connectDelayOf({ serving, unready, silent }: Targets): number {
   return waitForNextAddress(silent.length, silent.length + serving.length + unready.length);
 }
 
-function servingNames({ index }: Situation, side: SideState): DnsEndpoint[] {
+function workingDnsEndpoints({ index }: Situation, side: SideState): DnsEndpoint[] {
   return index.topology.endpoints
     .filter((each) => each.kind === 'dns')
     .filter(({ id }) => side.servingEndpoints.includes(id));
@@ -67,12 +72,18 @@ function servingNames({ index }: Situation, side: SideState): DnsEndpoint[] {
 /** How long the clients of a DNS name need to get to another of its addresses. */
 export function dnsWaits(before: Situation, now: Situation, side: SideState): Interruption[] {
   const { index } = now;
-  return servingNames(now, side).flatMap((name) => {
-    const served = before.statesOf(side).flatMap((each) => targetsOf(before, each, name).serving);
-    const targets = targetsOf(now, side, name);
-    const [wait, ttl, open] = [waitAt(targets), timeToLiveOf(name), openConnectionWait];
+  return workingDnsEndpoints(now, side).flatMap((name) => {
+    const served = before
+      .statesOf(side)
+      .flatMap((each) => targetsByState(before, each, name).serving);
+    const targets = targetsByState(now, side, name);
+    const [wait, ttl, open] = [connectDelayOf(targets), timeToLiveOf(name), openConnectionWait];
     const data = { endpoint: spokenName(index, name.id), wait, ttl, open, checks };
-    const about = (text: keyof typeof texts, ids: string[], max: number): Interruption[] => {
+    const interruptionFor = (
+      text: keyof typeof texts,
+      ids: string[],
+      max: number,
+    ): Interruption[] => {
       const lost = ids.filter((id) => served.includes(id));
       const what = message(texts[text], { ...data, names: spokenNames(index, lost) });
       return lost.length === 0 ? [] : [{ what, takes: { min: 0, max } }];
@@ -81,27 +92,27 @@ export function dnsWaits(before: Situation, now: Situation, side: SideState): In
     const masters = removed.filter((id) => index.components.get(id)?.kind === 'control-plane');
     const { livenessPeriod, livenessFailures } = kubernetesTimers;
     return [
-      ...about('silent', targets.silent, open + wait),
-      ...about('removed', removed, checks + ttl),
-      ...about('restarted', masters, livenessPeriod * livenessFailures),
+      ...interruptionFor('silent', targets.silent, open + wait),
+      ...interruptionFor('removed', removed, checks + ttl),
+      ...interruptionFor('restarted', masters, livenessPeriod * livenessFailures),
     ];
   });
 }
 
-/** What the failed addresses of a DNS name still cost after the interruption. */
+/** Describes the lasting effects of a DNS name's failed addresses, such as slow new connections. */
 export function dnsConsequences(now: Situation, side: SideState): Message[] {
   const { index } = now;
-  return servingNames(now, side).flatMap((name) => {
-    const targets = targetsOf(now, side, name);
+  return workingDnsEndpoints(now, side).flatMap((name) => {
+    const targets = targetsByState(now, side, name);
     const seconds = checks + timeToLiveOf(name);
-    const data = { endpoint: spokenName(index, name.id), wait: waitAt(targets), seconds };
-    const about = (text: keyof typeof texts, ids: string[]): Message[] =>
+    const data = { endpoint: spokenName(index, name.id), wait: connectDelayOf(targets), seconds };
+    const messageFor = (text: keyof typeof texts, ids: string[]): Message[] =>
       ids.length === 0 ? [] : [message(texts[text], { ...data, names: spokenNames(index, ids) })];
     const isForNodes = name.id === apiEndpointOf(index)?.id;
     return [
-      ...about('unready', nameAsksReadyz(index.topology.cluster, name) ? [] : targets.unready),
-      ...about(isCheckedName(name) ? 'leaves' : 'stays', targets.silent),
-      ...about('notReady', isForNodes ? targets.silent : []),
+      ...messageFor('unready', nameAsksReadyz(index.topology.cluster, name) ? [] : targets.unready),
+      ...messageFor(isCheckedName(name) ? 'leaves' : 'stays', targets.silent),
+      ...messageFor('notReady', isForNodes ? targets.silent : []),
     ];
   });
 }

@@ -7,33 +7,35 @@ import { explainScenario } from '../explain-scenario.ts';
 import { tellFailure } from '../tell-failure.ts';
 import { timelineOf } from '../timeline.ts';
 
-function told(design: Topology, ...failed: string[]): string {
+function effectText(design: Topology, ...failed: string[]): string {
   const index = indexTopology(design);
   const scenario = { failed };
   const { effect } = tellFailure(index, { scenario, report: explainScenario(index, scenario) })!;
   return renderMessage(effect!, 'en');
 }
 
-function bank(takeover?: number): Topology {
+function withExternalDevices(takeover?: number): Topology {
   const design = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
   Object.assign(design.endpoints[0]!, { takeover });
   return design;
 }
 
 it('does not count the takeover of the company’s load balancer as zero', () => {
-  expect(told(bank(), 'zone-a')).toBe('Requests hang for at least 6 s, plus the takeover of f5.');
-  expect(told(bank(), 'f5:device-1')).toBe(
+  expect(effectText(withExternalDevices(), 'zone-a')).toBe(
+    'Requests hang for at least 6 s, plus the takeover of f5.',
+  );
+  expect(effectText(withExternalDevices(), 'f5:device-1')).toBe(
     'Requests hang for an unknown time (the takeover of f5).',
   );
 });
 
 it('adds the takeover that the user has entered', () => {
-  expect(told(bank(5), 'zone-a')).toBe('Requests hang for up to 11 s.');
-  expect(told(bank(5), 'f5:device-1')).toBe('Requests hang for up to 5 s.');
+  expect(effectText(withExternalDevices(5), 'zone-a')).toBe('Requests hang for up to 11 s.');
+  expect(effectText(withExternalDevices(5), 'f5:device-1')).toBe('Requests hang for up to 5 s.');
 });
 
 it('asks for the takeover before the moment at which all requests work', () => {
-  const index = indexTopology(bank());
+  const index = indexTopology(withExternalDevices());
   const scenario = { failed: ['zone-a'] };
   const moments = timelineOf(index, scenario, explainScenario(index, scenario).sides[0]!);
   expect(moments.slice(0, 4).map(({ what }) => renderMessage(what, 'en'))).toEqual([
@@ -49,7 +51,7 @@ it('asks for the takeover before the moment at which all requests work', () => {
 });
 
 it('counts its health check if only a master is lost', () => {
-  expect(told(bank(), 'zone-c')).toBe('Requests hang for up to 6 s.');
+  expect(effectText(withExternalDevices(), 'zone-c')).toBe('Requests hang for up to 6 s.');
 });
 
 it.each([
@@ -57,18 +59,18 @@ it.each([
   ['gcp', /up to 10 s\.$/],
   ['other', /plus the time until cloud notices it\.$/],
 ] as const)('counts the health check of a load balancer of %s', (provider, expected) => {
-  expect(told(topology().stacked(3).cloudLoadBalancer(provider).build(), 'host-m1')).toMatch(
+  expect(effectText(topology().stacked(3).cloudLoadBalancer(provider).build(), 'host-m1')).toMatch(
     expected,
   );
 });
 
 it('counts the wait of an open connection, and that for the next address of a name', () => {
   const pair = topology().stacked(3).loadBalancers(2).dnsName(['lb1', 'lb2']).build();
-  expect(told(pair, 'host-lb1')).toBe('Requests hang for up to 60 s.');
+  expect(effectText(pair, 'host-lb1')).toBe('Requests hang for up to 60 s.');
   const [closed] = explainScenario(indexTopology(pair), { failed: ['lb1'] }).sides;
   expect(closed?.interruptions).toEqual([]);
   const masters = topology().stacked(3).dnsName(['m1', 'm2', 'm3']).build();
-  expect(told(masters, 'host-m1')).toBe('Requests hang for up to 55 s.');
+  expect(effectText(masters, 'host-m1')).toBe('Requests hang for up to 55 s.');
 });
 
 it('counts the time to live only if clients cannot skip the address themselves', () => {
@@ -76,6 +78,6 @@ it('counts the time to live only if clients cannot skip the address themselves',
     .stacked(3)
     .dnsName(['m1', 'm2', 'm3'], { healthChecks: true, ttl: 50 })
     .build();
-  expect(told(design, 'host-m1')).toBe('Requests hang for up to 55 s.');
-  expect(told(design, 'e1')).toBe('Requests hang for up to 85 s.');
+  expect(effectText(design, 'host-m1')).toBe('Requests hang for up to 55 s.');
+  expect(effectText(design, 'e1')).toBe('Requests hang for up to 85 s.');
 });

@@ -50,10 +50,10 @@ export function interruptionsBetween(
   const found = controllerTakeovers(before, now, side);
   if (side.api === 'unavailable') return found;
   return [
-    ...killedHolders(before, now, side),
-    ...elections(before, now, side),
-    ...silentMembers(before, now),
-    ...backendLosses(before, now, side),
+    ...killedKeepalivedDelays(before, now, side),
+    ...etcdElections(before, now, side),
+    ...etcdClientTimeouts(before, now),
+    ...backendRemovals(before, now, side),
     ...proxyWaits(before, now, side),
     ...dnsWaits(before, now, side),
     ...endpointDelays(before, now, side),
@@ -63,9 +63,14 @@ export function interruptionsBetween(
 }
 
 /**
- * A killed keepalived leaves the VIP on its host (measured). The exported files restart it.
+ * Returns an interruption for each VIP holder whose keepalived was killed. The VIP then stays on
+ * that host too (measured), until the exported config restarts keepalived.
  */
-function killedHolders(before: Situation, now: Situation, side: SideState): Interruption[] {
+function killedKeepalivedDelays(
+  before: Situation,
+  now: Situation,
+  side: SideState,
+): Interruption[] {
   const { restart } = vrrpTimers;
   return now.holderChanges(before, side).flatMap(({ endpoint, from, to }): Interruption[] => {
     const isKilled =
@@ -86,18 +91,20 @@ function killedHolders(before: Situation, now: Situation, side: SideState): Inte
 }
 
 /**
- * External etcd members that no longer respond to a master. Its connections to them hang, although
- * it has other members.
+ * Returns the interruptions from external etcd members that stop responding. A master's open
+ * connections to them hang, although it has other members.
  */
-function silentMembers(before: Situation, now: Situation): Interruption[] {
+function etcdClientTimeouts(before: Situation, now: Situation): Interruption[] {
   const groups = new Map<string, { members: readonly string[]; masters: string[] }>();
   for (const master of now.index.controlPlanes) {
     const access = installedEtcdAccess(now.index, master);
     if (access?.placement !== 'external' || !now.isUsable(master.id)) continue;
-    const answers = (situation: Situation, { id, host }: { id: string; host: string }): boolean =>
-      situation.hostUp(host) && situation.canReach(master.id, id);
+    const isReachable = (
+      situation: Situation,
+      { id, host }: { id: string; host: string },
+    ): boolean => situation.hostUp(host) && situation.canReach(master.id, id);
     const members = access.members
-      .filter((member) => answers(before, member) && !answers(now, member))
+      .filter((member) => isReachable(before, member) && !isReachable(now, member))
       .map(({ id }) => id);
     if (members.length === 0) continue;
     const key = members.join(' ');
@@ -117,7 +124,7 @@ function silentMembers(before: Situation, now: Situation): Interruption[] {
   }));
 }
 
-function elections(before: Situation, now: Situation, side: SideState): Interruption[] {
+function etcdElections(before: Situation, now: Situation, side: SideState): Interruption[] {
   return side.etcd.flatMap(({ cluster: id, quorum }): Interruption[] => {
     const cluster = now.index.clusters.get(id);
     if (cluster === undefined || !quorum || !hadQuorum(before, side, id)) return [];
@@ -152,7 +159,7 @@ function isInQuorum(situation: Situation, voter: string, host: string, cluster: 
   return situation.runs(voter) && etcd?.quorum === true;
 }
 
-function backendLosses(before: Situation, now: Situation, side: SideState): Interruption[] {
+function backendRemovals(before: Situation, now: Situation, side: SideState): Interruption[] {
   const groups = new Map<
     string,
     { notice: FailureDetection; pace: HaproxyPace; masters: readonly string[]; balancers: string[] }
@@ -178,7 +185,7 @@ function backendLosses(before: Situation, now: Situation, side: SideState): Inte
       balancers: spokenNames(now.index, balancers),
     };
     return {
-      what: message(texts[notice], { ...names, ...figuresOf(notice, pace) }),
+      what: message(texts[notice], { ...names, ...timerValuesOf(notice, pace) }),
       takes: timeToNotice(notice, pace),
     };
   });
@@ -192,28 +199,29 @@ function lostBackends(
 ): ReadonlyMap<FailureDetection, readonly string[]> {
   const lost = new Map<FailureDetection, readonly string[]>();
   for (const { component, link } of controlPlaneBackendsOf(now.index, balancer.id)) {
-    const answered = (situation: Situation): boolean =>
+    const isBackendReachable = (situation: Situation): boolean =>
       situation.linkUp(link.id) &&
       situation.canReach(balancer.id, component.id) &&
       situation.hostUp(component.host);
-    if (!answered(before) || !before.isUsable(component.id)) continue;
-    const notice = noticeOf(now, balancer, component.id, answered(now));
+    if (!isBackendReachable(before) || !before.isUsable(component.id)) continue;
+    const notice = detectionOf(now, balancer, component.id, isBackendReachable(now));
     if (notice !== undefined) lost.set(notice, [...(lost.get(notice) ?? []), component.id]);
   }
   return lost;
 }
 
 /**
- * Undefined if there is nothing to detect: the master still passes the check, or it refuses
- * connections and NGINX tries the next one immediately.
+ * Returns how `balancer` detects the failure of `master`. Undefined if there is nothing to detect:
+ * the master still passes the check, or it refuses connections and NGINX tries the next one
+ * immediately.
  */
-function noticeOf(
+function detectionOf(
   now: Situation,
   balancer: LoadBalancer,
   master: string,
   isThere: boolean,
 ): FailureDetection | undefined {
-  // The VIP moves instead.
+  // keepalived without a proxy has no backend to remove. The VIP moves instead.
   if (balancer.software === 'none') return undefined;
   if (balancer.software === 'lvs')
     return isThere && now.answersCheck(balancer, master) ? undefined : 'lvs';
@@ -222,7 +230,10 @@ function noticeOf(
   return now.answersCheck(balancer, master) ? undefined : 'refused';
 }
 
-function figuresOf(notice: FailureDetection, pace: HaproxyPace): Readonly<Record<string, number>> {
+function timerValuesOf(
+  notice: FailureDetection,
+  pace: HaproxyPace,
+): Readonly<Record<string, number>> {
   if (notice === 'passive') {
     const { connect, maxFails: fails, failTimeout: pause } = nginxTimers;
     return { connect, fails, pause };
@@ -244,7 +255,9 @@ function controllerTakeovers(before: Situation, now: Situation, side: SideState)
   for (const [process, name, options] of controllerProcesses) {
     if (!side.controllers[name]) continue;
     const masters = now.index.controlPlanes.flatMap(({ id }) =>
-      works(before, id, process) && !works(now, id, process) ? [id] : [],
+      isControllerWorking(before, id, process) && !isControllerWorking(now, id, process)
+        ? [id]
+        : [],
     );
     if (masters.length === 0) continue;
     const lease = controllerLeaseOf(now.index.topology.cluster[options]);
@@ -264,7 +277,7 @@ function controllerTakeovers(before: Situation, now: Situation, side: SideState)
   }));
 }
 
-function works(situation: Situation, master: string, process: string): boolean {
+function isControllerWorking(situation: Situation, master: string, process: string): boolean {
   const component = situation.index.components.get(master);
   const cluster =
     component?.kind === 'control-plane'

@@ -20,8 +20,10 @@ const texts = localizedTexts({
   wait: 'New connections from a node to {masters} wait up to {connect} s. Then the proxy on the node uses another master',
 });
 
-/** The workers on a side that run, but whose proxy does not, although the API works there. */
-function cutWorkers(now: Situation, side: SideState): string[] {
+/**
+ * Returns the running workers on `side` whose local proxy has failed, while the API itself works.
+ */
+function workersWithFailedProxy(now: Situation, side: SideState): string[] {
   if (side.api === 'unavailable' || nodeProxyOf(now.index.topology.endpoints) === undefined)
     return [];
   const hosts = new Set(side.hosts);
@@ -34,7 +36,7 @@ function cutWorkers(now: Situation, side: SideState): string[] {
 
 /** Names the nodes that cannot reach the API, although others can. */
 export function nodesWithoutApi(now: Situation, side: SideState): Message[] {
-  const ids = cutWorkers(now, side);
+  const ids = workersWithFailedProxy(now, side);
   return ids.length === 0
     ? []
     : [message(texts.withoutApi, { workers: spokenNames(now.index, ids) })];
@@ -42,7 +44,7 @@ export function nodesWithoutApi(now: Situation, side: SideState): Message[] {
 
 /** Says what happens on nodes whose proxy failed. */
 export function withoutProxy(now: Situation, side: SideState): Message[] {
-  const ids = cutWorkers(now, side);
+  const ids = workersWithFailedProxy(now, side);
   if (ids.length === 0) return [];
   const timers = nodeLossTimers(now.index.topology.cluster);
   const workers = spokenNames(now.index, ids);
@@ -64,7 +66,10 @@ export function clientsOutside(now: Situation, side: SideState): Message[] {
   return [message(text, { endpointTarget: spokenNames(index, ids) })];
 }
 
-/** A master whose host is silent delays each new connection until the proxy tries the next. */
+/**
+ * Returns the delay of new connections through node proxies while a master's host does not respond.
+ * The proxy tries the next master after its connect timeout.
+ */
 export function proxyWaits(
   before: Situation,
   now: Situation,

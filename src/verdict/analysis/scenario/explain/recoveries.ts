@@ -13,7 +13,10 @@ const texts = localizedTexts({
   back: 'HAProxy ({balancers}) adds {masters} back after {rise} successful {rise|check|checks}, up to {down} s and then {fast} s apart',
 });
 
-/** Returns what must happen before a side without the API has it again. */
+/**
+ * Returns the delays until the API is back after an outage: etcd elects a leader, and HAProxy adds
+ * the masters back.
+ */
 export function recoverySteps(
   before: Situation,
   now: Situation,
@@ -21,10 +24,10 @@ export function recoverySteps(
 ): readonly Interruption[] {
   const hadNone = before.statesOf(side).some(({ api }) => api === 'unavailable');
   if (!hadNone || side.api === 'unavailable') return [];
-  return [...elections(before, now, side), ...returns(before, now, side)];
+  return [...etcdElections(before, now, side), ...backendRecoveries(before, now, side)];
 }
 
-function elections(before: Situation, now: Situation, side: SideState): Interruption[] {
+function etcdElections(before: Situation, now: Situation, side: SideState): Interruption[] {
   return side.etcd.flatMap(({ cluster: id, quorum }): Interruption[] => {
     const cluster = now.index.clusters.get(id);
     const had = before
@@ -42,7 +45,7 @@ function elections(before: Situation, now: Situation, side: SideState): Interrup
   });
 }
 
-function returns(before: Situation, now: Situation, side: SideState): Interruption[] {
+function backendRecoveries(before: Situation, now: Situation, side: SideState): Interruption[] {
   const groups = new Map<
     string,
     { pace: HaproxyPace; balancers: string[]; masters: Set<string> }
@@ -50,14 +53,14 @@ function returns(before: Situation, now: Situation, side: SideState): Interrupti
   for (const id of side.servingLoadBalancers) {
     const balancer = now.index.components.get(id);
     if (balancer?.kind !== 'load-balancer' || balancer.software !== 'haproxy') continue;
-    const isIn = (situation: Situation, { component, link }: Backend): boolean =>
+    const passesCheck = (situation: Situation, { component, link }: Backend): boolean =>
       situation.linkUp(link.id) &&
       situation.canReach(id, component.id) &&
       (balancer.healthCheck === 'readyz'
         ? situation.isUsable(component.id)
         : situation.runs(component.id, 'kube-apiserver'));
     const back = controlPlaneBackendsOf(now.index, id).filter(
-      (backend) => isIn(now, backend) && !isIn(before, backend),
+      (backend) => passesCheck(now, backend) && !passesCheck(before, backend),
     );
     if (back.length === 0) continue;
     const pace = haproxyPace(balancer);

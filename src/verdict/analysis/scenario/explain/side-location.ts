@@ -23,11 +23,11 @@ export function sideLocation(now: Situation, side: SideState): Message | null {
     const inside = hostsAt(now, place);
     return inside.length > 0 && inside.every((host) => hosts.has(host));
   });
-  const whole = places.filter((place) => !places.some((other) => liesIn(now, place, other)));
+  const whole = places.filter((place) => !places.some((other) => isInside(now, place, other)));
   const told = new Set(whole.flatMap((place) => hostsAt(now, place)));
   if (told.size === hosts.size)
     return message(texts.places, { places: spokenNames(now.index, whole) });
-  // No cut names the remaining hosts. Only one side can consist of them.
+  // The last side has the hosts that no cut names. Only that side is called “everywhere else”.
   const isRest = now.sides.at(-1) === side && whole.length === 0;
   return isRest
     ? message(texts.elsewhere)
@@ -40,7 +40,7 @@ function hostsAt({ index }: Situation, place: string): string[] {
 }
 
 /** Whether a location is completely inside another, larger one. */
-function liesIn(now: Situation, place: string, other: string): boolean {
+function isInside(now: Situation, place: string, other: string): boolean {
   if (place === other) return false;
   const outer = hostsAt(now, other);
   const inner = hostsAt(now, place);
