@@ -13,7 +13,10 @@ const pageOrProgram = /\.(?:md|markdown|rst|a(?:scii)?doc|tf|tfvars)$|(?:^|\/)Va
 const example =
   /(?:^|\/)(?:docs?|examples?|samples?|tests|contrib|molecule)\/|[/._-](?:example|sample)(?:\.\w+)?$/i;
 
-/** A folder with an inventory or collected hosts is one cluster, whatever its pages and scripts show. */
+/**
+ * If a folder has an inventory or collected hosts, drops its documentation, examples, Terraform
+ * files and unreferenced scripts, which could describe other clusters.
+ */
 export function withoutFilesBeside(given: readonly GivenConfig[]): {
   readonly files: readonly GivenConfig[];
   readonly notes: readonly ConfigNote[];
@@ -31,24 +34,28 @@ export function withoutFilesBeside(given: readonly GivenConfig[]): {
   const scripts = [...beside].filter(({ file }) => script.test(file));
   for (const each of used) {
     const named = scripts.filter(({ file }) => each.text.includes(file.split('/').at(-1) ?? file));
-    // keepalived names its check, which can name further scripts.
+    // Keeps scripts that a config or another kept script mentions, such as keepalived's health
+    // check.
     if (named.length > 0 && (beside.has(each) || piecesOf(each.text, each.file).length > 0))
       for (const other of named) used.add(other);
-    if (each.isInFolder && isOnlyLocal(each.text)) used.delete(each);
+    if (each.isInFolder && isLocalInventory(each.text)) used.delete(each);
   }
   const files = given.flatMap((each) => (used.has(each) ? [] : each.file)).slice(0, 3);
   const note = { at: { file: list.file, line: 1 }, message: message(skipped, { files }) };
   return { files: given.filter((each) => used.has(each)), notes: files.length > 0 ? [note] : [] };
 }
 
-/** Kubespray comes with an inventory whose only host is the computer that runs it. */
-function isOnlyLocal(text: string): boolean {
+/**
+ * Whether this is kubespray's bundled local inventory, whose only host is the computer that runs
+ * Ansible.
+ */
+function isLocalInventory(text: string): boolean {
   return /^node1 ansible_connection=local\b/.test(text) && !/ansible_host|node2/.test(text);
 }
 
 function listsMasters({ text, file }: GivenConfig): boolean {
   const reader = [hostListReader, ansibleReader].find((each) => each.canRead(text, file));
-  const reading = isOnlyLocal(text) ? undefined : reader?.read(text, file);
+  const reading = isLocalInventory(text) ? undefined : reader?.read(text, file);
   return (
     reading?.ok === true &&
     reading.facts.some((fact) => fact.kind === 'machine' && fact.roles.includes('control-plane'))

@@ -9,21 +9,29 @@ import { isNameless } from './join-folders.ts';
 import { withoutAdvertised } from './shared-addresses.ts';
 import { withDaemonSets } from './without-proxy.ts';
 
-/** Decides what a fact means if that depends on the other files. */
+/**
+ * Resolves facts whose meaning depends on other files, such as host roles, VIP holders and the API
+ * endpoint.
+ */
 export function settleFacts(given: readonly Fact[]): {
   readonly facts: readonly Fact[];
   readonly notes: readonly ConfigNote[];
 } {
   const flags = withSharedFlags(withoutAdvertised(given));
-  const named = withRolesOfNames(withPublishedPorts(withUsedNetworks(flags.facts)));
-  const facts = withProxiesOfVips(withEndpoint(withHolders(withDaemonSets(named.facts))));
+  const named = withRolesOfNames(withPublishedPorts(withoutDisabledIpv6(flags.facts)));
+  const facts = withProxiesOfVips(
+    withEndpointFromSans(withVipHolders(withDaemonSets(named.facts))),
+  );
   return { facts, notes: [...flags.notes, ...named.notes] };
 }
 
-/** Every inventory of kubespray has IPv6 networks, which are off by default. */
-function withUsedNetworks(facts: readonly Fact[]): readonly Fact[] {
+/**
+ * Removes kubespray's IPv6 subnets unless a file enables IPv6. Every kubespray inventory has them,
+ * but they are off by default.
+ */
+function withoutDisabledIpv6(facts: readonly Fact[]): readonly Fact[] {
   if (facts.some((fact) => fact.kind === 'cluster' && fact.ipv6 === 'on')) return facts;
-  const used = (networks: readonly string[] | undefined): string[] | undefined => {
+  const ipv4Only = (networks: readonly string[] | undefined): string[] | undefined => {
     const left = networks?.filter((network) => !network.includes(':'));
     return left?.length === 0 ? undefined : left;
   };
@@ -31,14 +39,17 @@ function withUsedNetworks(facts: readonly Fact[]): readonly Fact[] {
     if (fact.kind !== 'cluster' || fact.ipv6 === undefined) return fact;
     const { podSubnets, serviceSubnets, ...others } = fact.settings;
     const networks = omitUndefined({
-      podSubnets: used(podSubnets),
-      serviceSubnets: used(serviceSubnets),
+      podSubnets: ipv4Only(podSubnets),
+      serviceSubnets: ipv4Only(serviceSubnets),
     });
     return { ...fact, settings: { ...others, ...networks } };
   });
 }
 
-/** Clients reach a load balancer in a container at the port that its host publishes. */
+/**
+ * Replaces the port of a containerised load balancer with the published host port, which clients
+ * use.
+ */
 function withPublishedPorts(facts: readonly Fact[]): readonly Fact[] {
   const ports = facts.filter((fact) => fact.kind === 'published-port');
   return facts.map((fact) => {
@@ -51,11 +62,14 @@ function withPublishedPorts(facts: readonly Fact[]): readonly Fact[] {
   });
 }
 
-/** Hosts without a role, as in /etc/hosts, get that of their name, unless a file lists such hosts. */
+/**
+ * Infers a role from the name of each host without one, such as `master1` in /etc/hosts, unless
+ * another file lists the hosts of that role.
+ */
 function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts> {
-  const isBare = (fact: Fact): fact is HostFact =>
+  const isHostWithoutRole = (fact: Fact): fact is HostFact =>
     fact.kind === 'machine' && fact.roles.length === 0;
-  if (!facts.some(isBare)) return { facts, notes: [] };
+  if (!facts.some(isHostWithoutRole)) return { facts, notes: [] };
   const evidence = new Evidence(facts);
   const { machines, proxies, etcd, masters } = evidence;
   const isListed = (role: ConfigRole): boolean =>
@@ -72,14 +86,14 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
   const stated = new Set(
     machines.flatMap((fact) => (fact.roles.length === 0 ? [] : evidence.machineOf(fact.machine))),
   );
-  for (const fact of machines.filter(isBare)) {
+  for (const fact of machines.filter(isHostWithoutRole)) {
     if (stated.has(evidence.machineOf(fact.machine))) continue;
     const role = hostRoleOfName(...fact.machine.names);
     if (role === undefined || !isOpen[role]) continue;
     if (!masters.has(evidence.machineOf(fact.machine))) roles.set(fact, role);
   }
   const [first] = roles.keys();
-  // `node-1` is only a worker beside hosts that are masters.
+  // Without any master, no roles are inferred: `node-1` alone need not be a worker.
   const hasMasters = masters.size > 0 || [...roles.values()].includes('control-plane');
   if (!hasMasters) return { facts, notes: [] };
   const names = machines.flatMap((fact) => (roles.has(fact) ? fact.machine.names.slice(0, 1) : []));
@@ -87,7 +101,7 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
     evidence.virtual.size > 0 || evidence.clusters.some(({ settings }) => settings.endpoint);
   return {
     facts: facts.map((fact): Fact => {
-      if (!isBare(fact)) return fact;
+      if (!isHostWithoutRole(fact)) return fact;
       const { at, machine } = fact;
       const [address] = machine.addresses;
       const isVip = fact.isCalledVip ?? machine.names.map(roleOfName).includes('vip');
@@ -110,10 +124,10 @@ function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts
 }
 
 /**
- * The load balancers in a list of hosts are those that run keepalived, if its files do not say where
- * they are. A VIP that nobody is known to hold is only the API endpoint.
+ * Assigns keepalived configs with an unknown host to the load balancers of a host list. A VIP
+ * without any known holder becomes a plain API endpoint.
  */
-function withHolders(facts: readonly Fact[]): readonly Fact[] {
+function withVipHolders(facts: readonly Fact[]): readonly Fact[] {
   const isVip = (fact: Fact): fact is VirtualAddressFact =>
     fact.kind === 'virtual-address' && fact.by === 'keepalived';
   const vips = facts.filter(isVip);
@@ -138,7 +152,7 @@ function withHolders(facts: readonly Fact[]): readonly Fact[] {
     const { at, machine, settings } = fact;
     const peers = [...fact.peers.map(hostOf), ...rest];
     if (machine !== undefined) return [{ ...fact, machine: hostOf(machine), peers }];
-    // A list can have further VIPs, which keepalived does not move.
+    // Drops a VIP from a host list if holders are known, but no keepalived.conf has this address.
     const isMoved = vips.some((each) => each.machine && each.settings.address === settings.address);
     if (fact.peers.length === 0 && clues.length > 0 && !isMoved) return [];
     if (peers.length > 0 || clues.length > 0) return [{ ...fact, peers }];
@@ -147,7 +161,10 @@ function withHolders(facts: readonly Fact[]): readonly Fact[] {
   });
 }
 
-/** If the only proxy of a VIP's holder listens on 127.0.0.1, it is a load balancer with a wrong address. */
+/**
+ * Sets `isForVip` if the only proxy on a VIP holder binds 127.0.0.1. It is then a load balancer
+ * with a wrong bind address, not a node-local proxy.
+ */
 function withProxiesOfVips(facts: readonly Fact[]): readonly Fact[] {
   if (!facts.some((fact) => fact.kind === 'proxy' && isOnNode(fact))) return facts;
   const evidence = new Evidence(facts);
@@ -169,8 +186,11 @@ function withProxiesOfVips(facts: readonly Fact[]): readonly Fact[] {
   });
 }
 
-/** If one name in a certificate is that of no host, clients use it. Of several, hosts join at that one. */
-function withEndpoint(facts: readonly Fact[]): readonly Fact[] {
+/**
+ * Picks the API endpoint from the certificate names that belong to no host: the VIP, the only such
+ * name, or the one that hosts use to join.
+ */
+function withEndpointFromSans(facts: readonly Fact[]): readonly Fact[] {
   if (!facts.some((fact) => fact.kind === 'cluster' && fact.possibleEndpoints)) return facts;
   const evidence = new Evidence(facts);
   const joined = new Set(evidence.clusters.map(({ joinsAt }) => joinsAt));

@@ -2,8 +2,8 @@ import { groupBy } from '../../../design/model/group-by.ts';
 import type { Fact, HostFact, HostReference } from '../facts.ts';
 
 /**
- * Addresses that identify no host, because hosts that a list tells apart have the same one: that of
- * their load balancer, or the NAT address of each virtual machine.
+ * Returns the addresses that clearly distinct hosts share, such as that of their load balancer or
+ * the NAT address of each VM. These must not be used to merge hosts.
  */
 export function addressesOfSeveral(facts: readonly Fact[]): ReadonlySet<string> {
   const hosts = facts.filter(
@@ -19,18 +19,19 @@ export function addressesOfSeveral(facts: readonly Fact[]): ReadonlySet<string> 
     ...facts.flatMap((fact) =>
       fact.kind === 'proxy' ? [fact.backends.map(({ machine }) => machine)] : [],
     ),
-    // Each host has its own /etc.
+    // Hosts with their own `NAME/etc/` folder are also distinct.
     hosts.flatMap(({ at, machine, isOnlyOwn }) =>
       isOnlyOwn && machine.names.some((name) => `/${at.file}`.includes(`/${name}/etc/`))
         ? [machine]
         : [],
     ),
   ].map((list) => new Set(list.flatMap((each) => nameOf(each) ?? [])));
-  const areApart = (one: HostFact, other: HostFact): boolean => {
+  const areDistinctHosts = (one: HostFact, other: HostFact): boolean => {
     const [a = '', b = ''] = [nameOf(one.machine), nameOf(other.machine)];
     return (
       a !== b &&
-      // An inventory can call one host `master-1` and `etcd-1`.
+      // The roles must overlap, because an inventory can list one host as both `master-1` and
+      // `etcd-1`.
       (one.roles.length + other.roles.length === 0 ||
         one.roles.some((role) => other.roles.includes(role))) &&
       lists.some((names) => names.has(a) && names.has(b))
@@ -42,12 +43,17 @@ export function addressesOfSeveral(facts: readonly Fact[]): ReadonlySet<string> 
   );
   return new Set(
     [...owners].flatMap(([address, [first, ...others]]) =>
-      first !== undefined && others.some(({ host }) => areApart(first.host, host)) ? [address] : [],
+      first !== undefined && others.some(({ host }) => areDistinctHosts(first.host, host))
+        ? [address]
+        : [],
     ),
   );
 }
 
-/** An address that several servers advertise is that of their load balancer, and not their own. */
+/**
+ * Removes from the hosts an address that several of them advertise, because it belongs to their
+ * load balancer.
+ */
 export function withoutAdvertised(facts: readonly Fact[]): readonly Fact[] {
   const shared = addressesOfSeveral(
     facts.filter((fact) => fact.kind === 'machine' && fact.isAdvertised),

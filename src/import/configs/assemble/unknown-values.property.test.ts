@@ -26,7 +26,7 @@ const designs = fc
       .build();
   });
 
-/** Values that the verdict uses, and some that it does not. */
+/** Patterns of config values, each with whether the verdict depends on it. */
 const values = [
   [/(?<=^ *bind [^\n]*:)[78]443/gm, true],
   [/(?<=^ *listen )(?:\[::\]:)?[78]443/gm, true],

@@ -12,7 +12,7 @@ import { importConfigs } from '../read-configs.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-async function checked(files: Files) {
+async function importAndCheck(files: Files) {
   const { result } = await importConfigs(
     Object.entries(files).map(([file, text]) => ({ file, text })),
   );
@@ -106,7 +106,7 @@ describe('values that no file contains are not wrong', () => {
       },
     ],
   ])('%s', async (_, files) => {
-    const { rules, unknown } = await checked(files);
+    const { rules, unknown } = await importAndCheck(files);
     expect(rules.filter((rule) => !/^(?:lb\/tcp-check|etcd\/quota)/.test(rule))).toEqual([]);
     expect(unknown).toEqual(
       expect.arrayContaining(['kubernetes-version', 'service-network', 'endpoint', 'backup']),
@@ -114,7 +114,7 @@ describe('values that no file contains are not wrong', () => {
   });
 
   it('but what a file contains still is', async () => {
-    const { rules } = await checked({
+    const { rules } = await importAndCheck({
       'kubeadm.yaml': stacked.replace('v1.36.2', 'v1.33.1'),
       'nodes.json': nodes('cp1', 'cp2').replaceAll('v1.36.2', 'v1.33.1'),
     });
@@ -124,12 +124,12 @@ describe('values that no file contains are not wrong', () => {
 
   it.each([2, 4])('nor is etcd on %i masters, if no file says where it runs', async (count) => {
     const names = ['m1', 'm2', 'm3', 'm4'].slice(0, count);
-    const { rules, unknown } = await checked({ 'nodes.json': nodes(...names) });
+    const { rules, unknown } = await importAndCheck({ 'nodes.json': nodes(...names) });
     expect([rules, unknown]).toEqual([[], expect.arrayContaining(['etcd-placement'])]);
   });
 
   it('but a health check that misses lost masters still is, wherever etcd runs', async () => {
-    const { problems } = await checked({
+    const { problems } = await importAndCheck({
       'haproxy.cfg': haproxy(...v4).replace('  option httpchk GET /readyz\n', ''),
     });
     expect(problems).toEqual([expect.stringContaining('If one master cannot reach etcd, 33%')]);
@@ -137,7 +137,7 @@ describe('values that no file contains are not wrong', () => {
 
   it('names the version that no file has by its etcd', async () => {
     const inventory = '[kube_control_plane]\nm1\nm2\nm3\n[etcd]\ne1\ne2\ne3\n';
-    const { index } = await checked({ 'hosts.ini': inventory });
+    const { index } = await importAndCheck({ 'hosts.ini': inventory });
     expect(index.topology.checks.unknown).toContainEqual({
       fact: 'etcd-version',
       element: index.topology.etcdClusters[0]?.id,
@@ -148,10 +148,10 @@ describe('values that no file contains are not wrong', () => {
     const inventory = (...balancers: readonly string[]): Files => ({
       'hosts.ini': `[kube_control_plane]\nm1\nm2\nm3\n[etcd:children]\nkube_control_plane\n[haproxy]\n${balancers.join('\n')}\n`,
     });
-    const two = await checked(inventory('lb1', 'lb2'));
+    const two = await importAndCheck(inventory('lb1', 'lb2'));
     expect(two.rules).not.toContain('lb/no-keepalived');
     expect(two.unknown).toContain('load-balancers');
-    expect((await checked(inventory('lb1'))).rules).toContain('lb/single-host');
+    expect((await importAndCheck(inventory('lb1'))).rules).toContain('lb/single-host');
   });
 
   it('nor is one master of several, if its file does not list the others', async () => {
@@ -161,10 +161,10 @@ localAPIEndpoint:
   advertiseAddress: 192.0.2.31
 ---
 ${stacked}`;
-    const { rules, unknown } = await checked({ 'kubeadm.yaml': own });
+    const { rules, unknown } = await importAndCheck({ 'kubeadm.yaml': own });
     expect(rules).not.toContain('control-plane/single-master');
     expect(unknown).toContain('masters');
-    expect((await checked({ 'nodes.json': nodes('cp1') })).rules).toContain(
+    expect((await importAndCheck({ 'nodes.json': nodes('cp1') })).rules).toContain(
       'control-plane/single-master',
     );
   });
@@ -184,7 +184,7 @@ it.each<[string, Files, string]>([
     'there is a load balancer in front of the masters',
   ],
 ])('names what the verdict of %s rests on', async (_, files, condition) => {
-  const { index } = await checked(files);
+  const { index } = await importAndCheck(files);
   const {
     sentence,
     facts: [fact],
@@ -212,7 +212,7 @@ describe('a host that is not a node any longer counts as failed', () => {
       },
     ],
   ])('%s', async (_, gone, files) => {
-    const { problems, unknown, without } = await checked({
+    const { problems, unknown, without } = await importAndCheck({
       'kubeadm.yaml': stacked,
       'nodes.json': nodes('m1', 'm2'),
       ...files,
@@ -232,12 +232,15 @@ describe('a host that is not a node any longer counts as failed', () => {
 
   it('in the backends of a load balancer', async () => {
     const config = haproxy(...v4).replaceAll(' cp', ' m');
-    const { problems } = await checked({ 'haproxy.cfg': config, 'nodes.json': nodes('m0', 'm1') });
+    const { problems } = await importAndCheck({
+      'haproxy.cfg': config,
+      'nodes.json': nodes('m0', 'm1'),
+    });
     expect(problems).toContainEqual(expect.stringContaining('“m2” is in the first one'));
   });
 
   it('but not an external etcd, whose hosts never are nodes', async () => {
-    const { problems } = await checked({
+    const { problems } = await importAndCheck({
       'members.json': members('db1', 'db2', 'db3'),
       'nodes.json': nodes('m1', 'm2', 'm3'),
     });
@@ -253,7 +256,7 @@ it.each([
   const [vip, second, partner, expected] = given;
   const file = (priority: number, addresses: string): string =>
     `vrrp_instance api {\n  interface eth0\n  virtual_router_id 61\n  priority ${priority}\n  virtual_ipaddress {\n    ${addresses}\n  }\n}\n`;
-  const { without } = await checked({
+  const { without } = await importAndCheck({
     'haproxy.cfg': haproxy(...v4),
     'lb1/keepalived.conf': file(150, `${vip}\n    ${second}`),
     'lb2/keepalived.conf': file(100, partner),

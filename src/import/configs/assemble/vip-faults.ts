@@ -4,7 +4,10 @@ import type { ProxyFact, VirtualAddressFact } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
 import { placeText, type KnownHost } from './known-hosts.ts';
 
-/** kubeadm puts only the API endpoint, the master's own names and `certSANs` into the certificate. */
+/**
+ * Returns a fault if the API certificate lacks the VIP `address`. kubeadm includes only the API
+ * endpoint, the master's own names and `certSANs`.
+ */
 export function missingCertificateNames(
   evidence: Evidence,
   address: string,
@@ -23,7 +26,10 @@ export function missingCertificateNames(
     : [{ kind: 'not-in-certificate', place: placeText(config.at), about: address }];
 }
 
-/** Each server of k3s or RKE2 has its own `tls-san`, which can be in several of its files. */
+/**
+ * Returns a fault for each k3s or RKE2 server whose `tls-san` lacks `address`. A server's entries
+ * can be spread over several files.
+ */
 function uncertifiedServers(evidence: Evidence, address: string): Fault<'not-in-certificate'>[] {
   const servers = [...evidence.masters].flatMap((master) => {
     const files = evidence.machines.filter(
@@ -32,7 +38,7 @@ function uncertifiedServers(evidence: Evidence, address: string): Fault<'not-in-
     const names = files.flatMap(({ certificateNames = [] }) => certificateNames);
     return files.slice(0, 1).map(({ at }) => ({ at, names }));
   });
-  // Clients may use a DNS name of the VIP instead, and a variable may be the VIP.
+  // Any name that is not a known host counts, because it may be the VIP's DNS name or a variable.
   const mayBeVip = (name: string): boolean =>
     canonicalIp(name) === address || (canonicalIp(name) === undefined && !evidence.find(name));
   return servers.flatMap(({ at, names }) =>
@@ -42,7 +48,10 @@ function uncertifiedServers(evidence: Evidence, address: string): Fault<'not-in-
   );
 }
 
-/** A holder of the VIP whose load balancer listens on other addresses. A name may be the VIP. */
+/**
+ * Returns a fault if the load balancer of a VIP holder binds only other addresses. A DNS name is no
+ * fault, because it may resolve to the VIP.
+ */
 export function notOnVip(
   evidence: Evidence,
   host: KnownHost,
@@ -64,7 +73,10 @@ export function notOnVip(
     : [];
 }
 
-/** kube-proxy removes all entries of IPVS that it did not make, unless it excludes their addresses. */
+/**
+ * Returns a fault if kube-vip and kube-proxy both use IPVS. kube-proxy deletes IPVS entries that it
+ * did not create, unless their addresses are excluded.
+ */
 export function sharedIpvs(
   { clusters }: Evidence,
   facts: readonly VirtualAddressFact[],

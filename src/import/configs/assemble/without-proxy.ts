@@ -8,7 +8,9 @@ import { placeText, type KnownHost } from './known-hosts.ts';
 
 // keepalived without HAProxy or NGINX: alone on the masters, or with LVS.
 
-/** The hosts of a DaemonSet are the masters, which other files name. */
+/**
+ * Makes all masters the peers of a VIP that a DaemonSet holds, because its manifest names no hosts.
+ */
 export function withDaemonSets(facts: readonly Fact[]): readonly Fact[] {
   const isDaemonSet = (fact: Fact): fact is VirtualAddressFact =>
     fact.kind === 'virtual-address' && fact.isDaemonSet === true;
@@ -19,7 +21,10 @@ export function withDaemonSets(facts: readonly Fact[]): readonly Fact[] {
   return facts.map((fact) => (isDaemonSet(fact) ? { ...fact, peers } : fact));
 }
 
-/** Until kubeadm points a master's kubelet to its own API server, that kubelet needs the VIP. */
+/**
+ * Returns a fault if a DaemonSet holds the VIP that the masters' kubelets need to start it. With
+ * `ControlPlaneKubeletLocalMode`, they use their local API server instead.
+ */
 export function startedByApi(
   { clusters }: Evidence,
   facts: readonly VirtualAddressFact[],
@@ -58,7 +63,10 @@ export function directSettings(
   return { software: 'none', port: evidence.apiServerPort, healthCheck };
 }
 
-/** Replies to NAT must return through the host of LVS, but one master is not the router of another. */
+/**
+ * Returns a fault if LVS on a master forwards to other masters in NAT mode. Replies must return
+ * through the LVS host, but masters do not route through each other.
+ */
 export function natBetweenMasters(
   evidence: Evidence,
   machine: KnownHost,

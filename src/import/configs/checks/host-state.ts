@@ -35,9 +35,12 @@ export type ConnectionOutcome = 'refused' | 'silent' | 'answered';
 const processIds = { balancer: 101, apiServer: 102, keepalived: 103 } as const;
 export type ProcessName = keyof typeof processIds;
 
-/** Answers questions of the programs that a check calls. */
+/**
+ * A simulated host in one `HostState`. The fake programs of a health check query its ports and
+ * processes.
+ */
 export class SimulatedHost {
-  /** The last port that refused a connection although everything works. */
+  /** The last local port that refused a connection. */
   refusedPort: number | undefined;
   /** The last process that was not found. */
   missedProcess: string | undefined;
@@ -70,7 +73,7 @@ export class SimulatedHost {
     return port === apiServerPort && apiServer ? 'answered' : 'refused';
   }
 
-  /** Whether the process runs that a text names. Undefined if the text names none that is known. */
+  /** Whether the process named in `text` is running. Undefined if `text` names no known process. */
   runs(text: string): boolean | undefined {
     const name = processIn(text);
     if (name === undefined) return undefined;
@@ -122,7 +125,10 @@ export class SimulatedHost {
     if (name !== undefined) this.started.add(name);
   }
 
-  /** `systemctl stop nginx` does nothing to a host with HAProxy. */
+  /**
+   * Returns the process named in `text`, unless it is a proxy that the host lacks: `systemctl stop
+   * nginx` does nothing on a host with HAProxy.
+   */
   #installedIn(text: string): ProcessName | undefined {
     const name = processIn(text);
     const { software = '' } = this.host;

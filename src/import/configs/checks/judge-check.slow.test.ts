@@ -12,8 +12,8 @@ const host: CheckedHost = {
 };
 const path = '/etc/keepalived/check.sh';
 
-/** The check and its fault, in a few words. */
-async function judged(script: string, changes: Partial<CheckedHost> = {}): Promise<string> {
+/** Returns the kind of check and its fault as one string. */
+async function describeCheck(script: string, changes: Partial<CheckedHost> = {}): Promise<string> {
   const { check, fault } = await judgeCheck(path, { [path]: script }, { ...host, ...changes });
   return fault === undefined ? check : `${check}, ${fault.kind} ${fault.about}`;
 }
@@ -22,7 +22,7 @@ const url = 'https://127.0.0.1:8443/readyz';
 
 describe('judgeCheck', () => {
   it.each([
-    // The last command decides.
+    // The exit status is that of the last command.
     ['never fails', `curl -sfk ${url} && echo up || echo down`, 'none'],
     ['loses its status in a pipe', `ss -lnt | grep ':8443 ' | wc -l`, 'none'],
     ['finds itself', 'ps aux | grep haproxy', 'none'],
@@ -70,7 +70,7 @@ describe('judgeCheck', () => {
       'backends',
     ],
   ])('%s: %s', async (_, script, expected) => {
-    expect(await judged(`#!/bin/bash\n${script}\n`)).toBe(expected);
+    expect(await describeCheck(`#!/bin/bash\n${script}\n`)).toBe(expected);
   });
 
   it.each([
@@ -85,17 +85,19 @@ describe('judgeCheck', () => {
       'check-without-processes haproxy',
     ],
   ])('reports a check that always fails: %s', async (_, script, changes, expected) => {
-    expect(await judged(script, changes)).toContain(expected);
+    expect(await describeCheck(script, changes)).toContain(expected);
   });
 
   it('knows what it does not know', async () => {
-    expect(await judged('/opt/site/bin/lb-health --strict')).toContain(
+    expect(await describeCheck('/opt/site/bin/lb-health --strict')).toContain(
       'check-unknown /opt/site/bin/lb-health',
     );
-    expect(await judged('#!/usr/bin/env python3\nimport sys')).toContain('check-unknown');
-    expect(await judged('. /etc/default/check\n[ "$STATE" = up ]')).toContain('check-unknown');
+    expect(await describeCheck('#!/usr/bin/env python3\nimport sys')).toContain('check-unknown');
+    expect(await describeCheck('. /etc/default/check\n[ "$STATE" = up ]')).toContain(
+      'check-unknown',
+    );
     // The unknown program makes no difference here.
-    expect(await judged('pidof haproxy || { /opt/alarm; exit 1; }')).toBe('load-balancer');
+    expect(await describeCheck('pidof haproxy || { /opt/alarm; exit 1; }')).toBe('load-balancer');
     expect((await judgeCheck('/etc/keepalived/none.sh', {}, host)).fault?.kind).toBe(
       'check-unknown',
     );
@@ -109,16 +111,17 @@ describe('judgeCheck', () => {
       'a=a; for n in $(seq 60); do a=$a$a; done',
       'f() { f; f; }; f',
     ]) {
-      expect(await judged(script)).toBe(`load-balancer, check-endless ${path}`);
+      expect(await describeCheck(script)).toBe(`load-balancer, check-endless ${path}`);
     }
   });
 
   it('tells the API server of a master from its load balancer', async () => {
     const master = { apiServerPort: 6443 };
-    const check = (port: number) => judged(`curl -sfk https://127.0.0.1:${port}/readyz`, master);
+    const check = (port: number) =>
+      describeCheck(`curl -sfk https://127.0.0.1:${port}/readyz`, master);
     expect([await check(6443), await check(8443)]).toEqual(['api-server', 'backends']);
     const unseen = { ...master, balancerPorts: undefined };
-    expect(await judged('curl -sfk https://[::1]:9443/readyz', unseen)).toBe('backends');
+    expect(await describeCheck('curl -sfk https://[::1]:9443/readyz', unseen)).toBe('backends');
   });
 });
 

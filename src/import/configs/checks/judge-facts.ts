@@ -9,13 +9,15 @@ import type { Fact, HostReference, FileLine, VirtualAddressFact } from '../facts
 import type { CheckedHost } from './host-state.ts';
 import { judgeCheck, mayStartBalancer, stopsBalancer, type JudgedCheck } from './judge-check.ts';
 
-/** What the health check of one file notices, and what is wrong with its commands. */
+/**
+ * The kind of health check in one keepalived.conf, and the faults of its check and notify commands.
+ */
 export interface JudgedCommands {
   readonly check?: VrrpCheck;
   readonly faults: readonly Fault<VipFault>[];
 }
 
-/** Results by the fact that has the commands. */
+/** The results for each VIP fact that has check or notify commands. */
 export type JudgedFacts = ReadonlyMap<Fact, JudgedCommands>;
 
 /** Runs the health checks and notify scripts of all keepalived files. */
@@ -27,7 +29,7 @@ export async function judgeFacts(facts: readonly Fact[]): Promise<JudgedFacts> {
   if (checked.length === 0) return judged;
   const evidence = new Evidence(facts);
   const balancers = balancersOf(evidence);
-  // Many hosts have the same check.
+  // Caches results, because many hosts have the same check.
   const known = new Map<string, Promise<JudgedCheck>>();
   for (const fact of checked) {
     const host = hostOf(evidence, fact, balancers);
@@ -52,7 +54,7 @@ export async function judgeFacts(facts: readonly Fact[]): Promise<JudgedFacts> {
           mayStartBalancer(each, scriptsFor(each, at, evidence.scripts), host),
         ),
       );
-      const isStopped = !starts.includes(true) && stopsStandby(fact, facts);
+      const isStopped = !starts.includes(true) && hasStandbyWithNotify(fact, facts);
       const kind = isStopped ? 'stopped-on-backup' : 'check-fails-on-backup';
       faults.push({ kind, place, about: option });
     }
@@ -61,8 +63,11 @@ export async function judgeFacts(facts: readonly Fact[]): Promise<JudgedFacts> {
   return judged;
 }
 
-/** Whether a VIP has a standby with such commands. A file without partners stands for all hosts. */
-function stopsStandby(fact: VirtualAddressFact, facts: readonly Fact[]): boolean {
+/**
+ * Whether a standby host of the VIP has `onBackup` commands. If there is only one config, it
+ * represents all hosts.
+ */
+function hasStandbyWithNotify(fact: VirtualAddressFact, facts: readonly Fact[]): boolean {
   const [first, ...standbys] = facts
     .filter(
       (each): each is VirtualAddressFact =>
@@ -118,17 +123,18 @@ function scriptsFor(
 ): Readonly<Record<string, string>> {
   const found: Record<string, string> = {};
   const folders = at.file.split(/[/\\]/);
-  const nearness = ({ at: { file } }: Evidence['scripts'][number]): number =>
+  const commonPathDepth = ({ at: { file } }: Evidence['scripts'][number]): number =>
     file.split(/[/\\]/).findIndex((part, depth) => part !== folders[depth]);
   const open = [command];
   for (let text = open.pop(); text !== undefined; text = open.pop()) {
     for (const [path] of text.matchAll(/\/[\w./-]+/g)) {
       if (path in found) continue;
       const name = path.split('/').at(-1);
-      // Each host has its own script, near its keepalived.conf.
+      // Of scripts with the same name, picks the one closest to this keepalived.conf, because each
+      // host has its own copy.
       const [script] = scripts
         .filter((each) => each.at.file.split(/[/\\]/).at(-1) === name)
-        .toSorted((a, b) => nearness(b) - nearness(a));
+        .toSorted((a, b) => commonPathDepth(b) - commonPathDepth(a));
       if (script === undefined) continue;
       found[path] = script.text;
       open.push(script.text);

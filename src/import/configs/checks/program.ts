@@ -3,5 +3,8 @@ export interface ProgramResult {
   readonly output?: string;
 }
 
-/** A stand-in for a program. Undefined means that nobody knows what the program would do. */
+/**
+ * A fake program for the simulated shell. It returns undefined if it cannot predict the real
+ * result.
+ */
 export type Program = (args: readonly string[]) => ProgramResult | undefined;

@@ -8,7 +8,10 @@ function statusOf(works: boolean | undefined, failure = 1): ProgramResult | unde
   return works === undefined ? undefined : { status: works ? 0 : failure };
 }
 
-/** Programs whose result says nothing about the host. */
+/**
+ * Programs that always succeed in the simulation, because their result does not depend on the
+ * host's health.
+ */
 const harmless =
   'sleep logger mail mailx sendmail wall sync arping sysctl iptables ip6tables nft conntrack'.split(
     ' ',
@@ -19,14 +22,14 @@ const harmless =
  * @param script its text, because some programs see the script itself: `ps | grep NAME`
  */
 export function programsOf(host: SimulatedHost, script: string): Readonly<Record<string, Program>> {
-  const find: Program = (args) => {
+  const findProcess: Program = (args) => {
     const text = args.join(' ');
     const isRunning = host.runs(text);
     if (isRunning !== true) return statusOf(isRunning);
     const id = idOf(processIn(text) ?? 'balancer');
     return { status: 0, output: args.includes('-c') ? '1\n' : `${id}\n` };
   };
-  const signal: Program = (args) => {
+  const killByName: Program = (args) => {
     if (args.includes('-0')) return statusOf(host.runs(args.join(' ')));
     host.stop(args.join(' '));
     return done;
@@ -69,9 +72,10 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     const isRunning = /\binspect\b/.test(text) ? host.runs(text) : undefined;
     return isRunning === undefined ? undefined : { status: 0, output: `${isRunning}\n` };
   };
-  const list: Program = (args) => {
-    if (args.includes('-C')) return find(args.filter((each) => each !== '-c'));
-    // `ps | grep NAME` usually finds itself.
+  const listProcesses: Program = (args) => {
+    if (args.includes('-C')) return findProcess(args.filter((each) => each !== '-c'));
+    // Lists the script's own `grep` commands as processes, because a real `ps | grep NAME` usually
+    // finds itself.
     const searches = [...script.matchAll(/\|\s*(?:e|f)?grep\s+([^|;&)`\n]+)/g)];
     const lines = [
       ...host.processes.map(([id, command]) => `root ${id} ${command}`),
@@ -79,7 +83,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     ];
     return { status: 0, output: `USER PID COMMAND\n${lines.join('\n')}\n` };
   };
-  const sockets: Program = (args) => {
+  const listSockets: Program = (args) => {
     const mentioned = portsIn(script);
     const [, only] = /(?:sport\s*=+\s*|-i\s*(?:tcp)?):(\d+)/i.exec(args.join(' ')) ?? [];
     const ports = host
@@ -89,16 +93,16 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     const lines = ports.map((port) => `tcp LISTEN 0 128 0.0.0.0:${port} 0.0.0.0:* ${software}\n`);
     return { status: 0, output: `State Local Peer Process\n${lines.join('')}` };
   };
-  const addresses: Program = () => {
+  const listAddresses: Program = () => {
     const { addresses: own, vip } = host.host;
     const held = host.state.vipElsewhere ? own : [...own, vip];
     const lines = held.map((each) => `    inet${each.includes(':') ? '6' : ''} ${each}/32 eth0\n`);
     return { status: 0, output: `2: eth0: <UP>\n${lines.join('')}` };
   };
-  const server =
+  const proxyProgram =
     (name: string): Program =>
     (args) => {
-      // `nginx -s quit`
+      // `nginx -s quit` stops the server. A call without a signal, test or version flag starts it.
       const text = args.join(' ');
       if (/(?:^| )-s (?:quit|stop)\b/.test(text)) host.stop(name);
       else if (!/(?:^| )-(?:s|t|T|v|V|h|vv)\b/.test(text)) host.start(name);
@@ -107,12 +111,12 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
   return {
     ...Object.fromEntries(harmless.map((name) => [name, () => done])),
     ...requestPrograms(host),
-    pidof: find,
-    pgrep: find,
-    killall: signal,
-    pkill: signal,
+    pidof: findProcess,
+    pgrep: findProcess,
+    killall: killByName,
+    pkill: killByName,
     kill,
-    ps: list,
+    ps: listProcesses,
     systemctl: service,
     service,
     'rc-service': service,
@@ -120,16 +124,16 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     podman: container,
     nerdctl: container,
     crictl: container,
-    ss: sockets,
-    netstat: sockets,
+    ss: listSockets,
+    netstat: listSockets,
     lsof: (args) => {
-      const found = sockets(args);
+      const found = listSockets(args);
       return { status: (found?.output ?? '').includes('LISTEN') ? 0 : 1, ...found };
     },
-    ip: addresses,
-    ifconfig: addresses,
-    nginx: server('nginx'),
-    haproxy: server('haproxy'),
+    ip: listAddresses,
+    ifconfig: listAddresses,
+    nginx: proxyProgram('nginx'),
+    haproxy: proxyProgram('haproxy'),
   };
 }
 

@@ -1,11 +1,11 @@
 import type { SimulatedHost } from './host-state.ts';
 import type { Program } from './program.ts';
 
-/** Pages that kube-apiserver shows to everybody. */
+/** Paths that kube-apiserver serves without authentication. */
 const openPages = /^\/(?:healthz|livez|readyz|version)\b/;
 
 interface Answer {
-  /** Undefined if there was no answer. */
+  /** The HTTP status. Undefined if there was no response. */
   readonly code: number | undefined;
   readonly isRefused: boolean;
 }
@@ -20,7 +20,7 @@ export function requestPrograms(host: SimulatedHost): Readonly<Record<string, Pr
     const name = bracketed ?? plain;
     if (name === '') return undefined;
     const isTls = scheme.toLowerCase() === 'https';
-    // Quorate's own load balancers show their state on two further ports.
+    // Load balancers exported by Quorate serve `/alive` and `/ready` over HTTP on separate ports.
     if (!isTls && /^\/(?:alive|ready)$/.test(page)) {
       const { balancer, masters } = host.state;
       const code = page === '/ready' && !masters ? 503 : 200;
@@ -37,16 +37,17 @@ export function requestPrograms(host: SimulatedHost): Readonly<Record<string, Pr
       const answer = url === undefined ? undefined : request(url);
       if (answer === undefined) return undefined;
       const { code, isRefused } = answer;
-      const has = (letter: string, word: string): boolean =>
+      const hasFlag = (letter: string, word: string): boolean =>
         args.some((each) => each.startsWith(word) || new RegExp(`^-\\w*${letter}`).test(each));
-      const format = valueOf(args, 'w', '--write-out') ?? '';
+      const format = flagValue(args, 'w', '--write-out') ?? '';
       const shown = format
         .replace(/%\{(?:http_code|response_code)\}/g, String(code ?? 0).padStart(3, '0'))
         .replaceAll('\\n', '\n');
-      const head = has('I', '--head') || has('i', '--include') ? `HTTP/1.1 ${code} OK\n` : '';
-      const isHidden = has('o', '--output') || code === undefined;
+      const head =
+        hasFlag('I', '--head') || hasFlag('i', '--include') ? `HTTP/1.1 ${code} OK\n` : '';
+      const isHidden = hasFlag('o', '--output') || code === undefined;
       const failure = code === undefined ? (isRefused ? 7 : 52) : code >= 400 ? 22 : 0;
-      const isFailed = code === undefined || has('f', '--fail');
+      const isFailed = code === undefined || hasFlag('f', '--fail');
       return {
         status: isFailed ? failure : 0,
         output: `${isHidden ? '' : `${head}${code === 200 ? 'ok' : 'Forbidden'}`}${shown}`,
@@ -62,12 +63,12 @@ export function requestPrograms(host: SimulatedHost): Readonly<Record<string, Pr
         output: code === 200 ? 'ok' : '',
       };
     },
-    nc: (args) => connected(host, args),
-    ncat: (args) => connected(host, args),
-    netcat: (args) => connected(host, args),
-    telnet: (args) => connected(host, args),
+    nc: (args) => simulateNetcat(host, args),
+    ncat: (args) => simulateNetcat(host, args),
+    netcat: (args) => simulateNetcat(host, args),
+    telnet: (args) => simulateNetcat(host, args),
     openssl: (args) => {
-      const [name = '', port = ''] = (valueOf(args, 'connect', '-connect') ?? '').split(
+      const [name = '', port = ''] = (flagValue(args, 'connect', '-connect') ?? '').split(
         /:(?=\d+$)/,
       );
       if (name === '' || port === '') return undefined;
@@ -76,8 +77,8 @@ export function requestPrograms(host: SimulatedHost): Readonly<Record<string, Pr
   };
 }
 
-function connected(host: SimulatedHost, args: readonly string[]) {
-  // `nc -zw 2 localhost 8443`: the last two words.
+function simulateNetcat(host: SimulatedHost, args: readonly string[]) {
+  // Host and port are the last two arguments, as in `nc -zw 2 localhost 8443`.
   const [name, port = ''] = args.filter((each) => !each.startsWith('-')).slice(-2);
   if (name === undefined || !/^\d+$/.test(port)) return undefined;
   return { status: host.connect(name, Number(port)) === 'refused' ? 1 : 0 };
@@ -93,7 +94,7 @@ function urlIn(args: readonly string[]): string | undefined {
   );
 }
 
-function valueOf(args: readonly string[], letter: string, word: string): string | undefined {
+function flagValue(args: readonly string[], letter: string, word: string): string | undefined {
   const at = args.findIndex(
     (each) => each === word || new RegExp(`^-[a-zA-Z]*${letter}$`).test(each),
   );

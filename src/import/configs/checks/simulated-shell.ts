@@ -4,15 +4,20 @@ import { programsOf } from './programs.ts';
 
 /** Folders where a script keeps its own files, which do not exist before its first run. */
 const ownFiles = /^\/(?:tmp|run|dev\/shm|var\/(?:tmp|run|log|lock|lib))\b/;
-/** The process id of a load balancer. The file often remains after a crash. */
+/** The PID file of a load balancer, which often remains after a crash. */
 const processFile = /^\/(?:var\/)?run\/.*(?:haproxy|nginx)[^/]*\.pid$/;
 const connection = /^\/dev\/tcp\/([^/]+)\/(\d+)$/;
 const programFolder = /^\/(?:usr\/)?(?:local\/)?s?bin\//;
 
-/** Enough for a script that counts its failures in a file. */
+/**
+ * How often a check is repeated at most. Enough for a script that counts its failures in a file.
+ */
 const mostRuns = 10;
 
-/** A check asks once or a few times, and prints a line. All limits count work, not time. */
+/**
+ * Limits for the simulated shell. They are low, because a check only makes a few requests. They
+ * count operations, not time.
+ */
 const executionLimits = {
   maxLoopIterations: 100,
   maxCommandCount: 400,
@@ -29,15 +34,15 @@ const mostWritten = 200_000;
 
 export interface ShellResult {
   readonly status: number;
-  /** Whether a limit has ended it, as the timeout of keepalived would. */
+  /** Whether an execution limit aborted the command, as keepalived's timeout would. */
   readonly isEndless: boolean;
-  /** Files and programs that are on the host, but not in the imported files. */
+  /** Files and programs that the command used, but that are neither imported nor simulated. */
   readonly missing: readonly string[];
 }
 
 /**
- * The files of a host, as far as they are known. Other files are `missing`. They are taken as
- * absent, or as present programs that succeed.
+ * The simulated file system, with the imported scripts. Other paths are recorded in `missing`, and
+ * `guess` says whether they are absent or programs that succeed.
  */
 class HostFiles extends InMemoryFs {
   readonly missing = new Set<string>();
@@ -99,7 +104,7 @@ class HostFiles extends InMemoryFs {
     this.written += length;
     if (this.written > mostWritten) throw new Error(`ENOSPC: no space left on device, ${path}`);
     if (!path.startsWith('/dev/')) this.isChanged = true;
-    // Bash connects here instead of writing a file.
+    // A write to `/dev/tcp/HOST/PORT` opens a connection in Bash, and fails if that is refused.
     if (!this.#isConnected(path)) throw new Error(`ENOENT: no such file or directory, ${path}`);
   }
 
@@ -108,7 +113,10 @@ class HostFiles extends InMemoryFs {
     return name === undefined || this.#host.connect(name, Number(port)) !== 'refused';
   }
 
-  /** Makes a file that is asked for, if the host has it. */
+  /**
+   * Creates a file on first access: a `/dev/tcp` connection, a PID file, or a stub for a program
+   * that was not imported.
+   */
   async #prepare(path: string): Promise<void> {
     if (await super.exists(path)) return;
     if (connection.test(path)) {
@@ -126,10 +134,10 @@ class HostFiles extends InMemoryFs {
 }
 
 /**
- * Runs a command of keepalived.conf on a simulated host, as often as keepalived would until a
- * script that counts its runs has decided.
+ * Runs a command of keepalived.conf on a simulated host. A command that writes files is repeated up
+ * to `mostRuns` times, because it may count its failures.
  * @param files the scripts that the user imported, by path
- * @param guess for everything that is not imported
+ * @param guess how files and programs behave that were not imported
  */
 export async function runCommand(
   command: string,
@@ -148,7 +156,8 @@ export async function runCommand(
       return { exitCode: status, stdout: output, stderr: '' };
     }),
   );
-  // Scripts call programs by path, too. The shell knows them only in /usr/bin and /bin.
+  // Adds wrappers for calls such as `/usr/sbin/ss`, because the shell provides commands only in
+  // /usr/bin and /bin.
   const wrappers = Object.keys(programs).flatMap((name) =>
     ['/sbin', '/usr/sbin', '/usr/local/bin', '/usr/local/sbin'].map((folder) => [
       `${folder}/${name}`,
@@ -162,7 +171,7 @@ export async function runCommand(
     customCommands: commands,
     sleep: async () => undefined,
     executionLimits,
-    // `grep -v $$` must find only the line of the script.
+    // An unusual PID, so that `grep -v $$` removes no other line by accident.
     processInfo: { pid: 48_271 },
   });
   fs.missing.clear();

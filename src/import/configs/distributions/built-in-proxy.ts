@@ -1,6 +1,9 @@
 import type { FileLine, ProxyFact, ProxyAnswers } from '../facts.ts';
 
-/** Says that an installer's own proxy runs on each node. The table of installers has the rest. */
+/**
+ * Returns a fact for an installer's built-in proxy on each node. Its software and port come from
+ * `installers`.
+ */
 export function builtInProxyFact(at: FileLine): ProxyFact {
   const settings: ProxyAnswers = {
     software: undefined,

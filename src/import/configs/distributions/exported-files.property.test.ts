@@ -11,7 +11,11 @@ import {
 import { importFiles } from '../../../testing/imported.ts';
 import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
 
-/** @param hasName whether a file shows that clients use the name, and not only the certificate */
+/**
+ * Summarises what must survive an export and import.
+ * @param hasName whether a file shows that clients use the endpoint name, not only that the
+ * certificate has it
+ */
 function essenceOf(design: Topology, hasName: boolean) {
   const index = indexTopology(design);
   const { hosts, endpoint } = buildSite(index);
@@ -26,7 +30,8 @@ function essenceOf(design: Topology, hasName: boolean) {
         [name, address, loadBalancer?.kind, (controlPlane ?? worker)?.kind, etcd?.kind].join(' '),
       )
       .toSorted(),
-    // Only nodes have labels. With workers, the controllers of k0s are no nodes.
+    // Zones come from node labels. If there are workers, k0s controllers are not nodes and have
+    // none.
     zones: hosts
       .filter(
         ({ controlPlane, worker, etcd }) => worker ?? (areServersNodes && (controlPlane ?? etcd)),
@@ -57,7 +62,8 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
           installer === 'talos' ||
           (hasEtcdHosts === false && (front === 'pair' || isOutside)) ||
           (isOutside && workers !== 0);
-        // If no host joins there, no file says which of two names in the certificate is the load balancer.
+        // Skips ambiguous cases: if no host joins through the load balancer, either of two
+        // certificate names could be the endpoint.
         fc.pre(hasName || !isOutside || setting !== 'company');
         const design = distributionDesign(shape);
         const files = buildBundle(design, { language: 'en' }).files.filter(({ path }) =>
@@ -67,7 +73,8 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
           Object.fromEntries(files.map(({ path, content }) => [path, content])),
         );
 
-        // Only DNS knows that the name leads to the address beside it in the certificate.
+        // The address is reported as left out, because no file says that the endpoint name resolves
+        // to it.
         const leftOut = isOutside && setting === 'company' ? ['address 10.0.0.100'] : [];
         expect(essenceOf(topology, hasName)).toEqual({ ...essenceOf(design, hasName), leftOut });
       }),

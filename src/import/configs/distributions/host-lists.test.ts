@@ -4,7 +4,7 @@ import { renderMessage } from '../../../design/model/message.ts';
 import { importConfigs } from '../read-configs.ts';
 
 /** Hosts with their components. */
-async function read(text: string): Promise<readonly string[]> {
+async function importHosts(text: string): Promise<readonly string[]> {
   const { result } = await importConfigs([{ file: 'cluster.yaml', text }]);
   if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
   const { topology } = result.design;
@@ -28,7 +28,7 @@ spec:
   - {role: worker, ssh: {address: 10.0.0.21}}
   k0s: {version: 1.36.1+k0s.0}
 `;
-  expect(await read(text)).toEqual([
+  expect(await importHosts(text)).toEqual([
     'cp-1 10.0.0.11 control-plane etcd',
     'master-1 10.0.0.12 control-plane etcd worker',
     'worker-1 10.0.0.21 worker',
@@ -45,7 +45,7 @@ it('reads the nodes of RKE, whose etcd can run elsewhere', async () => {
 - {address: 10.0.0.13, role: [worker]}
 kubernetes_version: v1.33.5-rancher1-1
 `;
-  expect(await read(text)).toEqual([
+  expect(await importHosts(text)).toEqual([
     'node-1 10.0.0.11 control-plane',
     'etcd-1 10.0.0.12 etcd',
     'worker-1 10.0.0.13 worker',
@@ -63,7 +63,10 @@ nodes:
   networkInterfaces: [{interface: eth0, vip: {ip: 10.0.0.100}}]
 - {hostname: w-1, ipAddress: 10.0.0.21, controlPlane: false}
 `;
-  expect(await read(text)).toEqual(['cp-1 10.0.0.11 control-plane etcd', 'w-1 10.0.0.21 worker']);
+  expect(await importHosts(text)).toEqual([
+    'cp-1 10.0.0.11 control-plane etcd',
+    'w-1 10.0.0.21 worker',
+  ]);
   const { result } = await importConfigs([{ file: 'talconfig.yaml', text }]);
   expect(result.ok && result.design.topology.endpoints).toMatchObject([{ address: '10.0.0.100' }]);
 });
@@ -77,7 +80,7 @@ spec:
   - {ips: ['10.0.0.21:22'], roles: [node, amd64]}
   image: [labring/kubernetes:v1.33.2, labring/helm:v3.8.2]
 `;
-  expect(await read(text)).toEqual([
+  expect(await importHosts(text)).toEqual([
     'master-1 10.0.0.11 control-plane etcd',
     'master-2 10.0.0.12 control-plane etcd',
     'worker-1 10.0.0.21 worker',

@@ -32,11 +32,11 @@ interface ListedHost {
   readonly isRemoved?: boolean;
 }
 
-/** A file that lists the hosts of a cluster, by the names that its installer uses. */
+/** Describes how to read one installer's file with the hosts of a cluster. */
 interface HostList {
   readonly tool: string;
   readonly installer: InstallerId;
-  /** All of them are in the file. */
+  /** Patterns that must all match to identify the file. */
   readonly marks: readonly RegExp[];
   readonly hosts: (document: ConfigValue) => readonly ListedHost[];
   readonly version: (document: ConfigValue) => string | undefined;
@@ -45,7 +45,7 @@ interface HostList {
   readonly networks?: (document: ConfigValue) => readonly (string | undefined)[];
   /** A virtual IP that moves between the masters. */
   readonly vip?: (document: ConfigValue) => string | undefined;
-  /** Whether the masters also run etcd without a role of its own. */
+  /** Whether the masters run etcd although the file has no etcd role. */
   readonly isStacked: boolean;
   readonly more?: (document: ConfigValue, at: FileLine, notes: FileNotes) => readonly Fact[];
 }
@@ -205,7 +205,8 @@ export const hostListReader: ConfigReader = {
     const read = readYamlFile(text, notes);
     if (!read.ok) return read;
     const list = listIn(text);
-    // It can choose another datastore, also as a further document of k0sctl.yaml.
+    // A k0s ClusterConfig is not read, but can select another datastore. So it is reported, also as
+    // an extra document in k0sctl.yaml.
     if (k0sConfig.test(text)) {
       if (list === undefined) return { ok: false, line: 1, message: message(texts.k0s) };
       notes.leaveOut(1, 'unjudged', 'ClusterConfig');
@@ -232,7 +233,7 @@ function factsOf(list: HostList, document: ConfigValue, file: string, notes: Fil
   const machines = kept.map(({ line, at, name, roles, labels }): HostFact => ({
     kind: 'machine',
     at: { file, line },
-    // ssh can reach each host at a forwarded port of the user's computer.
+    // Ignores a loopback address, which is an SSH port forward on the user's computer.
     machine: clueOf(
       at === undefined || isLoopback(at) ? '' : at,
       ...(name === undefined ? [] : [name]),

@@ -1,30 +1,40 @@
 import type { InstallerId } from '../../../design/model/installer.ts';
 import type { ConfigReader } from '../facts.ts';
 
-/** A group or a variable of an inventory, in INI or YAML. */
-const named = (names: string): RegExp =>
+/**
+ * Builds a regex that matches an inventory group or variable with one of `names`, in INI or YAML.
+ */
+const inventoryKey = (names: string): RegExp =>
   new RegExp(String.raw`^[ \t]*(?:\[(?:${names})(?::\w+)?\]|(?:${names})[ \t]*[:=])`, 'm');
 
-/** What gives an installer away in a list of nodes or an inventory. All marks of a row must be there. */
+/**
+ * Patterns that identify the installer in a node list or inventory. All patterns of a row must
+ * match.
+ */
 const marks: readonly (readonly [InstallerId, ...RegExp[]])[] = [
   ['rke2', /\bv1\.\d+\.\d+\+rke2r\d/],
   ['k3s', /\bv1\.\d+\.\d+\+k3s\d/],
   ['k0s', /\bv1\.\d+\.\d+\+k0s\b/],
   ['talos', /\bTalos \(v\d/],
-  ['rke2', named(String.raw`rke2_\w+`)],
-  ['k3s', named(String.raw`k3s_\w+`)],
-  ['kubeasz', named('ex_lb|ex-lb|CLUSTER_NETWORK'), named('CLUSTER_CIDR')],
-  ['kubeasz', named('K8S_VER'), named('MASTER_CERT_HOSTS|SANDBOX_IMAGE')],
+  ['rke2', inventoryKey(String.raw`rke2_\w+`)],
+  ['k3s', inventoryKey(String.raw`k3s_\w+`)],
+  ['kubeasz', inventoryKey('ex_lb|ex-lb|CLUSTER_NETWORK'), inventoryKey('CLUSTER_CIDR')],
+  ['kubeasz', inventoryKey('K8S_VER'), inventoryKey('MASTER_CERT_HOSTS|SANDBOX_IMAGE')],
   [
     'kubespray',
-    named(
+    inventoryKey(
       'loadbalancer_apiserver(?:_localhost)?|apiserver_loadbalancer_domain_name|kube_(?:service_addresses|pods_subnet|network_plugin)|etcd_deployment_type',
     ),
   ],
-  ['kubespray', named('kube_control_plane'), named('kube_node'), named('etcd')],
+  [
+    'kubespray',
+    inventoryKey('kube_control_plane'),
+    inventoryKey('kube_node'),
+    inventoryKey('etcd'),
+  ],
 ];
 
-/** Makes a reader of files that many installers have also say whose file it is. */
+/** Wraps `reader` so that it also reports the installer, detected with `marks`. */
 export function namingInstaller(reader: ConfigReader): ConfigReader {
   return {
     ...reader,

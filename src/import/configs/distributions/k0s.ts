@@ -15,7 +15,7 @@ const texts = localizedTexts({
 });
 
 /**
- * What the ClusterConfig in a file of k0sctl says about the data and the way to the API.
+ * Reads the datastore, API settings, VIP and node proxy from the ClusterConfig in k0sctl.yaml.
  * Source: k0sproject/k0s, pkg/apis/k0s/v1beta1/{storage,cplb,nllb}.go.
  */
 export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes): Fact[] {
@@ -53,7 +53,9 @@ export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes):
   ];
 }
 
-/** Without an external address, only the certificate shows what clients use. */
+/**
+ * Reads the API port. Without `externalAddress`, the `sans` become candidates for the API endpoint.
+ */
 function apiFact(api: ConfigValue | undefined, at: FileLine): Fact {
   const possibleEndpoints = itemsAt(api, 'sans')
     .flatMap((each) => each.text() ?? [])
@@ -66,7 +68,10 @@ function apiFact(api: ConfigValue | undefined, at: FileLine): Fact {
   };
 }
 
-/** Keys that do not change where the data are. */
+/**
+ * Known keys of `storage` and `storage.etcd`. Any other key may change the datastore, and is
+ * reported.
+ */
 const plainKeys = /^(?:type|etcd|kine|peerAddress|extraArgs|rawArgs|ca|externalCluster)$/;
 
 function storageFacts(storage: ConfigValue | undefined, at: FileLine, notes: FileNotes): Fact[] {

@@ -16,8 +16,8 @@ const texts = localizedTexts({
 });
 
 /**
- * If files name several installers, the earlier of these counts. A file of RKE2 can look like one of
- * k3s, and many installers write units that look like the work of a person.
+ * Precedence if the files suggest several installers: the first wins. An RKE2 file can look like a
+ * k3s file, and many installers write systemd units that look `manual`.
  */
 const ranks: readonly InstallerId[] = [
   'rke2',
@@ -52,13 +52,17 @@ export function noteInstaller(evidence: Evidence, id: InstallerId): void {
   }
 }
 
-/** The installer's further ports that a load balancer lacks. */
+/**
+ * Returns a fault for each extra port of the installer, such as RKE2's 9345, that the load balancer
+ * does not forward.
+ */
 export function unforwardedPorts(
   evidence: Evidence,
   machine: KnownHost,
   { at, openPorts, settings }: ProxyFact,
 ): Fault<'port-not-forwarded'>[] {
-  // On a master, the installer's own program has the port. An unknown port may be the right one.
+  // No fault on a master, where the installer's own server has the port, or if the load balancer's
+  // port is unknown.
   if (evidence.masters.has(machine) || settings.port === undefined) return [];
   return installerOf({ installer: installerIn(evidence) }).ports.flatMap(({ port }) =>
     openPorts?.includes(port) === false
@@ -67,7 +71,10 @@ export function unforwardedPorts(
   );
 }
 
-/** The health check of a load balancer whose config does not show it: one that is no problem. */
+/**
+ * Returns the health check to assume if no config states one. It is chosen so that it causes no
+ * false problem.
+ */
 export function assumedCheck(
   evidence: Evidence,
   software: LoadBalancer['software'] | undefined,
