@@ -19,7 +19,7 @@ export const inventoryExporter: Exporter = {
       context.site.hosts.some(({ host }) => of(host) !== ''),
     );
     const rows = context.site.hosts.map((at) => [
-      ...row(context, at),
+      ...hostRow(context, at),
       ...known.map(({ of }) => of(at.host) || '-'),
     ]);
     const head = [
@@ -33,7 +33,7 @@ export const inventoryExporter: Exporter = {
     const widths = head.map((title, column) =>
       Math.max(...[head, ...rows].map((cells) => (cells[column] ?? title).length)),
     );
-    const line = (cells: readonly string[]): string =>
+    const formatRow = (cells: readonly string[]): string =>
       cells
         .map((cell, column) => cell.padEnd(widths[column] ?? 0))
         .join('  ')
@@ -44,8 +44,8 @@ export const inventoryExporter: Exporter = {
           path: 'inventory.txt',
           content: fileText([
             ...shellComments(context.header, 'Columns are separated by spaces. - means empty.'),
-            line(head),
-            ...rows.map(line),
+            formatRow(head),
+            ...rows.map(formatRow),
           ]),
           mode: 0o644,
           syntax: 'text',
@@ -67,18 +67,18 @@ const hardware: readonly { readonly head: string; readonly of: (host: Host) => s
 ];
 
 /** One word per cell, so that columns stay separate. */
-function row({ index }: ExportContext, at: SiteHost): string[] {
+function hostRow({ index }: ExportContext, at: SiteHost): string[] {
   const zone = domainOfKind(index, at.host, 'zone')?.name ?? '';
   return [
     at.name,
     at.address ?? '-',
-    findsInterface(index, at) ? '-' : word(at.host.interface),
-    word(zone),
+    findsInterface(index, at) ? '-' : asOneWord(at.host.interface),
+    asOneWord(zone),
     rolesOn(at).join(',') || '-',
   ];
 }
 
-function word(text: string): string {
+function asOneWord(text: string): string {
   return plainText(text).replaceAll(/\s+/gu, '_') || '-';
 }
 

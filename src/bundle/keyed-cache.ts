@@ -1,6 +1,7 @@
 /**
- * Returns a function that makes a value only for the first host of its kind. Nearly all hosts of a
- * large cluster are workers with the same files. `kind` must have all that the value depends on.
+ * Returns a cache that calls `make` once for each distinct `kind`, compared as JSON. `kind` must
+ * include everything that the value depends on. This saves time in large clusters, where most hosts
+ * are workers with the same files.
  */
 export function createKeyedCache<Value>(): (kind: unknown, make: () => Value) => Value {
   const made = new Map<string, Value>();

@@ -2,7 +2,7 @@ import { toolVersion } from '../../design/model/version.ts';
 import { command, shellComments, hereDocument, script } from '../../format/shell.ts';
 import { collectOnHost } from './collect-on-host.ts';
 
-/** The file in the folder of a host that says what `collect.sh` found there, and its first line. */
+/** The path and first line of the file in which `collect.sh` records what it found on a host. */
 export const hostRecord = { path: 'etc/quorate/collected.txt', title: '# Collected by Quorate.' };
 
 const promises = [
@@ -14,7 +14,7 @@ const promises = [
 
 const linesOf = (text: string): string[] => text.replaceAll('@{', '${').split('\n');
 
-/** `collect.sh` for any cluster. Its arguments are the logins. */
+/** Returns the standalone `collect.sh`, which takes ssh logins (`USER@HOST`) as arguments. */
 export function collectScript(): string {
   return script(
     [
@@ -25,7 +25,7 @@ export function collectScript(): string {
       ...promises,
       'Then drop FOLDER on the page of Quorate, or run: quorate import FOLDER',
     ],
-    [...linesOf(withLogins), ...common(), 'collect_all "$@"'],
+    [...linesOf(withLogins), ...collectFunctions(), 'collect_all "$@"'],
   );
 }
 
@@ -41,7 +41,7 @@ export function bundledCollectScript(header: string, hosts: readonly string[]): 
     [
       ...linesOf(throughOn),
       `[ $# -gt 0 ] || ${command('set', '--', ...hosts)}`,
-      ...common(),
+      ...collectFunctions(),
       'collect_all "$@"',
     ],
   );
@@ -81,7 +81,7 @@ const throughOn = String.raw`folder=@{1:-running}
 reach() { "$(dirname -- "$0")/../on" "$1"; }
 name_of() { case $1 in *[!0-9.]*) printf %s "$1" ;; *) printf %s "@{2:-$1}" ;; esac; }`;
 
-function common(): string[] {
+function collectFunctions(): string[] {
   return [
     'on_host() {',
     '    echo "salt=$salt"',

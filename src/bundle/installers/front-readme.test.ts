@@ -11,7 +11,7 @@ function filesOf(installer: InstallerId, builder: TopologyBuilder): (path: strin
   return (end) => files.find(({ path }) => path.endsWith(end))?.content ?? '';
 }
 
-const pair = (software: 'haproxy' | 'nginx' = 'haproxy') =>
+const withBalancerPair = (software: 'haproxy' | 'nginx' = 'haproxy') =>
   topology()
     .stacked(3)
     .workers(1)
@@ -19,7 +19,7 @@ const pair = (software: 'haproxy' | 'nginx' = 'haproxy') =>
     .vip('10.0.0.100', { check: 'vip' });
 
 it('forwards the port of RKE2’s supervisor, and checks it on that of the API', () => {
-  const file = filesOf('rke2', pair());
+  const file = filesOf('rke2', withBalancerPair());
   expect(file('haproxy.cfg')).toContain('bind *:9345');
   expect(file('haproxy.cfg')).toMatch(/server (\S+) \S+:9345 track kube-apiservers\/\1\n/);
   expect(file('haproxy.cfg')).not.toContain('/readyz');
@@ -28,7 +28,7 @@ it('forwards the port of RKE2’s supervisor, and checks it on that of the API',
 });
 
 it('forwards both ports of k0s with NGINX', () => {
-  const conf = filesOf('k0s', pair('nginx'))('nginx.conf');
+  const conf = filesOf('k0s', withBalancerPair('nginx'))('nginx.conf');
   expect(conf.match(/listen \d+/g)).toEqual([
     'listen 6443',
     'listen 8132',
@@ -45,8 +45,8 @@ it('leaves the further ports to the masters if the load balancers run there', ()
 });
 
 it('does not let keepalived fail on a 401', () => {
-  expect(filesOf('k3s', pair())('chk_lb.sh')).toContain('curl -sSk ');
-  expect(filesOf('kubespray', pair())('chk_lb.sh')).toContain('curl -fsSk ');
+  expect(filesOf('k3s', withBalancerPair())('chk_lb.sh')).toContain('curl -sSk ');
+  expect(filesOf('kubespray', withBalancerPair())('chk_lb.sh')).toContain('curl -fsSk ');
 });
 
 it('orders a TCP check and the further port from the network team', () => {
@@ -70,7 +70,7 @@ it('names the VIP of Talos, and has nothing that needs ssh', () => {
 });
 
 it('has the files of Kubespray, and says that those of plain kubeadm are not for its hosts', () => {
-  const file = filesOf('kubespray', pair());
+  const file = filesOf('kubespray', withBalancerPair());
   expect(file('README.md')).toContain('ansible-playbook -i');
   expect(file('README.md')).toContain('Do not use them on hosts of Kubespray');
   expect(file('RUNBOOK.md')).toContain('Do not follow it on hosts of Kubespray');
@@ -87,7 +87,7 @@ it('installs nothing of kubeadm with a load balancer on a master of Kubespray', 
 });
 
 it('lets the nodes of Talos reach each other’s API', () => {
-  expect(filesOf('talos', pair())('firewall.csv')).toMatch(/,50000,TCP[^]*,50001,TCP/);
+  expect(filesOf('talos', withBalancerPair())('firewall.csv')).toMatch(/,50000,TCP[^]*,50001,TCP/);
 });
 
 it.each(['aws', 'gcp', 'azure', 'alibaba', 'tencent'] as const)(

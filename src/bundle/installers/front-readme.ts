@@ -86,7 +86,7 @@ export const frontReadmeExporter: Exporter = {
     files: [
       {
         path: 'README.md',
-        content: readme(context, written, remarks),
+        content: installerReadme(context, written, remarks),
         mode: 0o644,
         syntax: 'markdown',
       },
@@ -114,7 +114,7 @@ export function describeScope(
   return isAlsoForKubeadm ? joinWithSpaces(scope, message(texts.kubeadmToo, data)) : scope;
 }
 
-function readme(
+function installerReadme(
   context: ExportContext,
   written: readonly BundleFile[],
   { notes, limits }: Remarks,
@@ -128,7 +128,7 @@ function readme(
   const steps: readonly ReadmeStep[] = [
     [texts.firewalls],
     ...balancerSteps(context, written),
-    ...frontSteps(context, written).map((text) => [text] as const),
+    ...endpointSetupSteps(context, written).map((text) => [text] as const),
     ...(own?.steps ?? nodeSteps(context, written).map((text) => [text] as const)),
   ];
   return printMarkdown(
@@ -184,14 +184,14 @@ function balancerSteps({ site }: ExportContext, written: readonly BundleFile[]):
   return [[message(texts.balancers, { folders }), ...commands]];
 }
 
-function frontSteps({ index }: ExportContext, written: readonly BundleFile[]): Message[] {
+function endpointSetupSteps({ index }: ExportContext, written: readonly BundleFile[]): Message[] {
   const { cluster, endpoints } = index.topology;
-  const has = (path: string): boolean => fileAt(path, written) !== undefined;
+  const hasFile = (path: string): boolean => fileAt(path, written) !== undefined;
   const target = inlineCode(`tcp/${cluster.apiServerPort}`);
   const ports = furtherPortNames(index).map((port) => inlineCode(port));
   const check = outsideAsksReadyz(cluster) ? texts.readyz : texts.tcp;
   return [
-    ...(has(networkTeamPage) ? [message(texts.team)] : []),
+    ...(hasFile(networkTeamPage) ? [message(texts.team)] : []),
     ...written.flatMap(({ path }) =>
       /^cloud\/[^/]+\/README\.md$/.test(path)
         ? message(texts.terraform, { file: inlineCode(path) })
@@ -206,7 +206,7 @@ function frontSteps({ index }: ExportContext, written: readonly BundleFile[]): M
           ...(ports.length > 0 ? [message(texts.further, { ports, target })] : []),
         ),
       ),
-    ...(has(zoneFile) ? [message(texts.records)] : []),
+    ...(hasFile(zoneFile) ? [message(texts.records)] : []),
   ];
 }
 

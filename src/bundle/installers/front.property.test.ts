@@ -16,7 +16,10 @@ import { buildDesignBundle } from '../design-bundle.ts';
 import { explainFile } from '../explanations/explain-file.ts';
 import { installFunctions } from '../install/install-functions.ts';
 
-/** The two scripts only read whatever a host has. The design can have any text. */
+/**
+ * Skips `collect.sh` and `verify.sh`, which only inspect what exists, and `topology.json`, which
+ * can contain any text.
+ */
 const isExempt = (path: string): boolean => /(?:collect\.sh|verify\.sh|topology\.json)$/.test(path);
 
 const sharedFunctions = Array.from(

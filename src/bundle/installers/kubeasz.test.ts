@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
 
-function exported(builder: TopologyBuilder) {
+function kubeaszExportOf(builder: TopologyBuilder) {
   const { files, notes, limits } = buildBundle(builder.build(), { language: 'en' });
   const content = files.find(({ path }) => path === 'tools/kubeasz/hosts')?.content;
   return {
@@ -22,7 +22,7 @@ const vip = '10.0.0.100';
 
 describe('kubeasz', () => {
   it('contains groups and addresses, with the preferred load balancer first', () => {
-    const { section, notes } = exported(
+    const { section, notes } = kubeaszExportOf(
       topology()
         .controlPlanes(2)
         .externalEtcd(3)
@@ -59,7 +59,7 @@ describe('kubeasz', () => {
   });
 
   it('notes what it does not support', () => {
-    const { notes } = exported(topology().zones(3).stacked(3).kubeVip(vip));
+    const { notes } = kubeaszExportOf(topology().zones(3).stacked(3).kubeVip(vip));
     expect(notes).toHaveLength(4);
     expect(notes.join('\n')).toMatch(/all members[^]*endpoint[^]*zones/);
   });
@@ -73,8 +73,8 @@ describe('kubeasz', () => {
             host.addresses = [`fd00::${at + 1}`];
           });
         });
-    expect(exported(six(3)).content).toBeUndefined();
-    const mixed = exported(six(1));
+    expect(kubeaszExportOf(six(3)).content).toBeUndefined();
+    const mixed = kubeaszExportOf(six(1));
     expect(mixed.section('etcd')).toEqual(['10.0.0.12', '10.0.0.13']);
     expect(mixed.notes[0]).toContain('host “{host}” is missing');
   });

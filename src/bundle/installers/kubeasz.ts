@@ -41,9 +41,9 @@ const texts = {
 } as const;
 
 /**
- * The hosts file of a kubeasz cluster: groups and variables of easzlab/kubeasz
- * example/hosts.multi-node and roles/ex-lb, which read `inventory_hostname` as an IPv4 address.
- * Ansible reads values as Jinja templates, so no text of the user is among them.
+ * Writes the hosts file of kubeasz, with the groups and variables of easzlab/kubeasz,
+ * example/hosts.multi-node and roles/ex-lb. These read `inventory_hostname` as an IPv4 address. No
+ * value contains free user text, because Ansible evaluates values as Jinja templates.
  */
 export const kubeaszExporter: Exporter = {
   id: 'kubeasz',
@@ -52,7 +52,7 @@ export const kubeaszExporter: Exporter = {
     const groups = nodeGroups(context);
     if (groups === undefined) return withoutGroups(context, hostFiles.kubeasz);
     const masters = hostsOf(groups.controlPlanes);
-    if (masters.length === 0) return { files: [], ...remarks(context, groups) };
+    if (masters.length === 0) return { files: [], ...notesAndLimits(context, groups) };
     const { cluster } = context.index.topology;
     const name = kubeaszName(cluster);
     const content = printAnsibleIni({
@@ -75,14 +75,14 @@ export const kubeaszExporter: Exporter = {
         { group: 'kube_master', hosts: masters },
         { group: 'kube_node', hosts: hostsOf(groups.workers) },
         { group: 'harbor', hosts: [] },
-        loadBalancers(context),
+        loadBalancerSection(context),
         { group: 'chrony', hosts: [] },
-        { group: 'all', variables: variables(context, name) },
+        { group: 'all', variables: clusterVariables(context, name) },
       ],
     });
     return {
       files: [{ path: hostFiles.kubeasz, content, mode: 0o644, syntax: 'ini' }],
-      ...remarks(context, groups),
+      ...notesAndLimits(context, groups),
     };
   },
 };
@@ -113,7 +113,7 @@ function vipHolders({ site }: ExportContext, vip: VipEndpoint): SiteHost[] {
   );
 }
 
-function loadBalancers(context: ExportContext): AnsibleSection {
+function loadBalancerSection(context: ExportContext): AnsibleSection {
   const vip = vipOf(context);
   const address = vip && canonicalIp(vip.address);
   const hosts: AnsibleHost[] = [];
@@ -134,9 +134,9 @@ function loadBalancers(context: ExportContext): AnsibleSection {
   return { group: 'ex_lb', comment: 'Set up by: ezctl setup NAME ex-lb', hosts };
 }
 
-function variables({ index }: ExportContext, name: string): AnsibleVariable[] {
+function clusterVariables({ index }: ExportContext, name: string): AnsibleVariable[] {
   const { cluster } = index.topology;
-  const network = (key: string, texts: readonly string[]): AnsibleVariable[] => {
+  const cidrVariable = (key: string, texts: readonly string[]): AnsibleVariable[] => {
     const cidr = texts.map(parseCidr).find((each) => each?.family === 'IPv4');
     return cidr === undefined ? [] : [{ name: key, value: cidr.text }];
   };
@@ -145,8 +145,8 @@ function variables({ index }: ExportContext, name: string): AnsibleVariable[] {
     { name: 'CONTAINER_RUNTIME', value: 'containerd' },
     { name: 'CLUSTER_NETWORK', value: namedPluginOf(cluster) ?? 'calico' },
     { name: 'PROXY_MODE', value: 'iptables' },
-    ...network('SERVICE_CIDR', cluster.serviceSubnets),
-    ...network('CLUSTER_CIDR', cluster.podSubnets),
+    ...cidrVariable('SERVICE_CIDR', cluster.serviceSubnets),
+    ...cidrVariable('CLUSTER_CIDR', cluster.podSubnets),
     { name: 'NODE_PORT_RANGE', value: '30000-32767' },
     { name: 'CLUSTER_DNS_DOMAIN', value: dnsName(cluster.dnsDomain) ?? 'cluster.local' },
     { name: 'bin_dir', value: '/opt/kube/bin', comment: 'From here on, the kubeasz defaults.' },
@@ -157,7 +157,7 @@ function variables({ index }: ExportContext, name: string): AnsibleVariable[] {
   ];
 }
 
-function remarks(context: ExportContext, groups: NodeGroups): Remarks {
+function notesAndLimits(context: ExportContext, groups: NodeGroups): Remarks {
   const { index, site } = context;
   const { cluster, endpoints } = index.topology;
   const vip = vipOf(context);

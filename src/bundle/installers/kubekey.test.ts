@@ -5,7 +5,7 @@ import { buildBundle } from '../bundle.ts';
 
 type Part = Readonly<Record<string, unknown>>;
 
-function exported(builder: TopologyBuilder) {
+function kubekeyExportOf(builder: TopologyBuilder) {
   const { files, notes, limits } = buildBundle(builder.build(), { language: 'en' });
   const read = (name: string) => {
     const file = files.find(({ path }) => path === `tools/kubekey/${name}.yaml`);
@@ -29,7 +29,7 @@ const masters = ['master-1', 'master-2', 'master-3'];
 
 describe('kubekey', () => {
   it('contains roles and addresses in the format of kubekey 4, and no secrets', () => {
-    const { hosts, groups, config, endpoint, text } = exported(
+    const { hosts, groups, config, endpoint, text } = kubekeyExportOf(
       topology().zones(3).stacked(3).loadBalancers(2).workers(1).vip(vip),
     );
     expect(groups).toEqual({
@@ -55,7 +55,7 @@ describe('kubekey', () => {
   });
 
   it('lets kubekey install an external etcd, with its timers', () => {
-    const { groups, config, notes } = exported(
+    const { groups, config, notes } = kubekeyExportOf(
       topology().controlPlanes(3).externalEtcd(3).loadBalancers(2).vip(vip),
     );
     expect(groups).toMatchObject({ etcd: { hosts: ['etcd-1', 'etcd-2', 'etcd-3'] } });
@@ -71,27 +71,29 @@ describe('kubekey', () => {
   });
 
   it('depends on the kind of endpoint', () => {
-    expect(exported(topology().stacked(3).kubeVip(vip)).endpoint).toMatchObject({
+    expect(kubekeyExportOf(topology().stacked(3).kubeVip(vip)).endpoint).toMatchObject({
       type: 'kube-vip',
       kube_vip: { address: vip, env: { port: '6443', lb_port: '6443' } },
     });
-    const other = exported(topology().cluster({ apiServerPort: 7443 }).stacked(3).kubeVip(vip));
+    const other = kubekeyExportOf(
+      topology().cluster({ apiServerPort: 7443 }).stacked(3).kubeVip(vip),
+    );
     expect(other.endpoint).toMatchObject({ kube_vip: { env: { port: '7443' } } });
     expect(other.notes.join()).not.toContain('IPv6');
-    const six = exported(topology().stacked(3).kubeVip('fd00::100'));
+    const six = kubekeyExportOf(topology().stacked(3).kubeVip('fd00::100'));
     expect(six.notes.join()).toContain('it stops at a kube-vip address in IPv6');
-    expect(exported(topology().stacked(3)).endpoint).toEqual({
+    expect(kubekeyExportOf(topology().stacked(3)).endpoint).toEqual({
       host: 'api.example.internal',
       port: 6443,
       type: 'haproxy',
     });
-    const named = exported(topology().stacked(3).cloudLoadBalancer());
+    const named = kubekeyExportOf(topology().stacked(3).cloudLoadBalancer());
     expect(named.endpoint).toMatchObject({ type: 'local', local: { address: '' } });
     expect(named.notes.join()).toContain('it needs an IP address');
   });
 
   it('has the port of the masters, and each family of their addresses', () => {
-    const { hosts, config, notes } = exported(
+    const { hosts, config, notes } = kubekeyExportOf(
       topology()
         .stacked(2)
         .loadBalancers(1)

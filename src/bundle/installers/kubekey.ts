@@ -22,7 +22,7 @@ import {
   type ToolNode,
 } from './node-groups.ts';
 
-/** The name that kubekey uses if the design has none. */
+/** KubeKey's default DNS name for the API, used if the design has none. */
 const kubekeyDomain = 'lb.kubesphere.local';
 
 const texts = {
@@ -57,7 +57,7 @@ export const kubekeyExporter: Exporter = {
   export: (context) => {
     const groups = nodeGroups(context);
     if (groups === undefined) return withoutGroups(context, hostFiles.kubekey);
-    const file = (
+    const yamlFile = (
       path: string,
       kind: string,
       heading: readonly string[],
@@ -83,7 +83,7 @@ export const kubekeyExporter: Exporter = {
     });
     return {
       files: [
-        file(
+        yamlFile(
           hostFiles.kubekey,
           'Inventory',
           [
@@ -93,12 +93,12 @@ export const kubekeyExporter: Exporter = {
               ? 'kubekey logs in as root with the keys in ~/.ssh. If that does not fit, set user and private_key in the connector. Do not put passwords here.'
               : 'kubekey logs in with the keys in ~/.ssh. If that does not fit, set private_key in the connector. Do not put passwords here.',
           ],
-          inventory(groups),
+          inventorySpec(groups),
         ),
-        file(configFile, 'Config', [], config(context, groups)),
+        yamlFile(configFile, 'Config', [], configSpec(context, groups)),
       ],
       notes: [],
-      limits: limits(context, groups).map((said) => ({ ...said, path: configFile })),
+      limits: kubekeyLimits(context, groups).map((said) => ({ ...said, path: configFile })),
     };
   },
 };
@@ -111,12 +111,12 @@ function clusterName({ index }: ExportContext): string {
     .replaceAll('_', '-');
 }
 
-function inventory({ nodes, controlPlanes, workers, etcd }: NodeGroups): YamlValue {
+function inventorySpec({ nodes, controlPlanes, workers, etcd }: NodeGroups): YamlValue {
   const group = (members: readonly ToolNode[]): YamlValue => ({
     hosts: members.map(({ name }) => name),
   });
   return {
-    hosts: new YamlMapping(nodes.map((node) => ({ key: node.name, value: host(node) }))),
+    hosts: new YamlMapping(nodes.map((node) => ({ key: node.name, value: inventoryHost(node) }))),
     groups: {
       k8s_cluster: { groups: ['kube_control_plane', 'kube_worker'] },
       kube_control_plane: group(controlPlanes),
@@ -126,7 +126,7 @@ function inventory({ nodes, controlPlanes, workers, etcd }: NodeGroups): YamlVal
   };
 }
 
-function host({ at, address, labels }: ToolNode): YamlValue {
+function inventoryHost({ at, address, labels }: ToolNode): YamlValue {
   return {
     connector: {
       type: 'ssh',
@@ -140,7 +140,7 @@ function host({ at, address, labels }: ToolNode): YamlValue {
   };
 }
 
-function config(context: ExportContext, groups: NodeGroups): YamlValue {
+function configSpec(context: ExportContext, groups: NodeGroups): YamlValue {
   const { cluster } = context.index.topology;
   return {
     kubernetes: {
@@ -149,17 +149,17 @@ function config(context: ExportContext, groups: NodeGroups): YamlValue {
       apiserver: { port: cluster.apiServerPort, certSANs: apiServerSans(context) },
       control_plane_endpoint: controlPlaneEndpoint(context),
     },
-    etcd: new YamlMapping(etcd(groups)),
+    etcd: new YamlMapping(etcdEntries(groups)),
     cni: {
       type: namedPluginOf(cluster) ?? 'calico',
-      pod_cidr: networks(cluster.podSubnets),
-      service_cidr: networks(cluster.serviceSubnets),
+      pod_cidr: joinValidCidrs(cluster.podSubnets),
+      service_cidr: joinValidCidrs(cluster.serviceSubnets),
     },
     dns: { domain: dnsName(cluster.dnsDomain) },
   };
 }
 
-function networks(texts: readonly string[]): string | undefined {
+function joinValidCidrs(texts: readonly string[]): string | undefined {
   const valid = texts.flatMap((text) => parseCidr(text)?.text ?? []);
   return valid.length === 0 ? undefined : valid.join(',');
 }
@@ -167,7 +167,7 @@ function networks(texts: readonly string[]): string | undefined {
 function controlPlaneEndpoint(context: ExportContext): YamlValue {
   const { host: known, port, addresses, endpoint } = context.site.endpoint;
   const name = (known && dnsName(known)) ?? kubekeyDomain;
-  if (hasNothingInFront(context)) {
+  if (lacksSharedEndpoint(context)) {
     return { host: name, port: context.index.topology.cluster.apiServerPort, type: 'haproxy' };
   }
   const [address] = addresses;
@@ -176,19 +176,19 @@ function controlPlaneEndpoint(context: ExportContext): YamlValue {
     : { host: name, port, type: 'local', local: { address: address ?? '' } };
 }
 
-/** Its manifest has its own default, 6443. */
+/** Sets the API port for kube-vip, because KubeKey's manifest would otherwise use 6443. */
 function kubeVipPorts(port: number): YamlValue {
   return { port: String(port), lb_port: String(port) };
 }
 
-function hasNothingInFront({ site }: ExportContext): boolean {
+function lacksSharedEndpoint({ site }: ExportContext): boolean {
   const { endpoint, addresses, host: known } = site.endpoint;
   if (endpoint === undefined) return site.loadBalancers.length === 0;
   if (!hasAddress(endpoint) && !leadsToBalancers(endpoint)) return true;
   return addresses.length === 0 && (known === undefined || dnsName(known) === undefined);
 }
 
-function etcd({ placement, cluster }: NodeGroups): YamlEntry[] {
+function etcdEntries({ placement, cluster }: NodeGroups): YamlEntry[] {
   if (placement === 'stacked') {
     return [
       {
@@ -218,8 +218,8 @@ function etcd({ placement, cluster }: NodeGroups): YamlEntry[] {
   ];
 }
 
-function limits(context: ExportContext, { placement, cluster }: NodeGroups): Message[] {
-  const isBare = hasNothingInFront(context);
+function kubekeyLimits(context: ExportContext, { placement, cluster }: NodeGroups): Message[] {
+  const isBare = lacksSharedEndpoint(context);
   const { endpoint, addresses } = context.site.endpoint;
   return [
     ...ignoredSettingNotes('kubekey', context),
@@ -234,7 +234,7 @@ function limits(context: ExportContext, { placement, cluster }: NodeGroups): Mes
       : []),
     ...(!isBare && addresses.length === 0 ? [message(texts.address)] : []),
     ...(endpoint?.kind === 'dns' && addresses.length > 1 ? [message(texts.oneAddress)] : []),
-    // Its template for kubeadm holds none of them (kubeadm-init.v1beta4).
+    // KubeKey's template kubeadm-init.v1beta4 cannot set the timers or quota of a stacked etcd.
     ...(placement === 'stacked' && cluster !== undefined ? [message(texts.timers)] : []),
   ];
 }

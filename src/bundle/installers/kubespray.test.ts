@@ -12,7 +12,7 @@ interface Inventory {
   };
 }
 
-function exported(builder: TopologyBuilder) {
+function kubesprayExportOf(builder: TopologyBuilder) {
   const { files, notes, limits } = buildBundle(builder.build(), { language: 'en' });
   const read = (path: string): unknown =>
     parse(files.find((file) => file.path === `${folder}/${path}`)?.content ?? '');
@@ -33,7 +33,7 @@ const vip = '10.0.0.100';
 
 describe('kubespray', () => {
   it('groups a stacked design as drawn, with zones as labels', () => {
-    const { hosts, group, all, etcd, cluster } = exported(
+    const { hosts, group, all, etcd, cluster } = kubesprayExportOf(
       topology().zones(3).stacked(3).loadBalancers(2).workers(1).vip(vip),
     );
     const masters = ['master-1', 'master-2', 'master-3'];
@@ -73,7 +73,7 @@ describe('kubespray', () => {
   });
 
   it('puts an external etcd only in its own group, without node labels', () => {
-    const { hosts, group, etcd } = exported(
+    const { hosts, group, etcd } = kubesprayExportOf(
       topology().zones(3).controlPlanes(3).externalEtcd(3).loadBalancers(2).vip(vip),
     );
     expect(group('etcd')).toEqual(['etcd-1', 'etcd-2', 'etcd-3']);
@@ -82,7 +82,7 @@ describe('kubespray', () => {
   });
 
   it('writes both families for dual stack, and IPv6 alone', () => {
-    const dual = exported(
+    const dual = kubesprayExportOf(
       topology()
         .stacked(3)
         .cluster({
@@ -100,7 +100,7 @@ describe('kubespray', () => {
       kube_network_node_prefix_ipv6: 64,
     });
 
-    const six = exported(
+    const six = kubesprayExportOf(
       topology()
         .stacked(3)
         .cluster({ podSubnets: ['fd00:244::/112'], serviceSubnets: ['fd00:96::/112'] })
@@ -119,25 +119,25 @@ describe('kubespray', () => {
   });
 
   it('depends on the kind of endpoint', () => {
-    expect(exported(topology().stacked(3).kubeVip('fd00::100')).cluster).toMatchObject({
+    expect(kubesprayExportOf(topology().stacked(3).kubeVip('fd00::100')).cluster).toMatchObject({
       kube_vip_cidr: 128,
     });
-    const kubeVip = exported(topology().stacked(3).kubeVip(vip));
+    const kubeVip = kubesprayExportOf(topology().stacked(3).kubeVip(vip));
     expect(kubeVip.cluster).toMatchObject({
       kube_vip_enabled: true,
       kube_vip_address: vip,
       kube_vip_interface: 'eth0',
       kube_proxy_strict_arp: true,
     });
-    const cloud = exported(topology().stacked(3).cloudLoadBalancer('aws'));
+    const cloud = kubesprayExportOf(topology().stacked(3).cloudLoadBalancer('aws'));
     expect(cloud.all['loadbalancer_apiserver']).toEqual({ port: 6443 });
-    const none = exported(topology().stacked(3));
+    const none = kubesprayExportOf(topology().stacked(3));
     expect(none.all).toMatchObject({ loadbalancer_apiserver_localhost: true });
     expect(none.all).not.toHaveProperty('loadbalancer_apiserver');
   });
 
   it('notes what it does not support', () => {
-    const { notes, group } = exported(
+    const { notes, group } = kubesprayExportOf(
       topology()
         .stacked(3)
         .loadBalancers(1)
@@ -160,7 +160,7 @@ describe('kubespray', () => {
   });
 
   it('renames a host that Ansible would treat as a group', () => {
-    const { hosts, group } = exported(
+    const { hosts, group } = kubesprayExportOf(
       topology()
         .stacked(3)
         .with((document) => {
@@ -174,7 +174,7 @@ describe('kubespray', () => {
   });
 
   it('gives every zone a different label', () => {
-    const { hosts } = exported(
+    const { hosts } = kubesprayExportOf(
       topology()
         .zones(2)
         .stacked(2)

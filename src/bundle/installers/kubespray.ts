@@ -27,10 +27,10 @@ import {
 const folder = 'tools/kubespray/inventory';
 
 /**
- * An inventory of kubespray and its group variables. Names and meanings: kubespray's
- * docs/ansible/inventory.md, vars.md, docs/operations/ha-mode.md, etcd.md, docs/ingress/kube-vip.md
- * and roles/kubespray_defaults. No text of the user is among the values, as Ansible reads each as a
- * Jinja template: only addresses, networks, numbers and names that a slug has made.
+ * Writes a Kubespray inventory and its group variables. Values are only addresses, networks,
+ * numbers and slugs, never free user text, because Ansible evaluates them as Jinja templates.
+ * Source: Kubespray's docs/ansible/inventory.md, vars.md, docs/operations/ha-mode.md, etcd.md,
+ * docs/ingress/kube-vip.md and roles/kubespray_defaults.
  */
 export const kubesprayExporter: Exporter = {
   id: 'kubespray',
@@ -39,7 +39,7 @@ export const kubesprayExporter: Exporter = {
     const groups = nodeGroups(context);
     if (groups === undefined) return withoutGroups(context, hostFiles.kubespray);
     const remarks = nodeGroupRemarks(context, groups);
-    const file = (
+    const yamlFile = (
       path: string,
       entries: readonly YamlEntry[],
       heading: readonly string[] = [],
@@ -53,13 +53,13 @@ export const kubesprayExporter: Exporter = {
     });
     return {
       files: [
-        file('hosts.yaml', inventory(context, groups), [
+        yamlFile('hosts.yaml', inventoryEntries(context, groups), [
           `In a kubespray checkout, run: ${installCommand('kubespray', context.index.topology.cluster)}`,
           ...releaseComment('kubespray', context),
         ]),
-        file('group_vars/all/all.yml', forAll(context)),
-        file('group_vars/all/etcd.yml', forEtcd(groups)),
-        file('group_vars/k8s_cluster/k8s-cluster.yml', forCluster(context)),
+        yamlFile('group_vars/all/all.yml', allHostsVariables(context)),
+        yamlFile('group_vars/all/etcd.yml', etcdVariables(groups)),
+        yamlFile('group_vars/k8s_cluster/k8s-cluster.yml', clusterVariables(context)),
       ],
       notes: remarks.notes,
       limits: [
@@ -73,13 +73,13 @@ export const kubesprayExporter: Exporter = {
   },
 };
 
-function inventory(
+function inventoryEntries(
   { site }: ExportContext,
   { nodes, controlPlanes, workers, etcd }: NodeGroups,
 ): YamlEntry[] {
   const memberNames = new Map(etcd.map(({ node, name }) => [node, name]));
   const kubernetes = new Set([...controlPlanes, ...workers]);
-  const members = (hosts: readonly ToolNode[]): YamlValue => ({
+  const hostGroup = (hosts: readonly ToolNode[]): YamlValue => ({
     hosts: new YamlMapping(hosts.map(({ name }) => ({ key: name, value: {} }))),
   });
   return [
@@ -94,9 +94,9 @@ function inventory(
         ),
         vars: loginVariables(site.access),
         children: {
-          kube_control_plane: members(controlPlanes),
-          kube_node: members(workers),
-          etcd: members(etcd.map(({ node }) => node)),
+          kube_control_plane: hostGroup(controlPlanes),
+          kube_node: hostGroup(workers),
+          etcd: hostGroup(etcd.map(({ node }) => node)),
           k8s_cluster: { children: { kube_control_plane: {}, kube_node: {} } },
         },
       },
@@ -104,7 +104,10 @@ function inventory(
   ];
 }
 
-/** The schema allows no braces in these texts, which would begin a Jinja template. */
+/**
+ * Returns the Ansible ssh variables that differ from the defaults. `user` and `jumpHost` cannot
+ * inject a Jinja template, because the schema allows no braces in them.
+ */
 function loginVariables({ user, port, jumpHost }: Access): YamlValue | undefined {
   const variables = {
     ansible_user: user === usualAccess.sshUser ? undefined : user,
@@ -130,22 +133,25 @@ function hostVariables(
   };
 }
 
-/** Also for etcd hosts that are not nodes. */
-function forAll(context: ExportContext): YamlEntry[] {
+/** Returns the variables for `all.yml`, which also apply to etcd hosts that are not nodes. */
+function allHostsVariables(context: ExportContext): YamlEntry[] {
   const { topology } = context.index;
-  const uses = (family: IpFamily): boolean =>
-    network(topology.cluster.podSubnets, family) !== undefined;
+  const usesFamily = (family: IpFamily): boolean =>
+    firstCidrOf(topology.cluster.podSubnets, family) !== undefined;
   return [
-    { key: 'ipv4_stack', value: uses('IPv4') || !uses('IPv6') },
-    { key: 'ipv6_stack', value: uses('IPv6') },
+    { key: 'ipv4_stack', value: usesFamily('IPv4') || !usesFamily('IPv6') },
+    { key: 'ipv6_stack', value: usesFamily('IPv6') },
     { key: 'kube_apiserver_port', value: topology.cluster.apiServerPort },
-    ...endpoint(context),
-    ...proxy(topology.cluster),
+    ...endpointVariables(context),
+    ...httpProxyVariables(topology.cluster),
   ];
 }
 
-/** kubespray itself adds the hosts and networks of the cluster to the exceptions. */
-function proxy({ httpProxy = '', noProxy = [] }: Cluster): YamlEntry[] {
+/**
+ * Returns the HTTP proxy variables. Kubespray adds the cluster's hosts and networks to `no_proxy`
+ * itself.
+ */
+function httpProxyVariables({ httpProxy = '', noProxy = [] }: Cluster): YamlEntry[] {
   const url = proxyUrl(httpProxy);
   const exceptions = noProxy.flatMap((each) => proxyException(each) ?? []);
   if (url === undefined) return [];
@@ -156,8 +162,11 @@ function proxy({ httpProxy = '', noProxy = [] }: Cluster): YamlEntry[] {
   ];
 }
 
-/** One load balancer before all masters, or kubespray's own proxy on each node. */
-function endpoint({ site }: ExportContext): YamlEntry[] {
+/**
+ * Returns the variables for the API endpoint: a load balancer in front of the masters, or
+ * Kubespray's proxy on each node.
+ */
+function endpointVariables({ site }: ExportContext): YamlEntry[] {
   const { host, port, addresses, endpoint: drawn } = site.endpoint;
   if (drawn?.kind === 'node-proxy') {
     return [
@@ -192,7 +201,7 @@ function endpoint({ site }: ExportContext): YamlEntry[] {
   ];
 }
 
-function forEtcd({ placement, cluster }: NodeGroups): YamlEntry[] {
+function etcdVariables({ placement, cluster }: NodeGroups): YamlEntry[] {
   const settings = cluster && etcdSettings(cluster);
   return [
     placement === 'stacked'
@@ -223,11 +232,11 @@ function forEtcd({ placement, cluster }: NodeGroups): YamlEntry[] {
   ];
 }
 
-function forCluster(context: ExportContext): YamlEntry[] {
+function clusterVariables(context: ExportContext): YamlEntry[] {
   const { cluster } = context.index.topology;
-  const pods = (family: IpFamily): Cidr | undefined => network(cluster.podSubnets, family);
-  const services = (family: IpFamily): string | undefined =>
-    network(cluster.serviceSubnets, family)?.text;
+  const podCidr = (family: IpFamily): Cidr | undefined => firstCidrOf(cluster.podSubnets, family);
+  const serviceCidr = (family: IpFamily): string | undefined =>
+    firstCidrOf(cluster.serviceSubnets, family)?.text;
   return [
     {
       key: 'kube_version',
@@ -236,21 +245,21 @@ function forCluster(context: ExportContext): YamlEntry[] {
     },
     { key: 'cluster_name', value: dnsName(cluster.dnsDomain) ?? 'cluster.local' },
     { key: 'kube_network_plugin', value: namedPluginOf(cluster) },
-    // Kubespray refuses Cilium with another owner, see its docs/CNI/cilium.md.
+    // Kubespray requires `kube_owner: root` for Cilium, see its docs/CNI/cilium.md.
     { key: 'kube_owner', value: namedPluginOf(cluster) === 'cilium' ? 'root' : undefined },
-    { key: 'kube_service_addresses', value: services('IPv4') },
-    { key: 'kube_pods_subnet', value: pods('IPv4')?.text },
-    { key: 'kube_network_node_prefix', value: nodePrefix(pods('IPv4')) },
-    { key: 'kube_service_addresses_ipv6', value: services('IPv6') },
-    { key: 'kube_pods_subnet_ipv6', value: pods('IPv6')?.text },
-    { key: 'kube_network_node_prefix_ipv6', value: nodePrefix(pods('IPv6')) },
+    { key: 'kube_service_addresses', value: serviceCidr('IPv4') },
+    { key: 'kube_pods_subnet', value: podCidr('IPv4')?.text },
+    { key: 'kube_network_node_prefix', value: nodePrefix(podCidr('IPv4')) },
+    { key: 'kube_service_addresses_ipv6', value: serviceCidr('IPv6') },
+    { key: 'kube_pods_subnet_ipv6', value: podCidr('IPv6')?.text },
+    { key: 'kube_network_node_prefix_ipv6', value: nodePrefix(podCidr('IPv6')) },
     { key: 'supplementary_addresses_in_ssl_keys', value: apiServerSans(context) },
-    ...kubeVip(context),
+    ...kubeVipVariables(context),
   ];
 }
 
-/** The first network of a family among the texts. */
-function network(texts: readonly string[], family: IpFamily): Cidr | undefined {
+/** Returns the first valid CIDR in `texts` with the given IP family. */
+function firstCidrOf(texts: readonly string[], family: IpFamily): Cidr | undefined {
   return texts.flatMap((text) => parseCidr(text) ?? []).find((cidr) => cidr.family === family);
 }
 
@@ -265,7 +274,7 @@ function nodePrefix(pods: Cidr | undefined): number | undefined {
   return Math.min(Math.max(usual, pods.prefixLength), pods.prefixLength + 16);
 }
 
-function kubeVip({ index, site }: ExportContext): YamlEntry[] {
+function kubeVipVariables({ index, site }: ExportContext): YamlEntry[] {
   const drawn = site.endpoint.endpoint;
   const address = drawn?.kind === 'kube-vip' ? canonicalIp(drawn.address) : undefined;
   if (address === undefined) return [];
@@ -277,7 +286,7 @@ function kubeVip({ index, site }: ExportContext): YamlEntry[] {
     { key: 'kube_vip_controlplane_enabled', value: true },
     { key: 'kube_vip_arp_enabled', value: true },
     { key: 'kube_vip_address', value: address },
-    // Its default of 32 bits would cover a huge part of IPv6.
+    // An IPv6 VIP needs /128. The default, /32, would cover a huge IPv6 range.
     { key: 'kube_vip_cidr', value: address.includes(':') ? 128 : undefined },
     { key: 'kube_vip_interface', value: devices.size === 1 ? device : undefined },
     { key: 'kube_vip_leaseduration', value: lease.duration },

@@ -10,7 +10,10 @@ const texts = localizedTexts({
     'The files for installers do not contain everything in this design. Unless you add these points to the installer’s own settings, its cluster differs:',
 });
 
-/** `tools/README.md`: what the files for installers leave out. It follows their exporters. */
+/**
+ * `tools/README.md`: what the files for installers leave out. It must run after the installers'
+ * exporters, which report the `limits`.
+ */
 export const installerLimitsExporter: Exporter = {
   id: 'installer-limits',
   title: { en: 'Limits of installers' },

@@ -29,7 +29,7 @@ export interface NodeGroups {
   /** Every host in the other lists, without duplicates. */
   readonly nodes: readonly ToolNode[];
   readonly controlPlanes: readonly ToolNode[];
-  /** A master is among them if it is a worker as well. */
+  /** Includes the masters that are also workers. */
   readonly workers: readonly ToolNode[];
   /** Voters of the etcd that the masters use. */
   readonly etcd: readonly ToolMember[];
@@ -132,8 +132,10 @@ const texts = {
 
 const everyTool = Object.values(hostFiles);
 
-/** Says that the newest release of an installer does not know the design's Kubernetes version. */
-function unknownRelease(
+/**
+ * Returns a note if the newest release of `tool` does not support the design's Kubernetes version.
+ */
+function unsupportedVersionNote(
   tool: ReleasedInstaller,
   { kubernetesVersion }: Cluster,
 ): Message | undefined {
@@ -141,9 +143,12 @@ function unknownRelease(
   return gap && message(texts.release, { tool, version: kubernetesVersion, ...gap });
 }
 
-/** The same as lines for the head of the installer's file. Usually none. */
+/**
+ * Returns a warning line for the header of the installer's file, if `tool` does not support the
+ * Kubernetes version.
+ */
 export function releaseComment(tool: ReleasedInstaller, { index }: ExportContext): string[] {
-  const said = unknownRelease(tool, index.topology.cluster);
+  const said = unsupportedVersionNote(tool, index.topology.cluster);
   return said === undefined ? [] : [renderMessage(said, 'en')];
 }
 
@@ -184,7 +189,7 @@ export function nodeGroupRemarks(context: ExportContext, groups: NodeGroups): Re
     limits: [
       ...limits.flatMap((said) => everyTool.map((path): Note => ({ ...said, path }))),
       ...(Object.keys(hostFiles) as (keyof typeof hostFiles)[]).flatMap((tool): Note[] => {
-        const said = unknownRelease(tool, cluster);
+        const said = unsupportedVersionNote(tool, cluster);
         return said === undefined ? [] : [{ ...said, path: hostFiles[tool] }];
       }),
       ...before.flatMap((said) =>

@@ -21,7 +21,9 @@ interface Alert {
   readonly expr: string;
   readonly for: string;
   readonly severity: 'warning' | 'critical';
-  /** Names of the design as templates, in addition to the severity. */
+  /**
+   * Alert labels besides `severity`. Names from the design are already escaped with `templateText`.
+   */
   readonly labels: Readonly<Record<string, string>>;
   readonly summary: string;
   readonly description: string;
@@ -60,41 +62,56 @@ export const prometheusExporter: Exporter = {
   export: (context) => {
     const { index } = context;
     const alerts: Readonly<Record<keyof typeof sources, readonly Alert[]>> = {
-      'quorate-etcd': [...index.clusters.values()].flatMap((each) => etcd(context, each)),
+      'quorate-etcd': [...index.clusters.values()].flatMap((each) => etcdAlerts(context, each)),
       'quorate-failure-domains': [...index.domains.values()].flatMap((each) =>
-        domain(context, each),
+        domainAlerts(context, each),
       ),
       'quorate-vips': [...index.endpoints.values()].flatMap((each) =>
-        each.kind === 'vip' ? vip(context, each) : [],
+        each.kind === 'vip' ? vipAlerts(context, each) : [],
       ),
-      'quorate-api': api(context),
+      'quorate-api': apiAlerts(context),
     };
     const groups = Object.entries(alerts).filter(([, rules]) => rules.length > 0);
-    if (groups.length === 0) return { files: [], notes: notes(context) };
+    if (groups.length === 0) return { files: [], notes: missingAlertNotes(context) };
     const used = Object.entries(sources).flatMap(([name, source]) =>
       groups.some(([group]) => group === name) ? [source] : [],
     );
     const content = printYaml([
       {
         heading: [context.header, targets, ...used],
-        value: { groups: groups.map(([name, rules]) => ({ name, rules: rules.map(rule) })) },
+        value: {
+          groups: groups.map(([name, rules]) => ({ name, rules: rules.map(alertRuleYaml) })),
+        },
       },
     ]);
     return {
       files: [{ path: alertsPath, content, mode: 0o644, syntax: 'yaml' }],
-      notes: notes(context),
+      notes: missingAlertNotes(context),
     };
   },
 };
 
-/** Names a chapter in the language of the runbook. Without a master, the runbook has none of them. */
-function see({ site, language }: ExportContext, chapter: Localized): Pick<Alert, 'runbook'> {
+/**
+ * Returns the `runbook` annotation that points to `chapter`. Empty without masters, because the
+ * runbook then lacks these chapters.
+ */
+function runbookLink(
+  { site, language }: ExportContext,
+  chapter: Localized,
+): Pick<Alert, 'runbook'> {
   return site.controlPlanes.length === 0
     ? {}
     : { runbook: `RUNBOOK.md, “${inLanguage(chapter, language)}”` };
 }
 
-function rule({ alert, expr, for: time, severity, labels, ...annotations }: Alert): YamlValue {
+function alertRuleYaml({
+  alert,
+  expr,
+  for: time,
+  severity,
+  labels,
+  ...annotations
+}: Alert): YamlValue {
   return new YamlMapping([
     { key: 'alert', value: alert },
     { key: 'expr', value: expr },
@@ -105,7 +122,7 @@ function rule({ alert, expr, for: time, severity, labels, ...annotations }: Aler
 }
 
 /** Returns a PromQL matcher for the instances on these hosts. Undefined if none has an address. */
-function onHosts(hosts: readonly SiteHost[]): string | undefined {
+function instanceMatcher(hosts: readonly SiteHost[]): string | undefined {
   const spellings = hosts.flatMap(({ name, addresses, address }) =>
     address === undefined
       ? []
@@ -125,18 +142,18 @@ function voterHosts({ index, site }: ExportContext, cluster: EtcdCluster): reado
   return hosts.length === voters.length ? hosts : [];
 }
 
-function etcd(context: ExportContext, cluster: EtcdCluster): Alert[] {
+function etcdAlerts(context: ExportContext, cluster: EtcdCluster): Alert[] {
   const hosts = voterHosts(context, cluster);
-  const all = onHosts(hosts);
+  const all = instanceMatcher(hosts);
   if (all === undefined) return [];
   const quorum = quorumSize(hosts.length);
   const withLeader = hosts
-    .map((at) => `(max(etcd_server_has_leader{${onHosts([at]) ?? all}}) or vector(0))`)
+    .map((at) => `(max(etcd_server_has_leader{${instanceMatcher([at]) ?? all}}) or vector(0))`)
     .join(' + ');
   const name = templateText(cluster.name);
   const labels = { etcd_cluster: name, element: cluster.id };
   const isMain = clusterEtcd(context).cluster === cluster;
-  const repair = see(context, chapters.apiDown);
+  const repair = runbookLink(context, chapters.apiDown);
   const spare: Alert = {
     alert: 'QuorateEtcdNoSpareMember',
     expr: `${withLeader} == ${quorum}`,
@@ -157,7 +174,7 @@ function etcd(context: ExportContext, cluster: EtcdCluster): Alert[] {
       labels,
       summary: `etcd cluster ${name} has no quorum`,
       description: `Voters in the cluster: {{ $value }} of ${hosts.length}. The quorum is ${quorum}. The API accepts no writes.`,
-      ...(isMain && hosts.length > 1 ? see(context, chapters.quorumLost) : repair),
+      ...(isMain && hosts.length > 1 ? runbookLink(context, chapters.quorumLost) : repair),
     },
     {
       alert: 'QuorateEtcdNoLeader',
@@ -179,18 +196,18 @@ function etcd(context: ExportContext, cluster: EtcdCluster): Alert[] {
       summary: `A database of etcd cluster ${name} is almost full`,
       description:
         '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its database quota. At 100%, etcd rejects all writes.',
-      ...(isMain ? see(context, chapters.etcdFull) : repair),
+      ...(isMain ? runbookLink(context, chapters.etcdFull) : repair),
     },
   ];
 }
 
-function domain(context: ExportContext, { id, kind, name }: FailureDomain): Alert[] {
+function domainAlerts(context: ExportContext, { id, kind, name }: FailureDomain): Alert[] {
   const { index, site } = context;
   const below = new Set(hostsBelow(index, id));
   const masters = site.controlPlanes.filter(
     ({ host, address }) => below.has(host) && address !== undefined,
   );
-  const instances = onHosts(masters);
+  const instances = instanceMatcher(masters);
   if (instances === undefined) return [];
   const text = templateText(name);
   return [
@@ -202,17 +219,17 @@ function domain(context: ExportContext, { id, kind, name }: FailureDomain): Aler
       labels: { failure_domain: text, kind, element: id },
       summary: `All masters of ${kind} ${text} are down`,
       description: `${masters.length} of ${site.controlPlanes.length} masters do not respond.`,
-      ...see(context, chapters.apiDown),
+      ...runbookLink(context, chapters.apiDown),
     },
   ];
 }
 
-function vip(
+function vipAlerts(
   context: ExportContext,
   { id, name, address, virtualRouterId, members }: VipEndpoint,
 ): Alert[] {
   const { site } = context;
-  const holders = onHosts(
+  const holders = instanceMatcher(
     site.loadBalancers.filter(
       ({ loadBalancer }) => loadBalancer !== undefined && members.includes(loadBalancer.id),
     ),
@@ -235,7 +252,7 @@ function vip(
       expr: `sum(${series} == bool 2) == 0`,
       summary: `VIP ${text} has no holder`,
       description: 'keepalived is running, but no host is MASTER.',
-      ...see(context, chapters.apiDown),
+      ...runbookLink(context, chapters.apiDown),
     },
     {
       ...common,
@@ -244,12 +261,12 @@ function vip(
       summary: `VIP ${text} has {{ $value }} holders`,
       description:
         'Several hosts respond to the VIP. Usually VRRP is blocked between them. Check the firewalls and the VRRP settings.',
-      ...see(context, chapters.apiDown),
+      ...runbookLink(context, chapters.apiDown),
     },
   ];
 }
 
-function api(context: ExportContext): Alert[] {
+function apiAlerts(context: ExportContext): Alert[] {
   const { host, port, endpoint } = context.site.endpoint;
   if (host === undefined) return [];
   const url = `https://${urlHost(host)}:${port}`;
@@ -262,12 +279,12 @@ function api(context: ExportContext): Alert[] {
       labels: endpoint === undefined ? {} : { element: endpoint.id },
       summary: 'The Kubernetes API does not answer at its endpoint',
       description: 'A probe of {{ $labels.instance }} fails.',
-      ...see(context, chapters.apiDown),
+      ...runbookLink(context, chapters.apiDown),
     },
   ];
 }
 
-function notes(context: ExportContext): Note[] {
+function missingAlertNotes(context: ExportContext): Note[] {
   const { index } = context;
   return [...index.clusters.values()]
     .filter(

@@ -4,7 +4,7 @@ import { topology, type TopologyBuilder } from '../../testing/topology-builder.t
 import { renderMessage } from '../../design/model/message.ts';
 import { buildBundle } from '../bundle.ts';
 
-function files(design: TopologyBuilder): Map<string, string> {
+function contentsByPath(design: TopologyBuilder): Map<string, string> {
   const bundle = buildBundle(design.build(), { language: 'en' });
   return new Map(bundle.files.map(({ path, content }) => [path, content]));
 }
@@ -14,8 +14,8 @@ interface Group {
 }
 
 /** Hosts of a group of the Kubespray inventory. */
-function group(design: TopologyBuilder, name: string): string[] {
-  const text = files(design).get('tools/kubespray/inventory/hosts.yaml') ?? '';
+function hostsInGroup(design: TopologyBuilder, name: string): string[] {
+  const text = contentsByPath(design).get('tools/kubespray/inventory/hosts.yaml') ?? '';
   const { all } = parse(text) as { all: { children: Readonly<Record<string, Group>> } };
   return Object.keys(all.children[name]?.hosts ?? {});
 }
@@ -40,16 +40,20 @@ it('says which installer does not know the Kubernetes version', () => {
 
 describe('Kubespray inventory', () => {
   it('contains masters, etcd members and workers in their groups', () => {
-    expect(group(stacked, 'kube_control_plane')).toEqual(['master-1', 'master-2', 'master-3']);
-    expect(group(stacked, 'etcd')).toEqual(['master-1', 'master-2', 'master-3']);
-    expect(group(stacked, 'kube_node')).toEqual(['worker-1', 'worker-2']);
-    expect(group(external, 'etcd')).toEqual(['etcd-1', 'etcd-2', 'etcd-3']);
+    expect(hostsInGroup(stacked, 'kube_control_plane')).toEqual([
+      'master-1',
+      'master-2',
+      'master-3',
+    ]);
+    expect(hostsInGroup(stacked, 'etcd')).toEqual(['master-1', 'master-2', 'master-3']);
+    expect(hostsInGroup(stacked, 'kube_node')).toEqual(['worker-1', 'worker-2']);
+    expect(hostsInGroup(external, 'etcd')).toEqual(['etcd-1', 'etcd-2', 'etcd-3']);
   });
 });
 
 describe('kubeasz hosts', () => {
   it('contain masters and etcd by address', () => {
-    const text = files(external).get('tools/kubeasz/hosts') ?? '';
+    const text = contentsByPath(external).get('tools/kubeasz/hosts') ?? '';
     expect(text).toMatch(/\[etcd\]\n10\.0\.0\.14/);
     expect(text).toMatch(/\[kube_master\]\n10\.0\.0\.11/);
   });
@@ -57,7 +61,7 @@ describe('kubeasz hosts', () => {
 
 describe('files for administrators', () => {
   it('contain each host, and alerts for the etcd cluster and each zone', () => {
-    const made = files(stacked);
+    const made = contentsByPath(stacked);
     expect(made.get('tools/hosts')).toMatch(/^10\.0\.0\.11 master-1$/m);
     const { groups } = parse(made.get('tools/prometheus/quorate-alerts.yaml') ?? '') as {
       groups: { rules: { alert: string; expr: string }[] }[];
@@ -71,7 +75,7 @@ describe('files for administrators', () => {
   });
 
   it('do not exist for an empty design', () => {
-    const paths = [...files(topology().cluster({ endpoint: '' })).keys()].filter((path) =>
+    const paths = [...contentsByPath(topology().cluster({ endpoint: '' })).keys()].filter((path) =>
       path.startsWith('tools/'),
     );
     expect(paths).toEqual([]);

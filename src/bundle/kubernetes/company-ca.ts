@@ -2,7 +2,10 @@ import { defineFunction, shellComments } from '../../format/shell.ts';
 import { caChainFile } from '../../design/site/api-server-settings.ts';
 import type { ExportContext } from '../exporter.ts';
 
-/** install.sh calls this on a master whose kube-controller-manager reads the chain. */
+/**
+ * Defines `keep_ca_chain`, which creates a missing CA chain file on a running master. install.sh
+ * calls it if the design uses a company CA.
+ */
 export const keepChainFunction = defineFunction('keep_ca_chain', [
   ...shellComments(
     'kube-controller-manager does not start without the chain. A cluster that was created without one ' +
@@ -13,7 +16,10 @@ export const keepChainFunction = defineFunction('keep_ca_chain', [
   'fi',
 ]);
 
-/** A command for a master that prints the administrator's kubeconfig, so that every client accepts it. */
+/**
+ * Returns a command that prints `admin.conf` on a master. With a company CA, it embeds the whole CA
+ * chain, because some clients reject an intermediate CA alone.
+ */
 export function printKubeconfig({ index }: ExportContext): string {
   const file = '/etc/kubernetes/admin.conf';
   return index.topology.cluster.companyCa === true
