@@ -20,12 +20,12 @@ function run(document: Topology, ...commands: readonly Command[]): Topology {
   }, document);
 }
 
-function refusal(document: Topology, command: Command): string {
+function refusalText(document: Topology, command: Command): string {
   const result = applyCommand(document, command);
   return result.ok ? 'applied' : renderMessage(result.reason, 'en');
 }
 
-const save = (name: string, ...steps: ScenarioStep[]): Command => ({
+const saveCommand = (name: string, ...steps: ScenarioStep[]): Command => ({
   type: 'add-scenario',
   name,
   steps,
@@ -35,7 +35,7 @@ describe('saved scenarios', () => {
   it('get ids that differ from those of elements', () => {
     const taken = topology().host('x').build();
     taken.hosts[0]!.id = 'scenario-1';
-    const saved = run(taken, save('a', step('fail', 'scenario-1')), save('a'));
+    const saved = run(taken, saveCommand('a', step('fail', 'scenario-1')), saveCommand('a'));
     expect(saved.scenarios).toEqual([
       { id: 'scenario-2', name: 'a', steps: [{ action: 'fail', targets: ['scenario-1'] }] },
       { id: 'scenario-3', name: 'a', steps: [] },
@@ -45,7 +45,7 @@ describe('saved scenarios', () => {
   });
 
   it('are renamed, changed and deleted', () => {
-    const saved = run(design(), save('a', step('fail', 'm1')), save('b'));
+    const saved = run(design(), saveCommand('a', step('fail', 'm1')), saveCommand('b'));
     const update = (patch: object): Command => ({
       type: 'update-scenario',
       id: 'scenario-1',
@@ -69,18 +69,18 @@ describe('saved scenarios', () => {
   });
 
   it('are refused without a name, with invalid steps, or after deletion', () => {
-    expect(refusal(design(), save(' '))).toBe('Enter a name for the scenario.');
-    expect(refusal(design(), save('n'.repeat(600)))).toMatch(/name/);
+    expect(refusalText(design(), saveCommand(' '))).toBe('Enter a name for the scenario.');
+    expect(refusalText(design(), saveCommand('n'.repeat(600)))).toMatch(/name/);
     const steps = [{ action: 'explode', targets: [] }] as unknown as ScenarioStep[];
-    expect(refusal(design(), save('a', ...steps))).toMatch(/steps\[0\]\.action/);
-    expect(refusal(design(), { type: 'remove-scenario', id: 'x' })).toMatch(/no longer exists/);
-    expect(refusal(design(), { type: 'update-scenario', id: 'x' })).toMatch(/no longer exists/);
+    expect(refusalText(design(), saveCommand('a', ...steps))).toMatch(/steps\[0\]\.action/);
+    expect(refusalText(design(), { type: 'remove-scenario', id: 'x' })).toMatch(/no longer exists/);
+    expect(refusalText(design(), { type: 'update-scenario', id: 'x' })).toMatch(/no longer exists/);
   });
 
   it('lose deleted targets, and partitions that would change their meaning', () => {
     const saved = run(
       design(),
-      save(
+      saveCommand(
         'a',
         step('fail', 'm1', 'm2:kube-apiserver', 'm2'),
         step('fail', 'm2:kube-scheduler'),
@@ -88,7 +88,7 @@ describe('saved scenarios', () => {
         step('cut', 'zone-b'),
         step('join', 'zone-a', 'zone-b'),
       ),
-      save('b', step('fail', 'm2')),
+      saveCommand('b', step('fail', 'm2')),
     );
     const steps = (...ids: string[]): ScenarioStep[][] =>
       run(saved, { type: 'remove', ids }).scenarios.map((each) => each.steps);
@@ -113,10 +113,10 @@ describe('saved scenarios', () => {
   });
 
   it('are named in the undo steps', () => {
-    const saved = run(design(), save('lost {zone}'));
+    const saved = run(design(), saveCommand('lost {zone}'));
     const said = (command: Command): string => renderMessage(commandLabel(saved, command), 'en');
     const id = 'scenario-1';
-    expect(said(save('x'))).toBe('Save scenario x');
+    expect(said(saveCommand('x'))).toBe('Save scenario x');
     expect(said({ type: 'update-scenario', id, steps: [] })).toBe('Change scenario lost {zone}');
     expect(said({ type: 'update-scenario', id, name: 'y' })).toBe(
       'Rename scenario lost {zone} to y',

@@ -11,7 +11,7 @@ const texts = localizedTexts({
 export const addScenario: CommandDefinition<'add-scenario'> = {
   apply(topology, { name, steps }) {
     const id = idSource(topology)('scenario');
-    const scenario = named({ id, name, steps });
+    const scenario = parseNamedScenario({ id, name, steps });
     return { ...topology, scenarios: [...topology.scenarios, scenario] };
   },
   label: (_before, { name }) => message({ en: 'Save scenario {name}' }, { name }),
@@ -22,7 +22,7 @@ export const updateScenario: CommandDefinition<'update-scenario'> = {
     const at = topology.scenarios.findIndex((each) => each.id === id);
     const scenario = topology.scenarios[at];
     if (scenario === undefined) return refuseCommand(texts.gone);
-    const changed = named({
+    const changed = parseNamedScenario({
       ...scenario,
       ...(name === undefined ? {} : { name }),
       ...(steps === undefined ? {} : { steps }),
@@ -58,21 +58,21 @@ export function withoutTargets(
   scenarios: SavedScenario[],
   removed: ReadonlySet<string>,
 ): SavedScenario[] {
-  const stays = (target: string): boolean =>
+  const isKept = (target: string): boolean =>
     !removed.has(target) && !removed.has(target.split(':', 1)[0] ?? target);
-  const shorten = (step: ScenarioStep): ScenarioStep[] => {
-    const targets = step.targets.filter(stays);
+  const pruneStep = (step: ScenarioStep): ScenarioStep[] => {
+    const targets = step.targets.filter(isKept);
     if (targets.length === step.targets.length) return [step];
     const isCut = step.action === 'cut' || step.action === 'join';
     return targets.length === 0 || isCut ? [] : [{ ...step, targets }];
   };
   return scenarios.map((scenario) => {
-    const isTouched = scenario.steps.some(({ targets }) => !targets.every(stays));
-    return isTouched ? { ...scenario, steps: scenario.steps.flatMap(shorten) } : scenario;
+    const isTouched = scenario.steps.some(({ targets }) => !targets.every(isKept));
+    return isTouched ? { ...scenario, steps: scenario.steps.flatMap(pruneStep) } : scenario;
   });
 }
 
-function named(input: Readonly<Record<string, unknown>>): SavedScenario {
+function parseNamedScenario(input: Readonly<Record<string, unknown>>): SavedScenario {
   const scenario = parseOrRefuse(scenarioSchema, input);
   return scenario.name.trim() === '' ? refuseCommand(texts.unnamed) : scenario;
 }

@@ -18,7 +18,7 @@ function design(): Topology {
   return { ...built, checks: { ...built.checks, unknown } };
 }
 
-function after(...commands: readonly Command[]): Topology {
+function designAfter(...commands: readonly Command[]): Topology {
   return commands.reduce((before, command) => {
     const result = applyCommand(before, command);
     if (!result.ok) throw new Error(result.reason.text.en);
@@ -26,13 +26,14 @@ function after(...commands: readonly Command[]): Topology {
   }, design());
 }
 
-const left = (edited: Topology): string[] => (edited.checks.unknown ?? []).map(({ fact }) => fact);
+const unknownFactsOf = (edited: Topology): string[] =>
+  (edited.checks.unknown ?? []).map(({ fact }) => fact);
 const all = unknown.map(({ fact }) => fact);
-const without = (fact: string): string[] => all.filter((each) => each !== fact);
+const allFactsExcept = (fact: string): string[] => all.filter((each) => each !== fact);
 
 it('keeps facts that an edit does not say', () => {
-  expect(left(after({ type: 'add-host' }))).toEqual(all);
-  expect(left(after({ type: 'remove', ids: ['m3'] }))).toEqual(all);
+  expect(unknownFactsOf(designAfter({ type: 'add-host' }))).toEqual(all);
+  expect(unknownFactsOf(designAfter({ type: 'remove', ids: ['m3'] }))).toEqual(all);
 });
 
 it.each<[string, Command]>([
@@ -52,16 +53,18 @@ it.each<[string, Command]>([
   ['masters', { type: 'add-component', kind: 'control-plane', target: {} }],
   ['address', { type: 'remove', ids: ['host-m1'] }],
 ])('no longer lists %s after an edit that says it', (fact, command) => {
-  expect(left(after(command))).toEqual(without(fact));
+  expect(unknownFactsOf(designAfter(command))).toEqual(allFactsExcept(fact));
   const label = { text: { en: 'Both' } };
-  expect(left(after({ type: 'batch', label, commands: [command] }))).toEqual(without(fact));
+  expect(unknownFactsOf(designAfter({ type: 'batch', label, commands: [command] }))).toEqual(
+    allFactsExcept(fact),
+  );
 });
 
 it('counts an assumed value as said once somebody enters it', () => {
   const { kubernetesVersion } = design().cluster;
   const patch = { kubernetesVersion };
-  expect(left(after({ type: 'update-settings', part: 'cluster', patch }))).toEqual(
-    without('kubernetes-version'),
+  expect(unknownFactsOf(designAfter({ type: 'update-settings', part: 'cluster', patch }))).toEqual(
+    allFactsExcept('kubernetes-version'),
   );
 });
 
@@ -78,7 +81,7 @@ it('has no list when nothing is unknown any longer', () => {
 
 it('reads only facts that this version knows', () => {
   expect(listedUnknown(design()).map(({ fact }) => fact)).toEqual(
-    without('fact-of-a-later-version'),
+    allFactsExcept('fact-of-a-later-version'),
   );
 });
 
@@ -88,7 +91,7 @@ it('takes an address off the list of what an import left out, once somebody ente
     place: 'a:1',
     about,
   }));
-  const edited = after(
+  const edited = designAfter(
     { type: 'update-settings', part: 'checks', patch: { leftOut } },
     { type: 'add-host', addresses: ['10.0.0.50'] },
   );

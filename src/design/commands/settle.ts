@@ -12,26 +12,29 @@ import {
 import type { Command } from './command.ts';
 
 /**
- * Takes what an edit says off the list of unknown facts, and facts about elements that are gone.
- * Every edit passes here, so no command has to think of the list.
+ * Removes from `checks.unknown` the facts that this edit has answered, and those about deleted
+ * elements. It runs after every command, so no command has to update the list.
  */
 export function withoutSettled(before: Topology, after: Topology, command: Command): Topology {
-  // A saved version has its own list.
+  // A restored version brings its own `checks.unknown`.
   if (command.type === 'restore-version') return after;
-  const listed = withoutEntered(after);
+  const listed = pruneLeftOut(after);
   if (after.checks.unknown === undefined) return listed;
-  return keep(
+  return filterUnknownFacts(
     listed,
     (each) =>
-      (each.element === undefined || exists(after, each.element)) &&
+      (each.element === undefined || hasElement(after, each.element)) &&
       !isSaidSince(before, after, each) &&
       !isDecidedByInstaller(after, each) &&
-      !confirms(command, after, each),
+      !confirmsFact(command, after, each),
   );
 }
 
-/** An address or a host that an import left out is no longer missing once somebody enters it. */
-function withoutEntered(topology: Topology): Topology {
+/**
+ * Removes from `checks.leftOut` the addresses and hosts that an import skipped but the design now
+ * has.
+ */
+function pruneLeftOut(topology: Topology): Topology {
   const { leftOut, ...checks } = topology.checks;
   if (leftOut === undefined) return topology;
   const entered = new Set<unknown>([
@@ -46,7 +49,7 @@ function withoutEntered(topology: Topology): Topology {
   return { ...topology, checks: left.length === 0 ? checks : { ...checks, leftOut: left } };
 }
 
-function keep(topology: Topology, stays: (fact: UnknownFact) => boolean): Topology {
+function filterUnknownFacts(topology: Topology, stays: (fact: UnknownFact) => boolean): Topology {
   const settled = new Set<unknown>(listedUnknown(topology).filter((each) => !stays(each)));
   if (settled.size === 0) return topology;
   const { unknown = [], ...checks } = topology.checks;
@@ -54,17 +57,21 @@ function keep(topology: Topology, stays: (fact: UnknownFact) => boolean): Topolo
   return { ...topology, checks: left.length === 0 ? checks : { ...checks, unknown: left } };
 }
 
-function exists(topology: Topology, id: string): boolean {
+function hasElement(topology: Topology, id: string): boolean {
   return elementCollections.some((list) => idsIn(topology[list]).has(id));
 }
 
-/** Whether somebody enters the value that was assumed, which changes nothing else. */
-function confirms(command: Command, topology: Topology, fact: UnknownFact): boolean {
+/**
+ * Whether `command` sets the property of an unknown `fact`. This answers the fact even if the value
+ * equals the assumed one.
+ */
+function confirmsFact(command: Command, topology: Topology, fact: UnknownFact): boolean {
   const place = placeOfFact(fact);
   const isThere =
     (command.type === 'update-settings' && command.part === place?.list) ||
     (command.type === 'update-element' && command.id === fact.element);
-  // An empty API endpoint says that clients use the address in the drawing.
+  // An empty value answers only the `endpoint` fact: clients then use the address of the design's
+  // endpoint.
   if (!isThere || (fact.fact !== 'endpoint' && valueOfFact(topology, fact) === undefined))
     return false;
   return (place?.properties ?? []).some((name) => Object.hasOwn(command.patch, name));

@@ -6,7 +6,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { applyCommand } from './apply.ts';
 import { planSpread } from './spread-hosts.ts';
 
-function spread(design: Topology, ids: Iterable<string>): Topology {
+function afterSpread(design: Topology, ids: Iterable<string>): Topology {
   const command = planSpread(indexTopology(design), ids);
   if (command === undefined) return design;
   const result = applyCommand(design, command);
@@ -14,8 +14,8 @@ function spread(design: Topology, ids: Iterable<string>): Topology {
   return result.topology;
 }
 
-/** Number of hosts in each zone, by their components. */
-function counts(design: Topology, kind: string): number[] {
+/** The sorted numbers of hosts per zone that run a component of `kind`. */
+function hostsPerZone(design: Topology, kind: string): number[] {
   const on = new Set(design.components.flatMap((each) => (each.kind === kind ? [each.host] : [])));
   return design.failureDomains
     .filter((domain) => domain.kind === 'zone')
@@ -23,7 +23,7 @@ function counts(design: Topology, kind: string): number[] {
     .toSorted();
 }
 
-const all = (design: Topology): string[] => design.hosts.map(({ id }) => id);
+const allHostIds = (design: Topology): string[] => design.hosts.map(({ id }) => id);
 
 describe('planSpread', () => {
   it('spreads each kind of host evenly with the fewest moves', () => {
@@ -31,8 +31,8 @@ describe('planSpread', () => {
       .zones(3)
       .stacked(3, { in: ['zone-a'] })
       .build();
-    const after = spread(design, all(design));
-    expect(counts(after, 'control-plane')).toEqual([1, 1, 1]);
+    const after = afterSpread(design, allHostIds(design));
+    expect(hostsPerZone(after, 'control-plane')).toEqual([1, 1, 1]);
     const moved = after.hosts.filter((host, n) => host !== design.hosts[n]);
     expect(moved).toHaveLength(2);
     expect(after.hosts[0]?.failureDomain).toBe('zone-a');
@@ -43,16 +43,16 @@ describe('planSpread', () => {
       .zones(2)
       .controlPlanes(4, { in: ['zone-a'] })
       .build();
-    const after = spread(design, ['m1', 'm2']);
+    const after = afterSpread(design, ['m1', 'm2']);
     expect(after.hosts.filter((host) => host.failureDomain === 'zone-b')).toHaveLength(1);
     expect(after.hosts[3]).toBe(design.hosts[3]);
   });
 
   it('offers nothing if hosts are spread evenly or there is only one zone', () => {
     const even = topology().zones(3).stacked(3).build();
-    expect(planSpread(indexTopology(even), all(even))).toBeUndefined();
+    expect(planSpread(indexTopology(even), allHostIds(even))).toBeUndefined();
     const one = topology().zones(1).stacked(3).build();
-    expect(planSpread(indexTopology(one), all(one))).toBeUndefined();
+    expect(planSpread(indexTopology(one), allHostIds(one))).toBeUndefined();
   });
 
   it('leaves zones that differ by at most one host, from any start', () => {
@@ -63,12 +63,12 @@ describe('planSpread', () => {
         if (m.length > 0) builder.controlPlanes(m.length, { in: m });
         if (lb.length > 0) builder.loadBalancers(lb.length, { in: lb });
         const design = builder.build();
-        const after = spread(design, all(design));
+        const after = afterSpread(design, allHostIds(design));
         for (const kind of ['control-plane', 'load-balancer']) {
-          const [least = 0, , most = 0] = counts(after, kind);
+          const [least = 0, , most = 0] = hostsPerZone(after, kind);
           expect(most - least).toBeLessThanOrEqual(1);
         }
-        expect(planSpread(indexTopology(after), all(after))).toBeUndefined();
+        expect(planSpread(indexTopology(after), allHostIds(after))).toBeUndefined();
       }),
     );
   });

@@ -34,9 +34,9 @@ export function planSpread(
   const load = new Map(locations.map(({ id }) => [id, 0]));
   const moves: Command[] = [];
   for (const alike of groupByComponentKinds(index, hosts)) {
-    const own = (host: Host): string | undefined => domainOfKind(index, host, kind)?.id;
+    const locationIdOf = (host: Host): string | undefined => domainOfKind(index, host, kind)?.id;
     const there = new Map(
-      locations.map(({ id }) => [id, alike.filter((host) => own(host) === id)]),
+      locations.map(({ id }) => [id, alike.filter((host) => locationIdOf(host) === id)]),
     );
     const share = Math.floor(alike.length / locations.length);
     const over = alike.length % locations.length;

@@ -5,7 +5,10 @@ import type { Topology } from '../model/topology.ts';
 import type { OpenValue } from '../site/open-values.ts';
 import type { Command } from './command.ts';
 
-/** The value that Quorate uses for an open one of the cluster. Undefined for addresses and names. */
+/**
+ * Returns the default for a version or cluster network that the user has not given. Undefined for
+ * addresses and names.
+ */
 export function usualValue({ cluster }: Topology, { what }: OpenValue): string | undefined {
   switch (what) {
     case 'kubernetes-version':
@@ -22,24 +25,24 @@ export function usualValue({ cluster }: Topology, { what }: OpenValue): string |
 }
 
 /**
- * The edit that says that an example, or the usual value, is right. Undefined if only a new value
- * helps: for a gap, and for a name that exists nowhere.
+ * Returns the edit that confirms an example or default as the real value. Undefined if there is
+ * nothing to confirm: a missing address, or an example DNS name, which does not resolve.
  */
 export function acceptValue(topology: Topology, open: OpenValue): Command | undefined {
   const { what, element: id = '', example } = open;
   const { cluster, hosts } = topology;
-  const setting = (patch: Readonly<Record<string, unknown>>): Command => ({
+  const patchCluster = (patch: Readonly<Record<string, unknown>>): Command => ({
     type: 'update-settings',
     part: 'cluster',
     patch,
   });
   switch (what) {
     case 'kubernetes-version':
-      return setting({ kubernetesVersion: usualKubernetesVersion(cluster) });
+      return patchCluster({ kubernetesVersion: usualKubernetesVersion(cluster) });
     case 'pod-network':
-      return setting({ podSubnets: cluster.podSubnets });
+      return patchCluster({ podSubnets: cluster.podSubnets });
     case 'service-network':
-      return setting({ serviceSubnets: cluster.serviceSubnets });
+      return patchCluster({ serviceSubnets: cluster.serviceSubnets });
     case 'etcd-version':
       return {
         type: 'update-element',
@@ -48,7 +51,7 @@ export function acceptValue(topology: Topology, open: OpenValue): Command | unde
         patch: { version: newEtcdVersion },
       };
     case 'endpoint':
-      return setting({ endpoint: '' });
+      return patchCluster({ endpoint: '' });
     case 'interface':
       return { type: 'update-element', collection: 'hosts', id, patch: { interface: example } };
     case 'address': {
@@ -63,7 +66,7 @@ export function acceptValue(topology: Topology, open: OpenValue): Command | unde
   }
 }
 
-/** The edit that takes back the interface that somebody named for a host. */
+/** Returns the edit that resets a host's network interface to the example value. */
 export function forgetInterface(id: string): Command {
   const patch = { interface: exampleInterface };
   return { type: 'update-element', collection: 'hosts', id, patch, example: true };

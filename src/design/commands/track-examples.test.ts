@@ -18,16 +18,16 @@ import { growLayer } from './layers/grow.ts';
 import { acceptValue } from './state-value.ts';
 
 const template = (): Topology => templateById('stacked-3-zones')!.build();
-const open = (design: Topology): string[] =>
+const listOpenValues = (design: Topology): string[] =>
   openValues(indexTopology(design)).map(
     ({ what, element = '', example = '?' }) => `${what} ${element} ${example}`,
   );
-const set = (
+const patchCommand = (
   collection: 'hosts' | 'endpoints',
   id: string,
   patch: Record<string, unknown>,
 ): Command => ({ type: 'update-element', collection, id, patch });
-const real = (): Topology =>
+const designWithRealValues = (): Topology =>
   topology()
     .stacked(3)
     .loadBalancers(2)
@@ -38,14 +38,14 @@ const real = (): Topology =>
 
 it('counts a row for each host and endpoint of a template, its name and its backup target', () => {
   expect(openRows(openValues(indexTopology(template())))).toHaveLength(8 + 1 + 2);
-  expect(open(template()).filter((each) => each.startsWith('interface'))).toEqual([]);
+  expect(listOpenValues(template()).filter((each) => each.startsWith('interface'))).toEqual([]);
 });
 
 it('asks for the interface only if another installer sets up kube-vip', () => {
   const interfaces = (installer: 'kubeadm' | 'kubespray'): string[] => {
     const design = topology().stacked(3).kubeVip('10.0.0.100').cluster({ installer }).build();
     const marked = { ...design, checks: { ...design.checks, examples: ['eth0'] } };
-    return open(marked).filter((each) => each.startsWith('interface'));
+    return listOpenValues(marked).filter((each) => each.startsWith('interface'));
   };
   expect(interfaces('kubeadm')).toEqual([]);
   expect(interfaces('kubespray')).toHaveLength(3);
@@ -68,10 +68,12 @@ it('counts six rows for a sketch of five hosts with a VIP', () => {
 it('takes a value as stated when somebody enters it, even the same one', () => {
   const edited = runCommands(
     template(),
-    set('hosts', 'host-lb-1', { addresses: ['10.0.0.11'] }),
-    set('endpoints', 'vip-1', { address: '172.16.0.10' }),
+    patchCommand('hosts', 'host-lb-1', { addresses: ['10.0.0.11'] }),
+    patchCommand('endpoints', 'vip-1', { address: '172.16.0.10' }),
   );
-  expect(open(edited).filter((each) => /^address (?:host-lb-1|vip-1)/.test(each))).toEqual([]);
+  expect(
+    listOpenValues(edited).filter((each) => /^address (?:host-lb-1|vip-1)/.test(each)),
+  ).toEqual([]);
   expect(edited.checks.examples).not.toContain('10.0.0.10');
   expect(edited.checks.examples).not.toContain('10.0.0.0/24');
 });
@@ -79,11 +81,11 @@ it('takes a value as stated when somebody enters it, even the same one', () => {
 it('takes a value that a text editor replaced as stated', () => {
   const design = template();
   design.hosts[0]!.addresses = ['172.16.0.11'];
-  expect(open(design)).not.toContainEqual(expect.stringContaining('address host-lb-1'));
+  expect(listOpenValues(design)).not.toContainEqual(expect.stringContaining('address host-lb-1'));
 });
 
 it('marks each address that it takes from a real network', () => {
-  const draft = new DesignDraft(indexTopology(real()));
+  const draft = new DesignDraft(indexTopology(designWithRealValues()));
   growLayer(draft, 'control-plane');
   pairLoadBalancers(draft);
   const dropped = runCommands(draft.index.topology, {
@@ -91,7 +93,7 @@ it('marks each address that it takes from a real network', () => {
     kind: 'worker',
     target: {},
   });
-  expect(open(dropped).map((each) => each.split(' ')[2])).toEqual([
+  expect(listOpenValues(dropped).map((each) => each.split(' ')[2])).toEqual([
     '10.0.0.10',
     '10.0.0.16',
     '10.0.0.17',
@@ -109,15 +111,19 @@ it('keeps an example an example when the VIP becomes kube-vip', () => {
     ),
   );
   switchFront(draft, 'kubeVip');
-  expect(open(draft.index.topology)[0]).toMatch(/^address kube-vip\S* 10\.0\.0\.10$/);
+  expect(listOpenValues(draft.index.topology)[0]).toMatch(/^address kube-vip\S* 10\.0\.0\.10$/);
 });
 
 it('calls no example wrong', () => {
-  const moved = runCommands(template(), set('hosts', 'host-lb-1', { addresses: ['172.16.0.11'] }), {
-    type: 'update-settings',
-    part: 'cluster',
-    patch: { podSubnets: ['10.0.0.0/16'] },
-  });
+  const moved = runCommands(
+    template(),
+    patchCommand('hosts', 'host-lb-1', { addresses: ['172.16.0.11'] }),
+    {
+      type: 'update-settings',
+      part: 'cluster',
+      patch: { podSubnets: ['10.0.0.0/16'] },
+    },
+  );
   expect(
     runDiagnostics(indexTopology(moved)).filter(({ severity }) => severity !== 'info'),
   ).toEqual([]);
@@ -143,5 +149,5 @@ it('can accept every value that has one to offer', () => {
     const command = acceptValue(design, value);
     if (command !== undefined) design = runCommands(design, command);
   }
-  expect(open(design).map((each) => each.split(' ')[0])).toEqual(['api-name', 'backup']);
+  expect(listOpenValues(design).map((each) => each.split(' ')[0])).toEqual(['api-name', 'backup']);
 });

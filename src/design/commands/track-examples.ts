@@ -5,29 +5,29 @@ import type { Topology } from '../model/topology.ts';
 import type { Command } from './command.ts';
 
 /**
- * Lists the values that an edit made up as examples, and takes those off the list that somebody
- * entered. Every edit passes here, so no command has to think of the list.
+ * Updates `checks.examples`: adds the values that the edit generated, and removes those that the
+ * user entered. It runs after every command, so no command has to update the list.
  */
 export function withTrackedExamples(before: Topology, after: Topology, command: Command): Topology {
-  // The edits of a batch have passed here, and a saved version has its own list.
+  // Each command of a batch was already tracked, and a restored version brings its own list.
   if (command.type === 'batch' || command.type === 'restore-version') return after;
   const { examples = [] } = after.checks;
-  const madeUp = madeUpBy(command, before, after);
-  const entered = new Set(enteredBy(command));
+  const madeUp = generatedValues(command, before, after);
+  const entered = new Set(userEnteredValues(command));
   const isSame =
     after.hosts === before.hosts &&
     after.endpoints === before.endpoints &&
     after.network === before.network;
   if (examples.length + madeUp.length === 0 || (isSame && entered.size === 0)) return after;
-  // A subnet with a real address in it is a real subnet.
-  const isStated = (value: string): boolean =>
+  // A value stops being an example if the user entered it or, for a subnet, an address inside it.
+  const isConfirmed = (value: string): boolean =>
     entered.has(value) ||
     (value.includes('/') && [...entered].some((address) => cidrContains(value, address)));
-  return withExamples(after, [...examples.filter((each) => !isStated(each)), ...madeUp]);
+  return withExamples(after, [...examples.filter((each) => !isConfirmed(each)), ...madeUp]);
 }
 
-function madeUpBy(command: Command, before: Topology, after: Topology): readonly string[] {
-  const isNew = (given: readonly string[]): string[] => {
+function generatedValues(command: Command, before: Topology, after: Topology): readonly string[] {
+  const newAddressesExcept = (given: readonly string[]): string[] => {
     const old = possibleExamples(before);
     const addresses = [
       ...after.hosts.flatMap((host) => host.addresses),
@@ -39,28 +39,33 @@ function madeUpBy(command: Command, before: Topology, after: Topology): readonly
     case 'add-host':
     case 'add-component':
     case 'copy-host':
-      // A further host takes the interface of its peers.
+      // Only the first host gets the example interface. Later hosts inherit theirs from other
+      // hosts.
       return [
-        ...isNew(enteredBy(command)),
+        ...newAddressesExcept(userEnteredValues(command)),
         ...(before.hosts.length === 0 ? [exampleInterface] : []),
       ];
     case 'update-element':
       if (command.example !== true) return [];
-      // If another host has this interface, the list already says whether it is an example.
+      // Mark `exampleInterface` as an example only if no host had it before. Otherwise its status
+      // stays.
       return [
-        ...isNew([]),
+        ...newAddressesExcept([]),
         ...(possibleExamples(before).has(exampleInterface) ? [] : [exampleInterface]),
       ];
     case 'paste': {
       const { topology: source } = command.part;
-      return [...isNew([...possibleExamples(source)]), ...(source.checks.examples ?? [])];
+      return [
+        ...newAddressesExcept([...possibleExamples(source)]),
+        ...(source.checks.examples ?? []),
+      ];
     }
     default:
       return [];
   }
 }
 
-function enteredBy(command: Command): readonly string[] {
+function userEnteredValues(command: Command): readonly string[] {
   if ('example' in command && command.example) return [];
   if (command.type === 'add-host') return command.addresses ?? [];
   if (command.type !== 'update-element') return [];

@@ -34,7 +34,8 @@ const texts = localizedTexts({
 });
 
 /**
- * If the patch moves a host or domain into another domain, the automatic layout places it there.
+ * Patches one element. A host or domain that the patch moves to another domain loses its stored
+ * position.
  */
 export const updateElement: CommandDefinition<'update-element'> = {
   apply(topology, { collection, id, patch }) {
@@ -51,12 +52,12 @@ export const updateElement: CommandDefinition<'update-element'> = {
     const changed = parseOrRefuse(schemas[collection], applyPatch(current, patch));
     if (JSON.stringify(changed) === JSON.stringify(element)) return topology;
     const edited: Topology = { ...topology, [collection]: elements.with(at, changed) };
-    // The whole document is checked at the end, but the new container must exist before that.
+    // Check references early, because the nesting check below needs the new container to exist.
     if (Object.hasOwn(patch, 'failureDomain') || Object.hasOwn(patch, 'parent')) {
       refuseBrokenReferences(edited);
     }
-    if (collection === 'endpoints') return withAddressOnce(topology, edited, at);
-    return settle(topology, edited, collection, id);
+    if (collection === 'endpoints') return syncClusterEndpoint(topology, edited, at);
+    return finishContainerChange(topology, edited, collection, id);
   },
   label(before, { collection, id, patch }) {
     const element = before[collection].find((each) => each.id === id);
@@ -72,10 +73,10 @@ export const updateElement: CommandDefinition<'update-element'> = {
 };
 
 /**
- * A file can repeat the address of an endpoint in the settings. When the address changes, clients
- * follow it: the first endpoint needs no setting, and any other is selected by its new address.
+ * Updates `cluster.endpoint` if it repeated the old address of the endpoint at index `at`. It
+ * becomes the new address, or empty for the first endpoint, which clients use by default.
  */
-function withAddressOnce(before: Topology, after: Topology, at: number): Topology {
+function syncClusterEndpoint(before: Topology, after: Topology, at: number): Topology {
   const [old, now] = [before, after].map(
     ({ endpoints }) => endpoints[at] && addressIn(endpoints[at]),
   );
@@ -84,18 +85,18 @@ function withAddressOnce(before: Topology, after: Topology, at: number): Topolog
   return { ...after, cluster: { ...after.cluster, endpoint: at === 0 ? '' : now } };
 }
 
-function settle(
+function finishContainerChange(
   before: Topology,
   after: Topology,
   collection: ElementCollection,
   id: string,
 ): Topology {
   if (collection !== 'hosts' && collection !== 'failureDomains') return after;
-  const container = (topology: Topology): string | undefined =>
+  const containerIn = (topology: Topology): string | undefined =>
     collection === 'hosts'
       ? topology.hosts.find((host) => host.id === id)?.failureDomain
       : topology.failureDomains.find((domain) => domain.id === id)?.parent;
-  if (container(before) === container(after)) return after;
+  if (containerIn(before) === containerIn(after)) return after;
   const domain = after.failureDomains.find((each) => each.id === id);
   if (domain !== undefined) {
     const problem = nestingProblem(indexTopology(after), domain.kind, domain.parent);

@@ -7,8 +7,11 @@ import { parseOrRefuse, applyPatch } from './edit.ts';
 
 const changed: Localized = { en: 'Change {part}: {fields}' };
 
-/** A profile is a ready goal, and replaces any other one. */
-function withNewGoal(
+/**
+ * Makes a patch that sets `checks.profile` also clear `checks.goal`, because a profile is a
+ * predefined goal.
+ */
+function clearGoalOnProfile(
   part: string,
   patch: Readonly<Record<string, unknown>>,
 ): Readonly<Record<string, unknown>> {
@@ -20,7 +23,7 @@ export const updateSettings: CommandDefinition<'update-settings'> = {
     const before = topology[part];
     const after = parseOrRefuse(
       topologySchema.shape[part],
-      applyPatch(before, withNewGoal(part, patch)),
+      applyPatch(before, clearGoalOnProfile(part, patch)),
     );
     return JSON.stringify(after) === JSON.stringify(before)
       ? topology

@@ -13,13 +13,13 @@ const texts = localizedTexts({
   layout: 'Places on the canvas',
 });
 
-/** A change in words. */
+/** A `Change` with the texts to display it. */
 export interface DescribedChange {
   readonly key: string;
   readonly name: Message;
-  /** The element on the canvas, if there is one. */
+  /** The id of the changed element. Null for settings, scenarios, notes and layout. */
   readonly id: string | null;
-  /** What came or went: `New: master, etcd member`. */
+  /** A label such as `New: master, etcd member`. Null if `values` describes the change. */
   readonly event: Message | null;
   readonly values: readonly ValueChange[];
 }
@@ -54,14 +54,17 @@ export function describeChanges(
       ...plain,
       id: first.id,
       name: typeof name === 'string' && name ? verbatim(name) : describer.element(first).title,
-      event: eventOf(first, others, first.after === null ? before : after),
+      event: addedOrRemovedLabel(first, others, first.after === null ? before : after),
       values: describer.values(first),
     };
   });
 }
 
-/** A host is described by its components. */
-function eventOf(
+/**
+ * Returns the “New” or “Removed” label of an element, otherwise null. For a host, it lists the
+ * kinds of its components.
+ */
+function addedOrRemovedLabel(
   first: ElementChange,
   components: readonly ElementChange[],
   { cluster }: Topology,

@@ -9,7 +9,9 @@ type StoredDevice = ExternalLoadBalancer['devices'][number];
 const byNumber = (list: unknown): ReadonlyMap<number, StoredDevice> =>
   new Map((list as StoredDevice[]).map((device, at) => [device.number ?? at + 1, device]));
 
-/** The devices that came, went, moved or were renamed. Empty if only their order differs. */
+/**
+ * Lists the devices that were added, removed, moved or renamed. Empty if only their order differs.
+ */
 export function deviceChanges(
   change: FieldChange,
   placeName: (side: 'before' | 'after', id: string | undefined) => MessageValue,

@@ -63,7 +63,7 @@ const texts = localizedTexts({
 
 /** A property or location with its two values. */
 export interface ValueChange {
-  /** Null for the location. */
+  /** The label of the property. Null if the values are the old and new location. */
   readonly field: Message | null;
   readonly before: MessageValue;
   readonly after: MessageValue;
@@ -75,7 +75,7 @@ export interface ChangeDescription {
   readonly id: string | null;
   readonly group: 'elements' | 'links' | 'settings';
   readonly change: DiffKind;
-  /** `load balancer lb-1`. */
+  /** The kind and name of the changed thing, such as `load balancer lb-1`. */
   readonly title: Message;
   /** One for each property that differs: `VRRP priority: 100 → 90`. */
   readonly details: readonly Message[];
@@ -117,16 +117,19 @@ export class DiffDescriber {
     this.#after = elementsOf(after);
   }
 
-  /** The changed location and properties of an element. Locations have only their names. */
+  /**
+   * The changed location and properties of an element. A location is shown by name, without its
+   * kind.
+   */
   values({ collection, before, after, place, fields }: ElementChange): readonly ValueChange[] {
     const element = after ?? before;
     const owner = element === null ? '' : ownerOf(collection, element);
-    const located = (names: ReadonlyMap<string, TopologyElement>, id: string | null) =>
+    const locationName = (names: ReadonlyMap<string, TopologyElement>, id: string | null) =>
       id === null ? texts.nowhere : nameAmong(names, id);
     const moved = place && {
       field: null,
-      before: located(this.#before, place.from),
-      after: located(this.#after, place.to),
+      before: locationName(this.#before, place.from),
+      after: locationName(this.#after, place.to),
     };
     return [...(moved ? [moved] : []), ...fields.flatMap((field) => this.fields(owner, field))];
   }
@@ -158,7 +161,10 @@ export class DiffDescriber {
       group: collection === 'links' ? 'links' : 'elements',
       change,
       title: element === null ? verbatim(id) : titleOf(collection, element, names, cluster),
-      details: [...moved, ...fields.flatMap((field) => this.fields(owner, field)).map(arrow)],
+      details: [
+        ...moved,
+        ...fields.flatMap((field) => this.fields(owner, field)).map(formatChange),
+      ],
     };
   }
 
@@ -170,7 +176,7 @@ export class DiffDescriber {
       group: 'settings',
       change: 'changed',
       title: title === undefined ? verbatim(part) : message(title),
-      details: fields.flatMap((field) => this.fields(part, field)).map(arrow),
+      details: fields.flatMap((field) => this.fields(part, field)).map(formatChange),
     };
   }
 
@@ -180,10 +186,10 @@ export class DiffDescriber {
       id,
       group: 'settings',
       change,
-      title: named(texts.scenario, after?.name ?? before?.name ?? id),
+      title: kindWithName(texts.scenario, after?.name ?? before?.name ?? id),
       details: renamed
         ? [
-            arrow(
+            formatChange(
               this.#field('metadata', { field: 'name', before: before.name, after: after.name }),
             ),
           ]
@@ -207,7 +213,7 @@ export class DiffDescriber {
       details: this.noteValues(change).map((value) =>
         value.field === null
           ? message(texts.place, { from: value.before, to: value.after })
-          : arrow(value),
+          : formatChange(value),
       ),
     };
   }
@@ -228,7 +234,10 @@ export class DiffDescriber {
     ];
   }
 
-  /** A property can contain whole documents. Each setting in them is listed separately. */
+  /**
+   * Describes one changed property. A list of devices or of kept kubeadm fields gives one entry per
+   * changed item.
+   */
   fields(owner: string, change: FieldChange): readonly ValueChange[] {
     if (owner === 'external-lb' && change.field === 'devices') {
       const told = deviceChanges(change, (side, id) => {
@@ -238,13 +247,13 @@ export class DiffDescriber {
       if (told.length > 0) return told;
     }
     if (owner === 'checks' && change.field === 'profile') {
-      // Next to a goal, the profile does not say what the design must survive.
+      // A custom `goal` overrides the profile, so the text mentions that goal too.
       const told = this.#field(owner, change);
-      const shown = (side: 'before' | 'after'): MessageValue => {
+      const profileLabel = (side: 'before' | 'after'): MessageValue => {
         const { goal, profile } = this.#checks[side];
         return goal === undefined ? told[side] : message(texts.ownGoal, { profile });
       };
-      return [{ ...told, before: shown('before'), after: shown('after') }];
+      return [{ ...told, before: profileLabel('before'), after: profileLabel('after') }];
     }
     if (propertyOf(owner, change.field)?.control !== 'kept-fields') {
       return [this.#field(owner, change)];
@@ -262,23 +271,26 @@ export class DiffDescriber {
   #field(owner: string, { field, before, after }: FieldChange): ValueChange {
     const property = propertyOf(owner, field);
     const usual = property && properties[owner as PropertyOwner].usual[field];
-    // “none” would read as the choice of that name.
+    // Show a missing value as “not set” if the property has a real choice called “none”.
     const absent = property?.choices?.['none'] && texts.notSet;
-    const chosen = (value: unknown): MessageValue | undefined =>
+    const valueLabel = (value: unknown): MessageValue | undefined =>
       value === undefined && usual !== undefined
         ? message(texts.usual, {
-            value: chosen(usual) ?? describeChangedValue(field, usual, undefined, this.#before),
+            value: valueLabel(usual) ?? describeChangedValue(field, usual, undefined, this.#before),
           })
         : value === undefined
           ? absent
           : property?.choices?.[String(value)]?.label;
-    const shown = (value: unknown, cluster: Cluster) =>
+    const valueOrDefault = (value: unknown, cluster: Cluster) =>
       value || (property?.usualIn?.(cluster) ?? value);
-    const [was, is] = [shown(before, this.#clusters.before), shown(after, this.#clusters.after)];
+    const [was, is] = [
+      valueOrDefault(before, this.#clusters.before),
+      valueOrDefault(after, this.#clusters.after),
+    ];
     return {
       field: propertyLabels(owner, [field]),
-      before: chosen(before) ?? describeChangedValue(field, was, is, this.#before),
-      after: chosen(after) ?? describeChangedValue(field, is, was, this.#after),
+      before: valueLabel(before) ?? describeChangedValue(field, was, is, this.#before),
+      after: valueLabel(after) ?? describeChangedValue(field, is, was, this.#after),
     };
   }
 
@@ -291,7 +303,7 @@ export class DiffDescriber {
   }
 }
 
-function arrow({ field, before, after }: ValueChange): Message {
+function formatChange({ field, before, after }: ValueChange): Message {
   return message(texts.arrow, { field: field ?? '', before, after });
 }
 
@@ -308,7 +320,7 @@ function titleOf(
     });
   }
   const name = 'name' in element && element.name !== '' ? String(element.name) : element.id;
-  return named(kindName(collection, element, cluster), name);
+  return kindWithName(kindName(collection, element, cluster), name);
 }
 
 export function kindName(
@@ -327,12 +339,12 @@ export function kindName(
   return (Object.hasOwn(names, kind) ? names[kind] : undefined) ?? texts.host;
 }
 
-function named(kind: Localized, name: string): Message {
+function kindWithName(kind: Localized, name: string): Message {
   return message(texts.named, { kind, name });
 }
 
 function elementsOf(stored: Topology): ReadonlyMap<string, TopologyElement> {
-  // Notes can be on devices.
+  // Include devices, so that a note on a device can show its name.
   const { topology } = withDeviceCards(indexTopology(stored));
   return new Map<string, TopologyElement>(
     elementCollections.flatMap((collection) =>

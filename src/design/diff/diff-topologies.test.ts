@@ -17,7 +17,7 @@ import { unionOf } from './union.ts';
 const design = (): Topology =>
   topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 
-function edited(document: Topology, ...commands: Command[]): Topology {
+function applyAll(document: Topology, ...commands: Command[]): Topology {
   return commands.reduce((before, command) => {
     const result = applyCommand(before, command);
     if (!result.ok) throw new Error(renderMessage(result.reason, 'en'));
@@ -25,13 +25,13 @@ function edited(document: Topology, ...commands: Command[]): Topology {
   }, document);
 }
 
-const lines = (before: Topology, after: Topology, language: 'en' | 'zh' = 'en'): string[] =>
+const diffLines = (before: Topology, after: Topology, language: 'en' | 'zh' = 'en'): string[] =>
   describeDiff(diffTopologies(before, after), before, after).map(
     (told) => `${told.change} ${renderMessage(changeLine(told), language)}`,
   );
 
 /** The second document, built from the first one and the differences. */
-function patched(before: Topology, diff: TopologyDiff): Map<string, unknown> {
+function applyDiff(before: Topology, diff: TopologyDiff): Map<string, unknown> {
   const found = new Map<string, unknown>();
   for (const collection of elementCollections) {
     for (const element of before[collection]) found.set(`${collection} ${element.id}`, element);
@@ -56,8 +56,8 @@ function patched(before: Topology, diff: TopologyDiff): Map<string, unknown> {
 it('names faults of imported files by their place', () => {
   const faults = [{ kind: 'masters-down', place: 'lb1/haproxy.cfg:12' }];
   const patch = { type: 'update-element', collection: 'components', id: 'lb1' } as const;
-  const faulty = edited(design(), { ...patch, patch: { faults } });
-  expect(lines(faulty, design())).toEqual([
+  const faulty = applyAll(design(), { ...patch, patch: { faults } });
+  expect(diffLines(faulty, design())).toEqual([
     'changed load balancer lb-1: Problems in imported files: lb1/haproxy.cfg:12 → none',
   ]);
 });
@@ -65,7 +65,7 @@ it('names faults of imported files by their place', () => {
 describe('diffTopologies', () => {
   it('finds added, removed, moved, changed and repositioned elements', () => {
     const before = design();
-    const after = edited(
+    const after = applyAll(
       before,
       { type: 'add-failure-domain', kind: 'zone', name: 'zone-d' },
       { type: 'move-host', host: 'host-m1', failureDomain: 'zone-b' },
@@ -76,7 +76,7 @@ describe('diffTopologies', () => {
       { type: 'add-scenario', name: 'One', steps: [] },
       { type: 'set-layout', placements: { 'host-m3': { x: 5, y: 6 } } },
     );
-    expect(lines(before, after)).toEqual([
+    expect(diffLines(before, after)).toEqual([
       'added zone zone-d',
       'moved host master-1: from zone zone-a to zone zone-b',
       'removed host lb-2',
@@ -96,7 +96,7 @@ describe('diffTopologies', () => {
     expect(renderMessage(diffSummary(told, 1), 'en')).toBe(
       '2 added, 5 removed, 1 moved, 4 changed, 1 moved on the canvas',
     );
-    expect(lines(before, after, 'zh')[1]).toBe(
+    expect(diffLines(before, after, 'zh')[1]).toBe(
       'moved 主机 master-1：由可用区 zone-a 移到可用区 zone-b',
     );
     expect(
@@ -151,8 +151,8 @@ describe('diffTopologies', () => {
             each.place?.from,
           ]);
         }
-        const made = patched(a, there);
-        const wanted = patched(b, diffTopologies(b, b));
+        const made = applyDiff(a, there);
+        const wanted = applyDiff(b, diffTopologies(b, b));
         expect([...made.keys()].toSorted()).toEqual([...wanted.keys()].toSorted());
         for (const [id, element] of wanted) expect(sameValue(made.get(id), element)).toBe(true);
       }),
@@ -163,7 +163,7 @@ describe('diffTopologies', () => {
 describe('unionOf', () => {
   it('contains elements of only the first design, and former members of a VIP', () => {
     const before = design();
-    const after = edited(before, { type: 'remove', ids: ['lb2', 'host-lb2'] });
+    const after = applyAll(before, { type: 'remove', ids: ['lb2', 'host-lb2'] });
     const union = unionOf(before, after, diffTopologies(before, after));
     expect(union.hosts.map(({ id }) => id)).toContain('host-lb2');
     expect(union.endpoints).toMatchObject([{ id: 'vip', members: ['lb1', 'lb2'] }]);
@@ -198,10 +198,10 @@ it('names each kubeadm setting that differs', () => {
     certSANs: ['x', 'y'],
     extraVolumes: [{ name: 'a', readOnly: true }, { name: 'b' }],
   });
-  expect(lines(before, kept('b.example.com', { certSANs: ['x'] }))).toEqual([
+  expect(diffLines(before, kept('b.example.com', { certSANs: ['x'] }))).toEqual([
     'changed cluster settings: imageRepository: a.example.com → b.example.com; apiServer.certSANs: x, y → x; apiServer.extraVolumes: name a, readOnly true; name b → none',
   ]);
-  expect(lines(before, before)).toEqual([]);
+  expect(diffLines(before, before)).toEqual([]);
 });
 
 it('describes flags and round-trip times without the syntax of JSON', () => {
@@ -223,12 +223,12 @@ it('does not show a profile as the goal of a design that has its own', () => {
   const [before, after] = [design(), design()];
   before.checks.profile = 'multi-zone';
   Object.assign(after.checks, { profile: 'production', goal: { hosts: 2, zones: 0 } });
-  expect(lines(before, after)[0]).toContain('or zone → its own goal (profile production)');
+  expect(diffLines(before, after)[0]).toContain('or zone → its own goal (profile production)');
 });
 
 it('tells a missing choice from the choice “none”', () => {
-  const before = edited(design(), { type: 'add-endpoint', kind: 'external-lb' });
+  const before = applyAll(design(), { type: 'add-endpoint', kind: 'external-lb' });
   const after = structuredClone(before);
   Object.assign(after.endpoints.at(-1)!, { siteFailover: 'routing' });
-  expect(lines(before, after)[0]).toContain('Failover between sites: not set → By BGP');
+  expect(diffLines(before, after)[0]).toContain('Failover between sites: not set → By BGP');
 });

@@ -1,14 +1,14 @@
 import { freeId, usedIds } from '../model/ids.ts';
 import type { Link, Topology } from '../model/topology.ts';
 
-/** A link is the same if it joins the same elements, whatever its id. */
+/** Identifies a link by its kind and its two ends, regardless of its id. */
 export function linkKey({ kind, from, to }: Link): string {
   return `${kind} ${from} ${to}`;
 }
 
 /**
- * Gives each link the id that it has in the other design, or else one that the other design does not
- * use. Two people who each draw a link get the same id for different links.
+ * Gives each link of `design` the id of the same link in `other`, or else an id that `other` does
+ * not use. Needed because independently edited copies can use one id for different links.
  */
 export function withLinkIdsOf(design: Topology, other: Topology): Topology {
   const ids = new Map(other.links.map((link) => [linkKey(link), link.id]));

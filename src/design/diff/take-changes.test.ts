@@ -9,7 +9,7 @@ import { takeChange } from './take-changes.ts';
 
 const mine = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 
-function rows(before: Topology, after: Topology): string[] {
+function changeRows(before: Topology, after: Topology): string[] {
   return describeChanges(listChanges(before, after), before, after).map(({ name, event, values }) =>
     [
       name,
@@ -22,12 +22,12 @@ function rows(before: Topology, after: Topology): string[] {
   );
 }
 
-function take(target: Topology, source: Topology, row: RegExp) {
-  const at = rows(target, source).findIndex((each) => row.test(each));
+function takeMatching(target: Topology, source: Topology, row: RegExp) {
+  const at = changeRows(target, source).findIndex((each) => row.test(each));
   return takeChange(target, source, listChanges(target, source)[at]?.key ?? 'missing');
 }
 
-const address = (id: string, value: string) =>
+const setAddress = (id: string, value: string) =>
   ({ type: 'update-element', collection: 'hosts', id, patch: { addresses: [value] } }) as const;
 
 describe('a change', () => {
@@ -35,29 +35,33 @@ describe('a change', () => {
     const theirs = runCommands(
       mine,
       { type: 'move-host', host: 'host-lb2', failureDomain: 'zone-c' },
-      address('host-lb2', '10.0.0.77'),
+      setAddress('host-lb2', '10.0.0.77'),
     );
-    expect(rows(mine, theirs)).toEqual([
+    expect(changeRows(mine, theirs)).toEqual([
       'lb-2 | zone-b | zone-c',
       'lb-2 | IP addresses | 10.0.0.15 | 10.0.0.77',
     ]);
-    const { topology: moved, isAll } = take(mine, theirs, /zone-c/);
+    const { topology: moved, isAll } = takeMatching(mine, theirs, /zone-c/);
     expect(isAll).toBe(false);
-    expect(rows(mine, moved)).toEqual(['lb-2 | zone-b | zone-c']);
+    expect(changeRows(mine, moved)).toEqual(['lb-2 | zone-b | zone-c']);
   });
 
   it('is a whole host with its components, links and memberships', () => {
     const theirs = runCommands(
       mine,
       { type: 'remove', ids: ['host-m3', 'host-lb2'] },
-      address('host-m1', '10.0.0.77'),
+      setAddress('host-m1', '10.0.0.77'),
     );
-    expect(rows(mine, theirs).slice(1)).toEqual([
+    expect(changeRows(mine, theirs).slice(1)).toEqual([
       'master-3 | Removed: master, etcd member',
       'lb-2 | Removed: load balancer',
     ]);
-    const back = take(take(theirs, mine, /^master-3/).topology, mine, /^lb-2/).topology;
-    expect(rows(mine, back)).toHaveLength(1);
+    const back = takeMatching(
+      takeMatching(theirs, mine, /^master-3/).topology,
+      mine,
+      /^lb-2/,
+    ).topology;
+    expect(changeRows(mine, back)).toHaveLength(1);
     expect(linksOf(back).toSorted()).toEqual(linksOf(mine).toSorted());
     expect(back.etcdClusters).toEqual(mine.etcdClusters);
     expect(back.endpoints).toEqual(mine.endpoints);
@@ -65,10 +69,10 @@ describe('a change', () => {
 
   it('links two new hosts when the second one is taken', () => {
     const grown = runCommands(mine, dropCommand('load-balancer'), dropCommand('control-plane'));
-    const theirs = runCommands(grown, address('host-m1', '10.0.0.77'));
-    const first = take(mine, theirs, /New: load balancer/);
+    const theirs = runCommands(grown, setAddress('host-m1', '10.0.0.77'));
+    const first = takeMatching(mine, theirs, /New: load balancer/);
     expect(first.along).toBe(0);
-    const both = take(first.topology, theirs, /New: master/).topology;
+    const both = takeMatching(first.topology, theirs, /New: master/).topology;
     expect(linksOf(both).toSorted()).toEqual(linksOf(grown).toSorted());
   });
 
@@ -78,28 +82,28 @@ describe('a change', () => {
     const theirs = runCommands(
       zoned,
       { type: 'move-host', host: 'host-lb2', failureDomain },
-      address('host-m1', '10.0.0.77'),
+      setAddress('host-m1', '10.0.0.77'),
     );
-    const accepted = take(mine, theirs, /^lb-2/);
+    const accepted = takeMatching(mine, theirs, /^lb-2/);
     expect(accepted.along).toBe(1);
-    expect(rows(accepted.topology, theirs)).toEqual([expect.stringMatching(/^master-1/)]);
-    const undone = take(theirs, mine, /^new/);
+    expect(changeRows(accepted.topology, theirs)).toEqual([expect.stringMatching(/^master-1/)]);
+    const undone = takeMatching(theirs, mine, /^new/);
     expect(undone.along).toBe(1);
-    expect(rows(mine, undone.topology)).toEqual([expect.stringMatching(/^master-1/)]);
+    expect(changeRows(mine, undone.topology)).toEqual([expect.stringMatching(/^master-1/)]);
   });
 
   it('keeps unknown what nobody has said about a new host', () => {
-    const grown = runCommands(mine, dropCommand('worker'), address('host-m1', '10.0.0.77'));
+    const grown = runCommands(mine, dropCommand('worker'), setAddress('host-m1', '10.0.0.77'));
     const unknown = [{ fact: 'address', element: grown.hosts.at(-1)?.id ?? '' }];
     const theirs = { ...grown, checks: { ...grown.checks, unknown } };
-    expect(rows(mine, theirs)).toHaveLength(2);
-    expect(take(mine, theirs, /New: worker/).topology.checks.unknown).toEqual(unknown);
+    expect(changeRows(mine, theirs)).toHaveLength(2);
+    expect(takeMatching(mine, theirs, /New: worker/).topology.checks.unknown).toEqual(unknown);
   });
 });
 
 it('ignores the ids of links, and lists another order of zones as the layout', () => {
   const links = mine.links.map((link, at) => ({ ...link, id: mine.links.at(at - 1)?.id ?? '' }));
-  expect(rows(mine, { ...mine, links })).toEqual([]);
+  expect(changeRows(mine, { ...mine, links })).toEqual([]);
   const reordered = { ...mine, failureDomains: mine.failureDomains.toReversed() };
-  expect(rows(mine, reordered)).toEqual(['Places on the canvas | Changed']);
+  expect(changeRows(mine, reordered)).toEqual(['Places on the canvas | Changed']);
 });

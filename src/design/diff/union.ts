@@ -24,7 +24,7 @@ export function unionOf(before: Topology, after: Topology, diff: TopologyDiff): 
   const removed = new Set(
     diff.elements.flatMap(({ id, change }) => (change === 'removed' && !used.has(id) ? [id] : [])),
   );
-  const ghosts = <T extends { readonly id: string }>(old: readonly T[]): T[] =>
+  const onlyRemoved = <T extends { readonly id: string }>(old: readonly T[]): T[] =>
     old.filter(({ id }) => removed.has(id));
   const layout: Record<string, Placement> = { ...after.layout };
   for (const [id, placement] of Object.entries(before.layout)) {
@@ -32,21 +32,21 @@ export function unionOf(before: Topology, after: Topology, diff: TopologyDiff): 
   }
   let union: Topology = {
     ...after,
-    failureDomains: [...after.failureDomains, ...ghosts(before.failureDomains)],
-    hosts: [...after.hosts, ...ghosts(before.hosts)],
-    components: [...after.components, ...ghosts(before.components)],
-    etcdClusters: [...after.etcdClusters, ...ghosts(before.etcdClusters)],
+    failureDomains: [...after.failureDomains, ...onlyRemoved(before.failureDomains)],
+    hosts: [...after.hosts, ...onlyRemoved(before.hosts)],
+    components: [...after.components, ...onlyRemoved(before.components)],
+    etcdClusters: [...after.etcdClusters, ...onlyRemoved(before.etcdClusters)],
     endpoints: [
       ...withFormerMembers(before.endpoints, after.endpoints),
-      ...ghosts(before.endpoints),
+      ...onlyRemoved(before.endpoints),
     ],
-    links: [...after.links, ...ghosts<Link>(before.links)],
+    links: [...after.links, ...onlyRemoved<Link>(before.links)],
     layout,
   };
   // Removing an element can invalidate others, so the union is checked again.
   for (;;) {
-    const faults = faultsOf(union);
-    const next = faults.reduceRight((kept, fault) => without(kept, after, fault), union);
+    const faults = invalidEntries(union);
+    const next = faults.reduceRight((kept, fault) => withoutInvalid(kept, after, fault), union);
     if (next === union) return union;
     union = next;
   }
@@ -59,8 +59,10 @@ interface Fault {
   readonly member: number | undefined;
 }
 
-/** Without duplicates, in the order of the lists. */
-function faultsOf(union: Topology): Fault[] {
+/**
+ * Returns the elements and VIP members that fail the integrity check, each once and in list order.
+ */
+function invalidEntries(union: Topology): Fault[] {
   const faults = new Map<string, Fault>();
   for (const { path } of findIntegrityIssues(union)) {
     const [key, list, at, member] = /^(\w+)\[(\d+)\](?:\.members\[(\d+)\](?=$))?/.exec(path) ?? [];
@@ -75,8 +77,12 @@ function faultsOf(union: Topology): Fault[] {
   return [...faults.values()];
 }
 
-/** Removes an element or member that comes from the first document. */
-function without(union: Topology, after: Topology, { collection, at, member }: Fault): Topology {
+/** Removes an invalid element or VIP member that the union took from the old design. */
+function withoutInvalid(
+  union: Topology,
+  after: Topology,
+  { collection, at, member }: Fault,
+): Topology {
   if (at >= after[collection].length) {
     return { ...union, [collection]: union[collection].filter((_, place) => place !== at) };
   }

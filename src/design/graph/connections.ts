@@ -2,7 +2,7 @@ import type { Component, Endpoint } from '../model/topology.ts';
 import { storedLinkId } from './device-cards.ts';
 import { membersUsedBy, vipMembers, type TopologyIndex } from './topology-index.ts';
 
-/** A way that requests take from an endpoint or component to the next one. */
+/** One hop of a request, from an endpoint or component to the next component. */
 export interface Connection {
   readonly id: string;
   /** The link or membership that it belongs to. A link to etcd has a connection to each member. */
@@ -31,14 +31,17 @@ export function connectionsOf(index: TopologyIndex): Connection[] {
       possibleHolders(index, endpoint).map(({ id: to }, turn): Connection => {
         const id = membershipId(endpoint.id, to);
         const kind = endpoint.kind === 'vip' ? 'vrrp' : 'kube-vip';
-        // One holds the address, and the others take it over.
+        // The first member holds the VIP, and the others are standbys.
         return { id, element: id, kind, from: endpoint.id, to, standby: turn > 0 };
       }),
     ),
   ];
 }
 
-/** The components that may hold the address of an endpoint, the first one first. */
+/**
+ * The components that can hold the VIP of an endpoint, starting with the one that normally holds
+ * it.
+ */
 export function possibleHolders(index: TopologyIndex, endpoint: Endpoint): readonly Component[] {
   if (endpoint.kind === 'vip') return vipMembers(index, endpoint);
   if (endpoint.kind !== 'kube-vip') return [];

@@ -22,7 +22,8 @@ export function addLoadBalancer(topology: Topology, host: string, name: string):
   const sharesHost = (index.componentsOnHost.get(host) ?? []).some(
     (component) => component.kind === 'control-plane',
   );
-  // Faults are in the files of the partner. The new one gets exported files.
+  // Do not inherit `faults`: they were found in the partner's config files, and the new load
+  // balancer gets freshly exported ones.
   const { faults: _, ...settings } = partner ?? { faults: undefined };
   const loadBalancer = parseOrRefuse(loadBalancerSchema, {
     ...settings,
@@ -32,7 +33,7 @@ export function addLoadBalancer(topology: Topology, host: string, name: string):
     host,
     name,
     priority: nextPriority(index.loadBalancers),
-    port: portOn(topology, partner, sharesHost),
+    port: newBalancerPort(topology, partner, sharesHost),
   });
   const added = appendElement(topology, 'components', loadBalancer);
   const joined = vip === undefined ? added : addMembers(added, vip.id, [loadBalancer.id]);
@@ -45,8 +46,11 @@ export function vipToJoin(topology: Topology): VipEndpoint | undefined {
   return vips.length === 1 ? vips[0] : undefined;
 }
 
-/** 8443 if a kube-apiserver on the same host uses the usual port, as in kubeadm's HA guide. */
-function portOn(
+/**
+ * The port of a new load balancer: that of `partner`, or 8443 if an API server on the same host
+ * would conflict with it, as in kubeadm's HA guide.
+ */
+function newBalancerPort(
   { cluster }: Topology,
   partner: LoadBalancer | undefined,
   sharesHost: boolean,
@@ -56,7 +60,10 @@ function portOn(
   return cluster.apiServerPort === 8443 ? 9443 : 8443;
 }
 
-/** 110, 100, 90…: 10 below the lowest, in 1..254 (255 is for the owner of the address). */
+/**
+ * The VRRP priority for a new load balancer: 110, 100, 90…, always 10 below the lowest. It stays in
+ * 1..254, because 255 is reserved for the address owner.
+ */
 export function nextPriority(loadBalancers: readonly LoadBalancer[]): number {
   if (loadBalancers.length === 0) return 110;
   const used = new Set(loadBalancers.map(({ priority }) => priority));

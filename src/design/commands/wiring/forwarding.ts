@@ -4,7 +4,7 @@ import type { Topology } from '../../model/topology.ts';
 import { addLinks, addMembers } from '../edit.ts';
 
 /** Ids of everything that can distribute requests: load balancers, proxies on nodes and DNS. */
-function forwarders(index: TopologyIndex): string[] {
+function forwarderIds(index: TopologyIndex): string[] {
   return [
     ...index.loadBalancers.map((loadBalancer) => loadBalancer.id),
     ...index.topology.endpoints.flatMap((endpoint) =>
@@ -23,10 +23,10 @@ export function forwardToNewControlPlane(topology: Topology, controlPlane: strin
   const others = index.controlPlanes.filter(({ id }) => id !== controlPlane).map(({ id }) => id);
   const isLoadBalancer = (id: string): boolean =>
     index.components.has(id) || index.endpoints.get(id)?.kind === 'node-proxy';
-  const links = forwarders(index).flatMap((from) => {
+  const links = forwarderIds(index).flatMap((from) => {
     const backends = backendsOf(index, from);
     const targets = new Set(backends.map(({ component }) => component.id));
-    // With load balancers in the design, an endpoint reaches the first master through them.
+    // An endpoint is linked directly to the first master only if the design has no load balancers.
     const first = targets.size === 0 && (isLoadBalancer(from) || index.loadBalancers.length === 0);
     const complete = others.length === 0 ? first : others.every((other) => targets.has(other));
     if (!complete) return [];
