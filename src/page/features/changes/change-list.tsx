@@ -13,7 +13,7 @@ import { decideChanges, type ChangeDecision } from './decide.ts';
 import { texts } from './texts.ts';
 import type { ComparedStates } from './use-compared.ts';
 
-/** Each row costs two verdicts. */
+/** How many rows are shown at first, and added by “Show more”. Each row computes two verdicts. */
 const portion = 25;
 
 /** Each change with its effect on the verdict, to accept or undo. */
@@ -33,7 +33,7 @@ export function ChangeList(props: {
   const { result, error } = useJob('effects', rows.length > 0 ? { before, after, keys } : null);
   const list = useRef<HTMLUListElement>(null);
   const decided = useRef<{ readonly at: number; readonly decision: ChangeDecision }>(undefined);
-  // The row with the focus is gone. The same button of the next row takes it.
+  // After a decision removes the focused row, focuses the same button in the next row.
   useLayoutEffect(() => {
     if (decided.current === undefined) return;
     const { at, decision } = decided.current;
@@ -79,7 +79,7 @@ export function ChangeList(props: {
 interface RowProps {
   readonly change: DescribedChange;
   readonly effect: Effect | undefined;
-  /** Shown while there is no effect. */
+  /** The text to show until `effect` has been computed. */
   readonly waiting: string;
   readonly onDecide: ((decision: ChangeDecision) => void) | undefined;
 }

@@ -17,7 +17,10 @@ import { useCompared, type ComparedStates } from './use-compared.ts';
 import { verdictColour } from '../../../verdict/statement/statement.ts';
 import { severityOfColour } from '../../platform/react/severity-of-colour.ts';
 
-/** The verdict before and after, above the canvas, with the decision about all changes. */
+/**
+ * The line above the canvas with the verdict before and after, and buttons to accept or undo all
+ * changes.
+ */
 export function ChangesLine({ versions }: { readonly versions: VersionStorage }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
@@ -109,7 +112,10 @@ export function DecideAll({ compared, versions, isSafe = false }: DecideAllProps
   );
 }
 
-/** Stands beside the name of the design while changes from outside are not decided. */
+/**
+ * “With 3 changes from …”, shown next to the design name until incoming changes are accepted or
+ * undone.
+ */
 export function ChangesNote(): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();

@@ -29,8 +29,8 @@ const texts = localizedTexts({
 export type ChangeDecision = 'accept' | 'undo';
 
 /**
- * Accepts or undoes one change, or all. The design becomes a version before its first edit. The
- * comparison ends with the last decision.
+ * Accepts or undoes `change`, or all changes if it is omitted. Saves the design as a version before
+ * the first decision that edits it. The last decision closes the comparison.
  */
 export function decideChanges(
   { document, session }: Pick<Workspace, 'document' | 'session'>,

@@ -9,7 +9,7 @@ import { message } from '../../../design/model/message.ts';
 import { emptyTopology } from '../../../design/model/topology.ts';
 import { earlierStates } from './earlier-states.ts';
 
-function after(edits: number): History {
+function historyAfter(edits: number): History {
   let history = emptyHistory;
   for (let n = 1; n <= edits; n += 1) {
     const label = message({ en: `edit ${n}` });
@@ -18,7 +18,7 @@ function after(edits: number): History {
   return history;
 }
 
-const told = (history: History): [string, string | undefined, string][] =>
+const summariseStates = (history: History): [string, string | undefined, string][] =>
   earlierStates(history).map(({ id, step, topology }) => [
     id,
     step?.text.en,
@@ -31,7 +31,7 @@ describe('the earlier states of a design', () => {
   });
 
   it('start with the opened one, then go back from the last step', () => {
-    expect(told(after(3))).toEqual([
+    expect(summariseStates(historyAfter(3))).toEqual([
       ['opened', undefined, 'before 1'],
       ['step-3', 'edit 3', 'before 3'],
       ['step-2', 'edit 2', 'before 2'],
@@ -39,10 +39,10 @@ describe('the earlier states of a design', () => {
   });
 
   it('are limited, and report dropped steps', () => {
-    const states = earlierStates(after(historyLimit + 5));
+    const states = earlierStates(historyAfter(historyLimit + 5));
     expect(states).toHaveLength(31);
     expect(states[0]?.truncated).toBe(true);
     expect(states.at(-1)?.id).toBe(`step-${historyLimit - 29}`);
-    expect(earlierStates(after(5))[0]?.truncated).toBe(false);
+    expect(earlierStates(historyAfter(5))[0]?.truncated).toBe(false);
   });
 });

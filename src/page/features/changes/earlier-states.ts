@@ -5,7 +5,10 @@ import type { Topology } from '../../../design/model/topology.ts';
 /** An earlier state of the open design. */
 export interface EarlierState {
   readonly id: string;
-  /** The step after it. `null` for the state in which the design was opened. */
+  /**
+   * The label of the edit that followed this state. Null for the state in which the design was
+   * opened.
+   */
   readonly step: Message | null;
   /**
    * Whether the first steps are no longer stored. The state is then the oldest known one, not the

@@ -53,7 +53,7 @@ export function Meaning({ compared }: { readonly compared: ComparedStates }): Re
             <OutcomeCell outcome={loss.after} />
           </tr>
         ))}
-        <Figures comparison={comparison} />
+        <MeasureRows comparison={comparison} />
       </Table>
       <Problems comparison={comparison} />
       <div className={styles['section']}>
@@ -109,8 +109,11 @@ function OutcomeCell({ outcome }: { readonly outcome: ApiOutcome }): ReactNode {
   );
 }
 
-/** Downtime and hosts always, other measures if they differ. */
-function Figures({ comparison }: { readonly comparison: DesignComparison }): ReactNode {
+/**
+ * Table rows that compare the two designs: always downtime and host count, other measures only if
+ * they differ.
+ */
+function MeasureRows({ comparison }: { readonly comparison: DesignComparison }): ReactNode {
   const t = useTexts(texts);
   const { say, pick } = useText();
   const downtime = (summary: DesignSummary): string => {
@@ -124,10 +127,10 @@ function Figures({ comparison }: { readonly comparison: DesignComparison }): Rea
       if (measure.service !== 'api-writable') return [];
       const [was, is] = [downtime(comparison.a), downtime(comparison.b)];
       const shown = was === is ? 'equal' : trend;
-      return <Figure key={key} name={t('downtime')} a={was} b={is} trend={shown} />;
+      return <ComparisonRow key={key} name={t('downtime')} a={was} b={is} trend={shown} />;
     }
     if (measure.of === 'diagnostics' || (trend === 'equal' && measure.of !== 'hosts')) return [];
-    return <Figure key={key} name={pick(name)} a={say(a)} b={say(b)} trend={trend} />;
+    return <ComparisonRow key={key} name={pick(name)} a={say(a)} b={say(b)} trend={trend} />;
   });
 }
 
@@ -145,13 +148,18 @@ function Problems({ comparison }: { readonly comparison: DesignComparison }): Re
             {pick(title)}
           </>
         );
-        return <Figure key={rule} name={name} a={a} b={b} trend={trend} />;
+        return <ComparisonRow key={rule} name={name} a={a} b={b} trend={trend} />;
       })}
     </Table>
   );
 }
 
-function Figure(props: { name: ReactNode; a: ReactNode; b: ReactNode; trend: Trend }): ReactNode {
+function ComparisonRow(props: {
+  name: ReactNode;
+  a: ReactNode;
+  b: ReactNode;
+  trend: Trend;
+}): ReactNode {
   const t = useTexts(texts);
   const { name, a, b, trend } = props;
   return (

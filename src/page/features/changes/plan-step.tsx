@@ -52,23 +52,29 @@ export function PlanStep({ step, number }: { step: ChangeStep; number: number })
           </span>
         </summary>
         <div className={styles['body']}>
-          <Part title={stepParts.run} items={run} />
-          <Part title={stepParts.check} items={check} />
-          <Part title={stepParts.undo} items={undo} />
+          <StepSection title={stepParts.run} items={run} />
+          <StepSection title={stepParts.check} items={check} />
+          <StepSection title={stepParts.undo} items={undo} />
         </div>
       </details>
     </li>
   );
 }
 
-function Part({ title, items }: { title: Localized; items: readonly PlanItem[] }): ReactNode {
+function StepSection({
+  title,
+  items,
+}: {
+  title: Localized;
+  items: readonly PlanItem[];
+}): ReactNode {
   const { pick } = useText();
   return (
     <section>
       <h4>{pick(title)}</h4>
       {items.map((item, at) => (
         // oxlint-disable-next-line react/no-array-index-key -- items have no identity but their place
-        <Item key={at} item={item} />
+        <StepItem key={at} item={item} />
       ))}
     </section>
   );
@@ -76,10 +82,10 @@ function Part({ title, items }: { title: Localized; items: readonly PlanItem[] }
 
 const copied: Localized = { en: 'The commands were copied.' };
 
-function Item({ item }: { item: PlanItem }): ReactNode {
+function StepItem({ item }: { item: PlanItem }): ReactNode {
   const t = useTexts(texts);
   const copy = useCopyText();
-  if ('text' in item) return <Words text={item.text} />;
+  if ('text' in item) return <Paragraph text={item.text} />;
   const commands = item.commands.join('\n');
   return (
     <div className={styles['commands']}>
@@ -98,7 +104,7 @@ function Item({ item }: { item: PlanItem }): ReactNode {
   );
 }
 
-function Words({ text }: { text: Message }): ReactNode {
+function Paragraph({ text }: { text: Message }): ReactNode {
   return (
     <p>
       <InlineText text={text} />

@@ -103,7 +103,7 @@ function Summary({ plan: found }: { plan: CheckedPlan }): ReactNode {
       {files.length > 0 && (
         <p className={styles['note']}>
           {t('plan.files', {
-            folders: listed(
+            folders: joinNames(
               files.map(({ folder }) => folder),
               language,
             ),
@@ -138,7 +138,7 @@ function Errors({
   );
 }
 
-function listed(names: readonly string[], language: Language): string {
+function joinNames(names: readonly string[], language: Language): string {
   return renderMessage({ text: { en: '{names}' }, data: { names } }, language);
 }
 
@@ -168,7 +168,7 @@ function DeadHosts({
       <summary>
         <ChevronRight size={14} aria-hidden className={plan['chevron']} />
         {t('plan.dead', {
-          names: names.length === 0 ? t('plan.noneDead') : listed(names, language),
+          names: names.length === 0 ? t('plan.noneDead') : joinNames(names, language),
         })}
       </summary>
       <div className={plan['hosts']}>

@@ -47,7 +47,8 @@ export function StateChoice(props: {
   const known = useSources(places.storage, versions.list);
   const [files, setFiles] = useState<readonly ComparedState[]>([]);
   const [problem, setProblem] = useState<Message | null>(null);
-  // What a file, a link or a text brought stays in the list while the user looks at something else.
+  // Remembers compared states that came from a file, a link or pasted text, so that they stay in
+  // the list after the user chooses another one.
   const unlisted = sides
     .map((side) => comparison[side])
     .filter(isGiven)
@@ -55,7 +56,7 @@ export function StateChoice(props: {
   if (unlisted.length > 0) setFiles([...files, ...unlisted]);
   const listed = [...(known ?? [sourceOf(now)]), ...files.map((file) => sourceOf(file))];
 
-  const put = (side: Side, state: ComparedState, notes: readonly Message[] = []): void => {
+  const setSide = (side: Side, state: ComparedState, notes: readonly Message[] = []): void => {
     const shown = comparisonIn(session.getState());
     if (shown === null) return;
     const { before, after, tab = 'changes' } = shown;
@@ -64,8 +65,8 @@ export function StateChoice(props: {
     setProblem(null);
     session.getState().compare({ before, after, tab, notes, [side]: { ...state, topology } });
   };
-  const take = (side: Side, { id, name }: ComparisonSource, reading: Reading): void => {
-    if (reading.ok) put(side, { id, name, topology: reading.topology });
+  const applyReading = (side: Side, { id, name }: ComparisonSource, reading: Reading): void => {
+    if (reading.ok) setSide(side, { id, name, topology: reading.topology });
     else setProblem(reading.message);
   };
   const addFiles = async (side: Side): Promise<void> => {
@@ -74,13 +75,13 @@ export function StateChoice(props: {
     if (chosen?.ok !== true) return;
     const added = chosen.designs.map(({ name, topology }) => givenState(verbatim(name), topology));
     setFiles([...files, ...added]);
-    if (added[0] !== undefined) put(side, added[0], chosen.notes);
+    if (added[0] !== undefined) setSide(side, added[0], chosen.notes);
   };
   const chooseFirst = useEffectEvent(() => {
     const first = known?.[1];
     const isUnchosen = sides.every((side) => comparison[side] === now);
     if (first === undefined || first.isOnlyOnRequest || !isUnchosen) return;
-    void first.read().then((reading) => take('before', first, reading));
+    void first.read().then((reading) => applyReading('before', first, reading));
   });
   const isRead = known !== null;
   useEffect(() => {
@@ -119,7 +120,7 @@ export function StateChoice(props: {
               onChange={(id) => {
                 const source = all.find((each) => each.id === id);
                 if (source === undefined) void addFiles(side);
-                else void source.read().then((reading) => take(side, source, reading));
+                else void source.read().then((reading) => applyReading(side, source, reading));
               }}
             />
           </div>

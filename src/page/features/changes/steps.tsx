@@ -36,11 +36,11 @@ export function PlanSteps({ compared }: { readonly compared: ComparedStates }): 
   const [writing, setWriting] = useState(false);
   const [failure, setFailure] = useState<string | null>(null);
   // A version is named only by its time or occasion, so add the name of the design.
-  const named = (design: string, state: string): string =>
+  const stateTitle = (design: string, state: string): string =>
     design === state ? design : `${design} (${state})`;
   const names = {
-    from: named(from.metadata.name, say(comparison.before.name)),
-    to: named(to.metadata.name, say(comparison.after.name)),
+    from: stateTitle(from.metadata.name, say(comparison.before.name)),
+    to: stateTitle(to.metadata.name, say(comparison.after.name)),
   };
   const download = async (): Promise<void> => {
     setWriting(true);

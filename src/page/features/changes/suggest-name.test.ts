@@ -7,7 +7,7 @@ import { suggestName } from './suggest-name.ts';
 
 const design = topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 
-function edited(...commands: Command[]): Topology {
+function designAfter(...commands: Command[]): Topology {
   return commands.reduce((before, command) => {
     const result = applyCommand(before, command);
     if (!result.ok) throw new Error('refused');
@@ -17,13 +17,13 @@ function edited(...commands: Command[]): Topology {
 
 describe('suggestName', () => {
   it('names a single change', () => {
-    const moved = edited({ type: 'move-host', host: 'host-m1', failureDomain: 'zone-b' });
+    const moved = designAfter({ type: 'move-host', host: 'host-m1', failureDomain: 'zone-b' });
     expect(suggestName(design, moved, 'en')).toBe('Moved: host master-1');
     expect(suggestName(design, moved, 'zh')).toBe('移动：主机 master-1');
   });
 
   it('counts several changes, without links that change with them', () => {
-    const less = edited(
+    const less = designAfter(
       { type: 'remove', ids: ['lb2', 'host-lb2'] },
       { type: 'rename', id: 'm1', name: 'queen' },
     );
@@ -37,8 +37,8 @@ describe('suggestName', () => {
   it('counts shapes that were only moved on the canvas', () => {
     const move: Command = { type: 'set-layout', placements: { 'host-m1': { x: 1, y: 2 } } };
     // The first free place gives all other shapes the places that they have.
-    const free = edited(move);
-    const drawn = edited(move, { ...move, placements: { 'host-m1': { x: 300, y: 2 } } });
+    const free = designAfter(move);
+    const drawn = designAfter(move, { ...move, placements: { 'host-m1': { x: 300, y: 2 } } });
     expect(suggestName(free, drawn, 'en')).toBe('1 moved on the canvas');
   });
 });

@@ -16,7 +16,10 @@ export interface ComparedStates {
   readonly canDecide: boolean;
 }
 
-/** The line, the panel and the top bar all need the list. */
+/**
+ * Caches the changes by earlier state, because the verdict line, the panel and the top bar all need
+ * them.
+ */
 const lists = new WeakMap<Topology, { after: Topology; changes: readonly Change[] }>();
 
 export function comparedIn(comparison: ShownComparison, design: Topology): ComparedStates {

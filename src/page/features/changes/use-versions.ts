@@ -13,7 +13,7 @@ import {
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { texts } from './texts.ts';
 
-/** In characters. */
+/** The maximum length of a version's name and note, in characters. */
 export const longest = { name: 120, note: 2000 } as const;
 
 type Words = Pick<StoredVersion, 'name' | 'note'>;
@@ -21,7 +21,7 @@ type Words = Pick<StoredVersion, 'name' | 'note'>;
 export interface Versions {
   /** Newest first. Null while loading. */
   readonly list: readonly StoredVersion[] | null;
-  /** Why they cannot be read or changed. Undefined if they can. */
+  /** Why the versions cannot be read or changed. Null if they can. */
   readonly problem: string | null;
   /** Saves a state as a version. Resolves to an error message or, on success, to null. */
   readonly keep: (topology: Topology, words: Words) => Promise<string | null>;
@@ -40,12 +40,12 @@ export function useVersions(storage: VersionStorage): Versions {
   const [problem, setProblem] = useState<string | null>(null);
   const time = useTime();
   const reload = useCallback(() => {
-    const named = (version: StoredVersion): StoredVersion =>
+    const withDefaultName = (version: StoredVersion): StoredVersion =>
       version.origin === 'export' && version.name === ''
         ? { ...version, name: t('version.exported', { date: time(version.savedAt) }) }
         : version;
     return storage.list(designId).then(
-      (all) => setList(all.map(named)),
+      (all) => setList(all.map(withDefaultName)),
       (error: unknown) => {
         setList([]);
         setProblem(t('version.unreadable', { error: say(storageFault(error)) }));
@@ -53,7 +53,7 @@ export function useVersions(storage: VersionStorage): Versions {
     );
   }, [storage, designId, t, say, time]);
   useEffect(() => void reload(), [reload]);
-  const change = (made: Promise<void>): void => {
+  const reloadAfter = (made: Promise<void>): void => {
     setProblem(null);
     void made
       .catch((error: unknown) =>
@@ -76,8 +76,8 @@ export function useVersions(storage: VersionStorage): Versions {
     list,
     problem,
     keep,
-    describe: ({ id }, words) => change(storage.describe(id, words)),
-    remove: ({ id }) => change(storage.remove(id)),
-    putBack: (version) => change(storage.add(version)),
+    describe: ({ id }, words) => reloadAfter(storage.describe(id, words)),
+    remove: ({ id }) => reloadAfter(storage.remove(id)),
+    putBack: (version) => reloadAfter(storage.add(version)),
   };
 }

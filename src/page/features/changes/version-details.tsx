@@ -35,7 +35,7 @@ export function VersionDetails({ version, versions }: VersionDetailsProps): Reac
             <span>{version.note === '' ? t('version.edit') : version.note}</span>
           </summary>
           <div className={styles['form']}>
-            <Words key={version.id} version={version} onChange={versions.describe} />
+            <NameAndNoteFields key={version.id} version={version} onChange={versions.describe} />
             <div className={styles['buttons']}>
               <Button size="s" icon={Download} onClick={() => download(version)}>
                 {t('version.download')}
@@ -73,13 +73,16 @@ export function VersionDetails({ version, versions }: VersionDetailsProps): Reac
   );
 }
 
-/** The button that deleted the version is gone. */
+/** Focuses “Undo” when it appears, because the focused “Delete” button is removed. */
 function takeFocus(button: HTMLButtonElement | null): void {
   button?.focus();
 }
 
 /** Name and note, saved when the field loses the focus. */
-function Words(props: { version: StoredVersion; onChange: Versions['describe'] }): ReactNode {
+function NameAndNoteFields(props: {
+  version: StoredVersion;
+  onChange: Versions['describe'];
+}): ReactNode {
   const t = useTexts(texts);
   const { version, onChange } = props;
   const [name, setName] = useState(version.name);

@@ -22,7 +22,7 @@ import { texts } from './texts.ts';
 /** Maximum number of targets. The user can filter by typing. */
 const mostTargets = 50;
 
-/** A choice besides the single elements. */
+/** A target that is not one element, such as “Every master” or “Outside all failure domains”. */
 interface Special {
   readonly id: string;
   readonly label: string;
@@ -56,9 +56,9 @@ function ChooseTarget({ verb }: { verb: 'connect' | 'move' }): ReactElement {
     const offered = new Set(targets);
     return elementEntries(index, [], language).filter(({ id }) => offered.has(id));
   }, [index, targets, language]);
-  const together = useTogether(index, targets);
+  const together = useEveryKindChoices(index, targets);
   const specials = (
-    verb === 'connect' ? together : targets.includes(null) ? [outside(t)] : []
+    verb === 'connect' ? together : targets.includes(null) ? [noDomainChoice(t)] : []
   ).filter(({ label }) => query.trim() === '' || fuzzyMatch(query, label) !== undefined);
   const found = findElements(entries, query);
   const items: readonly SearchListItem[] = [
@@ -120,7 +120,7 @@ function ChooseTarget({ verb }: { verb: 'connect' | 'move' }): ReactElement {
 }
 
 /** For each kind with several targets, one choice that includes all of them. */
-function useTogether(
+function useEveryKindChoices(
   index: TopologyIndex,
   targets: readonly (string | null)[],
 ): readonly Special[] {
@@ -146,7 +146,7 @@ function useTogether(
   }, [index, targets, t, pick]);
 }
 
-function outside(t: Translate<typeof texts>): Special {
+function noDomainChoice(t: Translate<typeof texts>): Special {
   return { id: 'outside:', label: t('move.outside'), icon: LogOut, targets: [] };
 }
 

@@ -15,7 +15,7 @@ const entries = [
   entry('zoom-to-selection', 'view', 'Zoom to selection', '缩放到所选'),
   entry('fit-view', 'view', 'Fit to view', '适应窗口'),
 ];
-const ids = (query: string, recent: readonly string[] = []): string[] =>
+const foundIds = (query: string, recent: readonly string[] = []): string[] =>
   findActions(entries, query, recent).flatMap((group) =>
     group.entries.map((found) => found.entry.id),
   );
@@ -27,23 +27,27 @@ describe('findActions', () => {
       'edit',
       'view',
     ]);
-    expect(ids('', ['fit-view'])).toEqual(['fit-view', 'delete-selection', 'zoom-to-selection']);
+    expect(foundIds('', ['fit-view'])).toEqual([
+      'fit-view',
+      'delete-selection',
+      'zoom-to-selection',
+    ]);
   });
 
   it('finds names of either language, and groups', () => {
-    expect(ids('删除')).toEqual(['delete-selection']);
-    expect(ids('zts')).toEqual(['zoom-to-selection']);
-    expect(ids('view')).toEqual(['fit-view', 'zoom-to-selection']);
-    expect(ids('nothing')).toEqual([]);
+    expect(foundIds('删除')).toEqual(['delete-selection']);
+    expect(foundIds('zts')).toEqual(['zoom-to-selection']);
+    expect(foundIds('view')).toEqual(['fit-view', 'zoom-to-selection']);
+    expect(foundIds('nothing')).toEqual([]);
   });
 
   it('prefers recently used actions among equal matches', () => {
-    expect(ids('selection')[0]).toBe('delete-selection');
-    expect(ids('selection', ['zoom-to-selection'])[0]).toBe('zoom-to-selection');
+    expect(foundIds('selection')[0]).toBe('delete-selection');
+    expect(foundIds('selection', ['zoom-to-selection'])[0]).toBe('zoom-to-selection');
   });
 
   it('lists disabled actions last', () => {
-    expect(ids('und')).toEqual(['undo']);
+    expect(foundIds('und')).toEqual(['undo']);
     expect(findActions(entries, 'edit', [])[0]?.entries.map((found) => found.entry.id)).toEqual([
       'delete-selection',
       'undo',

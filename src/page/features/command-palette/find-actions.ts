@@ -41,13 +41,15 @@ export function findActions(
   if (query.trim() === '') {
     const enabled = entries.filter((entry) => entry.enabled);
     const lately = recent.flatMap((id) => enabled.find((entry) => entry.id === id) ?? []);
-    const plain = (list: readonly ActionEntry[]): FoundAction[] =>
+    const withoutHighlights = (list: readonly ActionEntry[]): FoundAction[] =>
       list.map((entry) => ({ entry, ranges: [] }));
     return [
-      { id: 'recent' as const, entries: plain(lately), score: 0 },
+      { id: 'recent' as const, entries: withoutHighlights(lately), score: 0 },
       ...actionGroups.map((id) => ({
         id,
-        entries: plain(enabled.filter((entry) => entry.group === id && !lately.includes(entry))),
+        entries: withoutHighlights(
+          enabled.filter((entry) => entry.group === id && !lately.includes(entry)),
+        ),
         score: 0,
       })),
     ].filter((group) => group.entries.length > 0);
@@ -76,13 +78,13 @@ function scoreOf(
   query: string,
 ): { score: number; ranges: readonly TextRange[] } | undefined {
   const label = fuzzyMatch(query, entry.label);
-  const other = bestOf(query, entry.otherLabels);
+  const other = bestScore(query, entry.otherLabels);
   if (label !== undefined) return { ...label, score: Math.max(label.score, 0.9 * other) };
   if (other > 0) return { score: 0.9 * other, ranges: [] };
-  const group = bestOf(query, entry.groupLabels);
+  const group = bestScore(query, entry.groupLabels);
   return group > 0 ? { score: 0.3 * group, ranges: [] } : undefined;
 }
 
-function bestOf(query: string, texts: readonly string[]): number {
+function bestScore(query: string, texts: readonly string[]): number {
   return texts.reduce((most, text) => Math.max(most, fuzzyMatch(query, text)?.score ?? 0), 0);
 }

@@ -1,7 +1,7 @@
 import type { ActionId } from '../../platform/react/actions.tsx';
 import { withOtherWords } from '../../platform/synonyms.ts';
 
-/** Further names of actions: labels that they had before, and important contents. */
+/** Extra search terms of actions: their former labels, and the main things that they offer. */
 const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
   'save-file': ['Save topology to file', '将拓扑保存为文件'],
   'paste-rows': ['Paste rows of a spreadsheet…', '粘贴电子表格行…'],
@@ -33,7 +33,7 @@ const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
   'fix-all-safe': ['Fix all safe…', '全部安全修复…'],
 };
 
-/** Returns everything that an action is found by, except for its label as shown. */
+/** The search terms of an action: `labels`, its `otherNames` and their synonyms. */
 export function actionWords(id: ActionId, labels: readonly string[]): readonly string[] {
   return withOtherWords([...labels, ...(otherNames[id] ?? [])]);
 }

@@ -4,7 +4,7 @@ import { Kbd } from '../../ui/kbd.tsx';
 import styles from './command-palette.module.css';
 import { texts } from './texts.ts';
 
-/** Shows the keys of a search list below it. */
+/** The footer of a search list, with the keyboard shortcuts to navigate, select and close. */
 export function WalkKeys({ children }: { children?: ReactNode }): ReactElement {
   const t = useTexts(texts);
   return (

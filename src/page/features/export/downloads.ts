@@ -19,7 +19,9 @@ const fileTypes = {
   html: ['html', 'text/html'],
 } as const;
 
-/** Downloads the page for Word in another format, and reports what went wrong. */
+/**
+ * Downloads the design document (“Page for Word”) in `format`. Errors are shown as a notification.
+ */
 export async function downloadPage(
   { document, session, preferences }: Workspace,
   format: PageFormat,

@@ -13,8 +13,9 @@ const failed = { en: 'The page could not be written: {error}. The design is unch
 let paper: HTMLElement | undefined;
 
 /**
- * Gives the printer the page for Word and nothing else. A browser does not wait once it has begun
- * to print, so the page is written here and not in the worker, and its picture is no image to load.
+ * Adds the design document (“Page for Word”) to the DOM as the only content to print. Browsers do
+ * not wait once printing starts, so it is built synchronously, without the worker, and its picture
+ * is inline SVG.
  */
 export function layPaper({ document: design, session }: Workspace): void {
   const { topology } = design.getState();
@@ -23,12 +24,13 @@ export function layPaper({ document: design, session }: Workspace): void {
   if (!hasContent(topology)) return;
   try {
     const page = designPage(topologyIndex(topology), language);
-    const shown = (blocks: readonly Block[]) => blocks.map((block) => nodeOf(block, language));
-    paper = element('article', [
-      ...shown([heading(1, page.title), ...page.lead]),
-      drawingOf(page.picture.drawing),
-      ...shown([...page.tables, ...page.problems]),
-      element('small', [pageFoot(topology, language).date]),
+    const toNodes = (blocks: readonly Block[]) =>
+      blocks.map((block) => blockToNode(block, language));
+    paper = createHtmlElement('article', [
+      ...toNodes([heading(1, page.title), ...page.lead]),
+      createSvgNode(page.picture.drawing),
+      ...toNodes([...page.tables, ...page.problems]),
+      createHtmlElement('small', [pageFoot(topology, language).date]),
     ]);
     paper.className = styles['paper'] ?? '';
     document.body.append(paper);
@@ -38,48 +40,50 @@ export function layPaper({ document: design, session }: Workspace): void {
   }
 }
 
-function drawingOf({ name, attributes, children }: SvgElement): Node {
+function createSvgNode({ name, attributes, children }: SvgElement): Node {
   const made = document.createElementNS('http://www.w3.org/2000/svg', name);
   for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, String(value));
-  made.append(...children.map((child) => (typeof child === 'string' ? child : drawingOf(child))));
+  made.append(
+    ...children.map((child) => (typeof child === 'string' ? child : createSvgNode(child))),
+  );
   return made;
 }
 
-function element(tag: string, children: readonly (Node | string)[]): HTMLElement {
+function createHtmlElement(tag: string, children: readonly (Node | string)[]): HTMLElement {
   const made = document.createElement(tag);
   made.append(...children);
   return made;
 }
 
-function nodeOf(block: Block, language: Language): Node | string {
-  const line = (tag: string, text: Inline): Node =>
-    element(
+function blockToNode(block: Block, language: Language): Node | string {
+  const textElement = (tag: string, text: Inline): Node =>
+    createHtmlElement(
       tag,
       spansOf(text, language).map(({ text: words, code = false, strong = false }) =>
-        code || strong ? element(code ? 'code' : 'b', [words]) : words,
+        code || strong ? createHtmlElement(code ? 'code' : 'b', [words]) : words,
       ),
     );
-  const each = (outer: string, inner: string, items: readonly Inline[]): Node =>
-    element(
+  const listElement = (outer: string, inner: string, items: readonly Inline[]): Node =>
+    createHtmlElement(
       outer,
-      items.map((item) => line(inner, item)),
+      items.map((item) => textElement(inner, item)),
     );
   switch (block.kind) {
     case 'heading':
-      return line(`h${block.level}`, block.text);
+      return textElement(`h${block.level}`, block.text);
     case 'paragraph':
-      return line('p', block.text);
+      return textElement('p', block.text);
     case 'list':
-      return each('ul', 'li', block.items);
+      return listElement('ul', 'li', block.items);
     case 'table':
-      return element('table', [
-        element('thead', [each('tr', 'th', block.head)]),
-        element(
+      return createHtmlElement('table', [
+        createHtmlElement('thead', [listElement('tr', 'th', block.head)]),
+        createHtmlElement(
           'tbody',
-          block.rows.map((row) => each('tr', 'td', row)),
+          block.rows.map((row) => listElement('tr', 'td', row)),
         ),
       ]);
-    // The page has no other blocks.
+    // `designPage` produces no other kinds of block.
     default:
       return '';
   }

@@ -7,7 +7,7 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import { texts } from './texts.ts';
 import type { PictureChoices } from '../../platform/react/drawn-options.ts';
 
-/** The design as readers of a document see it. */
+/** A preview of the exported picture. */
 export function PublishedPreview({ options }: { readonly options: PictureChoices }): ReactNode {
   const t = useTexts(texts);
   const url = useImageUrl(useDrawing(options));
@@ -18,15 +18,16 @@ function useDrawing(options: PictureChoices): string {
   const index = useTopologyIndex();
   const known = useSession((state) => state.assessment?.statement);
   return useMemo(() => {
-    // The page computes the verdict in a worker, and draws the picture again when it is there.
+    // Reuses the verdict from the worker (`known`) instead of computing it. The picture is drawn
+    // again when it arrives.
     const job = drawnJob(index, { ...options, carry: false }, browserPainter, known ?? null);
     return svgMarkup(job.draw(options.theme));
   }, [index, options, known]);
 }
 
 /**
- * The address of a picture as an image, because an SVG image can neither run scripts nor style the
- * page. Keeps the previous one until the next is ready.
+ * An object URL for showing `svg` in an `<img>`, where it can neither run scripts nor style the
+ * page. Keeps the previous URL until the next image is decoded.
  */
 function useImageUrl(svg: string): string | null {
   const [shown, setShown] = useState<string | null>(null);

@@ -18,7 +18,10 @@ interface FileLinesProps {
   readonly query: string;
 }
 
-/** The design and the runbook of a large cluster have many thousands. */
+/**
+ * The number of lines shown before “Show all”. The design and runbook of a large cluster have many
+ * thousands.
+ */
 const mostLines = 2000;
 
 /** The lines of a file, each explanation beside its line. Examples are marked. */
@@ -46,7 +49,8 @@ export function FileLines({ file, explained, examples, query }: FileLinesProps):
       root.current?.querySelector('[data-found]')?.scrollIntoView({ block: 'center' });
   }, [query]);
 
-  // An explanation has the room down to the next one, and pushes that one away if it needs more.
+  // Starts a new block at each line with an explanation. The explanation can use the height of its
+  // block, and stretches it if necessary.
   const told = new Set([...explained.map(({ line }) => line - 1), firstExample]);
   const starts = lines.flatMap((_, at) => (at === 0 || told.has(at) ? at : []));
   const row = (at: number): ReactNode => {
@@ -59,7 +63,7 @@ export function FileLines({ file, explained, examples, query }: FileLinesProps):
         data-told={told.has(at) || undefined}
         data-found={isFound(line) || undefined}
       >
-        <code>{painted(tokens?.[at] ?? [{ text: line }], marks[at] ?? [])}</code>
+        <code>{highlightLine(tokens?.[at] ?? [{ text: line }], marks[at] ?? [])}</code>
       </div>
     );
   };
@@ -108,7 +112,10 @@ export function FileLines({ file, explained, examples, query }: FileLinesProps):
   );
 }
 
-/** The colours of each line. Undefined until the grammars have loaded, and if they cannot. */
+/**
+ * The syntax highlighting tokens of each line. Undefined until the highlighter has loaded, or if it
+ * fails to load.
+ */
 function useTokens(
   lines: readonly string[],
   syntax: BundleFile['syntax'],
@@ -120,9 +127,15 @@ function useTokens(
   return useMemo(() => library?.highlightLines(lines.join('\n'), syntax), [library, lines, syntax]);
 }
 
-/** An example is one mark, even if the grammar splits it. */
-function painted(tokens: readonly Token[], marks: ReturnType<typeof findExamples>): ReactNode {
-  const between = (from: number, to: number): ReactNode => {
+/**
+ * Renders a line with syntax colours. Each example value is one `<mark>`, even if it spans several
+ * tokens.
+ */
+function highlightLine(
+  tokens: readonly Token[],
+  marks: ReturnType<typeof findExamples>,
+): ReactNode {
+  const renderRange = (from: number, to: number): ReactNode => {
     let end = 0;
     return tokens.map(({ text, colour }, at) => {
       const start = end;
@@ -131,7 +144,7 @@ function painted(tokens: readonly Token[], marks: ReturnType<typeof findExamples
       return (
         part !== '' && (
           <span key={at} style={{ color: colour }}>
-            {unbroken(part)}
+            {preventHyphenBreaks(part)}
           </span>
         )
       );
@@ -140,7 +153,7 @@ function painted(tokens: readonly Token[], marks: ReturnType<typeof findExamples
   const ends = [0, ...marks.map(({ from, text }) => from + text.length)];
   return ends.map((end, at) => (
     <span key={at}>
-      {between(end, marks[at]?.from ?? Infinity)}
+      {renderRange(end, marks[at]?.from ?? Infinity)}
       {marks[at] && <mark>{marks[at].text}</mark>}
     </span>
   ));
@@ -149,8 +162,8 @@ function painted(tokens: readonly Token[], marks: ReturnType<typeof findExamples
 /** Longer words must break, or they would leave a phone's screen. */
 const longestUnbroken = 30;
 
-/** A browser would break `--dry-run` after its hyphens, where it reads as two words. */
-function unbroken(text: string): ReactNode {
+/** Prevents line breaks inside hyphenated words. A wrapped `--dry-run` would read as two words. */
+function preventHyphenBreaks(text: string): ReactNode {
   if (!text.includes('-')) return text;
   return text.split(/( )/).map((word, at) =>
     word.includes('-') && word.length <= longestUnbroken ? (

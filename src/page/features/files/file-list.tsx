@@ -15,7 +15,7 @@ import { ExtrasCheckbox } from './extras-checkbox.tsx';
 interface FileListProps {
   readonly bundle: DesignBundle;
   readonly hidden: boolean;
-  /** What the search field shows. `query` follows it. */
+  /** The text in the search field. `query` is its deferred, trimmed copy. */
   readonly typed: string;
   readonly query: string;
   readonly onType: (text: string) => void;
@@ -25,10 +25,12 @@ interface FileListProps {
   readonly onSelect: (path: string) => void;
 }
 
-/** A search opens the groups that it finds, unless their rows would bury the list. */
+/** The most folders that a search expands. More would make the list too long. */
 const mostOpened = 30;
 
-/** Where to start, then each host with its files by name, then the rest. */
+/**
+ * The searchable file tree: the files to start with, then the files of each host, then the rest.
+ */
 export function FileList(props: FileListProps): ReactNode {
   const { bundle, hidden, typed, query, onType, selected, followsFocus, onSelect } = props;
   const t = useTexts(texts);
@@ -48,7 +50,7 @@ export function FileList(props: FileListProps): ReactNode {
     children,
     badge: t('list.count', { count: children.filter((each) => each.isMuted !== true).length }),
   });
-  /** What a file belongs to, if its name does not say so. */
+  /** A badge with the folder or program that a file belongs to, if its name does not show it. */
   const hintOf = (path: string): string | undefined => {
     const [folder = '', name = ''] = path.split('/').slice(-2);
     const kind = fileKind(path);
@@ -114,7 +116,8 @@ export function FileList(props: FileListProps): ReactNode {
   useEffect(() => {
     const row = list.current?.querySelector<HTMLElement>('[aria-selected=true]');
     row?.scrollIntoView({ block: 'nearest' });
-    // The button that led back to the list is gone.
+    // When the list reappears, focuses the selected row, because the focused back button is
+    // removed.
     if (wasHidden.current && !hidden) row?.focus();
     wasHidden.current = hidden;
   }, [hidden]);
@@ -143,7 +146,8 @@ export function FileList(props: FileListProps): ReactNode {
             selectionFollowsFocus={followsFocus}
             onSelect={(path) => {
               if (path.endsWith('/')) return;
-              // The file is still in view when the search ends.
+              // Expands the file's folder, so that the file stays visible after the search is
+              // cleared.
               if (query !== '') setOpened(new Set([...opened, hostFolderIn(path)]));
               onSelect(path);
             }}

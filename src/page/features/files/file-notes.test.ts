@@ -16,20 +16,22 @@ const bundle = buildBundle(
     .build(),
   { language: 'en' },
 );
-const say = (path: string, what: 'notes' | 'limits'): string =>
+const remarksText = (path: string, what: 'notes' | 'limits'): string =>
   notesOf(bundle, path)
     [what].map(({ message }) => renderMessage(message, 'en'))
     .join('\n');
 
 it('shows the notes of a file, but not those of others', () => {
-  expect(say('hosts/lb-1/etc/nginx/nginx.conf', 'notes')).toMatch(/“lb-1”.*no active health check/);
-  expect(say('hosts/lb-1/etc/nginx/nginx.conf', 'notes')).not.toContain('lb-2');
-  expect(say('hosts/master-1/install.sh', 'notes')).toBe('');
+  expect(remarksText('hosts/lb-1/etc/nginx/nginx.conf', 'notes')).toMatch(
+    /“lb-1”.*no active health check/,
+  );
+  expect(remarksText('hosts/lb-1/etc/nginx/nginx.conf', 'notes')).not.toContain('lb-2');
+  expect(remarksText('hosts/master-1/install.sh', 'notes')).toBe('');
 });
 
 it('shows the limits of a tool with each of its files', () => {
   const vars = 'tools/kubespray/inventory/group_vars/all/etcd.yml';
-  expect(say(vars, 'limits')).toContain('do not install keepalived');
-  expect(say('tools/kubeasz/hosts', 'limits')).not.toContain('do not install keepalived');
-  expect(say('README.md', 'limits')).toBe('');
+  expect(remarksText(vars, 'limits')).toContain('do not install keepalived');
+  expect(remarksText('tools/kubeasz/hosts', 'limits')).not.toContain('do not install keepalived');
+  expect(remarksText('README.md', 'limits')).toBe('');
 });

@@ -20,7 +20,7 @@ interface FileViewProps {
   readonly path: string;
   /** The lines that have this text are marked. */
   readonly query: string;
-  /** Given if the file takes the place of the list. */
+  /** Returns to the file list. Set only if the file is shown instead of the list, as on a phone. */
   readonly onBack: (() => void) | undefined;
 }
 
@@ -97,7 +97,7 @@ export function FileView({ bundle, path, query, onBack }: FileViewProps): ReactN
   );
 }
 
-/** The row that opened the file is hidden. */
+/** Focuses the back button when it appears, because the focused list row is now hidden. */
 function takeFocus(button: HTMLElement | null): void {
   button?.focus();
 }

@@ -22,7 +22,10 @@ import { FileView } from './file-view.tsx';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
 
-/** Outlasts the panel, because people go to Hosts and come back to the same file. */
+/**
+ * The selected file. It is stored outside the panel, so that it is still selected after a visit to
+ * Hosts.
+ */
 const choices = createStore<{ readonly path: string | null }>(() => ({ path: null }));
 
 /** All files of the bundle, and whether they can be installed. */

@@ -6,7 +6,9 @@ import { NextStep, ReadinessLine, ZipButton } from './bundle-state.tsx';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
 
-/** Returns the download button and the warnings of Files, for a place that shows no files. */
+/**
+ * The readiness line, download button and next step of the zip, for use outside the Files panel.
+ */
 export function useZipOffer(): Record<'state' | 'button' | 'nextStep', ReactNode> {
   const t = useTexts(texts);
   const language = useLanguage();

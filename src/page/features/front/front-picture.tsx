@@ -58,7 +58,10 @@ const linesOfPicture = {
 
 export type FrontPictureId = keyof typeof linesOfPicture;
 
-/** A small drawing of a front above three masters, in the colours and icons of the canvas. */
+/**
+ * A small drawing of one way in which clients reach three masters, in the colours and icons of the
+ * canvas.
+ */
 export function FrontPicture({ id }: { id: FrontPictureId }): ReactElement {
   const lines = linesOfPicture[id];
   const nodes = id === 'nodeProxy' ? shapeRow([48, 88], 19, 'worker', kindIcons.worker) : [];

@@ -27,7 +27,7 @@ export function GoalDialog(): ReactElement {
   }));
   const { latest, error } = useJob('designs', goal);
   const result = useRef<HTMLElement>(null);
-  // The last answer stays until the next one is there, so that nothing jumps.
+  // Shows the previous result until the new one is computed, so that the layout does not jump.
   const answer = latest?.result;
   const heading = answer === undefined ? t('computing') : say(answer.heading);
   return (

@@ -49,7 +49,7 @@ export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
         max={5000}
         notANumber={t('notANumber')}
         onChange={(next) =>
-          next !== null && onChange({ ...goal, nodes: within(Math.round(next), 1, 1e6) })
+          next !== null && onChange({ ...goal, nodes: clampBetween(Math.round(next), 1, 1e6) })
         }
       />
       {zones.length > 1 && (
@@ -66,7 +66,7 @@ export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
               max={mostGoalHosts}
               notANumber={t('notANumber')}
               onChange={(next) => {
-                const room = within(Math.round(next ?? mostGoalHosts), 0, mostGoalHosts);
+                const room = clampBetween(Math.round(next ?? mostGoalHosts), 0, mostGoalHosts);
                 onChange({ ...goal, zones: zones.with(at, { ...zone, room }) });
               }}
             />
@@ -77,5 +77,5 @@ export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
   );
 }
 
-const within = (value: number, least: number, most: number): number =>
+const clampBetween = (value: number, least: number, most: number): number =>
   Math.min(most, Math.max(least, value));

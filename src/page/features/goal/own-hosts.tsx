@@ -9,7 +9,7 @@ import styles from './goal.module.css';
 import type { QuestionProps } from './question.tsx';
 import { texts } from './texts.ts';
 
-/** A field for hosts that exist. The answer then uses them by name. */
+/** A field for pasting the user's existing hosts. The suggested designs then use these hosts. */
 export function OwnHosts({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();

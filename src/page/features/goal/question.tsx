@@ -19,7 +19,7 @@ export function GoalQuestion(props: { title: string; children: ReactNode }): Rea
   );
 }
 
-/** What the texts call one and several zones of a kind. */
+/** The singular and plural noun for `kind`, such as “rack” and “racks”. */
 export function useZoneWords(kind: ZoneKind): { readonly zone: string; readonly zones: string } {
   const { pick } = useText();
   return { zone: pick(zoneNoun(kind)), zones: pick(zoneNoun(kind, 2)) };

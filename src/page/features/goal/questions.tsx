@@ -18,7 +18,7 @@ import { Regions } from './round-trip.tsx';
 import { texts } from './texts.ts';
 import { ZoneNames } from './zone-names.tsx';
 
-/** The demand. Each change gives a new answer, so there is no button to search. */
+/** The form for the goal. Each change recomputes the designs, so there is no submit button. */
 export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const { pick } = useText();
@@ -28,7 +28,7 @@ export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
   return (
     <form className={styles['questions']} onSubmit={(event) => event.preventDefault()}>
       <GoalQuestion title={t('fail.question')}>
-        <Failures
+        <FailureChips
           kind={goal.kind}
           survive={goal.survive}
           onChange={(survive) => set({ survive })}
@@ -48,7 +48,7 @@ export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
         <OwnHosts goal={goal} onChange={onChange} />
       </GoalQuestion>
       <GoalQuestion title={t('hosts.question')}>
-        <MostHosts value={goal.mostHosts} onChange={(mostHosts) => set({ mostHosts })} />
+        <HostLimitField value={goal.mostHosts} onChange={(mostHosts) => set({ mostHosts })} />
       </GoalQuestion>
       <GoalQuestion title={t('environment')}>
         <ChoiceChips
@@ -64,7 +64,7 @@ export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
   );
 }
 
-function Failures(props: {
+function FailureChips(props: {
   kind: ZoneKind;
   survive: Survival;
   onChange: (survive: Survival) => void;
@@ -96,7 +96,7 @@ function Failures(props: {
   );
 }
 
-function MostHosts(props: { value: number; onChange: (value: number) => void }): ReactElement {
+function HostLimitField(props: { value: number; onChange: (value: number) => void }): ReactElement {
   const t = useTexts(texts);
   const { value, onChange } = props;
   const set = (next: number): void =>

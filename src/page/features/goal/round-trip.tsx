@@ -10,7 +10,10 @@ import styles from './goal.module.css';
 import { useZoneWords, type QuestionProps } from './question.tsx';
 import { texts } from './texts.ts';
 
-/** An empty field shows the figures that the answer uses instead. */
+/**
+ * The field for the round-trip time between zones. Its placeholder shows the range that is assumed
+ * while it is empty.
+ */
 export function RoundTrip({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const range = roundTripRange({ ...goal, roundTrip: undefined });
@@ -34,7 +37,10 @@ export function RoundTrip({ goal, onChange }: QuestionProps): ReactElement {
   );
 }
 
-/** Between regions, the round trip decides. It is entered, or follows from the chosen regions. */
+/**
+ * Asks for the round-trip time between regions. The user types it, or chooses Azure regions, whose
+ * times are known.
+ */
 export function Regions({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const { zones, environment } = goal;

@@ -18,7 +18,7 @@ export function ZoneNames({ goal, onChange }: QuestionProps): ReactElement {
     onChange({ ...goal, zones: [...zones, ...zonesNamed([freeZoneName(goal)])] });
   const remove = (at: number): void => {
     onChange({ ...goal, zones: zones.toSpliced(at, 1) });
-    // The button with the focus goes away.
+    // Focuses a neighbouring name field, because the focused button is removed with its zone.
     list.current?.querySelectorAll('input')[Math.max(0, at - 1)]?.focus();
   };
   return (

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { searchTerms } from './search-terms.ts';
 
-const found = (query: string): string[] =>
+const foundIds = (query: string): string[] =>
   searchTerms(query).flatMap(({ terms }) => terms.map(({ id }) => id));
 
 it('finds a term by words of either language, in any order and case', () => {
-  expect(found('QUORUM etcd')).toContain('quorum');
-  expect(found('法定人数')).toContain('quorum');
-  expect(found('keepalived')).toEqual(['vrrp']);
+  expect(foundIds('QUORUM etcd')).toContain('quorum');
+  expect(foundIds('法定人数')).toContain('quorum');
+  expect(foundIds('keepalived')).toEqual(['vrrp']);
 });
 
 it('lists all without a query, and leaves out groups without a match', () => {

@@ -9,14 +9,14 @@ export function searchTerms(query: string): readonly TermGroup[] {
     .map((group) => ({
       ...group,
       terms: group.terms.filter((term) => {
-        const text = textOf(term);
+        const text = searchableTextOf(term);
         return words.every((word) => text.includes(word));
       }),
     }))
     .filter((group) => group.terms.length > 0);
 }
 
-function textOf({ id, name, question, what }: Term): string {
+function searchableTextOf({ id, name, question, what }: Term): string {
   const texts = languages.flatMap((language) =>
     [name, question, what].map((text) => inLanguage(text, language)),
   );

@@ -18,7 +18,10 @@ import { ShapeMarks } from './shape-marks.tsx';
 import { useShapeState } from './shape-parts.tsx';
 import styles from './shapes.module.css';
 
-/** Each new host gets a name and an address, and hundreds at once would stall the page. */
+/**
+ * The most workers that can be added at once. Each needs a name and an address, so more would stall
+ * the page.
+ */
 const mostAdded = 200;
 
 /** Many workers as one card, with their number. */
@@ -90,7 +93,8 @@ function WorkerCounter({ hosts }: { hosts: readonly string[] }): ReactElement {
     <span
       role="presentation"
       className={cx(styles['workerCounter'], 'nodrag nopan')}
-      // A click on the card lists its hosts, and React Flow would take Enter and the arrow keys.
+      // Keeps events inside the counter. A click would otherwise open the host list, and React Flow
+      // would handle Enter and the arrow keys.
       onClick={(event) => event.stopPropagation()}
       onKeyDown={(event) => !event.ctrlKey && !event.metaKey && event.stopPropagation()}
     >
@@ -104,7 +108,8 @@ function WorkerCounter({ hosts }: { hosts: readonly string[] }): ReactElement {
         onFocus={({ target }) => target.select()}
         onBlur={commit}
         onKeyDown={({ key, currentTarget }) => {
-          // Leaving the field applies the number, and Ctrl+Z then undoes that instead of the typing.
+          // Enter moves the focus to the card. The blur applies the number, and Ctrl+Z then undoes
+          // that edit instead of the typing.
           if (key === 'Enter') currentTarget.closest<HTMLElement>('.react-flow__node')?.focus();
           if (key === 'Escape') setTyped(null);
         }}
