@@ -15,7 +15,10 @@ const endings = {
   },
 } as const;
 
-/** Waits for a run that is under way, and ends the script if one has been successful. */
+/**
+ * Returns shell lines that wait for a running `kubeadm init` or `join`, and exit with 0 if it has
+ * already succeeded on this host.
+ */
 export function kubeadmOnlyOnce(action: Action): string[] {
   const { printed, done } = endings[action];
   return [

@@ -8,10 +8,13 @@ import {
   type KubeadmKind,
 } from '../../design/model/kubeadm-fields.ts';
 
-/** Fields that both documents for one host have with the same meaning. */
+/** Fields that mean the same in `InitConfiguration` and `JoinConfiguration`. */
 const shared = ['nodeRegistration', 'patches', 'timeouts'] as const;
 
-/** Returns what was kept of a host's document, also if the host now gets the other one. */
+/**
+ * Returns a host's imported kubeadm fields for the document `kind`. If only the other kind was
+ * imported, returns the fields that both share.
+ */
 export function ofHost(
   kind: 'InitConfiguration' | 'JoinConfiguration',
   kept: KubeadmFields | undefined,
@@ -25,8 +28,8 @@ export function ofHost(
 }
 
 /**
- * Merges the fields that an import kept into a document. They replace the usual values of the
- * bundle, but never what the design itself says. Lists get the items that they lack.
+ * Merges imported kubeadm fields (`kept`) into a generated document (`written`). They override the
+ * bundle's defaults, but never a setting of the design. Lists are merged.
  */
 export function withKeptFields(
   kind: KubeadmKind,
@@ -43,16 +46,21 @@ function mergedMapping(written: YamlMapping, kept: FieldTree): YamlMapping {
     rest.delete(entry.key);
     if (value === undefined) return entry;
     const merged = mergedValue(entry.value, value);
-    // The comment explains the usual value.
-    return merged === value ? { key: entry.key, value: plain(value) } : { ...entry, value: merged };
+    // A replaced entry loses its YAML comment, which explained the default value.
+    return merged === value
+      ? { key: entry.key, value: toYamlValue(value) }
+      : { ...entry, value: merged };
   });
   return new YamlMapping([
     ...entries,
-    ...Array.from(rest, ([key, value]) => ({ key, value: plain(value) })),
+    ...Array.from(rest, ([key, value]) => ({ key, value: toYamlValue(value) })),
   ]);
 }
 
-/** Returns `kept` itself if it replaces the written value. */
+/**
+ * Merges a generated YAML value with an imported one. Returns `kept` itself if it replaces
+ * `written`, so that callers can detect that with `===`.
+ */
 function mergedValue(written: YamlValue | undefined, kept: unknown): YamlValue | undefined {
   if (written === undefined) return kept as YamlValue;
   if (isList(written)) return Array.isArray(kept) ? mergedList(written, kept) : written;
@@ -62,10 +70,13 @@ function mergedValue(written: YamlValue | undefined, kept: unknown): YamlValue |
   return isRecord(kept) ? mergedMapping(mappingOf(written), kept) : written;
 }
 
-/** An item with the same name replaces the written one. Addresses can be written differently. */
+/**
+ * Appends the imported items, and drops generated items with the same `name` or value. IP addresses
+ * are compared in canonical form.
+ */
 function mergedList(written: readonly YamlValue[], kept: readonly unknown[]): YamlValue[] {
   const ids = new Set(kept.map(idOf));
-  return [...written.filter((item) => !ids.has(idOf(item))), ...kept.map(plain)];
+  return [...written.filter((item) => !ids.has(idOf(item))), ...kept.map(toYamlValue)];
 }
 
 function idOf(item: unknown): string {
@@ -91,15 +102,18 @@ function isList(value: YamlValue): value is readonly YamlValue[] {
   return Array.isArray(value);
 }
 
-/** Replaces what no file can contain. */
-function plain(value: unknown): YamlValue {
+/**
+ * Converts imported data to printable YAML: lone surrogates become U+FFFD, and unsupported values
+ * become null.
+ */
+function toYamlValue(value: unknown): YamlValue {
   if (typeof value === 'string') return value.replaceAll(/\p{Cs}/gu, '\uFFFD');
-  if (Array.isArray(value)) return value.map(plain);
+  if (Array.isArray(value)) return value.map(toYamlValue);
   if (isRecord(value)) {
     return new YamlMapping(
       Object.entries(value).map(([key, child]) => ({
-        key: String(plain(key)),
-        value: plain(child),
+        key: String(toYamlValue(key)),
+        value: toYamlValue(child),
       })),
     );
   }

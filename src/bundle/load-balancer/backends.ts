@@ -23,7 +23,7 @@ export interface LoadBalancerBackends {
 /**
  * Returns the API servers behind a host's load balancer. Standby links have an effect only if there
  * are active ones too.
- * @param loadBalancer or the proxy of the node in its form
+ * @param loadBalancer can also be a node-local proxy, converted with `asLoadBalancer`
  */
 export function apiServersBehind(
   { index, site }: ExportContext,

@@ -44,7 +44,7 @@ const texts = localizedTexts({
     'When the cluster runs, stop one member. Its address leaves the response, and returns when the member runs again.',
 });
 
-/** The part of `network-team.md` that orders a DNS name with health checks. */
+/** Returns the part of `network-team.md` that requests a DNS name with health checks (GSLB). */
 export function checkedNameOrder({ index, site }: ExportContext, endpoint: DnsEndpoint): BlockPart {
   const { cluster } = index.topology;
   const isFurther = endpoint.id !== site.endpoint.endpoint?.id && endpoint.name.includes('.');
@@ -58,7 +58,7 @@ export function checkedNameOrder({ index, site }: ExportContext, endpoint: DnsEn
   const probe = asksReadyz
     ? [must.request, must.status, must.login]
     : [{ ...must.request, value: texts.connection }];
-  const known = (text: string | undefined) =>
+  const codeOrUnknown = (text: string | undefined) =>
     text === undefined ? texts.unknown : inlineCode(text);
   return [
     heading(1, message(texts.title, { name: name ?? endpoint.name })),
@@ -66,7 +66,7 @@ export function checkedNameOrder({ index, site }: ExportContext, endpoint: DnsEn
     tableBlock(
       [texts.setting, texts.value],
       [
-        [texts.name, known(name)],
+        [texts.name, codeOrUnknown(name)],
         [texts.ttl, `${timeToLiveOf(endpoint)} s`],
         [texts.answer, texts.healthy],
         [texts.fallback, texts.all],
@@ -77,7 +77,7 @@ export function checkedNameOrder({ index, site }: ExportContext, endpoint: DnsEn
     heading(2, texts.pool),
     tableBlock(
       [texts.member, texts.address, texts.port],
-      members.map((at) => [inlineCode(at.name), known(at.address), port]),
+      members.map((at) => [inlineCode(at.name), codeOrUnknown(at.address), port]),
     ),
     heading(2, texts.check),
     tableBlock(

@@ -3,8 +3,8 @@ import type { SiteHost } from '../../design/site/site-host.ts';
 import type { ExportContext } from '../exporter.ts';
 
 /**
- * The ports that a load balancer forwards besides that of the API. On a master, the installer's own
- * program has each of them, and responds at the VIP itself.
+ * Returns the ports that a load balancer forwards besides the API's, such as 9345 for RKE2. None on
+ * a master, where the installer's own process listens on them, also at the VIP.
  */
 export function furtherPortsOn({ index }: ExportContext, at: SiteHost): readonly FurtherPort[] {
   if (at.controlPlane !== undefined) return [];

@@ -7,7 +7,7 @@ import type { ApiServer } from './backends.ts';
 import { formatDuration } from './duration.ts';
 import { requirementsFor, type Requirements } from './requirements.ts';
 
-/** What a proxy on a node does in its own way. */
+/** Options in which a node-local proxy differs from a load balancer. */
 export interface ForwardingChoices {
   /** Seconds to wait for a connection to a master. */
   readonly connect?: number;

@@ -17,14 +17,14 @@ function notesOf(document: Topology): string[] {
   return buildBundle(document, { language: 'en' }).notes.map(({ message }) => message.text.en);
 }
 
-const keepalived = (name: string) => `hosts/${name}/etc/keepalived/keepalived.conf`;
+const keepalivedPath = (name: string) => `hosts/${name}/etc/keepalived/keepalived.conf`;
 
 describe('keepalived with settings', () => {
-  const conf = (patch: Partial<VipEndpoint>, balancer: Partial<LoadBalancer> = {}) =>
+  const designWith = (patch: Partial<VipEndpoint>, balancer: Partial<LoadBalancer> = {}) =>
     topology().stacked(3).loadBalancers(2, balancer).vip('10.0.0.100', patch).build();
 
   it('takes the VIP back if its weight exceeds the difference in priority', () => {
-    const document = conf({
+    const document = designWith({
       preempt: true,
       preemptDelay: 30,
       checkWeight: -20,
@@ -33,7 +33,7 @@ describe('keepalived with settings', () => {
       checkUser: 'monitor',
       advertInterval: 0.5,
     });
-    const lines = linesOf(document, keepalived('lb-1'));
+    const lines = linesOf(document, keepalivedPath('lb-1'));
     expect(lines).toEqual(
       expect.arrayContaining([
         'interval 1',
@@ -54,13 +54,13 @@ describe('keepalived with settings', () => {
   });
 
   it('starts as master on the first host alone', () => {
-    const document = conf({ initialState: 'master' });
-    expect(linesOf(document, keepalived('lb-1'))).toContain('state MASTER');
-    expect(linesOf(document, keepalived('lb-2'))).toContain('state BACKUP');
+    const document = designWith({ initialState: 'master' });
+    expect(linesOf(document, keepalivedPath('lb-1'))).toContain('state MASTER');
+    expect(linesOf(document, keepalivedPath('lb-2'))).toContain('state BACKUP');
   });
 
   it('uses strict VRRP 2 without a password, in whole seconds', () => {
-    const document = conf({
+    const document = designWith({
       vrrpVersion: 2,
       authentication: true,
       strict: true,
@@ -68,7 +68,7 @@ describe('keepalived with settings', () => {
       advertInterval: 1.4,
       preemptDelay: 5,
     });
-    const lines = linesOf(document, keepalived('lb-1'));
+    const lines = linesOf(document, keepalivedPath('lb-1'));
     expect(lines).toEqual(
       expect.arrayContaining(['vrrp_version 2', 'strict_mode on', 'advert_int 1']),
     );
@@ -85,7 +85,7 @@ describe('keepalived with settings', () => {
       .vip('10.0.0.100', { vrrpVersion: 2, strict: true })
       .vip('10.0.0.101', { strict: true })
       .build();
-    const lines = linesOf(document, keepalived('lb-1'));
+    const lines = linesOf(document, keepalivedPath('lb-1'));
     expect(lines).toContain('vrrp_version 3');
     expect(lines.filter((line) => /^(?:version|accept)/.test(line))).toEqual([
       'version 2',
@@ -94,8 +94,8 @@ describe('keepalived with settings', () => {
   });
 
   it('has no check if the design has none', () => {
-    const document = conf({ check: 'none' });
-    expect(fileOf(document, keepalived('lb-1'))).not.toMatch(/vrrp_script|track_script/);
+    const document = designWith({ check: 'none' });
+    expect(fileOf(document, keepalivedPath('lb-1'))).not.toMatch(/vrrp_script|track_script/);
     expect(fileOf(document, 'hosts/lb-1/etc/keepalived/chk_lb.sh')).toBeUndefined();
     expect(fileOf(document, 'hosts/lb-1/install.sh')).not.toContain('chk_lb');
   });
@@ -106,7 +106,8 @@ describe('keepalived with settings', () => {
     ['api-server', {}, ['https://10.0.0.11:6443/readyz']],
     ['vip', { port: 8443 }, ['https://10.0.0.100:8443/readyz']],
   ] as const)('checks %s (%#)', (check, balancer, expected) => {
-    const text = fileOf(conf({ check }, balancer), 'hosts/lb-1/etc/keepalived/chk_lb.sh') ?? '';
+    const text =
+      fileOf(designWith({ check }, balancer), 'hosts/lb-1/etc/keepalived/chk_lb.sh') ?? '';
     expect(text.match(/https?:.*/g)).toEqual(expected);
   });
 
@@ -128,7 +129,7 @@ describe('keepalived with settings', () => {
       .vip('10.0.0.101')
       .vip('10.0.0.102', { checkFall: 5, checkUser: 'a b' })
       .build();
-    const lines = linesOf(document, keepalived('lb-1'));
+    const lines = linesOf(document, keepalivedPath('lb-1'));
     expect(lines.filter((line) => line.startsWith('vrrp_script'))).toEqual([
       'vrrp_script chk_lb {',
       'vrrp_script chk_lb-2 {',

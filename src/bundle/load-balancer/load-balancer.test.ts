@@ -4,7 +4,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import type { LoadBalancer, Topology } from '../../design/model/topology.ts';
 import { buildBundle } from '../bundle.ts';
 
-const design = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
+const vipDesign = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
 
 function fileOf(document: Topology, path: string): string | undefined {
   return buildBundle(document, { language: 'en' }).files.find((file) => file.path === path)
@@ -19,12 +19,12 @@ function notesOf(document: Topology): string[] {
   return buildBundle(document, { language: 'en' }).notes.map(({ message }) => message.text.en);
 }
 
-const haproxy = (name: string) => `hosts/${name}/etc/haproxy/haproxy.cfg`;
-const keepalived = (name: string) => `hosts/${name}/etc/keepalived/keepalived.conf`;
+const haproxyPath = (name: string) => `hosts/${name}/etc/haproxy/haproxy.cfg`;
+const keepalivedPath = (name: string) => `hosts/${name}/etc/keepalived/keepalived.conf`;
 
 describe('HAProxy', () => {
   it('forwards to every master and checks /readyz', () => {
-    const lines = linesOf(design().build(), haproxy('lb-1'));
+    const lines = linesOf(vipDesign().build(), haproxyPath('lb-1'));
     expect(lines.filter((line) => line.startsWith('server '))).toEqual([
       'server master-1 10.0.0.11:6443',
       'server master-2 10.0.0.12:6443',
@@ -41,57 +41,59 @@ describe('HAProxy', () => {
   });
 
   it('is the same on every host of a group', () => {
-    const document = design().build();
-    expect(fileOf(document, haproxy('lb-1'))).toBe(fileOf(document, haproxy('lb-2')));
+    const document = vipDesign().build();
+    expect(fileOf(document, haproxyPath('lb-1'))).toBe(fileOf(document, haproxyPath('lb-2')));
   });
 
   it('only connects if the design has a TCP check', () => {
     const document = topology().stacked(3).loadBalancers(1, { healthCheck: 'tcp' }).build();
-    const text = fileOf(document, haproxy('lb-1'));
+    const text = fileOf(document, haproxyPath('lb-1'));
     expect(text).not.toContain('http-check');
     expect(text).not.toContain('check-ssl');
     expect(text).toContain('default-server check inter 2s');
   });
 
   it('keeps a standby master for when no active one is left', () => {
-    const document = design()
+    const document = vipDesign()
       .with(({ links }) => {
         for (const link of links) {
           if (link.kind === 'forwards' && link.to === 'm3') link.mode = 'standby';
         }
       })
       .build();
-    expect(linesOf(document, haproxy('lb-1'))).toContain('server master-3 10.0.0.13:6443 backup');
+    expect(linesOf(document, haproxyPath('lb-1'))).toContain(
+      'server master-3 10.0.0.13:6443 backup',
+    );
   });
 
   it('has no backup server if all links are standby', () => {
-    const document = design()
+    const document = vipDesign()
       .with(({ links }) => {
         for (const link of links) if (link.kind === 'forwards') link.mode = 'standby';
       })
       .build();
-    expect(fileOf(document, haproxy('lb-1'))).not.toContain('backup');
+    expect(fileOf(document, haproxyPath('lb-1'))).not.toContain('backup');
   });
 
   it('also listens on IPv6 if there are IPv6 addresses, and brackets them', () => {
-    const document = design()
+    const document = vipDesign()
       .with(({ hosts }) => {
         for (const host of hosts) host.addresses = [`fd00::${host.addresses[0]?.slice(-2) ?? ''}`];
       })
       .build();
-    const lines = linesOf(document, haproxy('lb-1'));
+    const lines = linesOf(document, haproxyPath('lb-1'));
     expect(lines).toContain('bind :::6443 v6only');
     expect(lines).toContain('server master-1 [fd00::11]:6443');
   });
 
   it('skips a master without an address and reports it', () => {
-    const document = design()
+    const document = vipDesign()
       .with(({ hosts }) => {
         const host = hosts.find(({ name }) => name === 'master-2');
         if (host) host.addresses = ['10.0.0.300'];
       })
       .build();
-    expect(fileOf(document, haproxy('lb-1'))).not.toContain('master-2');
+    expect(fileOf(document, haproxyPath('lb-1'))).not.toContain('master-2');
     const notes = buildBundle(document, { language: 'en' }).notes;
     expect(notes.find(({ exporter }) => exporter === 'haproxy')?.message.data).toEqual({
       host: 'master-2',
@@ -100,14 +102,16 @@ describe('HAProxy', () => {
   });
 
   it('gives masters with the same name different server names', () => {
-    const document = design()
+    const document = vipDesign()
       .with(({ components }) => {
         for (const component of components) {
           if (component.kind === 'control-plane') component.name = 'Master';
         }
       })
       .build();
-    const servers = linesOf(document, haproxy('lb-1')).filter((line) => line.startsWith('server '));
+    const servers = linesOf(document, haproxyPath('lb-1')).filter((line) =>
+      line.startsWith('server '),
+    );
     expect(servers.map((line) => line.split(' ')[1])).toEqual(['Master', 'Master-2', 'Master-3']);
   });
 });
@@ -125,7 +129,7 @@ describe('load balancer settings', () => {
       checkFall: 5,
       metrics: 'loopback',
     });
-    const lines = linesOf(document, haproxy('lb-1'));
+    const lines = linesOf(document, haproxyPath('lb-1'));
     expect(lines).toEqual(
       expect.arrayContaining([
         'maxconn 20000',
@@ -161,7 +165,7 @@ describe('load balancer settings', () => {
 
   it('can bind only the VIP, and allow metrics for any address', () => {
     const document = withSettings({ bindTo: 'vip', nonlocalBind: true, metrics: 'any' });
-    const lines = linesOf(document, haproxy('lb-2'));
+    const lines = linesOf(document, haproxyPath('lb-2'));
     expect(lines.filter((line) => line.startsWith('bind '))).toEqual([
       'bind 10.0.0.100:6443',
       'bind 127.0.0.1:8404',
@@ -174,7 +178,7 @@ describe('load balancer settings', () => {
     expect(fileOf(document, 'hosts/lb-2/install.sh')).toContain(
       'run sysctl -q -p "$(new /etc/sysctl.d/90-k8s-lb.conf)"',
     );
-    expect(fileOf(design().build(), 'hosts/lb-2/etc/sysctl.d/90-k8s-lb.conf')).toBeUndefined();
+    expect(fileOf(vipDesign().build(), 'hosts/lb-2/etc/sysctl.d/90-k8s-lb.conf')).toBeUndefined();
   });
 
   it('can bind only the VIP with NGINX too, or every address without one', () => {
@@ -183,13 +187,13 @@ describe('load balancer settings', () => {
       'listen 10.0.0.100:6443 so_keepalive=60s:10s:3;',
     );
     const none = topology().stacked(3).loadBalancers(2, { bindTo: 'vip' }).build();
-    expect(linesOf(none, haproxy('lb-1'))).toContain('bind *:6443');
+    expect(linesOf(none, haproxyPath('lb-1'))).toContain('bind *:6443');
     expect(problemTexts(none).join()).toContain('but has no VIP');
   });
 
   it('stay TCP if the design says HTTP, with a note', () => {
     const document = withSettings({ mode: 'http', idleTimeout: 0 });
-    expect(linesOf(document, haproxy('lb-1'))).toContain('mode tcp');
+    expect(linesOf(document, haproxyPath('lb-1'))).toContain('mode tcp');
     expect(notesOf(document).join(' ')).toContain('uses TCP mode');
     expect(problemTexts(document).join()).toContain('An idle timeout of 0 s');
   });
@@ -213,8 +217,8 @@ describe('NGINX', () => {
 
 describe('keepalived', () => {
   it('uses unicast, as a backup that does not preempt', () => {
-    const document = design().build();
-    const lines = linesOf(document, keepalived('lb-2'));
+    const document = vipDesign().build();
+    const lines = linesOf(document, keepalivedPath('lb-2'));
     expect(lines).toEqual(
       expect.arrayContaining([
         'state BACKUP',
@@ -231,9 +235,9 @@ describe('keepalived', () => {
   });
 
   it('has one VRRP instance for each VIP of the host', () => {
-    const document = design().vip('10.0.0.101').build();
+    const document = vipDesign().vip('10.0.0.101').build();
     expect(
-      linesOf(document, keepalived('lb-1')).filter((line) => line.startsWith('vrrp_instance')),
+      linesOf(document, keepalivedPath('lb-1')).filter((line) => line.startsWith('vrrp_instance')),
     ).toEqual(['vrrp_instance vip {', 'vrrp_instance vip-2 {']);
   });
 
@@ -247,18 +251,18 @@ describe('keepalived', () => {
       .vip('10.0.0.100', patch)
       .with(({ network }) => network.hostSubnets.push({ cidr, stretched: true }))
       .build();
-    expect(linesOf(document, keepalived('lb-1'))).toContain(expected);
+    expect(linesOf(document, keepalivedPath('lb-1'))).toContain(expected);
   });
 
   it('uses multicast if the design says so', () => {
     const document = topology().loadBalancers(2).vip('10.0.0.100', { unicast: false }).build();
-    expect(fileOf(document, keepalived('lb-1'))).not.toContain('unicast');
+    expect(fileOf(document, keepalivedPath('lb-1'))).not.toContain('unicast');
   });
 
   it('is written for members of a VIP with an address only', () => {
-    expect(fileOf(topology().loadBalancers(1).build(), keepalived('lb-1'))).toBeUndefined();
+    expect(fileOf(topology().loadBalancers(1).build(), keepalivedPath('lb-1'))).toBeUndefined();
     const empty = topology().loadBalancers(2).vip('').build();
-    expect(fileOf(empty, keepalived('lb-1'))).toBeUndefined();
+    expect(fileOf(empty, keepalivedPath('lb-1'))).toBeUndefined();
     expect(notesOf(empty).some((note) => note.includes('has no valid address'))).toBe(true);
   });
 
@@ -267,13 +271,13 @@ describe('keepalived', () => {
     ['priority', {}, { priority: 0 }],
   ])('omits invalid settings: %s', (word, vip, balancer) => {
     const document = topology().loadBalancers(2, balancer).vip('10.0.0.100', vip).build();
-    expect(fileOf(document, keepalived('lb-1'))).toBeUndefined();
+    expect(fileOf(document, keepalivedPath('lb-1'))).toBeUndefined();
     expect(notesOf(document).some((note) => note.includes(word))).toBe(true);
   });
 
   it('starts after the load balancer on its host, and restarts', () => {
     const text = fileOf(
-      design().build(),
+      vipDesign().build(),
       'hosts/lb-1/etc/systemd/system/keepalived.service.d/10-k8s-ha.conf',
     );
     expect(text).toContain('After=network-online.target haproxy.service');

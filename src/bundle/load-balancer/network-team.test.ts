@@ -5,7 +5,7 @@ import type { ExternalLoadBalancer, Topology } from '../../design/model/topology
 import { buildBundle } from '../bundle.ts';
 
 /** Two data centres with an F5 each, and a small third site. */
-function bank(patch: Partial<ExternalLoadBalancer> = {}): TopologyBuilder {
+function bankDesign(patch: Partial<ExternalLoadBalancer> = {}): TopologyBuilder {
   return topology()
     .zones(3)
     .stacked(3)
@@ -19,13 +19,13 @@ function fileOf(document: Topology, path: string, language: 'en' | 'zh' = 'en'):
 
 describe('network-team.md', () => {
   it('says what is open, because the network team gets no other page', () => {
-    const page = fileOf(bank({ siteFailover: undefined }).build(), 'network-team.md');
+    const page = fileOf(bankDesign({ siteFailover: undefined }).build(), 'network-team.md');
     expect(page).toContain('These values are examples: `api.example.internal`');
     expect(page).toContain('Not decided. The devices are in several sites.');
   });
 
   it('has everything that the network team configures', () => {
-    const page = fileOf(bank().build(), 'network-team.md');
+    const page = fileOf(bankDesign().build(), 'network-team.md');
     for (const line of [
       '| Address | `10.0.0.100` |',
       '| DNS record for this address | `api.example.internal` |',
@@ -46,21 +46,21 @@ describe('network-team.md', () => {
   });
 
   it('explains that masters do not need the load balancer if /etc/hosts names them', () => {
-    const document = bank({ selfAccess: 'hosts-file' }).build();
+    const document = bankDesign({ selfAccess: 'hosts-file' }).build();
     expect(fileOf(document, 'network-team.md')).not.toContain('(SNAT)');
     const hosts = fileOf(document, 'hosts/master-2/etc/kubernetes/quorate-hosts-joined');
     expect(hosts).toContain('10.0.0.12 api.example.internal');
   });
 
   it('is a step of the runbook, and in the list of files', () => {
-    const document = bank().build();
+    const document = bankDesign().build();
     expect(fileOf(document, 'RUNBOOK.md')).toContain('Give `network-team.md` to the network team');
     expect(fileOf(document, 'README.md')).toContain('`network-team.md`');
     expect(fileOf(document, 'RUNBOOK.md')).not.toMatch(/cloud|provider/i);
   });
 
   it('notes what nobody knows yet', () => {
-    const document = bank({ address: '', sourceAddresses: ['unclear'] }).build();
+    const document = bankDesign({ address: '', sourceAddresses: ['unclear'] }).build();
     const notes = buildBundle(document, { language: 'en' })
       .notes.filter(({ paths }) => paths.includes('network-team.md'))
       .map(({ message }) => renderMessage(message, 'en'));
@@ -72,7 +72,7 @@ describe('network-team.md', () => {
 
   it('does not let names change the page', () => {
     const page = fileOf(
-      bank({ name: 'a|b](x) <i>\n# new', address: '`|1' }).build(),
+      bankDesign({ name: 'a|b](x) <i>\n# new', address: '`|1' }).build(),
       'network-team.md',
     );
     expect(page).not.toMatch(/^# new|<i>/m);

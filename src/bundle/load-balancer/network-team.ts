@@ -32,7 +32,10 @@ const serverSettings = Object.values(requirementsFor(usualTimes))
   .filter(({ part }) => part === 'server')
   .map(({ label, value }) => [label, value] as const);
 
-/** `network-team.md`: the order for an external load balancer or a DNS name with health checks. */
+/**
+ * `network-team.md`: asks the network team to set up an external load balancer or a DNS name with
+ * health checks.
+ */
 export const networkTeamExporter: Exporter = {
   id: 'network-team',
   title: { en: 'For the network team' },
@@ -52,12 +55,15 @@ export const networkTeamExporter: Exporter = {
     );
     return {
       files: [{ path: networkTeamPage, content, mode: 0o644, syntax: 'markdown' }],
-      notes: balancers.flatMap((balancer) => notesOn(balancer)),
+      notes: balancers.flatMap((balancer) => missingAddressNotes(balancer)),
     };
   },
 };
 
-/** The network team gets this page without the README, which says that the bundle is a draft. */
+/**
+ * Returns a warning that lists the example values in `orders`. The README has one too, but the
+ * network team gets only this page.
+ */
 function draftWarning({ index, language }: ExportContext, orders: BlockPart): BlockPart {
   const words = new Set(printMarkdown(orders, language).split('`'));
   const values = [...words]
@@ -66,14 +72,14 @@ function draftWarning({ index, language }: ExportContext, orders: BlockPart): Bl
   return values.length > 0 && message(texts.draft, { values });
 }
 
-function notesOn({ name, address, sourceAddresses }: ExternalLoadBalancer): Note[] {
-  const about = (text: Localized): Note => ({
+function missingAddressNotes({ name, address, sourceAddresses }: ExternalLoadBalancer): Note[] {
+  const pageNote = (text: Localized): Note => ({
     ...message(text, { endpoint: name }),
     path: networkTeamPage,
   });
   return [
-    ...(address.trim() === '' ? [about(texts.noAddress)] : []),
-    ...(networksOf(sourceAddresses).length === 0 ? [about(texts.noSources)] : []),
+    ...(address.trim() === '' ? [pageNote(texts.noAddress)] : []),
+    ...(networksOf(sourceAddresses).length === 0 ? [pageNote(texts.noSources)] : []),
   ];
 }
 

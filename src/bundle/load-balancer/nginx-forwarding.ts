@@ -6,7 +6,10 @@ import { urlHost } from '../../design/site/site.ts';
 import type { ApiServer } from './backends.ts';
 import { formatDuration } from './duration.ts';
 
-/** NGINX of distributions loads the module for TCP. That of nginx.org contains it. */
+/**
+ * Loads the `stream` (TCP) module, which Linux distributions package separately. The NGINX from
+ * nginx.org has it built in.
+ */
 export const loadStreamModule: readonly NginxDirective[] = [
   {
     words: ['include', '/etc/nginx/modules-enabled/*.conf'],

@@ -5,7 +5,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { buildBundle } from '../bundle.ts';
 
-function exported(design: Topology) {
+function bundleOf(design: Topology) {
   const { files, notes } = buildBundle(design, { language: 'en' });
   const read = (path: string): string => files.find((file) => file.path === path)?.content ?? '';
   const addressesOf = (path: string): string[] =>
@@ -20,11 +20,11 @@ function exported(design: Topology) {
   };
 }
 
-const cluster = () => topology().stacked(3).workers(2).nodeProxy();
+const proxyDesign = () => topology().stacked(3).workers(2).nodeProxy();
 
 describe('the proxy on each node', () => {
   it('forwards from each worker to all masters, and masters have none', () => {
-    const { read, paths } = exported(cluster().build());
+    const { read, paths } = bundleOf(proxyDesign().build());
     const config = read('hosts/worker-2/etc/kubernetes/node-proxy/haproxy.cfg');
     expect(config).toContain('bind 127.0.0.1:6443');
     expect(config.match(/^ +server /gm)).toHaveLength(3);
@@ -36,11 +36,11 @@ describe('the proxy on each node', () => {
   it('gets other pods only if its settings change, not with each design', () => {
     const manifest = (design: Topology): string =>
       /quorate\/settings: (\S+)/.exec(
-        exported(design).read('hosts/worker-1/etc/kubernetes/kubeadm/node-proxy.yaml'),
+        bundleOf(design).read('hosts/worker-1/etc/kubernetes/kubeadm/node-proxy.yaml'),
       )?.[1] ?? '';
     const [one, renamed, slower] = [
-      cluster().build(),
-      cluster().cluster({ clusterName: 'other' }).build(),
+      proxyDesign().build(),
+      proxyDesign().cluster({ clusterName: 'other' }).build(),
       topology().stacked(3).workers(2).nodeProxy({ connectTimeout: 4 }).build(),
     ].map(manifest);
     expect(one).toMatch(/^[0-9a-f]{12}$/);
@@ -49,7 +49,7 @@ describe('the proxy on each node', () => {
   });
 
   it('is found under the same name as the API server of a master', () => {
-    const { addressesOf, read } = exported(cluster().build());
+    const { addressesOf, read } = bundleOf(proxyDesign().build());
     const hosts = (host: string): string => `hosts/${host}/etc/kubernetes/quorate-hosts`;
     expect(addressesOf(hosts('master-1'))).toEqual(['10.0.0.12', '10.0.0.13']);
     expect(addressesOf(hosts('master-2'))).toEqual(['10.0.0.11', '10.0.0.13']);
@@ -67,15 +67,15 @@ describe('the proxy on each node', () => {
   });
 
   it('uses the port of the masters, whatever the design says', () => {
-    const { read } = exported(topology().stacked(3).workers(1).nodeProxy({ port: 7443 }).build());
+    const { read } = bundleOf(topology().stacked(3).workers(1).nodeProxy({ port: 7443 }).build());
     expect(read('hosts/worker-1/etc/kubernetes/node-proxy/haproxy.cfg')).toContain(
       'bind 127.0.0.1:6443',
     );
   });
 
   it('needs a name, also if the design has an address', () => {
-    const design = cluster().cluster({ endpoint: '10.0.0.11' }).build();
-    const { read } = exported(design);
+    const design = proxyDesign().cluster({ endpoint: '10.0.0.11' }).build();
+    const { read } = bundleOf(design);
     expect(read('hosts/master-1/etc/kubernetes/kubeadm/init.yaml')).toContain(
       'controlPlaneEndpoint: api.kubernetes.internal:6443',
     );
@@ -83,15 +83,15 @@ describe('the proxy on each node', () => {
   });
 
   it('leaves another endpoint to machines outside the cluster', () => {
-    expect(exported(cluster().build()).addressesOf('tools/hosts')).toHaveLength(3);
-    const design = cluster().externalLoadBalancer().build();
-    expect(exported(design).addressesOf('tools/hosts')).toEqual(['10.0.0.100']);
+    expect(bundleOf(proxyDesign().build()).addressesOf('tools/hosts')).toHaveLength(3);
+    const design = proxyDesign().externalLoadBalancer().build();
+    expect(bundleOf(design).addressesOf('tools/hosts')).toEqual(['10.0.0.100']);
   });
 
   it('is missing without a master, with a note', () => {
-    const design = cluster().build();
+    const design = proxyDesign().build();
     design.links = [];
-    const { notes, paths } = exported(design);
+    const { notes, paths } = bundleOf(design);
     expect(paths.some((path) => path.includes('/node-proxy'))).toBe(false);
     expect(notes).toContainEqual(expect.stringContaining('has no master with an address'));
   });
