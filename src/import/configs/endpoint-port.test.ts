@@ -4,7 +4,7 @@ import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 
 /** Three masters, each with keepalived and with HAProxy on port 8443. */
-function onMasters(endpoint: string) {
+function importColocatedProxies(endpoint: string) {
   const files = [1, 2, 3].flatMap((n) => [
     [`m${n}/haproxy.cfg`, haproxyFile({ bind: '*:8443' })],
     [`m${n}/keepalived.conf`, keepalivedFile({ priority: `10${n}` })],
@@ -20,13 +20,15 @@ etcd: { local: { dataDir: /var/lib/etcd } }
 }
 
 it('finds no fault if the endpoint names the port of the load balancers', async () => {
-  expect((await onMasters('10.0.0.100:8443')).alarms).not.toContain('control-plane/endpoint-port');
+  expect((await importColocatedProxies('10.0.0.100:8443')).alarms).not.toContain(
+    'control-plane/endpoint-port',
+  );
 });
 
 it.each(['10.0.0.100', '10.0.0.100:6443'])(
   'sees that clients of %s pass the load balancers by, and still reach one master',
   async (endpoint) => {
-    const { alarms, topology } = await onMasters(endpoint);
+    const { alarms, topology } = await importColocatedProxies(endpoint);
     expect(alarms).toContain('control-plane/endpoint-port');
     const { intact, single } = computeVerdict(indexTopology(topology));
     expect(intact.api).toBe('available');

@@ -11,9 +11,12 @@ import { installerIn } from './named-installer.ts';
 
 const { networks } = installerOf({ installer: 'k3s' });
 
-/** Source: docs.rke2.io/reference/server_config, “Critical Configuration Values”. */
+/**
+ * Options that must be equal on all RKE2 servers, with their defaults. Source:
+ * docs.rke2.io/reference/server_config, “Critical Configuration Values”.
+ */
 const rke2Defaults = {
-  // Without one, the first server generates it.
+  // No default: the first server generates a token if none is set.
   token: '',
   'cluster-cidr': networks?.pods,
   'service-cidr': networks?.services,
@@ -21,7 +24,10 @@ const rke2Defaults = {
   'disable-cloud-controller': 'false',
 };
 
-/** Source: docs.k3s.io/cli/server, “Critical Configuration Values”. */
+/**
+ * Options that must be equal on all k3s servers, with their defaults. Source:
+ * docs.k3s.io/cli/server, “Critical Configuration Values”.
+ */
 const k3sDefaults = {
   ...rke2Defaults,
   'flannel-backend': 'vxlan',
@@ -41,13 +47,19 @@ export function sharedOptionsOf(
   );
 }
 
-/** No fact holds a secret. A token has a long and a short form, and collect.sh writes “removed”. */
+/**
+ * Hashes a join token, so that tokens can be compared without storing the secret. The long `K10…`
+ * form hashes like the short one. Empty if collect.sh replaced the token with “removed”.
+ */
 function digestOf(token: string): string {
   const secret = token.replace(/^K10[^:]*::[^:]*:/, '');
   return secret === '' || secret === 'removed' ? '' : bytesToHex(sha256(utf8ToBytes(secret)));
 }
 
-/** A server with another value cannot join. That is no certain fault, because a flag can outrank its file. */
+/**
+ * Reports critical options that differ between k3s or RKE2 servers, which prevents joining. This is
+ * a doubt and not a fault, because a command-line flag can override the file.
+ */
 export function noteUnequalOptions(evidence: Evidence): void {
   const installer = installerIn(evidence);
   if (installer !== 'k3s' && installer !== 'rke2') return;
@@ -58,7 +70,8 @@ export function noteUnequalOptions(evidence: Evidence): void {
     ),
     ({ machine }) => evidence.machineOf(machine),
   );
-  // The proxies of the nodes then all use this one address.
+  // Reports an `advertise-address` that the servers share, because the node proxies then all use
+  // that one address.
   const advertising = evidence.clusters.find(({ settings }) =>
     settings.apiServerOptions?.some(({ name }) => name === 'advertise-address'),
   );
@@ -69,14 +82,17 @@ export function noteUnequalOptions(evidence: Evidence): void {
       facts.findLast(({ sharedOptions = {} }) => key in sharedOptions),
     );
     const values = new Set(stating.map((fact) => fact?.sharedOptions?.[key] ?? usual));
-    // A variable without a value can be any of them.
+    // Ignores unknown values, such as an unresolved variable.
     values.delete('');
     const at = stating.findLast(Boolean)?.at;
     if (at && values.size > 1) evidence.leaveOut(at, 'unequal', key);
   }
 }
 
-/** Servers with a copy of one node-name stay several hosts, with the names of their folders. */
+/**
+ * Renames servers that have the same `node-name` after their folders, so that they are not merged
+ * into one host, and reports them.
+ */
 export function withOwnNodeNames(sources: readonly FactSource[]): {
   readonly sources: readonly FactSource[];
   readonly notes: readonly ConfigNote[];
@@ -91,14 +107,14 @@ export function withOwnNodeNames(sources: readonly FactSource[]): {
   const hosts = new Map<HostReference | undefined, HostReference>(
     copies.map((fact) => [fact.machine, { ...fact.machine, names: namesOf(fact) }]),
   );
-  const renamed = (fact: Fact): Fact => {
+  const withFolderName = (fact: Fact): Fact => {
     if (fact.kind === 'machine')
       return { ...fact, machine: hosts.get(fact.machine) ?? fact.machine };
     const ofHost = fact.kind === 'cluster' && hosts.get(fact.ofHost);
     return ofHost ? { ...fact, ofHost } : fact;
   };
   return {
-    sources: sources.map((each) => ({ ...each, facts: each.facts.map(renamed) })),
+    sources: sources.map((each) => ({ ...each, facts: each.facts.map(withFolderName) })),
     notes: copies.map(({ at, nodeName }) => leftOutNote(at, 'same-name', nodeName)),
   };
 }

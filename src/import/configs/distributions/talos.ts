@@ -45,7 +45,7 @@ export const talosReader: ConfigReader = {
     const printed = read.documents.filter((each) => each.at('node') && each.at('spec'));
     const facts =
       printed.length > 0
-        ? printed.flatMap((each) => printedFacts(each, file, notes))
+        ? printed.flatMap((each) => talosctlOutputFacts(each, file, notes))
         : factsOf(read.documents.flatMap(fromJsonPatch), file);
     const [first] = facts;
     return first === undefined
@@ -55,10 +55,10 @@ export const talosReader: ConfigReader = {
 };
 
 /** `talosctl get mc -o yaml` prints the configuration of each host in `spec`, as a mapping or a text. */
-function printedFacts(resource: ConfigValue, file: string, notes: FileNotes): Fact[] {
+function talosctlOutputFacts(resource: ConfigValue, file: string, notes: FileNotes): Fact[] {
   const spec = resource.at('spec');
   const node = textAt(resource, 'node');
-  // The copy on the disk is printed beside the active one.
+  // Skips the `persistent` config, the on-disk copy that is printed next to the active one.
   if (spec === undefined || textAt(resource, 'metadata', 'id') === 'persistent') return [];
   const read = readYamlFile(spec.text() ?? '', notes, spec.line);
   if (read.ok) return factsOf([spec, ...read.documents], file, node);
@@ -66,7 +66,10 @@ function printedFacts(resource: ConfigValue, file: string, notes: FileNotes): Fa
   return [];
 }
 
-/** Newer versions move settings from the first document to documents of their own kinds. */
+/**
+ * Reads the facts of one Talos host. It searches all `documents`, because newer versions move
+ * settings into separate kinds such as `HostnameConfig`.
+ */
 function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fact[] {
   const ofKind = (kind: RegExp): ConfigValue[] =>
     documents.filter((document) => kind.test(textAt(document, 'kind') ?? ''));
@@ -82,7 +85,7 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
       (each) =>
         canonicalIp((each.text() ?? textAt(each, 'address') ?? '').split('/')[0] ?? '') ?? [],
     );
-  // With DHCP, only a subnet of one address shows which one the host has.
+  // With DHCP, takes the host's address from a /32 or /128 in `validSubnets`.
   if (addresses.length === 0) {
     const subnets = itemsAt(main, 'machine', 'kubelet', 'nodeIP', 'validSubnets');
     addresses.push(...subnets.flatMap((each) => onlyAddressIn(each.text() ?? '')));
@@ -95,7 +98,8 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
     textAt(main, 'machine', 'network', 'hostname'),
     textAt(ofKind(/^HostnameConfig$/)[0], 'hostname'),
   ].flatMap((name) => (name === undefined || hasPlaceholder(name) ? [] : [name]));
-  // talosctl can reach a host in another network than that of the cluster, so this is the last resort.
+  // The `node` address of talosctl is the last resort, because it may be outside the cluster's
+  // network.
   if (names.length + addresses.length === 0 && node !== vip && !isLoopback(node)) {
     addresses.push(...clueOf(node).addresses);
     names.push(...clueOf(node).names);
@@ -114,7 +118,7 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
     textAt(cluster, 'apiServer', 'image') ??
     textAt(ofKind(/^KubeAPIServerConfig$/)[0], 'image') ??
     textAt(main, 'machine', 'kubelet', 'image');
-  const networks = (key: string): string[] | undefined =>
+  const subnetsAt = (key: string): string[] | undefined =>
     subnetsOf(
       itemsAt(cluster, 'network', key)
         .map((each) => each.text())
@@ -122,7 +126,8 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
     );
   const options = [
     ...optionsToKeep(extraArgs(cluster?.at('apiServer', 'extraArgs'))),
-    // Talos gives kube-apiserver this document as a file, which can open /readyz.
+    // Talos passes this document as `--authentication-config`, which can allow anonymous access to
+    // /readyz.
     ...ofKind(/^KubeAuthenticationConfig$/).map(() => ({
       name: 'authentication-config',
       value: 'authentication-config.yaml',
@@ -155,14 +160,15 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
         clusterName: textAt(cluster, 'clusterName') ?? textAt(own, 'clusterName'),
         kubernetesVersion: readKubernetesVersion(/:(v1\.[\d.]+)/.exec(image ?? '')?.[1]),
         dnsDomain: textAt(cluster, 'network', 'dnsDomain'),
-        podSubnets: networks('podSubnets'),
-        serviceSubnets: networks('serviceSubnets'),
+        podSubnets: subnetsAt('podSubnets'),
+        serviceSubnets: subnetsAt('serviceSubnets'),
         apiServerPort: readPort(textAt(cluster, 'controlPlane', 'localAPIServerPort')),
         endpoint: isEndpoint ? host : undefined,
       }),
       ...(isEndpoint && { endpointPort: port ?? 443 }),
     },
-    // With a VIP or a load balancer, the verdict is about that, because clients outside need it.
+    // `isUsual` omits KubePrism if there is a VIP or load balancer. Outside clients need those, so
+    // the verdict should be about them.
     ...(hasPrism ? [{ ...builtInProxyFact(at), isUsual: true } as const] : []),
     // Talos always runs etcd on its masters.
     {
@@ -172,7 +178,8 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
       placement: 'stacked',
       settings: etcdFlagSettings(extraArgs(cluster?.at('etcd', 'extraArgs'))),
     },
-    // The masters elect the holder of the VIP in etcd, so it depends on the quorum like kube-vip.
+    // Talos's VIP is modelled as kube-vip: its holder is elected in etcd, so it also depends on the
+    // quorum.
     ...(vip === undefined
       ? []
       : [
@@ -194,7 +201,10 @@ function onlyAddressIn(subnet: string): string[] {
   return address !== undefined && length === (text.includes(':') ? '128' : '32') ? [address] : [];
 }
 
-/** A patch has no type. Only masters can hold the VIP. */
+/**
+ * Returns the role for `machine.type`. A patch has no type, so a VIP implies a master, and
+ * otherwise the host name decides.
+ */
 function rolesOf(type: string | undefined, vip: string | undefined, name = ''): HostFact['roles'] {
   if (type === 'controlplane' || type === 'init') return ['control-plane'];
   if (type === 'worker' || type === 'join') return ['worker'];

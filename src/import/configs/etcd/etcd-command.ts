@@ -1,6 +1,6 @@
 import { commandWords, type CommandWord, type GivenOption } from '../text/command-words.ts';
 
-/** Programs that also have flags with the same names. */
+/** Programs whose flags must not be mistaken for etcd's flags of the same name. */
 const others = new Set([
   'etcdctl',
   'etcdutl',
@@ -24,7 +24,8 @@ export function etcdCommands(text: string): readonly (readonly GivenOption[])[] 
   const words = commandWords(text.replace(/\{\{[^{}\n]*\}\}/g, '{{}}'));
   const commands: GivenOption[][] = [[]];
   let version: GivenOption | undefined;
-  // A script must name the program that it starts. In a pod, the image may imply it.
+  // Whether the following flags belong to etcd. False in a script until it starts `etcd`. In a pod,
+  // the image may imply the command.
   let isEtcd = !text.startsWith('#!');
   const add = (name: string, value: string, line: number): void => {
     const isNext = name === 'name' && commands.at(-1)?.some((option) => option.name === name);
@@ -42,7 +43,7 @@ export function etcdCommands(text: string): readonly (readonly GivenOption[])[] 
     if (variable !== undefined) {
       // `NAME=value`, `NAME: value`, and in a pod `name: NAME` and `value: …`.
       const value =
-        assigned === ':' ? next : assigned === '' ? inPod(words, at) : assigned?.slice(1);
+        assigned === ':' ? next : assigned === '' ? podEnvValue(words, at) : assigned?.slice(1);
       if (value !== undefined && value !== '') {
         add(variable.toLowerCase().replaceAll('_', '-'), value, line);
       }
@@ -61,6 +62,6 @@ export function etcdCommands(text: string): readonly (readonly GivenOption[])[] 
     .map((options) => (version === undefined ? options : [...options, version]));
 }
 
-function inPod(words: readonly CommandWord[], at: number): string | undefined {
+function podEnvValue(words: readonly CommandWord[], at: number): string | undefined {
   return words[at + 1]?.text === 'value:' ? words[at + 2]?.text : undefined;
 }

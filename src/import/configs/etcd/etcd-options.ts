@@ -44,7 +44,7 @@ export function etcdFacts(
   const list = options.get('initial-cluster');
   const members = membersOf(list?.value ?? '');
   const name = value('name');
-  const self = selfOf(options);
+  const self = ownMemberOf(options);
   const found = members.find(
     (member) =>
       (name !== undefined && member.names.includes(name)) ||
@@ -57,7 +57,7 @@ export function etcdFacts(
     const isListed = hasPlaceholder(name) || members.some(({ names }) => names.includes(name));
     if (!isListed) notes.add(list.line, texts.unlisted, { name }, ['rejected', 'initial-cluster']);
   }
-  noteUseless(options, notes);
+  noteIneffectiveFlags(options, notes);
   const token = options.get('initial-cluster-token');
   if (token?.value.includes('=http') === true)
     notes.add(token.line, texts.token, {}, ['unjudged', token.name]);
@@ -72,7 +72,7 @@ export function etcdFacts(
       ...(value('initial-cluster-state') === 'existing' && { hasJoined: true }),
       settings: readEtcdSettings(options),
     },
-    // The folder of the file names the host, while etcd only names its member.
+    // Adds a host named after the file's folder, because etcd's flags only name the member.
     ...(host === undefined || (!isKnown && found === undefined)
       ? []
       : [
@@ -90,7 +90,7 @@ export function etcdFacts(
 }
 
 /** Adds notes on options that have no effect next to others, or that etcd no longer has. */
-function noteUseless(options: ReadonlyMap<string, GivenOption>, notes: FileNotes): void {
+function noteIneffectiveFlags(options: ReadonlyMap<string, GivenOption>, notes: FileNotes): void {
   const oldApi = options.get('enable-v2');
   if (oldApi?.value === 'true') notes.add(oldApi.line, texts.oldApi);
   for (const prefix of ['', 'peer-']) {
@@ -119,7 +119,10 @@ export function etcdEndpoints(urls: readonly string[]): Omit<EtcdFact, 'at'> {
   };
 }
 
-/** `name=url,name=url`: a member with several URLs is listed several times. */
+/**
+ * Parses `initial-cluster` (`name=url,name=url`). A member with several URLs is listed several
+ * times.
+ */
 function membersOf(list: string): HostReference[] {
   const byName = new Map<string, HostReference>();
   for (const entry of list.split(',')) {
@@ -152,7 +155,7 @@ export function hostOfUrl(url: string): string {
 /**
  * Returns the member that the options belong to. `default` is etcd's name for a member without one.
  */
-function selfOf(options: ReadonlyMap<string, GivenOption>): HostReference {
+function ownMemberOf(options: ReadonlyMap<string, GivenOption>): HostReference {
   const name = options.get('name')?.value;
   const urls = ['initial-advertise-peer-urls', 'advertise-client-urls', 'listen-peer-urls'];
   const clues = urls.flatMap((option) =>
@@ -168,7 +171,10 @@ function selfOf(options: ReadonlyMap<string, GivenOption>): HostReference {
 /** Returns the settings that apply to all members, from options by name. */
 export function readEtcdSettings(options: ReadonlyMap<string, GivenOption>): EtcdFact['settings'] {
   const number = (name: string): number | undefined => wholeNumber(options.get(name)?.value);
-  const kept = [...optionsToKeep([...options.values()].filter(isOfCluster)), ...faults(options)];
+  const kept = [
+    ...optionsToKeep([...options.values()].filter(isClusterWideFlag)),
+    ...problemFlags(options),
+  ];
   const settings = omitUndefined({
     heartbeatInterval: number('heartbeat-interval'),
     electionTimeout: number('election-timeout'),
@@ -176,7 +182,8 @@ export function readEtcdSettings(options: ReadonlyMap<string, GivenOption>): Etc
     version: /^v?(3\.\d+\.\d+)/.exec(options.get('version')?.value ?? '')?.[1],
     options: kept.length === 0 ? undefined : kept,
   });
-  // One of the timers with the default of the other could be a pair that etcd rejects.
+  // If either timer is a placeholder, both become unknown. One real value with the other's default
+  // could be a pair that etcd rejects.
   const isOpen = ['heartbeat-interval', 'election-timeout'].some((name) =>
     hasPlaceholder(options.get(name)?.value ?? ''),
   );
@@ -185,24 +192,28 @@ export function readEtcdSettings(options: ReadonlyMap<string, GivenOption>): Etc
     : settings;
 }
 
-/** The same from the flags that an installer passes on to its etcd. */
+/** Returns the etcd settings from the extra flags that an installer passes to etcd. */
 export function etcdFlagSettings(flags: readonly GivenOption[]): EtcdFact['settings'] {
   return readEtcdSettings(new Map(flags.map((flag) => [flag.name, flag])));
 }
 
-function isOfCluster({ name, value }: GivenOption): boolean {
+function isClusterWideFlag({ name, value }: GivenOption): boolean {
   return ofCluster.test(name) && usual[name] !== value && !hasPlaceholder(value);
 }
 
-/** Returns flags that record security problems, in a form that applies to every member. */
-function faults(options: ReadonlyMap<string, GivenOption>): ProgramOption[] {
+/**
+ * Returns flags that record plain HTTP, missing client authentication and advertised loopback URLs,
+ * in a form that applies to every member.
+ */
+function problemFlags(options: ReadonlyMap<string, GivenOption>): ProgramOption[] {
   const value = (name: string): string => options.get(name)?.value ?? '';
-  const isPlain = (name: string): boolean =>
+  const usesPlainHttp = (name: string): boolean =>
     value(name)
       .split(',')
       .some((url) => url.trim().startsWith('http:') && !isLoopback(hostOfUrl(url)));
-  // With an authority for clients, etcd demands their certificates, whatever the other flag says.
-  const isUnguarded = (certificate: string, guard: string, authority: string): boolean =>
+  // Whether TLS is on without client authentication. With a trusted CA file, etcd requires client
+  // certificates regardless of `client-cert-auth`.
+  const lacksClientAuth = (certificate: string, guard: string, authority: string): boolean =>
     value(certificate) !== '' &&
     value(authority) === '' &&
     !hasPlaceholder(value(guard)) &&
@@ -211,23 +222,23 @@ function faults(options: ReadonlyMap<string, GivenOption>): ProgramOption[] {
     loopbackUrl(name, value(name).split(',')),
   );
   return [
-    ...(isPlain('listen-client-urls') || isPlain('advertise-client-urls')
+    ...(usesPlainHttp('listen-client-urls') || usesPlainHttp('advertise-client-urls')
       ? [plainHttp('listen-client-urls', 2379)]
       : []),
-    ...(isPlain('listen-peer-urls') || isPlain('initial-advertise-peer-urls')
+    ...(usesPlainHttp('listen-peer-urls') || usesPlainHttp('initial-advertise-peer-urls')
       ? [plainHttp('listen-peer-urls', 2380)]
       : []),
-    ...(isUnguarded('cert-file', 'client-cert-auth', 'trusted-ca-file')
+    ...(lacksClientAuth('cert-file', 'client-cert-auth', 'trusted-ca-file')
       ? [{ name: 'client-cert-auth', value: 'false' }]
       : []),
-    ...(isUnguarded('peer-cert-file', 'peer-client-cert-auth', 'peer-trusted-ca-file')
+    ...(lacksClientAuth('peer-cert-file', 'peer-client-cert-auth', 'peer-trusted-ca-file')
       ? [{ name: 'peer-client-cert-auth', value: 'false' }]
       : []),
     ...unreachable,
   ];
 }
 
-/** Returns the flag if one of its URLs leads every other host to itself. */
+/** Returns the flag if one of its URLs is a loopback address, which other hosts cannot reach. */
 export function loopbackUrl(name: string, urls: readonly string[]): ProgramOption[] {
   const found = urls.find((url) => url !== '' && isLoopback(hostOfUrl(url)));
   return found === undefined ? [] : [{ name, value: found.trim() }];

@@ -25,7 +25,10 @@ const configFile =
   /^(?:initial-cluster|initial-advertise-peer-urls|advertise-client-urls|listen-client-urls)[ \t]*:/m;
 /** kubeadm's labels for the etcd member on a master. */
 const staticPod = /^kind: Pod$[\s\S]*^ {4}tier: control-plane$/m;
-/** An etcd that runs on the cluster, such as that of Calico, cannot store that cluster. */
+/**
+ * Matches an etcd that runs as a workload, such as Calico's. It cannot be the cluster's own
+ * datastore.
+ */
 const workload = /^kind: *(?:DaemonSet|Deployment|StatefulSet)\b/m;
 const unit = /^ExecStart=(?:\S*\/)?etcd[ \t]*\r?$/m;
 
@@ -84,7 +87,8 @@ function readOptions(
   const hasMembers = facts.some((fact) => fact.kind === 'etcd' && fact.members.length > 0);
   const fault = templateFault(text);
   if (hasMembers) {
-    // A script has its own variables, but `{{…}}` must be replaced by another program.
+    // Only `{{…}}` is noted as an unrendered template, because shell variables are normal in a
+    // script.
     if (fault !== undefined && text.includes('{{')) {
       notes.add(fault.line ?? 1, fault.message.text, fault.message.data);
     }

@@ -17,8 +17,8 @@ const talosHeader = /^[ \t]*NODE\s+ID\s+HOSTNAME\s/m;
 const endpoint = /^\S+:\d+$/;
 
 /**
- * What `etcdctl` prints about members and their health, as lines or as a table. The order of the
- * columns is the same in all versions, but newer ones have more of them.
+ * Reads the output of `etcdctl` about members and their health, as lines or as a table. All
+ * versions have the same column order, but newer ones have more columns.
  */
 export const etcdctlReader: ConfigReader = {
   id: 'etcdctl',
@@ -44,26 +44,31 @@ export const etcdctlReader: ConfigReader = {
         isWhole = false;
       }
     }
-    const rows = withOwnNames(printed, notes);
+    const rows = splitSameNameMembers(printed, notes);
     // Talos runs etcd only on its masters.
     const isTalos = talosHeader.test(text);
     const listed = rows.filter(({ isHealthy }) => isHealthy === undefined).length;
     const members = rows
-      // A user can still ask an endpoint whose member was removed.
+      // If there is a member list, rows without an ID are ignored: they may be health checks of a
+      // removed member.
       .filter(({ id, of }) => (listed === 0 || id !== undefined) && keyOf(of) !== undefined)
       .map(({ of, learner }) => ({ ...of, ...(learner && { learner }) }));
-    // Without an endpoint, clients use the first master, which cannot be one that still joins.
+    // Sorts learners last. Without an API endpoint, clients use the first master, which must not be
+    // one that is still joining.
     if (isTalos) members.sort((a, b) => Number(a.learner ?? false) - Number(b.learner ?? false));
     const at = rows[0]?.at;
     if (!at || members.length === 0) return { ok: false, message: message(texts.onlyItself) };
     if (members.length === 1) notes.add(at.line, texts.one);
-    // A terminal can have several runs of a command, of which the last one counts.
-    const latest = (some: Row[]) => [...new Map(some.map((row) => [keyOf(row.of), row])).values()];
+    // Keeps the last row of each host, because pasted output can contain several runs of a command.
+    const lastRowPerHost = (some: Row[]) => [
+      ...new Map(some.map((row) => [keyOf(row.of), row])).values(),
+    ];
     const answers = rows.filter(({ isHealthy, of }) => isHealthy !== undefined && keyOf(of));
-    const leaders = latest(answers.filter(({ id, isHealthy }) => id ?? !isHealthy));
+    const leaders = lastRowPerHost(answers.filter(({ id, isHealthy }) => id ?? !isHealthy));
     if (leaders.filter(({ leads }) => leads).length > 1) notes.leaveOut(at.line, 'leaders');
     const raised = [...alarms].flatMap(([about, line]): Fact[] => {
-      // “alarm disarm” prints the alarms that it clears.
+      // An alarm is a fault only if it is still active. `alarm disarm` also prints the alarms that
+      // it clears.
       if (!text.includes('alarm disarm') && !isHealthyAfter(line, answers))
         return members.map((of) => ({
           kind: 'state',
@@ -91,7 +96,7 @@ export const etcdctlReader: ConfigReader = {
         ...(isTalos ? [{ kind: 'cluster', at, settings: { installer: 'talos' } } as const] : []),
         ...rows.flatMap((row) => (row.unstarted ? unstartedFact(row.at, row.of) : [])),
         ...raised,
-        ...latest(answers).flatMap((row): Fact[] =>
+        ...lastRowPerHost(answers).flatMap((row): Fact[] =>
           row.isHealthy
             ? []
             : [{ kind: 'state', at: row.at, of: row.of, fault: 'member-unhealthy' }],
@@ -102,19 +107,22 @@ export const etcdctlReader: ConfigReader = {
   },
 };
 
-/** Members with one name each count for the quorum, so only their URLs can say where they run. */
-function withOwnNames(rows: readonly Row[], notes: FileNotes): Row[] {
+/**
+ * Identifies members that share a name by their URLs only, and reports them. They must stay
+ * separate, because each counts for the quorum.
+ */
+function splitSameNameMembers(rows: readonly Row[], notes: FileNotes): Row[] {
   const byName = groupBy(rows, ({ name }) => name);
   return rows.map((row) => {
     const { name, id, urls, at } = row;
-    const isTwin = (other: Row): boolean => other.id !== id && other.urls[0] !== urls[0];
-    if (!name || !byName.get(name)?.some(isTwin)) return row;
+    const isOtherMember = (other: Row): boolean => other.id !== id && other.urls[0] !== urls[0];
+    if (!name || !byName.get(name)?.some(isOtherMember)) return row;
     notes.leaveOut(at.line, 'same-member', name);
     return { ...row, of: hostOf({ urls }) };
   });
 }
 
-/** Whether a member was asked again after a line, and gave a healthy answer. */
+/** Whether a member that was queried up to `line` reports healthy again later in the output. */
 function isHealthyAfter(line: number, answers: readonly Row[]): boolean {
   const asked = new Set(answers.filter(({ at }) => at.line <= line).map(({ of }) => keyOf(of)));
   return answers.some(
@@ -133,7 +141,7 @@ interface Printed {
   readonly learner?: boolean;
   readonly leads?: boolean;
   readonly unstarted?: boolean;
-  /** Absent in the list of members, which calls a dead one “started”. */
+  /** Undefined in `member list` output, which shows even a failed member as “started”. */
   readonly isHealthy?: boolean;
   readonly version?: string;
 }
@@ -152,7 +160,7 @@ function hostOf({ name, urls }: Printed): HostReference {
   };
 }
 
-/** `cluster-health` of API version 2 names a member by its ID. */
+/** Parses a line of the v2 command `cluster-health`, and looks up its member ID in `rows`. */
 function healthById(line: string, rows: readonly Row[]): Printed | undefined {
   const [, id, state] = /^member ([0-9a-f]+) is (healthy|unhealthy|unreachable)/.exec(line) ?? [];
   const row = id === undefined ? undefined : rows.find((each) => each.id === id);
@@ -160,8 +168,9 @@ function healthById(line: string, rows: readonly Row[]): Printed | undefined {
 }
 
 /**
- * Splits the text into lines, and writes the rows of `talosctl etcd members` as `member list` does.
- * Without their header, they need all columns, because other lines also have a hex word and a URL.
+ * Splits the text into lines, and converts rows of `talosctl etcd members` to the format of `member
+ * list`. Without the header, a row needs both peer and client URL, because other lines also have a
+ * hex word and a URL.
  */
 function linesOf(text: string, most?: number): string[] {
   let isBelowHeader = false;
@@ -173,7 +182,10 @@ function linesOf(text: string, most?: number): string[] {
   });
 }
 
-/** Rows of API version 2 get the cells of `member list`. */
+/**
+ * Splits a line of output into cells. A v2 row (`ID: name=… peerURLs=…`) is converted to the v3
+ * columns.
+ */
 function cellsOf(line: string): string[] {
   const words = line.split(/\s+/);
   const [first = '', second = '', third = ''] = words;

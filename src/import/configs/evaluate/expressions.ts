@@ -27,23 +27,24 @@ const constants = new Map<string, unknown>([
   ['None', null],
 ]);
 
-const not = (value: unknown): unknown => (isOpenValue(value) ? unknownValue : !holdsTrue(value));
+const logicalNot = (value: unknown): unknown =>
+  isOpenValue(value) ? unknownValue : !holdsTrue(value);
 
 export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work): unknown {
   work.spend(1);
-  const of = (inner: JinjaNode): unknown => valueOfExpression(inner, scope, work);
+  const evaluate = (inner: JinjaNode): unknown => valueOfExpression(inner, scope, work);
   const argumentsOf = (all: readonly JinjaNode[]): [unknown[], Named] => [
-    all.filter(({ type }) => type !== 'KeywordArgumentExpression').map(of),
+    all.filter(({ type }) => type !== 'KeywordArgumentExpression').map(evaluate),
     Object.fromEntries(
       all.flatMap((each) =>
-        each.type === 'KeywordArgumentExpression' ? [[each.key.value, of(each.value)]] : [],
+        each.type === 'KeywordArgumentExpression' ? [[each.key.value, evaluate(each.value)]] : [],
       ),
     ),
   ];
-  const filter = (name: string, operand: JinjaNode, all: readonly JinjaNode[] = []): unknown => {
+  const runFilter = (name: string, operand: JinjaNode, all: readonly JinjaNode[] = []): unknown => {
     const plain = name.replace(/^isnot_/, 'is_');
-    const result = applyFilter(plain, of(operand), ...argumentsOf(all), work);
-    return plain === name ? result : not(result);
+    const result = applyFilter(plain, evaluate(operand), ...argumentsOf(all), work);
+    return plain === name ? result : logicalNot(result);
   };
   switch (node.type) {
     case 'IntegerLiteral':
@@ -52,22 +53,22 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       return node.value;
     case 'ArrayLiteral':
     case 'TupleLiteral':
-      return work.weigh(node.value.map(of));
+      return work.weigh(node.value.map(evaluate));
     case 'ObjectLiteral':
       return work.weigh(
         Object.fromEntries(
-          [...node.value].map(([key, value]) => [formatAsPython(of(key)), of(value)]),
+          [...node.value].map(([key, value]) => [formatAsPython(evaluate(key)), evaluate(value)]),
         ),
       );
     case 'Identifier':
       return constants.has(node.value) ? constants.get(node.value) : scope(node.value);
     case 'MemberExpression': {
       const { object, property, computed } = node;
-      const owner = of(object);
+      const owner = evaluate(object);
       if (property.type !== 'SliceExpression')
-        return memberOf(owner, computed ? of(property) : nameOf(property));
+        return memberOf(owner, computed ? evaluate(property) : nameOf(property));
       const [from, to] = [property.start, property.stop].map(
-        (x) => x && Number(formatAsPython(of(x))),
+        (x) => x && Number(formatAsPython(evaluate(x))),
       );
       const isPlain = !isOpenValue(owner) && !property.step && ![from, to].includes(NaN);
       const canSlice = Array.isArray(owner) || typeof owner === 'string';
@@ -76,7 +77,7 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
     case 'CallExpression': {
       const { callee, args } = node;
       if (callee.type === 'MemberExpression')
-        return filter(nameOf(callee.property), callee.object, args);
+        return runFilter(nameOf(callee.property), callee.object, args);
       const [given, named] = argumentsOf(args);
       const name = nameOf(callee);
       if (name === 'range') return rangeOf(given, work);
@@ -87,30 +88,30 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
     }
     case 'FilterExpression':
       return node.filter.type === 'CallExpression'
-        ? filter(nameOf(node.filter.callee), node.operand, node.filter.args)
-        : filter(nameOf(node.filter), node.operand);
+        ? runFilter(nameOf(node.filter.callee), node.operand, node.filter.args)
+        : runFilter(nameOf(node.filter), node.operand);
     case 'TestExpression':
-      return filter(`${node.negate ? 'isnot' : 'is'}_${node.test.value}`, node.operand);
+      return runFilter(`${node.negate ? 'isnot' : 'is'}_${node.test.value}`, node.operand);
     case 'UnaryExpression':
       return node.operator.value === 'not'
-        ? not(of(node.argument))
-        : operate(node.operator.value, 0, of(node.argument), work);
+        ? logicalNot(evaluate(node.argument))
+        : applyOperator(node.operator.value, 0, evaluate(node.argument), work);
     case 'Ternary': {
-      const holds = holdsTrue(of(node.condition));
-      return holds === undefined ? unknownValue : of(holds ? node.trueExpr : node.falseExpr);
+      const holds = holdsTrue(evaluate(node.condition));
+      return holds === undefined ? unknownValue : evaluate(holds ? node.trueExpr : node.falseExpr);
     }
     case 'SelectExpression': {
-      const holds = holdsTrue(of(node.test));
-      return holds === undefined ? unknownValue : holds ? of(node.lhs) : '';
+      const holds = holdsTrue(evaluate(node.test));
+      return holds === undefined ? unknownValue : holds ? evaluate(node.lhs) : '';
     }
     case 'BinaryExpression': {
       const { value: operator } = node.operator;
-      const left = of(node.left);
+      const left = evaluate(node.left);
       if (operator !== 'and' && operator !== 'or')
-        return operate(operator, left, of(node.right), work);
+        return applyOperator(operator, left, evaluate(node.right), work);
       const decides = operator === 'or';
       if (holdsTrue(left) === decides) return left;
-      const right = of(node.right);
+      const right = evaluate(node.right);
       return !isOpenValue(left) || holdsTrue(right) === decides ? right : unknownValue;
     }
     default:
@@ -130,7 +131,7 @@ function rangeOf(given: readonly unknown[], work: Work): unknown {
   return Array.from({ length }, (_, at) => from + at * step);
 }
 
-function operate(operator: string, a: unknown, b: unknown, work: Work): unknown {
+function applyOperator(operator: string, a: unknown, b: unknown, work: Work): unknown {
   const apply = (name: string, ...given: unknown[]): unknown =>
     applyFilter(name, a, given, {}, work);
   if (operator === '~' || (operator === '+' && [a, b].some((each) => typeof each === 'string')))
@@ -141,7 +142,7 @@ function operate(operator: string, a: unknown, b: unknown, work: Work): unknown 
   if (operator === '==' || operator === '!=')
     return isSameValue(work.weigh(a), work.weigh(b)) === (operator === '==');
   if (operator === 'in') return apply('is_in', b);
-  if (operator === 'not in') return not(apply('is_in', b));
+  if (operator === 'not in') return logicalNot(apply('is_in', b));
   if (/^[<>]/.test(operator)) return apply('is_compared', b, operator);
   if (operator === '+' && Array.isArray(a)) return work.weigh(a.concat(b));
   if (typeof a !== 'number' || typeof b !== 'number') return unknownValue;

@@ -19,15 +19,15 @@ import type { Work } from './work.ts';
 
 type Filter = (value: unknown, given: readonly unknown[], named: Named, work: Work) => unknown;
 
-const at = (value: unknown, path: unknown): unknown =>
+const valueAt = (value: unknown, path: unknown): unknown =>
   path === undefined ? value : formatAsPython(path).split('.').reduce(memberOf, value);
 const keyOf = (value: unknown): string => formatAsPython(value, true);
-const unique = (all: readonly unknown[]): unknown[] => [
+const uniqueValues = (all: readonly unknown[]): unknown[] => [
   ...new Map(all.map((each) => [keyOf(each), each])).values(),
 ];
-const whole = (value: unknown): number => Math.trunc(Number(value)) || 0;
+const toInteger = (value: unknown): number => Math.trunc(Number(value)) || 0;
 const collator = new Intl.Collator('en', { numeric: true });
-const order = (a: unknown, b: unknown): number =>
+const compareValues = (a: unknown, b: unknown): number =>
   typeof a === 'number' && typeof b === 'number'
     ? a - b
     : Number(formatAsPython(a) > formatAsPython(b)) - Number(formatAsPython(a) < formatAsPython(b));
@@ -38,13 +38,13 @@ const jsonOf = (value: unknown): string =>
   ) ?? 'null';
 
 /** Whether an operator such as `<=` or `le` holds for the result of a comparison. */
-function fits(sign: number, operator: unknown): boolean {
+function satisfiesOperator(sign: number, operator: unknown): boolean {
   const names =
     sign < 0 ? '< lt <= le != ne' : sign > 0 ? '> gt >= ge != ne' : '== = eq <= le >= ge';
   return names.split(' ').includes(formatAsPython(operator));
 }
 
-function contains(all: unknown, one: unknown): unknown {
+function containsValue(all: unknown, one: unknown): unknown {
   const isFound =
     typeof all === 'string'
       ? all.includes(formatAsPython(one))
@@ -52,19 +52,19 @@ function contains(all: unknown, one: unknown): unknown {
   return isFound || (asList(all).some(isOpenValue) ? unknownValue : false);
 }
 
-const shared =
+const membershipFilter =
   (isWanted: boolean): Filter =>
   (all, [other]) => {
     const keys = new Set(elementsOf(other).map(keyOf));
-    return unique(elementsOf(all).filter((each) => keys.has(keyOf(each)) === isWanted));
+    return uniqueValues(elementsOf(all).filter((each) => keys.has(keyOf(each)) === isWanted));
   };
 
-const chosen =
+const selectFilter =
   (isWanted: boolean, byKey: boolean): Filter =>
   (all, given, _, work) => {
     const [test, ...rest] = given.slice(byKey ? 1 : 0);
     const results = elementsOf(all).map((each) => {
-      const value = byKey ? at(each, given[0]) : each;
+      const value = byKey ? valueAt(each, given[0]) : each;
       return holdsTrue(
         test === undefined
           ? value
@@ -75,7 +75,7 @@ const chosen =
     return elementsOf(all).filter((_each, index) => results[index] === isWanted);
   };
 
-const matching =
+const regexFilter =
   (flags: string, use: (expression: RegExp, text: string, other: unknown) => unknown): Filter =>
   (value, [pattern, other], _, work) => {
     const text = formatAsPython(value);
@@ -84,14 +84,17 @@ const matching =
     return expression === undefined ? unknownValue : use(expression, text, other);
   };
 
-/** Python writes a group of a match as `\1` or `\g<1>`. */
+/** Converts a Python regex replacement to JavaScript: `\1` and `\g<1>` become `$01`. */
 export const replacementOf = (python: unknown): string =>
   formatAsPython(python ?? '')
     .replaceAll('$', '$$$$')
     .replace(/\\{1,2}(?:g<(\d)>|(\d))/g, '$$0$1$2');
 
-/** Gives its arguments, which change a list or mapping in place, to `change`. */
-const changing =
+/**
+ * Makes a filter for a Python method that mutates a list or mapping and returns `None`, such as
+ * `append`.
+ */
+const mutatingFilter =
   (change: (owner: unknown, given: unknown) => void): Filter =>
   (owner, [given], _, work) => {
     change(owner, given);
@@ -101,20 +104,20 @@ const changing =
 
 /** Filters, tests (`is_…`) and Python's methods. All others give an unknown value. */
 const filters: Readonly<Record<string, Filter>> = {
-  append: changing((all, one) => Array.isArray(all) && all.push(one)),
+  append: mutatingFilter((all, one) => Array.isArray(all) && all.push(one)),
   basename: (path) => formatAsPython(path).split('/').at(-1),
   bool: (value) => /^(?:true|yes|on|1)$/i.test(formatAsPython(value)),
   combine: (one, others, named) =>
     named['recursive'] === true
-      ? others.reduce(merged, one)
+      ? others.reduce(deepMerge, one)
       : Object.fromEntries([one, ...others].flatMap(pairsOf)),
   comment: (text) => formatAsPython(text).replace(/^/gm, '# '),
   dict2items: (all) => pairsOf(all).map(([key, value]) => ({ key, value })),
-  dictsort: (all) => pairsOf(all).toSorted(([a], [b]) => order(a, b)),
-  difference: shared(false),
+  dictsort: (all) => pairsOf(all).toSorted(([a], [b]) => compareValues(a, b)),
+  difference: membershipFilter(false),
   dirname: (path) => formatAsPython(path).split('/').slice(0, -1).join('/'),
   endswith: (text, [end]) => formatAsPython(text).endsWith(formatAsPython(end)),
-  extend: changing((all, more) => Array.isArray(all) && all.push(...asList(more))),
+  extend: mutatingFilter((all, more) => Array.isArray(all) && all.push(...asList(more))),
   extract: (key, [from, path]) => [key, ...asList(path)].reduce(memberOf, from),
   find: (text, [part]) => formatAsPython(text).indexOf(formatAsPython(part)),
   first: (all) => elementsOf(all)[0],
@@ -123,18 +126,18 @@ const filters: Readonly<Record<string, Filter>> = {
   format: (text, given) => {
     const rest = [...given];
     return formatAsPython(text).replace(/%(?:0(\d))?[sd]|\{\}/g, (_, width?: string) =>
-      formatAsPython(rest.shift()).padStart(whole(width), '0'),
+      formatAsPython(rest.shift()).padStart(toInteger(width), '0'),
     );
   },
   get: (all, [key, otherwise = null]) => memberOf(all, key) ?? otherwise,
   indent: (text, [given], { width = given ?? 4 }) =>
-    formatAsPython(text).replace(/\n(?=.)/g, `\n${' '.repeat(Math.abs(whole(width)) % 40)}`),
+    formatAsPython(text).replace(/\n(?=.)/g, `\n${' '.repeat(Math.abs(toInteger(width)) % 40)}`),
   index: (all, [one]) => {
     const found = elementsOf(all).findIndex((each) => isSameValue(each, one));
     return found < 0 ? unknownValue : found;
   },
-  int: whole,
-  intersect: shared(true),
+  int: toInteger,
+  intersect: membershipFilter(true),
   ipaddr: (value, [query = 'address']) =>
     (query === 'address' && canonicalIp(formatAsPython(value).split('/')[0] ?? '')) || unknownValue,
   ipwrap: (value) => (formatAsPython(value).includes(':') ? `[${formatAsPython(value)}]` : value),
@@ -144,7 +147,7 @@ const filters: Readonly<Record<string, Filter>> = {
     const [all, between] = Array.isArray(other) ? [other, value] : [value, other];
     work.spendOnText(elementsOf(all).length * formatAsPython(between).length);
     return elementsOf(all)
-      .map((each) => formatAsPython(at(each, attribute)))
+      .map((each) => formatAsPython(valueAt(each, attribute)))
       .join(formatAsPython(between));
   },
   keys: elementsOf,
@@ -156,27 +159,27 @@ const filters: Readonly<Record<string, Filter>> = {
   map: (all, [name, ...rest], named, work) =>
     elementsOf(all).map((each) =>
       name === undefined
-        ? (at(each, named['attribute']) ?? named['default'])
+        ? (valueAt(each, named['attribute']) ?? named['default'])
         : applyFilter(formatAsPython(name), each, rest, named, work),
     ),
   product: (all, [other], _, work) =>
     elementsOf(all).flatMap((a) => work.weigh(elementsOf(other).map((b) => [a, b]))),
-  regex_replace: matching('g', (from, text, to) => text.replace(from, replacementOf(to))),
-  regex_search: matching('', (pattern, text, group) =>
+  regex_replace: regexFilter('g', (from, text, to) => text.replace(from, replacementOf(to))),
+  regex_search: regexFilter('', (pattern, text, group) =>
     group === undefined ? (pattern.exec(text)?.[0] ?? null) : unknownValue,
   ),
-  reject: chosen(false, false),
-  rejectattr: chosen(false, true),
+  reject: selectFilter(false, false),
+  rejectattr: selectFilter(false, true),
   replace: (text, [from, to], _, work) => {
     const parts = formatAsPython(text).split(formatAsPython(from));
     work.spendOnText(parts.length * formatAsPython(to).length);
     return parts.join(formatAsPython(to));
   },
   reverse: (all) => elementsOf(all).toReversed(),
-  select: chosen(true, false),
-  selectattr: chosen(true, true),
+  select: selectFilter(true, false),
+  selectattr: selectFilter(true, true),
   sort: (all, _, { attribute }) =>
-    elementsOf(all).toSorted((a, b) => order(at(a, attribute), at(b, attribute))),
+    elementsOf(all).toSorted((a, b) => compareValues(valueAt(a, attribute), valueAt(b, attribute))),
   split: (text, [by]) =>
     by ? formatAsPython(text).split(formatAsPython(by)) : formatAsPython(text).trim().split(/\s+/),
   startswith: (text, [start]) => formatAsPython(text).startsWith(formatAsPython(start)),
@@ -189,9 +192,9 @@ const filters: Readonly<Record<string, Filter>> = {
     return stringify(JSON.parse(json), { lineWidth: 0 });
   },
   trim: (text) => formatAsPython(text).trim(),
-  union: (all, [other]) => unique([...elementsOf(all), ...elementsOf(other)]),
-  unique: (all) => unique(elementsOf(all)),
-  update: changing((all, more) => {
+  union: (all, [other]) => uniqueValues([...elementsOf(all), ...elementsOf(other)]),
+  unique: (all) => uniqueValues(elementsOf(all)),
+  update: mutatingFilter((all, more) => {
     for (const [key, value] of pairsOf(more)) setMember(all, key, value);
   }),
   upper: (text) => formatAsPython(text).toUpperCase(),
@@ -202,21 +205,21 @@ const filters: Readonly<Record<string, Filter>> = {
       .slice(0, others.length)
       .map((each, index) => [each, others[index]]);
   },
-  is_compared: (a, [b, operator]) => fits(order(a, b), operator),
+  is_compared: (a, [b, operator]) => satisfiesOperator(compareValues(a, b), operator),
   is_eq: (a, [b]) => isSameValue(a, b),
   is_false: (value) => value === false,
-  is_in: (one, [all]) => contains(all, one),
+  is_in: (one, [all]) => containsValue(all, one),
   is_iterable: (value) => value !== null && ['object', 'string'].includes(typeof value),
   is_mapping: isRecord,
-  is_match: matching('y', (pattern, text) => pattern.test(text)),
+  is_match: regexFilter('y', (pattern, text) => pattern.test(text)),
   is_ne: (a, [b]) => !isSameValue(a, b),
   is_none: (value) => value === null,
   is_number: (value) => typeof value === 'number',
-  is_search: matching('', (pattern, text) => pattern.test(text)),
+  is_search: regexFilter('', (pattern, text) => pattern.test(text)),
   is_string: (value) => typeof value === 'string',
   is_true: (value) => value === true,
   is_version: (a, [b, given], { operator = given ?? '==' }) =>
-    fits(
+    satisfiesOperator(
       collator.compare(formatAsPython(a).replace(/^v/, ''), formatAsPython(b).replace(/^v/, '')),
       operator,
     ),
@@ -240,16 +243,19 @@ const aliases: Readonly<Record<string, string>> = {
   version_compare: 'is_version',
 };
 
-/** These keep the known parts of a text, or do not look at their arguments. */
+/**
+ * Filters that still run on partly unknown input, because they keep the known parts of a text or do
+ * not inspect their arguments.
+ */
 const takeOpenValues = /^(?:append|format|indent|join|lower|string|ternary|to_json|trim)$/;
 
-function merged(a: unknown, b: unknown): unknown {
+function deepMerge(a: unknown, b: unknown): unknown {
   if (!isRecord(a) || !isRecord(b)) return b;
-  const more = pairsOf(b).map(([key, value]) => [key, merged(memberOf(a, key), value)]);
+  const more = pairsOf(b).map(([key, value]) => [key, deepMerge(memberOf(a, key), value)]);
   return Object.fromEntries([...pairsOf(a), ...more]);
 }
 
-/** Unlike an assignment, this takes `__proto__` for a key like any other. */
+/** Sets `owner[key]` with `defineProperty`, so that `__proto__` is an ordinary key. */
 export function setMember(owner: unknown, key: string, value: unknown): void {
   if (!isRecord(owner) || owner instanceof LazyMapping) return;
   Object.defineProperty(owner, key, { value, enumerable: true, writable: true });

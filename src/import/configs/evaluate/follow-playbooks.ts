@@ -42,7 +42,7 @@ const texts = localizedTexts({
     'Quorate followed the playbooks with this inventory. A path that starts with a host name is a file that Ansible writes on that host.',
 });
 
-/** Loops can write more than the readers can read in a moment. */
+/** Limits on the rendered files, because loops can generate more than can be parsed quickly. */
 const most = { filesOfHost: 40, linesOfFile: 2_000, lines: 40_000 } as const;
 
 interface Rendered extends PlayedText {
@@ -51,7 +51,10 @@ interface Rendered extends PlayedText {
   readonly kinds: readonly string[];
 }
 
-/** One result for each inventory whose playbooks set up a control plane. */
+/**
+ * Simulates the playbooks of an Ansible project. Returns one result for each inventory for which
+ * they set up a control plane.
+ */
 export function followPlaybooks(given: readonly GivenConfig[]): FollowedProject[] {
   const project = new AnsibleProject(given);
   const playbooks = project.playbooks();
@@ -66,26 +69,29 @@ export function followPlaybooks(given: readonly GivenConfig[]): FollowedProject[
   });
   const jinja = new Jinja(work);
   const all = inventories.map(({ file, inventory }) => {
-    // A repository can hold several projects, each with its playbooks.
+    // Uses the playbooks of the nearest enclosing folder, because a repository can hold several
+    // projects.
     let folder = folderAround(file);
-    const inFolder = (): string[] => playbooks.filter((each) => each.startsWith(folder));
-    while (folder !== '' && inFolder().length === 0) folder = folderAround(folder.slice(0, -1));
+    const playbooksInFolder = (): string[] => playbooks.filter((each) => each.startsWith(folder));
+    while (folder !== '' && playbooksInFolder().length === 0)
+      folder = folderAround(folder.slice(0, -1));
     const rivals = inventories.map((each) => each.file).filter((each) => each !== file);
     const hosts = new PlayedHosts(project, file, inventory, jinja, work);
     const run = new DryRun(project, hosts, jinja, work);
-    const base = folderAround(inFolder()[0] ?? '');
+    const base = folderAround(playbooksInFolder()[0] ?? '');
     let addresses = new Map<string, Map<string, string>>();
     const open: ConfigNote[] = [];
     try {
       addresses = new Map(inventory.hosts.map(({ name }) => [name, hosts.addressesOf(name, base)]));
-      for (const playbook of inFolder()) run.play(playbook);
+      for (const playbook of playbooksInFolder()) run.play(playbook);
     } catch (error) {
       if (!(error instanceof TooMuchWork)) throw error;
       open.push(leftOutNote({ file: run.modules.current || file, line: 1 }, 'loops'));
     }
     return resultOf({ project, file, folder, inventory, rivals, hosts, run, addresses, open });
   });
-  // Without a result of its playbooks, an inventory is read like any other file.
+  // If no playbook gave useful results, returns nothing, so the inventories are read as ordinary
+  // files.
   return all.some((each) => each?.isInformative) ? all.flatMap((each) => each ?? []) : [];
 }
 
@@ -104,7 +110,8 @@ function resultOf(
   );
   const isMaster = (host: string): boolean =>
     roles.get(host)?.roles.includes('control-plane') === true;
-  // kubeadm also sets up an external etcd, from a file that looks like that of a master.
+  // Drops kubeadm configs on hosts that are not masters. The config for an external etcd host looks
+  // like a master's.
   const { files: all, tooLong } = renderedFiles(played);
   const rendered = all.filter(
     ({ host, kinds }) => isMaster(host) || !kinds.some((kind) => kind.startsWith('kubeadm')),
@@ -115,7 +122,8 @@ function resultOf(
   const backends = new Set(
     proxies.flatMap(({ fact }) => fact.backends.flatMap(({ machine }) => machine.addresses)),
   );
-  // Next to a group of workers, one such as `nodes` has all hosts, and makes no master a worker.
+  // If one of several worker groups has no masters, another such as `nodes` means all hosts, and
+  // does not make the masters workers.
   const ofWorkers = inventory.groups.filter((group) => roleOfGroup(group) === 'worker');
   const hasOnlyWorkers =
     ofWorkers.length > 1 &&
@@ -140,7 +148,7 @@ function resultOf(
   );
   const isStopped = played.open.length + tooLong.length > 0;
   if (!isStopped && (!reading.ok || ![...roles.keys()].some(isMaster))) return undefined;
-  const unsure = (source: string, about: string): ConfigNote =>
+  const uncertainTaskNote = (source: string, about: string): ConfigNote =>
     leftOutNote({ file: source, line: 1 }, 'task', about);
   const found = new Set(rendered.flatMap(({ kinds }) => kinds));
   const { read, others, unused } = restOfProject(played, found, installs);
@@ -158,19 +166,22 @@ function resultOf(
       { at: { file, line: 1 }, message: message(texts.followed) },
       ...played.open,
       ...rivalPlaybooks(played),
-      // A backend without a role counts as a master, although no task makes this host one.
+      // Reports backends without a role. They are imported as masters, although no task sets them
+      // up as such.
       ...[...clues].flatMap(([host, { addresses }]) =>
         addresses.some((each) => backends.has(each)) &&
         !ofMasters.has(addresses[0]) &&
         rolesOf(host).length === 0
-          ? unsure(proxies[0]?.source ?? file, host)
+          ? uncertainTaskNote(proxies[0]?.source ?? file, host)
           : [],
       ),
       ...tooLong.map((source) => leftOutNote({ file: source, line: 1 }, 'loops')),
-      ...[...roles].flatMap(([host, { doubt }]) => (doubt ? unsure(doubt.source, host) : [])),
+      ...[...roles].flatMap(([host, { doubt }]) =>
+        doubt ? uncertainTaskNote(doubt.source, host) : [],
+      ),
       ...rendered.flatMap(({ isUnsure, source, file: path, kinds }) =>
         isUnsure && kinds.some((kind) => kindsOnHosts.test(kind))
-          ? unsure(source, lastPartOf(path))
+          ? uncertainTaskNote(source, lastPartOf(path))
           : [],
       ),
       ...(isStopped
@@ -185,7 +196,10 @@ function resultOf(
   };
 }
 
-/** The files and commands of the hosts that a reader knows, named as `collect.sh` would. */
+/**
+ * Returns the rendered files and commands that a reader recognises, with paths as from
+ * `collect.sh`: `HOST/etc/…`.
+ */
 function renderedFiles({ inventory, run }: PlayedProject): {
   files: Rendered[];
   tooLong: string[];
@@ -226,7 +240,7 @@ function renderedFiles({ inventory, run }: PlayedProject): {
   return { files: found, tooLong: [...tooLong] };
 }
 
-/** The load balancers of the API for other hosts that a file sets up. */
+/** Returns the API load balancers that a rendered file configures, without node-local proxies. */
 function proxiesIn({ text, file, kinds }: Rendered): ProxyFact[] {
   if (!kinds.some((kind) => /^(?:haproxy|nginx|keepalived)$/.test(kind))) return [];
   return piecesOf(text, file).flatMap(({ reader }) => {
@@ -248,26 +262,28 @@ function withAddresses(
   const owners = new Map<string, number>();
   for (const own of addresses.values())
     for (const each of new Set(own.values())) owners.set(each, (owners.get(each) ?? 0) + 1);
-  const isInner = (each: string): boolean => owners.get(each) === 1 && written.has(each);
-  // Workers are in no config, but have their address in the same variable as the masters.
+  const isClusterAddress = (each: string): boolean => owners.get(each) === 1 && written.has(each);
+  // The variables that hold a host address used in a rendered config. Workers appear in no config,
+  // but have their address in the same variable.
   const innerNames = new Set(
     [...addresses.values()].flatMap((own) =>
-      [...own].flatMap(([name, each]) => (isInner(each) ? [name] : [])),
+      [...own].flatMap(([name, each]) => (isClusterAddress(each) ? [name] : [])),
     ),
   );
-  const innerOf = (own: ReadonlyMap<string, string>): string | undefined =>
-    [...own.values()].find(isInner) ??
+  const clusterAddressOf = (own: ReadonlyMap<string, string>): string | undefined =>
+    [...own.values()].find(isClusterAddress) ??
     [...own].find(([name, each]) => innerNames.has(name) && owners.get(each) === 1)?.[1];
   return {
     ...inventory,
-    // The names of other installers' variables mean nothing to a project with its own tasks.
+    // Drops the inventory's variables if the project's own tasks install the cluster, so that they
+    // are not read as another installer's settings.
     variables: installs ? new Map() : inventory.variables,
     hosts: inventory.hosts.map((host) => {
       const own = addresses.get(host.name) ?? new Map<string, string>();
       const login = own.get('ansible_host') ?? own.get('ansible_ssh_host');
       const given = {
         ansible_host: login,
-        ip: own.get('ip') ?? (owners.size > 1 ? innerOf(own) : undefined),
+        ip: own.get('ip') ?? (owners.size > 1 ? clusterAddressOf(own) : undefined),
         k8s_nodename: hosts.hostnameOf(host.name),
       };
       const more = Object.entries(given).flatMap(([name, value]) =>

@@ -10,7 +10,7 @@ export interface TaskOrigin {
   readonly source: string;
   /** The playbook that the user starts. */
   readonly playbook: string;
-  /** Whether the project does not tell on which hosts the task runs, or what it does there. */
+  /** Whether it is uncertain on which hosts the task runs, or what it does there. */
   readonly isUnsure: boolean;
 }
 
@@ -18,10 +18,10 @@ export interface PlayedText extends TaskOrigin {
   readonly text: string;
 }
 
-/** Of files, and of commands. */
+/** The limit for files, and separately for commands, on one host. */
 const mostOnHost = 2_000;
 
-/** What the tasks of a project leave on one host. */
+/** The files that the simulated tasks write on one host, and the commands that they run there. */
 export class PlayedFiles {
   readonly files = new Map<string, PlayedText>();
   readonly commands: PlayedText[] = [];
@@ -33,7 +33,8 @@ export class PlayedFiles {
 
   write(path: string, placed: PlayedText): void {
     const before = this.files.get(path);
-    // Playbooks can be alternatives, of which the user runs one.
+    // Different content from two playbooks makes the file uncertain, because the user may run only
+    // one of them.
     const isRival = before && before.playbook !== placed.playbook && before.text !== placed.text;
     this.#work.spend(20);
     if (this.files.size > mostOnHost) throw new TooMuchWork();
@@ -55,7 +56,9 @@ export class PlayedFiles {
     }
   }
 
-  /** The modules `lineinfile`, `blockinfile` and `replace`. */
+  /**
+   * Simulates the Ansible modules `lineinfile`, `blockinfile` and `replace` on the file at `path`.
+   */
   edit(module: string, path: string, options: Named, origin: TaskOrigin): void {
     const before = this.files.get(path);
     const lines = before?.text.trimEnd().split('\n') ?? [];
@@ -63,7 +66,7 @@ export class PlayedFiles {
     const pattern = options['regexp'] ?? options['regex'];
     const fresh = formatAsPython(options['line'] ?? options['block'] ?? options['content'] ?? '');
     let isUnsure = origin.isUnsure || before?.isUnsure === true;
-    const expressionFor = (source: unknown, line: string): RegExp | undefined => {
+    const regexFor = (source: unknown, line: string): RegExp | undefined => {
       const made = isOpenValue(source)
         ? undefined
         : this.#work.expression(formatAsPython(source), 'g', line.length);
@@ -71,19 +74,19 @@ export class PlayedFiles {
       this.#work.spend(5);
       return made;
     };
-    const lastFit = (source: unknown): number =>
-      source === undefined ? -1 : lines.findLastIndex((x) => expressionFor(source, x)?.test(x));
+    const lastMatchIndex = (source: unknown): number =>
+      source === undefined ? -1 : lines.findLastIndex((x) => regexFor(source, x)?.test(x));
     if (module === 'replace') {
       const to = replacementOf(options['replace']);
       for (const [at, line] of lines.entries()) {
         this.#work.spendOnText((line.length * to.length) / 8);
-        lines[at] = line.replace(expressionFor(pattern, line) ?? hole, to);
+        lines[at] = line.replace(regexFor(pattern, line) ?? hole, to);
       }
       if (options['after'] !== undefined || options['before'] !== undefined) isUnsure = true;
     } else {
-      const found = pattern === undefined ? lines.indexOf(fresh) : lastFit(pattern);
-      const after = lastFit(options['insertafter']);
-      const place = after >= 0 ? after + 1 : lastFit(options['insertbefore']);
+      const found = pattern === undefined ? lines.indexOf(fresh) : lastMatchIndex(pattern);
+      const after = lastMatchIndex(options['insertafter']);
+      const place = after >= 0 ? after + 1 : lastMatchIndex(options['insertbefore']);
       if (options['state'] === 'absent') lines.splice(found, found < 0 ? 0 : 1);
       else if (found >= 0) lines[found] = fresh;
       else lines.splice(place < 0 ? lines.length : place, 0, fresh);
