@@ -18,8 +18,9 @@ export function pastedVersion(
 }
 
 /**
- * Returns the version that most likely runs: the newest import, paste or export. An export of the
- * open design itself comes after an import, because people download a repair before they plan it.
+ * Returns the version that most likely describes the running cluster: the newest import, paste or
+ * export. If there is an import, exports equal to `design` are skipped, because people download a
+ * repaired design before they plan the change.
  *
  * @param versions newest first
  */

@@ -16,7 +16,10 @@ export interface StoredDesign {
 
 const sources = new WeakMap<Topology, string>();
 
-/** The stored text from which this very document was read. Undefined for any other. */
+/**
+ * The stored text from which `readStoredDesign` created this exact object. Undefined for any other
+ * object, such as an edited design.
+ */
 export function storedTextOf(topology: Topology): string | undefined {
   return sources.get(topology);
 }

@@ -21,7 +21,7 @@ export async function svgToPng(svg: string, background: string, scale = 2): Prom
   if (size === undefined) return failed;
   const { width, height } = size;
   const fit = fittingScale(size, scale);
-  const url = URL.createObjectURL(new Blob([sized(svg, size)], { type: 'image/svg+xml' }));
+  const url = URL.createObjectURL(new Blob([withRootSize(svg, size)], { type: 'image/svg+xml' }));
   try {
     const image = new Image();
     image.src = url;
@@ -44,7 +44,7 @@ export async function svgToPng(svg: string, background: string, scale = 2): Prom
 }
 
 /** Sets width and height on the root element. Firefox draws nothing on a canvas without them. */
-function sized(svg: string, { width, height }: PictureSize): string {
+function withRootSize(svg: string, { width, height }: PictureSize): string {
   return svg.replace(/<svg\b([^>]*)>/, (_, attributes: string) => {
     const kept = attributes.replace(/\s(?:width|height)="[^"]*"/g, '');
     return `<svg${kept} width="${width}" height="${height}">`;

@@ -1,4 +1,4 @@
-/** Words of the page, each followed by words that people may type instead. */
+/** Search synonyms: a term of the UI, followed by words that people may type instead. */
 const synonyms: readonly (readonly [word: string, ...others: readonly string[]])[] = [
   ['problem', 'finding'],
   ['template', 'starter'],

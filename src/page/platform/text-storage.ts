@@ -1,6 +1,6 @@
 import type { TextStorage } from '../store/preferences-store.ts';
 
-/** Stores one text in the browser. Errors are ignored, because the text can be lost. */
+/** Stores one text in the browser. Errors are ignored, because losing the text does no harm. */
 function textStorage(area: () => Storage, key: string): TextStorage {
   return {
     read() {
@@ -29,5 +29,5 @@ export const tabDesignStorage = textStorage(() => sessionStorage, 'quorate.desig
 /** Where the user last looked on the canvas, and in which design. */
 export const viewStorage = textStorage(() => localStorage, 'quorate.view');
 
-/** The hosts whose zone Quorate chose, one in each line. */
+/** The hosts that Quorate placed automatically, one per line. See `chosen-places.ts`. */
 export const placeStorage = textStorage(() => localStorage, 'quorate.places');

@@ -6,7 +6,10 @@ export interface UnsavedDesign {
   /** Key of this record. Also the id of the copy, if another tab changed the design too. */
   readonly key: string;
   readonly design: StoredDesign;
-  /** Texts that the closed page knew. Any other stored text comes from another tab. */
+  /**
+   * Texts that the closed page had read or written, and so may overwrite. Any other stored text
+   * comes from another tab.
+   */
   readonly over: readonly string[];
 }
 
@@ -18,19 +21,19 @@ const prefix = 'quorate.left.';
 
 /** Returns false if `localStorage` is forbidden or full. */
 export function saveUnsaved(design: UnsavedDesign): boolean {
-  return store(prefix + design.key, design);
+  return storeRecord(prefix + design.key, design);
 }
 
 /** Whether {@link saveUnsaved} would work for this record. */
 export function canSaveUnsaved(design: Omit<UnsavedDesign, 'key'>): boolean {
-  // Without the prefix, so that other pages do not read it.
+  // The trial key lacks `prefix`, so that other tabs do not try to recover it.
   const key = 'quorate.trial';
-  const isStored = store(key, design);
+  const isStored = storeRecord(key, design);
   if (isStored) localStorage.removeItem(key);
   return isStored;
 }
 
-function store(key: string, { design, over }: Omit<UnsavedDesign, 'key'>): boolean {
+function storeRecord(key: string, { design, over }: Omit<UnsavedDesign, 'key'>): boolean {
   const write = (): boolean => {
     try {
       localStorage.setItem(key, JSON.stringify({ ...design, over }));
@@ -58,7 +61,7 @@ export function unsavedDesigns(): UnsavedDesign[] {
   try {
     return Object.keys(localStorage)
       .filter((key) => key.startsWith(prefix))
-      .flatMap((key) => parsed(key.slice(prefix.length), localStorage.getItem(key)))
+      .flatMap((key) => parseRecord(key.slice(prefix.length), localStorage.getItem(key)))
       .toSorted((a, b) => a.design.savedAt - b.design.savedAt);
   } catch {
     return [];
@@ -74,7 +77,7 @@ export function watchUnsaved(onLeft: () => void, onWritten: (id: string) => void
   addEventListener('storage', ({ key, oldValue, newValue }) => {
     if (key?.startsWith(prefix) !== true) return;
     if (newValue !== null) onLeft();
-    else for (const { design } of parsed(key, oldValue)) onWritten(design.id);
+    else for (const { design } of parseRecord(key, oldValue)) onWritten(design.id);
   });
 }
 
@@ -92,7 +95,7 @@ export function recoverDesign(
   return { ...design, id: key };
 }
 
-function parsed(key: string, text: string | null): UnsavedDesign[] {
+function parseRecord(key: string, text: string | null): UnsavedDesign[] {
   try {
     const { over, ...design } = JSON.parse(text ?? '') as StoredDesign & { over?: string[] };
     const isWhole = typeof design.id === 'string' && typeof design.text === 'string';

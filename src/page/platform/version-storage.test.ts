@@ -15,7 +15,7 @@ const version = (n: number, origin: StoredVersion['origin'] = 'user'): StoredVer
   origin,
   text: '{}',
 });
-const many = (count: number, origin?: StoredVersion['origin']): StoredVersion[] =>
+const manyVersions = (count: number, origin?: StoredVersion['origin']): StoredVersion[] =>
   Array.from({ length: count }, (_, n) => version(n, origin));
 
 describe('the versions of a design', () => {
@@ -28,7 +28,7 @@ describe('the versions of a design', () => {
   });
 
   it('are refused at the limit if saved by the user, and none is deleted', () => {
-    const full = many(versionLimits.byHand);
+    const full = manyVersions(versionLimits.byHand);
     expect(versionsToDelete(full, version(99))).toBeUndefined();
     expect(versionsToDelete(full.slice(1), version(99))).toEqual([]);
     // A version that is restored with its own id takes no additional space.
@@ -36,13 +36,13 @@ describe('the versions of a design', () => {
   });
 
   it('keep the exports, however many others are saved automatically', () => {
-    const exports = many(versionLimits.automatic, 'export');
+    const exports = manyVersions(versionLimits.automatic, 'export');
     expect(versionsToDelete(exports, version(99, 'restore'))).toEqual([]);
   });
 
   it('replace older ones at the limit if saved automatically', () => {
-    const automatic = many(versionLimits.automatic, 'restore');
-    const surplus = versionsToDelete([...many(50), ...automatic], version(99, 'restore'));
+    const automatic = manyVersions(versionLimits.automatic, 'restore');
+    const surplus = versionsToDelete([...manyVersions(50), ...automatic], version(99, 'restore'));
     expect(surplus?.map(({ id, origin }) => [id, origin])).toEqual([['v0', 'restore']]);
   });
 });

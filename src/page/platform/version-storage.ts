@@ -2,8 +2,9 @@ import type { DBSchema } from 'idb';
 import { lazyDatabase } from './database.ts';
 
 /**
- * `user`: saved by the user. `restore`: saved automatically, after an import or before a
- * replacement. `export`: saved by a download of the zip, and named by its date until it is renamed.
+ * - `user`: saved by the user, or by an import or a pasted list.
+ * - `restore`: saved automatically before the design is replaced.
+ * - `export`: saved by a download of the zip, and named by its date until it is renamed.
  */
 export type VersionOrigin = 'user' | 'restore' | 'export';
 
@@ -61,7 +62,8 @@ export function openVersionStorage(name = 'quorate-versions'): VersionStorage {
   let adopted: Promise<void> | undefined;
   const storage: VersionStorage = {
     async list(designId) {
-      // After a failure, the old exports stay where they are until the page is loaded again.
+      // Migrate the exports of earlier releases once. After a failure, the next page load tries
+      // again.
       adopted ??= import('./old-exports.ts')
         .then(({ adoptOldExports }) => adoptOldExports((version) => storage.add(version)))
         .catch(() => undefined);

@@ -13,7 +13,7 @@ const rename = (name: string, mergeKey?: string): void => {
       mergeKey === undefined ? {} : { mergeKey },
     );
 };
-const shown = (): string => calmDesign(document).getState().metadata.name;
+const shownName = (): string => calmDesign(document).getState().metadata.name;
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -24,26 +24,26 @@ afterEach(() => vi.useRealTimers());
 
 it('follows typing with pauses, and all else at once', () => {
   rename('a', 'name');
-  expect(shown()).toBe('a');
+  expect(shownName()).toBe('a');
   rename('ab', 'name');
   rename('abc', 'name');
-  expect(shown()).toBe('a');
+  expect(shownName()).toBe('a');
   vi.advanceTimersByTime(typingPause);
-  expect(shown()).toBe('abc');
+  expect(shownName()).toBe('abc');
   rename('abcd', 'name');
   rename('other');
-  expect(shown()).toBe('other');
+  expect(shownName()).toBe('other');
 });
 
 it('follows the first undo at once, and the next ones with pauses', () => {
   for (const name of ['a', 'b', 'c']) rename(name);
   vi.advanceTimersByTime(typingPause);
   document.getState().undo();
-  expect(shown()).toBe('b');
+  expect(shownName()).toBe('b');
   document.getState().undo();
   document.getState().redo();
   document.getState().undo();
-  expect(shown()).toBe('b');
+  expect(shownName()).toBe('b');
   vi.advanceTimersByTime(typingPause);
-  expect(shown()).toBe('a');
+  expect(shownName()).toBe('a');
 });

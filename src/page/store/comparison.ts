@@ -3,7 +3,7 @@ import type { Topology } from '../../design/model/topology.ts';
 
 /** One side of a comparison. */
 export interface ComparedState {
-  /** Tells the states in the list apart. */
+  /** Unique among the states that the user can choose to compare. */
   readonly id: string;
   readonly name: Message;
   /** Null for the open design, which may still change. */
@@ -18,7 +18,10 @@ export const now: ComparedState = {
 
 let received = 0;
 
-/** A state from a file, a link or a text, which no storage has. */
+/**
+ * Wraps a design from a file, link or text as one side of a comparison. It is not stored, so it
+ * gets a temporary id.
+ */
 export function givenState(name: Message, topology: Topology): ComparedState {
   received += 1;
   return { id: `given ${received}`, name, topology };
@@ -29,25 +32,28 @@ export function isGiven({ id }: ComparedState): boolean {
 }
 
 /**
- * Two states of a design, shown as one picture on the canvas. Accepting a change takes it into the
- * earlier state, and undoing it takes it out of the later one. So each decision shortens the list.
+ * Two states of a design, shown as one picture on the canvas. Accepting a change applies it to
+ * `before`, and undoing it reverts it in `after`. Either removes it from the list of changes.
  */
 export interface ShownComparison {
   readonly before: ComparedState;
   readonly after: ComparedState;
   readonly tab?: 'changes' | 'meaning' | 'steps';
-  /** Parts of a text or file that the states do not show. */
+  /** Notes on content of the compared text or file that the comparison does not show. */
   readonly notes?: readonly Message[];
-  /** Opens what came from outside as a separate design instead. */
+  /** Opens the compared file or link as a separate design instead. */
   readonly openApart?: () => void;
   readonly decided?: Decided;
 }
 
-/** The last decision, so that it can be undone. */
+/**
+ * The user's last decision to accept or undo changes in a comparison, kept so that it can be
+ * undone.
+ */
 export interface Decided {
   readonly label: Message;
   readonly previous: ShownComparison;
-  /** Whether it is also the last step in the history of the design. */
+  /** Whether the decision edited the open design, and so is also its last undo step. */
   readonly isEdit: boolean;
   /** The earlier state before any change was accepted. Verdicts and plans start from it. */
   readonly start: Topology;

@@ -15,9 +15,9 @@ const mostNamed = 4;
 type State = Pick<DocumentState, 'topology' | 'history'>;
 
 /**
- * Says which hosts an edit has deleted, since a deleted zone or another place for etcd takes hosts
- * along, and which masters it has added instead.
- * Undefined if it deleted none, and after undo or for another design.
+ * A message that names the hosts that an edit deleted, and any masters that it added. Deleting a
+ * zone or moving etcd can delete hosts as a side effect. Undefined if none were deleted, after an
+ * undo, or for another design.
  */
 export function deletedHosts(was: State, now: State): Message | undefined {
   if (now.history.past.at(-1)?.topology !== was.topology) return undefined;
@@ -27,16 +27,16 @@ export function deletedHosts(was: State, now: State): Message | undefined {
   if (count === 0) return undefined;
   const deleted =
     count > mostNamed
-      ? message(texts.many, counted(names))
+      ? message(texts.many, countAndNames(names))
       : message(texts.named, { count, names: joinWithAnd(names) });
   const { hosts } = indexTopology(now.topology);
   const before = new Set(was.topology.components.map(({ id }) => id));
   const added = now.topology.components.flatMap(({ id, kind, host }) =>
     kind === 'control-plane' && !before.has(id) ? (hosts.get(host)?.name ?? []) : [],
   );
-  return added.length === 0 ? deleted : message(texts.added, { deleted, ...counted(added) });
+  return added.length === 0 ? deleted : message(texts.added, { deleted, ...countAndNames(added) });
 }
 
-function counted(names: readonly string[]): { count: number; names: string } {
+function countAndNames(names: readonly string[]): { count: number; names: string } {
   return { count: names.length, names: spansOfPools(names, ', ').join(', ') };
 }

@@ -59,7 +59,8 @@ describe('createDocumentStore', () => {
     store.getState().undo();
     expect(store.getState().topology.hosts).toEqual([]);
 
-    // Steps of another state would undo the edits in between.
+    // `recall` must ignore steps stored for a different state, because undoing them would lose the
+    // edits in between.
     const other = createDocumentStore('design-1', topology);
     other.getState().dispatch({ type: 'add-host', name: 'beta' });
     other.getState().recall(emptyTopology('other'), history);

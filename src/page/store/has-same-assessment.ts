@@ -1,14 +1,14 @@
 import { topologySchema, type Topology } from '../../design/model/topology.ts';
 
 /** Parts of a design that affect neither the verdict nor any rule. */
-const beside: ReadonlySet<string> = new Set(['layout', 'views', 'scenarios', 'notes']);
+const ignoredParts: ReadonlySet<string> = new Set(['layout', 'views', 'scenarios', 'notes']);
 
-const parts = Object.keys(topologySchema.shape).filter((part) => !beside.has(part));
+const parts = Object.keys(topologySchema.shape).filter((part) => !ignoredParts.has(part));
 
 /**
  * Whether two states of a design are sure to have the same assessment. They may differ only in the
- * positions of shapes, saved scenarios, notes and diagram options. Only a secret in a note is a
- * problem, which `assessContinuously` looks for.
+ * positions of shapes, saved scenarios, notes and diagram options. `assessContinuously` checks
+ * notes for secrets separately.
  */
 export function hasSameAssessment(before: Topology, after: Topology): boolean {
   return parts.every((part) => before[part as keyof Topology] === after[part as keyof Topology]);

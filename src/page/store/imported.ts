@@ -9,18 +9,21 @@ export interface Imported {
   readonly files: readonly File[];
   /** The designs in the files. */
   readonly candidates: readonly ImportCandidate[];
-  /** Each way in which the files were read, the latest last. Undo returns to an earlier one. */
+  /**
+   * The interpretations of the files (candidate and corrections) that were opened, oldest first.
+   * Undo returns to an earlier one.
+   */
   readonly readings: readonly ChosenReading[];
-  /** The user has answered these with the value that the design had already. */
+  /** Conflicts between the files that the user resolved by keeping the design's current value. */
   readonly confirmed?: readonly Disagreement[];
 }
 
 export interface ChosenReading {
-  /** Position in the candidates. */
+  /** Index into `Imported.candidates`. */
   readonly chosen: number;
-  /** By the id of a shape in a diagram. */
+  /** The user's corrections of how a diagram was read, by shape id. */
   readonly corrections: ReadonlyMap<string, Correction>;
-  /** With the corrections applied. */
+  /** The chosen candidate, with `corrections` applied. */
   readonly candidate: ImportCandidate;
   /** The design as it was opened. */
   readonly topology: Topology;

@@ -3,14 +3,14 @@ import { cellsOfDiagnostic, type HostsCell } from './hosts-cell.ts';
 import { verdictColour } from '../../verdict/statement/statement.ts';
 import type { Repair } from '../../verdict/advice/advise.ts';
 
-/** What the line offers beside a verdict. */
+/** Which buttons the verdict line shows. */
 export type LineButtons =
-  /** The answers to its question, the better one first. */
+  /** The answers to the verdict's question, the favourable one first. */
   | { readonly are: 'answers'; readonly answers: Assessment['answers'] }
   | { readonly are: 'remedy'; readonly remedy: Repair }
-  /** It opens “How do clients reach the API?” */
+  /** A button that opens “How do clients reach the API?” */
   | { readonly are: 'front' }
-  /** Only the user knows the right value for this cell. */
+  /** A button that opens a cell in Hosts, whose value only the user can correct. */
   | { readonly are: 'cell'; readonly cell: HostsCell }
   | { readonly are: 'problems' }
   | { readonly are: 'none' };

@@ -9,7 +9,7 @@ export interface Membership {
   readonly member: string;
 }
 
-/** The ends of an id from `membershipId`. Undefined for the id of an element. */
+/** Splits an id from `membershipId` into endpoint and member. Undefined for any other id. */
 export function parseMembershipId(id: string): Membership | undefined {
   const [mark, endpoint, member] = id.split(':');
   return mark === 'member' && endpoint !== undefined && member !== undefined

@@ -1,8 +1,10 @@
 import type { Mode } from './mode.ts';
 
 /**
- * - `import` says how files were read, and exists only after an import.
- * - `what-if` lists what can fail on a narrow page, whose line has no room for it.
+ * The side panels.
+ * - `import` shows how files were read, and exists only after an import.
+ * - `what-if` lists the failures to simulate on a narrow page, where the verdict line has no room
+ *   for them.
  */
 export type PanelId =
   | 'problems'
@@ -34,7 +36,10 @@ interface Panels {
   readonly panel: PanelId | null;
 }
 
-/** The one thing that is open beside the canvas, if any. */
+/**
+ * The panel that is visible next to the canvas. A comparison hides the inspector, which hides
+ * `panel`.
+ */
 export function shownPanel({
   mode,
   inspecting,

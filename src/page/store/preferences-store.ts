@@ -13,7 +13,7 @@ export const mostRecent = 6;
 export const backupInterval = 30 * 24 * 3_600_000;
 
 const preferencesSchema = z.object({
-  /** `null` until the user chooses. Then the browser's language applies. */
+  /** `null` until the user chooses one, which means the browser's language. */
   language: z.catch(z.nullable(z.enum(languages)), null),
   theme: z.catch(z.enum(themes), 'system'),
   /** Whether a single letter, digit or sign, without a modifier, is a shortcut. */
@@ -21,7 +21,7 @@ const preferencesSchema = z.object({
   /** What the drawn picture of a design shows. */
   drawnPicture: z.catch(
     z.object({
-      /** `both`: as the reader prefers. */
+      /** `both`: light or dark, following the viewer's system theme. */
       theme: z.catch(z.enum(pictureThemes), 'light'),
       title: z.catch(z.boolean(), true),
       legend: z.catch(z.boolean(), true),

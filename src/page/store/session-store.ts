@@ -24,7 +24,10 @@ export type PaletteItem =
   | { readonly make: 'component'; readonly kind: ComponentKind }
   | { readonly make: 'endpoint'; readonly kind: EndpointKind };
 
-/** Anything in the palette. A note is no element, and gets its text first. */
+/**
+ * Any palette entry. A note is separate, because it is not an element and is added only after its
+ * text is typed.
+ */
 export type PaletteChoice = PaletteItem | { readonly make: 'note' };
 
 /**
@@ -96,7 +99,7 @@ export interface DiskState {
 
 /** State that lasts as long as the page. It is neither saved nor undone. */
 interface SessionData {
-  /** The language of the page. Its texts are there. */
+  /** The language of the page. Set only after its translations have loaded. */
   readonly language: Language;
   readonly selection: ReadonlySet<string>;
   /** Latest request to move the view of the canvas. */
@@ -111,26 +114,29 @@ interface SessionData {
   /** The host and the location under `draggedItem`. */
   readonly draggedOver: Partial<Record<'host' | 'failureDomain', string | undefined>>;
   readonly panel: PanelId | null;
-  /** Whether the inspector shows the selection instead of the panel, which returns after it. */
+  /** Whether the inspector is open. It hides `panel`, which reappears when the inspector closes. */
   readonly inspecting: boolean;
   readonly dialog: OpenDialog | null;
   readonly mode: Mode;
   /** Null unless the open design was imported since the page was loaded. */
   readonly imported: Imported | null;
-  /** The problem that the panel will open. */
+  /** The problem that the Problems panel should expand, by rule and element id. */
   readonly askedProblem: { readonly rule: string; readonly about: string } | null;
   /** The property whose field in the inspector takes the focus. */
   readonly askedSetting: { readonly part: PropertyOwner; readonly name: string } | null;
-  /** The cell of Hosts that takes the caret, by its key. */
+  /** The `cellKey` of the cell that the Hosts panel should focus. */
   readonly askedCell: string | null;
-  /** The hosts of a stack, if Hosts lists only these. */
+  /**
+   * Filters the Hosts panel to these hosts, which the canvas draws as one stack of cards. Null
+   * lists all.
+   */
   readonly listedHosts: ReadonlySet<string> | null;
   /** The latest complete assessment. It can be older than the design. */
   readonly assessment: Assessment | null;
   readonly assessing: boolean;
   /** Why the last assessment failed, if it did. */
   readonly assessmentError: Message | null;
-  /** Whether shapes are moving to their new positions after “Arrange”. */
+  /** Whether shapes glide to their new positions, for example after “Tidy up”. */
   readonly isLayoutAnimated: boolean;
   /** Whether the canvas dims everything unrelated to the selection. */
   readonly dimsUnrelated: boolean;
@@ -168,17 +174,17 @@ export interface SessionCommands {
   notify(tone: Notice['tone'], message: Message, action?: NoticeAction): void;
   dismissNotice(id: number): void;
   /**
-   * Opens the inspector if no panel is open. `inspect` is false after a drop, and true if the
-   * inspector has replaced its element, which closed it.
+   * Sets the selection, and opens the inspector if no panel is open. `inspect` overrides that:
+   * false after a drop, true to reopen the inspector after its element was replaced.
    */
   select(ids: Iterable<string>, options?: { readonly inspect: boolean }): void;
   requestView(kind: ViewRequest['kind'], ids?: readonly string[]): void;
   /**
-   * Shows something else on the canvas. A simulation or comparison closes whatever belongs to
-   * editing. A preview or glance does not replace these two.
+   * Switches the canvas mode. `simulate` and `compare` clear the selection and close the editing
+   * UI. While one of them is active, `preview` and `glance` are ignored.
    */
   enter(mode: Mode): void;
-  /** Shows the changes between two states, and all of them on the canvas. */
+  /** Enters `compare` mode and fits the whole comparison into view. */
   compare(comparison: ShownComparison): void;
   /** Returns to editing, if the canvas is in this mode. */
   leave(kind: Mode['kind']): void;
@@ -233,7 +239,8 @@ export function createSessionStore(): SessionStore {
     select: (ids, options) =>
       set(({ panel, inspecting }) => {
         const selection = new Set(ids);
-        // A selection in a panel, such as that of a problem, does not hide the panel.
+        // By default, the inspector does not replace an open panel, for example when a click on a
+        // problem selects its element.
         const opens = inspecting || (options?.inspect ?? panel === null);
         return { selection, inspecting: selection.size > 0 && opens };
       }),
@@ -245,7 +252,7 @@ export function createSessionStore(): SessionStore {
       set((state) => {
         if (!isReadOnly({ mode })) return isReadOnly(state) ? state : { mode };
         const dialog = mode.kind === 'compare' ? null : state.dialog;
-        // The answer is on the canvas, and a wide panel would leave no room for it.
+        // Close any but a slim panel, so that the canvas has room for the simulation or comparison.
         const panel =
           state.panel !== null && panelSizes[state.panel] === 'slim' ? state.panel : null;
         return {

@@ -7,7 +7,9 @@ export interface PictureImageProps {
   readonly className?: string | undefined;
 }
 
-/** As an image, a picture cannot run scripts, whatever the names in it contain. */
+/**
+ * Shows an SVG in an `<img>`, where it cannot run scripts, whatever the user's names in it contain.
+ */
 export function PictureImage({ picture, alt, className }: PictureImageProps): ReactNode {
   const address = useMemo(
     () => `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svgMarkup(picture))}`,

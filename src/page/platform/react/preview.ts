@@ -4,7 +4,7 @@ import type { Message } from '../../../design/model/message.ts';
 import { useWorkspace } from './workspace.tsx';
 
 /**
- * Shows on the canvas what commands would do, as long as the caller is there.
+ * Previews `commands` on the canvas while the calling component is mounted.
  * @param verdict replaces the verdict of the design in the bar
  */
 export function usePreview(commands: readonly Command[] | undefined, verdict?: Message): void {
@@ -16,8 +16,8 @@ export function usePreview(commands: readonly Command[] | undefined, verdict?: M
   }, [commands, verdict, session]);
 }
 
-/** Milliseconds that the pointer must rest on the button, so that a passing one changes nothing. */
-const rest = 250;
+/** Milliseconds of hovering before a preview starts, so that a passing pointer triggers none. */
+const hoverDelay = 250;
 
 /**
  * Previews commands while a button has the focus or the pointer. `pointing` has its event handlers.
@@ -30,7 +30,7 @@ export function usePointedPreview(commands: readonly Command[] | undefined, isAl
   const [rested, setRested] = useState(false);
   useEffect(() => {
     if (!pointed) return undefined;
-    const timer = setTimeout(() => setRested(true), rest);
+    const timer = setTimeout(() => setRested(true), hoverDelay);
     return () => {
       clearTimeout(timer);
       setRested(false);

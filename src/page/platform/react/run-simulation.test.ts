@@ -14,7 +14,7 @@ const index = indexTopology(
 );
 
 /** The holder of the VIP after the steps. */
-function holder(simulation: Simulation): string | null | undefined {
+function vipHolderAfter(simulation: Simulation): string | null | undefined {
   const [side] = runSimulation(index, simulation).report.sides;
   return side?.unmoved[0]?.holder ?? side?.state.vipHolders[0]?.holder;
 }
@@ -23,12 +23,12 @@ describe('play', () => {
   const lost = toggleFailed(beginSimulation(), 'lb1');
 
   it('leaves a VIP where it moved, whatever follows', () => {
-    expect(holder(beginSimulation())).toBe('lb1');
-    expect(holder(lost)).toBe('lb2');
+    expect(vipHolderAfter(beginSimulation())).toBe('lb1');
+    expect(vipHolderAfter(lost)).toBe('lb2');
     const back = toggleFailed(lost, 'lb1');
-    expect(holder(back)).toBe('lb2');
+    expect(vipHolderAfter(back)).toBe('lb2');
     const later = toggleFailed(back, 'm1');
-    expect(holder(later)).toBe('lb2');
+    expect(vipHolderAfter(later)).toBe('lb2');
     expect(runSimulation(index, later).report.sides[0]?.moves).toEqual([]);
   });
 

@@ -43,8 +43,9 @@ interface Remembered {
 const newest = new WeakMap<TopologyIndex, Remembered>();
 
 /**
- * Computes the effects of a simulation once for canvas and strip. Each step starts from the state
- * after the previous one, because not everything moves back: a VIP may stay where it went.
+ * The result at the simulation's `cursor`, cached for all callers. Each step starts from the state
+ * after the previous one, because a restore does not undo everything: a VIP may stay on its new
+ * holder.
  */
 export function runSimulation(
   index: TopologyIndex,
@@ -52,23 +53,23 @@ export function runSimulation(
 ): SimulationResult {
   let known = newest.get(index);
   if (known?.steps !== steps) {
-    known = { steps, played: playAll(index, steps) };
+    known = { steps, played: simulateSteps(index, steps) };
     newest.set(index, known);
   }
   return known.played[cursor] ?? known.played[0];
 }
 
-function playAll(
+function simulateSteps(
   index: TopologyIndex,
   steps: readonly ScenarioStep[],
 ): [SimulationResult, ...SimulationResult[]] {
-  const led = (scenario: Scenario, report: ScenarioReport): SimulationResult => {
+  const toResult = (scenario: Scenario, report: ScenarioReport): SimulationResult => {
     let scene: PlayedScene | undefined;
     return { scenario, report, scene: () => (scene ??= judgedScene(index, { scenario, report })) };
   };
   const intact: Scenario = { failed: [] };
   const played = [...explainSteps(index, steps)].map((report, at) =>
-    led(scenarioAfter(steps.slice(0, at + 1)), report),
+    toResult(scenarioAfter(steps.slice(0, at + 1)), report),
   );
-  return [led(intact, explainScenario(index, intact)), ...played];
+  return [toResult(intact, explainScenario(index, intact)), ...played];
 }

@@ -8,7 +8,10 @@ const cellsOfSettings: Readonly<Record<string, HostsCell['what']>> = {
   packageSource: 'package-source',
 };
 
-/** The cell of a setting that is edited in Hosts. No value is both there and in Settings. */
+/**
+ * The cell of the Hosts panel in which a setting is edited. Undefined if it is edited in Settings.
+ * No setting is in both.
+ */
 export function cellOfSetting({ part, name }: SettingField): HostsCell | undefined {
   const what = part === 'cluster' ? cellsOfSettings[name] : undefined;
   return what && { what };

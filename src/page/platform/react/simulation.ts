@@ -14,7 +14,7 @@ export async function loadSimulator(): Promise<void> {
   for (const tell of waiting) tell();
 }
 
-const loadedPlayer = (): Player | null => player;
+const loadedSimulator = (): Player | null => player;
 
 function onLoaded(tell: () => void): () => void {
   waiting.add(tell);
@@ -31,9 +31,10 @@ export function useSingleFailure(id: string): ReturnType<Player['failOnly']> | n
 /** Effects of the simulated failures. Null without a simulation or before the simulator loads. */
 export function useSimulationResult(): SimulationResult | null {
   const simulation = useSession(shownSimulationIn);
-  // Without a simulation, the canvas must not render for each letter that the user types.
+  // Subscribe to the topology only during a simulation. Otherwise the canvas would re-render on
+  // every keystroke.
   const design = useDocument((state) => simulation && state.topology);
-  const loaded = useSyncExternalStore(onLoaded, loadedPlayer, loadedPlayer);
+  const loaded = useSyncExternalStore(onLoaded, loadedSimulator, loadedSimulator);
   if (simulation === null || design === null || loaded === null) return null;
   return loaded.runSimulation(topologyIndex(design), simulation);
 }

@@ -5,7 +5,7 @@ export type Theme = 'light' | 'dark';
 
 const darkSystem = '(prefers-color-scheme: dark)';
 
-/** The theme for a preference. Not updated. */
+/** Resolves `system` to the current system theme. `useTheme` also follows changes. */
 export function resolveTheme(preference: Theme | 'system'): Theme {
   if (preference !== 'system') return preference;
   return matchMedia(darkSystem).matches ? 'dark' : 'light';

@@ -3,7 +3,7 @@ import type { Topology } from '../../../design/model/topology.ts';
 import { readStoredDesign, type StoredDesign } from '../stored-design.ts';
 import { useText } from './workspace.tsx';
 
-/** Both are null while the design is read. */
+/** The result of reading a stored design. Both fields are null while it loads. */
 export interface StoredReading {
   readonly topology: Topology | null;
   /** Why the design cannot be read. */

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useLanguage } from './workspace.tsx';
 
-/** Formats a time of the clock, such as `24 Dec 2026, 05:34`. */
+/** Returns a formatter for a date and time, such as `24 Dec 2026, 05:34`. */
 export function useTime(): (time: number | Date) => string {
   const language = useLanguage();
   return useMemo(() => {

@@ -2,7 +2,10 @@ import { useEffect, useState } from 'react';
 import { languages } from '../../../design/model/message.ts';
 import { hasTranslations, loadTranslations } from '../../../locales/load-translations.ts';
 
-/** Loads all languages, for a search in all of them. Returns whether that has ended. */
+/**
+ * Loads the translations of all languages, for a search across them. Returns true once loading has
+ * finished or failed.
+ */
 export function useAllTranslations(): boolean {
   const [ended, setEnded] = useState(() => languages.every(hasTranslations));
   useEffect(() => {
