@@ -30,14 +30,16 @@ export function looksLikeZip(bytes: Uint8Array): boolean {
  * limit, so a zip bomb costs little.
  */
 export function readBundleZip(bytes: Uint8Array, file: string): BundleZipResult {
-  const no = (text: Localized): BundleZipResult => ({
+  const failWith = (text: Localized): BundleZipResult => ({
     ok: false,
     message: message(text, { file }),
   });
   const limits = { each: maxTopologyBytes, all: maxTopologyBytes };
   const files = unzipUpTo(bytes, (path) => path === 'topology.json', limits);
-  if (files === 'damaged') return no(texts.broken);
-  if (files === 'too-large') return no(texts.tooLarge);
+  if (files === 'damaged') return failWith(texts.broken);
+  if (files === 'too-large') return failWith(texts.tooLarge);
   const topology = files.get('topology.json');
-  return topology === undefined ? no(texts.noTopology) : { ok: true, text: strFromU8(topology) };
+  return topology === undefined
+    ? failWith(texts.noTopology)
+    : { ok: true, text: strFromU8(topology) };
 }

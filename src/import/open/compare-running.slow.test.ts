@@ -17,7 +17,10 @@ function filesOf(design: Topology): GivenConfig[] {
     .filter((file) => isConfig(file));
 }
 
-async function told(design: Topology, files: readonly GivenConfig[]): Promise<string[]> {
+async function describeDifferences(
+  design: Topology,
+  files: readonly GivenConfig[],
+): Promise<string[]> {
   const result = await compareRunning(design, files);
   if (!result.ok) throw new Error(renderMessage(result.message, 'en'));
   const items = describeDiff(result.diff, result.planned, result.running);
@@ -33,7 +36,7 @@ describe('a running cluster and its design', () => {
     'are the same after the files of %s are installed',
     async (_id, template) => {
       const design = template.build();
-      expect(await told(design, filesOf(design))).toEqual([]);
+      expect(await describeDifferences(design, filesOf(design))).toEqual([]);
     },
   );
 
@@ -44,7 +47,7 @@ describe('a running cluster and its design', () => {
         ? text.replace(/^.*server master-3 .*\n/m, '')
         : text.replace(/virtual_router_id \d+/, 'virtual_router_id 77'),
     }));
-    const found = (await told(pair, files)).join('\n');
+    const found = (await describeDifferences(pair, files)).join('\n');
     expect(found).toContain('77');
     expect(found).toMatch(/removed.*lb-1.*master-3/);
   });
@@ -52,12 +55,12 @@ describe('a running cluster and its design', () => {
   it('are not compared if the bundle has no such file', async () => {
     const design = topology().stacked(3).kubeVip('10.0.0.100').build();
     const other = filesOf(pair).filter(({ file }) => file.endsWith('haproxy.cfg'));
-    await expect(told(design, other)).rejects.toThrow(/^Nothing was compared/);
+    await expect(describeDifferences(design, other)).rejects.toThrow(/^Nothing was compared/);
   });
 
   it('are compared only where files were collected', async () => {
     const some = filesOf(pair).filter(({ file }) => /lb-2.*haproxy/.test(file));
-    expect(await told(pair, some)).toEqual([]);
+    expect(await describeDifferences(pair, some)).toEqual([]);
     const result = await compareRunning(pair, some);
     expect(result.ok && result.notCompared.map(({ host }) => host).toSorted()).toEqual([
       'lb-1',

@@ -1,16 +1,16 @@
 import { ipFamily } from '../../design/model/ip.ts';
 import { isConfig, kindsOf, type GivenConfig } from '../configs/read-configs.ts';
 
-/** `.env`, `prod.env` or `.env.production`. */
+/** Whether a file is named like `.env`, `prod.env` or `.env.production`. */
 export function isEnvFile(file: string): boolean {
   return /\.env$|(?:^|[/\\])\.env\.[\w.-]{1,40}$/i.test(file);
 }
 
 /**
- * Fills `${NAME}` and `$NAME` from the `.env` files that the user named. One that only lies in a
- * folder is not used, because it can belong to another stage or program. A variable without a value,
- * or with different ones in two equally near files, stays, and makes the import incomplete.
- * @param fullPath gives one spelling to the paths of a folder
+ * Substitutes `${NAME}` and `$NAME` from the `.env` files that the user named. One that is only
+ * found in a folder is ignored, because it can belong to another stage or program. A variable with
+ * no value, or conflicting values, is left in place and makes the import incomplete.
+ * @param fullPath normalises a path, so that folders can be compared
  */
 export function withEnvValues(
   files: readonly GivenConfig[],
@@ -28,13 +28,14 @@ export function withEnvValues(
     return {
       folder,
       names: new Set(below.map(({ name }) => name)),
-      values: valuesIn(text, secrets),
+      values: parseEnvValues(text, secrets),
     };
   });
   return files.map((given) => {
     if (!envFiles.includes(given))
-      return { ...given, text: filledConfig(given, envsFor(fullPath(given.file), envs)) };
-    // `etcd.env` is also the config of a program.
+      return { ...given, text: expandConfig(given, envsFor(fullPath(given.file), envs)) };
+    // Keeps an env file whole if it is also a config, like `etcd.env`. Others keep only their
+    // addresses.
     return isConfig(given) ? given : { ...given, text: onlyAddresses(given.text), isEnv: true };
   });
 }
@@ -43,7 +44,7 @@ type Values = ReadonlyMap<string, string | undefined>;
 
 interface EnvFile {
   readonly folder: string;
-  /** Of the files in and below its folder. */
+  /** The base names of all files in and below `folder`. */
   readonly names: ReadonlySet<string>;
   readonly values: Values;
 }
@@ -54,8 +55,8 @@ function splitPath(file: string): { folder: string; name: string } {
 }
 
 /**
- * The values for a config, the nearest first. A `.env` in another folder does not apply if that
- * folder has its own config of this name, because it then belongs to another host.
+ * The `.env` files that apply to `file`, the nearest first. One in an unrelated folder is skipped
+ * if that folder has a config of the same name, because it then belongs to another host.
  */
 function envsFor(file: string, envs: readonly EnvFile[]) {
   const { folder, name } = splitPath(file);
@@ -68,7 +69,10 @@ function envsFor(file: string, envs: readonly EnvFile[]) {
 const assignment =
   /^\s*(?:export\s+)?([A-Za-z_]\w*)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"'#]\S*))(?:\s+#.*)?$/;
 const secretName = /pass|pwd|secret|token|credential|auth|key(?![a-z])/i;
-/** Leaves out commands, URLs with a login, and whatever could change the syntax of a config. */
+/**
+ * Matches values that are safe to substitute: no commands, URLs with a login, or characters that
+ * could change a config's syntax.
+ */
 const plainValue = /^[\w.:/,=*[\] -]{1,500}$/;
 
 function assignmentIn(line: string) {
@@ -77,20 +81,26 @@ function assignmentIn(line: string) {
   return name === undefined ? undefined : { name, value, isLiteral: literal !== undefined };
 }
 
-/** As in a shell, the last line wins, and a value can use earlier ones. */
-function valuesIn(text: string, secrets: string[]): Values {
+/**
+ * Parses a `.env` file. As in a shell, the last assignment wins, and a value can use earlier
+ * variables.
+ */
+function parseEnvValues(text: string, secrets: string[]): Values {
   const values = new Map<string, string | undefined>();
   for (const line of text.split(/\r\n?|\n/)) {
     const found = assignmentIn(line);
     if (found === undefined) {
-      // `VIP=` and `VIP=$(hostname -i)` take back an earlier value.
+      // An empty or computed value, as in `VIP=` or `VIP=$(hostname -i)`, clears the earlier one.
       values.set(/^\s*(?:export\s+)?(\w+)=/.exec(line)?.[1] ?? '', undefined);
       continue;
     }
     const { name, isLiteral } = found;
-    const value = isLiteral ? found.value : filledText(found.value, (each) => values.get(each));
+    const value = isLiteral
+      ? found.value
+      : expandVariables(found.value, (each) => values.get(each));
     if (value !== '' && secretName.test(name) && ipFamily(value) === undefined) {
-      // No reader sees a secret. Equal ones stay equal, because VRRP peers must agree on theirs.
+      // Replaces a secret with a placeholder. Equal secrets get the same one, so that the passwords
+      // of VRRP peers can still be compared.
       if (!secrets.includes(value)) secrets.push(value);
       values.set(name, `hidden${secrets.indexOf(value)}`);
     } else values.set(name, plainValue.test(value) ? value : undefined);
@@ -101,7 +111,7 @@ function valuesIn(text: string, secrets: string[]): Values {
 /** `${NAME}`, `${NAME:-default}` and `$NAME`, but not the escaped `\$NAME` and `$$NAME`. */
 const variable = /(?<![\\$])\$(?:\{([A-Za-z_]\w*)(?::?-([^{}]{0,200}))?\}|([A-Za-z_]\w*))/g;
 
-function filledText(
+function expandVariables(
   text: string,
   valueOf: (name: string, fallback?: string) => string | undefined,
 ): string {
@@ -112,13 +122,15 @@ function filledText(
   );
 }
 
-/** Larger files are lists or data, which the values could make much larger still. */
+/**
+ * No variables are substituted in longer files. They are lists or data, and could grow much larger.
+ */
 const longestConfig = 200_000;
 
-function filledConfig(given: GivenConfig, envs: ReturnType<typeof envsFor>): string {
+function expandConfig(given: GivenConfig, envs: ReturnType<typeof envsFor>): string {
   if (given.text.length > longestConfig || !given.text.includes('$')) return given.text;
   const isOwn = ownVariableTest(given);
-  return filledText(given.text, (name, fallback) => {
+  return expandVariables(given.text, (name, fallback) => {
     if (isOwn(name) || envs.length === 0) return undefined;
     const [nearest, ...others] = envs.filter(({ values }) => values.has(name));
     if (nearest === undefined) return fallback;
@@ -129,10 +141,15 @@ function filledConfig(given: GivenConfig, envs: ReturnType<typeof envsFor>): str
   });
 }
 
-/** `NAME=…`, `for NAME in …` and `read -r NAME`. */
+/**
+ * Matches the ways a shell script sets a variable: `NAME=…`, `for NAME in …` and `read -r NAME`.
+ */
 const setByScript = /(?<![\w$-])\w+(?=\+?=)|\b(?:for|read)(?: +[\w-]+){1,9}/g;
 
-/** Which variables a file gets from its own program, so that a `.env` does not apply to them. */
+/**
+ * Returns a test for variables that belong to the script, Terraform or NGINX itself, and must not
+ * be filled from a `.env`.
+ */
 function ownVariableTest(given: GivenConfig): (name: string) => boolean {
   const { file, text } = given;
   const kinds = kindsOf(given);
@@ -145,7 +162,10 @@ function ownVariableTest(given: GivenConfig): (name: string) => boolean {
   return (name) => kinds.includes('nginx') && name === name.toLowerCase();
 }
 
-/** An address that no config uses can be a missing host. No other line may reach a note. */
+/**
+ * Blanks all lines of a `.env` except those that assign an IP address. An unused address can reveal
+ * a missing host, but other values must never appear in an import note.
+ */
 function onlyAddresses(text: string): string {
   const isAddress = (line: string): boolean =>
     ipFamily(assignmentIn(line)?.value ?? '') !== undefined;

@@ -11,8 +11,8 @@ import { hostsAsLines, listedDesign, pasteRows, addList } from '../../testing/pa
 import { listAsDrawing } from './list-as-drawing.ts';
 import { candidatesOf, readAnyFile } from './read-any-file.ts';
 
-/** As `edit --start` reads a list. */
-async function started(text: string) {
+/** Reads a host list the way `edit --start` does. */
+async function openList(text: string) {
   const read = await readAnyFile(new TextEncoder().encode(text), 'list.txt', () => {
     throw new Error('no diagram');
   });
@@ -22,11 +22,14 @@ async function started(text: string) {
 
 const sketch = pasteRows(blankTopology(), 'name,role,zone\nmaster-1,master,x\nmaster-2,master,y');
 
-/** From a file, on the empty page, and over a sketch. */
-async function everyWay(text: string): Promise<Topology[]> {
+/**
+ * The three designs from a list: opened as a file, pasted into a blank design, and pasted over
+ * `sketch`.
+ */
+async function openAndPaste(text: string): Promise<Topology[]> {
   const listed = await listedDesign(text);
   return [
-    (await started(text)).topology,
+    (await openList(text)).topology,
     ...[blankTopology(), sketch].map((each) => withListedHosts(each, listed)),
   ];
 }
@@ -71,7 +74,7 @@ it.each([
   ['edge-01  10.9.0.5  control-plane,etcd,worker  Leeds', ['edge-01 10.9.0.5 M worker Leeds']],
   ['host,role,location\na1,master,HQ\nb1,MySQL master,HQ', ['a1 M HQ', 'b1 HQ']],
 ])('reads %j alike in every way', async (text, hosts) => {
-  for (const design of await everyWay(text)) {
+  for (const design of await openAndPaste(text)) {
     expect(hostsAsLines(design).map((line) => line.replace('control-plane etcd', 'M'))).toEqual(
       hosts,
     );
@@ -87,7 +90,7 @@ it.each([
   ['api,VIP,10.0.0.9,\nf5-a,F5,10.0.0.7,Leeds\nf5-b,F5,10.0.0.8,Hull', '10.0.0.9'],
 ])('makes one load balancer of %j, and takes the subnet', async (rows, address) => {
   const added = pasteRows(pasteRows(blankTopology(), masters), masters + rows);
-  for (const design of [...(await everyWay(masters + rows)), added]) {
+  for (const design of [...(await openAndPaste(masters + rows)), added]) {
     const zoneOf = (zone?: string) => design.failureDomains.find(({ id }) => id === zone)?.name;
     expect(design.endpoints).toMatchObject([{ kind: 'external-lb', address }]);
     expect(
@@ -101,12 +104,12 @@ it.each([
 
 it('does not take the VIP of the ingress for that of the API', async () => {
   const rows = 'lb-1,lb,10.0.0.5,Leeds\ningress-vip,VIP,10.0.0.9,\napi-vip,VIP,10.0.0.10,';
-  for (const { endpoints } of await everyWay(masters + rows))
+  for (const { endpoints } of await openAndPaste(masters + rows))
     expect(endpoints[0]).toMatchObject({ address: '10.0.0.10' });
 });
 
 it('asks which of two columns has the locations', async () => {
-  const read = await started(
+  const read = await openList(
     'name,role,Zone,Site\nm1,master,LAN,Leeds\nm2,master,DMZ,Leeds\nm3,master,DMZ,York',
   );
   expect(read.topology.failureDomains).toEqual([]);
@@ -127,7 +130,7 @@ it.each([
   ['40 columns', masters.replaceAll('\n', `${',x'.repeat(44)}\n`)],
   ['Terraform file is too long', `locals {\n${'  a = 1\n'.repeat(70_000)}}`],
 ])('refuses with the reason: %s', async (reason, text) => {
-  await expect(started(text)).rejects.toThrow(reason);
+  await expect(openList(text)).rejects.toThrow(reason);
 });
 
 it('gives each row an element or an entry of “Incomplete”', async () => {
@@ -156,7 +159,7 @@ it('gives each row an element or an entry of “Incomplete”', async () => {
           keys
             .map(([name, address], at) => chosen[at]?.replaceAll('N', name).replace('A', address))
             .join('\n');
-        for (const design of [(await started(text)).topology, addList(blankTopology(), text)]) {
+        for (const design of [(await openList(text)).topology, addList(blankTopology(), text)]) {
           const stored = JSON.stringify(design);
           expect(keys.filter((row) => !row.some((key) => stored.includes(`"${key}"`)))).toEqual([]);
           reached(text);

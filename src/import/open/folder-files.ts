@@ -1,7 +1,7 @@
 /** A folder with more files is refused, because a part of it would give a wrong design. */
 export const mostFolderFiles = 5_000;
 
-/** Hidden files and installed packages say nothing about a cluster. */
+/** Whether a folder import skips this entry: hidden files and `node_modules`. */
 export function isSkippedInFolder(name: string): boolean {
   return name.startsWith('.') || name === 'node_modules';
 }

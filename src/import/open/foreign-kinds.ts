@@ -20,13 +20,16 @@ const texts = localizedTexts({
 });
 
 interface ForeignKind {
-  /** All of them are in the file. */
+  /** Patterns that must all match the file. */
   readonly marks: readonly RegExp[];
   readonly kind: Localized;
   readonly bring: Localized;
 }
 
-/** Files that people take for the description of a cluster, and that Quorate does not read. */
+/**
+ * Unsupported file types that users often try to import, each with advice on what to import
+ * instead.
+ */
 const foreignKinds: readonly ForeignKind[] = [
   {
     marks: [/"type"\s*:\s*"excalidraw"/],
@@ -75,7 +78,10 @@ export function foreignKind(text: string, file: string): Message | undefined {
   return refusalOf(foreignKinds, text.slice(0, 100_000).replaceAll('\r', ''), file);
 }
 
-/** Documents of office programs. A zip names its parts at its start and at its end. */
+/**
+ * Unsupported office documents. The zip formats are recognised by entry names at the start and end
+ * of the file.
+ */
 const officeKinds: readonly ForeignKind[] = [
   {
     marks: [/^\xD0\xCF.\xE0\xA1\xB1/],

@@ -12,10 +12,10 @@ import { renderMessage } from '../../design/model/message.ts';
 import { candidatesOf, readAnyFile } from './read-any-file.ts';
 
 /** A Markdown table. The cells of a row are separated by ` | `. */
-const table = (head: string, ...rows: string[]): string =>
+const markdownTable = (head: string, ...rows: string[]): string =>
   [head, head.replace(/[^|]+/g, '---'), ...rows].map((row) => `| ${row} |\n`).join('');
 
-async function designs(
+async function openDesigns(
   text: string,
   name = 'hosts.md',
 ): Promise<ReturnType<typeof summarizeImport>[]> {
@@ -24,8 +24,11 @@ async function designs(
   return (await candidatesOf(reading, name)).map(summarizeImport);
 }
 
-async function opened(text: string, name?: string): Promise<ReturnType<typeof summarizeImport>> {
-  const [design, second] = await designs(text, name);
+async function openDesign(
+  text: string,
+  name?: string,
+): Promise<ReturnType<typeof summarizeImport>> {
+  const [design, second] = await openDesigns(text, name);
   if (design === undefined || second !== undefined) throw new Error('not one design');
   return design;
 }
@@ -56,14 +59,14 @@ describe('roles as people write them', () => {
   );
 
   it('does not take numbered names without a head for roles', async () => {
-    const { masters } = await opened('master7 10.0.0.1\nmaster8 10.0.0.2\n', 'list.txt');
+    const { masters } = await openDesign('master7 10.0.0.1\nmaster8 10.0.0.2\n', 'list.txt');
     expect(masters).toEqual(['master7 10.0.0.1', 'master8 10.0.0.2']);
   });
 
   it('finds the separator although most roles are unknown', async () => {
     const text =
       'name,ip,role\na,10.0.0.1,master\nb,10.0.0.2,mail\nc,10.0.0.3,wiki\nd,10.0.0.4,git';
-    const { masters, notes } = await opened(text, 'hosts.csv');
+    const { masters, notes } = await openDesign(text, 'hosts.csv');
     expect(masters).toEqual(['a 10.0.0.1']);
     expect(notes).toContain('c: wiki is not a role');
   });
@@ -72,7 +75,7 @@ describe('roles as people write them', () => {
 describe('a column of hypervisors', () => {
   const places = async (head: string, ...cells: readonly string[]): Promise<string[]> => {
     const rows = cells.map((cell, at) => `m${at} | ${cell} | master | 10.0.0.${at + 1}`);
-    const text = table(`Name | ${head} | Role | IP`, ...rows);
+    const text = markdownTable(`Name | ${head} | Role | IP`, ...rows);
     const reading = await readAnyFile(
       new TextEncoder().encode(text),
       'hosts.md',
@@ -139,7 +142,9 @@ describe('a column of hypervisors', () => {
   });
 
   it('has the names if no other column has them', async () => {
-    const { masters } = await opened(table('物理机 | 角色 | IP', 'a | master | 10.0.0.1'));
+    const { masters } = await openDesign(
+      markdownTable('物理机 | 角色 | IP', 'a | master | 10.0.0.1'),
+    );
     expect(masters).toEqual(['a 10.0.0.1']);
   });
 });
@@ -148,8 +153,12 @@ describe('the column of names', () => {
   it.each(['Node | Proxmox host', 'VM | ESXi host', 'Name | Host', '主机名 | 宿主机'])(
     'is not that of the hypervisors under %s',
     async (heads) => {
-      const { masters, workers } = await opened(
-        table(`${heads} | Role | IP`, 'a | big | master | 10.0.0.1', 'b | big | worker | 10.0.0.2'),
+      const { masters, workers } = await openDesign(
+        markdownTable(
+          `${heads} | Role | IP`,
+          'a | big | master | 10.0.0.1',
+          'b | big | worker | 10.0.0.2',
+        ),
       );
       expect([masters, workers]).toEqual([['a 10.0.0.1'], ['b 10.0.0.2']]);
     },
@@ -158,16 +167,20 @@ describe('the column of names', () => {
   it.each(['Node | Hostname | Role', 'Server | FQDN | Role', 'Label | FQDN | Role'])(
     'has host names rather than labels under %s',
     async (heads) => {
-      const { masters } = await opened(
-        table(`${heads} | IP`, 'First one | a | master | 10.0.0.1', 'Next one | b | cp | 10.0.0.2'),
+      const { masters } = await openDesign(
+        markdownTable(
+          `${heads} | IP`,
+          'First one | a | master | 10.0.0.1',
+          'Next one | b | cp | 10.0.0.2',
+        ),
       );
       expect(masters).toEqual(['a 10.0.0.1', 'b 10.0.0.2']);
     },
   );
 
   it('can be that of the roles', async () => {
-    const { masters, workers } = await opened(
-      table('角色 | IP', 'k8s-master7 | 10.0.0.1', 'k8s-node8 | 10.0.0.2'),
+    const { masters, workers } = await openDesign(
+      markdownTable('角色 | IP', 'k8s-master7 | 10.0.0.1', 'k8s-node8 | 10.0.0.2'),
     );
     expect([masters, workers]).toEqual([['k8s-master7 10.0.0.1'], ['k8s-node8 10.0.0.2']]);
   });
@@ -175,8 +188,8 @@ describe('the column of names', () => {
 
 describe('a column of programs', () => {
   it('says where etcd and the load balancers run', async () => {
-    const { masters, members, balancers, workers } = await opened(
-      table(
+    const { masters, members, balancers, workers } = await openDesign(
+      markdownTable(
         '主机名 | IP | 角色 | 软件',
         'a | 10.0.0.1 | master | kubelet、etcd、haproxy、keepalived',
         'b | 10.0.0.2 | master | kubelet，nginx+keepalived',
@@ -191,8 +204,8 @@ describe('a column of programs', () => {
   });
 
   it('gives the roles if no other column does, and a VIP can stand beside an address', async () => {
-    const { masters, balancers, workers, endpoints } = await opened(
-      table(
+    const { masters, balancers, workers, endpoints } = await openDesign(
+      markdownTable(
         '主机名 | IP | 组件',
         'a | 10.0.0.1 | kube-apiserver，kubelet，etcd',
         'b | 10.0.0.2 | kubelet，kube-proxy',
@@ -209,22 +222,26 @@ describe('a column of programs', () => {
     ['master (etcd, scheduler)', 'master', 2],
     ['master (etcd, scheduler)', 'master (scheduler)', 1],
   ])('can stand in brackets: %s, %s', async (one, other, count) => {
-    const { members } = await opened(
-      table('name | ip | role', `a | 10.0.0.1 | ${one}`, `b | 10.0.0.2 | ${other}`),
+    const { members } = await openDesign(
+      markdownTable('name | ip | role', `a | 10.0.0.1 | ${one}`, `b | 10.0.0.2 | ${other}`),
     );
     expect(members).toHaveLength(count);
   });
 
   it('makes no load balancer of the nginx on each node', async () => {
-    const { balancers } = await opened(
-      table('name | ip | runs', 'a | 10.0.0.1 | apiserver, nginx', 'b | 10.0.0.2 | kubelet, nginx'),
+    const { balancers } = await openDesign(
+      markdownTable(
+        'name | ip | runs',
+        'a | 10.0.0.1 | apiserver, nginx',
+        'b | 10.0.0.2 | kubelet, nginx',
+      ),
     );
     expect(balancers).toEqual([]);
   });
 
   it.each(['', '…'])('does not count if a master has only %j in it', async (cell) => {
-    const { members, notes } = await opened(
-      table(
+    const { members, notes } = await openDesign(
+      markdownTable(
         'name | ip | role | software',
         'a | 10.0.0.1 | master | apiserver, etcd',
         `b | 10.0.0.2 | master | ${cell}`,
@@ -240,35 +257,42 @@ it.each([
   '虚拟IP | - | 10.0.0.9',
   'k8s-lb | keepalived虚拟IP | 10.0.0.9 (VIP)',
 ])('takes the row %s for the VIP', async (row) => {
-  const { endpoints, topology } = await opened(
-    table('name | role | ip', 'a | master, lb | 10.0.0.1', 'b | master, lb | 10.0.0.2', row),
+  const { endpoints, topology } = await openDesign(
+    markdownTable(
+      'name | role | ip',
+      'a | master, lb | 10.0.0.1',
+      'b | master, lb | 10.0.0.2',
+      row,
+    ),
   );
   expect(endpoints).toEqual(['vip 10.0.0.9']);
   expect(topology.hosts).toHaveLength(2);
 });
 
 it('finds the VIP by its Chinese name in a table without roles', async () => {
-  const { endpoints } = await opened(table('name | ip', 'master1 | 10.0.0.1', '虚拟IP | 10.0.0.9'));
+  const { endpoints } = await openDesign(
+    markdownTable('name | ip', 'master1 | 10.0.0.1', '虚拟IP | 10.0.0.9'),
+  );
   expect(endpoints.join()).toContain('10.0.0.9');
 });
 
 it('keeps a master that also holds the VIP', async () => {
-  const { masters, endpoints } = await opened(
-    table('name | role | ip', 'a | master + VIP | 10.0.0.1', 'b | master | 10.0.0.2'),
+  const { masters, endpoints } = await openDesign(
+    markdownTable('name | role | ip', 'a | master + VIP | 10.0.0.1', 'b | master | 10.0.0.2'),
   );
   expect([masters, endpoints]).toEqual([['a 10.0.0.1', 'b 10.0.0.2'], []]);
 });
 
 describe('a page with several tables', () => {
-  const first = table('Name | IP | Role', 'a | 10.0.0.1 | master');
+  const first = markdownTable('Name | IP | Role', 'a | 10.0.0.1 | master');
 
   it('reads each by its own heads, and skips prose and other tables', async () => {
-    const { masters, workers, notes } = await opened(
+    const { masters, workers, notes } = await openDesign(
       [
         first,
         'These run the pods.\n',
-        table('Role | Name | IP', 'worker | b | 10.0.0.2'),
-        table('Item | Value', 'OS | Debian', 'Pods | 10.244.0.0/16'),
+        markdownTable('Role | Name | IP', 'worker | b | 10.0.0.2'),
+        markdownTable('Item | Value', 'OS | Debian', 'Pods | 10.244.0.0/16'),
       ].join('\n'),
     );
     expect([masters, workers]).toEqual([['a 10.0.0.1'], ['b 10.0.0.2']]);
@@ -277,13 +301,15 @@ describe('a page with several tables', () => {
 
   it.each([
     ['a remark', 'Added later:\n| b | 10.0.0.2 | master |\n'],
-    ['unknown heads', table('Who | Where | What', 'b | 10.0.0.2 | master')],
+    ['unknown heads', markdownTable('Who | Where | What', 'b | 10.0.0.2 | master')],
   ])('loses no row below %s', async (_what, more) => {
-    expect((await opened(`${first}\n${more}`)).masters).toEqual(['a 10.0.0.1', 'b 10.0.0.2']);
+    expect((await openDesign(`${first}\n${more}`)).masters).toEqual(['a 10.0.0.1', 'b 10.0.0.2']);
   });
 
   it('does not join the masters of two clusters', async () => {
-    const all = await designs(`${first}\n${table('Name | IP | Role', 'z | 10.9.0.1 | master')}`);
+    const all = await openDesigns(
+      `${first}\n${markdownTable('Name | IP | Role', 'z | 10.9.0.1 | master')}`,
+    );
     expect(all.map(({ masters }) => masters)).toEqual([['a 10.0.0.1'], ['z 10.9.0.1']]);
   });
 });
@@ -292,31 +318,31 @@ it.each([
   ['Device | IP | Purpose', 'a', 'b'],
   ['节点 | IP | 角色', '7-1', '7-2'],
 ])('reads the hosts under %s, such as %s', async (heads, one, other) => {
-  const { masters } = await opened(
-    table(heads, `${one} | 10.0.0.1 | master`, `${other} | 10.0.0.2 | master`),
+  const { masters } = await openDesign(
+    markdownTable(heads, `${one} | 10.0.0.1 | master`, `${other} | 10.0.0.2 | master`),
   );
   expect(masters).toEqual([`${one} 10.0.0.1`, `${other} 10.0.0.2`]);
 });
 
 it('says what a table with addresses lacks', async () => {
-  await expect(opened(`# Plan\n\n${table('What | Where', 'boss | 10.0.0.1')}`)).rejects.toThrow(
-    'found no hosts with roles',
-  );
+  await expect(
+    openDesign(`# Plan\n\n${markdownTable('What | Where', 'boss | 10.0.0.1')}`),
+  ).rejects.toThrow('found no hosts with roles');
 });
 
 it.each(['NODE', 'Placed at'])('does not take pods for hosts by their column %s', async (head) => {
-  const pods = table(
+  const pods = markdownTable(
     `NAME | IP | ${head}`,
     'web | 10.244.0.5 | master-1',
     'db | 10.244.1.5 | worker-1',
     'mail | 10.244.1.6 | worker-1',
   );
-  await expect(opened(pods)).rejects.toThrow('found no hosts with roles');
+  await expect(openDesign(pods)).rejects.toThrow('found no hosts with roles');
 });
 
 describe('a VIP in a comment of a hosts file', () => {
   const hosts = (...lines: string[]): Promise<ReturnType<typeof summarizeImport>> =>
-    opened(
+    openDesign(
       ['127.0.0.1 localhost', '10.0.0.1 master-1', ...lines, '10.0.0.3 node-1'].join('\n'),
       'hosts',
     );

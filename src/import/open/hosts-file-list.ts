@@ -12,8 +12,8 @@ import { hostRoleOfName, roleOfName } from '../configs/text/role-of-name.ts';
 import { hostsFileReader } from '../configs/tools/hosts-file.ts';
 
 /**
- * Writes `/etc/hosts` as a list of hosts. Read as a table, its aliases would count as zones.
- * Undefined for any other file, for one without masters, and if rows would lose what it says.
+ * Converts `/etc/hosts` into a host table, because the table reader would take its aliases for
+ * zones. Undefined for any other file, for one without masters, and if information would be lost.
  */
 export function hostsFileAsList(
   config: GivenConfig,
@@ -43,7 +43,10 @@ export function hostsFileAsList(
   };
 }
 
-/** A VIP takes its DNS name, which the API then gets. A host takes its short name. */
+/**
+ * The name and role for the lines of one address. A VIP gets its full DNS name, which becomes the
+ * API's name. A host gets its short name.
+ */
 function nameAndRole(lines: readonly HostFact[]): [string, string] {
   const names = lines.flatMap(({ machine }) => machine.names);
   const [first = ''] = names;

@@ -17,7 +17,7 @@ import { importConfigs } from '../configs/read-configs.ts';
 import { listAsDrawing } from './list-as-drawing.ts';
 import { readWorkbook } from './workbook.ts';
 
-const template = (id = 'stacked-3-zones'): Topology => templateById(id)!.build();
+const buildTemplate = (id = 'stacked-3-zones'): Topology => templateById(id)!.build();
 const pastedOn = async (design: Topology, text: string): Promise<Topology> =>
   withListedHosts(design, await listedDesign(text));
 const errorsOf = (design: Topology): string[] =>
@@ -25,7 +25,7 @@ const errorsOf = (design: Topology): string[] =>
     severity === 'error' && !isGap ? rule : [],
   );
 
-async function drawn(text: string) {
+async function importList(text: string) {
   const { result } = listAsDrawing(await importConfigs([{ file: 'hosts.csv', text }]));
   if (!result.ok) throw new Error('no list');
   const { topology: design, notes } = result.design;
@@ -45,7 +45,7 @@ ber-etcd,10.40.3.21,BER,etcd
 
 describe('a list that starts a design', () => {
   it('misses no files, and asks only for what a drawing needs', async () => {
-    const { design, notes } = await drawn(`${threeSites}api,10.40.1.10,,VIP\n`);
+    const { design, notes } = await importList(`${threeSites}api,10.40.1.10,,VIP\n`);
     expect(notes).toBe('');
     expect(design.checks.unknown).toBeUndefined();
     expect(design.cluster).toEqual(blankTopology().cluster);
@@ -53,7 +53,9 @@ describe('a list that starts a design', () => {
   });
 
   it('gets networks without its hosts', async () => {
-    const { design } = await drawn('name,ip,role\na,10.244.0.11,master\nb,10.96.0.12,worker\n');
+    const { design } = await importList(
+      'name,ip,role\na,10.244.0.11,master\nb,10.96.0.12,worker\n',
+    );
     const { podSubnets, serviceSubnets } = design.cluster;
     expect([podSubnets, serviceSubnets]).toEqual([['10.32.0.0/16'], ['10.112.0.0/16']]);
   });
@@ -61,7 +63,7 @@ describe('a list that starts a design', () => {
   it('gets IPv6 networks if its hosts have only IPv6', async () => {
     const rows = [1, 2, 3].map((n) => `m${n},2001:db8::1${n},master`);
     const balancers = ['l1,2001:db8::2,lb', 'l2,2001:db8::3,lb', 'api,2001:db8::10,VIP'];
-    const { design } = await drawn(['name,ip,role', ...rows, ...balancers].join('\n'));
+    const { design } = await importList(['name,ip,role', ...rows, ...balancers].join('\n'));
     expect(design.cluster.podSubnets.join()).toContain(':');
     expect(errorsOf(design)).toEqual([]);
   });
@@ -71,9 +73,9 @@ describe('a list that starts a design', () => {
 m1,10.0.0.1,master
 w[01-02],10.0.0.21-22,GPU worker
 the others,10.0.0.31-32,worker`;
-    const lines = hostsAsLines((await drawn(text)).design);
+    const lines = hostsAsLines((await importList(text)).design);
     expect(lines.map((line) => line.split(' ')[0]).join()).toBe('m1,w01,w02,worker-1,worker-2');
-    expect(hostsAsLines(await pastedOn(template(), text))).toEqual(lines);
+    expect(hostsAsLines(await pastedOn(buildTemplate(), text))).toEqual(lines);
   });
 
   it('names hosts by their role if only a number of the name can stay', async () => {
@@ -81,11 +83,11 @@ the others,10.0.0.31-32,worker`;
     const index = indexTopology(await pastedOn(blankTopology(), text));
     const names = ['master-1', 'worker-1'];
     expect(index.topology.hosts.map(({ id }) => proposedHostName(index, id))).toEqual(names);
-    expect((await drawn(text)).design.hosts.map(({ name }) => name)).toEqual(names);
+    expect((await importList(text)).design.hosts.map(({ name }) => name)).toEqual(names);
   });
 
   it('has the version of its masters', async () => {
-    const { design } = await drawn('name,ip,role,version\na,10.0.0.1,master,v1.33.2\n');
+    const { design } = await importList('name,ip,role,version\na,10.0.0.1,master,v1.33.2\n');
     expect(design.cluster.kubernetesVersion).toBe('1.33.2');
   });
 
@@ -99,22 +101,22 @@ the others,10.0.0.31-32,worker`;
     ];
     const zonesOf = (design: Topology): unknown[] =>
       hostsAsLines(design).map((host) => /north|south/.exec(host)?.[0]);
-    const text = await drawn(rows.map((row) => `${row.join()}\n`).join(''));
+    const text = await importList(rows.map((row) => `${row.join()}\n`).join(''));
     expect(zonesOf(text.design)).toEqual(['north', undefined, 'south', undefined]);
     expect(text.design.checks.unknown).toContainEqual(
       expect.objectContaining({ fact: 'merged-cells', cell: 'north' }),
     );
     const workbook = buildWorkbook({ Hosts: [[], ['Servers'], ...rows] }, ['A2:D2', 'D4:D5']);
     const read = await readWorkbook(workbook, 'hosts.xlsx');
-    const sheet = await drawn(read.ok ? read.sheets[0]!.text : '');
+    const sheet = await importList(read.ok ? read.sheets[0]!.text : '');
     expect(zonesOf(sheet.design)).toEqual(['north', 'north', 'south', undefined]);
   });
 });
 
 describe('a list over a template', () => {
   it('takes the stacked etcd off the masters', async () => {
-    const after = await pastedOn(template(), threeSites);
-    expect(hostsAsLines(after)).toEqual(hostsAsLines((await drawn(threeSites)).design));
+    const after = await pastedOn(buildTemplate(), threeSites);
+    expect(hostsAsLines(after)).toEqual(hostsAsLines((await importList(threeSites)).design));
     expect(after.etcdClusters).toMatchObject([{ placement: 'external', members: { length: 3 } }]);
     expect(errorsOf(after)).toEqual([]);
   });
@@ -130,7 +132,7 @@ describe('a list over a template', () => {
 
   it('keeps no zone that the list does not have', async () => {
     const list = 'name,ip,role,zone\na,10.0.0.1,master,FRA\nb,10.0.0.2,master,TBD\n';
-    const after = await pastedOn(template(), list);
+    const after = await pastedOn(buildTemplate(), list);
     expect(after.failureDomains).toMatchObject([{ name: 'FRA' }]);
     expect(after.hosts[1]).not.toHaveProperty('failureDomain');
   });
@@ -154,16 +156,16 @@ describe('a list over a template', () => {
   });
 
   it('keeps neither the subnet nor the address of the VIP that the hosts have left', async () => {
-    const after = await pastedOn(template(), threeSites);
+    const after = await pastedOn(buildTemplate(), threeSites);
     expect(after.network.hostSubnets).toEqual([]);
     expect(after.endpoints).toMatchObject([{ name: 'api-vip', address: '' }]);
-    const withVip = await pastedOn(template(), `${threeSites}api,10.40.1.10,,VIP`);
+    const withVip = await pastedOn(buildTemplate(), `${threeSites}api,10.40.1.10,,VIP`);
     expect(withVip.endpoints).toMatchObject([{ name: 'api', address: '10.40.1.10' }]);
   });
 
   it('keeps no VIP without load balancers, and finds roles in names', async () => {
     const after = await pastedOn(
-      template(),
+      buildTemplate(),
       '10.0.0.1 k8s-cp1\n10.0.0.2 k8s-cp2\n10.0.0.3 k8s-cp3',
     );
     expect(after.endpoints).toEqual([]);
@@ -177,6 +179,6 @@ describe('a list over a template', () => {
     [false, 'one more master', 'name,role\nfra-cp-04,master'],
     [false, 'masters that continue the numbers', 'name,role\nmaster-4,master\nmaster-5,master'],
   ])('is probably meant instead of its hosts: %s for %s', async (is, _what, list) => {
-    expect(replacesHosts(template(), await listedDesign(list))).toBe(is);
+    expect(replacesHosts(buildTemplate(), await listedDesign(list))).toBe(is);
   });
 });

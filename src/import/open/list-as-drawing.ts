@@ -6,15 +6,15 @@ import type { ImportCandidate } from '../import-candidate.ts';
 import { hostsFileAsList } from './hosts-file-list.ts';
 
 /**
- * A list of hosts starts a new cluster, so it lacks no config files. Any other import is returned as
- * it is.
+ * Turns the import of a host list into the design of a new cluster, so that no config files are
+ * reported as missing. Any other import is returned unchanged.
  */
 export function listAsDrawing(candidate: ImportCandidate): ImportCandidate {
   const { result } = candidate;
   if (!result.ok || result.design.listNotes === undefined) return candidate;
   const { name, topology: listed, listNotes: notes } = result.design;
   const topology = withListedHosts(emptyTopology(name), listed);
-  // An assumed etcd is an open question of the design, and needs no second mention.
+  // Omits guessed elements from the review, because the design already asks about an assumed etcd.
   const elements = result.design.elements.filter(({ confidence }) => confidence === 'sure');
   return {
     ...candidate,
@@ -23,8 +23,8 @@ export function listAsDrawing(candidate: ImportCandidate): ImportCandidate {
 }
 
 /**
- * Like {@link listAsDrawing}, and `/etc/hosts` is a list too.
- * @param config the file of the import, if it has only one
+ * Like {@link listAsDrawing}, but also treats `/etc/hosts` as a host list.
+ * @param config the imported file, if there is only one
  */
 export async function fileAsDrawing(
   candidate: ImportCandidate,

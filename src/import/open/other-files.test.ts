@@ -5,8 +5,8 @@ import { buildWorkbook } from '../../testing/workbook.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { candidatesOf, isKnownText, readAnyFile } from './read-any-file.ts';
 
-/** The name says nothing, because the content decides. */
-async function opened(bytes: Uint8Array) {
+/** Opens the bytes under a neutral file name, so that the format is detected from the content. */
+async function openBytes(bytes: Uint8Array) {
   const reading = await readAnyFile(bytes, 'file', () => Promise.reject(new Error('not Mermaid')));
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
   return (await candidatesOf(reading, 'file')).map(summarizeImport);
@@ -22,7 +22,7 @@ describe('an Excel workbook', () => {
   ];
 
   it('gives the hosts of the sheet that has them', async () => {
-    const designs = await opened(buildWorkbook({ Cover: [['Plan']], Hosts: hosts('10.0.0') }));
+    const designs = await openBytes(buildWorkbook({ Cover: [['Plan']], Hosts: hosts('10.0.0') }));
     expect(designs).toMatchObject([{ masters: ['m1 10.0.0.11', 'm2 10.0.0.12'] }]);
   });
 
@@ -36,7 +36,7 @@ describe('an Excel workbook', () => {
         ? xml.replace('</row><row r="4">', `${stray}$&`)
         : xml.replace('</sheetData>', `<row r="${cell.replace(/\D+/, '')}">${stray}</row>$&`),
     );
-    expect(await opened(zipSync(parts))).toMatchObject([
+    expect(await openBytes(zipSync(parts))).toMatchObject([
       {
         masters: ['m1 10.0.0.11', 'm2 10.0.0.12'],
         topology: { checks: { leftOut: [{ kind: 'cell', about: cell }] } },
@@ -49,11 +49,13 @@ describe('an Excel workbook', () => {
     const long = buildWorkbook({
       Hosts: [['name', 'ip', 'role'], ...rows.map((row) => [...row, 'worker'])],
     });
-    await expect(opened(long)).rejects.toThrow('more than 2000 rows');
+    await expect(openBytes(long)).rejects.toThrow('more than 2000 rows');
   });
 
   it('gives a design for each sheet with hosts', async () => {
-    const designs = await opened(buildWorkbook({ Prod: hosts('10.0.0'), Test: hosts('10.9.0') }));
+    const designs = await openBytes(
+      buildWorkbook({ Prod: hosts('10.0.0'), Test: hosts('10.9.0') }),
+    );
     expect(designs.map(({ masters }) => masters[0])).toEqual(['m1 10.0.0.11', 'm1 10.9.0.11']);
   });
 
@@ -80,7 +82,7 @@ describe('an Excel workbook', () => {
     ],
     [zipSync({ '[Content_Types].xml': strToU8(''), 'visio/document.xml': strToU8('') }), 'Visio'],
   ])('is refused with its reason %#', async (bytes, reason) => {
-    await expect(opened(bytes)).rejects.toThrow(reason);
+    await expect(openBytes(bytes)).rejects.toThrow(reason);
   });
 });
 
@@ -91,17 +93,17 @@ it.each([
   '<mxGraphModel><root><mxCell id="a" value="Kubernetes master 1" vertex="1"/></root></mxGraphModel>',
 ])('opens %j, and takes it from the clipboard', async (text) => {
   expect(isKnownText(text, 'clipboard')).toBe(true);
-  expect((await opened(strToU8(text)))[0]?.masters).not.toEqual([]);
+  expect((await openBytes(strToU8(text)))[0]?.masters).not.toEqual([]);
 });
 
 it('says the same about a pasted text of another kind as about its file', async () => {
   const text = '{"type":"excalidraw"}';
   expect(isKnownText(text, 'clipboard')).toBe(true);
-  await expect(opened(strToU8(text))).rejects.toThrow('Excalidraw');
+  await expect(openBytes(strToU8(text))).rejects.toThrow('Excalidraw');
 });
 
 it('says which columns a table lacks', async () => {
-  await expect(opened(strToU8('name,zone\na1,north\na2,south\n'))).rejects.toThrow(
+  await expect(openBytes(strToU8('name,zone\na1,north\na2,south\n'))).rejects.toThrow(
     'found no hosts with roles',
   );
 });
@@ -110,5 +112,5 @@ it.each([
   'NAME  STATUS  ROLES  AGE  VERSION\nm1  Ready  control-plane,etcd  1d  v1.35.1\n',
   '8e9e05c52164694d, started, m1, https://10.0.0.11:2380, https://10.0.0.11:2379, false\n',
 ])('reads %j with the no-break spaces of a web page', async (text) => {
-  expect((await opened(strToU8(text.replaceAll(' ', '\u00A0'))))[0]?.members).toHaveLength(1);
+  expect((await openBytes(strToU8(text.replaceAll(' ', '\u00A0'))))[0]?.members).toHaveLength(1);
 });

@@ -24,7 +24,8 @@ export function pictureFileKind(bytes: Uint8Array, name: string): PictureFileKin
   if (isPng(bytes)) return 'png';
   const start = strFromU8(bytes.subarray(0, 4_096), true).replace(/^(?:\xef\xbb\xbf)?\s+/, '');
   if (start.slice(0, 1_024).includes('%PDF-')) return 'pdf';
-  // A Markdown page may also start with HTML, so it is searched for diagrams.
+  // Excludes Markdown and Mermaid files, which can also start with HTML but must be searched for
+  // diagrams.
   if (/^(?:\xef\xbb\xbf)?</.test(start) && !/\.(?:md|markdown|mmd|mermaid)$/i.test(name)) {
     if (/<(?:!doctype\s+html|html)\b/i.test(start)) return 'html';
     if (/<svg\b/.test(start)) return 'svg';
@@ -37,7 +38,7 @@ export function pictureFileKind(bytes: Uint8Array, name: string): PictureFileKin
  */
 export function readPictureFile(bytes: Uint8Array, name: string): readonly ReadResult[] {
   const text = isPng(bytes) ? (pngText(bytes, pngKeyword) ?? '') : strFromU8(bytes, true);
-  // In a text, the encoded design continues over several comment lines.
+  // Rejoins an encoded design that is split over several comment lines.
   const joined = text.replace(/\r?\n[ \t]*(?:%%|\/\/) quorate\d+\+/g, '');
   const words = new Set(joined.match(/\bquorate\d+:[\w-]+/g));
   if (words.size === 0) {

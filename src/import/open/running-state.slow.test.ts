@@ -8,8 +8,8 @@ import type { Topology } from '../../design/model/topology.ts';
 import { runningState } from './running-state.ts';
 import { comparableTo, isClusterOf, isSameDesign } from './same-design.ts';
 
-const template = (id: string): Topology => templates.find((each) => each.id === id)!.build();
-const design = template('stacked-3-zones');
+const buildTemplate = (id: string): Topology => templates.find((each) => each.id === id)!.build();
+const design = buildTemplate('stacked-3-zones');
 
 function filesOf(running: Topology, folder = 'hosts/') {
   return buildBundle(running, { language: 'en' })
@@ -17,7 +17,7 @@ function filesOf(running: Topology, folder = 'hosts/') {
     .filter((config) => config.file.startsWith(folder) && isConfig(config));
 }
 
-async function changed(files: ReturnType<typeof filesOf>, of = design): Promise<string[]> {
+async function changedKeys(files: ReturnType<typeof filesOf>, of = design): Promise<string[]> {
   const running = await runningState(of, files);
   return listChanges(of, running!.topology).map(({ key }) => key);
 }
@@ -25,7 +25,7 @@ async function changed(files: ReturnType<typeof filesOf>, of = design): Promise<
 it.each(['stacked-3-zones', 'lb-on-masters', 'external-5-5-3-zones'])(
   'finds no change in the files of %s itself',
   async (id) => {
-    expect(await changed(filesOf(template(id)), template(id))).toEqual([]);
+    expect(await changedKeys(filesOf(buildTemplate(id)), buildTemplate(id))).toEqual([]);
   },
 );
 
@@ -39,14 +39,16 @@ it('finds a setting that differs, also in the files of one host', async () => {
     patch,
   });
   for (const folder of ['hosts/', 'hosts/lb-1/']) {
-    expect(await changed(filesOf(running, folder))).toEqual([`property ${vip} virtualRouterId`]);
+    expect(await changedKeys(filesOf(running, folder))).toEqual([
+      `property ${vip} virtualRouterId`,
+    ]);
   }
 });
 
 it('finds a master that gets no requests, and one that the design lacks', async () => {
   const host = design.hosts.find(({ name }) => name === 'master-3')?.id ?? '';
   const smaller = runCommands(design, { type: 'remove', ids: [host] });
-  expect(await changed(filesOf(smaller, 'hosts/lb-'))).toEqual([
+  expect(await changedKeys(filesOf(smaller, 'hosts/lb-'))).toEqual([
     'link forwards lb-1 master-3',
     'link forwards lb-2 master-3',
   ]);

@@ -15,7 +15,7 @@ const texts = localizedTexts({
 });
 
 /**
- * The design with the values that the files of its running cluster have. Whatever the files do not say
+ * Returns `design` updated with the values in the running cluster's config files. Everything else
  * stays as designed. Undefined if the files do not fit the design.
  */
 export async function runningState(
@@ -24,23 +24,26 @@ export async function runningState(
 ): Promise<{ readonly topology: Topology; readonly notes: readonly Message[] } | undefined> {
   const compared = await compareRunning(design, given);
   if (!compared.ok) return undefined;
-  const aligned = (read: Topology): Topology =>
+  const withDesignIds = (read: Topology): Topology =>
     withLinkIdsOf(withIdsOf(read, design, new Set()), design);
-  const planned = aligned(compared.planned);
-  const running = withinZonesOf(design, aligned(compared.running));
+  const planned = withDesignIds(compared.planned);
+  const running = withoutUnknownZones(design, withDesignIds(compared.running));
   const diff = onlyKnown(diffTopologies(planned, running), compared.gone);
   const designed = usedIds(design);
-  const fits = ({ id, change }: ElementChange): boolean =>
+  const appliesToDesign = ({ id, change }: ElementChange): boolean =>
     designed.has(id) !== (change === 'added');
-  const changes = changesIn({ ...diff, elements: diff.elements.filter(fits) });
-  const topology = await withStatesIn(given, applyChanges(design, running, changes));
+  const changes = changesIn({ ...diff, elements: diff.elements.filter(appliesToDesign) });
+  const topology = await withHostFaults(given, applyChanges(design, running, changes));
   if (findIntegrityIssues(topology).length > 0) return undefined;
   const said = [...compared.differences, ...compared.notCompared].map((each) => each.message);
   return { topology, notes: [message(texts.onlyFiles), ...said, ...compared.notes] };
 }
 
-/** A stopped program is no setting, so the comparison does not bring it along. */
-async function withStatesIn(given: readonly GivenConfig[], design: Topology): Promise<Topology> {
+/**
+ * Copies host `faults`, such as a stopped program, from the files into `design`, because the diff
+ * covers only settings.
+ */
+async function withHostFaults(given: readonly GivenConfig[], design: Topology): Promise<Topology> {
   const { result } = await importConfigs(given);
   const found = result.ok ? withIdsOf(result.design.topology, design, new Set()).hosts : [];
   const hosts = design.hosts.map((host) => {
@@ -50,8 +53,8 @@ async function withStatesIn(given: readonly GivenConfig[], design: Topology): Pr
   return { ...design, hosts };
 }
 
-/** The files may name a zone that the design lacks. A new host from there has no location. */
-function withinZonesOf({ failureDomains }: Topology, running: Topology): Topology {
+/** Clears the location of each running host whose failure domain is not in the design. */
+function withoutUnknownZones({ failureDomains }: Topology, running: Topology): Topology {
   const zones = idsIn(failureDomains);
   const hosts = running.hosts.map((host) => {
     const { failureDomain = '', ...unplaced } = host;

@@ -1,18 +1,18 @@
 import { tableLimits } from '../../design/commands/table/read-table.ts';
 
-/** A table may have some rows above its head. */
+/** The row limit of a sheet, with room for title rows above the table's header. */
 const mostRows = tableLimits.rows + 100;
 
 /** The paths of the sheets in the zip, in their order. */
 export function sheetPaths(workbook: string, relations: string): string[] {
   const targets = new Map(
     tagsOf(relations, 'Relationship').map((tag) => [
-      attribute(tag, 'Id'),
-      attribute(tag, 'Target'),
+      attributeOf(tag, 'Id'),
+      attributeOf(tag, 'Target'),
     ]),
   );
   return tagsOf(workbook, 'sheet').map((tag) => {
-    const target = targets.get(attribute(tag, 'id')) ?? '';
+    const target = targets.get(attributeOf(tag, 'id')) ?? '';
     return target.startsWith('/') ? target.slice(1) : `xl/${target}`;
   });
 }
@@ -28,7 +28,7 @@ export interface MergedCells {
 export function mergedCellsIn(sheet: string): MergedCells[] {
   return tagsOf(sheet, 'mergeCell').flatMap((tag) => {
     const [, letters, first, last] =
-      /^([A-Z]{1,3})(\d{1,7}):[A-Z]{1,3}(\d{1,7})$/.exec(attribute(tag, 'ref') ?? '') ?? [];
+      /^([A-Z]{1,3})(\d{1,7}):[A-Z]{1,3}(\d{1,7})$/.exec(attributeOf(tag, 'ref') ?? '') ?? [];
     return letters === undefined
       ? []
       : [{ column: columnNumber(letters) - 1, first: Number(first) - 1, last: Number(last) - 1 }];
@@ -41,31 +41,33 @@ function columnNumber(letters: string): number {
 }
 
 function tagsOf(xml: string, name: string): string[] {
-  return (xml.match(/<[^<>]*/g) ?? []).filter((tag) => nameOf(tag) === name);
+  return (xml.match(/<[^<>]*/g) ?? []).filter((tag) => tagNameOf(tag) === name);
 }
 
-/** Without the prefix of its namespace. The name of a closing tag begins with a slash. */
-function nameOf(tag: string): string {
+/**
+ * The name of an XML tag without its namespace prefix. For a closing tag, it begins with a slash.
+ */
+function tagNameOf(tag: string): string {
   const [, slash = '', name = ''] = /^<(\/?)(?:\w{1,20}:)?(\w{1,20})/.exec(tag) ?? [];
   return slash + name;
 }
 
-function attribute(tag: string, name: string): string | undefined {
+function attributeOf(tag: string, name: string): string | undefined {
   const [, , value] = new RegExp(`[\\s:]${name}=(["'])(.*?)\\1`).exec(tag) ?? [];
   return value;
 }
 
 export interface CutSheet {
   readonly xml: string;
-  /** The first of the cells with a value that were removed, such as `XFD5000`. */
+  /** References of the first few non-empty cells that were removed, such as `XFD5000`. */
   readonly outside: readonly string[];
-  /** The cells of the rectangle that is left. */
+  /** The number of cells that remain: width times height. */
   readonly size: number;
 }
 
 /**
- * Removes the rows and cells beyond the limits of a table. The library fills the whole rectangle up
- * to the last cell, so one stray cell would cost gigabytes.
+ * Removes the rows and cells beyond `tableLimits` from a sheet's XML. `read-excel-file` fills the
+ * whole rectangle up to the last cell, so one stray cell would cost gigabytes.
  * @param most how many removed cells to name
  */
 export function cutToLimits(sheet: string, most: number): CutSheet {
@@ -74,14 +76,14 @@ export function cutToLimits(sheet: string, most: number): CutSheet {
   let cell = '';
   let skipsUntil: string | undefined;
   const xml = sheet.replace(/<[^<]*/g, (tag) => {
-    const name = nameOf(tag);
+    const name = tagNameOf(tag);
     let isOutside = name === 'dimension';
     if (name === 'row') {
-      row = Number(attribute(tag, 'r') ?? row + 1);
+      row = Number(attributeOf(tag, 'r') ?? row + 1);
       isOutside = !(row <= mostRows);
       if (!isOutside) height = Math.max(height, row);
     } else if (name === 'c') {
-      cell = attribute(tag, 'r') ?? '';
+      cell = attributeOf(tag, 'r') ?? '';
       const [, letters = '', digits = '0'] = /^([A-Z]*)(\d*)/.exec(cell) ?? [];
       const column = columnNumber(letters);
       isOutside = column > tableLimits.columns || Number(digits) > mostRows;

@@ -7,10 +7,10 @@ const mostBytes = 20_000_000;
 const address = /\b\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}\b/;
 
 /** The text after each opening tag of this name, up to the next one. */
-const elements = (xml: string, tag: string): string[] =>
+const xmlElements = (xml: string, tag: string): string[] =>
   xml.split(new RegExp(`<${tag}(?=[ />])`)).slice(1);
 
-const attribute = (element: string, name: string): string =>
+const attributeOf = (element: string, name: string): string =>
   element.split('>', 1)[0]?.split(` ${name}="`, 2)[1]?.split('"', 1)[0] ?? '';
 
 /**
@@ -25,36 +25,36 @@ export async function readVisibleSheets(bytes: Uint8Array, file: string): Promis
   if (typeof parts === 'string') return readWorkbook(bytes, file);
   const textOf = (path: string): string => strFromU8(parts.get(path) ?? new Uint8Array());
   const struck = struckStyles(textOf('xl/styles.xml'));
-  const isAddress = elements(textOf('xl/sharedStrings.xml'), 'si').map((each) =>
+  const isAddress = xmlElements(textOf('xl/sharedStrings.xml'), 'si').map((each) =>
     address.test(each),
   );
   const hasAddress = (cell: string): boolean =>
-    attribute(cell, 't') === 's'
+    attributeOf(cell, 't') === 's'
       ? isAddress[Number(/<v>(\d+)/.exec(cell)?.[1])] === true
       : address.test(cell);
   const targets = new Map(
-    elements(textOf('xl/_rels/workbook.xml.rels'), 'Relationship').map((each) => [
-      attribute(each, 'Id'),
-      attribute(each, 'Target').replace(/^(?:\/xl\/)?/, 'xl/'),
+    xmlElements(textOf('xl/_rels/workbook.xml.rels'), 'Relationship').map((each) => [
+      attributeOf(each, 'Id'),
+      attributeOf(each, 'Target').replace(/^(?:\/xl\/)?/, 'xl/'),
     ]),
   );
   const names = new Map(
-    elements(textOf('xl/workbook.xml'), 'sheet').map((each) => [
-      targets.get(attribute(each, 'r:id')) ?? '',
-      attribute(each, 'name').replaceAll('&amp;', '&'),
+    xmlElements(textOf('xl/workbook.xml'), 'sheet').map((each) => [
+      targets.get(attributeOf(each, 'r:id')) ?? '',
+      attributeOf(each, 'name').replaceAll('&amp;', '&'),
     ]),
   );
   const changed: Record<string, Uint8Array> = {};
   const sheets = [...names].map(([path, name]) => {
     const xml = textOf(path);
-    const rows = elements(xml, 'row');
+    const rows = xmlElements(xml, 'row');
     const gone = new Set(
       rows.filter((row) => {
-        const cells = elements(row, 'c').filter(hasAddress);
-        const isHidden = /^(?:1|true)$/.test(attribute(row, 'hidden'));
+        const cells = xmlElements(row, 'c').filter(hasAddress);
+        const isHidden = /^(?:1|true)$/.test(attributeOf(row, 'hidden'));
         return (
           cells.length > 0 &&
-          (isHidden || cells.every((cell) => struck.has(Number(attribute(cell, 's')))))
+          (isHidden || cells.every((cell) => struck.has(Number(attributeOf(cell, 's')))))
         );
       }),
     );
@@ -67,8 +67,8 @@ export async function readVisibleSheets(bytes: Uint8Array, file: string): Promis
     return {
       name,
       place: names.size === 1 ? file : `${file} · ${name}`,
-      hidden: [...gone].map((row) => attribute(row, 'r')),
-      hasAddresses: rows.some((row) => elements(row, 'c').some(hasAddress)),
+      hidden: [...gone].map((row) => attributeOf(row, 'r')),
+      hasAddresses: rows.some((row) => xmlElements(row, 'c').some(hasAddress)),
     };
   });
   const isChanged = Object.keys(changed).length > 0;
@@ -99,13 +99,14 @@ export async function readVisibleSheets(bytes: Uint8Array, file: string): Promis
 
 /** The numbers of the cell styles whose font is struck through. */
 function struckStyles(xml: string): ReadonlySet<number> {
-  const inside = (tag: string): string => elements(xml, tag)[0]?.split(`</${tag}>`, 1)[0] ?? '';
-  const isStruck = elements(inside('fonts'), 'font').map((font) =>
+  const contentOfTag = (tag: string): string =>
+    xmlElements(xml, tag)[0]?.split(`</${tag}>`, 1)[0] ?? '';
+  const isStruck = xmlElements(contentOfTag('fonts'), 'font').map((font) =>
     /<strike(?! val="(?:0|false)")/.test(font),
   );
   return new Set(
-    elements(inside('cellXfs'), 'xf').flatMap((style, at) =>
-      isStruck[Number(attribute(style, 'fontId'))] ? [at] : [],
+    xmlElements(contentOfTag('cellXfs'), 'xf').flatMap((style, at) =>
+      isStruck[Number(attributeOf(style, 'fontId'))] ? [at] : [],
     ),
   );
 }

@@ -10,15 +10,18 @@ import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { wholeStatement } from '../../verdict/statement/statement.ts';
 
 const folder = path.join(import.meta.dirname, '__fixtures__/clusters');
-const opened = (name: string) => importFiles(textsInFolder(path.join(folder, name)));
+const importFixture = (name: string) => importFiles(textsInFolder(path.join(folder, name)));
 
 const survives = /^Survives any one host\./;
 const needsSecond = /^Fails if lb-1 is lost, unless there is a second load balancer\./;
-const down = (why: string): string => `No request reaches a working API: ${why}.`;
-const by = (installer: string) => ({ topology: { cluster: { installer } } });
+const outageVerdict = (why: string): string => `No request reaches a working API: ${why}.`;
+const installedBy = (installer: string) => ({ topology: { cluster: { installer } } });
 const three = { length: 3 };
 
-/** The verdict, the errors and warnings, and further facts. Most are from public reports. */
+/**
+ * For each fixture, the expected verdict, errors and warnings, and further facts. Most fixtures are
+ * from public reports.
+ */
 const clusters: Record<string, readonly [RegExp | string, readonly string[], object?]> = {
   'aws-one-zone': [
     /^Fails if master-1 is lost/,
@@ -41,13 +44,13 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
   'k0sctl-external-etcd': [
     /^Fails if etcd-1 is lost/,
     ['etcd/single-member'],
-    { members: { length: 1 }, ...by('k0s') },
+    { members: { length: 1 }, ...installedBy('k0s') },
   ],
   'k0sctl-vip': [survives, [], { endpoints: ['kube-vip 10.0.0.10', 'node-proxy'] }],
   'k3s-agents': [
     /^Survives any one host for the nodes /,
     [],
-    { endpoints: ['node-proxy'], ...by('k3s') },
+    { endpoints: ['node-proxy'], ...installedBy('k3s') },
   ],
   'keepalived-daemonset': [
     /^Fails if kube-apiserver on cp1 stops/,
@@ -55,10 +58,10 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     { balancers: three, topology: { hosts: { length: 5 } } },
   ],
   'kube-vip-other-port': [
-    down('nothing listens on port 8443 of api-vip'),
+    outageVerdict('nothing listens on port 8443 of api-vip'),
     ['control-plane/endpoint-port'],
   ],
-  'kubespray-external': [/, if a redundant load balancer answers at/, [], by('kubespray')],
+  'kubespray-external': [/, if a redundant load balancer answers at/, [], installedBy('kubespray')],
   'kubespray-node-proxy': [
     /^Survives any one host for the nodes /,
     [],
@@ -72,7 +75,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     { leftOut: ['unmatched 10.0.0.21', 'unmatched 10.0.0.22', 'unmatched 10.0.0.23'] },
   ],
   'nginx-ends-tls': [
-    down('lb-1 does not work'),
+    outageVerdict('lb-1 does not work'),
     ['lb/l7-mode', 'lb/tcp-check', 'lb/timeout-short'],
   ],
   'no-track-script': [/^Fails if HAProxy on lb1 stops/, ['lb/check-missing']],
@@ -92,8 +95,15 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     ['control-plane/bind-address'],
     { leftOut: ['unjudged advertise-address'] },
   ],
-  'rke2-behind-f5': [/, if there is a load balancer in front of the masters\./, [], by('rke2')],
-  'rke2-readyz': [down('the health check of lb1 fails on rs1, rs2, rs3'), ['lb/readyz-anonymous']],
+  'rke2-behind-f5': [
+    /, if there is a load balancer in front of the masters\./,
+    [],
+    installedBy('rke2'),
+  ],
+  'rke2-readyz': [
+    outageVerdict('the health check of lb1 fails on rs1, rs2, rs3'),
+    ['lb/readyz-anonymous'],
+  ],
   'rke2-stopped': [/^Fails if kube-apiserver on srv1 stops/, ['lb/kube-vip-stays']],
   'rke2-without-endpoint': [/^Survives any one host/, [], { endpoints: ['node-proxy'] }],
   'second-vip-for-ingress': [
@@ -102,9 +112,9 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
     { balancers: { length: 2 }, endpoints: ['vip 10.0.0.10'] },
   ],
   'talos-without-port': [
-    down('nothing listens on port 443 of api-vip'),
+    outageVerdict('nothing listens on port 443 of api-vip'),
     ['control-plane/endpoint-port'],
-    by('talos'),
+    installedBy('talos'),
   ],
   'two-masters': [
     /^Fails if cp1 or cp2 is lost, unless etcd runs on other hosts/,
@@ -115,7 +125,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
 };
 
 it.each(Object.entries(clusters))('judges %s', async (name, [verdict, alarms, facts]) => {
-  const design = await opened(name);
+  const design = await importFixture(name);
   const statement = wholeStatement(sayVerdict(indexTopology(design.topology)));
   expect.soft(renderMessage(statement, 'en')).toMatch(verdict);
   expect.soft([...new Set(design.alarms)].toSorted()).toEqual(alarms.toSorted());
@@ -123,7 +133,7 @@ it.each(Object.entries(clusters))('judges %s', async (name, [verdict, alarms, fa
 });
 
 it('refuses a script that writes the files, and offers collect.sh', async () => {
-  await expect(opened('script-that-copies')).rejects.toThrow('Run collect.sh');
+  await expect(importFixture('script-that-copies')).rejects.toThrow('Run collect.sh');
 });
 
 describe('masters whose static pods differ', () => {
@@ -159,7 +169,7 @@ it.each([
   ['keepalived-daemonset', 'cp1 keeps api-vip without a working API server'],
   ['rke2-stopped', 'srv1 keeps api-vip without a working API server'],
 ])('says why one stopped program takes the API of %s down', async (name, reason) => {
-  const index = indexTopology((await opened(name)).topology);
+  const index = indexTopology((await importFixture(name)).topology);
   const verdict = computeVerdict(index);
   const state = verdict.tolerates.component?.consequence;
   expect(state && renderMessage(describeState(index, state), 'en')).toContain(reason);

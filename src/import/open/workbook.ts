@@ -19,11 +19,14 @@ const texts = localizedTexts({
 
 const mostBytes = 20_000_000;
 const mostCells = 2_000_000;
-/** With more cells beyond the limits, the table itself goes on there. */
+/**
+ * How many stray cells beyond the size limits are tolerated. More mean that the table itself is too
+ * large.
+ */
 const mostStray = 5;
 
 export type WorkbookReading =
-  /** At least one. Each text has the rows of a sheet, as a spreadsheet copies them. */
+  /** At least one sheet, each as tab-separated text. */
   | { readonly ok: true; readonly sheets: readonly GivenConfig[] }
   | { readonly ok: false; readonly message: Message };
 
@@ -38,7 +41,7 @@ export function isWorkbook(bytes: Uint8Array): boolean {
 
 /** Returns the sheets of an Excel workbook that list hosts. Never rejects. */
 export async function readWorkbook(bytes: Uint8Array, file: string): Promise<WorkbookReading> {
-  const no = (why: keyof typeof texts): WorkbookReading => ({
+  const failWith = (why: keyof typeof texts): WorkbookReading => ({
     ok: false,
     message: message(texts[why], { file, ...tableLimits }),
   });
@@ -46,47 +49,55 @@ export async function readWorkbook(bytes: Uint8Array, file: string): Promise<Wor
     each: mostBytes,
     all: mostBytes,
   });
-  if (typeof parts === 'string') return no(parts === 'damaged' ? 'damaged' : 'tooLarge');
+  if (typeof parts === 'string') return failWith(parts === 'damaged' ? 'damaged' : 'tooLarge');
   const textOf = (path: string): string => strFromU8(parts.get(path) ?? new Uint8Array());
   const paths = sheetPaths(textOf('xl/workbook.xml'), textOf('xl/_rels/workbook.xml.rels'));
-  if (new Set(paths).size < paths.length) return no('damaged');
+  if (new Set(paths).size < paths.length) return failWith('damaged');
   const cut = paths.map((path) => ({ path, ...cutToLimits(textOf(path), mostStray + 1) }));
-  if (cut.reduce((sum, { size }) => sum + size, 0) > mostCells) return no('tooLarge');
+  if (cut.reduce((sum, { size }) => sum + size, 0) > mostCells) return failWith('tooLarge');
   const { default: readSheets } = await import('read-excel-file/universal');
-  // The library unpacks without a limit, and in a worker that the page does not allow.
+  // Repacks the trimmed sheets without compression. The library would decompress without a size
+  // limit, and in a web worker that the page does not allow.
   const changed = cut.flatMap(({ path, xml }) => (xml === '' ? [] : [[path, strToU8(xml)]]));
   const stored = zipSync(Object.fromEntries([...parts, ...changed]), { level: 0 });
   const all = await readSheets(stored).catch(() => undefined);
-  if (all === undefined) return no('damaged');
+  if (all === undefined) return failWith('damaged');
   const sheets: GivenConfig[] = [];
   for (const [at, { sheet, data: cells }] of all.entries()) {
     const written = cells.map((row) => row.map(cellText));
     const data = withMergedLocations(written, mergedCellsIn(cut[at]?.xml ?? ''));
     const name = all.length === 1 ? file : `${file} · ${sheet}`;
-    const ofRows = (rows: typeof data): GivenConfig => ({
+    const configOfRows = (rows: typeof data): GivenConfig => ({
       file: name,
       text: `${writeCells(rows)}\n`,
     });
     const outside = cut[at]?.outside ?? [];
-    const whole = ofRows(data);
+    const whole = configOfRows(data);
     if (isConfig(whole, 'table')) {
-      if (outside.length > mostStray) return no('tooLong');
+      if (outside.length > mostStray) return failWith('tooLong');
       const leftOut = outside.map((about) => ({ kind: 'cell', place: name, about }) as const);
       sheets.push({ ...whole, ...(leftOut.length > 0 && { leftOut }) });
-    } else if (data.length > tableLimits.rows && isConfig(ofRows(data.slice(0, 100)), 'table')) {
-      return no('tooLong');
+    } else if (
+      data.length > tableLimits.rows &&
+      isConfig(configOfRows(data.slice(0, 100)), 'table')
+    ) {
+      return failWith('tooLong');
     }
   }
-  return sheets.length === 0 ? no('noHosts') : { ok: true, sheets };
+  return sheets.length === 0 ? failWith('noHosts') : { ok: true, sheets };
 }
 
-/** Writes a merged location into each of its rows. In the text, nothing would show the merging. */
+/**
+ * Copies the value of a merged location cell into each row it spans, because plain text cannot show
+ * merged cells.
+ */
 function withMergedLocations(rows: string[][], merged: readonly MergedCells[]): string[][] {
   const reading = merged.length > 0 ? readTable(writeCells(rows)) : undefined;
   if (reading?.ok !== true) return rows;
   const { fields, heads } = reading.table;
   const filled = rows.map((row) => [...row]);
-  // Merged cells do not overlap, so a sound column has fewer of them than rows.
+  // The loop below is capped against malformed files. A valid column has fewer merged ranges than
+  // rows.
   const located = merged.filter(({ column }) =>
     placeFields.some((each) => each === fields[column]),
   );
@@ -101,6 +112,6 @@ function withMergedLocations(rows: string[][], merged: readonly MergedCells[]): 
 }
 
 function cellText(value: unknown): string {
-  // No field is a date, and its text would depend on the time zone.
+  // Drops dates and other types. No field is a date, and its text would depend on the time zone.
   return typeof value === 'string' || typeof value === 'number' ? String(value) : '';
 }

@@ -10,13 +10,18 @@ import { hasPlaceholder } from '../text/placeholder.ts';
 import type { InventoryHost } from './ansible-inventory.ts';
 import { listOfUnusedValues } from './table-columns.ts';
 
-/** Whether a value is a switch, a path, an interface or a role, as in `state=MASTER`. */
+/**
+ * Whether a value is a boolean, a path, an interface or a role (`state=MASTER`), and so not a
+ * location.
+ */
 const isSetting = (value: string): boolean =>
   /^(?:true|false|yes|no)$|^[/~$-]/i.test(value) ||
   usualInterface.test(value) ||
   (isMaster(value) && !isNumbered(value));
 
-/** The variables that give no fact and may say where hosts are, as the unused columns of a list. */
+/**
+ * Returns the unused inventory variables that may name locations, as unused columns of a host list.
+ */
 export function listOfUnusedVariables(hosts: readonly (readonly [HostFact, InventoryHost])[]) {
   const valueOf = ([fact, { variables }]: (typeof hosts)[number], name: string): string => {
     const value = variables.get(name)?.text() ?? '';
@@ -33,13 +38,15 @@ export function listOfUnusedVariables(hosts: readonly (readonly [HostFact, Inven
   const names = new Set(hosts.flatMap(([, { variables }]) => [...variables.keys()]));
   const heads = [...names].filter((name) => {
     const isOwn = hosts.some(([, { own }]) => own.has(name));
-    // The variables of groups often differ by role, which says nothing about locations.
+    // For a group variable, compares only the masters, because values that differ by role do not
+    // indicate locations.
     const values = [
       ...new Set((isOwn ? hosts : masters).flatMap((host) => valueOf(host, name) || [])),
     ];
     const [first, second] = values;
     if (first === undefined || name.startsWith('ansible_') || values.some(isSetting)) return false;
-    // One value for all hosts can be a password under any name, so it must point to a machine.
+    // A variable with a single value could be a password, so it is kept only if its name or value
+    // suggests a server, location or storage.
     return (
       second !== undefined ||
       [headField(name), placeOfLabel(first)].includes('hypervisor') ||
