@@ -6,7 +6,10 @@ import { message } from '../../design/model/message.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import { answers, type Definition } from './definition.ts';
 
-/** Whether a host runs, although a list lacks it, or calls it not ready or off. */
+/**
+ * Asks whether a host still runs, although an imported list omits it or shows it as not ready or
+ * off.
+ */
 export function hostStateQuestion(
   index: TopologyIndex,
   { element = '' }: UnknownFact,
@@ -21,21 +24,23 @@ export function hostStateQuestion(
   const [label, kind] = hasFault(host, 'not-a-node')
     ? ([answers.itWasDeleted, 'deleted-node'] as const)
     : ([answers.itIsDown, 'host-down'] as const);
-  const set = (all: readonly Fault[]) => (draft: DesignDraft) =>
+  const setFaults = (all: readonly Fault[]) => (draft: DesignDraft) =>
     draft.patch('hosts', element, { faults: all.length === 0 ? undefined : all });
-  // An export of virtual machines also has templates and old copies, which are all switched off.
+  // Offers to remove all powered-off hosts at once, because a VM list also has templates and old
+  // copies.
   const off = index.topology.hosts.filter((each) => hasFault(each, 'listed-off'));
   const names = joinWithAnd(off.map((each) => each.name));
   return {
     question: { en: 'Is “{name}” still running?' },
     condition: { en: '“{name}” is still running' },
     data: { name },
-    // An API server gave the list, so the masters cannot all be down.
+    // If all masters are NotReady, they probably still run, because an API server returned the node
+    // list.
     isLikely:
       kind === 'host-down' &&
       index.controlPlanes.every((each) => hasFault(index.hosts.get(each.host) ?? {}, 'not-ready')),
-    yes: [answers.itRuns, set(others)],
-    no: [label, set([...others, ...open.map((each) => ({ ...each, kind }))])],
+    yes: [answers.itRuns, setFaults(others)],
+    no: [label, setFaults([...others, ...open.map((each) => ({ ...each, kind }))])],
     further: () =>
       off.includes(host)
         ? [

@@ -7,7 +7,7 @@ import { listedUnknown, type UnknownFact } from '../../design/model/unknown.ts';
 import { closeUnknownFact } from './as-found.ts';
 import { answers, type Definition } from './definition.ts';
 
-/** Whether a load balancer exists as an import drew it, although no file shows it. */
+/** Asks whether a load balancer really exists that the import assumed although no file shows it. */
 export function inventedQuestion(index: TopologyIndex, unknown: UnknownFact): Definition {
   const endpoint = index.endpoints.get(unknown.element ?? '');
   if (endpoint !== undefined && isOutsideBalancer(endpoint)) {

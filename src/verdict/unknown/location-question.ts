@@ -44,11 +44,14 @@ const texts = localizedTexts({
 });
 
 const mostNames = 3;
-/** The field “Location” has all of them. */
+/** How many locations are offered as answers. The field “Location” offers all of them. */
 const mostPlaces = 12;
 
-/** One group for each kind. A host is asked only for its outermost location, which narrows the rest. */
-const groupsOf = memoizeWeak((index: TopologyIndex) => {
+/**
+ * The hosts with an unknown location, grouped by the kind of location. Each is asked only for its
+ * outermost one, which narrows the choice of the inner ones.
+ */
+const unplacedGroups = memoizeWeak((index: TopologyIndex) => {
   const firstOfEach = (all: readonly Unplaced[], by: 'host' | 'whole'): Unplaced[] =>
     Array.from(groupBy(all, (each) => each[by].id).values(), ([first]) => first);
   const asked = firstOfEach(firstOfEach(unplacedHosts(index), 'host'), 'whole');
@@ -56,33 +59,39 @@ const groupsOf = memoizeWeak((index: TopologyIndex) => {
 });
 
 export function unknownLocations(index: TopologyIndex): readonly UnknownFact[] {
-  return groupsOf(index).map(([{ whole }]) => ({ fact: 'location', element: whole.id }));
+  return unplacedGroups(index).map(([{ whole }]) => ({ fact: 'location', element: whole.id }));
 }
 
-/** The hosts of a question that its answers, and those to the next ones, can put into these locations. */
+/**
+ * The ids of the hosts in a location question that could turn out to be inside one of `locations`.
+ */
 export function hostsPossiblyIn(
   index: TopologyIndex,
   { element }: UnknownFact,
   locations: readonly string[],
 ): readonly string[] {
-  const group = groupsOf(index).find(([{ whole }]) => whole.id === element) ?? [];
+  const group = unplacedGroups(index).find(([{ whole }]) => whole.id === element) ?? [];
   const asked = new Set(group.map(({ whole }) => whole.id));
   const places = index.topology.failureDomains.filter((place) =>
     domainChain(index, place.id).some(({ id }) => locations.includes(id)),
   );
   const all = unplacedHosts(index);
   const hosts = new Set(all.flatMap(({ host, whole }) => (asked.has(whole.id) ? [host] : [])));
-  const fits = (each: Unplaced): boolean =>
-    places.some((place) => place.kind === each.kind && movedInto(index, each, place) !== undefined);
-  return all.flatMap((each) => (hosts.has(each.host) && fits(each) ? [each.host.id] : []));
+  const canBeInPlaces = (each: Unplaced): boolean =>
+    places.some(
+      (place) => place.kind === each.kind && elementToMove(index, each, place) !== undefined,
+    );
+  return all.flatMap((each) => (hosts.has(each.host) && canBeInPlaces(each) ? [each.host.id] : []));
 }
 
-/** Where hosts are. If no answer holds for all of them, they are placed one after the other. */
+/**
+ * Asks in which location some hosts are. The answers place either all of them or only the first.
+ */
 export function locationQuestion(
   index: TopologyIndex,
   { element }: UnknownFact,
 ): Definition | undefined {
-  const group = groupsOf(index).find(([{ whole }]) => whole.id === element);
+  const group = unplacedGroups(index).find(([{ whole }]) => whole.id === element);
   if (group === undefined) return undefined;
   const [first] = group;
   const words = first.kind === 'hypervisor' ? onHypervisor : inLocation;
@@ -93,9 +102,9 @@ export function locationQuestion(
     name: first.whole.name,
     names: namesOf(group),
   };
-  const further = (): FurtherAnswer[] => {
-    const places = placesFor(index, first);
-    const into = (text: keyof typeof words, some: readonly Unplaced[]): FurtherAnswer[] =>
+  const furtherAnswers = (): FurtherAnswer[] => {
+    const places = candidateLocations(index, first);
+    const placeAnswers = (text: keyof typeof words, some: readonly Unplaced[]): FurtherAnswer[] =>
       places.map((place) => [
         message(words[text], { ...data, place: place.name }),
         (draft) => some.forEach((each) => putInto(draft, each, place)),
@@ -111,11 +120,11 @@ export function locationQuestion(
             ],
           ]
         : [];
-    if (isOne) return [...into('there', group), ...elsewhere];
+    if (isOne) return [...placeAnswers('there', group), ...elsewhere];
     return [
-      ...(places.length === 1 ? into('allThere', group) : []),
-      ...into('firstThere', [first]),
-      [message(words.firstApart, data), (draft) => setApart(draft, first), 'first-separate'],
+      ...(places.length === 1 ? placeAnswers('allThere', group) : []),
+      ...placeAnswers('firstThere', [first]),
+      [message(words.firstApart, data), (draft) => placeSeparately(draft, first), 'first-separate'],
       ...elsewhere,
     ];
   };
@@ -126,10 +135,10 @@ export function locationQuestion(
     data,
     yes: [
       isOne ? words.apart : words.eachApart,
-      (draft) => (isOne ? setApart(draft, first) : setEachApart(draft, group)),
+      (draft) => (isOne ? placeSeparately(draft, first) : placeEachSeparately(draft, group)),
       'separate',
     ],
-    further,
+    further: furtherAnswers,
   };
 }
 
@@ -139,56 +148,61 @@ function namesOf(group: readonly Unplaced[]): Message {
   return joinWithAnd(names.length > mostNames ? [...names.slice(0, 2), others] : names);
 }
 
-/** The locations that fit what is known of a host. Those with the fewest of its peers are first. */
-function placesFor(index: TopologyIndex, unplaced: Unplaced): readonly FailureDomain[] {
+/** The locations that the host could be in. Those with the fewest hosts of its role come first. */
+function candidateLocations(index: TopologyIndex, unplaced: Unplaced): readonly FailureDomain[] {
   const roles = new Set(index.componentsOnHost.get(unplaced.host.id)?.map(({ kind }) => kind));
   const peers = index.topology.components.filter(({ kind }) => roles.has(kind));
   const { groups } = groupByDomain(index, peers, unplaced.kind);
   const held = new Map(groups.map(({ domain, members }) => [domain, members.length]));
   return domainsOfKind(index, unplaced.kind)
-    .filter((place) => movedInto(index, unplaced, place) !== undefined)
+    .filter((place) => elementToMove(index, unplaced, place) !== undefined)
     .toSorted((a, b) => (held.get(a) ?? 0) - (held.get(b) ?? 0))
     .slice(0, mostPlaces);
 }
 
-/** The id of what moves, so that a host keeps its stated locations. Undefined if it would lose one. */
-function movedInto(
+/**
+ * The id of the element to move so that the host is in `place`: the host itself, or a domain around
+ * it, such as its rack. Undefined if `place` conflicts with the host's known locations.
+ */
+function elementToMove(
   index: TopologyIndex,
   { host }: Unplaced,
   place: FailureDomain,
 ): string | undefined {
   const around = domainChain(index, place.id);
   const own = domainChain(index, host.failureDomain).filter((each) => !around.includes(each));
-  const fits = ({ kind }: FailureDomain): boolean =>
+  const canNest = ({ kind }: FailureDomain): boolean =>
     around.every((each) => each.kind !== kind) && !nestingProblem(index, kind, place.id);
-  return own.every(fits) ? (own.at(-1) ?? host).id : undefined;
+  return own.every(canNest) ? (own.at(-1) ?? host).id : undefined;
 }
 
 function putInto(draft: DesignDraft, unplaced: Unplaced, place: FailureDomain): void {
-  const id = movedInto(draft.index, unplaced, place);
+  const id = elementToMove(draft.index, unplaced, place);
   if (id === undefined) draft.refuse();
-  else move(draft, id, place.id);
+  else moveElement(draft, id, place.id);
 }
 
-function setApart(draft: DesignDraft, unplaced: Unplaced): void {
+function placeSeparately(draft: DesignDraft, unplaced: Unplaced): void {
   if (unplaced.kind === 'hypervisor') draft.patch('hosts', unplaced.host.id, { ownMachine: true });
   else addLocation(draft, unplaced);
 }
 
-/** Uses a blank location instead of a new one, if both would have the same parent. */
-function setEachApart(draft: DesignDraft, group: readonly Unplaced[]): void {
+/**
+ * Gives each host a separate location, reusing an empty one with the right parent if there is one.
+ */
+function placeEachSeparately(draft: DesignDraft, group: readonly Unplaced[]): void {
   for (const unplaced of group) {
     const { index } = draft;
     const empty = domainsOfKind(index, unplaced.kind).find(
       ({ id, parent }) =>
         parent === parentForSeparate(index, unplaced) && isBlankLocation(index, id),
     );
-    if (empty === undefined || unplaced.kind === 'hypervisor') setApart(draft, unplaced);
+    if (empty === undefined || unplaced.kind === 'hypervisor') placeSeparately(draft, unplaced);
     else putInto(draft, unplaced, empty);
   }
 }
 
-/** Whether a location is like a new one: without contents, subnet or firewall that change the verdict. */
+/** Whether a location has no hosts, inner domains, endpoints, subnets or firewalls. */
 function isBlankLocation({ topology, hostsIn, domainsIn }: TopologyIndex, id: string): boolean {
   const { hostSubnets, firewalls } = topology.network;
   return (
@@ -199,7 +213,9 @@ function isBlankLocation({ topology, hostsIn, domainsIn }: TopologyIndex, id: st
   );
 }
 
-/** The id of the location that would contain a separate location for `whole`. */
+/**
+ * The id of the parent for a new location around `whole`, which is the host or a domain around it.
+ */
 function parentForSeparate(index: TopologyIndex, { host, whole }: Unplaced): string | undefined {
   const around = whole === host ? host.failureDomain : index.domains.get(whole.id)?.parent;
   return around ?? regionOfAllZones(index)?.id;
@@ -209,10 +225,10 @@ function addLocation(draft: DesignDraft, unplaced: Unplaced): void {
   const { kind, whole } = unplaced;
   const parent = parentForSeparate(draft.index, unplaced);
   const added = draft.create({ type: 'add-failure-domain', kind, ...(parent && { parent }) });
-  move(draft, whole.id, added);
+  moveElement(draft, whole.id, added);
 }
 
-function move(draft: DesignDraft, id: string, place: string): void {
+function moveElement(draft: DesignDraft, id: string, place: string): void {
   draft.run(
     draft.index.hosts.has(id)
       ? { type: 'move-host', host: id, failureDomain: place }

@@ -8,11 +8,11 @@ import { sayVerdict } from '../statement/say-verdict.ts';
 import { verdictColour } from '../statement/statement.ts';
 import { questionOf } from './questions.ts';
 
-const masters = () => topology().cluster({ environment: 'other' }).stacked(3);
+const cloudMasters = () => topology().cluster({ environment: 'other' }).stacked(3);
 
 it.each([
-  ['kube-vip', masters().kubeVip('10.0.0.100').build()],
-  ['keepalived', masters().loadBalancers(2).vip('10.0.0.100').build()],
+  ['kube-vip', cloudMasters().kubeVip('10.0.0.100').build()],
+  ['keepalived', cloudMasters().loadBalancers(2).vip('10.0.0.100').build()],
 ])('%s in another cloud is amber until the user answers', (_, design) => {
   const index = indexTopology(design);
   const { answers } = questionOf(index, sayVerdict(index).facts[0]!)!;
@@ -25,7 +25,9 @@ it.each([
 });
 
 it('asks nothing about the provider’s load balancer', () => {
-  expect(sayVerdict(indexTopology(masters().cloudLoadBalancer('other').build())).facts).toEqual([]);
+  expect(
+    sayVerdict(indexTopology(cloudMasters().cloudLoadBalancer('other').build())).facts,
+  ).toEqual([]);
 });
 
 it('asks in which zones the load balancer of another cloud runs', () => {

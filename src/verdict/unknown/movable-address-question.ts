@@ -5,7 +5,10 @@ import { canAddressMove } from '../../design/model/environment.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import type { Definition } from './definition.ts';
 
-/** Returns the open fact of a design that has a VIP in a cloud whose network Quorate does not know. */
+/**
+ * Returns the open fact `movable-address` if the design has a VIP in a cloud that may not support
+ * one.
+ */
 export function unknownAddressMoves(index: TopologyIndex): readonly UnknownFact[] {
   const isOpen = canAddressMove(index.topology.cluster) === undefined;
   return isOpen && virtualIps(index).length > 0 ? [{ fact: 'movable-address' }] : [];

@@ -13,7 +13,9 @@ import type { CommonLoss, Definition } from './definition.ts';
 
 const spellings = memoizeWeak(({ name }: FailureDomain) => spellingsOf(name));
 
-/** For each location that matters to the API, the others that may be the same one. */
+/**
+ * Maps each location that the API uses to the similarly named locations that may be the same one.
+ */
 function namesakesIn(index: TopologyIndex): ReadonlyMap<FailureDomain, Set<FailureDomain>> {
   const used = [
     ...hostsOf(index, apiComponents(index)).map((host) => host.failureDomain),
@@ -29,7 +31,7 @@ function namesakesIn(index: TopologyIndex): ReadonlyMap<FailureDomain, Set<Failu
   for (const one of domains) {
     for (const key of new Set(spellings(one).near)) {
       for (const { domain: other } of spelt.get(key) ?? []) {
-        if (!mayBeOne(index, one, other)) continue;
+        if (!mayBeSameLocation(index, one, other)) continue;
         found.get(one)?.add(other);
         found.get(other)?.add(one);
       }
@@ -38,20 +40,32 @@ function namesakesIn(index: TopologyIndex): ReadonlyMap<FailureDomain, Set<Failu
   return found;
 }
 
-function mayBeOne(index: TopologyIndex, one: FailureDomain, other: FailureDomain): boolean {
+function mayBeSameLocation(
+  index: TopologyIndex,
+  one: FailureDomain,
+  other: FailureDomain,
+): boolean {
   if (one === other || one.kind !== other.kind) return false;
-  // Each names the other, so the answer ends when either is renamed.
+  // The user has answered that they differ. `differsFrom` stores names, so renaming either reopens
+  // the question.
   if (one.differsFrom?.includes(other.name) && other.differsFrom?.includes(one.name)) return false;
-  // Each zone can have its own rack-1.
-  return isWhere(index, one, other) || isWhere(index, other, one);
+  // Their parents must be compatible, because each zone can have its own `rack-1`.
+  return isInParentOf(index, one, other) || isInParentOf(index, other, one);
 }
 
-/** Whether a location is inside all that the other one is inside. */
-function isWhere(index: TopologyIndex, one: FailureDomain, { parent }: FailureDomain): boolean {
+/** Whether `one` is inside the other location's parent. True if that has no parent. */
+function isInParentOf(
+  index: TopologyIndex,
+  one: FailureDomain,
+  { parent }: FailureDomain,
+): boolean {
   return parent === undefined || domainChain(index, one.parent).some(({ id }) => id === parent);
 }
 
-/** Two of each set of namesakes. A third one is asked about next. */
+/**
+ * One pair to ask about from each group of similarly named locations. A third is asked about after
+ * the answer.
+ */
 const doubtfulPairs = memoizeWeak((index: TopologyIndex) => {
   const namesakes = namesakesIn(index);
   const seen = new Set<FailureDomain>();
@@ -74,7 +88,10 @@ export function doubtfulLocations(index: TopologyIndex): readonly CommonLoss[] {
   }));
 }
 
-/** All locations of a question, if one of them is among these locations or inside them. */
+/**
+ * The ids of all similarly named locations in a question, if any is in or inside `locations`.
+ * Otherwise empty.
+ */
 export function namesakesOf(
   index: TopologyIndex,
   { element }: UnknownFact,
@@ -86,7 +103,10 @@ export function namesakesOf(
   return around.some(({ id }) => locations.includes(id)) ? ids : [];
 }
 
-/** The name of something in a location, which tells it from another one of the same name. */
+/**
+ * The name of a host, device or endpoint in `domain`, to distinguish two locations of the same
+ * name.
+ */
 function occupantOf(index: TopologyIndex, domain: FailureDomain): string {
   const { endpoints } = index.topology;
   const isInside = (id: string | undefined): boolean => domainChain(index, id).includes(domain);
@@ -97,7 +117,7 @@ function occupantOf(index: TopologyIndex, domain: FailureDomain): string {
   return occupant?.name ?? domain.id;
 }
 
-/** Whether two locations with nearly the same name are one. */
+/** Asks whether two locations with nearly the same name are the same. */
 export function sameLocationQuestion(
   index: TopologyIndex,
   { element }: UnknownFact,
@@ -105,8 +125,8 @@ export function sameLocationQuestion(
   const pair = doubtfulPairs(index).find(({ other }) => other.id === element);
   if (pair === undefined) return undefined;
   const { one, other } = pair;
-  const [stays, goes] = isWhere(index, one, other) ? [one, other] : [other, one];
-  const differing = ({ differsFrom = [] }: FailureDomain, { name }: FailureDomain) => ({
+  const [stays, goes] = isInParentOf(index, one, other) ? [one, other] : [other, one];
+  const differsFromPatch = ({ differsFrom = [] }: FailureDomain, { name }: FailureDomain) => ({
     differsFrom: [...new Set([...differsFrom, name])],
   });
   return {
@@ -133,8 +153,8 @@ export function sameLocationQuestion(
     yes: [
       { en: 'They are different' },
       (draft) => {
-        draft.patch('failureDomains', one.id, differing(one, other));
-        draft.patch('failureDomains', other.id, differing(other, one));
+        draft.patch('failureDomains', one.id, differsFromPatch(one, other));
+        draft.patch('failureDomains', other.id, differsFromPatch(other, one));
       },
       'different',
     ],
