@@ -14,12 +14,17 @@ export function runsNodeProxy(index: TopologyIndex, { host }: Worker): boolean {
   );
 }
 
-/** The installer's own proxy, which a proxy on each node then stands for. */
+/**
+ * The installer's built-in node proxy, if it has one. A `node-proxy` endpoint then represents it.
+ */
 export function builtInProxyOf({ topology }: TopologyIndex): BuiltInProxy | undefined {
   return installerOf(topology.cluster).proxy;
 }
 
-/** The proxy as it runs. No setting of the design changes a built-in one, and none asks /readyz. */
+/**
+ * Returns the effective settings of a node proxy. An installer's built-in proxy ignores the
+ * design's settings and never checks /readyz.
+ */
 export function proxyAsRun(index: TopologyIndex, proxy: NodeProxy): NodeProxy {
   const builtIn = builtInProxyOf(index);
   if (builtIn === undefined) return proxy;
@@ -27,7 +32,7 @@ export function proxyAsRun(index: TopologyIndex, proxy: NodeProxy): NodeProxy {
   return { id, kind, name, software: 'haproxy', port: builtIn.port, healthCheck: 'tcp' };
 }
 
-/** The proxies on the nodes whose settings the design chooses. */
+/** The `node-proxy` endpoints whose settings apply. Empty if the installer has a built-in proxy. */
 export function configuredProxies(index: TopologyIndex): NodeProxy[] {
   return builtInProxyOf(index) === undefined
     ? index.topology.endpoints.filter((each) => each.kind === 'node-proxy')

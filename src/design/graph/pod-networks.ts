@@ -11,7 +11,7 @@ export interface PodNetwork {
   readonly prefixLength: number;
   /** Prefix length of the subnet that each node gets. */
   readonly nodeMask: number;
-  /** Name of the flag that sets it. */
+  /** The kube-controller-manager flag that sets `nodeMask`. */
   readonly option: string;
 }
 

@@ -5,14 +5,21 @@ import type { Component } from '../model/topology.ts';
 import { runsNodeProxy } from './node-proxy.ts';
 import type { TopologyIndex } from './topology-index.ts';
 
-/** What fails with a program of a host, as in `Scenario.failed`. Empty if the design does not use it. */
+/**
+ * Returns the ids for `Scenario.failed` that fail if `program`, such as keepalived, stops on
+ * `host`. Empty if it does not run there.
+ */
 export function partsOfProgram(index: TopologyIndex, host: string, program: string): string[] {
   return (index.componentsOnHost.get(host) ?? []).flatMap(
-    (component) => partIn(index, component, program) || [],
+    (component) => failureIdOfProgram(index, component, program) || [],
   );
 }
 
-function partIn(index: TopologyIndex, component: Component, program: string): string | false {
+function failureIdOfProgram(
+  index: TopologyIndex,
+  component: Component,
+  program: string,
+): string | false {
   const { id, kind } = component;
   const { cluster, endpoints } = index.topology;
   switch (program) {

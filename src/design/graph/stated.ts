@@ -3,8 +3,8 @@ import { withoutAssumedValues } from '../model/unknown.ts';
 import { indexTopology, type TopologyIndex } from './topology-index.ts';
 
 /**
- * The design with only what somebody has said. Rules and conditions read this one, so an unknown
- * version is not a version to them, and no assumed value can be wrong.
+ * The index of the design without its assumed values. Rules and conditions use it, so that they
+ * never report a value that Quorate only guessed.
  */
 export const statedIndex = memoizeWeak((index: TopologyIndex): TopologyIndex => {
   const topology = withoutAssumedValues(index.topology);

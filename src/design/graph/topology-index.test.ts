@@ -17,7 +17,7 @@ const index = (parts: Partial<TopologyInput>) =>
 
 const host = (id: string, failureDomain?: string) =>
   failureDomain === undefined ? { id, name: id } : { id, name: id, failureDomain };
-const part = (id: string, kind: 'control-plane' | 'etcd' | 'load-balancer', on: string) => ({
+const componentOn = (id: string, kind: 'control-plane' | 'etcd' | 'load-balancer', on: string) => ({
   id,
   kind,
   host: on,
@@ -79,12 +79,12 @@ describe('failure domains', () => {
 
 describe('etcdAccessOf', () => {
   const hosts = ['h1', 'h2', 'h3'].map((id) => host(id));
-  const master = part('m1', 'control-plane', 'h1');
+  const master = componentOn('m1', 'control-plane', 'h1');
 
   it('uses the local member in a stacked cluster, whatever the links', () => {
     const stacked = index({
       hosts,
-      components: [master, part('e1', 'etcd', 'h1'), part('e2', 'etcd', 'h2')],
+      components: [master, componentOn('e1', 'etcd', 'h1'), componentOn('e2', 'etcd', 'h2')],
       etcdClusters: [
         {
           id: 'c',
@@ -103,7 +103,7 @@ describe('etcdAccessOf', () => {
     const external = (links: TopologyInput['links']) => {
       const made = index({
         hosts,
-        components: [master, part('e2', 'etcd', 'h2'), part('e3', 'etcd', 'h3')],
+        components: [master, componentOn('e2', 'etcd', 'h2'), componentOn('e3', 'etcd', 'h3')],
         etcdClusters: [
           {
             id: 'c',
@@ -126,9 +126,9 @@ describe('load balancers', () => {
   const balanced = index({
     hosts: [host('h1'), host('h2'), host('h3')],
     components: [
-      { ...part('lb1', 'load-balancer', 'h1'), priority: 90 },
-      { ...part('lb2', 'load-balancer', 'h2'), priority: 110 },
-      part('lb3', 'load-balancer', 'h3'),
+      { ...componentOn('lb1', 'load-balancer', 'h1'), priority: 90 },
+      { ...componentOn('lb2', 'load-balancer', 'h2'), priority: 110 },
+      componentOn('lb3', 'load-balancer', 'h3'),
     ],
     endpoints: [{ id: 'v', name: 'v', kind: 'vip', members: ['lb1', 'lb2'] }],
   });

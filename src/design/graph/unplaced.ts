@@ -4,18 +4,25 @@ import { ifUnknown } from '../model/unknown.ts';
 import { apiComponents, domainsOfKind, hostsOf, outermostFirst } from './domains.ts';
 import { domainChain, type TopologyIndex } from './topology-index.ts';
 
-/** A host that the API needs, outside all locations of a kind that the design has. */
+/**
+ * A host that the API needs and that is in no location of `kind`, although the design has such
+ * locations.
+ */
 export interface Unplaced {
   readonly host: Host;
   readonly kind: FailureDomainKind;
-  /** What would move into such a location: the host, or its rack or hypervisor. */
+  /**
+   * The element to move into a location of `kind`: the host, or the rack or hypervisor around it.
+   */
   readonly whole: Host | FailureDomain;
 }
 
-/** Every location that nobody has stated. The kinds of one host begin with the outermost. */
+/**
+ * Lists each host once for every kind of location that it is not assigned to, outermost kind first.
+ */
 export const unplacedHosts = memoizeWeak((index: TopologyIndex): readonly Unplaced[] => {
   const kinds = outermostFirst.filter((kind) => domainsOfKind(index, kind).length > 0);
-  // Whether an invented load balancer exists is asked first.
+  // Skip load balancers that an import only assumed. The user is first asked whether they exist.
   const real = apiComponents(index).filter(({ id }) => !ifUnknown(index.topology, 'invented', id));
   const hasOneRegion = regionOfAllZones(index) !== undefined;
   return hostsOf(index, real).flatMap((host) => {

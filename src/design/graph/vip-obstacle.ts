@@ -10,21 +10,24 @@ import {
   type VirtualIp,
 } from './virtual-ips.ts';
 
-/** An answer of the user that rules out a VIP. */
+/** Why a VIP cannot work: the cloud does not allow it, or its hosts are in different subnets. */
 export type VipObstacle = 'cloud' | 'subnets';
 
-/** Whether the design says that the holders are in different subnets, so that no address helps. */
+/**
+ * Whether the hosts of a VIP are known to be in different subnets, so that no VIP address could
+ * work.
+ */
 export function spansSubnets(index: TopologyIndex, vip: VirtualIp): boolean {
   const anyAddress = { ...vip, address: '' };
   const strays = holdersOutsideSubnet(index, anyAddress);
   if (!strays.some(({ subnet }) => subnet.declared)) return false;
-  // A subnet without a network is the answer that zones share none.
+  // An empty `cidr` records the user's answer that the zones share no subnet.
   if (index.topology.network.hostSubnets.some(({ cidr, stretched }) => cidr === '' && !stretched))
     return true;
   const subnets = holdersOf(index, vip).flatMap(
     (host) => subnetOf(index, holderAddress(index, anyAddress, host) ?? '') ?? [],
   );
-  // An address in none of the design's subnets more likely has a typing error.
+  // A host address outside all declared subnets is more likely a typo than proof of another subnet.
   return subnets.every(({ declared }) => declared);
 }
 
@@ -34,7 +37,7 @@ export function vipObstacleOf(index: TopologyIndex, vip: VirtualIp): VipObstacle
   return spansSubnets(statedIndex(index), vip) ? 'subnets' : undefined;
 }
 
-/** Whether a change brings a VIP that an answer of the user rules out. */
+/** Whether a change adds a VIP that cannot work with the user's cloud or subnets. */
 export function addsRuledOutVip(before: TopologyIndex, after: TopologyIndex): boolean {
   return virtualIps(after).some(
     (vip) => !before.endpoints.has(vip.id) && vipObstacleOf(after, vip) !== undefined,

@@ -22,7 +22,10 @@ export function cardLinksOf(index: TopologyIndex): CanvasCardLink[] {
   }));
 }
 
-/** Links between cards in their slots keep the lanes of the table. Others get one of their own. */
+/**
+ * Returns the lane (horizontal segment) of each link. It comes from `table` if both cards are still
+ * at their automatic positions, and is computed separately otherwise.
+ */
 export function lanesBetween(
   links: readonly CanvasCardLink[],
   shapes: readonly Shape[],
@@ -37,16 +40,16 @@ export function lanesBetween(
     links.flatMap((link) => {
       const { id, from, to } = link;
       const inTable = isInSlot(from) && isInSlot(to) ? table?.lanes.get(link) : undefined;
-      const lane = inTable ?? ownLane(rects.get(from), rects.get(to));
+      const lane = inTable ?? laneBelowSource(rects.get(from), rects.get(to));
       return lane === undefined ? [] : [[id, lane] as const];
     }),
   );
 }
 
-/** A link needs this space between two cards. */
+/** Minimum vertical gap between two cards, in pixels, to route a link through it. */
 const leastSpace = 24;
 
-function ownLane(source: Rect | undefined, target: Rect | undefined): LinkLane | undefined {
+function laneBelowSource(source: Rect | undefined, target: Rect | undefined): LinkLane | undefined {
   if (source === undefined || target === undefined) return undefined;
   const bottom = source.y + source.height;
   if (target.y - bottom < leastSpace) return undefined;

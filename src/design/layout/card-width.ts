@@ -4,17 +4,21 @@ import { hostWidth } from './metrics.ts';
 import { shortHostName } from './short-names.ts';
 import { widthOf } from './text-size.ts';
 
-/** Icon and margins of a card. */
+/** Width of a card's icon and margins, in pixels. */
 const besideName = 46;
-/** A VIP above two such cards has room to say who holds it. */
+/** Minimum card width. A VIP that spans two cards then has room for the name of its holder. */
 const leastWidth = 136;
-/** Enough for the role of a component, which has its own icon and frame. */
+/** Minimum card width if a host has several components, each shown with its own icon and frame. */
 const leastWithRows = 168;
 
-/** The page uses the font of the system, which can be wider than the one that is measured. */
+/**
+ * Safety factor for text widths, because the page's system font can be wider than the measured one.
+ */
 const fontAllowance = 1.1;
 
-/** Widths grow in steps, so that most new names change nothing. */
+/**
+ * Card widths are rounded up to a multiple of this, so that most renames do not change the layout.
+ */
 const step = 8;
 
 /** The width of the longest name on a card, in pixels. */

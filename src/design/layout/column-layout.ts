@@ -86,7 +86,7 @@ export function layoutInColumn(design: TopologyIndex): Layout {
     }
   };
   place('', { x: 0, y: 0, width: columnWidth, height: 0 }, 0);
-  // The loop also reaches the frames that it adds.
+  // `place` appends to `placed`, so this loop also visits nested domains.
   for (const { id, kind, rect, depth } of placed) {
     if (kind === 'failure-domain') place(id, rect, depth + 1);
   }

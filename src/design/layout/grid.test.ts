@@ -3,20 +3,20 @@ import { topology, type TopologyBuilder } from '../../testing/topology-builder.t
 import { indexTopology } from '../graph/topology-index.ts';
 import { gridOf } from './grid.ts';
 
-function drawn(builder: TopologyBuilder) {
+function gridSummary(builder: TopologyBuilder) {
   const { frames, rows } = gridOf(indexTopology(builder.build()));
   const workers = rows.find(({ layer }) => layer === 'worker')?.cards ?? [];
   return { frames: frames.length, stacks: workers.map(({ hosts }) => hosts.length) };
 }
 
 it('puts two workers side by side only while the table is narrow', () => {
-  expect(drawn(topology().zones(3).stacked(3).workers(6)).stacks).toEqual([1, 1, 1, 1, 1, 1]);
-  expect(drawn(topology().zones(4).stacked(3).workers(8)).stacks).toEqual([2, 2, 2, 2]);
+  expect(gridSummary(topology().zones(3).stacked(3).workers(6)).stacks).toEqual([1, 1, 1, 1, 1, 1]);
+  expect(gridSummary(topology().zones(4).stacked(3).workers(8)).stacks).toEqual([2, 2, 2, 2]);
 });
 
 it('stacks no workers in a small table', () => {
-  expect(drawn(topology().stacked(1).workers(5)).stacks).toEqual([1, 1, 1, 1, 1]);
-  expect(drawn(topology().stacked(1).workers(6)).stacks).toEqual([6]);
+  expect(gridSummary(topology().stacked(1).workers(5)).stacks).toEqual([1, 1, 1, 1, 1]);
+  expect(gridSummary(topology().stacked(1).workers(6)).stacks).toEqual([6]);
 });
 
 it('stacks two workers if long names make the table wide', () => {
@@ -27,12 +27,12 @@ it('stacks two workers if long names make the table wide', () => {
     .with(({ hosts }) => {
       for (const host of hosts) host.name = `shop-prod-${host.name}`;
     });
-  expect(drawn(design).stacks).toEqual([2, 2, 2]);
+  expect(gridSummary(design).stacks).toEqual([2, 2, 2]);
 });
 
 it('leaves out the zones with only workers if no name would be readable', () => {
-  expect(drawn(topology().zones(12).stacked(3).workers(24)).frames).toBe(12);
-  expect(drawn(topology().zones(15).stacked(3).workers(30))).toEqual({
+  expect(gridSummary(topology().zones(12).stacked(3).workers(24)).frames).toBe(12);
+  expect(gridSummary(topology().zones(15).stacked(3).workers(30))).toEqual({
     frames: 3,
     stacks: [2, 2, 2, 24],
   });

@@ -10,7 +10,7 @@ export function hitDomain(
   point: Position,
   except?: ReadonlySet<string>,
 ): string | undefined {
-  return hit(layout, point, 'failure-domain', except);
+  return innermostShapeAt(layout, point, 'failure-domain', except);
 }
 
 /** The host at a point of the canvas. If there are several, the one drawn last. */
@@ -19,10 +19,10 @@ export function hitHost(
   point: Position,
   except?: ReadonlySet<string>,
 ): string | undefined {
-  return hit(layout, point, 'host', except);
+  return innermostShapeAt(layout, point, 'host', except);
 }
 
-function hit(
+function innermostShapeAt(
   layout: Layout,
   point: Position,
   kind: ShapeKind,
