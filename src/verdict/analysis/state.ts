@@ -80,7 +80,8 @@ function serviceCauses(fn: StructureFunction): UnavailabilityCause[] {
 }
 
 /**
- * A member of a VIP also needs its keepalived, unless another endpoint points to its own address.
+ * Returns a predicate: does the load balancer at this index serve clients? A VIP member also needs
+ * its keepalived, unless another endpoint points to its own address.
  */
 function servingBalancers(fn: StructureFunction): (at: number) => boolean {
   const inVip = new Set<number>();

@@ -6,7 +6,7 @@ import type { Topology, VipEndpoint } from '../../design/model/topology.ts';
 import { evaluateScenario } from './evaluate.ts';
 
 /** Two load balancers and three masters, each in its own zone, in one subnet. */
-function sound(): Topology {
+function soundDesign(): Topology {
   return topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 }
 
@@ -64,14 +64,14 @@ const cases: readonly (readonly [string, (design: Topology) => void, RegExp])[] 
 
 describe('the verdict counts what never works', () => {
   it.each(cases)('%s', (_, change, sentence) => {
-    const design = sound();
+    const design = soundDesign();
     change(design);
     expect(sentenceOf(design)).toMatch(sentence);
   });
 });
 
 it('a VIP works again once only one host holds it', () => {
-  const design = sound();
+  const design = soundDesign();
   vipOf(design).faults = [{ kind: 'vrrp-differs', place: 'keepalived.conf:7' }];
   const [first = ''] = vipOf(design).members;
   const stateAfter = (...failed: string[]) =>

@@ -6,7 +6,10 @@ import { nameList, type Condition } from './condition.ts';
 import { devicesOf } from '../../design/model/devices.ts';
 import { cidrContains, ipFamily } from '../../design/model/ip.ts';
 
-/** Without this part, all devices fail together with the zone in which they may be. */
+/**
+ * Returns the part ID `<id>:zones`. Listed in `stops`, it makes the analysis assume that all
+ * devices of the load balancer share a zone.
+ */
 export function deviceZonesOf({ id }: { readonly id: string }): string {
   return partId(id, 'zones');
 }
@@ -35,7 +38,10 @@ export function masterZones(index: TopologyIndex): readonly FailureDomain[] {
   return [...counts].toSorted(([, a], [, b]) => b - a).map(([zone]) => zone);
 }
 
-/** Whether the devices of a load balancer fail with fewer zones than the masters. */
+/**
+ * Reports an external load balancer with a single device, or whose devices are (or may be) in one
+ * zone while the masters span several.
+ */
 export const devicesTogether: Condition<ExternalLoadBalancer, 'single' | 'oneZone' | 'unknown'> = (
   endpoint,
   { index },
@@ -62,7 +68,10 @@ export const devicesTogether: Condition<ExternalLoadBalancer, 'single' | 'oneZon
   };
 };
 
-/** Whether clients get to the devices in another site when the site of the first one is lost. */
+/**
+ * Reports an external load balancer whose address cannot, or may not, fail over to its devices in
+ * another site.
+ */
 export const addressStays: Condition<ExternalLoadBalancer, 'unknown' | 'stays' | 'address'> = (
   endpoint,
   { index },

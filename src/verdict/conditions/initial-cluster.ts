@@ -11,19 +11,22 @@ import { peerOption } from './etcd.ts';
 export const listOption = 'initial-cluster';
 
 /**
- * A member reads the list only on its first start. etcd/plain-http reports URLs without TLS, and
- * etcd/advertise-loopback reports loopback URLs.
+ * Reports an `initial-cluster` option that does not match the members. It blocks only a new
+ * cluster, because etcd reads it only on its first start. etcd/plain-http reports URLs without TLS,
+ * and etcd/advertise-loopback reports loopback URLs.
  */
 export const wrongInitialCluster: Condition<EtcdCluster, Text> = (cluster, { index }) =>
-  [...listProblems(index, cluster), ...sameForAll(index, cluster)].map((problem) => ({
-    ...problem,
-    refused: (cluster.runningVersion ?? '').trim() === '',
-  }));
+  [...memberListProblems(index, cluster), ...sharedPeerUrlProblems(index, cluster)].map(
+    (problem) => ({
+      ...problem,
+      refused: (cluster.runningVersion ?? '').trim() === '',
+    }),
+  );
 
 type Text = 'missing' | 'unknown' | 'address' | 'same';
 type Found = Violation<Text>;
 
-function listProblems(index: TopologyIndex, cluster: EtcdCluster): Found[] {
+function memberListProblems(index: TopologyIndex, cluster: EtcdCluster): Found[] {
   const option = optionOf(cluster, listOption);
   if (option === undefined) return [];
   const given = new Map(
@@ -44,7 +47,8 @@ function listProblems(index: TopologyIndex, cluster: EtcdCluster): Found[] {
   const names = new Set(drawn.map(({ name }) => name));
   const missing = drawn.flatMap(({ name, learner }) => (given.has(name) || learner ? [] : [name]));
   const unknown = [...given.keys()].filter((name) => !names.has(name));
-  const wrong = optionOf(cluster, peerOption) === undefined ? drawn.flatMap(addressIn(given)) : [];
+  const wrong =
+    optionOf(cluster, peerOption) === undefined ? drawn.flatMap(wrongPeerUrlIn(given)) : [];
   const found: Found[] = [];
   if (missing.length > 0) found.push({ says: 'missing', data: { members: missing } });
   if (unknown.length > 0) found.push({ says: 'unknown', data: { members: unknown } });
@@ -52,10 +56,10 @@ function listProblems(index: TopologyIndex, cluster: EtcdCluster): Found[] {
 }
 
 /**
- * Returns entries with another peer URL than the member's own. URLs with a name are accepted,
- * because the name may resolve to the right address.
+ * Returns a function that reports a member whose URL in `initial-cluster` is not its own peer URL.
+ * Host names are accepted, because they may resolve to the right address.
  */
-function addressIn(given: ReadonlyMap<string, string>) {
+function wrongPeerUrlIn(given: ReadonlyMap<string, string>) {
   return ({ name, address }: { name: string; address: string | undefined }) => {
     const url = parseUrl(given.get(name) ?? '');
     if (url === undefined || address === undefined || ipFamily(url.host) === undefined) return [];
@@ -65,7 +69,7 @@ function addressIn(given: ReadonlyMap<string, string>) {
   };
 }
 
-function sameForAll(index: TopologyIndex, cluster: EtcdCluster): Found[] {
+function sharedPeerUrlProblems(index: TopologyIndex, cluster: EtcdCluster): Found[] {
   const [url] = urlsOf(cluster, peerOption);
   if (url === undefined || isOwnHost(url) || memberHosts(index, cluster).length < 2) return [];
   return [{ says: 'same', data: { given: url.text } }];

@@ -10,7 +10,7 @@ import { failureMatrix, type FailureMatrix } from './failure-matrix.ts';
 import { matrixCsv, matrixTable } from '../../../report/failure-matrix-table.ts';
 import { printMarkdown } from '../../../report/blocks/print-markdown.ts';
 
-function play(index: TopologyIndex): { matrix: FailureMatrix; shares: number[] } {
+function runMatrix(index: TopologyIndex): { matrix: FailureMatrix; shares: number[] } {
   const shares: number[] = [];
   const run = failureMatrix(index);
   for (;;) {
@@ -22,12 +22,12 @@ function play(index: TopologyIndex): { matrix: FailureMatrix; shares: number[] }
 
 const indexOf = (builder: TopologyBuilder): TopologyIndex => indexTopology(builder.build());
 /** zone-a: m1, lb1 · zone-b: m2, lb2. */
-const small = (): TopologyBuilder =>
+const twoZoneDesign = (): TopologyBuilder =>
   topology().zones(2).stacked(2).loadBalancers(2).workers(2).vip('10.0.0.100');
 
 describe('failureMatrix', () => {
   it('simulates everything that can affect the API, and isolated domains too', () => {
-    const { matrix, shares } = play(indexOf(small()));
+    const { matrix, shares } = runMatrix(indexOf(twoZoneDesign()));
     expect(matrix.rows.map(({ id, how, seenFrom }) => [id, how, seenFrom].join(' '))).toEqual([
       'zone-a failed anywhere',
       'zone-a isolated inside',
@@ -55,13 +55,13 @@ describe('failureMatrix', () => {
 
   it('includes kube-vip, cloud load balancers, and keepalived only if it is used', () => {
     const ids = (builder: TopologyBuilder): string[] =>
-      play(indexOf(builder)).matrix.rows.map(({ id }) => id);
+      runMatrix(indexOf(builder)).matrix.rows.map(({ id }) => id);
     expect(ids(topology().stacked(1).kubeVip(''))).toContain('m1:kube-vip');
     expect(ids(topology().stacked(1).cloudLoadBalancer())).toContain('cloud');
     const lone = ids(topology().stacked(1).loadBalancers(1));
     expect(lone).toContain('lb1:proxy');
     expect(lone).not.toContain('lb1:keepalived');
-    expect(play(indexOf(topology())).matrix.rows).toEqual([]);
+    expect(runMatrix(indexOf(topology())).matrix.rows).toEqual([]);
   });
 
   it('shows the same states as the simulation', () => {
@@ -69,7 +69,7 @@ describe('failureMatrix', () => {
     fc.assert(
       fc.property(asRunning(arbitraryDesign), (document) => {
         const index = indexTopology(document);
-        const { rows } = play(index).matrix;
+        const { rows } = runMatrix(index).matrix;
         for (const { id, how, seenFrom, outcome } of rows) {
           const scenario = how === 'failed' ? { failed: [id] } : { failed: [], cuts: [[id]] };
           const states = evaluateScenario(index, scenario);
@@ -84,7 +84,7 @@ describe('failureMatrix', () => {
 
   it('has no rows for workers, however many there are', () => {
     const large = topology().zones(10).stacked(5).loadBalancers(4).workers(991).vip('10.0.0.100');
-    const { rows } = play(indexOf(large)).matrix;
+    const { rows } = runMatrix(indexOf(large)).matrix;
     expect(rows.length).toBeGreaterThan(60);
     expect(rows.filter(({ id }) => /^w\d/.test(id))).toEqual([]);
   });
@@ -92,8 +92,8 @@ describe('failureMatrix', () => {
 
 describe('the table', () => {
   it('has result, holder, time and controllers in one row', () => {
-    const index = indexOf(small());
-    const { head, rows } = matrixTable(index, play(index).matrix, 'en');
+    const index = indexOf(twoZoneDesign());
+    const { head, rows } = matrixTable(index, runMatrix(index).matrix, 'en');
     expect(head.join(', ')).toBe(
       'Element, Kind, Event, Seen from, API, Reads, Cause, etcd voters up, Address held by, Takeover, Controllers',
     );
@@ -112,11 +112,11 @@ describe('the table', () => {
   });
 
   it('supports any name in Markdown and CSV', () => {
-    const named = small().with(({ hosts }) => {
+    const named = twoZoneDesign().with(({ hosts }) => {
       hosts[0]!.name = '=HYPERLINK("http://x")|<b>';
     });
     const index = indexOf(named);
-    const { matrix } = play(index);
+    const { matrix } = runMatrix(index);
     const markdown = printMarkdown(matrixTable(index, matrix, 'zh'), 'zh').trimEnd();
     expect(markdown.split('\n')).toHaveLength(matrix.rows.length + 3);
     expect(markdown).not.toContain('<b>');
@@ -132,7 +132,7 @@ describe('the table', () => {
       .vip('10.0.0.100')
       .vip('10.0.0.101', { members: ['lb2', 'lb1'] });
     const index = indexOf(two);
-    const { rows } = matrixTable(index, play(index).matrix, 'en');
+    const { rows } = matrixTable(index, runMatrix(index).matrix, 'en');
     expect(rows[0]?.[8]).toBe('vip: lb-1; vip-2: lb-1');
     const lost = rows.find(([name, kind]) => name === 'lb-1' && kind === 'load balancer');
     expect(lost?.[9]).toBe('vip: 2.6–3.6 s; vip-2: 2.6–3.6 s');

@@ -8,13 +8,14 @@ import { dnsWaitNotes } from '../../statement/dns-wait.ts';
 import { sayVerdict } from '../../statement/say-verdict.ts';
 import { wholeStatement } from '../../statement/statement.ts';
 
-const by = (installer: InstallerId) => topology().cluster({ installer }).stacked(3).workers(2);
-const told = (builder: TopologyBuilder, ...failed: string[]): string =>
+const designFor = (installer: InstallerId) =>
+  topology().cluster({ installer }).stacked(3).workers(2);
+const scenarioJson = (builder: TopologyBuilder, ...failed: string[]): string =>
   JSON.stringify(scenarioTexts(builder, { failed }));
 
 it('keeps the nodes of k3s working without the endpoint', () => {
   const behindOne = (installer: InstallerId) =>
-    told(by(installer).loadBalancers(1, { healthCheck: 'tcp' }), 'host-lb1');
+    scenarioJson(designFor(installer).loadBalancers(1, { healthCheck: 'tcp' }), 'host-lb1');
   expect(behindOne('k3s')).toContain('The nodes keep working');
   expect(behindOne('k3s')).not.toContain('NotReady');
   expect(behindOne('talos')).toMatch(/keep working.*turned KubePrism off/);
@@ -23,14 +24,16 @@ it('keeps the nodes of k3s working without the endpoint', () => {
 });
 
 it('loses the VIP of kube-vip with a stopped server of an imported RKE2, but not the nodes', () => {
-  expect(told(by('rke2').kubeVip('10.0.0.100'), 'm1')).toContain('The API serves reads and writes');
-  const design = by('rke2')
+  expect(scenarioJson(designFor('rke2').kubeVip('10.0.0.100'), 'm1')).toContain(
+    'The API serves reads and writes',
+  );
+  const design = designFor('rke2')
     .kubeVip('10.0.0.100')
     .with(({ checks, cluster }) => {
       checks.runningVersion = cluster.kubernetesVersion;
     });
   for (const stopped of ['m1', 'm1:kube-apiserver']) {
-    expect(told(design, stopped)).toMatch(/The API is unavailable.*The nodes keep working/);
+    expect(scenarioJson(design, stopped)).toMatch(/The API is unavailable.*The nodes keep working/);
   }
   expect(scenarioTexts(design, { failed: ['host-m1'] })[0]?.moves).toHaveLength(1);
 });
@@ -38,43 +41,52 @@ it('loses the VIP of kube-vip with a stopped server of an imported RKE2, but not
 it('stops a server of k3s as a whole', () => {
   const verdict = (builder: TopologyBuilder): string =>
     renderMessage(wholeStatement(sayVerdict(indexTopology(builder.build()))), 'en');
-  expect(verdict(by('k3s').nodeProxy())).not.toContain('etcd');
-  expect(verdict(by('rke2').nodeProxy())).toContain('Loses requests if etcd on');
-  expect(told(by('k3s').nodeProxy(), 'm1:kube-apiserver')).toContain('2 of 3 etcd voters');
+  expect(verdict(designFor('k3s').nodeProxy())).not.toContain('etcd');
+  expect(verdict(designFor('rke2').nodeProxy())).toContain('Loses requests if etcd on');
+  expect(scenarioJson(designFor('k3s').nodeProxy(), 'm1:kube-apiserver')).toContain(
+    '2 of 3 etcd voters',
+  );
 });
 
 it('knows that a load balancer of others keeps a master without etcd if /readyz is closed', () => {
-  const without = (installer: InstallerId) => told(by(installer).cloudLoadBalancer(), 'e1');
+  const without = (installer: InstallerId) =>
+    scenarioJson(designFor(installer).cloudLoadBalancer(), 'e1');
   expect(without('talos')).toContain('does not notice');
   expect(without('kubespray')).not.toContain('does not notice');
 });
 
 it('gives built-in programs no times of others', () => {
-  expect(told(by('talos').kubeVip('10.0.0.100'), 'host-m1')).toContain('m1 > m2, 0–63 s');
-  expect(told(by('k0s').kubeVip('10.0.0.100'), 'host-m1')).toMatch(
+  expect(scenarioJson(designFor('talos').kubeVip('10.0.0.100'), 'host-m1')).toContain(
+    'm1 > m2, 0–63 s',
+  );
+  expect(scenarioJson(designFor('k0s').kubeVip('10.0.0.100'), 'host-m1')).toMatch(
     /k0s moves .* not known how long/,
   );
-  expect(told(by('k3s').nodeProxy(), 'host-m1')).toContain('not known how long requests');
+  expect(scenarioJson(designFor('k3s').nodeProxy(), 'host-m1')).toContain(
+    'not known how long requests',
+  );
 });
 
 it('blames no load balancer that the clients pass by', () => {
   const design = topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100', { port: 6443 });
-  expect(told(design, 'm1:kube-apiserver')).toContain('clients reach only the API server on');
+  expect(scenarioJson(design, 'm1:kube-apiserver')).toContain(
+    'clients reach only the API server on',
+  );
 });
 
 it('counts the proxy that the files give k0s, unless the cluster already runs', () => {
-  const design = () => by('k0s').loadBalancers(1, { healthCheck: 'tcp', port: 443 });
-  expect(told(design(), 'host-lb1')).toContain('The nodes keep working');
+  const design = () => designFor('k0s').loadBalancers(1, { healthCheck: 'tcp', port: 443 });
+  expect(scenarioJson(design(), 'host-lb1')).toContain('The nodes keep working');
   const running = design().with(({ checks, cluster }) => {
     checks.runningVersion = cluster.kubernetesVersion;
   });
-  expect(told(running, 'host-lb1')).toContain('NotReady');
+  expect(scenarioJson(running, 'host-lb1')).toContain('NotReady');
 });
 
 it('lets kubelets wait for a DNS name only if they have no proxy', () => {
   const note = (installer: InstallerId) => {
-    const masters = indexTopology(by(installer).build()).controlPlanes.map(({ id }) => id);
-    const design = by(installer).dnsName(masters).build();
+    const masters = indexTopology(designFor(installer).build()).controlPlanes.map(({ id }) => id);
+    const design = designFor(installer).dnsName(masters).build();
     return JSON.stringify(dnsWaitNotes(indexTopology(design)));
   };
   expect(note('kubeadm')).toContain('kubelets wait');

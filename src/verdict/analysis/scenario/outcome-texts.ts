@@ -33,12 +33,12 @@ export const outcomeTexts = {
   causes,
 } as const;
 
-/** `2/3`. */
+/** Formats a count and its total as `2/3`. */
 export function figureText(part: number, whole: number): string {
   return `${part}/${whole}`;
 }
 
-/** Whole per cent. Only a share of exactly 0 or 1 becomes 0 or 100. */
+/** Rounds the failing share of a partial outage to a whole percentage from 1 to 99. */
 export function percentOf(share: number): number {
   return Math.min(99, Math.max(1, Math.round(share * 100)));
 }

@@ -7,7 +7,7 @@ import type { VerdictColour } from '../colour.ts';
  */
 export type ShapeFailure = 'failed' | 'dead' | 'unusable' | 'impaired';
 
-/** The reason, as a key of the texts under `simulation.why`. */
+/** Why a shape is shown as down or impaired, as a key of the texts under `simulation.why`. */
 export type FailureReason =
   | 'failed'
   | 'above'
@@ -32,13 +32,13 @@ export interface PlayedShape {
   readonly up?: number;
   readonly voters?: number;
   readonly quorum?: number;
-  /** Whether requests are still sent to it, and fail. */
+  /** Whether requests are still sent to this element, and fail. */
   readonly losesRequests?: boolean;
-  /** Names of the VIPs that it holds. */
+  /** Names of the VIPs that this element holds. */
   readonly holds?: string;
-  /** Names of the VIPs that it has lost in the last step. */
+  /** Names of the VIPs that this element lost in the last step. */
   readonly lost?: string;
-  /** Whether it has taken over a VIP, or from another device, in the last step. */
+  /** Whether this element took over a VIP, or the work of another device, in the last step. */
   readonly took?: boolean;
   /** Time that the takeover needs. */
   readonly takes?: Duration;
@@ -49,8 +49,9 @@ export interface PlayedShape {
 }
 
 /**
- * `carries`: the link between a VIP and its holder. `open`: nobody knows whether it works, and the
- * verdict depends on it. `loses`: it still takes requests to a target that cannot answer them.
+ * State of a link during a simulation. `carries`: it connects a VIP to its holder. `open`: whether
+ * it works depends on an open question. `loses`: it still sends requests to a target that cannot
+ * answer.
  */
 export type PlayedLink = 'failed' | 'dead' | 'cut' | 'carries' | 'open' | 'loses';
 
@@ -62,7 +63,7 @@ export interface PlayedMove {
 }
 
 export interface PlayedScene {
-  /** Only shapes that have something to show. */
+  /** By element ID. Elements without a simulated state are omitted. */
   readonly shapes: ReadonlyMap<string, PlayedShape>;
   /** The colour of the result. Absent if no failure is simulated. */
   readonly colour?: VerdictColour;

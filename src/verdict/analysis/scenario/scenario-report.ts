@@ -14,27 +14,33 @@ export interface AddressMove {
   readonly to: string | null;
   /** `null` if nothing takes over, or nothing automatically. */
   readonly takes: Duration | null;
-  /** The formula for the time, with its figures. */
+  /** Explains how `takes` follows from the timers. */
   readonly why: Message;
 }
 
 /** Something that does not work for a while. */
 export interface Interruption {
   readonly what: Message;
-  /** Null if nobody has stated the time. */
+  /** The duration. Null if it is unknown. */
   readonly takes: Duration | null;
-  /** Then the name of that time: “the takeover of f5”. */
+  /** If `takes` is null, a phrase for the unknown duration: “the takeover of f5”. */
   readonly unknown?: Message;
-  /** Another part of an endpoint takes over, after this many seconds if somebody has said so. */
+  /**
+   * Set if another device or zone of an endpoint takes over. `seconds` is undefined if the failover
+   * time is unknown.
+   */
   readonly takeover?: {
     readonly endpoint: string;
-    /** Absent if the endpoint names no device that is left. */
+    /** ID of the device that takes over. Undefined if no listed device is still up. */
     readonly device: string | undefined;
-    /** “f5-2 takes over” */
+    /** The text for the timeline, such as “f5-2 takes over”. */
     readonly what: Message;
     readonly seconds: number | undefined;
   };
-  /** `writes`: etcd elects a leader. Without it, some requests hang. */
+  /**
+   * What is interrupted: `writes` during an etcd election, or the `controllers`. If absent, some
+   * API requests hang.
+   */
   readonly affects?: 'writes' | 'controllers';
 }
 
@@ -60,7 +66,10 @@ export interface SideReport {
   readonly consequences: readonly Message[];
 }
 
-/** What a failed host is an example of, for “One master is lost”. */
+/**
+ * The kind of element that a failure represents. The headline then says “One master is lost”
+ * instead of a host name.
+ */
 export type ExampleOf = 'device' | 'load-balancer' | 'control-plane' | 'etcd';
 
 /** A scenario with its explanation. */
@@ -79,7 +88,10 @@ export interface ScenarioReport {
   readonly sides: readonly SideReport[];
   /** VIPs that several sides hold at the same time (VRRP split brain). */
   readonly heldTwice: readonly string[];
-  /** Ids of what had failed before and works again. The times are those of its return. */
+  /**
+   * IDs of the elements that were restored in this step. The report's durations then describe their
+   * recovery.
+   */
   readonly returned: readonly string[];
 }
 

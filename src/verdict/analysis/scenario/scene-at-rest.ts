@@ -1,7 +1,10 @@
 import type { PlayedScene, PlayedShape } from './played-scene.ts';
 import type { StoppedParts } from './stopped-parts.ts';
 
-/** What the canvas shows of parts that never work. */
+/**
+ * Returns the canvas state without a simulated failure. It marks only the parts that configuration
+ * faults disable.
+ */
 export function sceneAtRest({ unusable, impaired, links, open }: StoppedParts): PlayedScene {
   const shapes = new Map<string, PlayedShape>([
     ...unusable.map((id) => [id, { fate: 'unusable', why: 'stopped' }] as const),

@@ -17,18 +17,18 @@ const external = topology()
   .vip('10.0.0.100')
   .build();
 
-function play(design: Topology, scenario: Scenario, before?: Scenario): PlayedScene {
+function sceneOf(design: Topology, scenario: Scenario, before?: Scenario): PlayedScene {
   const index = indexTopology(design);
   return simulateScene(index, scenario, explainScenario(index, scenario, before));
 }
 
-function shape(design: Topology, id: string, ...failed: string[]): PlayedShape | undefined {
-  return play(design, { failed }).shapes.get(id);
+function shapeAfter(design: Topology, id: string, ...failed: string[]): PlayedShape | undefined {
+  return sceneOf(design, { failed }).shapes.get(id);
 }
 
 describe('a failure', () => {
   it('takes down everything inside, and is named as the reason', () => {
-    const { shapes } = play(stacked, { failed: ['zone-a'] });
+    const { shapes } = sceneOf(stacked, { failed: ['zone-a'] });
     expect(shapes.get('zone-a')).toMatchObject({ fate: 'failed' });
     const dead = { fate: 'dead', why: 'above', about: 'zone-a' };
     expect(shapes.get('host-m1')).toMatchObject(dead);
@@ -38,12 +38,12 @@ describe('a failure', () => {
   });
 
   it('can be a process: the rest of the component continues', () => {
-    expect(shape(stacked, 'm1', 'm1:kube-scheduler')).toEqual({
+    expect(shapeAfter(stacked, 'm1', 'm1:kube-scheduler')).toEqual({
       fate: 'impaired',
       why: 'processes',
       about: 'kube-scheduler',
     });
-    expect(shape(stacked, 'm1', 'm1:kube-apiserver')).toMatchObject({
+    expect(shapeAfter(stacked, 'm1', 'm1:kube-apiserver')).toMatchObject({
       fate: 'unusable',
       why: 'processes',
     });
@@ -52,12 +52,12 @@ describe('a failure', () => {
 
 describe('running but unusable', () => {
   it('a master that lost its own member, while the cluster has a quorum', () => {
-    expect(shape(stacked, 'm1', 'e1')).toMatchObject({ fate: 'unusable', why: 'store' });
-    expect(shape(stacked, 'm2', 'e1')).toBeUndefined();
+    expect(shapeAfter(stacked, 'm1', 'e1')).toMatchObject({ fate: 'unusable', why: 'store' });
+    expect(shapeAfter(stacked, 'm2', 'e1')).toBeUndefined();
   });
 
   it('everything behind a cluster without a quorum', () => {
-    const { shapes } = play(stacked, { failed: ['host-m1', 'host-m2'] });
+    const { shapes } = sceneOf(stacked, { failed: ['host-m1', 'host-m2'] });
     expect(shapes.get('m3')).toMatchObject({ fate: 'unusable', why: 'quorum' });
     expect(shapes.get('e3')).toMatchObject({ fate: 'unusable', why: 'quorum' });
     expect(shapes.get('lb1')).toMatchObject({ fate: 'unusable', why: 'backends' });
@@ -66,19 +66,22 @@ describe('running but unusable', () => {
 
   it('a VIP without a holder', () => {
     const failed = ['lb1:keepalived', 'lb2:keepalived'];
-    expect(shape(stacked, 'vip', ...failed)).toMatchObject({ fate: 'unusable', why: 'holder' });
+    expect(shapeAfter(stacked, 'vip', ...failed)).toMatchObject({
+      fate: 'unusable',
+      why: 'holder',
+    });
   });
 });
 
 describe('an etcd cluster', () => {
   it('counts its voters', () => {
-    expect(shape(external, 'etcd')).toEqual({ up: 3, voters: 3, quorum: 2 });
-    expect(shape(external, 'etcd', 'e1')).toEqual({ up: 2, voters: 3, quorum: 2 });
-    expect(shape(external, 'etcd', 'e1', 'e2')).toMatchObject({ up: 1, fate: 'unusable' });
+    expect(shapeAfter(external, 'etcd')).toEqual({ up: 3, voters: 3, quorum: 2 });
+    expect(shapeAfter(external, 'etcd', 'e1')).toEqual({ up: 2, voters: 3, quorum: 2 });
+    expect(shapeAfter(external, 'etcd', 'e1', 'e2')).toMatchObject({ up: 1, fate: 'unusable' });
   });
 
   it('may be out of space', () => {
-    const { shapes } = play(external, { failed: ['etcd:space'] });
+    const { shapes } = sceneOf(external, { failed: ['etcd:space'] });
     expect(shapes.get('etcd')).toMatchObject({ fate: 'impaired', why: 'space' });
     expect(shapes.get('e1')).toMatchObject({ fate: 'impaired', why: 'space' });
     expect(shapes.get('vip')).toMatchObject({ fate: 'impaired', why: 'writes' });
@@ -88,7 +91,7 @@ describe('an etcd cluster', () => {
 
 describe('VIP', () => {
   it('is marked at its holder', () => {
-    const { shapes, moves } = play(stacked, { failed: [] });
+    const { shapes, moves } = sceneOf(stacked, { failed: [] });
     const holders = [...shapes].filter(([, { holds }]) => holds !== undefined);
     expect(holders).toEqual([['lb1', { holds: 'vip' }]]);
     expect(moves).toEqual([]);
@@ -96,11 +99,11 @@ describe('VIP', () => {
 
   it('moves in the step that causes it, not in later ones', () => {
     const failed = ['lb1'];
-    const moved = play(stacked, { failed }, { failed: [] });
+    const moved = sceneOf(stacked, { failed }, { failed: [] });
     expect(moved.moves).toEqual([{ endpoint: 'vip', from: 'lb1', to: 'lb2' }]);
     expect(moved.shapes.get('lb1')).toMatchObject({ fate: 'failed', lost: 'vip' });
     expect(moved.shapes.get('lb2')).toMatchObject({ holds: 'vip', took: true });
-    const later = play(stacked, { failed: ['lb1', 'm1'] }, { failed });
+    const later = sceneOf(stacked, { failed: ['lb1', 'm1'] }, { failed });
     expect(later.moves).toEqual([]);
     expect(later.shapes.get('lb2')).toEqual({ holds: 'vip' });
   });
@@ -112,29 +115,29 @@ describe('link', () => {
   it('fails alone, or together with one of its ends', () => {
     const [link] = stacked.links;
     const { id = '', from = '', to = '' } = link ?? {};
-    expect(play(stacked, { failed: [id] }).link({ id, from, to })).toBe('failed');
-    expect(play(stacked, { failed: ['zone-a'] }).link(line)).toBe('dead');
-    expect(play(stacked, { failed: ['m2'] }).link(line)).toBeUndefined();
+    expect(sceneOf(stacked, { failed: [id] }).link({ id, from, to })).toBe('failed');
+    expect(sceneOf(stacked, { failed: ['zone-a'] }).link(line)).toBe('dead');
+    expect(sceneOf(stacked, { failed: ['m2'] }).link(line)).toBeUndefined();
   });
 
   it('carries the VIP only to its holder', () => {
-    const scene = play(stacked, { failed: [] });
+    const scene = sceneOf(stacked, { failed: [] });
     const process = 'keepalived' as const;
     expect(scene.link({ id: 'a', from: 'vip', to: 'lb1', process })).toBe('carries');
     expect(scene.link({ id: 'b', from: 'vip', to: 'lb2', process })).toBeUndefined();
-    const failed = play(stacked, { failed: ['lb1:keepalived'] });
+    const failed = sceneOf(stacked, { failed: ['lb1:keepalived'] });
     expect(failed.link({ id: 'a', from: 'vip', to: 'lb1', process })).toBe('failed');
   });
 
   it('is disconnected if its ends are', () => {
-    const scene = play(stacked, { failed: [], cuts: [['zone-a']] });
+    const scene = sceneOf(stacked, { failed: [], cuts: [['zone-a']] });
     expect(scene.link({ id: 'x', from: 'lb1', to: 'm2' })).toBe('cut');
     expect(scene.link({ id: 'y', from: 'lb1', to: 'm1' })).toBeUndefined();
     expect(scene.link({ id: 'z', from: 'lb2', to: 'm3' })).toBeUndefined();
   });
 
   it('still works between other locations', () => {
-    const scene = play(stacked, { failed: [], cuts: [['zone-a', 'zone-b']] });
+    const scene = sceneOf(stacked, { failed: [], cuts: [['zone-a', 'zone-b']] });
     expect(scene.link({ id: 'x', from: 'lb1', to: 'm2' })).toBe('cut');
     expect(scene.link({ id: 'y', from: 'lb1', to: 'm3' })).toBeUndefined();
   });
@@ -142,7 +145,7 @@ describe('link', () => {
 
 describe('partition', () => {
   it('marks its locations, and what is lost behind it', () => {
-    const { shapes } = play(stacked, { failed: [], cuts: [['zone-a']] });
+    const { shapes } = sceneOf(stacked, { failed: [], cuts: [['zone-a']] });
     expect(shapes.get('zone-a')).toEqual({ cutFrom: '' });
     expect(shapes.get('m1')).toMatchObject({ fate: 'unusable', why: 'quorum' });
     expect(shapes.get('m2')).toBeUndefined();
@@ -150,7 +153,7 @@ describe('partition', () => {
   });
 
   it('names the other location', () => {
-    const { shapes } = play(stacked, { failed: [], cuts: [['zone-a', 'zone-b']] });
+    const { shapes } = sceneOf(stacked, { failed: [], cuts: [['zone-a', 'zone-b']] });
     expect(shapes.get('zone-a')).toMatchObject({ cutFrom: 'zone-b' });
     expect(shapes.get('zone-b')).toMatchObject({ cutFrom: 'zone-a' });
   });
@@ -159,10 +162,10 @@ describe('partition', () => {
 it('shows a lost device, and the next one at work', () => {
   const design = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
   const { links } = withDeviceCards(indexTopology(design)).topology;
-  const scene = play(design, { failed: ['zone-a'] });
+  const scene = sceneOf(design, { failed: ['zone-a'] });
   expect(scene.shapes.get('f5:device-1')).toMatchObject({ fate: 'dead', about: 'zone-a' });
   expect(scene.shapes.get('f5:device-2')).toBeUndefined();
   expect(scene.shapes.get(balancerOnDevice('f5:device-2'))).toEqual({ took: true });
   expect(links.slice(0, 2).map(scene.link)).toEqual(['dead', 'carries']);
-  expect(shape(design, 'f5:device-2', 'f5:device-2')?.fate).toBe('failed');
+  expect(shapeAfter(design, 'f5:device-2', 'f5:device-2')?.fate).toBe('failed');
 });

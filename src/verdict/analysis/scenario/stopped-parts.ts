@@ -1,18 +1,24 @@
 import { stopsOf } from '../../conditions/stops.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 
-/** Parts that never work because of a problem, and those of which only one function does not. */
+/**
+ * IDs of the elements that configuration faults disable: completely (`unusable`, `links`) or in
+ * part (`impaired`).
+ */
 export interface StoppedParts {
   readonly unusable: readonly string[];
   readonly impaired: readonly string[];
   readonly links: readonly string[];
-  /** Links that may not work, and `endpoint:member` for a member that may not hold the address. */
+  /**
+   * Parts that may be disabled, depending on an open question: link IDs, and `endpoint:member` for
+   * a VIP member.
+   */
   readonly open: readonly string[];
 }
 
 /**
- * Returns the elements that must not look sound. Leaves out problems that may not exist. Undefined
- * if everything can work.
+ * Returns the elements to draw as broken because of configuration faults. Uncertain faults go into
+ * `open` only. Undefined if there are none.
  */
 export function stoppedParts(index: TopologyIndex): StoppedParts | undefined {
   const unusable = new Set<string>();
@@ -27,7 +33,8 @@ export function stoppedParts(index: TopologyIndex): StoppedParts | undefined {
     else if (part === undefined || part === 'kube-apiserver' || part === 'proxy') {
       unusable.add(owner);
     } else if (index.endpoints.has(owner) && index.components.has(part)) impaired.add(part);
-    // A VIP without clients works, and so do devices in one zone.
+    // `:clients` (an unused endpoint) and `:zones` (devices in one zone) do not impair the element
+    // itself.
     else if (part !== 'clients' && part !== 'zones') impaired.add(owner);
   }
   if (unusable.size + impaired.size + links.size + open.length === 0) return undefined;

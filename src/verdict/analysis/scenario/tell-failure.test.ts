@@ -8,7 +8,7 @@ import { tellFailure, detailsOf } from './tell-failure.ts';
 
 const index = indexTopology(stackedThreeZones.build());
 
-function told(names: readonly string[], example?: ExampleOf): readonly string[] {
+function headlineTexts(names: readonly string[], example?: ExampleOf): readonly string[] {
   const { hosts, failureDomains } = index.topology;
   const failed = names.map(
     (name) => [...hosts, ...failureDomains].find((each) => each.name === name)?.id ?? name,
@@ -50,11 +50,13 @@ describe('tellFailure', () => {
       ],
     ],
   ])('says of %j: %j', (names, said) => {
-    expect(told(names)).toEqual(said);
+    expect(headlineTexts(names)).toEqual(said);
   });
 
   it('speaks of one of a layer, if the user asked for that', () => {
-    expect(told(['master-1'], 'control-plane')[1]).toMatch(/^One master is lost\. Requests hang/);
+    expect(headlineTexts(['master-1'], 'control-plane')[1]).toMatch(
+      /^One master is lost\. Requests hang/,
+    );
   });
 
   it('tells what each side of a partition has', () => {

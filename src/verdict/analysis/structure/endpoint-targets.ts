@@ -47,7 +47,10 @@ export interface Positions {
 
 export interface EndpointTargets {
   readonly plans: readonly EndpointPlan[];
-  /** Id of each endpoint, then of the component that clients connect to instead. */
+  /**
+   * The ID for each of `plans`: the endpoints, then the load balancer or master that clients use
+   * directly, if any.
+   */
   readonly ids: readonly string[];
 }
 
@@ -81,7 +84,8 @@ function componentForClients(index: TopologyIndex): Component | undefined {
   const component =
     endpointTarget === undefined ? undefined : index.components.get(endpointTarget.id);
   if (endpoints.length === 0) return component ?? index.loadBalancers[0] ?? index.controlPlanes[0];
-  // Whoever waives the problem knows that clients use an endpoint.
+  // Use the component only if rules mark every endpoint as unused. A waiver of that problem means
+  // that clients do use an endpoint.
   return endpoints.every((each) => isStopped(index, clientsOf(each))) ? component : undefined;
 }
 
@@ -117,14 +121,17 @@ function planEndpoint(
     ...(isForOutsiders && { isForOutsiders }),
   };
   const checksPort = !outsideAsksReadyz(index.topology.cluster);
-  /** A part of a VIP that works unless a rule reports otherwise. */
+  /**
+   * Returns the unit for the VIP on one member: `neverFails`, unless a configuration fault disables
+   * it.
+   */
   const unitOf = (name: string): number => {
     const id = partId(endpoint.id, name);
     return isStopped(index, id) ? units.named(id) : neverFails;
   };
   switch (endpoint.kind) {
     case 'vip': {
-      const members = unique(endpoint.members).flatMap((id) => {
+      const members = withoutDuplicates(endpoint.members).flatMap((id) => {
         const component = index.components.get(id);
         return component?.kind === 'load-balancer' ? [component] : [];
       });
@@ -137,14 +144,14 @@ function planEndpoint(
       return {
         ...base,
         kind: 'vip',
-        walls: wallsOf(index, units, endpoint),
+        walls: vrrpBarriersOf(index, units, endpoint),
         targets,
         staysAfterFailure,
         checksBackends,
       };
     }
     case 'kube-vip': {
-      const targets = unique(endpoint.members).flatMap((id) => {
+      const targets = withoutDuplicates(endpoint.members).flatMap((id) => {
         const master = positions.master.get(id);
         const kubeVip = positions.kubeVip.get(id) ?? neverFails;
         return master === undefined ? [] : [{ balancer: -1, master, link: unitOf(id), kubeVip }];
@@ -161,7 +168,7 @@ function planEndpoint(
         ...base,
         kind: 'cloud-lb',
         checksPort,
-        homes: planHomes(index, units, endpoint, linked),
+        homes: cloudZoneUnits(index, units, endpoint, linked),
         targets: linked.map(({ target }) => target),
       };
     }
@@ -174,7 +181,7 @@ function planEndpoint(
         checksPort,
         ...(endpoint.devices.length > 0
           ? { homes: planDevices(index, units, endpoint), hasDevices: true }
-          : { homes: homesOf(index, units, linked) }),
+          : { homes: targetZoneUnits(index, units, linked) }),
         targets: linked.map(({ target }) => target),
       };
     }
@@ -193,7 +200,10 @@ function planEndpoint(
   }
 }
 
-/** The zones that may each contain all devices of the company’s own load balancer. */
+/**
+ * Returns the zones whose loss may take an external load balancer down, because all its devices
+ * could be there. Only for devices with unknown locations.
+ */
 function fatalZones(index: TopologyIndex, endpoint: Endpoint): readonly string[] {
   if (!hasDevices(endpoint) || !isStopped(index, deviceZonesOf(endpoint))) return [];
   const known = deviceZones(index, endpoint);
@@ -212,17 +222,23 @@ function planDevices(
   );
 }
 
-/** Without VRRP, the members on the two sides of a firewall do not hear each other. */
-function wallsOf(index: TopologyIndex, units: UnitTable, { id }: VipEndpoint): Wall[] {
-  const wall = (name: string, sideOf: (balancer: LoadBalancer, at: number) => number): Wall[] => {
+/**
+ * Returns the barriers that block VRRP between the members of a VIP: a fault that separates all of
+ * them, or a firewall that separates inside from outside.
+ */
+function vrrpBarriersOf(index: TopologyIndex, units: UnitTable, { id }: VipEndpoint): Wall[] {
+  const barrierIfBlocked = (
+    name: string,
+    sideOf: (balancer: LoadBalancer, at: number) => number,
+  ): Wall[] => {
     const part = partId(id, name);
     if (!isStopped(index, part)) return [];
     return [{ unit: units.named(part), sides: Int32Array.from(index.loadBalancers, sideOf) }];
   };
   return [
-    ...wall('vrrp', (_, at) => at),
+    ...barrierIfBlocked('vrrp', (_, at) => at),
     ...declaredFirewalls(index).flatMap(({ domain, inside }) =>
-      wall(domain.id, ({ host }) => Number(inside.has(host))),
+      barrierIfBlocked(domain.id, ({ host }) => Number(inside.has(host))),
     ),
   ];
 }
@@ -263,32 +279,34 @@ function isInZones(
 }
 
 /** Returns the locations of a cloud load balancer: its zones, or otherwise those of its targets. */
-function planHomes(
+function cloudZoneUnits(
   index: TopologyIndex,
   units: UnitTable,
   { zones }: CloudLoadBalancer,
   targets: readonly LinkedTarget[],
 ): Numbers {
-  if (zones.length === 0) return homesOf(index, units, targets);
-  const places = unique(zones.filter((id) => index.domains.has(id)));
+  if (zones.length === 0) return targetZoneUnits(index, units, targets);
+  const places = withoutDuplicates(zones.filter((id) => index.domains.has(id)));
   return Int32Array.from(places, (place) => units.inDomain(place));
 }
 
 /**
- * The locations of targets. A target outside any zone counts with its region. Without a region, its
- * location never fails.
+ * Returns one unit for each zone that has a target. A target outside any zone uses its region, or
+ * `neverFails` if it has none.
  */
-function homesOf(
+function targetZoneUnits(
   index: TopologyIndex,
   units: UnitTable,
   targets: readonly LinkedTarget[],
 ): Numbers {
-  const places = unique(targets.map(({ component }) => homeDomain(index, component.host)));
+  const places = withoutDuplicates(
+    targets.map(({ component }) => homeDomain(index, component.host)),
+  );
   return Int32Array.from(places, (place) =>
     place === undefined ? neverFails : units.inDomain(place),
   );
 }
 
-function unique<T>(items: readonly T[]): T[] {
+function withoutDuplicates<T>(items: readonly T[]): T[] {
   return [...new Set(items)];
 }

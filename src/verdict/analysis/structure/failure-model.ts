@@ -42,14 +42,14 @@ export interface FailureModel {
   readonly masterIds: readonly string[];
   readonly balancerIds: readonly string[];
   readonly endpointTargetIds: readonly string[];
-  /** What never works, with its units. */
+  /** The configuration faults, each with the units that it permanently disables. */
   readonly stops: readonly { readonly stop: Stop; readonly units: Numbers }[];
 }
 
-/** Returns the plan of a topology. It is built only once. */
-export const failureModelOf = memoizeWeak(buildPlan);
+/** Returns the failure model of a design, cached for each index. */
+export const failureModelOf = memoizeWeak(buildFailureModel);
 
-function buildPlan(index: TopologyIndex): FailureModel {
+function buildFailureModel(index: TopologyIndex): FailureModel {
   const units = new UnitTable(index);
   const clusterList = [...index.clusters.values()];
   const masterList = index.controlPlanes;
@@ -91,11 +91,11 @@ function buildPlan(index: TopologyIndex): FailureModel {
       partId(component.id, 'kube-apiserver'),
     ]);
     const { id, host } = component;
-    const process = (name: string): number => units.onHost(host, [id, partId(id, name)]);
-    const controllerManager = process('kube-controller-manager');
-    const scheduler = process('kube-scheduler');
+    const processUnit = (name: string): number => units.onHost(host, [id, partId(id, name)]);
+    const controllerManager = processUnit('kube-controller-manager');
+    const scheduler = processUnit('kube-scheduler');
     if (outliving.has(id)) kubeVips.set(id, units.onHost(host, [partId(id, 'kube-vip')]));
-    else if (runKubeVip.has(id)) kubeVips.set(id, process('kube-vip'));
+    else if (runKubeVip.has(id)) kubeVips.set(id, processUnit('kube-vip'));
     const access = installedEtcdAccess(index, component);
     const controllers = { controllerManager, scheduler };
     if (access === undefined) return { apiserver, cluster: -1, routes: [], ...controllers };
@@ -181,16 +181,16 @@ function planRoutes(
   return storesInLinks(index, component.id).flatMap((link): EtcdRoute[] => {
     const target = index.clusters.get(link.to) ?? index.clusterOfMember.get(link.to);
     if (target !== access.cluster) return [];
-    const blocked = (member: string): string | undefined => {
+    const blockedConnection = (member: string): string | undefined => {
       const connection = partId(component.id, member);
       return isStopped(index, connection) ? connection : undefined;
     };
     const routeTo = (member: string): EtcdRoute[] => {
-      const connection = blocked(member);
+      const connection = blockedConnection(member);
       return toMember(member, connection ? units.named(link.id, connection) : linkUnit(link));
     };
     if (link.to !== target.id) return routeTo(link.to);
-    if (access.members.some(({ id }) => blocked(id))) {
+    if (access.members.some(({ id }) => blockedConnection(id))) {
       return access.members.flatMap(({ id }) => routeTo(id));
     }
     return voters.length === 0 ? [] : [{ link: linkUnit(link), voters }];
@@ -265,7 +265,10 @@ function planBackends(
   };
 }
 
-/** Open-source NGINX has only passive checks: an open port is enough, whatever is configured. */
+/**
+ * Returns the health check that a load balancer really does. Open-source NGINX has only passive
+ * checks, so it gets `port` whatever is configured.
+ */
 function checksOf(balancer: LoadBalancer): BalancerPlan['checks'] {
   if (hasFault(balancer, 'masters-unchecked')) return 'nothing';
   return balancer.software !== 'nginx' && balancer.healthCheck === 'readyz' ? 'readyz' : 'port';

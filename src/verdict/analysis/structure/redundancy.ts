@@ -31,9 +31,8 @@ export function lostSpares(before: Redundancy, now: Redundancy): Layer[] {
 }
 
 /**
- * Whether there is a second serving endpoint, a second load balancer or master that could take over
- * the VIP, a second device of an external load balancer, or a cloud load balancer, which is
- * redundant in itself, or a proxy on each node.
+ * Whether the endpoint layer is redundant. It is with two serving endpoints, two ready targets or
+ * devices of one endpoint, a cloud load balancer, or a proxy on each node.
  */
 function hasEndpointSpare(fn: StructureFunction): boolean {
   let serving = 0;

@@ -60,7 +60,7 @@ const structure: Structure = {
   ],
 };
 
-function run(...units: number[]): StructureFunction {
+function runWithFailed(...units: number[]): StructureFunction {
   const fn = new StructureFunction(structure);
   fn.fail(Int32Array.from(units));
   fn.run();
@@ -69,7 +69,7 @@ function run(...units: number[]): StructureFunction {
 
 describe('StructureFunction', () => {
   it('counts voters, usable masters and serving endpoints', () => {
-    const fn = run();
+    const fn = runWithFailed();
     expect([...fn.votersUp]).toEqual([3]);
     expect([...fn.usable]).toEqual([1, 1]);
     expect([...fn.balancerServes]).toEqual([1, 1]);
@@ -78,20 +78,20 @@ describe('StructureFunction', () => {
   });
 
   it('checks one master by its own member, and the other by any linked one', () => {
-    expect([...run(1).usable]).toEqual([0, 1]);
-    expect([...run(10).usable]).toEqual([1, 0]);
-    expect([...run(1, 2).usable]).toEqual([0, 0]);
+    expect([...runWithFailed(1).usable]).toEqual([0, 1]);
+    expect([...runWithFailed(10).usable]).toEqual([1, 0]);
+    expect([...runWithFailed(1, 2).usable]).toEqual([0, 0]);
   });
 
   it('distinguishes a share of failed requests from an outage', () => {
     // Held by the second load balancer, whose check keeps the master without etcd in use.
-    const fn = run(8, 1);
+    const fn = runWithFailed(8, 1);
     expect(fn.serves).toBe(true);
     expect(fn.share).toBe(1 / 2);
     expect(fn.survives).toBe(false);
-    expect(run(8, 1, 2)).toMatchObject({ serves: false, stale: true });
-    expect(run(1, 2)).toMatchObject({ serves: false, stale: false });
-    expect(run(11)).toMatchObject({ serves: false, stale: false });
+    expect(runWithFailed(8, 1, 2)).toMatchObject({ serves: false, stale: true });
+    expect(runWithFailed(1, 2)).toMatchObject({ serves: false, stale: false });
+    expect(runWithFailed(11)).toMatchObject({ serves: false, stale: false });
   });
 
   it('is not stale while another endpoint serves', () => {
@@ -115,18 +115,18 @@ describe('StructureFunction', () => {
   });
 
   it('answers reads but takes no writes while etcd is out of space', () => {
-    const fn = run(12);
+    const fn = runWithFailed(12);
     expect(fn).toMatchObject({ survives: true, outOfSpace: true, writable: false });
     expect(fn).toMatchObject({ controllerManager: false, scheduler: false });
-    expect(run(1)).toMatchObject({ writable: true, outOfSpace: false });
+    expect(runWithFailed(1)).toMatchObject({ writable: true, outOfSpace: false });
   });
 
   it('has working controllers while a usable master runs them', () => {
-    expect(run()).toMatchObject({ controllerManager: true, scheduler: true });
-    expect(run(13, 16)).toMatchObject({ controllerManager: true, scheduler: true });
-    expect(run(13, 14)).toMatchObject({ controllerManager: false, scheduler: true });
+    expect(runWithFailed()).toMatchObject({ controllerManager: true, scheduler: true });
+    expect(runWithFailed(13, 16)).toMatchObject({ controllerManager: true, scheduler: true });
+    expect(runWithFailed(13, 14)).toMatchObject({ controllerManager: false, scheduler: true });
     // The first master has no etcd. The load balancers do not matter.
-    expect(run(1, 14, 6, 7)).toMatchObject({ controllerManager: false, scheduler: true });
+    expect(runWithFailed(1, 14, 6, 7)).toMatchObject({ controllerManager: false, scheduler: true });
   });
 
   it('gives a kube-vip address only to a member that can renew its lease', () => {

@@ -78,7 +78,7 @@ export class StructureFunction {
     for (let i = 0; i < units.length; i += 1) this.dead[units[i]!]! -= 1;
   }
 
-  /** Repairs everything except what never works. */
+  /** Clears all simulated failures. Units in `structure.broken` stay down. */
   reset(): void {
     this.dead.fill(0);
     this.fail(this.structure.broken);
@@ -120,12 +120,18 @@ export class StructureFunction {
     if (this.serves) this.stale = false;
   }
 
-  /** Whether clients know an endpoint. Others may work, but nobody uses them. */
+  /**
+   * Whether clients are configured to use this endpoint. An unused one may work, but does not make
+   * the API available.
+   */
   isKnown({ clients }: EndpointPlan): boolean {
     return this.dead[clients] === 0;
   }
 
-  /** Whether the API is available to nodes through the endpoint, if it works. */
+  /**
+   * Whether the endpoint counts for the availability of the API: it is in use, and not only by
+   * clients outside the cluster.
+   */
   counts(endpointTarget: EndpointPlan): boolean {
     return endpointTarget.isForOutsiders !== true && this.isKnown(endpointTarget);
   }
@@ -149,7 +155,10 @@ export class StructureFunction {
     if (this.dead[plan.scheduler] === 0) this.scheduler = true;
   }
 
-  /** Only call this for usable masters. */
+  /**
+   * Whether the master's etcd has space for writes. Call it only for usable masters, which always
+   * have a cluster.
+   */
   #takesWrites({ cluster }: MasterPlan): boolean {
     return this.dead[this.structure.clusters[cluster]!.space] === 0;
   }
@@ -245,7 +254,10 @@ export class StructureFunction {
     return at;
   }
 
-  /** Load balancers that hold the VIP too, besides its first holder. Connections then break. */
+  /**
+   * Returns the load balancers that hold the VIP at the same time as target `first` (split brain).
+   * Connections then break.
+   */
   rivals(plan: EndpointPlan, first: number): readonly number[] {
     const { targets, walls = [] } = plan;
     if (walls.length === 0) return [];
@@ -297,7 +309,10 @@ export class StructureFunction {
     );
   }
 
-  /** With a check of /readyz, only serving targets get requests. */
+  /**
+   * Evaluates a cloud or external load balancer. With a `/readyz` check only serving targets get
+   * requests, with `checksPort` also masters that have lost etcd.
+   */
   #enterCloud({ homes, targets, checksPort = false }: EndpointPlan, at: number): void {
     let up = homes.length === 0;
     for (let i = 0; i < homes.length; i += 1) if (this.dead[homes[i]!] === 0) up = true;
@@ -321,7 +336,10 @@ export class StructureFunction {
     this.endpointTargetShare[at] = (failing + unready) / (size + unready);
   }
 
-  /** Clients try the addresses of a name in turn, and stay with the first that accepts them. */
+  /**
+   * Evaluates a DNS, direct or node proxy endpoint. Clients try the addresses in turn, and keep the
+   * first that accepts the connection.
+   */
   #enterNamed({ targets, checksReadyz = false }: EndpointPlan, at: number): void {
     let serving = 0;
     let failing = 0;

@@ -21,7 +21,8 @@ export interface ClusterPlan {
   /** Whether any master uses the cluster. */
   readonly inUse: boolean;
   /**
-   * Fails when the cluster is out of space (NOSPACE alarm). It then accepts only reads and deletes.
+   * The unit that fails when the cluster is out of space (NOSPACE alarm). etcd then accepts only
+   * reads and deletes.
    */
   readonly space: number;
 }
@@ -45,13 +46,13 @@ export interface MasterPlan {
 }
 
 export interface BalancerPlan {
-  /** Whether it runs on each node, so that each side of a cut has one. */
+  /** Whether this is the proxy on each node, so that each side of a partition has its own. */
   readonly isOnEachNode?: boolean;
   readonly proxy: number;
   readonly keepalived: number;
   /**
-   * What removes a master: `readyz` also the loss of etcd, `port` only a stopped kube-apiserver,
-   * `nothing` no failure.
+   * The health check. `port` detects a stopped kube-apiserver, `readyz` also one that has lost
+   * etcd, and `nothing` detects no failure.
    */
   readonly checks: 'readyz' | 'port' | 'nothing';
   /** Whether it can report to keepalived that no master is available. */
@@ -65,39 +66,48 @@ export interface BalancerPlan {
   readonly actives: number;
 }
 
-/** `cloud-lb`: any load balancer that is no host of the design. */
+/** The kinds of endpoint in the model. `cloud-lb` also covers external load balancers. */
 export type EndpointTargetKind = Exclude<EndpointKind, 'external-lb'>;
 
 /** An API endpoint, or the component that clients use instead. */
 export interface EndpointPlan {
   readonly kind: EndpointTargetKind;
   readonly unit: number;
-  /** Fails if clients do not know the endpoint. It may work, but the API does not need it. */
+  /**
+   * A unit that is down if clients are not configured to use the endpoint. The endpoint then does
+   * not count, even if it works.
+   */
   readonly clients: number;
-  /** Nodes use their own proxies instead, so the state of the API does not depend on it. */
+  /**
+   * Only clients outside the cluster use this endpoint, because nodes have their own proxies. It
+   * does not affect the state of the API.
+   */
   readonly isForOutsiders?: boolean;
-  /** VIP only: what keeps its members from hearing each other if it fails. */
+  /** VIP only: the firewalls and faults that block VRRP between its members. */
   readonly walls?: readonly Wall[];
   /**
-   * The holder keeps the VIP after its proxy has failed, for lack of a suitable check. With kube-vip,
-   * after its kube-apiserver has.
+   * The holder keeps the VIP after its proxy (with kube-vip, its kube-apiserver) has failed,
+   * because no health check releases it.
    */
   readonly staysAfterFailure?: boolean;
   /**
    * VIP only: keepalived releases the VIP if its load balancer reports that no master is available.
    */
   readonly checksBackends?: boolean;
-  /** A cloud load balancer only: it cannot ask /readyz, so it keeps a master that has lost etcd. */
+  /**
+   * Cloud load balancer only: it checks the port instead of `/readyz`, so it keeps using a master
+   * that has lost etcd.
+   */
   readonly checksPort?: boolean;
-  /** A DNS name only: it has the addresses that pass /readyz, or all if none does. */
+  /** DNS name only: it resolves to the addresses that pass `/readyz`, or to all if none does. */
   readonly checksReadyz?: boolean;
   /**
    * A cloud load balancer is up while one of these locations is. Empty if its location is unknown.
    */
   readonly homes: Numbers;
   /**
-   * The locations are those of devices, one for each. A network cut can separate them, and with less
-   * than two of them there is no failover.
+   * Whether `homes` has one unit for each device of an external load balancer. A network cut can
+   * separate the devices, and failover needs two.
    */
   readonly hasDevices?: boolean;
   /**
@@ -108,7 +118,10 @@ export interface EndpointPlan {
   readonly targets: readonly TargetPlan[];
 }
 
-/** Members on different sides of a wall do not hear each other, so each side holds the VIP. */
+/**
+ * A barrier that blocks VRRP while `unit` is down. A load balancer on each of its sides then holds
+ * the VIP.
+ */
 export interface Wall {
   readonly unit: number;
   /** Side of each load balancer, by its position in {@link Structure.balancers}. */

@@ -14,9 +14,9 @@ const texts = localizedTexts({
 });
 
 /**
- * Returns the zone addresses of AWS load balancers without cross-zone balancing whose zone has lost
- * its last usable master. The API counts as available through the other addresses, on the
- * assumption that this one is removed from DNS.
+ * Returns an interruption for each AWS load balancer without cross-zone balancing that has lost the
+ * last usable master of a zone. The API still counts as available, assuming that this zone's
+ * address is removed from DNS.
  */
 export function zoneAddresses(
   before: Situation,
