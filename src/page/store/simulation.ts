@@ -13,7 +13,7 @@ export interface Simulation {
   readonly saved: string | null;
   /** The first location of a partition, while the user chooses the second one. */
   readonly firstCutLocation: string | null;
-  /** What the failed host stands for, if the user asked for “one master”. */
+  /** Set if the failed host was picked as an example of its role, as in “one master”. */
   readonly example?: ExampleOf | undefined;
 }
 
@@ -87,11 +87,11 @@ export function chooseCutFrom(simulation: Simulation, place: string | null): Sim
 }
 
 export function stepBack(simulation: Simulation): Simulation {
-  return moveTo(simulation, simulation.cursor - 1);
+  return withCursor(simulation, simulation.cursor - 1);
 }
 
 export function stepForward(simulation: Simulation): Simulation {
-  return moveTo(simulation, simulation.cursor + 1);
+  return withCursor(simulation, simulation.cursor + 1);
 }
 
 /**
@@ -100,14 +100,14 @@ export function stepForward(simulation: Simulation): Simulation {
  */
 export function withoutMissing(simulation: Simulation, topology: Topology): Simulation {
   const known = usedIds(topology);
-  const there = (target: string): boolean => known.has(target.split(':', 1)[0] ?? '');
+  const exists = (target: string): boolean => known.has(target.split(':', 1)[0] ?? '');
   const { firstCutLocation } = simulation;
-  const lost = firstCutLocation !== null && !there(firstCutLocation);
-  const missing = simulation.steps.some(({ targets }) => !targets.every(there));
+  const lost = firstCutLocation !== null && !exists(firstCutLocation);
+  const missing = simulation.steps.some(({ targets }) => !targets.every(exists));
   if (!missing) return lost ? chooseCutFrom(simulation, null) : simulation;
   let { cursor } = simulation;
   const steps = simulation.steps.flatMap((step, at): ScenarioStep[] => {
-    const targets = step.targets.filter(there);
+    const targets = step.targets.filter(exists);
     // If one side of a partition is missing, drop the step. Otherwise it would isolate the other
     // side.
     const whole = step.action === 'cut' || step.action === 'join';
@@ -134,7 +134,7 @@ function withStep({ steps, cursor, saved }: Simulation, step: ScenarioStep): Sim
   };
 }
 
-function moveTo(simulation: Simulation, cursor: number): Simulation {
+function withCursor(simulation: Simulation, cursor: number): Simulation {
   const bounded = Math.min(simulation.steps.length, Math.max(0, cursor));
   return { ...simulation, cursor: bounded, firstCutLocation: null };
 }

@@ -2,7 +2,7 @@ import { RadioGroup } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';
 import styles from './chips.module.css';
 
-/** Chips in rows, as many as fit. */
+/** Lays out chips in rows that wrap. */
 export function Chips({ children }: { children: ReactNode }): ReactElement {
   return <div className={styles['chips']}>{children}</div>;
 }

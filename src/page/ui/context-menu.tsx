@@ -40,7 +40,7 @@ export function ContextMenu({
 }: ContextMenuProps): ReactElement {
   const [opened, setOpened] = useState<Opened | null>(null);
   const resting = useRef(0);
-  const lift = (): void => clearTimeout(resting.current);
+  const cancelLongPress = (): void => clearTimeout(resting.current);
   useEffect(() => () => clearTimeout(resting.current), []);
   // Restore the focus in a layout effect. Later, other code may already have reacted to the lost
   // focus.
@@ -59,8 +59,8 @@ export function ContextMenu({
     setOpened({ point: { x, y }, byKey, from: document.activeElement });
     onOpenChange?.(true);
   };
-  const rest = (event: PointerEvent): void => {
-    lift();
+  const startLongPress = (event: PointerEvent): void => {
+    cancelLongPress();
     if (event.pointerType === 'mouse') return;
     prepareMenu();
     resting.current = window.setTimeout(() => open(event), LONG_PRESS);
@@ -70,17 +70,17 @@ export function ContextMenu({
       <Slot.Root
         style={{ WebkitTouchCallout: 'none' }}
         onContextMenu={(event) => {
-          lift();
+          cancelLongPress();
           if (disabled) return;
           event.preventDefault();
           // A `contextmenu` event from the keyboard has no pointer type.
           open(event, (event.nativeEvent as globalThis.PointerEvent).pointerType === '');
         }}
         {...(!disabled && {
-          onPointerDown: rest,
-          onPointerMove: lift,
-          onPointerCancel: lift,
-          onPointerUp: lift,
+          onPointerDown: startLongPress,
+          onPointerMove: cancelLongPress,
+          onPointerCancel: cancelLongPress,
+          onPointerUp: cancelLongPress,
         })}
       >
         {children}

@@ -79,8 +79,7 @@ it('stays open for a click on a toast, and closes for a click outside', async ()
     for (const type of ['pointerdown', 'click'])
       act(() => void target.dispatchEvent(new MouseEvent(type, { bubbles: true })));
   };
-  // It listens only from the next task on, so the click that opened it does not count as one
-  // outside.
+  // Retry, because the dialog starts listening for outside clicks only in the next task.
   await vi.waitFor(
     () => {
       pressOn(document.body);

@@ -22,9 +22,9 @@ export interface DialogProps {
   flush?: boolean | undefined;
   /**
    * - `search`: near the top of the page, with a title only for screen readers. Escape closes it.
-   * - `popover`: below the end of the top bar, without a title, and the page stays bright. On a
+   * - `popover`: below the end of the top bar, without a title, and the page is not dimmed. On a
    *   small screen, it is a sheet like the others.
-   * - `beside`: in the place of a slim panel, and the canvas stays bright. Plain on a narrow page.
+   * - `beside`: replaces a slim panel, and the canvas is not dimmed. Like `plain` on a narrow page.
    */
   look?: 'plain' | 'search' | 'popover' | 'beside' | undefined;
   /** Element to focus first. The default is the first control. */
@@ -61,15 +61,17 @@ export function Dialog({
 }: DialogProps): ReactElement {
   const opener = useRef<Element | null>(null);
   const focusFirst = (event: Event): void => {
-    // The page has no focus if this dialog takes the place of another one.
+    // If this dialog replaces another one, the focus is on `body`. Keep the first dialog's opener
+    // then.
     if (document.activeElement !== document.body) lastOpener = document.activeElement;
     opener.current = lastOpener;
     if (!initialFocus?.current) return;
     event.preventDefault();
     initialFocus.current.focus();
   };
-  // Radix returns the focus only to its own trigger. A dialog opened by state has none.
-  const giveBack = (event: Event): void => {
+  // Returns the focus to the opener. Radix does that only for its own trigger, which this dialog
+  // lacks.
+  const restoreFocus = (event: Event): void => {
     event.preventDefault();
     const open = document.querySelector('[role=dialog]');
     if (open === null || open.contains(opener.current)) {
@@ -103,7 +105,7 @@ export function Dialog({
             className={cx(styles['dialog'], styles[size])}
             data-testid={testId}
             onOpenAutoFocus={focusFirst}
-            onCloseAutoFocus={giveBack}
+            onCloseAutoFocus={restoreFocus}
             onEscapeKeyDown={(event) => {
               if (escapeIsKept(event)) event.preventDefault();
             }}

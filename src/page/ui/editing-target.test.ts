@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { isEditingText } from './editing-target.ts';
 
-/** The event that the document receives if a key is pressed on the element marked with `x`. */
-function heardFrom(markup: string, shadow = false): boolean {
+/** The result of `isEditingText` for a key pressed on the element marked with `x`. */
+function isEditingIn(markup: string, shadow = false): boolean {
   const host = document.body.appendChild(document.createElement('div'));
   const root = shadow ? host.attachShadow({ mode: 'open' }) : host;
   root.innerHTML = markup;
@@ -31,7 +31,7 @@ describe('isEditingText', () => {
     ['<button x></button>', false],
     ['<div tabindex="0" x></div>', false],
   ])('%s: %s', (markup, expected) => {
-    expect(heardFrom(markup)).toBe(expected);
-    expect(heardFrom(markup, true)).toBe(expected);
+    expect(isEditingIn(markup)).toBe(expected);
+    expect(isEditingIn(markup, true)).toBe(expected);
   });
 });

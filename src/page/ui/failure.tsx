@@ -2,7 +2,7 @@ import type { ReactElement, ReactNode } from 'react';
 import styles from './failure.module.css';
 import { SeverityIcon } from './severity-icon.tsx';
 
-/** Says what went wrong. Screen readers announce it. */
+/** An error message with an icon. Screen readers announce it. */
 export function Failure({ children }: { children: ReactNode }): ReactElement {
   return (
     <p role="alert" className={styles['failure']}>

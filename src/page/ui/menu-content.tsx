@@ -35,7 +35,7 @@ export function StandIn({
  * Focuses the first item of a menu that was opened by keyboard. Radix does this only if it received
  * the key event itself.
  */
-function useFirstItem(byKey: boolean): (event: FocusEvent<HTMLElement>) => void {
+function useFocusFirstItem(byKey: boolean): (event: FocusEvent<HTMLElement>) => void {
   const wanted = useRef(byKey);
   useEffect(() => {
     wanted.current = byKey;
@@ -50,7 +50,7 @@ function useFirstItem(byKey: boolean): (event: FocusEvent<HTMLElement>) => void 
 }
 
 export interface ButtonMenuProps {
-  /** {@link MenuItems} */
+  /** The menu's entries, as {@link MenuItems}. */
   readonly children: ReactNode;
   readonly align?: 'start' | 'center' | 'end' | undefined;
   readonly side?: 'top' | 'right' | 'bottom' | 'left' | undefined;
@@ -73,7 +73,7 @@ export function ButtonMenu({
   side,
   onClose,
 }: ButtonMenuProps): ReactElement | null {
-  const onFocus = useFirstItem(byKey);
+  const onFocus = useFocusFirstItem(byKey);
   return (
     <DropdownMenu.Root modal={false} open={open} onOpenChange={(next) => !next && onClose()}>
       <DropdownMenu.Trigger asChild>
@@ -101,7 +101,7 @@ export interface PointMenuProps {
   readonly label?: string | undefined;
   /** Position in the viewport, in CSS pixels. */
   readonly point: { readonly x: number; readonly y: number };
-  /** {@link MenuItems} */
+  /** The menu's entries, as {@link MenuItems}. */
   readonly children: ReactNode;
   /** Focuses the first item, for menus opened by keyboard. */
   readonly byKey?: boolean | undefined;
@@ -117,7 +117,7 @@ export function PointMenu({
   byKey = false,
   onClose,
 }: PointMenuProps): ReactElement | null {
-  const onFocus = useFirstItem(byKey);
+  const onFocus = useFocusFirstItem(byKey);
   const place = useRef<Place>({ getBoundingClientRect: () => new DOMRect(point.x, point.y) });
   return (
     <DropdownMenu.Root modal={false} open onOpenChange={(open) => !open && onClose()}>

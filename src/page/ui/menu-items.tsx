@@ -55,7 +55,7 @@ export type MenuItem =
   | { kind: 'separator'; id: string }
   | { kind: 'heading'; id: string; label: string };
 
-function Lead({ icon: Icon }: { icon: IconComponent | undefined }): ReactElement {
+function LeadingIcon({ icon: Icon }: { icon: IconComponent | undefined }): ReactElement {
   return <span className={styles['lead']}>{Icon && <Icon size={15} aria-hidden />}</span>;
 }
 
@@ -68,7 +68,7 @@ function Action({ item }: { item: MenuAction }): ReactElement {
       data-testid={item.testId}
       onSelect={item.onSelect}
     >
-      <Lead icon={item.icon} />
+      <LeadingIcon icon={item.icon} />
       <span className={styles['label']}>
         {item.label}
         {item.note !== undefined && <span className={styles['note']}>{item.note}</span>}
@@ -139,7 +139,7 @@ function Submenu({ item }: { item: MenuSubmenu }): ReactElement {
         disabled={item.disabled ?? false}
         data-testid={item.testId}
       >
-        <Lead icon={item.icon} />
+        <LeadingIcon icon={item.icon} />
         <span className={styles['label']}>{item.label}</span>
         <ChevronRight size={14} className={styles['more']} aria-hidden />
       </DropdownMenu.SubTrigger>

@@ -9,23 +9,26 @@ import type { MenuItem } from './menu-items.tsx';
  * menu-content.tsx the menus themselves. If loading fails, the menu stays closed and the next click
  * tries again.
  */
-const load = () => import('./menu-content.tsx');
-function part<Props extends object>(
-  choose: (content: Awaited<ReturnType<typeof load>>) => FunctionComponent<Props>,
+const loadMenus = () => import('./menu-content.tsx');
+function lazyMenuPart<Props extends object>(
+  choose: (content: Awaited<ReturnType<typeof loadMenus>>) => FunctionComponent<Props>,
 ) {
-  return lazyPart(async () => choose(await load()));
+  return lazyPart(async () => choose(await loadMenus()));
 }
-const ButtonMenu = part((content) => content.ButtonMenu);
-const PointMenu = part((content) => content.PointMenu);
+const ButtonMenu = lazyMenuPart((content) => content.ButtonMenu);
+const PointMenu = lazyMenuPart((content) => content.PointMenu);
 /** The entries of a menu, loaded on first use. */
-export const MenuEntries = part((content) => content.MenuItems);
+export const MenuEntries = lazyMenuPart((content) => content.MenuItems);
 
-/** The kit has no message for this error. Leave it to the page's `unhandledrejection` handler. */
+/**
+ * Rethrows as an unhandled rejection, which the page reports. The UI components have no error
+ * texts.
+ */
 const leaveUncaught = (error: unknown): void => void Promise.reject(error);
 
 /** Preloads the code for menus. */
 export function prepareMenu(): void {
-  load().catch(() => undefined);
+  loadMenus().catch(() => undefined);
 }
 
 export interface MenuProps extends Pick<ButtonMenuProps, 'align' | 'side'> {

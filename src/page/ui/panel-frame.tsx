@@ -3,7 +3,7 @@ import { createContext, use, type ReactNode } from 'react';
 import { IconButton } from './icon-button.tsx';
 import styles from './panel-frame.module.css';
 
-/** How the page closes the open panel. */
+/** The label and handler of the close button in `PanelFrame`. */
 export const PanelClose = createContext<{
   readonly label: string;
   readonly run: () => void;
@@ -13,10 +13,12 @@ export interface PanelFrameProps {
   readonly title: ReactNode;
   /** Beside the title: a hint, tabs or a search field. */
   readonly head?: ReactNode;
-  /** The head takes the place of the title, which only screen readers get. */
+  /** Shows `head` instead of the title, which remains for screen readers. */
   readonly headOnly?: boolean;
   readonly footer?: ReactNode;
-  /** They scroll, unless they shrink and scroll by themselves. */
+  /**
+   * The panel's content. The frame scrolls it, unless it shrinks to fit and has its own scrolling.
+   */
   readonly children: ReactNode;
 }
 

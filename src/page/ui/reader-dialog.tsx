@@ -49,16 +49,16 @@ export function ReaderDialog(props: ReaderDialogProps): ReactElement {
   const { chosen, onChoose } = props;
   const search = useRef<HTMLInputElement>(null);
   const page = useRef<HTMLDivElement>(null);
-  // The first focus is decided when the dialog opens.
+  // Whether the dialog opened without a chosen item. If so, the search field gets the first focus.
   const [fromList] = useState(chosen === '');
-  // Beside the list, the first item is open until the user chooses one.
+  // Show the page of the first item until the user chooses one.
   const shown = chosen || (props.groups[0]?.items[0]?.id ?? '');
   const before = useRef(chosen);
   useEffect(() => {
     if (before.current === chosen) return;
     before.current = chosen;
     if (chosen === '') search.current?.focus();
-    // On a narrow screen, the list with the focus is now hidden.
+    // On a narrow screen, choosing an item hides the list, so move the focus to the item's page.
     else if (search.current?.offsetParent === null) page.current?.focus();
   }, [chosen]);
   return (
@@ -72,7 +72,7 @@ export function ReaderDialog(props: ReaderDialogProps): ReactElement {
       initialFocus={fromList ? search : page}
     >
       <div className={cx(styles['layout'], chosen !== '' && styles['reading'])}>
-        <Side {...props} search={search} />
+        <SearchableList {...props} search={search} />
         <div ref={page} tabIndex={-1} className={styles['page']} key={shown}>
           {chosen !== '' && (
             <span className={styles['back']}>
@@ -88,7 +88,7 @@ export function ReaderDialog(props: ReaderDialogProps): ReactElement {
   );
 }
 
-/** The text of a page. */
+/** The page of one item in a `ReaderDialog`, with its heading. */
 export function ReaderArticle({ title, children }: { title: string; children: ReactNode }) {
   return (
     <article className={styles['article']}>
@@ -101,7 +101,7 @@ export function ReaderArticle({ title, children }: { title: string; children: Re
 type SideProps = ReaderDialogProps & { readonly search: RefObject<HTMLInputElement | null> };
 
 /** The list is one tab stop. The arrow keys move inside it. */
-function Side({ search, chosen, groups, ...props }: SideProps): ReactNode {
+function SearchableList({ search, chosen, groups, ...props }: SideProps): ReactNode {
   const list = useRef<HTMLDivElement>(null);
   const found = groups.flatMap((group) => group.items);
   const reachable = found.some(({ id }) => id === chosen) ? chosen : found[0]?.id;

@@ -12,7 +12,7 @@ const look = EditorView.theme({
     fontSize: 'var(--font-size-12)',
   },
   '&.cm-focused': { outline: 'none' },
-  // A pseudo-element, because the gutter would cover the left side of an outline.
+  // The focus ring is a pseudo-element, because the gutter would cover the left side of an outline.
   '&.cm-focused::after': {
     content: '""',
     position: 'absolute',
@@ -77,7 +77,7 @@ const look = EditorView.theme({
     padding: '4px 30px 4px 6px',
     fontSize: 'var(--font-size-12)',
   },
-  // Hide “Replace”: the kit has no translations for it.
+  // Hide “Replace”, because `CodeLabels` has no translations for it.
   '.cm-panel.cm-search br, .cm-panel.cm-search [name=replace], .cm-panel.cm-search [name=replaceAll]':
     { display: 'none' },
   '.cm-panel.cm-search label': {

@@ -27,7 +27,7 @@ let page: Mounted;
 afterEach(() => page.unmount());
 
 /** The shadow root that contains the loaded view. */
-async function loaded(): Promise<ShadowRoot> {
+async function waitForEditor(): Promise<ShadowRoot> {
   await act(async () => {
     await import('./code-mirror-editor.tsx');
     await new Promise((resolve) => {
@@ -47,7 +47,7 @@ it('shows plain text at once, then the editor with the changed lines', async () 
     <CodeEditor {...COMMON} readOnly value={'global\n  maxconn 10'} changedLines={CHANGED} />,
   );
   expect(page.get('pre').textContent).toBe('global\n  maxconn 10');
-  const root = await loaded();
+  const root = await waitForEditor();
   expect(lines(root)).toEqual(['global', '  maxconn 10']);
   expect(root.querySelector('.cm-changedLine')?.textContent).toBe('  maxconn 10');
   const content = root.querySelector('.cm-content');
@@ -71,7 +71,7 @@ it('reports only edits by the user', async () => {
     />
   );
   page = mount(editor('a'));
-  const root = await loaded();
+  const root = await waitForEditor();
   page.rerender(editor('ab'));
   expect(lines(root)).toEqual(['ab']);
   expect(onChange).not.toHaveBeenCalled();

@@ -7,13 +7,15 @@ import type { CodeLanguage } from './types.ts';
 
 export interface Token {
   readonly text: string;
-  /** As in CSS. */
+  /** A CSS colour. */
   readonly colour?: string | undefined;
 }
 
 const highlighter = tagHighlighter(codeColours.map(({ tag }, at) => ({ tag, class: String(at) })));
 
-/** The lines of a text in the colours of the editor. Undefined for plain text. */
+/**
+ * Splits a text into lines of tokens with the editor's syntax colours. Undefined for plain text.
+ */
 export function highlightLines(text: string, syntax: CodeLanguage): Token[][] | undefined {
   const grammar = EditorState.create({ extensions: LANGUAGES[syntax] }).facet(language);
   if (grammar === null) return undefined;

@@ -20,7 +20,7 @@ const names = tagHighlighter([
 ]);
 
 /** The highlighted pieces of a text as `class:piece`. */
-function pieces(language: Language, text: string): string[] {
+function highlightedTokens(language: Language, text: string): string[] {
   const found: string[] = [];
   highlightTree(language.parser.parse(text), names, (from, to, name) => {
     found.push(`${name}:${text.slice(from, to)}`);
@@ -30,7 +30,7 @@ function pieces(language: Language, text: string): string[] {
 
 it('reads haproxy sections, directives, values and comments', () => {
   const text = 'backend masters # all\n  server m1 10.0.0.1:6443 check backup\n  timeout client 4h';
-  expect(pieces(haproxy, text)).toEqual([
+  expect(highlightedTokens(haproxy, text)).toEqual([
     'keyword:backend',
     'comment:# all',
     'name:server',
@@ -44,7 +44,7 @@ it('reads haproxy sections, directives, values and comments', () => {
 
 it('reads keepalived blocks, also on a single line', () => {
   const text = '! note\nvrrp_instance VI_1 { state BACKUP }\n  auth_pass "a b"';
-  expect(pieces(keepalived, text)).toEqual([
+  expect(highlightedTokens(keepalived, text)).toEqual([
     'comment:! note',
     'keyword:vrrp_instance',
     'name:state',
@@ -56,7 +56,7 @@ it('reads keepalived blocks, also on a single line', () => {
 
 it('reads mermaid flowcharts', () => {
   const text = 'flowchart TB\n%% note\n  a["x y"] -.->|standby| b\n  classDef dbclass fill:#f96';
-  expect(pieces(mermaid, text)).toEqual([
+  expect(highlightedTokens(mermaid, text)).toEqual([
     'keyword:flowchart',
     'constant:TB',
     'comment:%% note',
@@ -70,7 +70,7 @@ it('reads mermaid flowcharts', () => {
 
 it('reads markdown, except inside code fences', () => {
   const text = '# Title\nsee **this** and `code`\n```yaml\n# no heading\n```\n- [a](b)';
-  expect(pieces(markdown, text)).toEqual([
+  expect(highlightedTokens(markdown, text)).toEqual([
     'heading:# Title',
     'strong:**this**',
     'code:`code`',

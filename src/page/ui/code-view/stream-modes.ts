@@ -14,7 +14,7 @@ interface Directives {
   constants: ReadonlySet<string>;
 }
 
-const words = (text: string): ReadonlySet<string> => new Set(text.split(' '));
+const wordSet = (text: string): ReadonlySet<string> => new Set(text.split(' '));
 
 /** A language with lines like `directive argument…`, as most daemons use. */
 function directiveMode({ name, comment, sections, constants }: Directives): StreamParser<Line> {
@@ -52,10 +52,10 @@ function directiveMode({ name, comment, sections, constants }: Directives): Stre
 export const haproxyMode = directiveMode({
   name: 'haproxy',
   comment: /^#/,
-  sections: words(
+  sections: wordSet(
     'global defaults frontend backend listen peers resolvers userlist mailers cache ring program log-forward',
   ),
-  constants: words(
+  constants: wordSet(
     'tcp http check check-ssl backup ssl verify none required roundrobin leastconn source first local0 local1 log global rise fall inter',
   ),
 });
@@ -63,17 +63,17 @@ export const haproxyMode = directiveMode({
 export const keepalivedMode = directiveMode({
   name: 'keepalived',
   comment: /^[#!]/,
-  sections: words(
+  sections: wordSet(
     'global_defs vrrp_instance vrrp_script vrrp_sync_group vrrp_track_file virtual_server virtual_ipaddress unicast_peer track_script track_interface authentication',
   ),
-  constants: words('MASTER BACKUP PASS AH dev label user root'),
+  constants: wordSet('MASTER BACKUP PASS AH dev label user root'),
 });
 
 interface Fenced {
   inside: boolean;
 }
 
-const MERMAID_WORDS = words(
+const MERMAID_WORDS = wordSet(
   'flowchart graph subgraph end direction classDef class style linkStyle click sequenceDiagram stateDiagram stateDiagram-v2 block-beta architecture-beta accTitle accDescr',
 );
 
