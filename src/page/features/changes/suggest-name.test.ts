@@ -36,7 +36,7 @@ describe('suggestName', () => {
 
   it('counts shapes that were only moved on the canvas', () => {
     const move: Command = { type: 'set-layout', placements: { 'host-m1': { x: 1, y: 2 } } };
-    // The first free place gives all other shapes the places that they have.
+    // Compares two manual positions of the same host.
     const free = designAfter(move);
     const drawn = designAfter(move, { ...move, placements: { 'host-m1': { x: 300, y: 2 } } });
     expect(suggestName(free, drawn, 'en')).toBe('1 moved on the canvas');

@@ -37,7 +37,7 @@ const examples: Partial<Record<TermId, readonly { starter: string; marked: strin
 
 /** Pictures or a table for a term. Some terms have none. */
 export function TermPictures({ id }: { id: TermId }): ReactNode {
-  if (id === 'quorum') return <Votes />;
+  if (id === 'quorum') return <QuorumTable />;
   const shown = examples[id];
   if (shown === undefined) return null;
   return (
@@ -68,7 +68,7 @@ function Example({ starter, marked }: { starter: string; marked: string }): Reac
 }
 
 /** A table of votes and quorum for common cluster sizes. */
-function Votes(): ReactNode {
+function QuorumTable(): ReactNode {
   const t = useTexts(texts);
   return (
     <table className={styles['votes']}>

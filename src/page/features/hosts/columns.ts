@@ -5,15 +5,15 @@ import type { HostRow } from './rows.ts';
 
 export type Column = 'name' | 'runs' | 'zone' | 'address' | 'interface';
 
-/** Roughly, in CSS pixels. */
+/** The approximate width of one character, in CSS pixels. */
 const letter = 7.5;
-/** A longer value scrolls in its cell. */
+/** The most characters that a column makes room for. A longer value scrolls in its cell. */
 const mostLetters = 40;
 
 /**
- * The columns, each with the width that its longest value needs. They share the table in that
- * ratio. Fields have no width of their own, and rows out of view are not drawn, so the browser
- * cannot measure this.
+ * Estimates the width of each column from its longest value. The table is divided in this ratio.
+ * The browser cannot measure it, because inputs do not grow with their text and rows out of view
+ * are not rendered.
  */
 export function columnWidths(
   index: TopologyIndex,
@@ -46,7 +46,10 @@ export function shownLocationKinds(index: TopologyIndex): readonly FailureDomain
   );
 }
 
-/** `zone-a / rack-1`, because each zone can have its own rack-1. */
+/**
+ * A location with its parents, such as `zone-a / rack-1`, because each zone can have its own
+ * `rack-1`.
+ */
 export function locationPath(index: TopologyIndex, id: string): string {
   return domainChain(index, id)
     .filter(

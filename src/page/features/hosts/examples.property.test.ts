@@ -15,7 +15,9 @@ import { paletteItems } from '../../store/place-item.ts';
 import { additionTo } from '../../store/plan-addition.ts';
 import { isExample } from '../../../design/model/examples.ts';
 
-/** Designs whose addresses are all real. One VIP has the address of a host, so that a fix moves it. */
+/**
+ * Designs without example addresses. One VIP has the address of a host, so that a fix changes it.
+ */
 const designs = fc
   .record({
     zones: fc.constantFrom(0, 3),
@@ -39,20 +41,22 @@ function addressesIn({ hosts, endpoints }: Topology): string[] {
 }
 
 type Edits = readonly (readonly Command[])[];
-const each = (commands: readonly (Command | undefined)[]): Edits =>
+const asSingleEdits = (commands: readonly (Command | undefined)[]): Edits =>
   commands.flatMap((one) => (one ? [[one]] : []));
 
 const ways: Readonly<Record<string, (index: TopologyIndex) => Edits>> = {
   drop: (index) =>
-    each(paletteItems.map((item) => additionTo(index, item, {}, () => true).command)),
-  duplicate: (index) => each([...index.elements.keys()].map((id) => planDuplicate(index, [id]))),
+    asSingleEdits(paletteItems.map((item) => additionTo(index, item, {}, () => true).command)),
+  duplicate: (index) =>
+    asSingleEdits([...index.elements.keys()].map((id) => planDuplicate(index, [id]))),
   paste: (index) => {
     const parts = [[...index.hosts.keys()], [...index.elements.keys()]].map((ids) =>
       copyPart(index, ids),
     );
-    return each(parts.map((part) => planPaste(index, part, {})));
+    return asSingleEdits(parts.map((part) => planPaste(index, part, {})));
   },
-  grow: (index) => each(index.topology.components.map((component) => addAnother(index, component))),
+  grow: (index) =>
+    asSingleEdits(index.topology.components.map((component) => addAnother(index, component))),
   fix: (index) => runDiagnostics(index).flatMap(({ fix }) => (fix ? [fix.commands] : [])),
   offer: (index) =>
     familiesWithFixes

@@ -22,7 +22,10 @@ import { KEEPS_ESCAPE } from '../../ui/editing-target.ts';
 import styles from './hosts.module.css';
 import { texts } from './texts.ts';
 
-/** With more, the canvas would slow down typing, and its addresses are too small to read. */
+/**
+ * The most addresses to preview on the canvas. More would slow down typing and be too small to
+ * read.
+ */
 const mostOnCanvas = 60;
 
 type Typed = Pick<NetworkChoice, 'network' | 'from'>;
@@ -32,7 +35,9 @@ export interface FillFormProps {
   readonly onClose: (isFilled: boolean) => void;
 }
 
-/** Asks for the networks. Table and canvas show the result while one types. */
+/**
+ * The form that assigns addresses from a CIDR. Table and canvas preview them while the user types.
+ */
 export function FillForm({ onPreview, onClose }: FillFormProps): ReactElement {
   const t = useTexts(texts);
   const edit = useEdit();
@@ -83,7 +88,7 @@ export function FillForm({ onPreview, onClose }: FillFormProps): ReactElement {
     onClose(true);
   };
   return (
-    // Escape bubbles up from the fields.
+    // The key handler only catches Escape from the fields inside the form.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <form
       {...KEEPS_ESCAPE}
@@ -136,14 +141,16 @@ export function FillForm({ onPreview, onClose }: FillFormProps): ReactElement {
   );
 }
 
-/** Until they are filled in, the canvas shows the addresses as made up. */
+/**
+ * Marks the values that `command` writes as examples, so that the preview styles them as not final.
+ */
 function asExamples(command: Command): Command {
   if (command.type === 'batch') return { ...command, commands: command.commands.map(asExamples) };
   return command.type === 'update-element' ? { ...command, example: true } : command;
 }
 
 interface NetworkFieldsProps {
-  /** Of the location. Undefined if there is only one network. */
+  /** The name of the location. Undefined if there is only one network. */
   readonly name: string | undefined;
   readonly typed: Typed;
   readonly result: FilledGroup;
@@ -164,7 +171,7 @@ function NetworkFields({
   const { say } = useText();
   const id = useId();
   const { network, from } = typed;
-  // Half a network is no mistake while somebody types it.
+  // Shows an error only once the input looks complete or the form was submitted.
   const isWhole =
     result.problem?.field === 'from' ? /(?:\.\d+){3}|:\w+$/.test(from) : /\/\d\d/.test(network);
   const problem = wasSent || isWhole ? result.problem : undefined;
@@ -183,7 +190,7 @@ function NetworkFields({
         <span>{name ?? t('fill.network')}</span>
         <input
           {...shared('network')}
-          // The form takes the place of the button that had the focus.
+          // Takes the focus, because the form replaces the button that had it.
           // oxlint-disable-next-line jsx-a11y/no-autofocus
           autoFocus={isFirst}
           aria-label={name === undefined ? undefined : t('fill.networkOf', { name })}

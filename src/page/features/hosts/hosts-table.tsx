@@ -29,7 +29,7 @@ import { useTable } from './table-context.ts';
 import { TextCell } from './text-cell.tsx';
 import { texts } from './texts.ts';
 
-/** Rows that are drawn or left out together. */
+/** The number of rows in a block. Blocks out of view are not rendered. */
 const partSize = 20;
 
 export interface HostsTableProps {
@@ -50,7 +50,7 @@ export function HostsTable({ rows, scroller }: HostsTableProps): ReactElement {
   const locationTitles = shownLocationKinds(index).map((kind) => kindTitle(kind, language));
   const widths = columnWidths(index, rows);
   const total = [...widths.values()].reduce((sum, each) => sum + each);
-  // A narrow panel has name and address side by side.
+  // Grid widths for a narrow panel, which puts name and address side by side.
   const style = {
     '--name': `${(widths.get('name') ?? 0) - 44}fr`,
     '--address': `${widths.get('address')}fr`,
@@ -73,11 +73,12 @@ export function HostsTable({ rows, scroller }: HostsTableProps): ReactElement {
       </thead>
       {starts.map((start) => {
         const part = rows.slice(start, start + partSize);
-        // Tab enters the table at either end, and leaves a row for its neighbours.
+        // Always renders the blocks that Tab can reach: the first, the last, and those next to the
+        // focused row.
         const isNeeded =
           start === 0 || start === starts.at(-1) || (at >= start - 1 && at <= start + partSize);
         return (
-          <Part key={start} scroller={scroller} isNeeded={isNeeded}>
+          <LazyRowBlock key={start} scroller={scroller} isNeeded={isNeeded}>
             {part.map((row, n) => (
               <HostRowView
                 key={row.id}
@@ -86,14 +87,14 @@ export function HostsTable({ rows, scroller }: HostsTableProps): ReactElement {
                 hasInterfaces={widths.has('interface')}
               />
             ))}
-          </Part>
+          </LazyRowBlock>
         );
       })}
     </table>
   );
 }
 
-function Part(props: {
+function LazyRowBlock(props: {
   scroller: HostsTableProps['scroller'];
   isNeeded: boolean;
   children: ReactNode;
@@ -134,13 +135,15 @@ export function AddHost(): ReactElement {
   const add = async (kind: (typeof addable)[number]): Promise<void> => {
     const { document, session } = workspace;
     const before = topologyIndex(document.getState().topology).hosts;
-    // Otherwise the component could go onto the host of the last caret.
+    // Clears the selection. Otherwise the component could be added to the host of the last focused
+    // row.
     session.getState().select([]);
     await actions[`add-${kind}`].run(workspace);
     made.current = document.getState().topology.hosts.find(({ id }) => !before.has(id))?.id;
   };
-  // The menu gives the focus back to its button when it has closed.
-  const passOn = (): void => {
+  // Moves the focus to the new host's name. It runs when the closing menu returns the focus to its
+  // button.
+  const focusNewHost = (): void => {
     if (made.current !== undefined) caret.goTo(cellKey({ what: 'name', element: made.current }));
     made.current = undefined;
   };
@@ -153,7 +156,7 @@ export function AddHost(): ReactElement {
   return (
     <Menu
       trigger={
-        <button type="button" className={styles['add']} disabled={readOnly} onFocus={passOn}>
+        <button type="button" className={styles['add']} disabled={readOnly} onFocus={focusNewHost}>
           <Plus size={14} aria-hidden />
           {t('add')}
         </button>
@@ -182,7 +185,7 @@ function ClusterRowView({ cell, why }: ClusterRow): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const { caret } = useTable();
-  // Enter cannot accept such a name, which needs a word.
+  // Enter does not accept an example DNS name, so the row explains that while it has the focus.
   const isStuck = caret.at === cell.key && cell.open !== undefined && isExampleName(cell.value);
   return (
     <>

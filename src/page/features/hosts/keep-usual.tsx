@@ -13,13 +13,17 @@ import { texts } from './texts.ts';
 
 const undoStep: Localized = { en: 'Keep the suggested values' };
 
-/** An inventory may say nothing of the version and the networks. A new cluster can take Quorate's. */
+/**
+ * A button that accepts Quorate's defaults for values that an import did not find, such as versions
+ * and networks. They suit a new cluster.
+ */
 export function KeepUsual(): ReactNode {
   const t = useTexts(texts);
   const index = useTopologyIndex();
   const edit = useEdit();
   const { readOnly, caret, rowsNow, onComplete } = useTable();
-  // Examples of addresses and interfaces are rarely right, so each is kept on its own.
+  // Excludes example addresses and interfaces. They are rarely right, so the user must accept each
+  // one.
   const commands = openValues(index).flatMap((open) =>
     open.example === undefined ? (acceptValue(index.topology, open) ?? []) : [],
   );

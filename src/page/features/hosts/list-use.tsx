@@ -35,12 +35,12 @@ interface ListChange {
   readonly after: Topology;
 }
 
-/** More names would push the rows out of the dialog. */
+/** The most removed elements to name. More would push the rows out of the dialog. */
 const mostNames = 12;
 
 /**
- * What a pasted list does: it adds its hosts, or it replaces those of the design. `choice` lets the
- * user say which, if both are possible.
+ * Plans how a pasted list is applied: by adding its hosts, or by replacing those of the design.
+ * `choice` is the control to switch, shown if both are possible.
  */
 export function useListUse(
   topology: Topology,
@@ -57,7 +57,7 @@ export function useListUse(
 } {
   const t = useTexts(texts);
   const [chosen, setChosen] = useState<Use>();
-  const alone = useListAlone(pasted);
+  const alone = useDesignOfList(pasted);
   const listed = alone?.listed;
   const isEmpty = topology.hosts.length + topology.failureDomains.length === 0;
   const isReplacing =
@@ -85,7 +85,7 @@ export function useListUse(
         }
       : { type: 'batch', label, commands: editsOfList(topology, list, plan) };
     const result = applyCommand(topology, command);
-    // The dialog says the reason of a refusal when the rows are applied.
+    // A refused command is returned too. The dialog shows the reason when the user applies it.
     return { command, after: result.ok ? result.topology : topology };
   }, [isRead, plan, isReplacing, list, listed, topology, taken]);
   const removed = isReplacing && change ? removedNames(topology, change.after) : [];
@@ -115,7 +115,10 @@ export function useListUse(
   };
 }
 
-/** An import makes the new hosts, so the rows have no edits. */
+/**
+ * The plan for a list that replaces the hosts. Its rows have no commands, because the importer
+ * builds the hosts.
+ */
 function planOfReplacement(list: TypedList): TablePlan {
   const rows = list.rows.map(
     ({ isUnusable, problems }) =>
@@ -124,8 +127,11 @@ function planOfReplacement(list: TypedList): TablePlan {
   return { rows, problem: undefined, command: undefined };
 }
 
-/** The list without the design. The last result stays until the next is ready, so nothing flickers. */
-function useListAlone(pasted: PastedList | undefined) {
+/**
+ * Imports the pasted list as a separate design. Keeps the previous result until the next is ready,
+ * to avoid flicker.
+ */
+function useDesignOfList(pasted: PastedList | undefined) {
   const [alone, setAlone] = useState<{ pasted: PastedList; listed: Topology | undefined }>();
   useEffect(() => {
     if (pasted === undefined) return undefined;

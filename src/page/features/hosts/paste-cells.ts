@@ -15,14 +15,17 @@ const texts = localizedTexts({
 });
 
 export type PastedCells =
-  /** One value, which the field takes itself. */
+  /** A single value, which the input pastes as usual. */
   | { readonly is: 'text' }
   | { readonly is: 'edit'; readonly command: Command }
   /** Rows that add hosts or have mistakes, and so need a preview. */
   | { readonly is: 'list' }
   | { readonly is: 'refused'; readonly reason: Message };
 
-/** What a text does that is pasted into a cell: it fills rows by their names, or from the cell on. */
+/**
+ * Decides what to do with text that is pasted into the cell `at`. Rows are matched to hosts by
+ * name, or otherwise fill the table downwards from that cell.
+ */
 export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): PastedCells {
   const rows = hostRows(index);
   const first = rows.findIndex(({ id }) => id === at.element);
@@ -42,7 +45,7 @@ export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): P
       ? { is: 'edit', command: plan.command }
       : { is: 'list' };
   }
-  // An empty line keeps its row, so that the lines below it do not move up.
+  // Keeps empty lines, so that the values below them go to the right rows.
   const lines = text
     .trimEnd()
     .split(/\r?\n/)
@@ -54,7 +57,7 @@ export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): P
       ['name', 'address', 'interface'].includes(field ?? ''),
     );
     return isPlain && table.fields.includes('name') && table.rows.length <= below.length
-      ? fromCell(index, below, table.rows, table.fields)
+      ? fillRowsDown(index, below, table.rows, table.fields)
       : { is: 'list' };
   }
   if (table.fields.length > 1 && !mostFit(lines, 0, 'address')) return { is: 'list' };
@@ -64,7 +67,7 @@ export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): P
       reason: message(texts.tooMany, { count: lines.length, left: below.length }),
     };
   }
-  return fromCell(
+  return fillRowsDown(
     index,
     below,
     lines,
@@ -72,7 +75,7 @@ export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): P
   );
 }
 
-function fromCell(
+function fillRowsDown(
   index: TopologyIndex,
   rows: readonly HostRow[],
   lines: readonly (readonly string[])[],
@@ -82,7 +85,7 @@ function fromCell(
     const { id: element = '', cells } = rows[at] ?? {};
     return (['name', 'address', 'interface'] as const).flatMap((what) => {
       const value = line[fields.indexOf(what)] ?? '';
-      // A host can have an interface without a cell for it.
+      // Any host accepts an interface, even if its row has no interface cell.
       const isThere = what === 'interface' ? index.hosts.has(element) : cells?.[what] !== undefined;
       return value === '' || !isThere ? [] : [writeCell(index, { what, element }, value)];
     });

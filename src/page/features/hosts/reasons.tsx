@@ -7,7 +7,7 @@ import type { HostsTableCell } from './rows.ts';
 import { useTable } from './table-context.ts';
 import { reasonId } from './text-cell.tsx';
 
-/** A line below a row for each of its wrong cells, with the fix if it keeps what was meant. */
+/** An error line below a row for each invalid cell, with a button if there is a safe fix. */
 export function Reasons({
   cells,
   span,

@@ -7,7 +7,7 @@ import type { Caret } from './use-caret.ts';
 export interface HostsTableState {
   readonly caret: Caret;
   readonly readOnly: boolean;
-  /** The rows as they are now, after an edit that is not drawn yet. */
+  /** Reads the current rows from the store, including an edit that has not rendered yet. */
   readonly rowsNow: () => readonly (readonly HostsTableCell[])[];
   /** The first error of each cell, by its key. */
   readonly errors: ReadonlyMap<string, ExplainedDiagnostic>;
@@ -16,7 +16,10 @@ export interface HostsTableState {
   readonly refuse: (key: string, reason: string | undefined) => void;
   /** The addresses that “Fill addresses” would give, by element. */
   readonly coming: ReadonlyMap<string, readonly string[]> | undefined;
-  /** After the last blue cell, leads to a red one, or else to the download. */
+  /**
+   * Called when nothing is left to fill in. Focuses a cell with an error, or otherwise the download
+   * button.
+   */
   readonly onComplete: (from: string) => void;
 }
 

@@ -11,7 +11,10 @@ export interface Caret {
   readonly arrive: (key: string, card: string | undefined) => void;
 }
 
-/** The caret of the table. It goes to a cell that a click outside the panel has asked for. */
+/**
+ * Tracks and moves the focused cell of the table. It also focuses `session.askedCell`, which a
+ * click outside the panel sets.
+ */
 export function useCaret(root: RefObject<HTMLElement | null>): Caret {
   const { document, session } = useWorkspace();
   const [wish, setWish] = useState<{ key: string; does?: 'focus' | 'show' } | undefined>(() => {
@@ -28,13 +31,14 @@ export function useCaret(root: RefObject<HTMLElement | null>): Caret {
     const cell = root.current?.querySelector<HTMLElement>(`[data-cell="${CSS.escape(wish.key)}"]`);
     cell?.scrollIntoView({ block: 'nearest' });
     if (wish.does === 'focus') cell?.focus({ preventScroll: true });
-    // A row that a stack has hidden appears only when all hosts are listed again.
+    // Also runs when `isAllListed` changes, because a filtered-out row can be focused only after
+    // the filter is cleared.
   }, [wish, root, isAllListed]);
 
   const asked = useSession((state) => state.askedCell);
   useEffect(() => {
     if (asked === null) return undefined;
-    // A panel that opens takes the focus first.
+    // Waits one frame, because the opening panel takes the focus first.
     const frame = requestAnimationFrame(() => {
       session.getState().set({ askedCell: null });
       goTo(asked);

@@ -18,7 +18,7 @@ export function useOpenDisagreements(all: readonly Disagreement[] = []): readonl
   return all.filter((each) => isUndecided(each, topology) && confirmed?.includes(each) !== true);
 }
 
-/** Asks which file is right. One click answers. */
+/** Lists the values on which the imported files disagree. The user clicks the right one. */
 export function Disagreements({ open }: { open: readonly Disagreement[] }): ReactNode {
   const t = useTexts(texts);
   if (open.length === 0) return null;

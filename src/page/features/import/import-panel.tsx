@@ -20,13 +20,13 @@ import { texts } from './texts.ts';
 export interface ImportPanelProps {
   /** The parts of the files that are not in the design. */
   readonly leftOut: ReactNode;
-  /** What no file says, with the answers. Null if nothing is open. */
+  /** The questions that the files do not answer, with their choices. Null if there are none. */
   readonly questions: ReactNode;
   /** Lets the user choose more files, and reads them together with these. */
   readonly onAdd: (files: readonly File[]) => void;
 }
 
-/** After an import: what no file says, what was assumed, and what the files say. */
+/** The panel after an import: open questions, assumptions, and the source of each element. */
 export function ImportPanel({ leftOut, questions, onAdd }: ImportPanelProps): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
@@ -48,9 +48,11 @@ export function ImportPanel({ leftOut, questions, onAdd }: ImportPanelProps): Re
   return (
     <div className={styles['panel']} data-testid={testIds.imported} data-scrolls>
       <section>
-        {imported.candidates.length > 1 && <Designs imported={imported} chosen={reading.chosen} />}
+        {imported.candidates.length > 1 && (
+          <DesignSelect imported={imported} chosen={reading.chosen} />
+        )}
         <div className={styles['tools']}>
-          <output className={styles['summary']}>{summary(design, t)}</output>
+          <output className={styles['summary']}>{describeCounts(design, t)}</output>
           {design.shapes.length === 0 && design.elements.length > 0 && (
             <Button size="s" icon={Plus} onClick={() => onAdd(imported.files)}>
               {t('addFile')}
@@ -95,7 +97,7 @@ export function ImportPanel({ leftOut, questions, onAdd }: ImportPanelProps): Re
   );
 }
 
-/** The panel has done its job when the user answers the last question. */
+/** Closes the panel when the user answers the last open question. */
 function useClosingAfterLastAnswer(isAnswered: boolean, others: number): void {
   const set = useSession((state) => state.set);
   const open = useSession(({ assessment, assessing }) =>
@@ -109,13 +111,16 @@ function useClosingAfterLastAnswer(isAnswered: boolean, others: number): void {
   }, [open, isAnswered, set]);
 }
 
-/** Chooses another design of the files. One that cannot be read says why. */
-function Designs({ imported, chosen }: { imported: Imported; chosen: number }): ReactNode {
+/** A selector for the designs found in the files. Choosing an unreadable one shows its error. */
+function DesignSelect({ imported, chosen }: { imported: Imported; chosen: number }): ReactNode {
   const t = useTexts(texts);
   const workspace = useWorkspace();
   const [failure, setFailure] = useState<ImportFailure | null>(null);
   const noteOf = ({ line, result }: ImportCandidate): string =>
-    [line > 1 ? t('line', { line }) : '', result.ok ? summary(result.design, t) : t('notReadable')]
+    [
+      line > 1 ? t('line', { line }) : '',
+      result.ok ? describeCounts(result.design, t) : t('notReadable'),
+    ]
       .filter(Boolean)
       .join(' · ');
   const choose = (at: number): void => {
@@ -141,7 +146,7 @@ function Designs({ imported, chosen }: { imported: Imported; chosen: number }): 
 }
 
 /** Component counts of a design, for example “3 masters, 2 load balancers”. */
-function summary({ topology }: ImportedDesign, t: Translate<typeof texts>): string {
+function describeCounts({ topology }: ImportedDesign, t: Translate<typeof texts>): string {
   const kinds = ['load-balancer', 'control-plane', 'etcd', 'worker'] as const;
   const counts = kinds.flatMap((kind) => {
     const count = topology.components.filter((component) => component.kind === kind).length;
@@ -162,7 +167,10 @@ function NotReadable({ failure }: { failure: ImportFailure }): ReactNode {
   );
 }
 
-/** Each element with the file and line that say it. Drawn when opened, because it can be long. */
+/**
+ * Lists each element with its source file and line. The list can be long, so it renders only while
+ * expanded.
+ */
 function Evidence({ design }: { design: ImportedDesign }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();

@@ -30,7 +30,7 @@ export function ImportSource({ onText }: { onText: (text: string) => void }): Re
     onClose();
     onText(text);
   };
-  const said = (): string | undefined => {
+  const errorText = (): string | undefined => {
     if (error === null) return undefined;
     if (error === 'none') return t('noDiagram');
     const { message, line, column } = error;
@@ -61,7 +61,7 @@ export function ImportSource({ onText }: { onText: (text: string) => void }): Re
         <TextField
           label={t('sourceText')}
           hint={t('sourceHint')}
-          error={said()}
+          error={errorText()}
           value={text}
           onChange={setText}
           rows={14}

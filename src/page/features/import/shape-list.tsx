@@ -62,7 +62,7 @@ export function ShapeList({ shapes, corrections, isEdited, onChange }: ShapeList
   const [shown, setShown] = useState(pageSize);
   // Keep corrected rows visible, although they are no longer uncertain.
   const rows = shapes.filter((shape) => filters[filter](shape) || corrections.has(shape.node));
-  const machines = shapes.filter(isMachine).slice(0, mostPlaces);
+  const machines = shapes.filter(isHostCandidate).slice(0, mostPlaces);
   const zones = shapes.filter(({ readAs }) => isDomain(readAs)).slice(0, mostPlaces);
   const correct = (node: string, said: Said | null): void => {
     const next = new Map(corrections);
@@ -122,8 +122,8 @@ function ShapeRow(props: {
   const { shape, isCorrected, machines, zones, onCorrect } = props;
   const { node, readAs, count, confidence, alternatives } = shape;
   const name = nameOf(shape);
-  const places = isPart(readAs) && !shape.box;
-  const zoned = zones.length > 0 && (places || readAs === 'host' || isPart(readAs));
+  const places = isComponentOrEndpoint(readAs) && !shape.box;
+  const zoned = zones.length > 0 && (places || readAs === 'host' || isComponentOrEndpoint(readAs));
   return (
     <li data-corrected={isCorrected || undefined}>
       <span>
@@ -138,13 +138,13 @@ function ShapeRow(props: {
           value={readAs}
           onChange={(event) => onCorrect({ as: event.target.value })}
         >
-          {readingsOf(shape).map((choice) => (
+          {kindChoicesOf(shape).map((choice) => (
             <option key={choice} value={choice} disabled={choice === 'inside'}>
               {readingName(choice, t)}
             </option>
           ))}
         </select>
-        {isPart(readAs) && (
+        {isComponentOrEndpoint(readAs) && (
           <input
             type="number"
             min={1}
@@ -157,7 +157,7 @@ function ShapeRow(props: {
             }}
           />
         )}
-        {places && onMachine(readAs) && (
+        {places && isHostOrComponent(readAs) && (
           <PlaceSelect
             label={t('hostOf', { name })}
             none={t('ownHost')}
@@ -167,7 +167,7 @@ function ShapeRow(props: {
             onChange={(host) => onCorrect({ host })}
           />
         )}
-        {zoned && onMachine(readAs) && (
+        {zoned && isHostOrComponent(readAs) && (
           <PlaceSelect
             label={t('zoneOf', { name })}
             none={t('noZone')}
@@ -224,7 +224,7 @@ function nameOf({ label, node }: ImportedShape): string {
   return line === '' ? node : line;
 }
 
-function readingsOf({ box, readAs }: ImportedShape): readonly string[] {
+function kindChoicesOf({ box, readAs }: ImportedShape): readonly string[] {
   const choices = box ? [...placeNames, ...partReadings, 'note'] : [...partReadings, 'note'];
   return choices.some((choice) => choice === readAs) ? choices : [readAs, ...choices];
 }
@@ -233,11 +233,11 @@ function isDomain(readAs: string): boolean {
   return failureDomainKinds.some((kind) => kind === readAs);
 }
 
-function isPart(readAs: string): boolean {
+function isComponentOrEndpoint(readAs: string): boolean {
   return readAs.split('+').every((each) => partReadings.some((reading) => reading === each));
 }
 
-function onMachine(readAs: string): boolean {
+function isHostOrComponent(readAs: string): boolean {
   return (
     readAs === 'host' ||
     readAs.split('+').some((each) => componentKinds.some((kind) => kind === each))
@@ -245,9 +245,11 @@ function onMachine(readAs: string): boolean {
 }
 
 /** Whether a shape is a host or a component that others can share a host with. */
-function isMachine(shape: ImportedShape): boolean {
+function isHostCandidate(shape: ImportedShape): boolean {
   return (
     shape.readAs === 'host' ||
-    (isPart(shape.readAs) && onMachine(shape.readAs) && shape.host === undefined)
+    (isComponentOrEndpoint(shape.readAs) &&
+      isHostOrComponent(shape.readAs) &&
+      shape.host === undefined)
   );
 }

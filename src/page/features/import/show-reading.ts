@@ -8,7 +8,9 @@ const texts = localizedTexts({ step: 'Read {file} again' });
 
 type Files = Pick<Imported, 'files' | 'candidates'>;
 
-/** The reading that the open design still is. Undefined if the design was edited since. */
+/**
+ * The import result that is identical to the open design. Undefined if the design was edited since.
+ */
 export function uneditedReading({ document, session }: Workspace): ChosenReading | undefined {
   const { topology } = document.getState();
   return session.getState().imported?.readings.find((each) => each.topology === topology);

@@ -6,8 +6,8 @@ import { click, type as enter } from '../../ui/testing/mount.ts';
 import { CommonProperties } from './common-properties.tsx';
 import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-workspace.tsx';
 
-/** The field with a label in a section, which is opened. */
-function field(page: ShownPart, section: string, label: string): HTMLInputElement {
+/** Expands `section` and returns its field with this label. */
+function findField(page: ShownPart, section: string, label: string): HTMLInputElement {
   const toggle = page.all('h3 > button').find((each) => each.textContent?.startsWith(section));
   if (toggle?.getAttribute('aria-expanded') === 'false') click(toggle);
   const body = document.getElementById(toggle?.getAttribute('aria-controls') ?? '');
@@ -30,17 +30,17 @@ const design = topology()
   })
   .build();
 
-const show = (...ids: readonly string[]): ShownPart =>
+const renderProperties = (...ids: readonly string[]): ShownPart =>
   showInWorkspace(design, () => <CommonProperties ids={ids} />);
 
 it('sets a property of all hosts at once, even if the values differed', () => {
-  const page = show('host-m1', 'host-m2');
+  const page = renderProperties('host-m1', 'host-m2');
   const { document } = page;
-  expect(field(page, '2 hosts: Hardware', 'Network interface')).toMatchObject({
+  expect(findField(page, '2 hosts: Hardware', 'Network interface')).toMatchObject({
     value: '',
     placeholder: 'mixed',
   });
-  enter(field(page, '2 hosts: Hardware', 'Network interface'), 'bond0');
+  enter(findField(page, '2 hosts: Hardware', 'Network interface'), 'bond0');
   const interfaces = (): string[] => page.now().hosts.map((host) => host.interface);
   expect(interfaces()).toEqual(['bond0', 'bond0', 'eth0', 'eth0']);
   act(() => document.getState().undo());
@@ -48,12 +48,12 @@ it('sets a property of all hosts at once, even if the values differed', () => {
 });
 
 it('sets common properties of components on selected hosts, by kind', () => {
-  const page = show('host-m1', 'host-m2', 'lb1', 'lb2');
-  enter(field(page, '2 masters', 'Kubernetes version'), '1.33.4');
-  enter(field(page, '2 load balancers: Port and mode', 'Port'), '8443');
-  expect(field(page, '2 load balancers: Availability', 'Software availability').placeholder).toBe(
-    'mixed',
-  );
+  const page = renderProperties('host-m1', 'host-m2', 'lb1', 'lb2');
+  enter(findField(page, '2 masters', 'Kubernetes version'), '1.33.4');
+  enter(findField(page, '2 load balancers: Port and mode', 'Port'), '8443');
+  expect(
+    findField(page, '2 load balancers: Availability', 'Software availability').placeholder,
+  ).toBe('mixed');
   const { components } = page.now();
   const values = components.map((each) =>
     each.kind === 'control-plane' ? each.version : each.kind === 'load-balancer' ? each.port : '',
@@ -65,7 +65,7 @@ it('sets common properties of several VIPs', () => {
   const two = topology().loadBalancers(2).vip('10.0.0.9').vip('fd00::9', { preempt: true }).build();
   const ids = two.endpoints.map(({ id }) => id);
   const page = showInWorkspace(two, () => <CommonProperties ids={ids} />);
-  enter(field(page, '2 VIPs: keepalived', 'Prefix length'), '24');
+  enter(findField(page, '2 VIPs: keepalived', 'Prefix length'), '24');
   const lengths = page.now().endpoints.map((each) => each.kind === 'vip' && each.prefixLength);
   expect(lengths).toEqual([24, 24]);
 });
@@ -77,9 +77,9 @@ it('shows that numbers differ or are unknown, and refuses impossible ones', () =
     .build();
   const ids = three.hosts.map(({ id }) => id);
   const page = showInWorkspace(three, () => <CommonProperties ids={ids} />);
-  const cpus = field(page, '3 hosts: Hardware', 'CPUs');
+  const cpus = findField(page, '3 hosts: Hardware', 'CPUs');
   expect(cpus).toMatchObject({ value: '', placeholder: 'mixed' });
-  expect(field(page, '3 hosts: Hardware', 'Memory')).toMatchObject({ placeholder: 'unknown' });
+  expect(findField(page, '3 hosts: Hardware', 'Memory')).toMatchObject({ placeholder: 'unknown' });
   enter(cpus, '-1');
   expect(page.now().hosts.map((host) => host.cpus)).toEqual([4, undefined, undefined]);
   enter(cpus, '16');

@@ -14,7 +14,10 @@ import { showInWorkspace, type ShownPart } from '../../app/testing/show-in-works
 let page: ShownPart;
 
 /** Shows the form of an element with all its sections open. */
-function open(design: Topology, elementOf: (design: Topology) => TopologyElement): () => Topology {
+function renderOpenForm(
+  design: Topology,
+  elementOf: (design: Topology) => TopologyElement,
+): () => Topology {
   page = showInWorkspace(design, (document) => (
     <ElementForm element={elementOf(document)} component={undefined} diagnostics={new Map()} />
   ));
@@ -22,7 +25,7 @@ function open(design: Topology, elementOf: (design: Topology) => TopologyElement
   return page.now;
 }
 
-function field(label: string): HTMLElement {
+function findField(label: string): HTMLElement {
   const found = page.all('label').find(({ textContent }) => textContent === label);
   const input = document.getElementById(found?.getAttribute('for') ?? '');
   if (input === null) throw new Error(`no field ${label}`);
@@ -37,33 +40,36 @@ describe('the advanced fields of a VIP', () => {
   };
   const show = (patch: Partial<VipEndpoint> = {}): (() => VipEndpoint) => {
     const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100', patch).build();
-    const now = open(design, vipOf);
+    const now = renderOpenForm(design, vipOf);
     return () => vipOf(now());
   };
 
   it("show keepalived's defaults if the design has no values", () => {
     show();
-    expect(field('Failed checks until failover')).toMatchObject({ value: '', placeholder: '3' });
-    expect(field('Run check as')).toMatchObject({ value: '', placeholder: 'root' });
+    expect(findField('Failed checks until failover')).toMatchObject({
+      value: '',
+      placeholder: '3',
+    });
+    expect(findField('Run check as')).toMatchObject({ value: '', placeholder: 'root' });
   });
 
   it('store only values that differ from the defaults', () => {
     const vip = show({ checkFall: 5 });
-    enter(field('Check weight'), '-20');
-    enter(field('Failed checks until failover'), '3');
+    enter(findField('Check weight'), '-20');
+    enter(findField('Failed checks until failover'), '3');
     expect(vip()).toMatchObject({ checkWeight: -20 });
     expect(vip().checkFall).toBeUndefined();
   });
 
   it('refuse an invalid VRRP weight', () => {
     const vip = show();
-    enter(field('Check weight'), '-300');
+    enter(findField('Check weight'), '-300');
     expect(vip().checkWeight).toBeUndefined();
   });
 
   it('turn preemption on', () => {
     const vip = show();
-    click(field('First host takes the VIP back'));
+    click(findField('First host takes the VIP back'));
     expect(vip()).toMatchObject({ preempt: true });
   });
 });
@@ -76,24 +82,24 @@ describe('the advanced fields of a load balancer', () => {
   };
   const show = (patch: Partial<LoadBalancer> = {}): (() => LoadBalancer) => {
     const design = topology().stacked(3).loadBalancers(1, patch).build();
-    const now = open(design, balancerOf);
+    const now = renderOpenForm(design, balancerOf);
     return () => balancerOf(now());
   };
 
   it('store only values that differ from the defaults', () => {
     const balancer = show({ fileLimit: 1_024 });
-    enter(field('Max connections'), '20000');
-    enter(field('Open file limit'), '65536');
+    enter(findField('Max connections'), '20000');
+    enter(findField('Open file limit'), '65536');
     expect(balancer()).toMatchObject({ maxConnections: 20_000 });
     expect(balancer().fileLimit).toBeUndefined();
   });
 
   it('offer no check interval for NGINX, which has none', () => {
     show({ software: 'nginx' });
-    expect(() => field('Check interval')).toThrow('no field');
+    expect(() => findField('Check interval')).toThrow('no field');
     page.unmount();
     show();
-    expect(field('Check interval')).toMatchObject({ placeholder: '2' });
+    expect(findField('Check interval')).toMatchObject({ placeholder: '2' });
   });
 });
 
@@ -111,7 +117,7 @@ it('edits a host and its only component as one card, with one name', () => {
     'Health check',
     'Note',
   ]);
-  enter(field('Name'), 'edge');
+  enter(findField('Name'), 'edge');
   const { hosts, components } = page.now();
   expect([hosts[0]?.name, components[0]?.name]).toEqual(['edge', 'edge']);
 });
@@ -130,7 +136,7 @@ it('tells the values of a closed section beside its title', () => {
 });
 
 it('explains why the hosts file cannot help masters reach themselves', () => {
-  open(
+  renderOpenForm(
     topology()
       .stacked(1)
       .cloudLoadBalancer('azure')

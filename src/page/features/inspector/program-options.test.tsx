@@ -8,7 +8,7 @@ import { showInWorkspace } from '../../app/testing/show-in-workspace.tsx';
 
 let stored: readonly ProgramOption[] = [];
 
-function Held({ start }: { start: readonly ProgramOption[] }): ReactElement {
+function StatefulOptions({ start }: { start: readonly ProgramOption[] }): ReactElement {
   const [value, setValue] = useState(start);
   return (
     <ProgramOptions
@@ -23,12 +23,12 @@ function Held({ start }: { start: readonly ProgramOption[] }): ReactElement {
   );
 }
 
-function show(start: readonly ProgramOption[]): Mounted {
+function renderOptions(start: readonly ProgramOption[]): Mounted {
   stored = start;
-  return showInWorkspace(emptyTopology('one'), () => <Held start={start} />);
+  return showInWorkspace(emptyTopology('one'), () => <StatefulOptions start={start} />);
 }
 
-const button = (shown: Mounted, name: string): HTMLElement => {
+const findButton = (shown: Mounted, name: string): HTMLElement => {
   const found = shown
     .all('button')
     .find((each) => (each.getAttribute('aria-label') ?? each.textContent) === name);
@@ -37,8 +37,8 @@ const button = (shown: Mounted, name: string): HTMLElement => {
 };
 
 it('stores a new flag once it has a name, and keeps the focus while typing', () => {
-  const shown = show([]);
-  click(button(shown, 'Add flag'));
+  const shown = renderOptions([]);
+  click(findButton(shown, 'Add flag'));
   expect(stored).toEqual([]);
   const input = shown.get('input');
   act(() => input.focus());
@@ -51,17 +51,17 @@ it('stores a new flag once it has a name, and keeps the focus while typing', () 
 });
 
 it('explains the format of a name, and refuses others', () => {
-  const shown = show([{ name: 'pre-vote', value: 'true' }]);
+  const shown = renderOptions([{ name: 'pre-vote', value: 'true' }]);
   enter(shown.get('input'), 'ETCD_PRE_VOTE');
   expect(stored).toEqual([{ name: 'pre-vote', value: 'true' }]);
   expect(shown.container.textContent).toContain('Use lower-case letters, digits and dashes');
 });
 
 it('removes one of several flags', () => {
-  const shown = show([
+  const shown = renderOptions([
     { name: 'a', value: '1' },
     { name: 'b', value: '2' },
   ]);
-  click(button(shown, 'Remove a'));
+  click(findButton(shown, 'Remove a'));
   expect(stored).toEqual([{ name: 'b', value: '2' }]);
 });

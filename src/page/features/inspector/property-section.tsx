@@ -19,7 +19,10 @@ import { gibibyte, specialControls } from './special-controls.tsx';
 import { commonValue, shownRows, type FormSubject } from './subject.ts';
 import { texts } from './texts.ts';
 
-/** The field of a property. Its type and limits come from the schema, its words from the table. */
+/**
+ * The field of a property. Its type and limits come from the schema, its texts from the
+ * `properties` table.
+ */
 export function PropertyField({
   subject,
   name,
@@ -27,7 +30,7 @@ export function PropertyField({
 }: {
   subject: FormSubject;
   name: string;
-  /** Replaces the label of the table. */
+  /** Overrides the label from the `properties` table. */
   label?: string;
 }): ReactElement | null {
   const row = propertyOf(subject.owner, name);
@@ -51,7 +54,7 @@ function rowsOf({ owner, elements }: FormSubject, group?: PropertyGroup) {
   );
 }
 
-/** Whether there are properties to edit before those of the groups. */
+/** Whether the subject has editable properties outside all groups. */
 export function hasFields(subject: FormSubject): boolean {
   return rowsOf(subject).length > 0;
 }
@@ -81,7 +84,7 @@ export interface PropertySectionProps {
   readonly group: PropertyGroup;
   /** Elements that are edited together, such as a host and its only component. */
   readonly subjects: readonly FormSubject[];
-  /** Goes before the title, where several kinds have such a section. */
+  /** A prefix for the title, such as “2 hosts”, if several kinds of element have this section. */
   readonly of?: string | undefined;
   /** Replaces the values beside the title. */
   readonly value?: string;
@@ -90,8 +93,8 @@ export interface PropertySectionProps {
 }
 
 /**
- * A section that is closed at first and tells its values beside the title. It opens for a problem,
- * and for a setting that was searched for.
+ * A collapsed section with a summary of its values next to the title. It expands if a field has a
+ * problem or was searched for.
  */
 export function PropertySection({
   group,
@@ -135,7 +138,10 @@ export function PropertySection({
   );
 }
 
-/** A value without its name. A boolean is told by its name, if it is true. */
+/**
+ * A value for the summary of a section. A boolean gives its label if it is true, and otherwise
+ * nothing.
+ */
 function shortText(property: Property, value: unknown, language: Language): string | undefined {
   if (property.control === 'percent' && typeof value === 'number') return `${toPercent(value)}%`;
   if (property.control === 'gibibytes' && typeof value === 'number') {
