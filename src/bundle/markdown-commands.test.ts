@@ -10,7 +10,10 @@ const designs = [
   topology().zones(3).stacked(3).kubeVip('fd00::9').build(),
 ];
 
-/** All shell blocks in the Markdown files of the designs. Addresses do not make a new one. */
+/**
+ * All shell blocks in the bundles' Markdown files. Blocks that differ only in IP addresses count
+ * once.
+ */
 const blocks = new Map(
   designs
     .flatMap((design) => languages.flatMap((each) => buildDesignBundle(design, each).files))

@@ -10,7 +10,7 @@ function fileOf(document: Topology, path: string): string {
   return bundleOf(document).files.find((file) => file.path === path)?.content ?? '';
 }
 
-function cloud(patch: Partial<CloudLoadBalancer>): Topology {
+function cloudDesign(patch: Partial<CloudLoadBalancer>): Topology {
   return topology()
     .zones(2)
     .stacked(2)
@@ -20,24 +20,24 @@ function cloud(patch: Partial<CloudLoadBalancer>): Topology {
     .build();
 }
 
-const names = (document: Topology, host: string, file = 'quorate-hosts'): string[] =>
+const apiHostsLines = (document: Topology, host: string, file = 'quorate-hosts'): string[] =>
   fileOf(document, `hosts/${host}/etc/kubernetes/${file}`)
     .split('\n')
     .filter((line) => line.includes('api.example.internal'));
 
 describe('masters that use their own address for the endpoint', () => {
-  const document = cloud({ selfAccess: 'hosts-file', address: '10.0.0.99' });
+  const document = cloudDesign({ selfAccess: 'hosts-file', address: '10.0.0.99' });
 
   it('do so after the join, also the first master', () => {
-    expect(names(document, 'master-1')).toEqual(['10.0.0.99 api.example.internal']);
-    expect(names(document, 'master-1', 'quorate-hosts-joined')).toEqual([
+    expect(apiHostsLines(document, 'master-1')).toEqual(['10.0.0.99 api.example.internal']);
+    expect(apiHostsLines(document, 'master-1', 'quorate-hosts-joined')).toEqual([
       '10.0.0.11 api.example.internal',
     ]);
-    expect(names(document, 'master-2')).toEqual(['10.0.0.99 api.example.internal']);
-    expect(names(document, 'master-2', 'quorate-hosts-joined')).toEqual([
+    expect(apiHostsLines(document, 'master-2')).toEqual(['10.0.0.99 api.example.internal']);
+    expect(apiHostsLines(document, 'master-2', 'quorate-hosts-joined')).toEqual([
       '10.0.0.12 api.example.internal',
     ]);
-    expect(names(document, 'worker-1')).toEqual(['10.0.0.99 api.example.internal']);
+    expect(apiHostsLines(document, 'worker-1')).toEqual(['10.0.0.99 api.example.internal']);
   });
 
   it('are configured by install.sh, which runs again after the join', () => {
@@ -50,10 +50,10 @@ describe('masters that use their own address for the endpoint', () => {
   });
 
   it('do not exist if /etc/hosts cannot help, and the runbook says why', () => {
-    const other = cloud({ selfAccess: 'hosts-file', address: '10.0.0.99', port: 443 });
-    expect(names(other, 'master-1')).toEqual(['10.0.0.99 api.example.internal']);
+    const other = cloudDesign({ selfAccess: 'hosts-file', address: '10.0.0.99', port: 443 });
+    expect(apiHostsLines(other, 'master-1')).toEqual(['10.0.0.99 api.example.internal']);
     expect(fileOf(other, 'RUNBOOK.md')).toContain('the load balancer uses a different port');
-    const address = cloud({ selfAccess: 'hosts-file', address: '10.0.0.99' });
+    const address = cloudDesign({ selfAccess: 'hosts-file', address: '10.0.0.99' });
     address.cluster.endpoint = '10.0.0.99';
     expect(fileOf(address, 'RUNBOOK.md')).toContain('clients use an IP address, not a name');
   });
@@ -61,7 +61,7 @@ describe('masters that use their own address for the endpoint', () => {
 
 describe('the runbook', () => {
   it('explains how to create a cloud load balancer', () => {
-    const document = cloud({
+    const document = cloudDesign({
       provider: 'other',
       zones: ['zone-a'],
       crossZone: false,
@@ -72,7 +72,7 @@ describe('the runbook', () => {
     expect(runbook).toContain('Extend it to each of these zones: zone-a');
     expect(runbook).toContain('`target_type=ip`');
     expect(runbook).toContain('Turn off cross-zone balancing');
-    expect(fileOf(cloud({ provider: 'gcp' }), 'RUNBOOK.md')).toContain(
+    expect(fileOf(cloudDesign({ provider: 'gcp' }), 'RUNBOOK.md')).toContain(
       'After each join, add that master to `joined`',
     );
   });

@@ -78,7 +78,7 @@ export function leftOutOfList(at: SiteHost, list: string): Message {
   );
 }
 
-/** A component beyond the first of its kind on one host. */
+/** Text for a second component of the same kind on one host, which gets no files. */
 export function secondOnHost(at: SiteHost, name: string): Message {
   return message(
     {

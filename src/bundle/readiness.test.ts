@@ -7,12 +7,12 @@ import { readinessOf } from './readiness.ts';
 
 const design = templates.find(({ id }) => id === 'stacked-3-zones')!.build();
 const draft = buildDesignBundle(design, 'en');
-const text = (path: string) => draft.files.find((file) => file.path === path)?.content;
+const contentOf = (path: string) => draft.files.find((file) => file.path === path)?.content;
 
 it('calls a template a draft: its README begins with the examples, and setup.sh waits', () => {
   expect(readinessOf(draft)).toBe('examples');
-  expect(/^## .*/m.exec(text('README.md') ?? '')?.[0]).toBe('## This bundle is a draft');
-  expect(text('setup.sh')).toContain('- Address of api-vip: 10.0.0.10');
+  expect(/^## .*/m.exec(contentOf('README.md') ?? '')?.[0]).toBe('## This bundle is a draft');
+  expect(contentOf('setup.sh')).toContain('- Address of api-vip: 10.0.0.10');
 });
 
 it('calls load balancers alone unfinished, and gives them their files but no setup.sh', () => {
@@ -36,6 +36,6 @@ it('misses a file of a tool only for that tool, and puts errors first', () => {
 it.each(['kubespray', 'kubekey', 'kubeasz'] as const)(
   'has the command of %s in its file',
   (tool) => {
-    expect(text(hostFiles[tool])).toContain(installCommand(tool, design.cluster));
+    expect(contentOf(hostFiles[tool])).toContain(installCommand(tool, design.cluster));
   },
 );

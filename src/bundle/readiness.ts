@@ -3,11 +3,11 @@ import { hostFiles } from './installers/host-files.ts';
 import type { AbsentFile } from './notes.ts';
 
 /**
- * What a bundle is good for. All but `ready` are drafts.
+ * Whether a bundle can be installed. All but `ready` are drafts.
  * - `unfinished`: the design lacks masters or etcd.
  * - `errors`: the design has errors.
  * - `incomplete`: files that the installer needs could not be written.
- * - `examples`: Quorate chose values that nobody has stated.
+ * - `examples`: Quorate chose values that the user left open.
  */
 export type Readiness = 'unfinished' | 'errors' | 'incomplete' | 'examples' | 'ready';
 
@@ -23,7 +23,10 @@ export function readinessOf(bundle: BundleOutline): Readiness {
   return bundle.chosen.length > 0 ? 'examples' : 'ready';
 }
 
-/** kubeasz has no files for IPv6, for example, which does not matter to kubeadm. */
+/**
+ * Returns the files that could not be written, without those for other installers. For example, an
+ * IPv6 design has no kubeasz file, but kubeadm does not need it.
+ */
 export function missingFiles({ absent, installer }: BundleOutline): AbsentFile[] {
   const others = Object.keys(hostFiles).flatMap((tool) =>
     tool === installer ? [] : `tools/${tool}/`,

@@ -18,7 +18,7 @@ export const mostHostsInPicture = 200;
 export function pictureFiles(index: TopologyIndex, language: Language): readonly BundleFile[] {
   if (index.hosts.size === 0 || index.hosts.size > mostHostsInPicture) return [];
   const shown = { language, theme: 'light', ...captionOf(index, { language }) } as const;
-  // The README prints the notes itself.
+  // The picture omits the design's notes, because the README prints them as text.
   const svg = svgMarkup(drawPicture(index, { ...shown, notes: false }));
   return [{ path, content: `${svg.trimEnd()}\n`, mode: 0o644, syntax: 'text' }];
 }

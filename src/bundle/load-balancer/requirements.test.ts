@@ -3,12 +3,12 @@ import { topology, type TopologyBuilder } from '../../testing/topology-builder.t
 import { buildBundle } from '../bundle.ts';
 import { requirementsFor, usualTimes } from './requirements.ts';
 
-const read = (design: TopologyBuilder, end: string): string =>
+const contentOf = (design: TopologyBuilder, end: string): string =>
   buildBundle(design.build(), { language: 'en' }).files.find(({ path }) => path.endsWith(end))
     ?.content ?? '';
 
-const config = read(topology().stacked(3).loadBalancers(2).vip('10.0.0.100'), 'haproxy.cfg');
-const page = read(topology().stacked(3).externalLoadBalancer(), 'network-team.md');
+const config = contentOf(topology().stacked(3).loadBalancers(2).vip('10.0.0.100'), 'haproxy.cfg');
+const page = contentOf(topology().stacked(3).externalLoadBalancer(), 'network-team.md');
 
 it.each(Object.entries(requirementsFor(usualTimes)))(
   'asks the same of HAProxy and of the network team: %s',

@@ -21,7 +21,10 @@ export interface RequiredTimes {
   readonly fall: number;
 }
 
-/** For a load balancer that others run. The kubelet's streams can be idle for four hours. */
+/**
+ * The timers requested for an external load balancer. The kubelet's streams can be idle for four
+ * hours.
+ */
 export const usualTimes: RequiredTimes = { ...haproxyTimers, idle: 4 * 3_600 };
 
 const probe = { method: 'GET', path: '/readyz', version: 'HTTP/1.1', host: 'kubernetes' } as const;
@@ -61,7 +64,7 @@ const timeInWords = (seconds: number): string => formatDuration(seconds).replace
 
 /** The one list from which `haproxy.cfg` and the page for the network team are printed. */
 export function requirementsFor({ idle, connect, interval, rise, fall }: RequiredTimes) {
-  const of =
+  const requirementFactory =
     (part: BalancerRequirement['part']) =>
     (
       label: Localized,
@@ -73,7 +76,7 @@ export function requirementsFor({ idle, connect, interval, rise, fall }: Require
       value,
       haproxy,
     });
-  const [server, check] = [of('server'), of('check')];
+  const [server, check] = [requirementFactory('server'), requirementFactory('check')];
   const { method, path, version, host } = probe;
   const request = message(texts.asText, {
     request: inlineCode(`HTTPS ${method} ${path}`),

@@ -12,7 +12,10 @@ const replaced: Localized = {
 /** The port that kubeadm's guide uses for a load balancer on a master. */
 const besideMaster = 8443;
 
-/** Quorate writes no files for keepalived alone, so such hosts get HAProxy. Returns what changed. */
+/**
+ * Adds HAProxy to load balancers that run only keepalived, because Quorate writes no files for
+ * those. Returns a message about the change.
+ */
 export function addProxies(draft: DesignDraft): Message[] {
   const { loadBalancers, controlPlanes, vipsOf } = draft.index;
   const bare = loadBalancers.filter((each) => !hasProxy(each));

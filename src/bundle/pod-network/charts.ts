@@ -55,7 +55,7 @@ export const chartImageRegistry = 'quay.io';
 const subnetsOf = ({ index }: ExportContext) =>
   index.topology.cluster.podSubnets.flatMap((subnet) => parseCidr(subnet) ?? []);
 
-const has = (context: ExportContext, wanted: IpFamily): boolean =>
+const hasPodFamily = (context: ExportContext, wanted: IpFamily): boolean =>
   subnetsOf(context).some(({ family }) => family === wanted);
 
 /** Talos lets no pod load kernel modules, and mounts the cgroups itself. Source: its hack/test/e2e.sh. */
@@ -89,15 +89,16 @@ function ciliumValues(context: ExportContext): YamlValue {
     { key: 'k8sServicePort', value: port },
   ];
   return new YamlMapping([
-    // The nodes of a distribution must work without the endpoint, so both plugins use the Service “kubernetes”.
+    // On k3s, RKE2, Talos and k0s, nodes must work while the API endpoint is down, so Cilium uses
+    // the Service “kubernetes” instead.
     ...(isDistribution(installer) ? [] : endpoint),
     {
       key: 'ipam',
       value: { mode: 'kubernetes' },
       comment: `Each node uses its part of ${subnets.join(' and ')}. By default, Cilium would take 10.0.0.0/8.`,
     },
-    { key: 'ipv4', value: { enabled: has(context, 'IPv4') } },
-    { key: 'ipv6', value: { enabled: has(context, 'IPv6') } },
+    { key: 'ipv4', value: { enabled: hasPodFamily(context, 'IPv4') } },
+    { key: 'ipv6', value: { enabled: hasPodFamily(context, 'IPv6') } },
     { key: 'routingMode', value: 'tunnel' },
     { key: 'tunnelProtocol', value: 'vxlan' },
     ...(installer === 'talos' ? ciliumOnTalos : []),
@@ -107,8 +108,8 @@ function ciliumValues(context: ExportContext): YamlValue {
 function calicoValues(context: ExportContext): YamlValue {
   const { endpoint, addresses, port } = context.site.endpoint;
   const { installer } = context.index.topology.cluster;
-  // Pods do not read /etc/hosts of their node, so the name may be unknown to them. Without a VIP,
-  // Calico reaches all masters through the Service “kubernetes”.
+  // Gives Calico the VIP instead of the DNS name, because pods do not read their node's /etc/hosts.
+  // Without a VIP, Calico reaches all masters through the Service “kubernetes”.
   const host =
     endpoint !== undefined && hasHolders(endpoint) && !isDistribution(installer)
       ? addresses[0]
@@ -128,8 +129,8 @@ function calicoValues(context: ExportContext): YamlValue {
           encapsulation: 'VXLAN',
           natOutgoing: 'Enabled',
         })),
-        ...(has(context, 'IPv4') && { nodeAddressAutodetectionV4: ofNode }),
-        ...(has(context, 'IPv6') && { nodeAddressAutodetectionV6: ofNode }),
+        ...(hasPodFamily(context, 'IPv4') && { nodeAddressAutodetectionV4: ofNode }),
+        ...(hasPodFamily(context, 'IPv6') && { nodeAddressAutodetectionV6: ofNode }),
       },
     },
   };

@@ -5,7 +5,10 @@ import { assignment, script, sh, shellComments } from '../../format/shell.ts';
 
 export const flannelScriptPath = 'pod-network/flannel.sh';
 
-/** Prints the manifest for a design. Source: flannel-io/flannel, Documentation/configuration.md. */
+/**
+ * Returns `flannel.sh`, which downloads Flannel's manifest, verifies it and prints it with the
+ * design's values. Source: flannel-io/flannel, Documentation/configuration.md.
+ */
 export function flannelScript(header: string, cluster: Cluster): string {
   const subnetOf = (family: IpFamily): string | undefined =>
     cluster.podSubnets.find((subnet) => parseCidr(subnet)?.family === family)?.trim();

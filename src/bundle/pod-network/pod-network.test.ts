@@ -8,7 +8,7 @@ import { connectionCsv } from '../../report/connection-table.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
 
-const design = (cluster: Partial<Cluster>, workers = 1) =>
+const designWith = (cluster: Partial<Cluster>, workers = 1) =>
   topology()
     .stacked(3)
     .workers(workers)
@@ -17,7 +17,7 @@ const design = (cluster: Partial<Cluster>, workers = 1) =>
     .cluster({ podSubnets: ['10.32.0.0/16'], ...cluster })
     .build();
 const pluginFile = (cluster: Partial<Cluster>): string =>
-  buildBundle(design(cluster), { language: 'en' }).files.find(({ path }) =>
+  buildBundle(designWith(cluster), { language: 'en' }).files.find(({ path }) =>
     path.startsWith('pod-network/'),
   )?.content ?? '';
 
@@ -65,14 +65,14 @@ it('gives Cilium and Calico the API endpoint and the pod subnet', () => {
 
 it('lists the ports of the plugin for each pair of nodes, or once for many nodes', () => {
   const rows = (workers: number) =>
-    connectionCsv(indexTopology(design({ podNetwork: 'calico' }, workers)), 'en').match(
+    connectionCsv(indexTopology(designWith({ podNetwork: 'calico' }, workers)), 'en').match(
       /,4789,UDP,/g,
     );
   expect([rows(1)?.length, rows(40)?.length]).toEqual([12, 1]);
 });
 
 it.each(['cilium', 'calico'])('prints a command for %s that a person can paste', (podNetwork) => {
-  const { files } = buildBundle(design({ podNetwork }), { language: 'en' });
+  const { files } = buildBundle(designWith({ podNetwork }), { language: 'en' });
   const script = files.find(({ path }) => path === 'setup.sh')?.content ?? '';
   const [line = ''] = /\.\/on .*helm .*/.exec(script) ?? [];
   expect(script.includes('turn firewalld off')).toBe(podNetwork === 'calico');

@@ -29,7 +29,7 @@ export function heldAddresses(index: TopologyIndex, site: Site): VipHolders[] {
   });
 }
 
-/** Waits until exactly this number of the hosts has the address. */
+/** Returns a command that waits until exactly `count` of the hosts hold the VIP. */
 export function untilHeldBy(count: 0 | 1, { address, holders }: VipHolders): string {
   const found = onAll(holders, `ip -o address show to ${address}`);
   const counted = `[ "$(echo "$found" | grep -c ' inet')" -eq ${count} ]`;
@@ -44,7 +44,10 @@ export function balancersRespond(hosts: readonly SiteHost[]): string {
   return onAll(hosts, balancerResponds);
 }
 
-/** keepalived first, so that the VIP leaves in order. */
+/**
+ * Returns a load balancer's systemd units in the order in which to stop them: keepalived first, so
+ * that the VIP moves away before the proxy stops.
+ */
 export function balancerUnits({ software }: LoadBalancer, hasVip: boolean): string[] {
   return hasVip ? ['keepalived', software] : [software];
 }
@@ -55,15 +58,15 @@ export function stopUnits(at: SiteHost, units: readonly string[]): string {
 
 /** Fails while one of the services runs on a host. */
 export function balancersStoppedCheck(at: SiteHost, units: readonly string[]): string {
-  const stopped = (unit: string): string =>
+  const stoppedCheck = (unit: string): string =>
     `systemctl show -p ActiveState ${unit} | grep -E "=(inactive|failed)$"`;
-  return onHost(at, units.map(stopped).join(' && '));
+  return onHost(at, units.map(stoppedCheck).join(' && '));
 }
 
 /**
- * Gives a new host the VRRP password, if one of its VIPs has one. With a different password,
+ * Copies the VRRP password to a new host, if one of its VIPs has one. With a different password,
  * keepalived ignores the advertisements of the others and takes the VIP as well.
- * @param partner a host that has it
+ * @param partner a host that already has the password
  */
 export function copyVrrpPassword(
   vips: readonly VipEndpoint[],
@@ -102,7 +105,11 @@ export function sendVrrpPassword(partner: SiteHost, at: SiteHost): StepCommands 
   );
 }
 
-/** Like {@link createVrrpPassword}, for hosts that a script chooses. The partner can be among them. */
+/**
+ * Returns commands that create the VRRP password on `partner` if it has none, and copy it to
+ * `hosts`. Unlike in {@link createVrrpPassword}, a script can choose the hosts at run time, and
+ * they can include `partner`.
+ */
 export function shareVrrpPassword(partner: SiteHost, hosts: readonly SiteHost[]): StepCommands {
   return stepCommands(
     `password=$(${onHost(partner, `${makePassword} && cat ${vrrpPasswordFile}`)})`,
@@ -133,15 +140,18 @@ export interface NewBalancer {
   readonly at: SiteHost;
   readonly balancer: LoadBalancer;
   readonly vips: readonly VipEndpoint[];
-  /** Its VIPs, with all hosts that are up afterwards. */
+  /** The load balancer's VIPs, each with the holders that run after this step. */
   readonly held: readonly VipHolders[];
   /** A working load balancer that shares its VIPs. */
   readonly partner: SiteHost | undefined;
-  /** Of the bundle, ending with `/`. */
+  /** The bundle's folder, ending with `/`. */
   readonly folder?: string;
 }
 
-/** Installs a load balancer that the files of the others already list. */
+/**
+ * Returns the steps that install a new load balancer. The configs of its peers must already list
+ * it.
+ */
 export function addBalancer({
   at,
   balancer,

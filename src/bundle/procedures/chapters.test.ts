@@ -11,7 +11,8 @@ import { buildBundle } from '../bundle.ts';
 const folder = mkdtempSync(path.join(tmpdir(), 'chapters-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-// Notes each call. Hosts in DOWN do not answer until their key is forgotten.
+// A stub of `./on` that logs each call. Hosts in `DOWN` do not respond until their ssh key is
+// forgotten.
 writeFileSync(
   path.join(folder, 'on'),
   `#!/bin/sh
@@ -30,8 +31,8 @@ esac
 
 let runs = 0;
 
-/** Types the blocks under “Run” in one shell, until one fails. */
-function type(
+/** Runs a chapter's “Run” blocks in one shell, as an operator would, until one fails. */
+function runChapter(
   design: Topology,
   title: string,
   values: Readonly<Record<string, string>>,
@@ -60,7 +61,7 @@ it.each([
   ['master-1', 'master-3', 'id1'],
   ['master-3', 'master-1', 'id3'],
 ])('replaces %s through %s', (lost, through, id) => {
-  const { isDone, calls } = type(stackedDesign(3), 'Replace a master', { lost, through });
+  const { isDone, calls } = runChapter(stackedDesign(3), 'Replace a master', { lost, through });
   expect(isDone).toBe(true);
   expect(calls).toContainEqual(expect.stringMatching(`^${through} words=member remove ${id} `));
   expect(calls).toContainEqual(expect.stringMatching(`^${through} lost=${lost} .*delete node`));
@@ -72,7 +73,9 @@ it.each([
   ['still runs', { lost: 'master-1', through: 'master-2' }],
   ['none of the hosts', { lost: 'master-9', through: 'master-2' }],
 ])('removes nothing if the lost host is wrong: %s', (reason, values) => {
-  const { isDone, calls, said } = type(stackedDesign(3), 'Replace a master', values, { down: '' });
+  const { isDone, calls, said } = runChapter(stackedDesign(3), 'Replace a master', values, {
+    down: '',
+  });
   expect([isDone, said]).toEqual([false, expect.stringContaining(reason)]);
   expect(calls.join()).not.toMatch(/remove|delete/);
 });
@@ -81,7 +84,7 @@ const quorum = 'etcd has lost its quorum';
 const lost = 'master-1 master-2 master-4';
 
 it('restores the quorum on the remaining masters, and asks no lost one', () => {
-  const { isDone, calls } = type(stackedDesign(5), quorum, { lost, through: 'master-5' });
+  const { isDone, calls } = runChapter(stackedDesign(5), quorum, { lost, through: 'master-5' });
   expect(isDone).toBe(true);
   expect(new Set(calls.map((call) => call.split(' ')[0]))).toEqual(
     new Set(['master-3', 'master-5']),
@@ -93,8 +96,8 @@ it('restores the quorum on the remaining masters, and asks no lost one', () => {
 
 it('restores nothing from older data, or while etcd works', () => {
   for (const { isDone, calls } of [
-    type(stackedDesign(5), quorum, { lost, through: 'master-3' }),
-    type(stackedDesign(5), quorum, { lost, through: 'master-5' }, { unhealthy: 0 }),
+    runChapter(stackedDesign(5), quorum, { lost, through: 'master-3' }),
+    runChapter(stackedDesign(5), quorum, { lost, through: 'master-5' }, { unhealthy: 0 }),
   ]) {
     expect([isDone, calls.join()]).toEqual([false, expect.not.stringContaining('restore')]);
   }
@@ -103,10 +106,10 @@ it('restores nothing from older data, or while etcd works', () => {
 it('upgrades by one minor version at most', () => {
   const design = stackedDesign(3);
   design.cluster.kubernetesVersion = '1.33.4';
-  const { isDone, calls } = type(design, 'Upgrade', { version: '1.34.3' });
+  const { isDone, calls } = runChapter(design, 'Upgrade', { version: '1.34.3' });
   expect(isDone).toBe(true);
   expect(calls).toContainEqual(expect.stringMatching(/^master-3 version=1\.34\.3 .*apt-mark hold/));
-  expect(type(design, 'Upgrade', { version: '1.35.0' })).toMatchObject({
+  expect(runChapter(design, 'Upgrade', { version: '1.35.0' })).toMatchObject({
     isDone: false,
     calls: [''],
   });

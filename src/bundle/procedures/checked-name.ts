@@ -6,14 +6,15 @@ import { onAll } from '../shell/remote.ts';
 import { byHand, stepCommands, type StepCommands } from '../shell/step.ts';
 
 /**
- * Whether the DNS of these nodes has a name with health checks. It asks past `/etc/hosts`. One
- * address is enough, because the checks leave out the masters that have not joined yet.
+ * Returns a check that `nodes` resolve the API's health-checked name through DNS, bypassing
+ * `/etc/hosts`. One pool address is enough, because DNS leaves out masters that have not joined
+ * yet.
  */
 export function checkedNameResolves(
   { host = '', addresses }: ApiEndpoint,
   nodes: readonly SiteHost[],
 ): StepCommands {
-  // As a DNS server, systemd-resolved also answers from /etc/hosts.
+  // `--synthesize=no`, because systemd-resolved would otherwise answer from /etc/hosts.
   const resolved = command('resolvectl', 'query', '--synthesize=no', host);
   const plain = command('getent', '-s', 'dns', 'ahosts', host);
   const look = `found=$(if resolvectl status >/dev/null 2>&1; then ${resolved}; else ${plain}; fi)`;

@@ -5,13 +5,13 @@ import { onHost, chainCommands } from '../shell/remote.ts';
 import { stepText, stepCommands, type StepCommands, type StepText } from '../shell/step.ts';
 
 /**
- * A chapter of the runbook does not know which host is lost. Its first block sets variables of the
- * shell, and all other commands use them, so that nobody edits commands at night.
+ * The runbook is written before any host is lost. So a chapter's first block sets shell variables
+ * such as `$lost`, and the other commands use them and need no editing during an incident.
  */
 
 /**
- * A host whose name is in a variable.
- * @param like a host that it can be, for its roles and its address family
+ * Returns a placeholder host whose name is a shell variable, such as `$lost`.
+ * @param like a real host from which it takes its roles and address family
  */
 export function hostInVariable(
   variable: 'lost' | 'through' | 'host' | 'node',
@@ -31,8 +31,8 @@ export function failSaying(reason: string): string {
 }
 
 /**
- * Fails unless a variable names one of the hosts.
- * @param facts further variables that follow from the host
+ * Returns a command that fails unless the shell variable names one of `hosts`.
+ * @param facts further shell variables to set for the matching host, such as its address
  */
 export function isOneOf(
   variable: 'lost' | 'through',
@@ -52,12 +52,17 @@ export function isOneOf(
 
 /** One line that runs a command on each host that `$lost` does not list, and stops at a failure. */
 export function onRemaining(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
-  return loop(hosts, (at) => `case " $lost " in (*" $host "*) ;; (*) ${line(at)} || exit ;; esac`);
+  return hostLoop(
+    hosts,
+    (at) => `case " $lost " in (*" $host "*) ;; (*) ${line(at)} || exit ;; esac`,
+  );
 }
 
-/** Like {@link onRemaining}, for the hosts that `$lost` lists. */
+/**
+ * Returns a shell loop that runs `line` for each host listed in `$lost`, and stops at a failure.
+ */
 export function onLost(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
-  return loop(hosts, (at) => `case " $lost " in *" $host "*) { ${line(at)}; } || exit ;; esac`);
+  return hostLoop(hosts, (at) => `case " $lost " in *" $host "*) { ${line(at)}; } || exit ;; esac`);
 }
 
 /**
@@ -75,7 +80,10 @@ export function lostHost(
   if (first === undefined) return undefined;
   const lost = { ...hostInVariable('lost', first), address: '$address' };
   const through = second && hostInVariable('through', second);
-  const known = (at: SiteHost) => ({ address: urlHost(at.address ?? at.name), ...facts?.(at) });
+  const variablesOf = (at: SiteHost) => ({
+    address: urlHost(at.address ?? at.name),
+    ...facts?.(at),
+  });
   const stillRuns = onHost(lost, isInstalled);
   return {
     lost,
@@ -93,7 +101,7 @@ export function lostHost(
         en: 'This fails for a wrong name, or if the lost host still runs. Go on only if it passes:',
       }),
       stepCommands(
-        isOneOf('lost', hosts, known),
+        isOneOf('lost', hosts, variablesOf),
         ...(through ? [isOneOf('through', hosts), onHost(through, isInstalled)] : []),
         `if ${stillRuns} 2>/dev/null; then ${failSaying('$lost still runs: switch it off first')}; fi`,
       ),
@@ -101,9 +109,9 @@ export function lostHost(
   };
 }
 
-/** Like {@link onRemaining}, for all hosts. */
+/** Returns a shell loop that runs `line` for each of `hosts`, and stops at a failure. */
 export function onEveryOne(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
-  return loop(hosts, (at) => `${line(at)} || exit`);
+  return hostLoop(hosts, (at) => `${line(at)} || exit`);
 }
 
 /** A block that runs commands for one node after the other, and stops at a failure. */
@@ -123,8 +131,11 @@ export function forEachNode(
   };
 }
 
-/** Without the parentheses, `exit` would close the shell in which the line is typed. */
-function loop(hosts: readonly SiteHost[], body: (at: SiteHost) => string): string {
+/**
+ * Returns a `for host in …` loop. It runs in a subshell, so that `exit` does not close the
+ * operator's shell.
+ */
+function hostLoop(hosts: readonly SiteHost[], body: (at: SiteHost) => string): string {
   const [first] = hosts;
   if (first === undefined) return 'true';
   const names = hosts.map(({ name }) => sh(name)).join(' ');

@@ -10,8 +10,8 @@ export const stoppedManifests = '/etc/kubernetes/stopped';
 export const startMaster = `mv ${stoppedManifests}/*.yaml ${manifests}/`;
 
 /**
- * Stops kube-apiserver on a master, unless it is stopped. If the master has kube-vip, that stops too:
- * the VIP then leaves in order, and kube-vip reads the current `admin.conf` at its next start.
+ * Returns a command that stops kube-apiserver on a master, if it runs. It also stops kube-vip, so
+ * that the VIP is released cleanly and kube-vip reads the current `admin.conf` at its next start.
  */
 export function stopApiServer(master: SiteHost | undefined): string {
   const pods = master?.mayRunKubeVip === true ? ['kube-vip', 'kube-apiserver'] : ['kube-apiserver'];
@@ -51,8 +51,9 @@ export function restartApiServers(
 }
 
 /**
- * Restarts the other programs of a master. Run it while kube-apiserver is stopped, which would fail
- * requests without its etcd member. The kubelet starts them again.
+ * Restarts etcd, kube-controller-manager and kube-scheduler: it stops their containers, and the
+ * kubelet starts them again. Run it while kube-apiserver is stopped, which would fail requests
+ * without its etcd member.
  */
 export const restartOtherPrograms =
   'crictl ps --quiet --name "^(etcd|kube-controller-manager|kube-scheduler)$" | xargs -r -n 1 crictl stop --timeout 30';

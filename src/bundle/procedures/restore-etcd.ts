@@ -11,17 +11,20 @@ export const backupFolder = '/var/backups/etcd';
 /** The snapshot that the commands restore, the same on the host of every member. */
 export const chosenSnapshot = `${backupFolder}/restore.db`;
 
-/** Runs a line for each of some hosts, and stops at a failure. */
+/**
+ * Builds a shell command that runs `line` for each host of a fixed group, and stops at a failure.
+ */
 export type OnHosts = (line: (at: SiteHost) => string) => string;
 
-const run = (hosts: OnHosts, remote: string): string => hosts((at) => onHost(at, remote));
+const runOnEach = (hosts: OnHosts, remote: string): string => hosts((at) => onHost(at, remote));
 
 /**
- * Copies a snapshot to the hosts of members.
- * @param file shell code that prints the name of the file on the first host
+ * Returns a command that copies a snapshot from the host `from` to `chosenSnapshot` on all
+ * `members`.
+ * @param file shell code that expands to the snapshot's path on `from`
  */
 export function chooseSnapshot(from: SiteHost, file: string, members: OnHosts): string {
-  // Not directly to its final name, because that can be the file that is being read.
+  // Writes to `.new` and then renames, because the source can be `chosenSnapshot` itself.
   const take = `umask 077; mkdir -p ${backupFolder} && cat >${chosenSnapshot}.new && [ -s ${chosenSnapshot}.new ] && mv ${chosenSnapshot}.new ${chosenSnapshot}`;
   const source = onHost(from, `cat "${file}"`);
   return members((at) => `${source} | ${onHost(at, take)}`);
@@ -34,22 +37,22 @@ const restore = `${restoreScript} ${chosenSnapshot} "$time"`;
 
 /** Stops every kube-apiserver, so that the data no longer changes. */
 export function withoutApiServers(masters: OnHosts): string[] {
-  return [masters((at) => onHost(at, stopApiServer(at))), run(masters, apiServerHasEnded)];
+  return [masters((at) => onHost(at, stopApiServer(at))), runOnEach(masters, apiServerHasEnded)];
 }
 
 /**
- * Replaces the data of stacked members. First asks all hosts, so that nothing stops if one of them
- * does not respond or lacks something.
+ * Returns the commands that restore the snapshot on stacked members. A dry run on all hosts comes
+ * first, so that nothing is stopped if one is unreachable or not ready.
  * @param names shell code for the remaining masters, if others are lost
  */
 export function restoreStacked(masters: OnHosts, names = ''): StepCommands {
   const line = `${restore} ${names}`.trim();
   return stepCommands(
     setTime,
-    run(masters, `${etcdInstallScript} && ${line} --dry-run`),
+    runOnEach(masters, `${etcdInstallScript} && ${line} --dry-run`),
     ...withoutApiServers(masters),
-    run(masters, line),
-    run(masters, startMaster),
+    runOnEach(masters, line),
+    runOnEach(masters, startMaster),
   );
 }
 
@@ -57,14 +60,14 @@ export function restoreStacked(masters: OnHosts, names = ''): StepCommands {
 export function restoreExternal(members: OnHosts, masters: OnHosts | undefined): StepCommands {
   return stepCommands(
     setTime,
-    run(members, `${restore} --dry-run`),
+    runOnEach(members, `${restore} --dry-run`),
     ...(masters
-      ? [run(masters, 'crictl ps --quiet >/dev/null'), ...withoutApiServers(masters)]
+      ? [runOnEach(masters, 'crictl ps --quiet >/dev/null'), ...withoutApiServers(masters)]
       : []),
-    run(members, 'systemctl stop etcd'),
-    run(members, restore),
-    run(members, 'systemctl start --no-block etcd'),
-    ...(masters ? [run(masters, startMaster)] : []),
+    runOnEach(members, 'systemctl stop etcd'),
+    runOnEach(members, restore),
+    runOnEach(members, 'systemctl start --no-block etcd'),
+    ...(masters ? [runOnEach(masters, startMaster)] : []),
   );
 }
 

@@ -7,13 +7,19 @@ import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { byHand, stepCommands, stepText, stepReminder } from '../shell/step.ts';
 import { destroysCreatedKeys, firstMaster, type MakeStep } from './step.ts';
 
-/** Keys and requests stay here, because `kubeadm reset` empties its own folder. */
+/**
+ * Keeps the CA keys and signing requests outside /etc/kubernetes/pki, which `kubeadm reset`
+ * empties.
+ */
 const folder = '/root/kubernetes-ca';
 
-/** Names here, and the files that kubeadm looks for before it makes its own authorities. */
+/**
+ * Maps each CA's file name in `folder` to its path in /etc/kubernetes/pki, where kubeadm looks
+ * before it creates a CA.
+ */
 const authorities = { kubernetes: 'ca', 'front-proxy': 'front-proxy-ca', etcd: 'etcd/ca' } as const;
 
-/** The company's root, and the authorities between it and those of the cluster. */
+/** The file with the company's root CA and the intermediate CAs above the cluster's own. */
 const chain = 'company-chain.crt';
 
 function authoritiesOf(context: ExportContext) {
@@ -23,8 +29,9 @@ function authoritiesOf(context: ExportContext) {
 }
 
 /**
- * Checks the signed authorities, and puts them where kubeadm finds them. `kubeadm reset` deletes them
- * there, and the next `kubeadm init` would make its own, so this runs before each.
+ * Returns a command that verifies the company-signed CAs and copies them to /etc/kubernetes/pki. It
+ * runs before every `kubeadm init`, because `kubeadm reset` deletes them, and kubeadm would then
+ * create its own.
  */
 export function placeAuthorities(context: ExportContext, first: SiteHost): readonly string[] {
   if (context.index.topology.cluster.companyCa !== true) return [];
@@ -36,7 +43,8 @@ export function placeAuthorities(context: ExportContext, first: SiteHost): reado
         `cd ${folder} || exit`,
         'die() { echo "$*"; exit 1; }',
         `for pair in ${pairs.join(' ')}; do ca=\${pair%%:*}`,
-        // With more, the API would accept logins with every certificate of the company.
+        // If the file also had the company's CAs, the API would accept every company certificate as
+        // a login.
         '[ "$(grep -c "BEGIN CERTIFICATE" $ca.crt)" = 1 ] || die "$ca.crt must have exactly one certificate, in PEM format"',
         '[ "$(openssl x509 -in $ca.crt -noout -pubkey)" = "$(openssl pkey -in $ca.key -pubout)" ] || die "$ca.crt does not belong to $ca.key"',
         'openssl x509 -in $ca.crt -noout -text | grep -q CA:TRUE || die "$ca.crt is not an authority"',
@@ -52,8 +60,8 @@ export function placeAuthorities(context: ExportContext, first: SiteHost): reado
 }
 
 /**
- * Lets the company sign the authorities of the cluster. kubeadm uses those that it finds, so it can
- * still sign the certificates of nodes and renew its own. New masters get them when they join.
+ * The step in which the company signs the cluster's CAs. kubeadm gets their keys, so it can still
+ * issue and renew certificates. New masters receive the CAs when they join.
  */
 export const authorityStep: MakeStep = (context, written) => {
   const first = firstMaster(context, written);

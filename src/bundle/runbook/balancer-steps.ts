@@ -24,7 +24,10 @@ import {
 import { stepCommands, ifItFails, stepText, type StepItem } from '../shell/step.ts';
 import { isInstalled, type MakeStep } from './step.ts';
 
-/** Highest priority first. The first that starts takes the VIP, and keeps it without preemption. */
+/**
+ * Returns the load balancer hosts, and in `guarded` those with keepalived. Highest priority comes
+ * first, because without preemption, the first host to start keeps the VIP.
+ */
 function balancersOf({ site }: ExportContext, written: readonly BundleFile[]) {
   const hosts = site.loadBalancers
     .filter((at) => isInstalled(at, written))
@@ -94,12 +97,12 @@ function vipChecks(context: ExportContext, guarded: readonly SiteHost[]): StepIt
     ifItFails({
       en: 'If several hosts have the VIP, allow VRRP (IP protocol 112) between them. If none has it, see `journalctl -u keepalived`.',
     }),
-    stepCommands(...oneHolder(context, guarded)),
+    stepCommands(...untilOneHolder(context, guarded)),
   ];
 }
 
-/** Waits until each VIP of some hosts is on exactly one of them. */
-function oneHolder({ index, site }: ExportContext, hosts: readonly SiteHost[]): string[] {
+/** Returns commands that wait until exactly one of `hosts` holds each of their VIPs. */
+function untilOneHolder({ index, site }: ExportContext, hosts: readonly SiteHost[]): string[] {
   return heldAddresses(index, site)
     .map((vip) => ({ ...vip, holders: vip.holders.filter((at) => hosts.includes(at)) }))
     .filter(({ holders }) => holders.length > 0)
@@ -138,7 +141,7 @@ export const failoverStep: MakeStep = (context, written) => {
       stepCommands(
         onHost(holder, `systemctl stop ${softwareOf(holder)}`),
         `sleep ${seconds + 1}`,
-        ...oneHolder(context, guarded.slice(1)),
+        ...untilOneHolder(context, guarded.slice(1)),
         start,
       ),
       ...(returns
@@ -155,7 +158,7 @@ export const failoverStep: MakeStep = (context, written) => {
     ],
     check: [
       stepText({ en: 'Exactly one host has the VIP.' }),
-      stepCommands(...oneHolder(context, guarded)),
+      stepCommands(...untilOneHolder(context, guarded)),
     ],
     undo: [stepCommands(start)],
   };

@@ -1,8 +1,8 @@
 import { localizedTexts } from '../../design/model/message.ts';
 
 /**
- * Titles of chapters that others name. In the data of a text, each becomes a link to its chapter:
- * `text({ en: 'See {renew}.' }, { renew: chapters.renew })`.
+ * Titles of the chapters that other texts refer to. As a value in a text, a title becomes a link:
+ * `stepText({ en: 'See {renew}.' }, { renew: chapters.renew })`.
  */
 export const chapters = localizedTexts({
   externalEtcd: 'External etcd',

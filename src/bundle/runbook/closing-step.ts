@@ -26,19 +26,22 @@ const labelsOfNodes = ({ site, index }: ExportContext): LocationLabel[] => [
   ),
 ];
 
-const namesOnRequest = (context: ExportContext): string[] =>
+const labelsNeedingConsent = (context: ExportContext): string[] =>
   labelsOfNodes(context).flatMap(({ needsConsent, value }) => (needsConsent ? value : []));
 
-/** The labels that `--examples-are-right` confirms, as a line in the list of a draft's examples. */
+/**
+ * Returns the entry in a draft's list of examples that names the zone and region labels that
+ * `setup.sh` sets only with `--examples-are-right`.
+ */
 export function exampleLabels(context: ExportContext): Message[] {
-  const names = namesOnRequest(context);
+  const names = labelsNeedingConsent(context);
   if (names.length === 0 || isCloud(context.index.topology.cluster.environment)) return [];
   return [message(texts.example, { names })];
 }
 
 /** Says which labels `setup.sh` does not set by itself, and how the operator sets them. */
 export function labelNotes(context: ExportContext): Message[] {
-  const names = namesOnRequest(context);
+  const names = labelsNeedingConsent(context);
   const [master] = context.site.controlPlanes;
   if (names.length === 0 || master === undefined) return [];
   if (exampleLabels(context).length > 0) return [message(texts.unconfirmed, { names })];
@@ -52,7 +55,8 @@ const makeClosingStep: MakeStep = (context, written) => {
   // The runner sets `$confirmed` for `--examples-are-right`.
   const canConfirm = context.isForScript === true && exampleLabels(context).length > 0;
   const { run, check } = closingSteps(kubeadmAccess(through), {
-    // The previous step has waited for the workers. A node outside the design may be down.
+    // Waits only for the masters. The previous step has waited for the workers, and `--all` would
+    // include nodes outside the design, which may be down.
     awaited: context.site.controlPlanes,
     labelOptions: canConfirm ? ['${confirmed:+--all}'] : [],
   });
@@ -67,7 +71,10 @@ const makeClosingStep: MakeStep = (context, written) => {
 export const closingStep: MakeStep = (context, written) =>
   nodeCount(context) > 1 ? makeClosingStep(context, written) : undefined;
 
-/** Labels a single node in the last step of `setup.sh`, so that the numbers for `--undo` stay. */
+/**
+ * The step that labels the node of a single-node cluster. It comes last in `setup.sh`, so that it
+ * does not shift the step numbers that `--undo` takes.
+ */
 export const singleNodeClosingStep: MakeStep = (context, written) =>
   nodeCount(context) === 1 && labelsOfNodes(context).length > 0
     ? makeClosingStep(context, written)

@@ -9,12 +9,15 @@ import { byHand, stepText, type StepItem } from '../shell/step.ts';
 import { balancerChecks, balancerAccepts } from './network-items.ts';
 import type { MakeStep } from './step.ts';
 
-/** Where the design does not name the provider, the load balancer is made by hand. */
+/**
+ * The manual step that creates a cloud load balancer with the provider `other`, which has no
+ * Terraform files.
+ */
 export const cloudLoadBalancerStep: MakeStep = (context) => {
   const { endpoints } = context.index.topology;
   const items = endpoints.flatMap((endpoint) =>
     endpoint.kind === 'cloud-lb' && endpoint.provider === 'other'
-      ? describe(context, endpoint)
+      ? manualSetupItems(context, endpoint)
       : [],
   );
   if (items.length === 0) return undefined;
@@ -31,17 +34,17 @@ export const cloudLoadBalancerStep: MakeStep = (context) => {
   };
 };
 
-/** Explains how masters behind a load balancer outside the design reach their own API server. */
+/** Explains how masters behind a cloud or external load balancer reach their own API server. */
 export function selfAccessItems({ index }: ExportContext): StepItem[] {
   const { cluster, endpoints } = index.topology;
   return endpoints.flatMap((endpoint) =>
-    isOutsideBalancer(endpoint) ? selfAccess(cluster, endpoint) : [],
+    isOutsideBalancer(endpoint) ? describeSelfAccess(cluster, endpoint) : [],
   );
 }
 
 const readyz = inlineCode('HTTPS /readyz');
 
-function describe(context: ExportContext, endpoint: CloudLoadBalancer): StepItem[] {
+function manualSetupItems(context: ExportContext, endpoint: CloudLoadBalancer): StepItem[] {
   const { index } = context;
   const { cluster } = index.topology;
   const behind = controlPlaneBackendsOf(index, endpoint.id);
@@ -71,13 +74,13 @@ function describe(context: ExportContext, endpoint: CloudLoadBalancer): StepItem
     ...(zones.length === 0
       ? []
       : [stepText({ en: 'Extend it to each of these zones: {where}.' }, { where: zones })]),
-    ...targets(endpoint),
-    ...balancing(endpoint),
-    ...selfAccess(cluster, endpoint),
+    ...targetTypeItems(endpoint),
+    ...crossZoneItems(endpoint),
+    ...describeSelfAccess(cluster, endpoint),
   ];
 }
 
-function targets({ targetType }: CloudLoadBalancer): StepItem[] {
+function targetTypeItems({ targetType }: CloudLoadBalancer): StepItem[] {
   if (targetType === undefined) return [];
   return targetType === 'ip'
     ? [
@@ -88,14 +91,14 @@ function targets({ targetType }: CloudLoadBalancer): StepItem[] {
     : [stepText({ en: 'Use the masters’ instances as targets (`target_type=instance`).' })];
 }
 
-function balancing({ crossZone }: CloudLoadBalancer): StepItem[] {
+function crossZoneItems({ crossZone }: CloudLoadBalancer): StepItem[] {
   if (crossZone === undefined) return [];
   return crossZone
     ? [stepText({ en: 'Turn on cross-zone balancing.' })]
     : [stepText({ en: 'Turn off cross-zone balancing.' })];
 }
 
-function selfAccess(cluster: Cluster, endpoint: OutsideBalancer): StepItem[] {
+function describeSelfAccess(cluster: Cluster, endpoint: OutsideBalancer): StepItem[] {
   if (reachesItself(cluster, endpoint)) {
     return [
       stepText({
