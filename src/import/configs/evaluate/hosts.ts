@@ -17,7 +17,9 @@ import {
 } from './values.ts';
 import type { Work } from './work.ts';
 
-/** The variables of a task besides those of its host. Each list begins with the weakest. */
+/**
+ * The variables of a task besides those of its host. Each list is in ascending order of precedence.
+ */
 export interface TaskVariables {
   readonly host: string;
   /** The folder of the playbook. */
@@ -37,7 +39,10 @@ export const variablesOfHost = (host: string, base: string): TaskVariables => ({
 });
 
 const mostGroups = 1_000;
-/** Of hosts that differ only in numbers, tasks run on so many. More than a cluster has masters. */
+/**
+ * Tasks are simulated on at most this many hosts that differ only in numbers. That is more than a
+ * cluster has masters.
+ */
 const mostAlike = 10;
 
 const interfaces = /^ansible_(?:default_ipv4|eth|en[opsx]|bond|em\d|br|wl|vlan|\uFFFC)/;
@@ -85,7 +90,10 @@ export class PlayedHosts {
         this.#standIns.set(name, hosts[mostAlike - 1]?.name ?? name);
   }
 
-  /** The host whose tasks are followed for this one. In a small inventory, that is the host itself. */
+  /**
+   * Returns the simulated host that represents `host`. That is `host` itself, unless there are more
+   * than `mostAlike` similar hosts.
+   */
   standInFor(host: string): string {
     return this.#standIns.get(host) ?? host;
   }
@@ -100,7 +108,10 @@ export class PlayedHosts {
     this.#facts.set(host, (this.#facts.get(host) ?? new Map<string, unknown>()).set(name, value));
   }
 
-  /** Variables of a file. Unlike facts, their templates are filled when they are used. */
+  /**
+   * Adds variables from `include_vars` to a host. Unlike facts, their templates are rendered when
+   * they are used.
+   */
   include(host: string, variables: Named): void {
     const all = { ...this.#included.get(host), ...variables };
     this.#work.spend(Object.keys(all).length);
@@ -108,8 +119,8 @@ export class PlayedHosts {
   }
 
   /**
-   * The hosts of `masters[0]`, `masters[1:]`, `a:b:!c:&d` and `k8s-*`. Undefined if the inventory
-   * has none of these names.
+   * Resolves an Ansible host pattern such as `masters[0]`, `masters[1:]`, `a:b:!c:&d` or `k8s-*`.
+   * Undefined if the inventory has none of its names.
    */
   matching(pattern: unknown): string[] | undefined {
     let found: string[] | undefined;
@@ -120,10 +131,10 @@ export class PlayedHosts {
       this.#work.spend(this.#hosts.size + this.#groups.size);
       const [, sign, name = '', from, colon, to] =
         /^([!&]?)([^[!&]*)(?:\[(-?\d*)(?:(:)(-?\d*))?\])?$/.exec(part) ?? [];
-      const fits = (each: string): boolean =>
+      const matchesName = (each: string): boolean =>
         name.endsWith('*') ? each.startsWith(name.slice(0, -1)) : each === name;
-      const groups = [...this.#groups].filter(([group]) => fits(group));
-      const named = [...this.#hosts.keys(), 'localhost'].filter(fits);
+      const groups = [...this.#groups].filter(([group]) => matchesName(group));
+      const named = [...this.#hosts.keys(), 'localhost'].filter(matchesName);
       if (sign === '' && groups.length + named.length === 0) continue;
       const all = [...groups.flatMap(([, hosts]) => hosts), ...named];
       const end = colon ? (to ? Number(to) + 1 : 0) : Number(from) + 1;
@@ -160,46 +171,52 @@ export class PlayedHosts {
     const { host, base, defaults, variables, parameters } = task;
     const scope: JinjaScope = (name) => {
       this.#work.spend(1 + (defaults.length + variables.length + parameters.length) / 8);
-      const has = (layer: Named): boolean => Object.hasOwn(layer, name);
+      const definesName = (layer: Named): boolean => Object.hasOwn(layer, name);
       const facts = this.#facts.get(host);
-      const given = parameters.findLast(has);
+      const given = parameters.findLast(definesName);
       if (given === undefined && facts?.has(name)) return this.#work.weigh(facts.get(name));
       const own = this.#ownVariables(host, base);
       const layers = [...defaults, own, ...variables, this.#included.get(host) ?? {}];
-      const layer = given ?? layers.findLast(has);
+      const layer = given ?? layers.findLast(definesName);
       if (layer === undefined && name === 'vars') return new LazyMapping(scope);
       return layer === undefined ? this.#builtIn(name, task) : this.#jinja.fill(layer[name], scope);
     };
     return scope;
   }
 
-  /** From the inventory, `group_vars` and `host_vars`, in Ansible's order. */
+  /**
+   * Merges a host's variables from the inventory, `group_vars` and `host_vars`, with Ansible's
+   * precedence.
+   */
   #ownVariables(name: string, base: string): Named {
     const known = this.#own.get(`${base} ${name}`);
     if (known !== undefined) return known;
     const host = this.#hosts.get(name);
-    const inFiles = (path: string): Named[] =>
+    const variablesInFiles = (path: string): Named[] =>
       [this.#folder, base].map((folder) => this.#project.variablesIn(folder + path));
     const groups = [...(host?.groups ?? [])].filter((group) => group !== 'all').toReversed();
     const own = asNamed([
       valuesOf(host?.variables ?? this.#inventory.variables),
-      ...['all', ...groups].flatMap((group) => inFiles(`group_vars/${group}`)),
+      ...['all', ...groups].flatMap((group) => variablesInFiles(`group_vars/${group}`)),
       valuesOf(host?.own ?? new Map()),
-      ...inFiles(`host_vars/${name}`),
+      ...variablesInFiles(`host_vars/${name}`),
     ]);
     this.#work.spend(Object.keys(own).length / 2);
     this.#own.set(`${base} ${name}`, own);
     return own;
   }
 
-  /** Ansible's own variables. Each interface of a host is taken to have its address. */
+  /**
+   * Returns one of Ansible's magic variables or facts. Every network interface is assumed to have
+   * the host's address.
+   */
   #builtIn(name: string, { host, base }: TaskVariables): unknown {
-    const of = (other: string): JinjaScope => this.scope(variablesOfHost(other, base));
+    const scopeOf = (other: string): JinjaScope => this.scope(variablesOfHost(other, base));
     if (name === 'hostvars') {
       this.#work.spendOnText(this.#hosts.size);
       const isKnown = (other: string): boolean => this.#hosts.has(other) || this.#facts.has(other);
       return new LazyMapping(
-        (other) => (isKnown(other) ? new LazyMapping(of(other)) : unknownValue),
+        (other) => (isKnown(other) ? new LazyMapping(scopeOf(other)) : unknownValue),
         this.#groups.get('all'),
       );
     }
@@ -220,7 +237,7 @@ export class PlayedHosts {
     if (name === 'playbook_dir') return `/${base}`;
     if (name === 'ansible_managed') return 'Ansible managed';
     if (name === 'ansible_check_mode') return false;
-    if (name === 'ansible_facts') return new LazyMapping((key) => of(host)(`ansible_${key}`));
+    if (name === 'ansible_facts') return new LazyMapping((key) => scopeOf(host)(`ansible_${key}`));
     if (!name.startsWith('ansible_')) return name.includes(hole) ? unknownValue : undefined;
     if (/^ansible_(?:hostname|nodename|fqdn)$/.test(name)) {
       const whole = this.hostnameOf(host) ?? host;
@@ -231,7 +248,7 @@ export class PlayedHosts {
     const valuesFor = (...names: string[]): string[] =>
       names
         .filter((each) => Object.hasOwn(own, each))
-        .map((each) => formatAsPython(of(host)(each)));
+        .map((each) => formatAsPython(scopeOf(host)(each)));
     const logins = [...valuesFor('ansible_host', 'ansible_ssh_host'), host];
     if (/^ansible_(?:ssh_)?host$/.test(name)) return logins[0];
     const address =

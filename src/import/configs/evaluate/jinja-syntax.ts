@@ -27,8 +27,11 @@ export type JinjaNode =
   | Of<'Macro', { name: Name; args: Nodes; body: Nodes }>
   | Of<'Comment', object>;
 
-/** Writes what the library's parser lacks in terms that it has. Tests with arguments become filters. */
-function simplified(tag: string): string {
+/**
+ * Rewrites Jinja syntax that the parser library lacks into syntax that it supports. For example, `x
+ * is match(…)` becomes `x | is_match(…)`.
+ */
+function toSupportedSyntax(tag: string): string {
   return tag
     .replace(/^\{%\+/, '{%')
     .replace(/\+%\}$/, '%}')
@@ -48,7 +51,7 @@ export function parseJinja(source: string): Nodes | undefined {
     .map((part, at) =>
       at % 2 === 1
         ? part.replaceAll('{', "{{ '{' }}")
-        : part.replace(/\{[{%].{0,999}?[%}]\}/gs, simplified),
+        : part.replace(/\{[{%].{0,999}?[%}]\}/gs, toSupportedSyntax),
     )
     .join('');
   try {

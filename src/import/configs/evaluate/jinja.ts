@@ -19,15 +19,18 @@ import { TooMuchWork, type Work } from './work.ts';
 type Locals = Map<string, unknown>;
 type Nodes = readonly JinjaNode[];
 
-const within =
+const childScope =
   (outer: JinjaScope, own: Locals): JinjaScope =>
   (name) =>
     own.has(name) ? own.get(name) : outer(name);
 
-/** Templates, macros and variables within each other. */
+/** The maximum nesting depth of templates, macros and variables. */
 const deepest = 40;
 
-/** Renders templates as Ansible does. What only a running host has becomes a {@link hole}. */
+/**
+ * Renders templates as Ansible does. A value that is known only at run time becomes the placeholder
+ * {@link hole}.
+ */
 export class Jinja {
   readonly #work: Work;
   readonly #parsed = new Map<string, Nodes | undefined>();
@@ -44,14 +47,17 @@ export class Jinja {
     return nodes && this.#deeper(() => this.#run(nodes, scope, new Map()), hole);
   }
 
-  /** A value of a YAML file with all its templates filled. A single expression keeps its type. */
+  /**
+   * Renders all templates in a YAML value, recursively. A string that is a single `{{ expression
+   * }}` keeps the expression's type.
+   */
   fill(value: unknown, scope: JinjaScope): unknown {
     this.#work.spendOnText(typeof value === 'string' ? value.length : 0);
     if (Array.isArray(value)) return value.map((each) => this.fill(each, scope));
     if (isRecord(value) && !(value instanceof LazyMapping))
       return Object.fromEntries(pairsOf(value).map(([key, x]) => [key, this.fill(x, scope)]));
     if (typeof value !== 'string') return value;
-    // A secret, or a word that the user must still replace.
+    // Vault secrets and placeholders such as `<your-ip>` or `x.x.x.x` are unknown.
     if (/^(?:\$ANSIBLE_VAULT|<[\w .-]+>?$|x+(?:\.x+){3}$)/i.test(value)) return unknownValue;
     if (!/\{[{%]/.test(value)) return value;
     const [only, other] = value.startsWith('{{') ? (this.#nodesOf(value.trim()) ?? []) : [];
@@ -73,14 +79,17 @@ export class Jinja {
     return this.#parsed.get(source);
   }
 
-  /** A variable that refers to itself is unknown. */
+  /**
+   * Runs `compute` one nesting level deeper. Returns `otherwise` at the limit, as for a variable
+   * that refers to itself.
+   */
   #deeper<Value>(compute: () => Value, otherwise: Value): Value {
     if (this.#depth >= deepest) return otherwise;
     this.#depth += 1;
     try {
       return compute();
     } catch (error) {
-      // The stack is full.
+      // A `RangeError` is a stack overflow.
       throw error instanceof RangeError ? new TooMuchWork() : error;
     } finally {
       this.#depth -= 1;
@@ -97,7 +106,7 @@ export class Jinja {
   }
 
   #statement(node: JinjaNode, outer: JinjaScope, own: Locals): string {
-    const scope = within(outer, own);
+    const scope = childScope(outer, own);
     switch (node.type) {
       case 'Comment':
         return '';
@@ -120,7 +129,7 @@ export class Jinja {
           const owner = this.#value(target.object, scope);
           setMember(owner, target.property.value, value);
           this.#work.weigh(owner);
-        } else bind(target, value, own);
+        } else bindTarget(target, value, own);
         return '';
       }
       case 'Macro': {
@@ -128,8 +137,8 @@ export class Jinja {
           const locals: Locals = new Map();
           for (const [at, each] of node.args.entries()) {
             if (each.type === 'KeywordArgumentExpression')
-              bind(each.key, given[at] ?? this.#value(each.value, scope), locals);
-            else bind(each, given[at], locals);
+              bindTarget(each.key, given[at] ?? this.#value(each.value, scope), locals);
+            else bindTarget(each, given[at], locals);
           }
           for (const [name, value] of pairsOf(named)) locals.set(name, value);
           return this.#deeper(() => this.#run(node.body, scope, locals), hole);
@@ -146,11 +155,11 @@ export class Jinja {
     const { loopvar, iterable, body, defaultBlock } = node;
     const test = iterable.type === 'SelectExpression' ? iterable.test : undefined;
     const all = this.#value(iterable.type === 'SelectExpression' ? iterable.lhs : iterable, outer);
-    const bound = (item: unknown): Locals => bind(loopvar, item, new Map());
+    const localsFor = (item: unknown): Locals => bindTarget(loopvar, item, new Map());
     const known = isOpenValue(all) ? [unknownValue] : elementsOf(all);
     this.#work.spend(known.length);
     const items = known.flatMap((item) => {
-      const holds = test ? holdsTrue(this.#value(test, within(outer, bound(item)))) : true;
+      const holds = test ? holdsTrue(this.#value(test, childScope(outer, localsFor(item)))) : true;
       return holds === false ? [] : [holds ? item : unknownValue];
     });
     const { length } = items;
@@ -160,16 +169,16 @@ export class Jinja {
       const state = { index0, index: index0 + 1, revindex: length - index0, first, last, length };
       const loop = item === unknownValue ? unknownValue : state;
       this.#work.spend(2);
-      return this.#run(body, outer, bound(item).set('loop', loop));
+      return this.#run(body, outer, localsFor(item).set('loop', loop));
     });
     return this.#work.weigh(rounds.join(''));
   }
 }
 
 /** Assigns a value to a name, or its items to several names. */
-function bind(target: JinjaNode, value: unknown, own: Locals): Locals {
+function bindTarget(target: JinjaNode, value: unknown, own: Locals): Locals {
   if (target.type === 'Identifier') own.set(target.value, value);
   if (target.type === 'TupleLiteral')
-    for (const [at, each] of target.value.entries()) bind(each, memberOf(value, at), own);
+    for (const [at, each] of target.value.entries()) bindTarget(each, memberOf(value, at), own);
   return own;
 }

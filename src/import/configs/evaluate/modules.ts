@@ -25,32 +25,37 @@ export interface TaskContext extends TaskVariables {
   /** The folder of the role, otherwise that of the playbook. */
   readonly role: string;
   readonly depth: number;
-  /** Whether a condition that the project does not answer chooses the hosts. */
+  /** Whether a `when` that could not be evaluated may select the hosts of the task. */
   readonly isUnsure: boolean;
-  /** Whether only a running host can answer the task's own condition. */
+  /** Whether the task's own `when` can be evaluated only at run time. */
   readonly isUndecided?: boolean;
 }
 
 const followed =
   /^(?:ansible\.\w+\.)?(block|(?:include|import)(?:_tasks|_role|_vars)?|set_fact|hostname|group_by|add_host|shell|command|raw|script|service|systemd(?:_service)?|template|copy|lineinfile|blockinfile|replace)$/;
 
-/** Other templates are not rendered, because they say nothing about a control plane. */
+/**
+ * Only files whose path or text matches this are rendered. Others are irrelevant to a control
+ * plane.
+ */
 const ofControlPlane =
   /kube|k3s|rke2|etcd|haproxy|keepalived|nginx|vrrp|upstream|backend|hosts|^#!/i;
 
-/** Folders that tasks name without a slash at the end. */
+/** Values of `dest` that are folders even without a trailing slash. */
 const folders = /\/(?:haproxy|keepalived|nginx|kubernetes|manifests|etcd|system|tmp|root|bin)$/;
 
-/** Templates within each other. More mean that one includes itself. */
+/** The maximum nesting depth of templates. Beyond it, a template is assumed to include itself. */
 const mostOpenTemplates = 8;
 
-/** The module of a task with its arguments. Undefined if it changes no file and no variable. */
+/** Returns the module of a task and its arguments. Undefined if the module is not simulated. */
 export function moduleOf(task: Named): readonly [string, unknown] | undefined {
   const key = Object.keys(task).find((each) => followed.test(each));
   return key === undefined ? undefined : [key.replace(followed, '$1'), task[key]];
 }
 
-/** Arguments can also be a text: `src=a.j2 dest="/etc/a"`. */
+/**
+ * Returns a module's arguments as a mapping. Also parses the string form `src=a.j2 dest="/etc/a"`.
+ */
 export function optionsOf(given: unknown): Named {
   if (isRecord(given)) return given;
   const pairs = formatAsPython(given).matchAll(
@@ -61,7 +66,7 @@ export function optionsOf(given: unknown): Named {
   );
 }
 
-/** Carries out the modules that write files, run commands and set variables. */
+/** Simulates the Ansible modules that write files, run commands and set variables. */
 export class Modules {
   readonly onHosts = new Map<string, PlayedFiles>();
   /** The files of the project that were copied or rendered. */
@@ -102,11 +107,15 @@ export class Modules {
     return this.#hosts.scope({ ...context, defaults: [{ lookup }, ...context.defaults] });
   }
 
-  /** The files that a task can mean. Several if the name has unknown parts or a `*`. */
+  /**
+   * Resolves a file name in a task to project files. There can be several if the name has unknown
+   * parts or a `*`.
+   */
   candidates(folder: string, name: string, { file, role, base }: TaskContext): string[] {
     this.#work.spend(30);
     const places = [`${role}${folder}/`, role, folderAround(file), `${base}${folder}/`, base, ''];
-    // A path on the author's computer ends with the path in the project.
+    // For an absolute path, tries each suffix, because the project's location on its author's
+    // computer is unknown.
     const paths = name.startsWith('/')
       ? name
           .split('/', 20)
@@ -115,12 +124,15 @@ export class Modules {
       : places.map((place) => place + name);
     const [start = '', ...rest] = lastPartOf(name).split(/[*\uFFFC]/);
     if (rest.length === 0) return [this.#project.find(...paths) ?? []].flat();
-    const fits = (each: string): boolean =>
+    const matchesName = (each: string): boolean =>
       lastPartOf(each).startsWith(start) && each.endsWith(rest.at(-1) ?? '');
-    return this.#work.weigh(this.#project.below(folderAround(paths[0] ?? ''))).filter(fits);
+    return this.#work.weigh(this.#project.below(folderAround(paths[0] ?? ''))).filter(matchesName);
   }
 
-  /** Returns what Ansible registers for the task, if the project tells it. */
+  /**
+   * Simulates one task on one host. Returns the result for `register`, which is known only for
+   * `set_fact`.
+   */
   run(task: Named, context: TaskContext): Named | void {
     const [module = '', raw] = moduleOf(task) ?? [];
     const scope = this.scope(context);
@@ -130,13 +142,14 @@ export class Modules {
     if (/^(?:shell|command|raw)$/.test(module)) {
       const line = isRecord(raw) ? (raw['cmd'] ?? raw['argv']) : raw;
       const words = asList(fill(line)).map((each) => formatAsPython(each));
-      // The command to join is a secret of the first master, so only its name tells what it does.
+      // Treats an unknown command such as `{{ join_command }}` as `kubeadm join`. The first master
+      // generates it at run time, so only the variable's name is known.
       const isJoin = words[0]?.trim().startsWith(hole) && /join/i.test(formatAsPython(line));
       const text = `${isJoin ? 'kubeadm join ' : ''}${words.join(' ').trim()}`;
       return this.#on(host).run({ ...origin, text });
     }
     const options = asNamed(fill({ ...asNamed(task['args']), ...optionsOf(raw) }));
-    const first = (): string =>
+    const fileArgument = (): string =>
       formatAsPython(
         isRecord(raw) ? (options['file'] ?? options['cmd'] ?? options['dir']) : fill(raw),
       ).split(' ')[0] ?? '';
@@ -147,7 +160,11 @@ export class Modules {
         this.#setFacts(options, task['delegate_facts'] ? { ...context, host } : context);
         return { ansible_facts: options };
       case 'include_vars':
-        return this.#includeVariables(formatAsPython(options['file'] ?? first()), options, context);
+        return this.#includeVariables(
+          formatAsPython(options['file'] ?? fileArgument()),
+          options,
+          context,
+        );
       case 'hostname':
         if (!isOpenValue(path)) this.#hosts.setFact(host, 'ansible_hostname', path);
         return;
@@ -163,7 +180,7 @@ export class Modules {
         return;
       }
       case 'script': {
-        const [source] = this.candidates('files', first(), context);
+        const [source] = this.candidates('files', fileArgument(), context);
         const text = source && this.#textOf(source);
         if (source && text) this.#on(host).run({ ...origin, source, text });
         return;
@@ -191,7 +208,10 @@ export class Modules {
     }
   }
 
-  /** Each host gets the names of all hosts in /etc/hosts, and one copy is enough to read. */
+  /**
+   * Whether `path` is /etc/hosts and another host already got it. All copies list the same hosts,
+   * so one is enough.
+   */
   #isRepeated(path: string, host: string): boolean {
     return path === '/etc/hosts' && host !== (this.#hostWithNames ??= host);
   }

@@ -18,19 +18,21 @@ import {
 } from './values.ts';
 import { TooMuchWork, type Work } from './work.ts';
 
-/** Includes and roles within each other. */
+/** The maximum nesting depth of includes and roles. */
 const deepest = 30;
 
-const loopOf = (task: Named): string | undefined =>
+const loopKeyOf = (task: Named): string | undefined =>
   Object.keys(task).find((each) => /^(?:loop|with_\w+)$/.test(each));
 
 /**
- * Follows playbooks as Ansible would, task by task for all hosts, without touching one. A task
- * whose condition only a running host can answer counts as run.
+ * Simulates playbooks task by task for all hosts, without connecting to any. A task whose condition
+ * is known only at run time counts as run.
  */
 export class DryRun {
   readonly modules: Modules;
-  /** The playbooks, lists of tasks and folders of roles that were reached, if only to be skipped. */
+  /**
+   * The playbooks, task files and role folders that the simulation reached, including skipped ones.
+   */
   readonly reached = new Set<string>();
   /** Roles and files that the project lacks, each with the file that names it. */
   readonly missing = new Map<string, string>();
@@ -77,18 +79,18 @@ export class DryRun {
   }
 
   #onePlay(play: Named, start: TaskContext): void {
-    const withFiles = (context: TaskContext): TaskContext => {
+    const withVarsFiles = (context: TaskContext): TaskContext => {
       const files = asList(play['vars_files']).map((name) => {
         const path = formatAsPython(asList(this.#fill(name, context))[0]);
         return this.#project.variablesIn(path.startsWith('/') ? path : start.base + path);
       });
       return { ...context, variables: [...context.variables, ...files] };
     };
-    const hosts = this.#hosts.matching(this.#fill(play['hosts'], withFiles(start)));
+    const hosts = this.#hosts.matching(this.#fill(play['hosts'], withVarsFiles(start)));
     if (hosts === undefined) return;
     this.reached.add(start.file);
     const roles = asList(play['roles']).flatMap((role) => this.#folderOf(role, start) ?? []);
-    const inRoles = (path: string): Named[] =>
+    const variablesOfRoles = (path: string): Named[] =>
       roles.map((role) => this.#project.variablesIn(role + path));
     const lists = [
       'play_hosts',
@@ -100,9 +102,14 @@ export class DryRun {
     const own = hosts.filter((host) => this.#hosts.standInFor(host) === host);
     const all = own.map((host) => {
       this.#work.spend(5 + roles.length);
-      const { variables } = withFiles({ ...start, host });
-      const defaults = [played, ...inRoles('defaults/main')];
-      return { ...start, host, defaults, variables: [...variables, ...inRoles('vars/main')] };
+      const { variables } = withVarsFiles({ ...start, host });
+      const defaults = [played, ...variablesOfRoles('defaults/main')];
+      return {
+        ...start,
+        host,
+        defaults,
+        variables: [...variables, ...variablesOfRoles('vars/main')],
+      };
     });
     this.#tasks(play['pre_tasks'], all);
     for (const role of asList(play['roles'])) this.#role(role, all, start);
@@ -127,18 +134,19 @@ export class DryRun {
     const role = this.#folderOf(given, outer[0] ?? start);
     if (role === undefined || outer.length === 0) return;
     const { when, vars, tasks_from: first = 'main', ...parameters } = asNamed(given);
-    const inRole = (path: string): Named => this.#project.variablesIn(role + path);
+    const roleVariables = (path: string): Named => this.#project.variablesIn(role + path);
     const entered = outer.map((context) => ({
       ...context,
       role,
       depth: context.depth + 1,
-      defaults: [...context.defaults, inRole('defaults/main')],
-      variables: [...context.variables, { role_path: `/${role}` }, inRole('vars/main')],
+      defaults: [...context.defaults, roleVariables('defaults/main')],
+      variables: [...context.variables, { role_path: `/${role}` }, roleVariables('vars/main')],
       parameters: [...context.parameters, parameters, asNamed(vars)],
     }));
     if (entered.some(({ depth }) => depth > deepest)) throw new TooMuchWork();
     const all = this.#where(when, entered);
-    for (const each of asList(inRole('meta/main')['dependencies'])) this.#role(each, all, start);
+    for (const each of asList(roleVariables('meta/main')['dependencies']))
+      this.#role(each, all, start);
     const file = this.#project.find(`${role}tasks/${formatAsPython(first)}`);
     if (file !== undefined) this.#include(file, all);
   }
@@ -151,14 +159,15 @@ export class DryRun {
     this.#tasks(this.#project.yaml(file), all);
   }
 
-  /** The contexts in which a condition may hold. */
+  /** Filters `all` to the contexts in which `when` is true or unknown. */
   #where(when: unknown, all: readonly TaskContext[]): TaskContext[] {
     return all.flatMap((context) => {
       const outer = this.modules.scope(context);
       let { isUnsure } = context;
       let isUndecided = false;
       for (const each of asList(when)) {
-        // Most open conditions ask whether a step was done before. Others choose hosts.
+        // Most unknown conditions only test whether a step is already done. One that reads an
+        // undefined variable or an unknown host name may select hosts.
         let choosesHosts = false;
         const scope: JinjaScope = (name) => {
           const value = outer(name);
@@ -199,7 +208,8 @@ export class DryRun {
         } else if (/^(?:include|import)(?:_tasks|_role)?$/.test(module))
           this.#includes(module, given, this.#where(task['when'], rounds), rounds[0]);
         else {
-          // One round after the other, because a round can use the facts of the one before.
+          // Evaluates `when` for one loop item at a time, because it can use facts that the
+          // previous item set.
           for (const round of rounds)
             for (const each of this.#where(task['when'], [round])) {
               const result = this.modules.run(task, each);
@@ -213,13 +223,17 @@ export class DryRun {
       this.#work.spend(outer.length);
       for (const { host } of outer) {
         const own = results.get(host);
-        const result = own && (loopOf(task) === undefined ? own[0] : { results: own });
+        const result = own && (loopKeyOf(task) === undefined ? own[0] : { results: own });
         this.#hosts.setFact(host, register, result ?? unknownValue);
       }
     }
   }
 
-  /** @param skipped a context before the condition, to mark a role as turned off */
+  /**
+   * Simulates an include or import of tasks or a role.
+   * @param skipped a context from before `when` was applied, used to mark a disabled role as
+   * reached
+   */
   #includes(
     module: string,
     given: unknown,
@@ -261,7 +275,7 @@ export class DryRun {
   /** One context for each item of the task's loop. */
   #rounds(task: Named, context: TaskContext): TaskContext[] {
     this.#work.spend(5 + context.variables.length / 4);
-    const key = loopOf(task);
+    const key = loopKeyOf(task);
     if (key === undefined) return [context];
     const control = asNamed(task['loop_control']);
     const name = formatAsPython(control['loop_var'] ?? 'item');

@@ -19,12 +19,12 @@ const texts = localizedTexts({
 
 const mostListed = 8;
 
-/** A project after its playbooks were followed with one inventory. */
+/** An Ansible project after its playbooks were simulated with one inventory. */
 export interface PlayedProject {
   readonly project: AnsibleProject;
-  /** Of the inventory. */
+  /** The path of the inventory. */
   readonly file: string;
-  /** Of the playbooks. */
+  /** The folder of the playbooks. */
   readonly folder: string;
   readonly inventory: Inventory;
   /** The files of the other inventories. */
@@ -38,11 +38,14 @@ export interface PlayedProject {
 /** Kinds of files that describe a control plane on its hosts. */
 export const kindsOnHosts =
   /^(?:haproxy|keepalived|nginx|kubeadm(?:-init)?|kube-(?:vip|apiserver|managers)|etcd|k3s)$/;
-/** Roles and files without which a design may lack something. */
+/** Keywords of roles and files that make the design incomplete if they are missing or invalid. */
 const decisive =
   /haproxy|keepalived|balanc|(?<![a-z])(?:lb|ha)(?![a-z])|vip|kubeadm|kubernetes|k3s|rke2|etcd/i;
 
-/** Asks only the readers that matter here at first, because most files of a project are others. */
+/**
+ * Returns the IDs of the readers that recognise a file. The control plane readers are tried first,
+ * to reject the many unrelated files quickly.
+ */
 export function kindsIn(text: string, file: string): string[] {
   const mayMatter = configReaders.some(
     (each) =>
@@ -57,8 +60,8 @@ export function kindsIn(text: string, file: string): string[] {
 export const kindsOfFile = memoizeWeak(({ text, file }: GivenConfig) => kindsIn(text, file));
 
 /**
- * Sorts the files that no task has put on a host: those to read as they are, and the others.
- * `unused` has the notes on them, and on what the project lacks.
+ * Splits the files that no task put on a host into `read` (imported as they are) and `others`.
+ * `unused` has the notes on skipped files and missing includes.
  * @param found the kinds of the rendered files
  * @param installs whether the project's own tasks set up the masters
  */
@@ -67,14 +70,15 @@ export function restOfProject(
   found: ReadonlySet<string>,
   installs: boolean,
 ): { read: GivenConfig[]; others: GivenConfig[]; unused: ConfigNote[] } {
-  const at = (file: string): ConfigNote['at'] => ({ file, line: 1 });
+  const firstLineOf = (file: string): ConfigNote['at'] => ({ file, line: 1 });
   const own = folderAround(inventory);
   const tasks = [...run.reached].map((file) => project.texts.get(file) ?? '').join('\n');
   const roles = [...run.reached].filter((each) => each.endsWith('/'));
   const ofRivals = rivals
     .map(folderAround)
     .filter((each) => !own.startsWith(each) && each !== folder);
-  // A file of a role or task that was reached, and did not use it, is turned off.
+  // Whether the simulation used the file, or it belongs to another inventory. An unused file of a
+  // reached role or task counts too, because it is disabled.
   const isAccounted = (file: string): boolean =>
     run.modules.used.has(file) ||
     run.reached.has(file) ||
@@ -86,14 +90,17 @@ export function restOfProject(
   const rest = project.files.filter(({ file }) => !isAccounted(file));
   const kindsOf = (given: GivenConfig): readonly string[] =>
     given.file === inventory ? [] : kindsOfFile(given);
-  const isMissed = (kind: string): boolean => kindsOnHosts.test(kind) && !found.has(kind);
+  const isUnrenderedKind = (kind: string): boolean => kindsOnHosts.test(kind) && !found.has(kind);
   const read = rest.filter((given) => {
     const { file, text } = given;
     const kinds = kindsOf(given);
-    // Another installer, such as Kubespray, takes its settings from the same variables.
+    // Reads `group_vars` as the settings of an installer such as Kubespray, unless the project's
+    // own tasks install the cluster.
     if (file.startsWith(`${own}group_vars/`)) return !installs && kinds.includes('ansible');
     const isPlain = !/(?:^|\/)roles\/|\.(?:sh|j2)$/.test(file) && templateFault(text) === undefined;
-    const adds = kinds.some((kind) => isMissed(kind) || /^(?:kubectl|etcdctl|hosts)$/.test(kind));
+    const adds = kinds.some(
+      (kind) => isUnrenderedKind(kind) || /^(?:kubectl|etcdctl|hosts)$/.test(kind),
+    );
     return rivals.length === 0 && isPlain && adds && !isAside(file);
   });
   const others = rest.filter((each) => !read.includes(each));
@@ -103,28 +110,30 @@ export function restOfProject(
       each.file.startsWith(folder) &&
       !isAside(each.file) &&
       kindsOf(each).some(
-        (kind) => isMissed(kind) && /^(?:haproxy|keepalived|kube-vip)$/.test(kind),
+        (kind) => isUnrenderedKind(kind) && /^(?:haproxy|keepalived|kube-vip)$/.test(kind),
       ),
   );
   const files = skipped.slice(0, mostListed).map(({ file }) => file);
   const unused = [
     ...[...run.missing].flatMap(([name, file]) =>
-      decisive.test(name) ? leftOutNote(at(file), 'include', name.replaceAll(hole, '…')) : [],
+      decisive.test(name)
+        ? leftOutNote(firstLineOf(file), 'include', name.replaceAll(hole, '…'))
+        : [],
     ),
     ...[...project.invalid].flatMap((file) =>
-      decisive.test(project.texts.get(file) ?? '') ? leftOutNote(at(file), 'file') : [],
+      decisive.test(project.texts.get(file) ?? '') ? leftOutNote(firstLineOf(file), 'file') : [],
     ),
-    ...lost.map(({ file }) => leftOutNote(at(file), 'file')),
-    // Vagrant only creates the hosts that the inventory lists.
+    ...lost.map(({ file }) => leftOutNote(firstLineOf(file), 'file')),
+    // Reports only scripts. A Vagrantfile just creates the hosts that the inventory lists.
     ...(installs ? [] : notRun(others.filter(({ file }) => file.endsWith('.sh')))),
     ...(files.length === 0
       ? []
-      : [{ at: at(inventory), message: message(texts.unused, { files }) }]),
+      : [{ at: firstLineOf(inventory), message: message(texts.unused, { files }) }]),
   ];
   return { read, others, unused };
 }
 
-/** Commands that start a part of the front, by the reader of its config. */
+/** Commands that start a load balancer or VIP program, by the ID of the reader for its config. */
 const frontCommands = {
   haproxy: /\b(?:start|restart|enable|reload)\b.{0,20} haproxy\b/,
   keepalived: /\b(?:start|restart|enable|reload)\b.{0,20} keepalived\b/,

@@ -8,7 +8,10 @@ import { asList, asNamed, pairsOf, formatAsPython, type Named } from './values.t
 export const folderAround = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
 export const lastPartOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
-/** Playbooks and tasks that take a cluster apart or change it later. */
+/**
+ * Whether a playbook or task file is for teardown, upgrades, backups or tests, and not for the
+ * installation.
+ */
 export const isForLater = (file: string): boolean =>
   /(?<![a-z])(?:reset|remove|uninstall|destroy|clean|del|teardown|upgrade|renew|restore|backup|rollback|test)(?:up|ete|s)?(?![a-z])/i.test(
     lastPartOf(file),
@@ -18,14 +21,14 @@ export const isForLater = (file: string): boolean =>
 export const includedPlaybook = (play: unknown): unknown =>
   pairsOf(play).find(([key]) => /(?:import_playbook|^include)$/.test(key))?.[1];
 
-/** Longer files are manifests or data. */
+/** Longer YAML files are not parsed, because they are manifests or data. */
 const longestYaml = 200_000;
 
-/** The files that a user brought, by path. Nothing outside them can be read. */
+/** The imported files of an Ansible project, by path. No other file can be read. */
 export class AnsibleProject {
   readonly files: readonly GivenConfig[];
   readonly texts: ReadonlyMap<string, string>;
-  /** The files that were asked for as YAML, and are none. */
+  /** The files that could not be parsed as YAML. */
   readonly invalid = new Set<string>();
   /** The files below each folder. */
   readonly #folders = new Map<string, string[]>();
@@ -44,10 +47,10 @@ export class AnsibleProject {
     }
   }
 
-  /** The first of the paths that exists, also with an ending of YAML. */
+  /** Returns the first of `paths` that exists, also trying `.yml` and `.yaml`. */
   find(...paths: readonly string[]): string | undefined {
     return paths
-      .map(normal)
+      .map(normalizePath)
       .flatMap((path) => [path, `${path}.yml`, `${path}.yaml`])
       .find((path) => this.texts.has(path));
   }
@@ -55,7 +58,7 @@ export class AnsibleProject {
   /** A file, or all files of a folder, as `group_vars/all` can be either. */
   below(path: string): readonly string[] {
     const own = this.find(path);
-    return [...(own === undefined ? [] : [own]), ...(this.#folders.get(normal(path)) ?? [])];
+    return [...(own === undefined ? [] : [own]), ...(this.#folders.get(normalizePath(path)) ?? [])];
   }
 
   yaml(path: string): unknown {
@@ -77,7 +80,8 @@ export class AnsibleProject {
     const known = this.#variables.get(path);
     if (known !== undefined) return known;
     const files = this.below(path).filter(
-      (file) => /^[^.]*$|\.(?:ya?ml|json|\d+)$/.test(lastPartOf(file)) || file === normal(path),
+      (file) =>
+        /^[^.]*$|\.(?:ya?ml|json|\d+)$/.test(lastPartOf(file)) || file === normalizePath(path),
     );
     const variables = asNamed(files.map((file) => this.yaml(file)));
     this.#variables.set(path, variables);
@@ -86,10 +90,10 @@ export class AnsibleProject {
 
   /** The folder of a role, with its slash. `roles_path` can lead to any folder of the project. */
   roleFolder(name: string, base: string): string | undefined {
-    const near = [`${base}roles/${name}`, base + name].map(normal);
+    const near = [`${base}roles/${name}`, base + name].map(normalizePath);
     const isRole = (folder: string): boolean =>
       ['tasks', 'meta', 'defaults', 'vars'].some((part) => this.#folders.has(`${folder}/${part}`));
-    const end = `/${lastPartOf(normal(name)).replace(/^\w+\.\w+\./, '')}`;
+    const end = `/${lastPartOf(normalizePath(name)).replace(/^\w+\.\w+\./, '')}`;
     const folder =
       near.find(isRole) ??
       [...this.#folders.keys()].find((each) => `/${each}`.endsWith(end) && isRole(each));
@@ -116,7 +120,7 @@ export class AnsibleProject {
   }
 }
 
-function normal(path: string): string {
+function normalizePath(path: string): string {
   const parts: string[] = [];
   for (const part of path.split('/')) {
     if (part === '..') parts.pop();

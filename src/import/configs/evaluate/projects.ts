@@ -2,7 +2,10 @@ import type { GivenConfig } from '../facts.ts';
 import type { FollowedProject } from './follow-playbooks.ts';
 import { hasKnownInstaller, looksLikePlaybook } from './playbook-file.ts';
 
-/** Empty if the files are no Ansible project that sets up a control plane. */
+/**
+ * Simulates the Ansible project in `files`, loading the evaluator lazily. Empty if there is no
+ * project that sets up a control plane.
+ */
 export async function followProjects(files: readonly GivenConfig[]): Promise<FollowedProject[]> {
   if (!files.some(looksLikePlaybook) || hasKnownInstaller(files)) return [];
   return (await import('./follow-playbooks.ts')).followPlaybooks(files);

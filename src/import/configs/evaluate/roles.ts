@@ -4,25 +4,28 @@ import type { InventoryHost } from '../tools/ansible-inventory.ts';
 import { roleOfGroup } from '../tools/ansible.ts';
 import type { PlayedFiles, PlayedText } from './host-files.ts';
 
-/** What only a master runs, and what any node runs. */
+/**
+ * `ofMaster` matches commands that only a master runs, and `ofNode` commands that join any node.
+ */
 const ofMaster =
   /\bkubeadm +init(?! +phase)|\bkubeadm +join\b.*--(?:experimental-)?control-plane(?![\w-])|^systemctl start (?:kube-apiserver|rke2-server)\b|\bk3s +server\b|\bsh -s - server\b|--cluster-init\b/;
 const ofNode =
   /\bkubeadm +join\b|\bk3s +agent\b|^systemctl start (?:rke2-agent|k3s-(?:agent|node))\b|\bK3S_URL=/;
-/** Other tasks on a master only print the command with which hosts join. */
+/** Lines that only print or mention a command, and so give their host no role. */
 const onlyPrints = /^\s*(?:#|echo\b)|--print-join-command|--dry-run/;
 
 export interface PlayedRoles {
   readonly roles: readonly ConfigRole[];
   /** The task that makes the host a master, if there is one. */
   readonly installer: PlayedText | undefined;
-  /** The task that gives the host a role which its groups do not confirm, and which may not run. */
+  /** The task that may not run, if it is the only evidence for the host's role. */
   readonly doubt: PlayedText | undefined;
 }
 
 /**
- * A host's roles follow from its groups, and otherwise from what is installed on it.
- * @param namesMasters whether a group has the masters. A group such as `nodes` has all hosts otherwise
+ * Infers a host's roles from its groups, and otherwise from the simulated tasks.
+ * @param namesMasters whether the inventory has a group of masters. If not, a group such as `nodes`
+ * means all hosts
  */
 export function playedRoles(
   { groups }: InventoryHost,
@@ -30,23 +33,23 @@ export function playedRoles(
   namesMasters: boolean,
 ): PlayedRoles {
   const { files = new Map<string, PlayedText>(), commands = [] } = played ?? {};
-  const runs = (pattern: RegExp): PlayedText[] =>
+  const commandsMatching = (pattern: RegExp): PlayedText[] =>
     commands.filter(({ text }) =>
       text
         .replaceAll('\\\n', ' ')
         .split('\n')
         .some((line) => pattern.test(line.slice(0, 2_000)) && !onlyPrints.test(line)),
     );
-  const placed = (pattern: RegExp, content: RegExp): PlayedText[] =>
+  const filesMatching = (pattern: RegExp, content: RegExp): PlayedText[] =>
     [...files].flatMap(([path, file]) =>
       pattern.test(path) && content.test(file.text) ? file : [],
     );
-  const joins = runs(ofNode);
+  const joins = commandsMatching(ofNode);
   const installs = [
-    ...runs(ofMaster),
-    ...placed(/\/kube-apiserver\.(?:service|yaml|manifest)$/, /./),
-    ...placed(/\/k3s[\w-]*\.service$/, /\bk3s[\s\\]+server\b/),
-    ...(joins.length > 0 ? placed(/\.(?:ya?ml|conf)$/, /^controlPlane:/m) : []),
+    ...commandsMatching(ofMaster),
+    ...filesMatching(/\/kube-apiserver\.(?:service|yaml|manifest)$/, /./),
+    ...filesMatching(/\/k3s[\w-]*\.service$/, /\bk3s[\s\\]+server\b/),
+    ...(joins.length > 0 ? filesMatching(/\.(?:ya?ml|conf)$/, /^controlPlane:/m) : []),
   ];
   const isTouched = [...files.keys(), ...commands.map(({ text }) => text)].some((text) =>
     /kube|k3s|rke2|etcd/.test(text),
@@ -58,14 +61,14 @@ export function playedRoles(
       return roleOfGroup(group) ?? (hint === 'control-plane' || hint === 'worker' ? hint : []);
     }),
   );
-  // A script can do different things on masters and workers.
+  // A script with an `if` is uncertain, because it can do different things on masters and workers.
   const isSure = ({ isUnsure, text }: PlayedText): boolean =>
     !isUnsure && !/^[ \t]*if /m.test(text);
   const installer = installs.find(isSure) ?? (called.has('worker') ? undefined : installs[0]);
   const isWorker = [...groups].some((group) => roleOfGroup(group) === 'worker');
   if (namesMasters && isWorker && !called.has('control-plane'))
     return { roles: [...called], installer: undefined, doubt: installer };
-  const nodes = [...joins, ...placed(/\/(?:kubelet|k3s-(?:agent|node))\.service$/, /./)];
+  const nodes = [...joins, ...filesMatching(/\/(?:kubelet|k3s-(?:agent|node))\.service$/, /./)];
   const isMaster = called.has('control-plane') || installer !== undefined;
   const reason = isMaster ? installer : nodes[0];
   const role = isMaster ? 'control-plane' : 'worker';

@@ -4,7 +4,10 @@ import { hole } from '../text/template.ts';
 /** A value that only a running host has. Everything computed from it is unknown too. */
 export const unknownValue: unique symbol = Symbol('unknown');
 
-/** The name of a host that an inventory lists by its address. It is unknown, but equals itself. */
+/**
+ * Returns a symbol for the unknown host name of `address`, so that comparing two such names still
+ * works.
+ */
 export const unknownNameOf = (address: string): symbol => Symbol.for(address);
 
 export type Named = Readonly<Record<string, unknown>>;
@@ -28,7 +31,10 @@ export class LazyMapping {
   }
 }
 
-/** Whether a value, or a part of its text, is unknown. Ansible stops at an undefined one. */
+/**
+ * Whether a value is unknown, or a string with an unknown part. An undefined variable counts too,
+ * because Ansible would fail on it.
+ */
 export const isOpenValue = (value: unknown): boolean =>
   typeof value === 'symbol' ||
   value === undefined ||
@@ -54,21 +60,21 @@ export const pairsOf = (value: unknown): [string, unknown][] =>
     ? elementsOf(value).map((key) => [formatAsPython(key), memberOf(value, key)])
     : [];
 
-/** Ansible takes one value for a list with that value. */
+/** Wraps a single value in a list, as Ansible does. */
 export const asList = (value: unknown): unknown[] => [value ?? []].flat();
 
-/** Ansible takes a list of mappings for one mapping. */
+/** Merges a list of mappings into one mapping, as Ansible does. */
 export const asNamed = (value: unknown): Named =>
   isRecord(value) ? value : Object.fromEntries(asList(value).flatMap(pairsOf));
 
-/** Python's truth. Undefined if only a running host can tell. */
+/** Returns the truthiness of `value` as in Python. Undefined if the value is unknown. */
 export function holdsTrue(value: unknown): boolean | undefined {
   if (isOpenValue(value)) return undefined;
   if (value instanceof LazyMapping) return true;
   return typeof value === 'object' ? elementsOf(value).length > 0 : Boolean(value);
 }
 
-/** As Python prints it. */
+/** Formats a value as Python prints it. `isInner` quotes strings, as inside a list. */
 export function formatAsPython(value: unknown, isInner = false): string {
   if (typeof value === 'string') return isInner ? `'${value}'` : value;
   if (typeof value === 'number') return String(value);

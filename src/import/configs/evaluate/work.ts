@@ -1,13 +1,13 @@
-/** Thrown when a project has used up its steps. */
+/** Thrown when the simulation of a project exceeds its budget or a nesting limit. */
 export class TooMuchWork extends Error {}
 
-/** A large project needs about a quarter of these for one inventory. */
+/** The budget of one import. A large project needs about a quarter of it for one inventory. */
 const mostSteps = 1_500_000;
 const charactersInStep = 16;
 
 /**
- * Counts the work for one import, because templates and tasks can loop, include themselves and
- * double their values. Each value that is made counts with its size, which also limits the memory.
+ * Limits the work of one import, because templates and tasks can loop, include themselves and grow
+ * values exponentially. Each created value is charged by its size, which also limits memory.
  */
 export class Work {
   #left = mostSteps;
@@ -21,7 +21,10 @@ export class Work {
     this.spend(1 + length / charactersInStep);
   }
 
-  /** Counts a value with all its parts, and returns it. A part that occurs twice counts twice. */
+  /**
+   * Charges the deep size of `value` to the budget, and returns `value`. A part that occurs twice
+   * is charged twice.
+   */
   weigh<Value>(value: Value): Value {
     const open: unknown[] = [value];
     while (open.length > 0) {
@@ -35,7 +38,10 @@ export class Work {
     return value;
   }
 
-  /** A regular expression of the project. Undefined if it is invalid or may take very long. */
+  /**
+   * Compiles a regex from the imported project. Undefined if it is invalid, or may backtrack for
+   * too long on a text of `length`.
+   */
   expression(source: string, flags: string, length: number): RegExp | undefined {
     const bare = source.replace(/\\./g, 'x').replaceAll('(?', '(');
     const count = (signs: RegExp): number => bare.match(signs)?.length ?? 0;

@@ -48,7 +48,8 @@ export function mastersOfCertificate(
     addresses.length === names.length
       ? addresses
       : addresses.filter((address) => members.includes(address));
-  // An endpoint between two of the names is the address of a master, so another address is not.
+  // If the endpoint is listed between two master names, it is a master's address, so names and
+  // addresses cannot be paired.
   const place = all.indexOf(endpoint);
   const isOfMaster = names.includes(all[place - 1] ?? '') && names.includes(all[place + 1] ?? '');
   if (own.length !== names.length || isOfMaster) {

@@ -10,14 +10,14 @@ const texts = localizedTexts({
     'A design has no certificates, passwords or exceptions from TLS for registries. Set them on the hosts again after an installation.',
 });
 
-/** A table of `hosts.toml`, or of the deprecated mirrors in `config.toml`. */
+/** Matches the TOML header of a mirror in `hosts.toml`, or its deprecated form in `config.toml`. */
 export const mirrorTable =
   /^[ \t]*\[(?:host\.["']([^"'\n]+)["']|plugins\.[^\]\s]*\.registry\.mirrors\.["']([^"'\n]+)["'])\]/m;
 
 const access =
   /^[ \t]*(?:(?:insecure_)?skip_verify ?= ?true|(?:ca|client|ca_file|password|auth) ?=)/;
 
-/** Returns the mirrors in `config.toml` or in a `hosts.toml`, as the design has them. */
+/** Returns the mirrors in `config.toml` or in a `hosts.toml`, each as `registry=url`. */
 export function mirrorsIn(text: string, file: string, notes: FileNotes): string[] {
   const lines = text.split('\n').map((line) => line.replace(/(?:^|\s)#.*/, ''));
   const own = registryOfFile(text, file);
@@ -30,7 +30,8 @@ export function mirrorsIn(text: string, file: string, notes: FileNotes): string[
       listed = registry === '*' ? anyRegistry : registry;
       if (url !== undefined) found.push({ line, registry: own, url });
     } else if (listed !== undefined) {
-      // The only key of such a table is the list of endpoints, which can have several lines.
+      // Every quoted string in a mirror's table is an endpoint, because `endpoint` is its only key.
+      // The list can span lines.
       for (const [, url = ''] of content.matchAll(/["']([^"']+)["']/g)) {
         found.push({ line, registry: listed, url });
       }
@@ -42,22 +43,27 @@ export function mirrorsIn(text: string, file: string, notes: FileNotes): string[
   if (special >= 0) notes.add(special + 1, texts.access);
   return found.flatMap(({ line, registry, url }) => {
     if (registry === undefined) return [];
-    // A password stays on the host. Without a scheme, containerd uses https.
+    // Strips credentials from the URL, and defaults to https as containerd does.
     const plain = (url.includes('://') ? url : `https://${url}`).replace(/\/\/[^/]*@/, '//');
     const mirror = registryMirror(`${registry}=${plain}`);
     if (mirror === undefined) notes.add(line, texts.invalid);
-    return mirror === undefined || isItself(mirror) ? [] : [`${mirror.registry}=${mirror.url}`];
+    return mirror === undefined || isUpstreamUrl(mirror)
+      ? []
+      : [`${mirror.registry}=${mirror.url}`];
   });
 }
 
-/** Docker Hub has another name than its images. */
+/** The real host behind `docker.io`. */
 const dockerHub = 'registry-1.docker.io';
 
-function isItself({ registry, url }: { registry: string; url: string }): boolean {
+function isUpstreamUrl({ registry, url }: { registry: string; url: string }): boolean {
   return url === `https://${registry === 'docker.io' ? dockerHub : registry}`;
 }
 
-/** The folder of a `hosts.toml` has the name of the registry. If that is lost, `server` may have it. */
+/**
+ * Returns the registry that a `hosts.toml` is for: the name of its folder, or else the host in
+ * `server`.
+ */
 function registryOfFile(text: string, file: string): string | undefined {
   const folder = file.split('/').at(-2) ?? '';
   if (folder !== 'certs.d' && (folder === anyRegistry || /[.:]|_\d+_$/.test(folder)))

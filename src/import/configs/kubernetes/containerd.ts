@@ -14,7 +14,9 @@ const nothing: Localized = {
 const variable =
   /^[ \t]*(?:export[ \t]+|Environment=)?["']?(https?_proxy|no_proxy)=["']?([^\s"']*)/gim;
 
-/** The image of every pod's first container: `sandbox_image` in version 2 of the file, then `sandbox`. */
+/**
+ * Matches the pause image: `sandbox_image` in version 2 of config.toml, `sandbox` in later ones.
+ */
 const pauseImage = /^[ \t]*sandbox(?:_image)?[ \t]*=[ \t]*["']([^"'\s]+)["']/m;
 
 /** The HTTP proxy of containerd, the registry in its `config.toml`, and its mirrors. */
@@ -32,7 +34,7 @@ export const containerdReader: ConfigReader = {
         value,
       ]),
     );
-    // A password stays on the host.
+    // Strips credentials from the proxy URL, so that the design does not store them.
     const url = (values.get('https_proxy') || values.get('http_proxy'))?.replace(
       /\/\/[^/]*@/,
       '//',

@@ -60,13 +60,13 @@ mode: ipvs
 ipvs: { strictARP: true }
 `;
 
-async function imported(
+async function importKubeadmFiles(
   ...texts: readonly string[]
 ): Promise<{ topology: Topology; notes: string[] }> {
   const given = texts.map((text, at) => ({ file: `cp-${at + 1}/kubeadm.yaml`, text }));
   const { result } = await importConfigs(given);
   if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
-  // As the topology file stores it.
+  // Round-trips the design through JSON, as saving it does.
   const read = parseTopology(JSON.parse(JSON.stringify(result.design.topology)));
   if (!read.ok) throw new Error('the design does not open again');
   const notes = result.design.notes.map((note) => renderMessage(note, 'en'));
@@ -79,28 +79,31 @@ function documentsIn(text: string): Document[] {
   return parseAllDocuments(text, { version: '1.1' }).map((each) => each.toJS() as Document);
 }
 
-function exported(topology: Topology, path = 'hosts/cp-1/etc/kubernetes/kubeadm/init.yaml') {
+function exportedDocuments(
+  topology: Topology,
+  path = 'hosts/cp-1/etc/kubernetes/kubeadm/init.yaml',
+) {
   const file = buildBundle(topology, { language: 'en' }).files.find((each) => each.path === path);
   return documentsIn(file?.content ?? '');
 }
 
 /** Everything in `before` that `after` lacks. Lists may have more items. */
-function lost(before: unknown, after: unknown, path = ''): string[] {
+function missingPaths(before: unknown, after: unknown, path = ''): string[] {
   if (Array.isArray(before)) {
     const items: unknown[] = Array.isArray(after) ? after : [];
     return before.flatMap((item, at) =>
-      items.some((other) => lost(item, other).length === 0) ? [] : [`${path}[${at}]`],
+      items.some((other) => missingPaths(item, other).length === 0) ? [] : [`${path}[${at}]`],
     );
   }
   if (typeof before !== 'object' || before === null) return before === after ? [] : [path];
   return Object.entries(before).flatMap(([key, value]) =>
-    lost(value, (after as Document | undefined)?.[key], `${path}.${key}`),
+    missingPaths(value, (after as Document | undefined)?.[key], `${path}.${key}`),
   );
 }
 
 function lostFields(before: string, after: readonly Document[]): string[] {
   return documentsIn(before).flatMap((document) =>
-    lost(
+    missingPaths(
       document,
       after.find(({ kind }) => kind === document['kind']),
       String(document['kind']),
@@ -112,8 +115,8 @@ describe('fields of kubeadm that the design has no property for', () => {
   const whole = [master, cluster, components].join('---');
 
   it('come back in the exported files', async () => {
-    const { topology, notes } = await imported(whole);
-    expect(lostFields(whole, exported(topology))).toEqual([]);
+    const { topology, notes } = await importKubeadmFiles(whole);
+    expect(lostFields(whole, exportedDocuments(topology))).toEqual([]);
     expect(notes).toContainEqual(
       expect.stringMatching(
         /no properties for these kubeadm settings: encryptionAlgorithm, .*patches/,
@@ -127,8 +130,8 @@ describe('fields of kubeadm that the design has no property for', () => {
       .replace(/kubeletExtraArgs:[\s\S]*?taints/, 'kubeletExtraArgs: { v: 4 }\n  taints')
       .replace('apiServer:\n', 'apiServer:\n  timeoutForControlPlane: 9m0s\n')
       .replace('dns: {', 'dns: { type: CoreDNS,');
-    const { topology, notes } = await imported(old);
-    const [init, config] = exported(topology);
+    const { topology, notes } = await importKubeadmFiles(old);
+    const [init, config] = exportedDocuments(topology);
     expect(init).toMatchObject({
       apiVersion: 'kubeadm.k8s.io/v1beta4',
       nodeRegistration: { kubeletExtraArgs: [{ name: 'node-ip' }, { name: 'v', value: '4' }] },
@@ -146,7 +149,7 @@ describe('fields of kubeadm that the design has no property for', () => {
       )
       .replace('patches', 'bootstrapTokens: [{ token: k3x9ab.0123456789abcdef }]\npatches');
     const environment = cluster.replace('10.0.0.0/8', 'http://me:geheim@10.0.0.1');
-    const { topology, notes } = await imported(`${secrets}---${environment}`);
+    const { topology, notes } = await importKubeadmFiles(`${secrets}---${environment}`);
     expect(JSON.stringify(topology)).not.toMatch(/31da1221|0123456789abcdef|geheim/);
     expect(notes).toEqual(
       expect.arrayContaining([
@@ -165,8 +168,8 @@ controlPlane: { localAPIEndpoint: { advertiseAddress: 10.0.0.12 } }
 nodeRegistration: { name: cp-2, imagePullPolicy: Never }
 skipPhases: [preflight]
 `;
-    const { topology } = await imported(whole, join);
-    const [second] = exported(topology, 'hosts/cp-2/etc/kubernetes/kubeadm/join.yaml');
+    const { topology } = await importKubeadmFiles(whole, join);
+    const [second] = exportedDocuments(topology, 'hosts/cp-2/etc/kubernetes/kubeadm/join.yaml');
     expect(second).toMatchObject({
       nodeRegistration: {
         imagePullPolicy: 'Never',
@@ -175,24 +178,24 @@ skipPhases: [preflight]
       skipPhases: ['preflight'],
     });
     // The first master joins again when it is replaced. Phases of `init` do not exist then.
-    const [again] = exported(topology, 'hosts/cp-1/etc/kubernetes/kubeadm/join.yaml');
+    const [again] = exportedDocuments(topology, 'hosts/cp-1/etc/kubernetes/kubeadm/join.yaml');
     expect(again).toMatchObject({ patches: { directory: '/etc/kubernetes/patches' } });
     expect(again).not.toHaveProperty('skipPhases');
   });
 
   it('are none in a file of the bundle itself', async () => {
-    const { topology } = await imported(whole);
+    const { topology } = await importKubeadmFiles(whole);
     topology.cluster.kubeadm = undefined;
     for (const host of topology.hosts) host.kubeadm = undefined;
     const bundle = buildBundle(topology, { language: 'en' });
     const own = bundle.files.filter(({ path }) => /kubeadm\/(?:init|join)\.yaml$/.test(path));
-    const { topology: again } = await imported(...own.map(({ content }) => content));
+    const { topology: again } = await importKubeadmFiles(...own.map(({ content }) => content));
     expect(again.cluster.kubeadm).toBeUndefined();
     expect(again.hosts.map(({ kubeadm }) => kubeadm)).toEqual([undefined]);
   });
 
   it('never replace what the design says, or end up in a file that kubeadm rejects', async () => {
-    const { topology } = await imported(whole);
+    const { topology } = await importKubeadmFiles(whole);
     topology.cluster.kubeadm = {
       ClusterConfiguration: {
         kubernetesVersion: 'v1.20.0',
@@ -202,7 +205,7 @@ skipPhases: [preflight]
         encryptionAlgorithm: 'a\ud800b',
       },
     };
-    const [, config] = exported(topology);
+    const [, config] = exportedDocuments(topology);
     expect(config).toMatchObject({
       kubernetesVersion: 'v1.34.3',
       networking: { podSubnet: '10.244.0.0/16' },
@@ -215,7 +218,7 @@ skipPhases: [preflight]
 
   it('of two files that differ are those of the first', async () => {
     const other = cluster.replace('registry.example.com/k8s', 'other.example.com');
-    const { topology, notes } = await imported(whole, other);
+    const { topology, notes } = await importKubeadmFiles(whole, other);
     expect(topology.cluster.imageRegistry).toBe('registry.example.com/k8s');
     expect(topology.cluster.kubeadm?.['ClusterConfiguration']).not.toHaveProperty(
       'imageRepository',
