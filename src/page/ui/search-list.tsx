@@ -21,7 +21,7 @@ export interface SearchListItem {
   /** Parts of the label that match the query. */
   readonly ranges?: readonly (readonly [start: number, end: number])[] | undefined;
   readonly icon?: IconComponent | undefined;
-  /** In a lighter colour, after the label. */
+  /** Secondary text after the label, in a lighter colour. */
   readonly detail?: string | undefined;
   /** A second line, e.g. why the item cannot be chosen. */
   readonly note?: string | undefined;
@@ -45,7 +45,7 @@ export interface SearchListProps {
   /** Id of the item that Enter selects. `undefined` for none. */
   active: string | undefined;
   onActiveChange: (id: string) => void;
-  /** A disabled item cannot be selected. */
+  /** Called for Enter or a click on an item, unless the item is disabled. */
   onChoose: (id: string) => void;
   /** Shown if the list is empty. */
   empty: ReactNode;
@@ -91,7 +91,7 @@ export function SearchList({
     // While a Chinese word is being composed, Enter only ends the composition.
     if (event.nativeEvent.isComposing) return;
     const at = items.findIndex(({ id }) => id === active);
-    const to = target(event.key, at, items.length);
+    const to = indexAfterKey(event.key, at, items.length);
     if (to !== undefined) {
       event.preventDefault();
       const next = items[to];
@@ -155,7 +155,7 @@ export function SearchList({
                 <span className={styles['text']}>
                   <span className={styles['line']}>
                     <span className={styles['label']}>
-                      <Marked text={item.label} ranges={item.ranges ?? []} />
+                      <HighlightedText text={item.label} ranges={item.ranges ?? []} />
                     </span>
                     {item.detail !== undefined && item.detail !== '' && (
                       <span className={styles['detail']}>{item.detail}</span>
@@ -182,7 +182,7 @@ export function SearchList({
 const page = 8;
 
 /** Index to move to from `at`, wrapping around at the ends. Undefined for other keys. */
-function target(key: string, at: number, count: number): number | undefined {
+function indexAfterKey(key: string, at: number, count: number): number | undefined {
   switch (key) {
     case 'ArrowDown':
       return at + 1 >= count ? 0 : at + 1;
@@ -197,7 +197,7 @@ function target(key: string, at: number, count: number): number | undefined {
   }
 }
 
-function Marked({
+function HighlightedText({
   text,
   ranges,
 }: {

@@ -4,7 +4,10 @@ export type SheetStop = 'peek' | 'half' | 'full';
 /** Share of the available space that a sheet has at each stage. */
 export const sheetShares: Readonly<Record<SheetStop, number>> = { peek: 0.28, half: 0.55, full: 1 };
 
-/** Milliseconds that a released sheet would continue at its speed. */
+/**
+ * When a sheet is released, its movement is projected this many milliseconds ahead to choose the
+ * stop.
+ */
 const glide = 150;
 
 /**

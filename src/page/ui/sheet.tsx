@@ -9,7 +9,10 @@ export interface SheetProps extends Pick<SheetHandleProps, 'label' | 'orientatio
   readonly children: ReactNode;
 }
 
-/** A panel of a small screen. It shares a flex container with the content, and has a few sizes. */
+/**
+ * A resizable panel for small screens that snaps to the `SheetStop` sizes. It must share a flex
+ * container with the main content.
+ */
 export function Sheet({ label, orientation, onClose, children }: SheetProps): ReactElement {
   const id = useId();
   const [stop, setStop] = useState<SheetStop>('half');

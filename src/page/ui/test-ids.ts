@@ -30,7 +30,6 @@ export const testIds = {
   answer: 'answer',
   verdict: 'verdict',
   toFill: 'to-fill',
-  /** An item of the verdict bar, by the kind that fails. */
   nextStep: 'next-step',
   step: 'step',
   verdictSentence: 'verdict-sentence',

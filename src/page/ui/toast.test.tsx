@@ -8,7 +8,7 @@ import { TooltipProvider } from './tooltip.tsx';
 let page: Mounted;
 let toasts: Toasts;
 
-function Taker({ take }: { take: (means: Toasts) => void }): null {
+function CaptureToasts({ take }: { take: (means: Toasts) => void }): null {
   take(useToasts());
   return null;
 }
@@ -18,7 +18,7 @@ beforeEach(() => {
   page = mount(
     <TooltipProvider>
       <ToastProvider label="Messages" dismissLabel="Dismiss">
-        <Taker
+        <CaptureToasts
           take={(means) => {
             toasts = means;
           }}
@@ -32,7 +32,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const shown = (): (string | null)[] => page.all('li p:first-child').map((p) => p.textContent);
+const shownTitles = (): (string | null)[] => page.all('li p:first-child').map((p) => p.textContent);
 const show = (toast: Toast): string => {
   let id = '';
   act(() => {
@@ -41,7 +41,7 @@ const show = (toast: Toast): string => {
   return id;
 };
 const wait = (ms: number): void => act(() => void vi.advanceTimersByTime(ms));
-/** Without a layout, everything is at one point. */
+/** Moves the pointer onto the toasts or away. jsdom has no layout, so the toasts are at x = 0. */
 const pointAt = (what: 'toasts' | 'elsewhere'): void =>
   act(() => {
     const clientX = what === 'toasts' ? 0 : 100;
@@ -60,13 +60,13 @@ it('closes after a while, later with an action, or never', () => {
   show({ title: 'undoable', action: { label: 'Undo', onSelect: () => {} } });
   show({ title: 'sticky', duration: 0 });
   wait(5999);
-  expect(shown()).toEqual(['plain', 'undoable', 'sticky']);
+  expect(shownTitles()).toEqual(['plain', 'undoable', 'sticky']);
   wait(1);
-  expect(shown()).toEqual(['undoable', 'sticky']);
+  expect(shownTitles()).toEqual(['undoable', 'sticky']);
   wait(4000);
-  expect(shown()).toEqual(['sticky']);
+  expect(shownTitles()).toEqual(['sticky']);
   wait(3_600_000);
-  expect(shown()).toEqual(['sticky']);
+  expect(shownTitles()).toEqual(['sticky']);
 });
 
 it('pauses its timer while the pointer is on it', () => {
@@ -74,12 +74,12 @@ it('pauses its timer while the pointer is on it', () => {
   wait(4000);
   pointAt('toasts');
   wait(60_000);
-  expect(shown()).toEqual(['Saved']);
+  expect(shownTitles()).toEqual(['Saved']);
   pointAt('elsewhere');
   wait(1999);
-  expect(shown()).toEqual(['Saved']);
+  expect(shownTitles()).toEqual(['Saved']);
   wait(1);
-  expect(shown()).toEqual([]);
+  expect(shownTitles()).toEqual([]);
 });
 
 it('restarts the timer for a new toast after one closed under the pointer', () => {
@@ -88,7 +88,7 @@ it('restarts the timer for a new toast after one closed under the pointer', () =
   click(page.get('[aria-label=Dismiss]'));
   show({ title: 'second' });
   wait(6000);
-  expect(shown()).toEqual([]);
+  expect(shownTitles()).toEqual([]);
 });
 
 it('runs its action once and closes', () => {
@@ -96,7 +96,7 @@ it('runs its action once and closes', () => {
   show({ title: 'Deleted', action: { label: 'Undo', onSelect } });
   click(page.get('li button'));
   expect(onSelect).toHaveBeenCalledOnce();
-  expect(shown()).toEqual([]);
+  expect(shownTitles()).toEqual([]);
 });
 
 it('replaces a toast with the same id and restarts its timer', () => {
@@ -104,12 +104,12 @@ it('replaces a toast with the same id and restarts its timer', () => {
   wait(5000);
   expect(show({ id: 'save', title: 'Saved' })).toBe('save');
   wait(5000);
-  expect(shown()).toEqual(['Saved']);
+  expect(shownTitles()).toEqual(['Saved']);
 });
 
 it('keeps at most four', () => {
   for (const title of ['a', 'b', 'c', 'd', 'e']) show({ title });
-  expect(shown()).toEqual(['b', 'c', 'd', 'e']);
+  expect(shownTitles()).toEqual(['b', 'c', 'd', 'e']);
 });
 
 it('reports a missing provider', () => {

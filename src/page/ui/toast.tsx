@@ -143,7 +143,8 @@ export function ToastProvider({ label, dismissLabel, children }: ToastProviderPr
   }, []);
   const means = useMemo(() => ({ show, dismiss }), [show, dismiss]);
 
-  // Toasts ignore the pointer, so that controls below them stay usable. Compare positions instead.
+  // Detect hovering by comparing coordinates. Toasts get no pointer events, so that the controls
+  // below them stay usable.
   const list = useRef<HTMLOListElement>(null);
   const some = toasts.length > 0;
   useEffect(() => {

@@ -23,7 +23,7 @@ export function TooltipContent({
   onClose,
 }: TooltipContentProps): ReactElement | null {
   useEffect(() => {
-    // The pointer or the focus left while this file was loading.
+    // Close at once if the pointer or the focus left the trigger while this module was loading.
     if (!trigger.current?.matches(':hover, :focus')) onClose();
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- once
   }, []);

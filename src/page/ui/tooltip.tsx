@@ -20,8 +20,8 @@ const DELAY = 450;
 const SKIP_DELAY = 250;
 
 // Loaded when the pointer first reaches a trigger. If that fails, the page works without tooltips.
-const load = () => import('./tooltip-content.tsx');
-const TooltipContent = lazyPart(async () => (await load()).TooltipContent);
+const loadContent = () => import('./tooltip-content.tsx');
+const TooltipContent = lazyPart(async () => (await loadContent()).TooltipContent);
 
 /** The one tooltip that is open, and when the last one closed, by `performance.now()`. */
 interface Shown {
@@ -79,7 +79,7 @@ export function Tooltip({ children, ...words }: TooltipProps): ReactElement {
         onPointerMove={(event) => {
           if (event.pointerType === 'touch' || pointed.current) return;
           pointed.current = true;
-          load().catch(() => undefined);
+          loadContent().catch(() => undefined);
           const { open: other, closedAt } = shownRef.current;
           if (other !== null || performance.now() - closedAt < SKIP_DELAY) show();
           else waiting.current = window.setTimeout(show, DELAY);
@@ -90,8 +90,8 @@ export function Tooltip({ children, ...words }: TooltipProps): ReactElement {
           clearTimeout(waiting.current);
         }}
         onPointerDown={close}
-        // No tooltip when a dialog returns the focus, which then comes from no other element. It would
-        // cover what the user clicks next.
+        // Show no tooltip when a closing dialog returns the focus (`relatedTarget` is null). It
+        // would cover what the user clicks next.
         onFocus={({ currentTarget, relatedTarget }) => {
           if (relatedTarget !== null && currentTarget.matches(':focus-visible')) show();
         }}

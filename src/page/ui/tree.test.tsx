@@ -19,7 +19,7 @@ const ITEMS: TreeItem[] = [
 const onSelect = vi.fn<(id: string) => void>();
 let page: Mounted;
 
-function Held(): ReactElement {
+function StatefulTree(): ReactElement {
   const [expanded, setExpanded] = useState<ReadonlySet<string>>(new Set());
   return (
     <Tree
@@ -33,14 +33,14 @@ function Held(): ReactElement {
   );
 }
 
-const here = (): string => document.activeElement?.textContent ?? '';
+const focusedText = (): string => document.activeElement?.textContent ?? '';
 const type = (...keys: string[]): void => {
   for (const key of keys) press(document.activeElement ?? document.body, key);
 };
 
 beforeEach(() => {
   onSelect.mockClear();
-  page = mount(<Held />);
+  page = mount(<StatefulTree />);
 });
 afterEach(() => page.unmount());
 
@@ -53,11 +53,11 @@ it('has a single tab stop, first the selected row', () => {
 it('opens, enters, leaves and closes with the arrow keys', () => {
   act(() => page.get('[role=treeitem]').focus());
   type('ArrowDown', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight');
-  expect(here()).toBe('haproxy.cfg3');
+  expect(focusedText()).toBe('haproxy.cfg3');
   expect(document.activeElement?.getAttribute('aria-level')).toBe('3');
   expect(page.all('[role=treeitem][tabindex="0"]')).toEqual([document.activeElement]);
   type('ArrowLeft', 'ArrowLeft', 'ArrowLeft');
-  expect(here()).toBe('hosts');
+  expect(focusedText()).toBe('hosts');
   expect(document.activeElement?.getAttribute('aria-expanded')).toBe('true');
   type('ArrowLeft');
   expect(page.all('[role=treeitem]')).toHaveLength(3);
@@ -66,13 +66,13 @@ it('opens, enters, leaves and closes with the arrow keys', () => {
 it('moves to both ends and to typed text', () => {
   act(() => page.get('[role=treeitem]').focus());
   type('End');
-  expect(here()).toBe('RUNBOOK.md');
+  expect(focusedText()).toBe('RUNBOOK.md');
   type('r');
-  expect(here()).toBe('README.md');
+  expect(focusedText()).toBe('README.md');
   type('u');
-  expect(here()).toBe('RUNBOOK.md');
+  expect(focusedText()).toBe('RUNBOOK.md');
   type('Home');
-  expect(here()).toBe('README.md');
+  expect(focusedText()).toBe('README.md');
 });
 
 it('selects by Enter, Space and click, and not by moving', () => {

@@ -10,7 +10,7 @@ import { findByPrefix, useTypeahead } from './typeahead.ts';
 export interface TreeItem extends TreeNode {
   icon?: IconComponent | undefined;
   isStrong?: boolean | undefined;
-  /** Right after the label. */
+  /** Shown right after the label. */
   mark?: ReactNode;
   /** A hint at the end of the row. */
   badge?: ReactNode;

@@ -44,7 +44,7 @@ interface Typed {
  */
 export function typeOn(typed: Typed, event: KeyPress, lettersFirst: boolean): string | undefined {
   const continues = event.timeStamp - typed.time <= PAUSE;
-  // Where keys are shortcuts, Space always is one.
+  // Space continues the word, except with `lettersFirst`, where it is always a shortcut.
   if (event.key === ' ' && continues && !lettersFirst) return `${typed.word} `;
   if (!isTypeaheadKey(event)) return undefined;
   if (continues) return typed.word + event.key;

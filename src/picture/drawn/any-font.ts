@@ -37,10 +37,10 @@ export interface PlacedText extends TextStyle {
   readonly anchor?: 'middle' | 'end' | undefined;
 }
 
-/** Stays free between a text and the next edge. */
-const clear = 3;
+/** The minimum gap between a text and the next edge. */
+const edgeGap = 3;
 
-/** The area of a text in the font that the layout is made for. */
+/** The bounding box of a text in the font that the layout assumes. */
 export function areaOf(text: PlacedText): PictureBox {
   const width = widthOf(text.words, text);
   const before = { start: 0, middle: width / 2, end: width }[text.anchor ?? 'start'];
@@ -48,9 +48,9 @@ export function areaOf(text: PlacedText): PictureBox {
 }
 
 /**
- * Keeps a text from passing the next edge in any font. A text that the widest font would not fit
- * is narrowed, and `textLength` undoes that exactly. Browsers therefore show its usual width, and
- * programs without `textLength`, such as librsvg, show a narrower text that fits.
+ * Keeps a text from overflowing the next edge if the viewer substitutes a wider font. It scales the
+ * text down horizontally, and `textLength` stretches it back. Browsers show the intended width, and
+ * programs that ignore `textLength`, such as librsvg, show a narrower text that fits.
  * @param edges shapes, lines and other texts
  */
 export function inAnyFont(
@@ -68,10 +68,10 @@ export function inAnyFont(
     }
   }
   const spare = {
-    start: after - clear,
-    middle: 2 * (Math.min(before, after) - clear),
-    // The text before it may grow, too.
-    end: before / 2 - clear,
+    start: after - edgeGap,
+    middle: 2 * (Math.min(before, after) - edgeGap),
+    // Take only half of the gap, because the text to the left may grow into it too.
+    end: before / 2 - edgeGap,
   }[text.anchor ?? 'start'];
   const room = own.width + Math.max(0, spare);
   const scale = Math.floor((100 * room) / widestWidth(text.words, text)) / 100;

@@ -25,7 +25,7 @@ export interface PictureColours {
   readonly frame: string;
   readonly bad: string;
   readonly good: string;
-  /** What loses some requests, or depends on an open question. */
+  /** The colour for lost requests, and for a verdict that depends on an open question. */
   readonly amber: string;
   readonly text: string;
   readonly muted: string;
@@ -34,11 +34,11 @@ export interface PictureColours {
   readonly cards: Readonly<Record<CardKind, CardColours>>;
 }
 
-const card = (ink: string, fill: string, edge: string): CardColours => ({ ink, fill, edge });
+const cardColours = (ink: string, fill: string, edge: string): CardColours => ({ ink, fill, edge });
 
 /**
- * The colours of the canvas, with darker edges for paper. A light colour always has the same dark
- * one, because the picture that follows the reader's theme exchanges them one by one.
+ * The colours of the canvas, with darker edges for paper. Each light value must map to one dark
+ * value, because a picture that follows the viewer's theme replaces colours by value.
  */
 export const pictureColours: Readonly<Record<'light' | 'dark', PictureColours>> = {
   light: {
@@ -54,15 +54,15 @@ export const pictureColours: Readonly<Record<'light' | 'dark', PictureColours>> 
     line: '#5f6775',
     etcdLine: '#c2561f',
     cards: {
-      endpoint: card('#6b39a3', '#f1eafa', '#b08fd6'),
-      'load-balancer': card('#0b6b66', '#dff3f0', '#5fb0a6'),
-      'control-plane': card('#2453ad', '#e5edfb', '#85a6e4'),
-      etcd: card('#3a1600', '#ff9966', '#d9692e'),
-      worker: card('#4c5666', '#ebeef2', '#b3bcc8'),
-      host: card('#4c5667', '#fffffe', '#b0b9c5'),
-      note: card('#54440a', '#fff7d1', '#e2cd74'),
-      down: card('#4e5664', '#e3e5e9', '#8f97a3'),
-      missing: card('#4c5668', '#fffffd', '#7f8896'),
+      endpoint: cardColours('#6b39a3', '#f1eafa', '#b08fd6'),
+      'load-balancer': cardColours('#0b6b66', '#dff3f0', '#5fb0a6'),
+      'control-plane': cardColours('#2453ad', '#e5edfb', '#85a6e4'),
+      etcd: cardColours('#3a1600', '#ff9966', '#d9692e'),
+      worker: cardColours('#4c5666', '#ebeef2', '#b3bcc8'),
+      host: cardColours('#4c5667', '#fffffe', '#b0b9c5'),
+      note: cardColours('#54440a', '#fff7d1', '#e2cd74'),
+      down: cardColours('#4e5664', '#e3e5e9', '#8f97a3'),
+      missing: cardColours('#4c5668', '#fffffd', '#7f8896'),
     },
   },
   dark: {
@@ -78,20 +78,20 @@ export const pictureColours: Readonly<Record<'light' | 'dark', PictureColours>> 
     line: '#8c97a6',
     etcdLine: '#ff9967',
     cards: {
-      endpoint: card('#c9a5f0', '#2a1f3a', '#6f50a0'),
-      'load-balancer': card('#6fd0c6', '#12312f', '#2f7d71'),
-      'control-plane': card('#93b7f6', '#1a2a48', '#4567ad'),
-      etcd: card('#3a1600', '#ff9966', '#ff9966'),
-      worker: card('#aab4c2', '#262d37', '#4d5867'),
-      host: card('#aab4c2', '#1e232b', '#4d596a'),
-      note: card('#f0e3a4', '#39330f', '#6e6224'),
-      down: card('#aab3bf', '#2b3037', '#6b7480'),
-      missing: card('#aab4c2', '#0f1216', '#7c8796'),
+      endpoint: cardColours('#c9a5f0', '#2a1f3a', '#6f50a0'),
+      'load-balancer': cardColours('#6fd0c6', '#12312f', '#2f7d71'),
+      'control-plane': cardColours('#93b7f6', '#1a2a48', '#4567ad'),
+      etcd: cardColours('#3a1600', '#ff9966', '#ff9966'),
+      worker: cardColours('#aab4c2', '#262d37', '#4d5867'),
+      host: cardColours('#aab4c2', '#1e232b', '#4d596a'),
+      note: cardColours('#f0e3a4', '#39330f', '#6e6224'),
+      down: cardColours('#aab3bf', '#2b3037', '#6b7480'),
+      missing: cardColours('#aab4c2', '#0f1216', '#7c8796'),
     },
   },
 };
 
-/** How a picture paints the colour of a verdict. Without one, it uses `plain`. */
+/** The hex colour for a verdict's green, amber or red. `plain` if the verdict has no colour. */
 export function inkOf(
   colours: PictureColours,
   colour: VerdictColour | undefined,

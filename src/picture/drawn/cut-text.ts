@@ -4,8 +4,8 @@ import type { PictureScope } from './scope.ts';
 import { pictureTexts } from '../words.ts';
 
 /**
- * What a host or place cannot reach in the simulation, itself or because of a place around it.
- * Empty if it can reach everything.
+ * The label of a host or location that a simulated partition isolates or disconnects, directly or
+ * through an enclosing location. Empty otherwise.
  */
 export function cutText(
   index: TopologyIndex,
