@@ -4,29 +4,37 @@ import type { Span } from './place-columns.ts';
 import type { Position, Rect } from './rect.ts';
 import type { SizedTable, TableLink } from './table.ts';
 
-/** Where links run from row to row. They cross the table only in the gaps, and pass a row left of it. */
+/**
+ * The route of links between two rows. They run horizontally only in the gaps between rows, and
+ * bypass a row on the left of the table.
+ */
 export interface LinkLane {
-  /** Height of the horizontal part, which all links of the lane share. */
+  /** The y position of the horizontal segment, which all links of the lane share. */
   readonly y: number;
-  /** Distance from the centre of the cards at both ends. */
+  /** Horizontal shift of the vertical segments from the centres of the cards. */
   readonly offset: number;
-  /** Whether the links fall straight down from a card that is as wide as its targets. */
+  /** Whether the links are plain vertical lines, because their source spans all its targets. */
   readonly falls: boolean;
-  /** For links that pass a row: where they do so, and their lane in the gap below that row. */
+  /**
+   * For links that skip a row: the x of their bypass, and the y and offset of their segment above
+   * the target.
+   */
   readonly passes?: { readonly x: number; readonly y: number; readonly offset: number };
 }
 
 /** The lanes of a table whose rows have no heights yet. */
 export interface LanePlan {
-  /** For each row, how many buses are above each other in the gap above it. */
+  /** For each row, the number of levels of buses (shared horizontal lines) in the gap above it. */
   readonly levels: readonly number[];
   readonly groups: readonly PlannedGroup[];
 }
 
-/** Sources in one row that reach the same cards of a lower row in the same way. */
+/**
+ * Links that share one lane: of one kind, from sources in one row to the same cards of a lower row.
+ */
 interface Group {
   readonly links: readonly TableLink[];
-  /** The rows of both ends. Bars are in row -1. */
+  /** Row indexes of the sources and the targets. Endpoint bars are in row -1. */
   readonly from: number;
   readonly to: number;
   readonly sources: readonly Span[];
@@ -34,20 +42,22 @@ interface Group {
 }
 
 interface PlannedGroup extends Group {
-  /** Its bus below the sources. Without one, its links fall straight down. */
+  /** The horizontal line below the sources. Undefined if the links run straight down. */
   upper?: BusPlace;
-  /** If it passes a row: where, and its bus above the targets. */
+  /**
+   * For links that skip a row: the x of their bypass. `lower` is then the line above the targets.
+   */
   corridor?: number;
   lower?: BusPlace;
 }
 
-/** Between the lines that pass a row. */
+/** Horizontal distance between the vertical lines that bypass a row. */
 const corridorStep = 5;
 
 const middleOf = ({ x, width }: Span): number => x + width / 2;
 
 export function planLanes(table: SizedTable, spans: ReadonlyMap<string, Span>): LanePlan {
-  const groups: PlannedGroup[] = groupsOf(table, spans);
+  const groups: PlannedGroup[] = groupLinks(table, spans);
   const left = [...spans.values()].reduce((least, { x }) => Math.min(least, x), 0);
   const passing = groups.filter(({ from, to }) => to > from + 1);
   for (const group of passing) {
@@ -58,7 +68,7 @@ export function planLanes(table: SizedTable, spans: ReadonlyMap<string, Span>): 
   }
   const levels = table.rows.map((_, row) => {
     const own = groups.filter(({ from, to }) => from === row - 1 || to === row);
-    if (fallStraight(own)) return 0;
+    if (canRunStraightDown(own)) return 0;
     const buses = own.map((group): Bus & { readonly group: PlannedGroup } => ({
       group,
       ups: group.from === row - 1 ? group.sources.map(middleOf) : [group.corridor ?? 0],
@@ -72,7 +82,10 @@ export function planLanes(table: SizedTable, spans: ReadonlyMap<string, Span>): 
   return { levels, groups };
 }
 
-/** @param heightOf the height of a bus in the gap above a row */
+/**
+ * Turns a `LanePlan` into the lane of each link, once the rows have their positions.
+ * @param heightOf the y position of a bus level in the gap above a row
+ */
 export function lanesAt(
   { groups }: LanePlan,
   heightOf: (row: number, level: number) => number,
@@ -92,7 +105,7 @@ export function lanesAt(
   );
 }
 
-function groupsOf({ links, rows, bars }: SizedTable, spans: ReadonlyMap<string, Span>): Group[] {
+function groupLinks({ links, rows, bars }: SizedTable, spans: ReadonlyMap<string, Span>): Group[] {
   const rowOf = new Map([
     ...bars.map(({ id }) => [id, -1] as const),
     ...rows.flatMap(({ cards }, row) => cards.map(({ id }) => [id, row] as const)),
@@ -120,8 +133,11 @@ function groupsOf({ links, rows, bars }: SizedTable, spans: ReadonlyMap<string, 
   });
 }
 
-/** Whether each group of a gap has a single source above all its targets, which are its own. */
-function fallStraight(groups: readonly PlannedGroup[]): boolean {
+/**
+ * Whether all links in a gap can run straight down: each group has one source that spans all its
+ * targets, and no groups share a target.
+ */
+function canRunStraightDown(groups: readonly PlannedGroup[]): boolean {
   const targets = groups.flatMap((group) => group.targets);
   return (
     new Set(targets).size === targets.length &&

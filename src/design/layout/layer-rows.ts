@@ -12,7 +12,7 @@ export interface LayerRow {
 
 export interface RowLabel {
   readonly layer: LayerKey;
-  /** Whether a higher row has the same label. Only the first one counts the layer. */
+  /** Whether a higher row has the same label. Only the first label shows the size of the layer. */
   readonly isRepeated: boolean;
 }
 
@@ -40,7 +40,7 @@ export function layerRowsOf(
     if (own === undefined) return [];
     const inside = new Set(own.flatMap(layersOn));
     inside.delete(layer);
-    // The workers have one label, which is beside their own row if they have one.
+    // Show the workers' label only once, next to their own row if they have one.
     if (rows.has('worker') || labelled.has('worker')) inside.delete('worker');
     const layers = [layer, ...order.filter((each) => inside.has(each))];
     const labels = layers.map((each) => ({ layer: each, isRepeated: labelled.has(each) }));

@@ -1,10 +1,13 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import type { Component, ComponentKind } from '../model/topology.ts';
 
-/** A kind of component, or `etcd:` with the id of a cluster. `empty` is for hosts without any. */
+/**
+ * Identifies a layer: a component kind, `etcd:` with a cluster id, or `empty` for hosts without
+ * components.
+ */
 export type LayerKey = Exclude<ComponentKind, 'etcd'> | 'empty' | `etcd:${string}`;
 
-/** The layer of a component: its kind, and of etcd the cluster. */
+/** The layer of a component: its kind, or `etcd:<cluster id>` for an etcd member. */
 export function layerKeyOf(index: TopologyIndex, { id, kind }: Component): LayerKey {
   return kind === 'etcd' ? `etcd:${index.clusterOfMember.get(id)?.id ?? ''}` : kind;
 }
@@ -21,14 +24,17 @@ export function layerOrder({ topology }: TopologyIndex): readonly LayerKey[] {
   ];
 }
 
-/** The component that decides a host's row. A load balancer on a master leaves it a master. */
+/**
+ * The component that decides a host's row. A host with a master and a load balancer counts as a
+ * master.
+ */
 function mainComponent(components: readonly Component[]): Component | undefined {
   return (['control-plane', 'etcd', 'load-balancer', 'worker'] as const)
     .map((kind) => components.find((each) => each.kind === kind))
     .find((part) => part !== undefined);
 }
 
-/** What a host with these components is in the first place. */
+/** The main role of a host with these components. */
 export function tierOf(components: readonly Component[]): ComponentKind | 'empty' {
   return mainComponent(components)?.kind ?? 'empty';
 }

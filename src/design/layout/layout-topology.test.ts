@@ -10,12 +10,12 @@ import { cardHeight, endpointWidth, hostHeight, hostWidth, shapeGap } from './me
 import type { Rect } from './rect.ts';
 
 const layoutOf = (topology: Topology): Layout => layoutTopology(indexTopology(topology));
-const parsed = (parts: object): Topology =>
+const topologyWith = (parts: object): Topology =>
   topologySchema.parse({ ...emptyTopology('t'), ...parts });
 
 const overlap = (a: Rect, b: Rect): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-const inside = (inner: Rect, outer: Rect): boolean =>
+const isInside = (inner: Rect, outer: Rect): boolean =>
   inner.x >= outer.x &&
   inner.y >= outer.y &&
   inner.x + inner.width <= outer.x + outer.width &&
@@ -60,7 +60,7 @@ const someTopology = (withPlacements: boolean): fc.Arbitrary<Topology> =>
         name: `e${n}`,
       }));
       const placeable = [...domains, ...drawnHosts, ...ways].map(({ id }) => id);
-      return parsed({
+      return topologyWith({
         failureDomains: domains,
         hosts: drawnHosts,
         components:
@@ -83,7 +83,7 @@ const someTopology = (withPlacements: boolean): fc.Arbitrary<Topology> =>
     });
 
 /** Pairs of siblings that overlap. */
-function overlaps({ shapes }: Layout): string[] {
+function overlappingSiblings({ shapes }: Layout): string[] {
   const all = [...shapes.values()];
   return all.flatMap((a, at) =>
     all
@@ -93,10 +93,10 @@ function overlaps({ shapes }: Layout): string[] {
   );
 }
 
-function strays({ shapes }: Layout): string[] {
+function shapesOutsideParent({ shapes }: Layout): string[] {
   return [...shapes.values()].flatMap((shape) => {
     const parent = shape.parent === undefined ? undefined : shapes.get(shape.parent);
-    return parent === undefined || inside(shape.rect, parent.rect) ? [] : [shape.id];
+    return parent === undefined || isInside(shape.rect, parent.rect) ? [] : [shape.id];
   });
 }
 
@@ -106,8 +106,8 @@ describe('layout', () => {
       fc.assert(
         fc.property(someTopology(withPlacements), (topology) => {
           const layout = layoutOf(topology);
-          expect(overlaps(layout)).toEqual([]);
-          expect(strays(layout)).toEqual([]);
+          expect(overlappingSiblings(layout)).toEqual([]);
+          expect(shapesOutsideParent(layout)).toEqual([]);
           const { failureDomains, hosts, components, endpoints } = topology;
           expect(new Set([...layout.shapes.keys(), ...layout.stackOf.keys()]).size).toBe(
             failureDomains.length + hosts.length + components.length + endpoints.length,
@@ -122,7 +122,7 @@ describe('layout', () => {
     const host = (id: string) => ({ id, name: id });
     const component = (id: string, kind: string) => ({ id: `${id}-c`, name: id, kind, host: id });
     const { shapes } = layoutOf(
-      parsed({
+      topologyWith({
         hosts: ['w', 'e', 'm1', 'm2', 'l'].map(host),
         components: [
           component('w', 'worker'),
@@ -196,7 +196,7 @@ describe('layout', () => {
 
   it('aligns the masters of neighbouring zones, and makes the zones equally high', () => {
     const { shapes } = layoutOf(
-      parsed({
+      topologyWith({
         failureDomains: ['a', 'b'].map((id) => ({ id, kind: 'zone', name: id })),
         hosts: [
           { id: 'lb', name: 'lb', failureDomain: 'a' },
@@ -260,13 +260,13 @@ describe('layout', () => {
     const { shapes } = layoutOf(topology().controlPlanes(1).build());
     const [host, master] = [shapes.get('host-m1')!.rect, shapes.get('m1')!.rect];
     expect(host.height).toBe(cardHeight);
-    expect(inside(master, host)).toBe(true);
+    expect(isInside(master, host)).toBe(true);
   });
 
   it('moves only a placed zone aside when its neighbour grows', () => {
     const zones = (hosts: number) =>
       layoutOf(
-        parsed({
+        topologyWith({
           failureDomains: ['a', 'b', 'c'].map((id) => ({ id, kind: 'zone', name: id })),
           hosts: Array.from({ length: hosts }, (_, n) => ({
             id: `h${n}`,
@@ -283,7 +283,7 @@ describe('layout', () => {
   });
 
   it('accepts ids that are also properties of objects', () => {
-    const topology = parsed({ hosts: [{ id: 'constructor', name: 'c' }] });
+    const topology = topologyWith({ hosts: [{ id: 'constructor', name: 'c' }] });
     expect(layoutOf(topology).shapes.get('constructor')?.rect).toMatchObject({ x: 0, y: 0 });
   });
 
@@ -300,7 +300,7 @@ describe('layout', () => {
 });
 
 describe('dropping', () => {
-  const topology = parsed({
+  const topology = topologyWith({
     failureDomains: [
       { id: 'r', kind: 'region', name: 'r' },
       { id: 'z', kind: 'zone', name: 'z', parent: 'r' },

@@ -18,16 +18,16 @@ import { boundsOf, type Rect } from './rect.ts';
 export type ShapeKind = 'failure-domain' | 'host' | 'stack' | 'component' | 'endpoint';
 
 export interface Shape {
-  /** That of its element. A stack has the id of its first host. */
+  /** The id of the element shown. A stack of workers has the id of its first host. */
   readonly id: string;
   readonly kind: ShapeKind;
   /** Relative to the canvas, not to the parent. */
   readonly rect: Rect;
   /** The domain or host that contains the shape. Undefined on the canvas. */
   readonly parent: string | undefined;
-  /** 0 on the canvas. */
+  /** Nesting depth. 0 for a shape directly on the canvas. */
   readonly depth: number;
-  /** Where a shape that was moved to free space on the canvas belongs, if it has a row there. */
+  /** For a shape that was moved by hand: its position in the automatic layout, if it has one. */
   readonly slot?: Rect;
   /** Ids of the hosts of a stack. They have no shapes of their own. */
   readonly hosts?: readonly string[];
@@ -36,9 +36,9 @@ export interface Shape {
 export interface Layout {
   /** By id. A parent always precedes its contents. */
   readonly shapes: ReadonlyMap<string, Shape>;
-  /** The id of the stack of each host and component that is in one. */
+  /** Maps each host and component in a collapsed stack to the id of that stack. */
   readonly stackOf: ReadonlyMap<string, string>;
-  /** Of the links that run downwards, by the id of their connection. */
+  /** The lanes of the links that run downwards, by connection id. */
   readonly lanes: ReadonlyMap<string, LinkLane>;
   /** The smallest rectangle around all shapes. */
   readonly bounds: Rect;
@@ -51,7 +51,7 @@ export function shapeShowing({ shapes, stackOf }: Layout, id: string): Shape | u
   return shapes.get(stackOf.get(id) ?? id);
 }
 
-/** The elements that shapes stand for. A stack stands for all its hosts. */
+/** Maps shape ids to element ids. A stack expands to all its hosts. */
 export function elementsShownBy({ shapes }: Layout, ids: Iterable<string>): string[] {
   return [...ids].flatMap((id) => shapes.get(id)?.hosts ?? id);
 }
@@ -70,7 +70,10 @@ const kindOrder: readonly Component['kind'][] = [
   'worker',
 ];
 
-/** The only region, if everything else is in it. It has no frame, which would say nothing. */
+/**
+ * Returns the region that contains the whole design, if any. It is drawn without a frame, which
+ * would add no information.
+ */
 export function onlyRegion(index: TopologyIndex): FailureDomain | undefined {
   const { failureDomains, hosts } = index.topology;
   const roots = failureDomains.filter(({ parent }) => !index.domains.has(parent ?? ''));
@@ -91,23 +94,29 @@ export function heightOfCard(index: TopologyIndex, { id, hosts, frame }: GridCar
   return cardHeight + (undrawnLocations(index, hosts, frame).length > 0 ? stackLocationsHeight : 0);
 }
 
-/** How far below `master` the card of an etcd host begins, so that their members are level. */
+/**
+ * The vertical offset of an etcd host's card from the card of `master` that aligns their etcd
+ * members.
+ */
 export function dropBeside(index: TopologyIndex, master: string, host: string): number {
   const layer = layerOfHost(index, index.componentsOnHost.get(host));
   if (!layer.startsWith('etcd:')) return 0;
-  const middleIn = (card: string): number => {
+  const memberCentreY = (card: string): number => {
     const components = componentRows(index, card);
     const row = components.findIndex((each) => layerKeyOf(index, each) === layer);
-    return components.length === 1 ? cardHeight / 2 : topOfPart(row) + componentRowHeight / 2;
+    return components.length === 1 ? cardHeight / 2 : componentRowTop(row) + componentRowHeight / 2;
   };
-  return Math.max(0, middleIn(master) - middleIn(host));
+  return Math.max(0, memberCentreY(master) - memberCentreY(host));
 }
 
-function topOfPart(row: number): number {
+function componentRowTop(row: number): number {
   return hostHeaderHeight + row * (componentRowHeight + componentRowGap);
 }
 
-/** The location of each host of a stack, if that has no frame. The stack names them instead. */
+/**
+ * Returns, for each host of a stack, its location if that is not drawn as a frame. The stack's card
+ * names these locations instead.
+ */
 export function undrawnLocations(
   { domains }: TopologyIndex,
   hosts: readonly Host[],
@@ -118,7 +127,7 @@ export function undrawnLocations(
   );
 }
 
-/** What a shape has because it shows a card. */
+/** Returns the `kind` of a card's shape (host or stack), and for a stack its host ids. */
 export function kindOfCard({ hosts }: GridCard): Pick<Shape, 'kind' | 'hosts'> {
   return hosts.length > 1 ? { kind: 'stack', hosts: hosts.map(({ id }) => id) } : { kind: 'host' };
 }
@@ -132,7 +141,8 @@ export function completeLayout(
   const shapes = new Map(placed.map((shape) => [shape.id, shape]));
   const stackOf = new Map<string, string>();
   for (const shape of placed) {
-    if (shape.kind === 'host') for (const part of partsOf(index, shape)) shapes.set(part.id, part);
+    if (shape.kind === 'host')
+      for (const part of componentShapes(index, shape)) shapes.set(part.id, part);
     for (const host of shape.hosts ?? []) {
       stackOf.set(host, shape.id);
       for (const { id } of index.componentsOnHost.get(host) ?? []) stackOf.set(id, shape.id);
@@ -141,7 +151,7 @@ export function completeLayout(
   return { shapes, stackOf, lanes, bounds: boundsOf(placed.map(({ rect }) => rect)) };
 }
 
-function partsOf(index: TopologyIndex, host: Shape): Shape[] {
+function componentShapes(index: TopologyIndex, host: Shape): Shape[] {
   const components = componentRows(index, host.id);
   const { x, y, width } = host.rect;
   return components.map(({ id }, row) => ({
@@ -154,7 +164,7 @@ function partsOf(index: TopologyIndex, host: Shape): Shape[] {
         ? { x: x + cardIcon.x, y: y + cardIcon.y, width: cardIcon.size, height: cardIcon.size }
         : {
             x: x + hostPadding,
-            y: y + topOfPart(row),
+            y: y + componentRowTop(row),
             width: width - 2 * hostPadding,
             height: componentRowHeight,
           },

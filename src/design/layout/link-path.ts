@@ -3,7 +3,7 @@ import { rectsOverlap, type Rect } from './rect.ts';
 import { routeLink, type Anchor, type RouteEnd, type Side } from './route-link.ts';
 import { passesBehind, wayAround } from './way-around.ts';
 
-/** How far a link within one host extends beyond its card, in canvas units. */
+/** How far a link between two components of one host curves out from the card, in canvas units. */
 const bulge = 26;
 
 /** Distance of a vertical link's label above the end of the link, in canvas units. */
@@ -12,16 +12,21 @@ const labelAbove = 12;
 /** How far the path of a moving VIP rises above the cards, in canvas units. */
 const arc = 24;
 
-/** How far a curve swings out if it starts in the direction away from its other end. */
+/** Factor for how far a curve bends outwards if it leaves its card away from its other end. */
 const swing = 8;
 
-/** A curve is compared with the cards in this many straight parts. */
+/**
+ * Number of straight segments that approximate a curve when it is tested for overlap with cards.
+ */
 const curveParts = 32;
 
-/** The way of a link that would otherwise pass behind a card. */
+/** The route around the cards for a link that would otherwise pass behind one. */
 export interface Detour {
   readonly spots: readonly Spot[];
-  /** The corners of both cards. The way does not apply while one of them is dragged elsewhere. */
+  /**
+   * The top left corners of both cards when the route was computed. It is ignored while one is
+   * dragged elsewhere.
+   */
   readonly from: Spot;
   readonly to: Spot;
 }
@@ -39,16 +44,16 @@ export function linkPath(from: RouteEnd, to: RouteEnd): LinkPath {
   const { source, target } = routeLink(from, to);
   if (source.side === 'right' && target.side === 'right') {
     const x = Math.max(source.x, target.x) + bulge;
-    const way = bezier(source, { x, y: source.y }, { x, y: target.y }, target);
+    const way = bezierPath(source, { x, y: source.y }, { x, y: target.y }, target);
     return [way, x, (source.y + target.y) / 2];
   }
-  const [a, b] = [handle(source, target), handle(target, source)];
-  const middle = (one: number, first: number, second: number, other: number): number =>
+  const [a, b] = [controlPoint(source, target), controlPoint(target, source)];
+  const bezierMiddle = (one: number, first: number, second: number, other: number): number =>
     (one + 3 * first + 3 * second + other) / 8;
   return [
-    bezier(source, a, b, target),
-    middle(source.x, a.x, b.x, target.x),
-    middle(source.y, a.y, b.y, target.y),
+    bezierPath(source, a, b, target),
+    bezierMiddle(source.x, a.x, b.x, target.x),
+    bezierMiddle(source.y, a.y, b.y, target.y),
   ];
 }
 
@@ -56,7 +61,9 @@ export function linkPath(from: RouteEnd, to: RouteEnd): LinkPath {
 function lanePath(from: RouteEnd, to: RouteEnd, lane: LinkLane): LinkPath | undefined {
   const spots = cornersInLane(from.card, to.card, lane);
   const end = spots?.at(-1);
-  return spots && end && [`M${corners(spots).map(at).join(' L')}`, end.x, end.y - labelAbove];
+  return (
+    spots && end && [`M${onlyCorners(spots).map(svgPoint).join(' L')}`, end.x, end.y - labelAbove]
+  );
 }
 
 /** Joins two shapes side by side, such as the members of a cluster, with a step if one is lower. */
@@ -72,7 +79,7 @@ function peerPath({ shape: a }: RouteEnd, { shape: b }: RouteEnd): LinkPath {
           { x, y: from.y },
           { x, y: to.y },
         ];
-  return [`M${[from, ...steps, to].map(at).join(' L')}`, x, (from.y + to.y) / 2];
+  return [`M${[from, ...steps, to].map(svgPoint).join(' L')}`, x, (from.y + to.y) / 2];
 }
 
 /**
@@ -86,8 +93,12 @@ export function canvasPath(
   lane: LinkLane | undefined,
   detour?: Detour,
 ): LinkPath {
-  if (detour !== undefined && isAt(from.card, detour.from) && isAt(to.card, detour.to)) {
-    return detourPath(corners(detour.spots));
+  if (
+    detour !== undefined &&
+    isSameSpot(from.card, detour.from) &&
+    isSameSpot(to.card, detour.to)
+  ) {
+    return detourPath(onlyCorners(detour.spots));
   }
   if (kind === 'move') return archPath(from, to);
   if (joinsPeers(kind)) return peerPath(from, to);
@@ -95,7 +106,7 @@ export function canvasPath(
 }
 
 /**
- * Returns the way around the cards for a link whose usual path passes behind one. Undefined if the
+ * Returns a route around the cards for a link whose usual path passes behind one. Undefined if the
  * link needs none, or there is none.
  */
 export function detourOf(
@@ -104,7 +115,8 @@ export function detourOf(
   cards: readonly Rect[],
 ): Detour | undefined {
   const usual = spotsOnPath(canvasPath(from, to, kind, lane)[0]);
-  // The line between two peers, one above the other, would pass behind both.
+  // Peer lines run from side to side, so if one card is above the other, the line passes behind
+  // both.
   const isStacked = joinsPeers(kind) && rectsOverlap({ ...from.card, y: to.card.y }, to.card);
   const isInTheWay = (card: Rect): boolean =>
     card === from.card || card === to.card ? isStacked : passesBehind(usual, card);
@@ -120,7 +132,10 @@ interface UsualLink {
   readonly lane: LinkLane | undefined;
 }
 
-/** The corners of a path of this file, or points at short distances along its curve. */
+/**
+ * Parses an SVG path from `canvasPath` into its corner points, or into sample points if it is a
+ * curve.
+ */
 export function spotsOnPath(path: string): readonly Spot[] {
   const spots = path.split(' ').map((word) => {
     const [x = 0, y = 0] = word
@@ -133,9 +148,9 @@ export function spotsOnPath(path: string): readonly Spot[] {
   return Array.from({ length: curveParts + 1 }, (_, n) => {
     const [t, u] = [n / curveParts, 1 - n / curveParts];
     const weights = [u ** 3, 3 * u * u * t, 3 * u * t * t, t ** 3];
-    const along = (axis: 'x' | 'y'): number =>
+    const coordinateOn = (axis: 'x' | 'y'): number =>
       spots.reduce((sum, spot, k) => sum + spot[axis] * (weights[k] ?? 0), 0);
-    return { x: along('x'), y: along('y') };
+    return { x: coordinateOn('x'), y: coordinateOn('y') };
   });
 }
 
@@ -143,21 +158,29 @@ function joinsPeers(kind: string | undefined): boolean {
   return kind === 'member' || kind === 'peer';
 }
 
-function isAt(a: Spot, b: Spot): boolean {
+function isSameSpot(a: Spot, b: Spot): boolean {
   return Math.abs(a.x - b.x) + Math.abs(a.y - b.y) < 1;
 }
 
-/** The label is at the last turn, where the link has left those with the same source. */
+/**
+ * Returns the SVG path of a detour. Its label is at the last corner, where it has split from other
+ * links of the same source.
+ */
 function detourPath(spots: readonly Spot[]): LinkPath {
   const { x = 0, y = 0 } = spots.at(-2) ?? {};
-  return [`M${spots.map(at).join(' L')}`, x, y];
+  return [`M${spots.map(svgPoint).join(' L')}`, x, y];
 }
 
 /** Returns an arch from card to card that stays visible above the shapes between them. */
 function archPath({ card: a }: RouteEnd, { card: b }: RouteEnd): LinkPath {
   const [x1, x2] = [a.x + a.width / 2, b.x + b.width / 2];
   const top = Math.min(a.y, b.y) - arc;
-  const way = bezier({ x: x1, y: a.y }, { x: x1, y: top }, { x: x2, y: top }, { x: x2, y: b.y });
+  const way = bezierPath(
+    { x: x1, y: a.y },
+    { x: x1, y: top },
+    { x: x2, y: top },
+    { x: x2, y: b.y },
+  );
   return [way, (x1 + x2) / 2, (a.y + b.y) / 8 + (top * 3) / 4];
 }
 
@@ -179,13 +202,13 @@ function pointFrom({ x, y, side }: Anchor, far: number): Spot {
 }
 
 /** Control point of a curve at one of its ends. */
-function handle(anchor: Anchor, other: Spot): Spot {
+function controlPoint(anchor: Anchor, other: Spot): Spot {
   const far = distanceAlong(other, anchor, anchor.side);
   return pointFrom(anchor, far >= 0 ? far / 2 : swing * Math.sqrt(-far));
 }
 
 /** Removes the spots where the line does not turn. */
-function corners(spots: readonly Spot[]): readonly Spot[] {
+function onlyCorners(spots: readonly Spot[]): readonly Spot[] {
   return spots.filter((spot, n) => {
     const [before, after] = [spots[n - 1], spots[n + 1]];
     if (before === undefined || after === undefined) return true;
@@ -195,11 +218,13 @@ function corners(spots: readonly Spot[]): readonly Spot[] {
   });
 }
 
-function bezier(from: Spot, a: Spot, b: Spot, to: Spot): string {
-  return `M${at(from)} C${at(a)} ${at(b)} ${at(to)}`;
+function bezierPath(from: Spot, a: Spot, b: Spot, to: Spot): string {
+  return `M${svgPoint(from)} C${svgPoint(a)} ${svgPoint(b)} ${svgPoint(to)}`;
 }
 
-/** A tenth of a unit is finer than any screen can show. */
-function at({ x, y }: Spot = { x: 0, y: 0 }): string {
+/**
+ * Formats a point as `x,y` for an SVG path, rounded to a tenth of a unit, which no screen can show.
+ */
+function svgPoint({ x, y }: Spot = { x: 0, y: 0 }): string {
   return `${Math.round(x * 10) / 10},${Math.round(y * 10) / 10}`;
 }

@@ -1,7 +1,7 @@
 import { shapeGap } from './metrics.ts';
 import { rectsOverlap, type Rect } from './rect.ts';
 
-/** Containers with more siblings than this are not changed, even if shapes overlap. */
+/** With more shapes than this, `makeRoom` does not move overlapping ones apart. */
 const mostSeparated = 1000;
 
 /**
@@ -21,17 +21,24 @@ export function makeRoom(
   );
   const settled: Rect[] = [];
   for (const [id, rect] of ordered) {
-    const free = fixed.has(id) ? rect : clearOf(rect, settled);
+    const free = fixed.has(id) ? rect : pushClearOf(rect, settled);
     settled.push(free);
     if (free !== rect) result.set(id, free);
   }
   return result;
 }
 
-/** Terminates, because every push moves the shape past one settled shape, and it never returns. */
-function clearOf(rect: Rect, settled: readonly Rect[]): Rect {
+/**
+ * Pushes `rect` right or down until it overlaps none of `settled`. The loop ends because each push
+ * passes one shape permanently.
+ */
+function pushClearOf(rect: Rect, settled: readonly Rect[]): Rect {
   let at = rect;
-  for (let other = covering(settled, at); other !== undefined; other = covering(settled, at)) {
+  for (
+    let other = findOverlap(settled, at);
+    other !== undefined;
+    other = findOverlap(settled, at)
+  ) {
     at =
       rect.x - other.x >= rect.y - other.y
         ? { ...at, x: other.x + other.width + shapeGap }
@@ -40,6 +47,6 @@ function clearOf(rect: Rect, settled: readonly Rect[]): Rect {
   return at;
 }
 
-function covering(settled: readonly Rect[], rect: Rect): Rect | undefined {
+function findOverlap(settled: readonly Rect[], rect: Rect): Rect | undefined {
   return settled.find((other) => rectsOverlap(rect, other));
 }

@@ -3,25 +3,28 @@ import type { Rect } from './rect.ts';
 import type { TableSizes } from './table.ts';
 import { widthOf } from './text-size.ts';
 
-/** Width of a host that is as wide as possible. Others fit their names, see `card-width.ts`. */
+/** Maximum width of a host card. Cards with short names are narrower, see `card-width.ts`. */
 export const hostWidth = 232;
 /** Height of a host's name and address. */
 export const hostHeaderHeight = 52;
 /** Height of one component inside a host. */
 export const componentRowHeight = 36;
 export const componentRowGap = 6;
-/** Between the edge of a host and its components, except below the header. */
+/** Padding between the edge of a host and its components, except below the header. */
 export const hostPadding = 6;
 /** Height of a host whose only component shares its card. */
 export const cardHeight = 56;
-/** The line of a stack that names its locations. */
+/** Height of the extra line that names the locations on a stack of workers. */
 export const stackLocationsHeight = 18;
-/** The icon of that component, on the left of the card. */
+/** Position and size of the icon on the card of a host with one component. */
 export const cardIcon = { x: 4, y: 11, size: 34 } as const;
 /** Height of the placeholder in a host without components. */
 export const emptyHostBody = 26;
 
-/** The name of a domain is above its contents on a phone. Elsewhere it is below, where no line passes. */
+/**
+ * Height of a domain's name above its contents, on a phone. Wider screens show the name below,
+ * where no link passes.
+ */
 export const domainHeaderHeight = 34;
 export const domainFootHeight = 38;
 export const domainPadding = 14;
@@ -29,11 +32,11 @@ export const domainPadding = 14;
 export const endpointWidth = 212;
 export const endpointHeight = 52;
 
-/** Between shapes in a row. */
+/** Gap between shapes in a row. */
 export const shapeGap = 20;
-/** Between rows. Links run through this gap. */
+/** Gap between rows, through which links run. */
 export const rowGap = 64;
-/** Above a row that no link enters. */
+/** Gap above a row without incoming links, such as the workers. */
 export const plainRowGap = 40;
 
 export const canvasSizes: TableSizes = {
@@ -45,7 +48,7 @@ export const canvasSizes: TableSizes = {
   belowBus: { cards: 16, frames: 8 },
 };
 
-/** Icon, margins and the sign of a problem. */
+/** Width of the icon, margins and problem badge next to a domain's name. */
 const besideDomainName = 68;
 const widestDomainName = 424;
 

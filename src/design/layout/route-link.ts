@@ -25,10 +25,10 @@ export interface LinkRoute {
 
 /** Distance at which another card fits between two cards. */
 const farAway = 220;
-/** How far the row of one card may be above the lower edge of the other card. */
+/** A link may leave a card at the bottom if its target is at most this far above that edge. */
 const rowSlack = 24;
 
-/** Space that a curve between two edges needs to be visible. */
+/** Minimum vertical gap between two cards for a link from bottom edge to top edge. */
 const leastGap = 12;
 
 /**
@@ -37,14 +37,14 @@ const leastGap = 12;
  * another row in between, are connected at their sides.
  */
 export function routeLink(source: RouteEnd, target: RouteEnd): LinkRoute {
-  const below = target.card.y - bottom(source.card) >= leastGap;
-  const above = source.card.y - bottom(target.card) >= leastGap;
-  if (below) return vertical(source, target, 'bottom', 'top', source.last, target.first);
-  if (above) return vertical(source, target, 'top', 'bottom', source.first, target.last);
-  return sideways(source, target);
+  const below = target.card.y - bottomOf(source.card) >= leastGap;
+  const above = source.card.y - bottomOf(target.card) >= leastGap;
+  if (below) return routeVertically(source, target, 'bottom', 'top', source.last, target.first);
+  if (above) return routeVertically(source, target, 'top', 'bottom', source.first, target.last);
+  return routeSideways(source, target);
 }
 
-function vertical(
+function routeVertically(
   source: RouteEnd,
   target: RouteEnd,
   out: Side,
@@ -52,7 +52,7 @@ function vertical(
   freeOut: boolean,
   freeIn: boolean,
 ): LinkRoute {
-  const towards = centre(target.card) >= centre(source.card) ? 'right' : 'left';
+  const towards = centreX(target.card) >= centreX(source.card) ? 'right' : 'left';
   const against = towards === 'right' ? 'left' : 'right';
   return {
     source: anchorAt(source, freeOut ? out : towards),
@@ -60,9 +60,9 @@ function vertical(
   };
 }
 
-function sideways(source: RouteEnd, target: RouteEnd): LinkRoute {
-  // Other cards may be between distant ones, so the link runs below them.
-  const dips = source.last && rowOf(target) > bottom(source.card) - rowSlack;
+function routeSideways(source: RouteEnd, target: RouteEnd): LinkRoute {
+  // A link to a distant card leaves at the bottom, so that it runs below any cards in between.
+  const dips = source.last && centreY(target) > bottomOf(source.card) - rowSlack;
   const right = target.card.x - source.card.x - source.card.width;
   const left = source.card.x - target.card.x - target.card.width;
   if (right >= 0) {
@@ -81,29 +81,30 @@ function sideways(source: RouteEnd, target: RouteEnd): LinkRoute {
 }
 
 /**
- * At the upper and lower edge in the middle of the card, at the sides next to the shape's own row.
+ * The point where a link attaches to a card: centred at the top or bottom, and level with the
+ * component at the sides.
  */
 export function anchorAt({ shape, card }: RouteEnd, side: Side): Anchor {
   switch (side) {
     case 'top':
-      return { x: centre(card), y: card.y, side };
+      return { x: centreX(card), y: card.y, side };
     case 'bottom':
-      return { x: centre(card), y: bottom(card), side };
+      return { x: centreX(card), y: bottomOf(card), side };
     case 'left':
-      return { x: card.x, y: rowOf({ shape }), side };
+      return { x: card.x, y: centreY({ shape }), side };
     case 'right':
-      return { x: card.x + card.width, y: rowOf({ shape }), side };
+      return { x: card.x + card.width, y: centreY({ shape }), side };
   }
 }
 
-function rowOf({ shape }: Pick<RouteEnd, 'shape'>): number {
+function centreY({ shape }: Pick<RouteEnd, 'shape'>): number {
   return shape.y + shape.height / 2;
 }
 
-function bottom(rect: Rect): number {
+function bottomOf(rect: Rect): number {
   return rect.y + rect.height;
 }
 
-function centre(rect: Rect): number {
+function centreX(rect: Rect): number {
   return rect.x + rect.width / 2;
 }

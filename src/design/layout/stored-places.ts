@@ -4,9 +4,9 @@ import { makeRoom } from './make-room.ts';
 import type { Position, Rect } from './rect.ts';
 
 /**
- * Moves the shapes that a user dropped on the open canvas to their stored places, with their
- * contents. Where shapes then overlap, the smaller group gives way: a moved card to the table, and a
- * new card to a drawing that was made by hand. Inside a location, everything stays in its slot.
+ * Moves top-level shapes that have a position in `topology.layout` there, with their contents. If
+ * manually and automatically placed shapes then overlap, the less numerous kind is pushed aside.
+ * Shapes inside a location are always placed automatically.
  * @param shapes parents first
  */
 export function withStoredPlaces(

@@ -1,27 +1,30 @@
 /**
- * A design as a table with sizes: locations are columns, layers are rows, hosts are cards, and
- * endpoints are bars above them. The canvas and the picture differ only in what they put in here.
+ * The input of `layoutTable`: locations are columns, layers are rows, hosts are cards, and
+ * endpoints are bars above them. The layouts of the canvas and of pictures differ only in this
+ * input.
  */
 export interface SizedTable {
-  /** Parents first, and neighbours from the left. */
+  /** Parents before their children, and siblings from left to right. */
   readonly frames: readonly TableFrame[];
-  /** From the top. */
+  /** Ordered from top to bottom. */
   readonly rows: readonly TableRow[];
   readonly bars: readonly TableBar[];
   readonly links: readonly TableLink[];
-  /** For a table without frames, whose rows may be narrower. */
+  /** Minimum width of a table without frames. */
   readonly leastWidth?: number;
 }
 
 export interface TableFrame {
   readonly id: string;
-  /** Empty at the top. */
+  /** Id of the enclosing frame. Empty for a top-level frame. */
   readonly parent: string;
-  /** Whether a bar covers the whole frame if it reaches a card in it. */
+  /** Whether an endpoint bar that links to a card in this frame stretches over the whole frame. */
   readonly isColumn: boolean;
-  /** Enough for its name. */
+  /** Minimum width, so that the frame's name fits. */
   readonly leastWidth: number;
-  /** Between its border and its contents: at the sides, above and below. */
+  /**
+   * Space between border and contents at the sides. `head` is that above, and `foot` that below.
+   */
   readonly padding: number;
   readonly head: number;
   readonly foot: number;
@@ -31,11 +34,11 @@ export interface TableRow {
   /** Whether the row is above the frames, across their whole width. */
   readonly isAbove: boolean;
   readonly cards: readonly TableCard[];
-  /** Between its cards. */
+  /** Horizontal gap between the cards. */
   readonly cardGap: number;
-  /** Above the row, unless its lines need more room. */
+  /** Minimum gap above the row. It grows if the links need more room. */
   readonly leastGap: number;
-  /** If something beside the row is higher than its cards. */
+  /** Minimum height, for when something next to the row is taller than its cards. */
   readonly leastHeight?: number;
 }
 
@@ -45,22 +48,25 @@ export interface TableCard {
   readonly frame: string;
   readonly width: number;
   readonly height: number;
-  /** How far below the top of its row it begins. */
+  /** Vertical offset of the card from the top of its row. */
   readonly drop?: number;
-  /** Whether it is as wide as its column if it is alone there. */
+  /** Whether the card stretches to the column's width if it is alone in its cell. */
   readonly grows?: boolean;
 }
 
 export interface TableBar {
   readonly id: string;
-  /** Ids of cards. The bar is as wide as their columns, so that its lines fall straight down. */
+  /**
+   * Ids of the cards that the bar links to. It stretches over their columns, so that its links run
+   * straight down.
+   */
   readonly reaches: readonly string[];
   readonly leastWidth: number;
   readonly height: number;
 }
 
 export interface TableLink {
-  /** Ids of a bar or card, and of a card. */
+  /** `from` is the id of a bar or card, `to` that of a card. */
   readonly from: string;
   readonly to: string;
   /** Links of different kinds never share a line. */
@@ -70,16 +76,16 @@ export interface TableLink {
 
 /** Distances that are the same all over a table. */
 export interface TableSizes {
-  /** Between frames, and between bars. */
+  /** Horizontal gap between frames, and between bars. */
   readonly gap: number;
-  /** Above the frames, unless the lines there need more room. */
+  /** Minimum gap above the frames. It grows if the links need more room. */
   readonly aboveFrames: number;
   /** The height inside frames without cards. */
   readonly emptyFrame: number;
-  /** Of bars that share the width of the table. */
+  /** Minimum width of endpoint bars that share the width of the table. */
   readonly narrowestBar: number;
-  /** From a row to the first bus below it. */
+  /** Gap between a row and the first bus (shared horizontal line) below it. */
   readonly aboveBus: number;
-  /** From the last bus to the next cards or frames. */
+  /** Gap between the last bus and the cards or frames below it. */
   readonly belowBus: { readonly cards: number; readonly frames: number };
 }

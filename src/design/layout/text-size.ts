@@ -23,7 +23,7 @@ const square =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}]/u;
 const invisible = /[\p{M}\p{Cf}]/u;
 
-function thousandths(character: string, heavy: boolean): number {
+function characterWidth(character: string, heavy: boolean): number {
   const code = character.codePointAt(0) ?? 0;
   if (code >= 32 && code < 127) return (heavy ? bold : regular)[code - 32] ?? 0;
   if (invisible.test(character)) return 0;
@@ -31,13 +31,13 @@ function thousandths(character: string, heavy: boolean): number {
   if (emoji.test(character)) return 1_250;
   if (character === '·') return 278;
   if (character === '…' || character === '—') return 1_000;
-  // Letters with accents, and other alphabets.
+  // Estimate the width of accented letters and other alphabets.
   return /\p{Lu}/u.test(character) ? 760 : 620;
 }
 
 export function widthOf(text: string, { size, bold: heavy = false }: TextStyle): number {
   let sum = 0;
-  for (const character of text) sum += thousandths(character, heavy);
+  for (const character of text) sum += characterWidth(character, heavy);
   return (sum * size) / 1_000;
 }
 
@@ -48,16 +48,19 @@ export function widthOf(text: string, { size, bold: heavy = false }: TextStyle):
 const piece =
   /[\u2e80-\u2fff\u3040-\uffef][、。，；：？！）】》”’]*\s*|[^-._:/、。\s\u2e80-\u2fff\u3040-\uffef]+[-._:/、。\s]*|[^]/gu;
 
-function piecesOf(text: string): readonly string[] {
+function splitAtBreaks(text: string): readonly string[] {
   return text.match(piece) ?? [];
 }
 
 /** The width of the widest piece that should not be broken. */
 export function widestPiece(text: string, style: TextStyle): number {
-  return piecesOf(text).reduce((most, each) => Math.max(most, widthOf(each.trim(), style)), 0);
+  return splitAtBreaks(text).reduce((most, each) => Math.max(most, widthOf(each.trim(), style)), 0);
 }
 
-/** A name such as `zrh-w20` is one word. Chinese has no spaces, and breaks after any character. */
+/**
+ * Matches one word for line wrapping: text up to a space, such as `zrh-w20`, or one Chinese
+ * character with its punctuation.
+ */
 const word =
   /[\u2e80-\u2fff\u3040-\uffef][、。，；：？！）】》”’]*\s*|[^\s\u2e80-\u2fff\u3040-\uffef]+\s*|[^]/gu;
 
@@ -76,7 +79,9 @@ export function wrapToWidth(text: string, width: number, style: TextStyle): read
     line += part;
   };
   const fits = (part: string): boolean => widthOf(part.trim(), style) <= width;
-  const parts = (text.match(word) ?? []).flatMap((each) => (fits(each) ? each : piecesOf(each)));
+  const parts = (text.match(word) ?? []).flatMap((each) =>
+    fits(each) ? each : splitAtBreaks(each),
+  );
   for (const part of parts) {
     if (fits(part)) add(part);
     else for (const each of part.match(letter) ?? []) add(each);

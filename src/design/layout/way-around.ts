@@ -1,34 +1,46 @@
 import { boundsOf, rectsOverlap, type Position, type Rect } from './rect.ts';
 import { anchorAt, type RouteEnd, type Side } from './route-link.ts';
 
-/** No line comes closer to a card. */
+/** Minimum distance between a routed line and any card. */
 const clearance = 8;
-/** How far a way may lead from the box around its two ends. */
+/** How far a route may extend beyond the bounding box of its two cards. */
 const reach = 260;
-/** A turn, and an unusual side of a card, each count as much as a line of this length. */
+/**
+ * Route penalties as line lengths: `turnCost` per corner, `sideCost` for using an unusual side of a
+ * card.
+ */
 const turnCost = 40;
 const sideCost = 120;
-/** The search would take longer than a frame on a finer grid. */
+/** Maximum number of grid points. A larger search would take longer than one animation frame. */
 const mostCrossings = 2500;
 
-/** Where lines pass a card. Requests and lines between peers differ, so that they do not merge. */
+/**
+ * The distances at which lines pass a card. They differ for request and peer lines, so that these
+ * do not overlap.
+ */
 const distances = { request: { x: 14, y: 18 }, peer: { x: 10, y: 10 } } as const;
 
-/** A point of the grid, and the way to it. */
+/**
+ * A grid point in the route search, with its cost and predecessor. `isLevel`: it was reached
+ * horizontally.
+ */
 interface Step extends Position {
   readonly isLevel: boolean;
   readonly cost: number;
   readonly before?: Step;
 }
 
-/** Whether a line through these points touches a card. Slanting parts must be short. */
+/**
+ * Whether a line through `spots` overlaps a card. It tests bounding boxes, so diagonal segments
+ * must be short.
+ */
 export function passesBehind(spots: readonly Position[], card: Rect): boolean {
-  return spots.some((spot, n) => rectsOverlap(between(spots[n - 1] ?? spot, spot), card));
+  return spots.some((spot, n) => rectsOverlap(rectBetween(spots[n - 1] ?? spot, spot), card));
 }
 
 /**
- * A short way with few turns from one card to another, in level and upright lines that touch no
- * card. Undefined if there is none.
+ * Finds a short route with few corners from one card to another, in horizontal and vertical lines
+ * that touch no card. Undefined if there is none.
  */
 export function wayAround(
   from: RouteEnd,
@@ -36,9 +48,9 @@ export function wayAround(
   kind: keyof typeof distances,
   cards: readonly Rect[],
 ): readonly Position[] | undefined {
-  const area = grown(boundsOf([from.card, to.card]), reach);
+  const area = inflateRect(boundsOf([from.card, to.card]), reach);
   const near = cards.filter((card) => rectsOverlap(card, area));
-  const blocked = near.map((card) => grown(card, clearance));
+  const blocked = near.map((card) => inflateRect(card, clearance));
   const starts = exitsOf(from, kind, 'bottom');
   const ends = exitsOf(to, kind, 'top');
   const gridLines = (axis: 'x' | 'y', size: 'width' | 'height'): readonly number[] => {
@@ -63,7 +75,7 @@ export function wayAround(
       if (x === undefined || y === undefined) continue;
       const next = stepTo(step, { x, y });
       if (next.cost >= (best.get(keyOf(next))?.cost ?? Infinity)) continue;
-      const line = between(step, next);
+      const line = rectBetween(step, next);
       if (blocked.some((card) => rectsOverlap(line, card))) continue;
       best.set(keyOf(next), next);
       open.push(next);
@@ -78,12 +90,13 @@ export function wayAround(
     }),
   );
   const [shortest] = arrivals.toSorted((a, b) => a.cost - b.cost);
-  return shortest && spotsUpTo(shortest);
+  return shortest && pathUpTo(shortest);
 }
 
 /**
- * The first step out of each side of a card that its line may use. A request never leaves where
- * others enter, because both lines would look like one that skips the card.
+ * Returns the first step out of each side of a card that a link may use. Requests never leave at
+ * the top or enter at the bottom, because incoming and outgoing lines would merge and seem to skip
+ * the card.
  */
 function exitsOf(end: RouteEnd, kind: keyof typeof distances, usual: Side): readonly Step[] {
   const { x, y } = distances[kind];
@@ -108,15 +121,15 @@ function keyOf({ x, y, isLevel }: Step): string {
   return `${x} ${y} ${isLevel}`;
 }
 
-function spotsUpTo({ x, y, before }: Step): readonly Position[] {
-  return [...(before === undefined ? [] : spotsUpTo(before)), { x, y }];
+function pathUpTo({ x, y, before }: Step): readonly Position[] {
+  return [...(before === undefined ? [] : pathUpTo(before)), { x, y }];
 }
 
-function between(a: Position, b: Position): Rect {
+function rectBetween(a: Position, b: Position): Rect {
   const [x, y] = [Math.min(a.x, b.x), Math.min(a.y, b.y)];
   return { x, y, width: Math.abs(a.x - b.x), height: Math.abs(a.y - b.y) };
 }
 
-function grown({ x, y, width, height }: Rect, by: number): Rect {
+function inflateRect({ x, y, width, height }: Rect, by: number): Rect {
   return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by };
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { fillIn, message, renderMessage } from './message.ts';
 
-const zh = (text: string, data: Record<string, string | number>): string =>
+const fillChinese = (text: string, data: Record<string, string | number>): string =>
   fillIn(text, data, 'zh');
 
 it.each([
@@ -14,7 +14,7 @@ it.each([
   ['主机 {name} 已删除', { name: '北京 A区' }, '主机北京 A区已删除'],
   ['主机 {name}{more}', { name: 'a', more: '' }, '主机 a'],
 ])('%s with %j', (text, data, expected) => {
-  expect(zh(text, data)).toBe(expected);
+  expect(fillChinese(text, data)).toBe(expected);
 });
 
 it('leaves English texts as written', () => {

@@ -1,16 +1,16 @@
 import type { zoneKinds } from './schema/checks.ts';
 import type { Profile, Topology, FailureDomainKind } from './topology.ts';
 
-/** The kinds of locations for which Quorate finds new designs. */
+/** The kinds of location over which Quorate can spread a design that it generates for a goal. */
 export type ZoneKind = (typeof zoneKinds)[number];
 
 /** Failures that the API must survive. */
 export interface Survival {
-  /** Any so many hosts at the same time. */
+  /** Number of hosts that may fail at the same time. */
   readonly hosts: number;
-  /** Any so many zones at the same time. */
+  /** Number of zones that may fail at the same time. */
   readonly zones: number;
-  /** Any one host more while a zone is down, for example during an upgrade. */
+  /** Whether one more host may fail while a zone is down, for example during an upgrade. */
   readonly hostToo: boolean;
 }
 
@@ -24,14 +24,17 @@ export function isSiteKind(kind: FailureDomainKind): boolean {
   return kind === 'zone' || kind === 'region';
 }
 
-/** Profiles are ready goals. */
-const ready: Readonly<Record<Profile, Survival>> = {
+/** The failures that each profile requires a design to survive. */
+const survivalByProfile: Readonly<Record<Profile, Survival>> = {
   learning: { hosts: 0, zones: 0, hostToo: false },
   production: { hosts: 1, zones: 0, hostToo: false },
   'multi-zone': { hosts: 1, zones: 1, hostToo: false },
 };
 
-/** How a design stores a demand: as the profile that it equals, or beside the closest one. */
+/**
+ * Converts a demand to `checks` fields: only `profile` if one matches exactly, otherwise the
+ * closest profile and a `goal`.
+ */
 export function storedDemand({
   survive,
   kind,
@@ -39,7 +42,7 @@ export function storedDemand({
   const { hosts, zones, hostToo } = survive;
   const profile =
     zones > 0 && isSiteKind(kind) ? 'multi-zone' : hosts > 0 ? 'production' : 'learning';
-  const equal = ready[profile];
+  const equal = survivalByProfile[profile];
   const isReady = Math.max(hosts, zones) === equal.hosts && zones === equal.zones && !hostToo;
   if (isReady && kind === 'zone') return { profile };
   return { profile, goal: { hosts, zones, ...(hostToo && { hostToo }), kind } };
@@ -47,7 +50,7 @@ export function storedDemand({
 
 /** What a design must survive: its own goal, or that of its profile. */
 export function demandOf({ goal, profile }: Topology['checks']): Demand {
-  if (goal === undefined) return { survive: ready[profile], kind: 'zone' };
+  if (goal === undefined) return { survive: survivalByProfile[profile], kind: 'zone' };
   const { hosts, zones, hostToo = false, kind = 'zone' } = goal;
   return { survive: { hosts, zones, hostToo }, kind };
 }

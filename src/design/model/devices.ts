@@ -3,11 +3,12 @@ import { hasDevices } from './schema/endpoint-traits.ts';
 import type { Endpoint, ExternalLoadBalancer, Topology } from './topology.ts';
 
 /**
- * A device of the company's own load balancer. It is stored in its endpoint and is no host, so
- * nothing that writes files or plans for hosts can meet it. `graph/device-cards.ts` draws it as one.
+ * One appliance of the company's own load balancer. It is stored in its endpoint and not in
+ * `hosts`, so exporters and plans never treat it as a host. `graph/device-cards.ts` draws it as
+ * one.
  */
 export interface BalancerDevice {
-  /** `endpoint:device-1`: the id of its card, and of its failure. */
+  /** Such as `endpoint:device-1`. Identifies the device on the canvas and in failure scenarios. */
   readonly id: string;
   readonly number: number;
   readonly name: string;
@@ -33,7 +34,9 @@ export function devicesIn({ endpoints }: Topology): ReadonlyMap<string, Balancer
   return byId(endpoints);
 }
 
-/** The id of the device that a drawn host or load balancer stands for. Otherwise undefined. */
+/**
+ * Returns the device id if `drawnId` is the synthetic host or load balancer of an external device.
+ */
 export function deviceIdOf(drawnId: string): string | undefined {
   return /^[^:]+:device-\d+(?=:|$)/.exec(drawnId)?.[0];
 }

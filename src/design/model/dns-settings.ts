@@ -16,12 +16,18 @@ export function isCheckedName(
   return endpoint?.kind === 'dns' && endpoint.healthChecks === true;
 }
 
-/** If `/readyz` needs credentials, the checks see only an open port, as the clients do themselves. */
+/**
+ * Whether the health checks of a DNS endpoint use `/readyz`. If that needs credentials, they test
+ * only for an open port, as clients do anyway.
+ */
 export function nameAsksReadyz(cluster: Cluster, endpoint: Endpoint): boolean {
   return isCheckedName(endpoint) && answersReadyz(cluster) === true;
 }
 
-/** Seconds that a new connection waits if it tries the silent addresses of a name first. */
+/**
+ * Seconds that a new connection is delayed if `silent` of a DNS name's `addresses` time out and are
+ * tried first.
+ */
 export function waitForNextAddress(silent: number, addresses: number): number {
   const { dial, leastPerAddress } = clientTimers;
   return Math.min(dial, Math.ceil(Math.max(silent * leastPerAddress, (silent * dial) / addresses)));

@@ -1,7 +1,7 @@
 import { message, verbatim, type Localized, type Message } from './message.ts';
 import type { FailureDomain, FailureDomainKind } from './topology.ts';
 
-/** `5 zones`: locations that a drawing shows as one. */
+/** Texts for a number of locations, such as `5 zones`. */
 export const domainCounts: Readonly<Record<FailureDomainKind, Localized>> = {
   region: { en: '{count} {count|region|regions}' },
   zone: { en: '{count} {count|zone|zones}' },
@@ -14,7 +14,8 @@ export const domainCounts: Readonly<Record<FailureDomainKind, Localized>> = {
 const some: Localized = { en: '{count} in {places}' };
 
 /**
- * Where hosts are inside their frame: `esx-1`, `13 racks`, or `4 in esx-1` if the others are in none.
+ * Summarises the undrawn inner locations of some hosts: `esx-1`, `13 racks`, or `4 in esx-1` if the
+ * other hosts have none.
  * @param places one for each host that has such a location
  */
 export function describeInnerLocations(

@@ -3,7 +3,7 @@ import type { CloudLoadBalancer, Cluster, Topology } from './topology.ts';
 type Environment = Cluster['environment'];
 export type Cloud = CloudLoadBalancer['provider'];
 
-/** Whether a provider rents out the hosts. `other` is a cloud that Quorate does not know. */
+/** Whether the environment is a cloud. `other` is a cloud without built-in support. */
 export function isCloud(environment: Environment): environment is Cloud {
   return environment !== 'on-premises';
 }
@@ -28,7 +28,10 @@ export function providerIn(environment: Environment): Cloud {
   return isCloud(environment) ? environment : 'other';
 }
 
-/** Whether the network lets a host take over an address by ARP. Undefined if nobody has said so. */
+/**
+ * Whether a host can take over a VIP by ARP in this environment. Undefined for an `other` cloud
+ * until the user sets `movableAddress`.
+ */
 export function canAddressMove({ environment, movableAddress }: Cluster): boolean | undefined {
   return environment === 'other' ? movableAddress : !isCloud(environment);
 }

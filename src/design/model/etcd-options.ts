@@ -3,7 +3,7 @@ import { flagValue } from './flag-value.ts';
 import { canonicalIp, ipFamily } from './ip.ts';
 import type { EtcdCluster } from './topology.ts';
 
-/** Returns the value of an etcd flag that the user has set. Undefined if the bundle decides. */
+/** Returns the value of an etcd flag, or undefined if the user has not set it. */
 export function optionOf(cluster: EtcdCluster, name: string): string | undefined {
   return etcdOptions(cluster)
     .find((option) => option.name === name)

@@ -20,7 +20,9 @@ export function etcdOptions({ options }: EtcdCluster): readonly ProgramOption[] 
   return [...new Map(options.map((option) => [option.name, option])).values()];
 }
 
-/** The flags that move data of etcd out of the folder that all other files use. */
+/**
+ * The flags that put etcd data outside `/var/lib/etcd`, the path that the exported files assume.
+ */
 export function etcdFolderFlags({ options }: Pick<EtcdCluster, 'options'>): ProgramOption[] {
   return options.filter(
     ({ name, value }) =>

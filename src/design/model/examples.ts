@@ -2,12 +2,13 @@ import { memoizeWeak } from './memoize.ts';
 import { hasChosenAddress, hasHolders } from './schema/endpoint-traits.ts';
 import type { Topology, Host } from './topology.ts';
 
-// A value is stated, an example or unknown. `unknown.ts` has the unknown ones.
+// This file handles example values: placeholders that Quorate generated. For unknown values, see
+// `unknown.ts`.
 
 /** Names in this domain are examples in every design, whoever wrote them. */
 export const exampleDomain = 'example.internal';
 
-/** The interface of a host for which nobody has named one. */
+/** The placeholder network interface of a host, until the user enters one. */
 export const exampleInterface = 'eth0';
 
 const exampleName = /(?:^|[./@])example\.internal(?:$|[:/])/i;
@@ -17,17 +18,20 @@ export function isExampleName(text: string): boolean {
   return exampleName.test(text.trim());
 }
 
-const listed = memoizeWeak((values: readonly string[]) => new Set(values));
+const cachedSetOf = memoizeWeak((values: readonly string[]) => new Set(values));
 
 /** Whether Quorate made up an address, a subnet, an interface or a name. */
 export function isExample({ checks, cluster }: Topology, value: string): boolean {
   if (isExampleName(value)) return true;
-  // Somebody has entered it as the address that clients use.
+  // A value that the user entered as `cluster.endpoint` is real, even if it is listed as an
+  // example.
   if (checks.examples === undefined || value === cluster.endpoint.trim()) return false;
-  return listed(checks.examples).has(value);
+  return cachedSetOf(checks.examples).has(value);
 }
 
-/** All values of a design that its list of examples can have. */
+/**
+ * All addresses, interfaces and subnets of a design: the values that `checks.examples` may list.
+ */
 export function possibleExamples({ hosts, endpoints, network }: Topology): Set<string> {
   return new Set([
     ...hosts.flatMap((host) => [...host.addresses, host.interface]),
@@ -55,28 +59,31 @@ export function withExamples(topology: Topology, values: Iterable<string>): Topo
  */
 export function withoutExampleAddresses(topology: Topology): Topology {
   if (topology.checks.examples === undefined) return topology;
-  const isOpen = (value: string): boolean => isExample(topology, value);
+  const isPlaceholder = (value: string): boolean => isExample(topology, value);
   const { hosts, endpoints, network } = topology;
   return {
     ...topology,
     hosts: hosts.map((host) =>
-      host.addresses.some(isOpen)
-        ? { ...host, addresses: host.addresses.filter((each) => !isOpen(each)) }
+      host.addresses.some(isPlaceholder)
+        ? { ...host, addresses: host.addresses.filter((each) => !isPlaceholder(each)) }
         : host,
     ),
     endpoints: endpoints.map((each) =>
-      hasHolders(each) && isOpen(each.address) ? { ...each, address: '' } : each,
+      hasHolders(each) && isPlaceholder(each.address) ? { ...each, address: '' } : each,
     ),
     network: {
       ...network,
       hostSubnets: network.hostSubnets.map((each) =>
-        isOpen(each.cidr) ? { ...each, cidr: '' } : each,
+        isPlaceholder(each.cidr) ? { ...each, cidr: '' } : each,
       ),
     },
   };
 }
 
-/** Whether a host is only sketched. A real address ties it to the subnet of its location. */
+/**
+ * Whether a host has only example addresses or none. It is then not tied to the subnet of its
+ * location.
+ */
 export function hasNoRealAddress(topology: Topology, { addresses }: Host): boolean {
   return addresses.every((address) => address.trim() === '' || isExample(topology, address));
 }
@@ -88,7 +95,10 @@ const hasRealAddress = memoizeWeak((topology: Topology) =>
   ].some((address) => address.trim() !== '' && !isExample(topology, address)),
 );
 
-/** Whether a reader would take an example for real, because other addresses of the design are. */
+/**
+ * Whether `address` is an example in a design that also has real addresses, so that it could be
+ * mistaken for real.
+ */
 export function isExampleAmongReal(topology: Topology, address: string): boolean {
   return isExample(topology, address) && !isExampleName(address) && hasRealAddress(topology);
 }
