@@ -2,7 +2,7 @@ import type { Localized } from '../../design/model/message.ts';
 import { mirrorPage } from '../downloads/mirror-page.ts';
 import { testPods } from '../test-pods.ts';
 
-/** What is in the bundle: files, and folders with a slash at the end. */
+/** The README's table of contents: each file or folder (ending with `/`), and its description. */
 export const bundleContents: readonly (readonly [path: string, about: Localized])[] = [
   ['setup.sh', { en: 'Installs the cluster. Start here' }],
   [

@@ -8,17 +8,20 @@ import { stepCommands, stepText, stepReminder, type StepItem } from '../shell/st
 import { chapters } from './chapters.ts';
 import type { MakeStep } from './step.ts';
 
-const usesKeys = ({ index }: ExportContext): boolean =>
+const usesEncryptionKeys = ({ index }: ExportContext): boolean =>
   encryptionFileOf(index.topology.cluster) === encryptionFile;
 
-/** Makes the key before kubeadm starts the first API server. Other masters get it when they join. */
+/**
+ * Returns the command that creates the encryption key for Secrets before `kubeadm init`. Other
+ * masters get the key when they join.
+ */
 export function firstKey(context: ExportContext, at: SiteHost): readonly string[] {
-  return usesKeys(context) ? changeKeys([at], 'encrypt') : [];
+  return usesEncryptionKeys(context) ? changeKeys([at], 'encrypt') : [];
 }
 
-/** What the first master’s step says about the key. */
+/** Returns the reminder to back up the encryption key, for the step of the first master. */
 export function keyItems(context: ExportContext): readonly StepItem[] {
-  return usesKeys(context)
+  return usesEncryptionKeys(context)
     ? [
         stepReminder(
           {
@@ -30,13 +33,13 @@ export function keyItems(context: ExportContext): readonly StepItem[] {
     : [];
 }
 
-/** The keys before the change, for older snapshots. */
+/** A copy of the encryption config from before the key rotation. Older snapshots need its key. */
 const oldKeys = `${encryptionFile}.old`;
 
 export const changeKeyStep: MakeStep = (context) => {
   const masters = context.site.controlPlanes;
   const [first] = masters;
-  if (first === undefined || !usesKeys(context)) return undefined;
+  if (first === undefined || !usesEncryptionKeys(context)) return undefined;
   const restart = restartApiServers(masters, context.index.topology.cluster.apiServerPort);
   return {
     title: chapters.changeKey,
@@ -46,7 +49,8 @@ export const changeKeyStep: MakeStep = (context) => {
         en: 'The order matters: an API server that lacks a key cannot read the Secrets of the others. If a command fails, repair the cause, and run the block again before you go on. First, all masters learn to read with a new key:',
       }),
       stepCommands(
-        // Not in a second attempt, when the file has both keys.
+        // Backs up the file only while it has one key, so that a second attempt does not overwrite
+        // the backup.
         onHost(first, `! { ${hasOneKey}; } || cp -p ${encryptionFile} ${oldKeys}`),
         ...changeKeys(masters, 'add-key'),
         restart,

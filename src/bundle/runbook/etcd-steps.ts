@@ -29,7 +29,10 @@ import { replaceMasterStep, certificateItems } from './replace-steps.ts';
 import { externalHosts } from './restore-step.ts';
 import type { MakeStep } from './step.ts';
 
-/** Prints how far a member has got, also if it has no leader and answers no etcdctl. */
+/**
+ * Prints a member's applied raft index. It reads the metrics, because a member without a leader
+ * does not answer etcdctl.
+ */
 const raftIndex =
   'curl -fsS -m 5 http://localhost:2381/metrics | awk "/^etcd_server_proposals_applied_total/ { printf \\"%.0f\\\\n\\", \\$2 }"';
 
@@ -45,7 +48,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
   const stacked = placement === 'stacked';
   const lost = hosts.slice(0, voters - quorum + 1).map(({ name }) => name);
   const through = hostInVariable('through', last);
-  const remaining: OnHosts = (line) => onRemaining(hosts, line);
+  const onSurvivors: OnHosts = (line) => onRemaining(hosts, line);
   const masters = context.site.controlPlanes;
   const port = context.index.topology.cluster.apiServerPort;
   const waitFor = (remote: string) => (at: SiteHost) => retryCommand(onHost(at, remote));
@@ -73,8 +76,8 @@ export const quorumLostStep: MakeStep = (context, written) => {
         en: 'The remaining members can differ. This prints the raft index of each one. It fails if etcd works, or if `through` is not the one with the highest number, which has the newest data:',
       }),
       stepCommands(
-        `left=$( ${remaining(() => 'printf "%s " "$host"')} )`,
-        `indexes=$( ${remaining((at) => `echo "$(${onHost(at, raftIndex)}) $host"`)} )`,
+        `left=$( ${onSurvivors(() => 'printf "%s " "$host"')} )`,
+        `indexes=$( ${onSurvivors((at) => `echo "$(${onHost(at, raftIndex)}) $host"`)} )`,
         'echo "$indexes"',
         `{ echo "$indexes" | grep -qxF "$(echo "$indexes" | sort -n | tail -n 1 | cut -d' ' -f1) $through" || ${failSaying('set through to the host with the highest number')}; }`,
         `if ${onHost(through, memberIsHealthy)} 2>/dev/null; then ${failSaying('etcd has its quorum: restore nothing')}; fi`,
@@ -85,14 +88,18 @@ export const quorumLostStep: MakeStep = (context, written) => {
         },
         { file: chosenSnapshot },
       ),
-      stepCommands(chooseSnapshot(through, '/var/lib/etcd/member/snap/db', remaining)),
-      ...(stacked ? onRemainingMasters(remaining) : onNewMembers(context, written, through)),
+      stepCommands(chooseSnapshot(through, '/var/lib/etcd/member/snap/db', onSurvivors)),
+      ...(stacked
+        ? stackedRecoveryItems(onSurvivors)
+        : externalRecoveryItems(context, written, through)),
     ],
     check: [
       stepText({ en: 'etcd is healthy, and the API server of every remaining master is ready.' }),
       stepCommands(
         onHost(through, isRestored),
-        stacked ? remaining(waitFor(memberIsHealthy)) : retryCommand(onAll(hosts, memberIsHealthy)),
+        stacked
+          ? onSurvivors(waitFor(memberIsHealthy))
+          : retryCommand(onAll(hosts, memberIsHealthy)),
         onRemaining(masters, waitFor(askOnce(`https://localhost:${port}/readyz`))),
         onRemaining(masters, untilEndpointResponds),
       ),
@@ -123,7 +130,7 @@ export function memberOn(context: ExportContext, at: SiteHost): RunningMember {
   };
 }
 
-function onRemainingMasters(remaining: OnHosts): StepItem[] {
+function stackedRecoveryItems(remaining: OnHosts): StepItem[] {
   return [
     stepText({
       en: 'Restore it on the remaining masters. The commands first ask each of them, and stop nothing if one is not ready:',
@@ -136,14 +143,14 @@ function onRemainingMasters(remaining: OnHosts): StepItem[] {
   ];
 }
 
-function onNewMembers(
+function externalRecoveryItems(
   context: ExportContext,
   written: readonly BundleFile[],
   through: SiteHost,
 ): StepItem[] {
   const { controlPlanes } = context.site;
   const hosts = hostsOfMainEtcd(context);
-  const members: OnHosts = (line) => onEveryOne(hosts, line);
+  const onMembers: OnHosts = (line) => onEveryOne(hosts, line);
   const masters: OnHosts | undefined =
     controlPlanes.length === 0 ? undefined : (line) => onRemaining(controlPlanes, line);
   return [
@@ -163,8 +170,8 @@ function onNewMembers(
     stepText({
       en: 'Copy the database to all members, and restore it. The commands first ask every host, and stop nothing if one is not ready:',
     }),
-    stepCommands(chooseSnapshot(through, chosenSnapshot, members)),
-    restoreExternal(members, masters),
+    stepCommands(chooseSnapshot(through, chosenSnapshot, onMembers)),
+    restoreExternal(onMembers, masters),
     ...(replaceMasterStep(context, written) === undefined
       ? []
       : [
@@ -199,7 +206,8 @@ export const etcdFullStep: MakeStep = (context) => {
       withEtcd(
         through,
         `revision=$(etcd_ctl endpoint status -w json | grep -Eo '"revision":[0-9]+' | head -n 1 | cut -d: -f2)`,
-        // Also the error that this revision is compacted already has the word.
+        // `grep compacted` also accepts the error “has been compacted”, so that the command can be
+        // repeated.
         'etcd_ctl --command-timeout=10m compact --physical "$revision" 2>&1 | grep compacted',
         onRemaining(hosts, defragment),
         'etcd_ctl alarm disarm',

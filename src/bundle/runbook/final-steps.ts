@@ -23,7 +23,10 @@ const inSystem = `${kubectl} -n kube-system`;
 const daemonSet = `daemonset/${testPods.name}`;
 const deletePods = `${inSystem} delete --ignore-not-found ${daemonSet}`;
 
-/** A node can be Ready although no pod starts on it, or reaches another one. */
+/**
+ * Starts a test pod on each node and checks DNS in it, because a node can be Ready although its
+ * pods do not start or have no network.
+ */
 export const testPodsStep: MakeStep = (context, written) => {
   const first = firstMaster(context, written);
   if (first === undefined) return undefined;
@@ -127,11 +130,14 @@ export const kubeconfigStep: MakeStep = (context, written) => {
     ],
     check: [
       stepText({ en: 'The API accepts the file, and lists the nodes.' }),
-      commandsWithOutput(`${onHost(first, withInput)} <${sh(kubeconfig)}`),
+      commandsWithOutput(`${onHost(first, testKubeconfig)} <${sh(kubeconfig)}`),
     ],
     undo: [stepCommands(`rm -f ${kubeconfig}`)],
   };
 };
 
-/** On a master, because this machine may have no kubectl, or no way to the API. */
-const withInput = `file=$(mktemp) && trap "rm -f $file" EXIT && cat >"$file" && kubectl --kubeconfig "$file" get nodes`;
+/**
+ * Runs `kubectl get nodes` with the kubeconfig from standard input. It runs on a master, because
+ * the operator's computer may lack kubectl or a route to the API.
+ */
+const testKubeconfig = `file=$(mktemp) && trap "rm -f $file" EXIT && cat >"$file" && kubectl --kubeconfig "$file" get nodes`;

@@ -3,7 +3,7 @@ import { topology, type TopologyBuilder } from '../../testing/topology-builder.t
 import { renderMessage } from '../../design/model/message.ts';
 import { buildBundle } from '../bundle.ts';
 
-function bundle(design: TopologyBuilder) {
+function bundleWithReadme(design: TopologyBuilder) {
   const made = buildBundle(design.build(), { language: 'en' });
   const readme = made.files.find(({ path }) => path === 'README.md')?.content ?? '';
   return { ...made, readme };
@@ -22,7 +22,7 @@ describe('files missing in a bundle', () => {
         const host = hosts.find(({ name }) => name === 'master-2');
         if (host) host.addresses = [];
       });
-    const { readme, notes } = bundle(design);
+    const { readme, notes } = bundleWithReadme(design);
     expect(notes.length).toBeGreaterThan(1);
     const [, section = ''] = readme.split('## Missing files');
     for (const { message } of notes) {
@@ -33,14 +33,14 @@ describe('files missing in a bundle', () => {
   });
 
   it('have no section if there are none', () => {
-    const { readme, notes } = bundle(complete);
+    const { readme, notes } = bundleWithReadme(complete);
     expect(notes).toEqual([]);
     expect(readme).not.toContain('Missing files');
     expect(readme).toContain('`RUNBOOK.md`');
   });
 
   it('are listed as plain text, whatever the names contain', () => {
-    const { readme } = bundle(
+    const { readme } = bundleWithReadme(
       topology()
         .stacked(1)
         .loadBalancers(1)

@@ -34,7 +34,7 @@ export function leftOutSection(notes: readonly Note[], written: readonly BundleF
   ];
 }
 
-/** Removes notes with the same text. */
+/** Returns a list of `notes`, without repeating equal texts. */
 export function noteList(notes: readonly Note[]): Block {
   return listBlock([...new Map(notes.map((note) => [sameText(note), note])).values()]);
 }

@@ -65,7 +65,10 @@ function dhcpItems({ topology }: TopologyIndex): StepItem[] {
   });
 }
 
-/** Asks the masters for the API endpoint's name. The operator's machine can have another DNS. */
+/**
+ * Returns a check that every master resolves the API's name to all its addresses. It runs on the
+ * masters, because the operator's computer can use other DNS servers.
+ */
 export function nameResolves({ site }: ExportContext): string[] {
   const { host, addresses } = site.endpoint;
   if (host === undefined || dnsName(host) === undefined || site.controlPlanes.length === 0)
@@ -78,8 +81,8 @@ export function nameResolves({ site }: ExportContext): string[] {
 }
 
 /**
- * Whether a load balancer that has no healthy member yet accepts a connection. curl ends with 35, 52,
- * 55 or 56 if the connection is closed again.
+ * Returns a check that the masters can connect to the load balancer. Without a healthy member, it
+ * closes the connection at once, so curl's exit codes 35, 52, 55 and 56 count as success.
  */
 export function balancerAccepts(context: ExportContext): StepCommands | undefined {
   const { controlPlanes, endpoint } = context.site;
@@ -89,7 +92,9 @@ export function balancerAccepts(context: ExportContext): StepCommands | undefine
   return stepCommands(...nameResolves(context), onAll(controlPlanes, ask));
 }
 
-/** The check of a step in which others set up a load balancer. */
+/**
+ * Returns the “Verify” part of a step in which a cloud or external load balancer is set up by hand.
+ */
 export function balancerChecks(context: ExportContext): StepItem[] {
   const accepts = balancerAccepts(context);
   return [

@@ -81,7 +81,8 @@ function installItems(at: SiteHost, { index, site }: ExportContext): StepItem[] 
   );
   if (kind === 'cilium' || kind === 'calico') {
     const { install, path, preparation } = pluginCharts[kind];
-    // A person’s shell does not have the variables of the script.
+    // Uses the first master's real name, because `at` can be a variable of setup.sh, and the
+    // operator types this command in another shell.
     const [named = at] = site.controlPlanes;
     const line = `${onHost(named, downloadCommand(install(adminKubeconfig), usesProxy(cluster)))} <${sh(path)}`;
     const step = byHand(

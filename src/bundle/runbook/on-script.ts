@@ -5,7 +5,7 @@ import { fileText } from '../../format/text.ts';
 import type { BundleFile, Exporter } from '../exporter.ts';
 import { runnerSource } from '../runner/runner-files.ts';
 
-/** `on` and `ssh_config`: the only files that know how to log in to the hosts. */
+/** Writes `on` and `ssh_config`, the only files with the ssh login for the hosts. */
 export const loginExporter: Exporter = {
   id: 'login',
   title: { en: 'Login' },
@@ -15,12 +15,18 @@ export const loginExporter: Exporter = {
   }),
 };
 
-/** The address under which `on` reaches each name. Of hosts with one name, the last counts. */
+/**
+ * Maps each host name to the address that the script `on` connects to. If two hosts have the same
+ * name, the last one wins.
+ */
 export function addressesByName(hosts: readonly SiteHost[]): ReadonlyMap<string, string> {
   return new Map(hosts.map(({ name, address }) => [name, address ?? name]));
 }
 
-/** The files for the folder of a bundle or a plan. `remote.ts` writes the commands that use them. */
+/**
+ * Returns the script `on` and its `ssh_config`, for a bundle or a plan. `remote.ts` writes the
+ * commands that use them.
+ */
 export function loginFiles(
   header: string,
   { user, port, jumpHost }: Access,
@@ -64,7 +70,10 @@ const usage = [
     '--input gives your input, which must be text, to every host.',
 ];
 
-/** A file, because options on the command line do not reach the connection to a jump host. */
+/**
+ * Returns `ssh_config`. The options are in a file, because ssh does not apply command-line options
+ * to the jump host.
+ */
 function sshConfig(header: string): string {
   return fileText([
     ...shellComments(

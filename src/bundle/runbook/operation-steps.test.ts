@@ -6,8 +6,11 @@ import { buildBundle } from '../bundle.ts';
 const { files } = buildBundle(topology().stacked(3).build(), { language: 'en' });
 const runbook = files.find(({ path }) => path === 'RUNBOOK.md')?.content ?? '';
 
-/** Types the first line of the runbook that has the given word, with programs that are functions. */
-function type(word: string, programs: string): string {
+/**
+ * Runs the first line of the runbook that contains `word`. `programs` defines stubs as shell
+ * functions.
+ */
+function runRunbookLine(word: string, programs: string): string {
   const line = runbook.split('\n').find((each) => each.includes(word)) ?? '';
   const { stdout, stderr } = spawnSync('bash', ['-s'], {
     input: `./on() { eval "$2"; }\nhostname() { echo master-1; }\n${programs}\n${line.replace(/ &&$/, '')}\n`,
@@ -31,7 +34,7 @@ ${[...list, token('cccccc', '2h')].join('\n')}
 TOKENS
 END
 chmod +x "$bin/kubeadm"`;
-  expect(type('kubeadm token list', kubeadm)).toBe(
+  expect(runRunbookLine('kubeadm token list', kubeadm)).toBe(
     'token delete aaaaaa.0123456789abcdef cccccc.0123456789abcdef\n',
   );
 });

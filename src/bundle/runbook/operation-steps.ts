@@ -41,7 +41,7 @@ export const backupStep: MakeStep = (context, written) => {
   };
 };
 
-/** What a drill on a kube-apiserver does besides the failover. */
+/** Warns of a side effect of the drill that stops a kube-apiserver. */
 export const nodeOfStoppedMaster: Localized = {
   en: 'While kube-apiserver is stopped on a master, its node becomes NotReady after about a minute, because the kubelet uses only this API server. By default, its pods move five minutes later.',
 };

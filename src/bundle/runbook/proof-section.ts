@@ -12,10 +12,10 @@ import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { installationTraits } from './installation-traits.ts';
 
 /**
- * Program versions that the lab has run with generated bundles. The designs are those that
- * `npm run test:deep` simulates.
+ * The program versions that the lab has run with generated bundles, for the designs that `npm run
+ * test:deep` simulates.
  */
-const played = {
+const labVersions = {
   haproxy: 'HAProxy 2.6.12',
   nginx: 'NGINX 1.22.1',
   keepalived: 'keepalived 2.2.7',
@@ -28,26 +28,26 @@ const played = {
 /** Explains what was tested with similar bundles, and what was not. */
 export function proofSection(index: TopologyIndex, site: Site): BlockPart {
   const kinds = new Set<string>(index.topology.endpoints.map(({ kind }) => kind));
-  const uses = (software: 'haproxy' | 'nginx'): boolean =>
+  const usesSoftware = (software: 'haproxy' | 'nginx'): boolean =>
     index.loadBalancers.some((loadBalancer) => loadBalancer.software === software);
   const programs = [
-    ...(uses('haproxy') ? [played.haproxy] : []),
-    ...(uses('nginx') ? [played.nginx] : []),
-    ...(kinds.has('vip') ? [played.keepalived] : []),
-    ...(index.etcdMembers.length > 0 ? [played.etcd] : []),
-    ...(site.controlPlanes.length > 0 ? [played.kubernetes] : []),
+    ...(usesSoftware('haproxy') ? [labVersions.haproxy] : []),
+    ...(usesSoftware('nginx') ? [labVersions.nginx] : []),
+    ...(kinds.has('vip') ? [labVersions.keepalived] : []),
+    ...(index.etcdMembers.length > 0 ? [labVersions.etcd] : []),
+    ...(site.controlPlanes.length > 0 ? [labVersions.kubernetes] : []),
   ];
   if (programs.length === 0) return [];
   return [
     heading(2, texts.title),
     listBlock([
-      ...(site.controlPlanes.length === 0 ? [] : wholeClusters(index, site)),
+      ...(site.controlPlanes.length === 0 ? [] : describeLabCoverage(index, site)),
       message(texts.programs, { programs }),
     ]),
   ];
 }
 
-function wholeClusters(index: TopologyIndex, site: Site) {
+function describeLabCoverage(index: TopologyIndex, site: Site) {
   const current = playedClusters.filter(({ isEarlier }) => isEarlier !== true);
   const own = kubernetesRelease(index.topology.cluster).tag.slice(1);
   const parts = [

@@ -7,7 +7,10 @@ import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { onHost } from '../shell/remote.ts';
 import { stepCommands, byHand, type StepItem } from '../shell/step.ts';
 
-/** Waits until the images are in the registry of the design. The operator may not reach the Internet. */
+/**
+ * Returns the step that copies the images to the design's registry, with a check that they are
+ * there. It is manual, because the operator's computer may have no Internet access.
+ */
 export function registryItems({ index, site }: ExportContext): StepItem[] {
   const { topology } = index;
   const registry = fullRegistry(topology.cluster);
@@ -26,7 +29,8 @@ export function registryItems({ index, site }: ExportContext): StepItem[] {
         en: 'Copy the images to {registry}, unless it has them already. {page} lists them, and has the command.',
       },
       { registry: inlineCode(registry), page: inlineCode(mirrorPage) },
-      // A registry that asks for a token does not say what it has. kubeadm then names a missing image.
+      // Only a 404 fails the check. A registry that requires a token does not reveal its images, so
+      // kubeadm reports a missing one later.
       stepCommands(
         onHost(
           first,

@@ -34,7 +34,7 @@ import { isInstalled, type MakeStep } from './step.ts';
 import { chapters } from './chapters.ts';
 
 /** The first commands for a host that takes the place of a lost one. */
-function newHost(at: SiteHost): StepItem[] {
+function newHostItems(at: SiteHost): StepItem[] {
   return [
     stepText({
       en: 'Set up a new host with the same name and address. Its ssh key is new, so this machine must forget the old one first. Otherwise ssh refuses to connect:',
@@ -43,7 +43,7 @@ function newHost(at: SiteHost): StepItem[] {
   ];
 }
 
-/** Makes the certificates for an external etcd again, from the authority that it has. */
+/** Returns the steps that issue the external etcd's certificates again, with its existing CA. */
 export function certificateItems(context: ExportContext, member: SiteHost): StepItem[] {
   const cluster = mainExternal(context)?.cluster;
   if (cluster === undefined) return [];
@@ -67,7 +67,8 @@ export const replaceMasterStep: MakeStep = (context, written) => {
   const stacked = placement === 'stacked';
   const tookQuorum =
     stacked && cluster !== undefined && votersOf(context.index, cluster).length === 2;
-  // One master with a service is enough, because a roll back must not empty its data.
+  // The lost master is not known in advance. If any master runs etcd as a service, the rollback
+  // must keep the etcd data.
   const hasService = masters.some((at) => etcdOn(context, at) === 'service');
   const join = joinNode({
     at: lost,
@@ -75,7 +76,7 @@ export const replaceMasterStep: MakeStep = (context, written) => {
     etcd: hasService ? 'service' : stacked ? 'pod' : 'none',
   });
   const closing = closingSteps(kubeadmAccess(through), { nodes: [lost] });
-  const pod = (at: SiteHost): RunningMember => ({ at, name: at.name, runs: 'pod' });
+  const stackedMember = (at: SiteHost): RunningMember => ({ at, name: at.name, runs: 'pod' });
   const port = context.index.topology.cluster.apiServerPort;
   return {
     title: chapters.replaceMaster,
@@ -105,10 +106,10 @@ export const replaceMasterStep: MakeStep = (context, written) => {
             }
           : { en: 'First remove the failed master from the cluster:' },
       ),
-      ...(stacked ? [removeMember(pod(through), pod(lost))] : []),
+      ...(stacked ? [removeMember(stackedMember(through), stackedMember(lost))] : []),
       stepCommands(retryCommand(deleteNode(through, lost))),
       ...(stacked ? [] : certificateItems(context, through)),
-      ...newHost(lost),
+      ...newHostItems(lost),
       ...programItems(context, [lost]),
       ...copyVrrpPassword(vipsOn(context, lost), lost, through),
       ...join.run,
@@ -120,15 +121,15 @@ export const replaceMasterStep: MakeStep = (context, written) => {
 };
 
 /**
- * The member is removed before its successor is added (etcd FAQ). In the other order, the cluster
- * could not recover from a second failure.
+ * The chapter that replaces an external etcd member. It removes the old member before it adds the
+ * new one (etcd FAQ). In the other order, the cluster could not recover from a second failure.
  */
 export const replaceMemberStep: MakeStep = (context) => {
   const external = mainExternal(context);
   const voters = external ? addressedMembers(external).filter(({ learner }) => !learner) : [];
   const names = new Map(voters.map(({ at, name }) => [at, name]));
-  const facts = (at: SiteHost) => ({ member: names.get(at) ?? at.name });
-  const start = lostHost([...names.keys()], 'ls -d /var/lib/etcd/member', facts);
+  const variablesOf = (at: SiteHost) => ({ member: names.get(at) ?? at.name });
+  const start = lostHost([...names.keys()], 'ls -d /var/lib/etcd/member', variablesOf);
   if (start?.through === undefined || voters.length < 3) return undefined;
   const member: RunningMember = { at: start.lost, name: { code: '"$member"' }, runs: 'service' };
   const through: RunningMember = { at: start.through, name: '', runs: 'service' };
@@ -141,7 +142,7 @@ export const replaceMemberStep: MakeStep = (context) => {
       stepText({ en: 'Remove the failed member first, so that the quorum does not count it:' }),
       removeMember(through, member),
       ...certificateItems(context, through.at),
-      ...newHost(member.at),
+      ...newHostItems(member.at),
       ...copyVrrpPassword(vipsOn(context, member.at), member.at, through.at),
       ...run,
     ],
@@ -154,7 +155,10 @@ export const replaceMemberStep: MakeStep = (context) => {
   };
 };
 
-/** Those on masters are replaced with them. */
+/**
+ * The chapter that replaces a load balancer host. One that runs on a master is covered by
+ * `replaceMasterStep`.
+ */
 export const replaceLoadBalancerStep: MakeStep = (context, written) => {
   const { site, index } = context;
   const alone = site.loadBalancers.filter(
@@ -176,7 +180,7 @@ export const replaceLoadBalancerStep: MakeStep = (context, written) => {
   return {
     title: chapters.replaceLoadBalancer,
     when: { en: 'a load balancer is lost' },
-    run: [...items, ...newHost(lost), stepText({ en: 'It needs only its files:' }), ...run],
+    run: [...items, ...newHostItems(lost), stepText({ en: 'It needs only its files:' }), ...run],
     check,
     undo,
   };

@@ -42,13 +42,13 @@ export const restoreStep: MakeStep = (context, written) => {
   const [first] = hosts;
   if (first === undefined) return undefined;
   const through = hostInVariable('through', first);
-  const members: OnHosts = (line) => onEveryOne(hosts, line);
+  const onMembers: OnHosts = (line) => onEveryOne(hosts, line);
   const restoring = isExternal
     ? restoreExternal(
-        members,
+        onMembers,
         masters.length === 0 ? undefined : (line) => onEveryOne(masters, line),
       )
-    : restoreStacked(members);
+    : restoreStacked(onMembers);
   const newest = `\${snapshot:-$(ls -t ${backupFolder}/etcd-*.db | head -n 1)}`;
   return {
     title: chapters.restore,
@@ -66,7 +66,7 @@ export const restoreStep: MakeStep = (context, written) => {
       }),
       setVariables({ through: first.name, snapshot: '' }),
       stepText({ en: 'Copy it to the hosts of all members:' }),
-      stepCommands(chooseSnapshot(through, newest, members)),
+      stepCommands(chooseSnapshot(through, newest, onMembers)),
       stepText({
         en: 'These commands first ask every host, and stop nothing if one of them is not ready. Then they stop every kube-apiserver, restore all members, and start everything again. If they end early, repair the cause and run all of them again.',
       }),
@@ -89,7 +89,7 @@ export const restoreStep: MakeStep = (context, written) => {
       stepText({
         en: 'The script keeps the previous data next to the new data. Restore it like a snapshot. Never move the old folder back: its revisions are lower, so Kubernetes would stop reacting to changes.',
       }),
-      stepCommands(chooseSnapshot(through, previousData, members)),
+      stepCommands(chooseSnapshot(through, previousData, onMembers)),
       restoring,
     ],
   };

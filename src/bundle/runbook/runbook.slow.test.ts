@@ -55,7 +55,7 @@ it.each(designs)('stops at the first command that fails: $id', ({ build }) => {
   );
   expect(blocks.length).toBeGreaterThan(5);
   for (const lines of blocks) {
-    // The variables of a chapter cannot fail.
+    // Skips blocks that only set variables, because these cannot fail.
     if (lines.every((line) => /^[a-z]+=(?:[\w.-]+|'[\w. -]*')$/.test(line))) continue;
     const isLoop = lines[0]?.endsWith('; do') === true;
     const body = isLoop ? lines.slice(1, -1) : lines;
@@ -110,7 +110,8 @@ it('rolls back a restore with the data that the script keeps', () => {
     'mv .*stopped.*manifests',
   ];
   for (const [at, part] of parts.entries()) expect(lines[at]).toMatch(new RegExp(part));
-  // The old folder itself has lower revisions, for which Kubernetes would not wait.
+  // The rollback must not move the old data folder back, because Kubernetes would ignore its lower
+  // revisions.
   expect(undo).not.toContain('mv "$old" member');
 });
 
@@ -179,7 +180,7 @@ describe('runbook for a running cluster', () => {
         .filter((line) => line.includes(`${vip} eth0`) || line.includes('-I eth0'));
     };
     expect(lines('10.0.0.100')).toEqual(["./on lb-1 'arping -D -c 3 -I eth0 10.0.0.100'"]);
-    // Without a reply, ndisc6 ends with 2. A missing program must not count as one.
+    // Only exit code 2 of ndisc6 means “no reply”. A missing program must fail the check.
     expect(lines('fd00::9')).toEqual(["./on lb-1 'ndisc6 -1 fd00::9 eth0; [ $? -eq 2 ]'"]);
   });
 

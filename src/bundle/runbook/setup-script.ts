@@ -70,7 +70,10 @@ export function setupFiles(
   ];
 }
 
-/** The roles and ports of the hosts. The first master comes first, because it creates the cluster. */
+/**
+ * Returns the `in_design` lines of `setup.sh`, which declare each host's roles and ports. The first
+ * master comes first, because it creates the cluster.
+ */
 function hostLines({ context, written }: SetupScope): string[] {
   const { site, index } = context;
   const proxied = new Set(nodeProxyHosts(context));
