@@ -6,7 +6,7 @@ import { topology } from '../testing/topology-builder.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { runCommandLine } from './run.ts';
 
-async function quorate(design: Topology, ...args: readonly string[]) {
+async function runQuorate(design: Topology, ...args: readonly string[]) {
   let out = '';
   const status = await runCommandLine([...args, '-'], {
     readStandardInput: async () => new TextEncoder().encode(JSON.stringify(design)),
@@ -18,8 +18,8 @@ async function quorate(design: Topology, ...args: readonly string[]) {
   return { status, out };
 }
 
-const json = async (design: Topology, ...args: readonly string[]): Promise<unknown> =>
-  JSON.parse((await quorate(design, ...args, '--format', 'json')).out);
+const runForJson = async (design: Topology, ...args: readonly string[]): Promise<unknown> =>
+  JSON.parse((await runQuorate(design, ...args, '--format', 'json')).out);
 
 const known = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 /** The second load balancer may be in another subnet. */
@@ -33,7 +33,7 @@ const lost = ['simulate', '--fail', 'host:lb-1'];
 const facts = [{ fact: 'subnet', element: 'vip' }];
 
 it('answers for the worse case, and names the better one with its condition', async () => {
-  expect(await json(unsure, 'analyze')).toMatchObject({
+  expect(await runForJson(unsure, 'analyze')).toMatchObject({
     available: true,
     tolerates: { host: 0, zone: 0 },
     assumes: {
@@ -43,11 +43,11 @@ it('answers for the worse case, and names the better one with its condition', as
       tolerates: { host: 1, zone: 1 },
     },
   });
-  expect(await json(unsure, ...lost)).toMatchObject({
+  expect(await runForJson(unsure, ...lost)).toMatchObject({
     api: 'unavailable',
     assumes: { facts, api: 'degraded', reads: 'current', cause: null },
   });
-  expect((await quorate(unsure, ...lost)).out).toContain(
+  expect((await runQuorate(unsure, ...lost)).out).toContain(
     'Better answer if zone-a and zone-b share a subnet: The API serves',
   );
 });
@@ -57,14 +57,14 @@ it('compares the worse cases, and names the better one of each design', async ()
   const file = join(folder, 'known.json');
   await writeFile(file, JSON.stringify(known));
   try {
-    const compared = await json(unsure, 'compare', file);
+    const compared = await runForJson(unsure, 'compare', file);
     expect(compared).toMatchObject({
       a: { tolerates: { host: 1 }, assumes: null },
       b: { tolerates: { host: 0 }, assumes: { facts, available: true, tolerates: { host: 1 } } },
     });
     const sentence = 'Survives any one host or zone, if zone-a and zone-b share a subnet.';
-    expect((await quorate(unsure, 'compare', file)).out).toContain(sentence);
-    expect((await quorate(unsure, 'compare', file, '--format', 'markdown')).out).toContain(
+    expect((await runQuorate(unsure, 'compare', file)).out).toContain(sentence);
+    expect((await runQuorate(unsure, 'compare', file, '--format', 'markdown')).out).toContain(
       sentence,
     );
   } finally {
@@ -73,17 +73,17 @@ it('compares the worse cases, and names the better one of each design', async ()
 });
 
 it('assumes nothing for a design without open questions', async () => {
-  expect(await json(known, 'analyze')).toMatchObject({ assumes: null });
-  expect(await json(known, ...lost)).toMatchObject({ api: 'degraded', assumes: null });
+  expect(await runForJson(known, 'analyze')).toMatchObject({ assumes: null });
+  expect(await runForJson(known, ...lost)).toMatchObject({ api: 'degraded', assumes: null });
 });
 
 it('fails on unknown facts only if asked to', async () => {
-  expect((await quorate(unsure, 'check')).status).toBe(0);
-  expect((await quorate(unsure, 'check', '--fail-on', 'unknown')).status).toBe(1);
-  // Its API's name and its backup target are examples.
-  expect((await quorate(known, 'check', '--fail-on', 'unknown')).status).toBe(1);
+  expect((await runQuorate(unsure, 'check')).status).toBe(0);
+  expect((await runQuorate(unsure, 'check', '--fail-on', 'unknown')).status).toBe(1);
+  // `known` fails too, because its API name and backup target are still example values.
+  expect((await runQuorate(known, 'check', '--fail-on', 'unknown')).status).toBe(1);
   const real = JSON.parse(
     JSON.stringify(known).replaceAll('example.internal', 'bank.example'),
   ) as Topology;
-  expect((await quorate(real, 'check', '--fail-on', 'unknown')).status).toBe(0);
+  expect((await runQuorate(real, 'check', '--fail-on', 'unknown')).status).toBe(0);
 });

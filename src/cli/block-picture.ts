@@ -8,10 +8,10 @@ import { inAsciiMarkup, svgMarkup } from '../format/svg-element.ts';
 
 export const pictureFormats = ['svg', 'png'] as const;
 
-/** The file that a marked block shows. */
+/** The picture file of a `<!-- quorate: … -->` block in a page. */
 export interface BlockPicture {
   readonly path: string;
-  /** Equal for equal pictures. */
+  /** The SHA-256 of the picture's SVG markup. */
   readonly drawing: string;
   /** Whether the file is missing or shows something else. */
   readonly isOld: boolean;
@@ -21,8 +21,8 @@ export interface BlockPicture {
 const keyword = 'Drawing';
 
 /**
- * Compares a picture with its file. The pixels of a PNG depend on the fonts of the machine, so a PNG
- * carries the hash of its drawing, and only the hash is compared.
+ * Checks whether the picture file at `path` is out of date. A PNG's pixels depend on the installed
+ * fonts, so only the hash of the drawing, which the PNG stores, is compared.
  */
 export async function blockPicture(
   path: string,
@@ -35,7 +35,7 @@ export async function blockPicture(
   const existing = await readFile(path).catch(() => Buffer.alloc(0));
   if (format === 'svg') {
     const svg = await writePicture('svg', job);
-    // Git changes the line ends on Windows.
+    // Ignores CRLF, because git converts line endings on Windows.
     const isOld = inAsciiMarkup(existing.toString().replaceAll('\r\n', '\n')) !== svg.content;
     return { path, drawing, isOld, draw: async () => svg };
   }

@@ -19,13 +19,13 @@ export function bundleSummary(
   { verdict, chosen, errors, installer, files, isAlsoForKubeadm }: DesignBundle,
   language: Language,
 ): string[] {
-  const say = (text: Message): string => plainText(renderMessage(text, language));
-  const list = (title: Message, items: readonly Message[]): string[] =>
-    items.length === 0 ? [] : [say(title), ...items.map((item) => `  ${say(item)}`)];
+  const render = (text: Message): string => plainText(renderMessage(text, language));
+  const titledList = (title: Message, items: readonly Message[]): string[] =>
+    items.length === 0 ? [] : [render(title), ...items.map((item) => `  ${render(item)}`)];
   return [
-    ...(installer === 'kubeadm' ? [] : [say(describeScope(installer, files, isAlsoForKubeadm))]),
-    ...list(message(texts.draft), chosen),
-    ...list(message(texts.errors, { count: errors.length }), errors),
-    say(verdict),
+    ...(installer === 'kubeadm' ? [] : [render(describeScope(installer, files, isAlsoForKubeadm))]),
+    ...titledList(message(texts.draft), chosen),
+    ...titledList(message(texts.errors, { count: errors.length }), errors),
+    render(verdict),
   ];
 }

@@ -44,7 +44,7 @@ export const canvasArguments = {
   ports: { type: 'boolean' },
 } satisfies CliCommand['options'];
 
-/** Options that only the other views have. */
+/** Options of the diagram views, which `--view canvas` rejects. */
 const diagramArguments = ['direction', 'detail', 'group', 'no-colours'];
 
 /**
@@ -90,7 +90,7 @@ export function canvasJob(
   if (scale !== undefined && !pixels) {
     throw new CliError(message(sharedTexts.scale, { scale, format }));
   }
-  const only = elements(index, options, 'only');
+  const only = elementIdsOption(index, options, 'only');
   return drawnJob(
     index,
     {
@@ -105,21 +105,24 @@ export function canvasJob(
       notes: options['no-notes'] !== true,
       ports: options['ports'] === true,
       only: only.length === 0 ? undefined : only,
-      played: playedScenario(index, options),
+      played: simulateFromOptions(index, options),
     },
     painter,
   );
 }
 
-/** The scenario that the options ask for. */
-function playedScenario(index: TopologyIndex, options: OptionValues): PlayedScenario | undefined {
+/** Simulates the failures that the options name. Undefined if they name none. */
+function simulateFromOptions(
+  index: TopologyIndex,
+  options: OptionValues,
+): PlayedScenario | undefined {
   if (Object.keys(scenarioOptions).every((name) => options[name] === undefined)) return undefined;
   const { scenario, steps } = playedFrom(index, options);
   const told = steps === null ? [] : [...explainSteps(index, steps)];
   return { scenario, report: told.at(-1) ?? explainScenario(index, scenario) };
 }
 
-function elements(index: TopologyIndex, options: OptionValues, name: string): string[] {
+function elementIdsOption(index: TopologyIndex, options: OptionValues, name: string): string[] {
   const value = options[name];
   const lists = Array.isArray(value) ? value.map(String) : [];
   return lists
@@ -129,8 +132,9 @@ function elements(index: TopologyIndex, options: OptionValues, name: string): st
 }
 
 /**
- * Draws the canvas into files: the picture, and for formats of pages first the page that shows it.
- * @param output undefined for standard output, which can take only one text
+ * Renders the canvas view into files. A page format such as Markdown gives the page and the SVG
+ * that it links to.
+ * @param output undefined for standard output, which can take only one file
  */
 export async function drawCanvas(
   format: DrawnFormat | LinkingFormat,

@@ -17,8 +17,8 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Reads a folder with these files. Returns their names and everything that is said. */
-async function read(files: Readonly<Record<string, string>>): Promise<string[]> {
+/** Reads a folder with these files. Returns their names and all logged messages. */
+async function readFolderWith(files: Readonly<Record<string, string>>): Promise<string[]> {
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(join(folder, name, '..'), { recursive: true });
     writeFileSync(join(folder, name), text);
@@ -34,7 +34,7 @@ async function read(files: Readonly<Record<string, string>>): Promise<string[]> 
 }
 
 it('names the files of a folder that are too large for a config file', async () => {
-  expect(await read({ 'lb-1/haproxy.cfg': haproxy, 'lb-2/haproxy.cfg': large })).toEqual([
+  expect(await readFolderWith({ 'lb-1/haproxy.cfg': haproxy, 'lb-2/haproxy.cfg': large })).toEqual([
     './lb-1/haproxy.cfg',
     './lb-2/haproxy.cfg',
     'Skipped, because a config file has at most 2 MB: ./lb-2/haproxy.cfg.',
@@ -42,7 +42,7 @@ it('names the files of a folder that are too large for a config file', async () 
 });
 
 it('passes on files of unknown kinds, so that the import can account for them', async () => {
-  expect(await read({ 'haproxy.cfg': haproxy, 'notes.txt': 'VIP 10.0.0.10\n' })).toEqual([
+  expect(await readFolderWith({ 'haproxy.cfg': haproxy, 'notes.txt': 'VIP 10.0.0.10\n' })).toEqual([
     './haproxy.cfg',
     './notes.txt',
     'Skipped, because these are not known config files: ./notes.txt.',
@@ -51,5 +51,7 @@ it('passes on files of unknown kinds, so that the import can account for them', 
 
 it('names only three of the skipped files', async () => {
   const notes = Object.fromEntries([1, 2, 3, 4, 5].map((n) => [`${n}.txt`, 'note\n']));
-  expect((await read({ 'haproxy.cfg': haproxy, ...notes })).at(-1)).toMatch(/3\.txt,? and 2 more/);
+  expect((await readFolderWith({ 'haproxy.cfg': haproxy, ...notes })).at(-1)).toMatch(
+    /3\.txt,? and 2 more/,
+  );
 });

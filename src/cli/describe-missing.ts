@@ -10,15 +10,18 @@ const texts = localizedTexts({
   validAll: 'all hosts have a valid address',
 });
 
-/** What has to be entered first, for the field `once` of `analyze`: “api-vip has an address”. */
+/**
+ * Describes the first missing or invalid value, for the JSON field `once` of `analyze`, as in
+ * “(once) api-vip has an address”.
+ */
 export function describeMissing(index: TopologyIndex): Message | undefined {
   const errors = runDiagnostics(index).filter(({ severity }) => severity === 'error');
-  const about = (id: string): string[] =>
+  const namesWithError = (id: string): string[] =>
     errors.flatMap(({ rule, targets }) => (rule === id ? [nameOf(index, targets[0].id)] : []));
-  const [vip] = about('lb/vip-missing');
+  const [vip] = namesWithError('lb/vip-missing');
   if (vip !== undefined) return message(texts.address, { name: vip });
-  if (about('control-plane/no-endpoint').length > 0) return message(texts.endpoint);
-  const [name, another] = about('network/ip-invalid');
+  if (namesWithError('control-plane/no-endpoint').length > 0) return message(texts.endpoint);
+  const [name, another] = namesWithError('network/ip-invalid');
   if (name === undefined) return undefined;
   return another === undefined ? message(texts.valid, { name }) : message(texts.validAll);
 }

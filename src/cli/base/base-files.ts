@@ -9,9 +9,9 @@ import { readDesign } from '../files.ts';
 import type { ReadDesign } from '../read-bytes.ts';
 import { fileInBase, goneSince, type BaseCommit } from './git.ts';
 
-/** A design of the base whose file is no longer at its path. */
+/** A design that exists in the base commit but has since been deleted or renamed. */
 export interface GoneDesign {
-  /** From the root of the repository. */
+  /** The old path, relative to the repository root. */
   readonly path: string;
   readonly renamedTo: string | undefined;
   readonly topology: Topology;
@@ -25,7 +25,7 @@ export interface BaseFiles {
   readonly renamed: ReadonlyMap<string, string>;
 }
 
-/** The path without symbolic links, as git knows it. The file need not exist. */
+/** The absolute path with symbolic links resolved, as git reports it. The file need not exist. */
 export function realPath(path: string): string {
   const whole = resolve(path);
   if (existsSync(whole)) return realpathSync.native(whole);
@@ -36,12 +36,14 @@ export function pathInRepository({ root }: BaseCommit, path: string): string {
   return relative(root, realPath(path)).split(sep).join('/');
 }
 
-/** A path from the root of the repository, as the user would type it. */
+/** Converts a path relative to the repository root into one relative to the working directory. */
 export function shownPath({ root }: BaseCommit, path: string): string {
   return relative(realPath('.'), join(root, path));
 }
 
-/** A design as the base has it. Undefined if the file is no design. */
+/**
+ * Reads a design from the base commit. Undefined if the file is missing there or is not a design.
+ */
 export async function designInBase(
   base: BaseCommit,
   path: string,
@@ -59,8 +61,8 @@ export async function designInBase(
 }
 
 /**
- * The designs that the arguments name now, and those that they named in the base. An argument that
- * names nothing any longer is no error if it named a design in the base.
+ * Finds the design files that the arguments match now, and those deleted or renamed since the base
+ * commit. A missing path is not an error if it was a design in that commit.
  */
 export async function baseFiles(base: BaseCommit, invocation: Invocation): Promise<BaseFiles> {
   const { positionals } = invocation;
@@ -68,14 +70,14 @@ export async function baseFiles(base: BaseCommit, invocation: Invocation): Promi
   const missing = goneSince(base);
   const gone: GoneDesign[] = [];
   for (const [path, renamedTo] of missing) {
-    if (!given.some((each) => names(each, path) || isAlike(each, path))) continue;
+    if (!given.some((each) => coversPath(each, path) || mayShareGlob(each, path))) continue;
     const design = await designInBase(base, path, invocation);
     if (design === undefined || design.from === 'import') continue;
     gone.push({ path, renamedTo, topology: design.topology });
   }
   const found: string[] = [];
   for (const [at, argument] of positionals.entries()) {
-    const former = gone.filter(({ path }) => names(given[at] ?? '', path));
+    const former = gone.filter(({ path }) => coversPath(given[at] ?? '', path));
     if (former.length === 0) found.push(argument);
     else if (await isFolder(argument)) found.push(...(await designsBelow(argument)));
     else if (existsSync(argument)) found.push(argument);
@@ -90,8 +92,8 @@ export async function baseFiles(base: BaseCommit, invocation: Invocation): Promi
   };
 }
 
-/** Whether a file, a folder, or a pattern for which the shell found nothing, includes a path. */
-function names(given: string, path: string): boolean {
+/** Whether the argument `given`, a file, folder or unexpanded glob, covers the design at `path`. */
+function coversPath(given: string, path: string): boolean {
   const pattern = given
     .replace(/[$()+.?[\\\]^{|}]/g, String.raw`\$&`)
     .replace(/\*\*\/|\*+/g, (stars) => (stars === '**/' ? '(?:.*/)?' : '[^/]*'));
@@ -102,8 +104,11 @@ function names(given: string, path: string): boolean {
   );
 }
 
-/** The shell expands a pattern to the files that are left, so a deleted file counts if it is like them. */
-function isAlike(given: string, path: string): boolean {
+/**
+ * Whether two paths share the extension, and the folder or file name. The shell expands a glob only
+ * to existing files, so this finds deleted files that it would have matched.
+ */
+function mayShareGlob(given: string, path: string): boolean {
   return (
     extname(given) !== '' &&
     extname(given) === extname(path) &&

@@ -40,7 +40,7 @@ export interface DesignSinceBase {
   /** Absent if the design is gone or cannot be read. */
   readonly checked?: Checked;
   readonly renamedFrom?: string | undefined;
-  /** The verdicts. */
+  /** The verdict in the base commit. `after` is the current one. */
   readonly before?: Message;
   readonly after?: Message;
   /** Why the design was not compared. */
@@ -56,12 +56,12 @@ export interface DesignSinceBase {
 export interface BaseComparison {
   readonly revision: string;
   readonly commit?: string;
-  /** Why there is no base. */
+  /** Why the base commit could not be found. */
   readonly missing?: Message;
   readonly designs: readonly DesignSinceBase[];
 }
 
-/** In the order of the report. */
+/** The label of each state. The report sorts the designs in this order. */
 const states = {
   worse: { en: 'Worse' },
   'not-compared': { en: 'Not compared' },
@@ -87,12 +87,12 @@ const texts = localizedTexts({
   more: 'And {count} more.',
 });
 
-/** Nobody reads longer lists. */
+/** The most lines in each list of changes or problems. The rest are only counted. */
 const mostLines = 50;
 
 /**
- * What `check` prints with a base. The comparison is first in a summary, and last in the terminal.
- * @param alone what `check` prints without a base
+ * The output of `check --base`. The comparison comes first in Markdown, and last in the terminal.
+ * @param alone returns the output of `check` without `--base`
  */
 export async function baseReport(
   comparison: BaseComparison,
@@ -100,20 +100,23 @@ export async function baseReport(
   language: Language,
   alone: () => Promise<string>,
 ): Promise<string> {
-  if (format === 'json') return `${JSON.stringify(asData(comparison, language))}\n`;
+  if (format === 'json') return `${JSON.stringify(comparisonJson(comparison, language))}\n`;
   const { missing, designs } = comparison;
   const isAnyRead = designs.some(({ checked }) => checked !== undefined);
   if (format === 'text') {
-    const compared = printTerminal(inTerminal(comparison), language);
+    const compared = printTerminal(terminalSummary(comparison), language);
     return isAnyRead ? `${await alone()}\n${compared}` : compared;
   }
-  if (missing === undefined) return printMarkdown(summary(comparison, language), language);
+  if (missing === undefined) return printMarkdown(markdownSummary(comparison, language), language);
   return `${printMarkdown(warningBlock(joinWithSpaces(texts.noBase, missing)), language)}\n${await alone()}`;
 }
 
-function summary(comparison: BaseComparison, language: Language): BlockPart {
-  const designs = inOrder(comparison);
-  const part = (title: Localized, linesOf: (design: DesignSinceBase) => readonly Inline[]) => {
+function markdownSummary(comparison: BaseComparison, language: Language): BlockPart {
+  const designs = sortedByState(comparison);
+  const listSection = (
+    title: Localized,
+    linesOf: (design: DesignSinceBase) => readonly Inline[],
+  ) => {
     const shown = designs.filter((design) => linesOf(design).length > 0);
     return (
       shown.length > 0 && [
@@ -133,7 +136,7 @@ function summary(comparison: BaseComparison, language: Language): BlockPart {
         nameOf(design, inlineCode),
         design.before ?? '—',
         design.after ?? '—',
-        errorsOf(design) ?? '—',
+        errorCountOf(design) ?? '—',
         design.state === 'worse' ? strongText(states.worse) : states[design.state],
       ]),
     ),
@@ -142,34 +145,37 @@ function summary(comparison: BaseComparison, language: Language): BlockPart {
         note === undefined ? [] : [withLabel(inlineCode(file), note)],
       ),
     ),
-    part(texts.why, ({ worseIn }) => worseIn),
-    part(texts.changes, ({ changes }) => shortened(changes)),
-    part(texts.problems, ({ newDiagnostics }) => shortened(newDiagnostics.map(withRemedy))) ||
+    listSection(texts.why, ({ worseIn }) => worseIn),
+    listSection(texts.changes, ({ changes }) => limitLines(changes)),
+    listSection(texts.problems, ({ newDiagnostics }) =>
+      limitLines(newDiagnostics.map(withRemedy)),
+    ) ||
       (designs.every(({ state }) => state !== 'not-compared') && [
         heading(2, texts.problems),
         texts.none,
       ]),
-    // A repository can have many designs, and the reviewer needs only those that ask for a decision.
+    // Appends the full review only for designs that changed or have errors, because a repository
+    // can have many.
     designs.map(
       (design) =>
         design.checked !== undefined &&
-        (design.state !== 'unchanged' || errorsOf(design) !== 0) &&
+        (design.state !== 'unchanged' || errorCountOf(design) !== 0) &&
         reviewBlocks(design.checked.index, language, design.file),
     ),
   ];
 }
 
-function errorsOf({ checked }: DesignSinceBase): number | undefined {
+function errorCountOf({ checked }: DesignSinceBase): number | undefined {
   return checked && countBySeverity(checked.diagnostics).error;
 }
 
-function inTerminal(comparison: BaseComparison): BlockPart {
+function terminalSummary(comparison: BaseComparison): BlockPart {
   if (comparison.missing !== undefined) return joinWithSpaces(texts.noBase, comparison.missing);
-  const part = (title: Localized, lines: readonly Inline[]): BlockPart =>
+  const listSection = (title: Localized, lines: readonly Inline[]): BlockPart =>
     lines.length > 0 && groupBlock(title, lines.map(verbatim));
   return groupBlock(
     titleOf(comparison),
-    inOrder(comparison).map((design) =>
+    sortedByState(comparison).map((design) =>
       groupBlock(
         withLabel(nameOf(design, verbatim), states[design.state]),
         design.state !== 'unchanged' &&
@@ -177,16 +183,16 @@ function inTerminal(comparison: BaseComparison): BlockPart {
             design.before && withLabel(texts.before, design.before),
             design.after && withLabel(texts.after, design.after),
             design.note !== undefined && verbatim(design.note),
-            part(texts.why, design.worseIn),
-            part(texts.changes, shortened(design.changes)),
-            part(texts.problems, shortened(design.newDiagnostics.map(inBrief))),
+            listSection(texts.why, design.worseIn),
+            listSection(texts.changes, limitLines(design.changes)),
+            listSection(texts.problems, limitLines(design.newDiagnostics.map(briefProblemLine))),
           ),
       ),
     ),
   );
 }
 
-function inOrder({ designs }: BaseComparison): readonly DesignSinceBase[] {
+function sortedByState({ designs }: BaseComparison): readonly DesignSinceBase[] {
   const order = Object.keys(states);
   return designs.toSorted((a, b) => order.indexOf(a.state) - order.indexOf(b.state));
 }
@@ -209,35 +215,38 @@ function withRemedy(diagnostic: Diagnostic): Message {
   );
 }
 
-/** The terminal has printed the remedy above. */
-function inBrief(diagnostic: Diagnostic): Message {
+/** A problem in one line without its remedy, which the terminal output has already shown. */
+function briefProblemLine(diagnostic: Diagnostic): Message {
   return withLabel(
     gradeNames[diagnostic.severity],
     joinWithSpaces(textsOf(diagnostic).message, ` [${diagnostic.rule}]`),
   );
 }
 
-function shortened(lines: readonly Message[]): readonly Message[] {
+function limitLines(lines: readonly Message[]): readonly Message[] {
   const count = lines.length - mostLines;
   return count > 0 ? [...lines.slice(0, mostLines), message(texts.more, { count })] : lines;
 }
 
-function asData({ revision, commit, missing, designs }: BaseComparison, language: Language) {
-  const said = (text: Inline | undefined): string | null =>
+function comparisonJson(
+  { revision, commit, missing, designs }: BaseComparison,
+  language: Language,
+) {
+  const renderOrNull = (text: Inline | undefined): string | null =>
     text === undefined ? null : renderMessage(verbatim(text), language);
   return {
     revision,
     commit: commit ?? null,
-    missing: said(missing),
+    missing: renderOrNull(missing),
     designs: designs.map((design) => ({
       file: design.file,
       state: design.state,
       renamedFrom: design.renamedFrom ?? null,
-      before: said(design.before),
-      after: said(design.after),
-      note: said(design.note),
-      worseIn: design.worseIn.map(said),
-      changes: design.changes.map(said),
+      before: renderOrNull(design.before),
+      after: renderOrNull(design.after),
+      note: renderOrNull(design.note),
+      worseIn: design.worseIn.map(renderOrNull),
+      changes: design.changes.map(renderOrNull),
       newProblems: design.newDiagnostics.map((each) => ({
         rule: each.rule,
         severity: each.severity,

@@ -20,7 +20,7 @@ export interface BaseCommit {
   readonly commit: string;
 }
 
-function git(folder: string, args: readonly string[]) {
+function runGit(folder: string, args: readonly string[]) {
   const { status, stdout, stderr, error } = spawnSync('git', args, {
     cwd: folder,
     env: { ...process.env, GIT_TERMINAL_PROMPT: '0' },
@@ -33,40 +33,43 @@ function git(folder: string, args: readonly string[]) {
     : { problem: error?.message ?? stderr.toString().trim().split('\n')[0] ?? '' };
 }
 
-const lineOf = (folder: string, ...args: readonly string[]): string | undefined =>
-  git(folder, args).out?.toString().trimEnd();
+const gitOutput = (folder: string, ...args: readonly string[]): string | undefined =>
+  runGit(folder, args).out?.toString().trimEnd();
 
-/** The work tree that has a folder. */
+/** The root of the git work tree that contains `folder`. */
 export function rootOf(folder: string): string | undefined {
-  const root = lineOf(folder, 'rev-parse', '--show-toplevel');
+  const root = gitOutput(folder, 'rev-parse', '--show-toplevel');
   return root === undefined ? undefined : realpathSync.native(root);
 }
 
-/** How many more commits are fetched in each try. The first is enough for most pull requests. */
+/**
+ * How many more commits each attempt fetches into a shallow clone. The first is enough for most
+ * pull requests.
+ */
 const steps = [1, 50, 1_000, 1_000_000];
 
 /**
- * Finds the last commit that the checkout shares with a revision, so that later changes of the base
- * branch do not count. Returns the reason if there is none.
+ * Finds the merge base of HEAD and `revision`, so that later changes of the base branch do not
+ * count. Returns the reason if there is none.
  */
 export function findBase(folder: string, revision: string, fetch: boolean): BaseCommit | Message {
-  // git would read these as an option, or as an order to change a branch.
+  // Rejects a revision that git would read as an option, or as a refspec that updates a branch.
   if (/^[-+]|[:*\s]/.test(revision)) {
     throw new CliError(message(texts.revision, { revision }));
   }
   const root = rootOf(folder);
   if (root === undefined) return message(texts.noRepository);
   const commitOf = (name: string): string | undefined =>
-    lineOf(root, 'rev-parse', '--verify', '--quiet', `${name}^{commit}`);
+    gitOutput(root, 'rev-parse', '--verify', '--quiet', `${name}^{commit}`);
   const head = commitOf('HEAD') ?? 'HEAD';
-  const isShallow = lineOf(root, 'rev-parse', '--is-shallow-repository') === 'true';
-  const known = Number(lineOf(root, 'rev-list', '--count', head) ?? 0);
+  const isShallow = gitOutput(root, 'rev-parse', '--is-shallow-repository') === 'true';
+  const known = Number(gitOutput(root, 'rev-list', '--count', head) ?? 0);
   const remote = /^HEAD\b/.test(revision) ? head : revision.replace(/^origin\//, '');
   let reason = message(texts.notFound, { revision });
   for (const step of fetch && isShallow ? steps : [undefined]) {
     const depth = step === undefined ? [] : [`--depth=${known + step}`];
-    const get = (name: string) =>
-      git(root, [
+    const fetchRef = (name: string) =>
+      runGit(root, [
         'fetch',
         '--quiet',
         '--no-tags',
@@ -75,11 +78,11 @@ export function findBase(folder: string, revision: string, fetch: boolean): Base
         'origin',
         name,
       ]);
-    const fetched = fetch ? get(remote) : undefined;
+    const fetched = fetch ? fetchRef(remote) : undefined;
     const newest = fetched?.out && remote !== head ? commitOf('FETCH_HEAD') : undefined;
-    if (step !== undefined && remote !== head) get(head);
+    if (step !== undefined && remote !== head) fetchRef(head);
     const tip = newest ?? commitOf(revision) ?? commitOf(`origin/${revision}`);
-    const commit = tip === undefined ? undefined : lineOf(root, 'merge-base', tip, head);
+    const commit = tip === undefined ? undefined : gitOutput(root, 'merge-base', tip, head);
     if (commit !== undefined) return { root, commit };
     if (fetched?.problem !== undefined) {
       return message(texts.notFetched, { revision, reason: fetched.problem });
@@ -89,20 +92,20 @@ export function findBase(folder: string, revision: string, fetch: boolean): Base
   return reason;
 }
 
-/** Whether the base has something at a path from the root. */
+/** Whether `path`, relative to the repository root, exists in the base commit. */
 export function isInBase({ root, commit }: BaseCommit, path: string): boolean {
-  return lineOf(root, '--literal-pathspecs', 'ls-tree', commit, '--', path) !== '';
+  return gitOutput(root, '--literal-pathspecs', 'ls-tree', commit, '--', path) !== '';
 }
 
-/** A file of the base, as a checkout would write it. */
+/** The content of a file in the base commit, with git's checkout filters applied. */
 export function fileInBase({ root, commit }: BaseCommit, path: string): Uint8Array | undefined {
-  return git(root, ['cat-file', '--filters', `${commit}:${path}`]).out;
+  return runGit(root, ['cat-file', '--filters', `${commit}:${path}`]).out;
 }
 
 /** The files of the base that the work tree lacks, each with its new path if git sees a rename. */
 export function goneSince({ root, commit }: BaseCommit): ReadonlyMap<string, string | undefined> {
   const args = ['diff', '--name-status', '-z', '--find-renames', '--diff-filter=DR', commit, '--'];
-  const { out, problem = '' } = git(root, args);
+  const { out, problem = '' } = runGit(root, args);
   if (out === undefined) throw new CliError(message(texts.notCompared, { commit, problem }));
   const words = out.toString().split('\0');
   const gone = new Map<string, string | undefined>();

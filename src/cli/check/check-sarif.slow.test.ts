@@ -16,8 +16,8 @@ import { checkSarif } from './check-sarif.ts';
 import type { CheckedSource } from './checked.ts';
 
 /**
- * The schema of SARIF 2.1.0 as its authors publish it, but for the format of relative addresses,
- * which the validator takes for absolute ones; `run` looks at those itself.
+ * The official SARIF 2.1.0 schema without the `uri-reference` format, for which the validator
+ * rejects relative URIs. `sarifRunOf` checks those itself.
  */
 const sarif = z.fromJSONSchema(
   JSON.parse(JSON.stringify(schema), (key, value: unknown) =>
@@ -46,7 +46,7 @@ interface Run {
   results: Result[];
 }
 
-function run(
+function sarifRunOf(
   document: Topology,
   source: Partial<CheckedSource> = {},
   language: Language = 'en',
@@ -75,7 +75,7 @@ const pair = topology().zones(2).stacked(2).loadBalancers(2).vip('10.0.0.9').bui
 
 describe('checkSarif', () => {
   it('is tested with a schema that refuses invalid logs', () => {
-    const log = JSON.parse(JSON.stringify({ version: '2.1.0', runs: [run(pair)] })) as {
+    const log = JSON.parse(JSON.stringify({ version: '2.1.0', runs: [sarifRunOf(pair)] })) as {
       runs: [Run];
     };
     expect(sarif.safeParse(log).success).toBe(true);
@@ -85,12 +85,14 @@ describe('checkSarif', () => {
 
   it.each(templates)('is valid for the template $id, in both languages', (template) => {
     for (const language of languages) {
-      expect(run(template.build(), {}, language).tool.driver.rules).toHaveLength(rules.length);
+      expect(sarifRunOf(template.build(), {}, language).tool.driver.rules).toHaveLength(
+        rules.length,
+      );
     }
   });
 
   it('contains every rule, and results refer to theirs', () => {
-    const { tool, results } = run(pair);
+    const { tool, results } = sarifRunOf(pair);
     expect(tool.driver.rules.map(({ id }) => id)).toEqual(rules.map((rule) => rule.id));
     expect(results.length).toBeGreaterThan(1);
     for (const { ruleId, ruleIndex } of results) {
@@ -101,7 +103,7 @@ describe('checkSarif', () => {
 
   it('gives the position of an element, in JSON and YAML', () => {
     for (const text of [writeDocument(pair), `# mine\n${stringify(pair)}`]) {
-      const { results } = run(pair, { text });
+      const { results } = sarifRunOf(pair, { text });
       const [place] = results.find(({ ruleId }) => ruleId === 'etcd/rtt-missing')!.locations;
       const region = place.physicalLocation!.region!;
       const lines = text.split('\n');
@@ -116,13 +118,13 @@ describe('checkSarif', () => {
 
   it('names the file as typed, and none for standard input', () => {
     const uri = (path: string): string | undefined =>
-      run(pair, { path }).results[0]!.locations[0].physicalLocation?.artifactLocation.uri;
+      sarifRunOf(pair, { path }).results[0]!.locations[0].physicalLocation?.artifactLocation.uri;
     expect(uri('designs/prod.json')).toBe('designs/prod.json');
     expect(uri('../my designs/a:b#1.json')).toBe('../my%20designs/a%3Ab%231.json');
     expect(uri('/srv/x y.json')).toBe('file:///srv/x%20y.json');
-    const piped = run(pair, { path: undefined, text: undefined }).results[0]!.locations[0];
+    const piped = sarifRunOf(pair, { path: undefined, text: undefined }).results[0]!.locations[0];
     expect(piped.physicalLocation).toBeUndefined();
-    const zipped = run(pair, { path: 'a.zip', text: undefined }).results[0]!.locations[0];
+    const zipped = sarifRunOf(pair, { path: 'a.zip', text: undefined }).results[0]!.locations[0];
     expect(zipped.physicalLocation).toEqual({ artifactLocation: { uri: 'a.zip', index: 0 } });
   });
 
@@ -131,7 +133,7 @@ describe('checkSarif', () => {
     other.metadata.description = 'More words in front of everything';
     other.hosts.unshift({ id: 'new', name: 'new', addresses: [], interface: 'eth0' });
     const prints = (document: Topology): string[] =>
-      run(document).results.map(
+      sarifRunOf(document).results.map(
         ({ partialFingerprints }) => partialFingerprints['primaryLocationLineHash'] ?? '',
       );
     expect(new Set(prints(pair)).size).toBe(prints(pair).length);
@@ -144,9 +146,9 @@ describe('checkSarif', () => {
       { rule: 'failure-domain/zone-not-survived', severity: 'info', reason: 'known' },
       { rule: 'control-plane/two-masters-stacked', severity: 'off', reason: 'A lab [for](now)' },
     );
-    const { results } = run(document);
+    const { results } = sarifRunOf(document);
     const of = (rule: string) => results.find(({ ruleId }) => ruleId === rule);
-    expect(run(pair).results.map(({ ruleId }) => ruleId)).toContain(
+    expect(sarifRunOf(pair).results.map(({ ruleId }) => ruleId)).toContain(
       'control-plane/two-masters-stacked',
     );
     expect(of('control-plane/two-masters-stacked')).toBeUndefined();
@@ -156,7 +158,7 @@ describe('checkSarif', () => {
   it('treats names as text, not as links or placeholders', () => {
     const document = structuredClone(pair);
     document.hosts[0]!.name = '[press](http://evil) {0} \u202Ebad';
-    const { results } = run(document);
+    const { results } = sarifRunOf(document);
     const named = results.find(({ message }) => message.text.includes('evil'));
     expect(named?.message.text).toContain('[press] (http://evil) {{0}} \uFFFDbad');
   });
@@ -166,7 +168,7 @@ describe('checkSarif', () => {
       fc.property(arbitraryBrokenTopology(), (document) => {
         const index = indexTopology(document);
         const { diagnostics } = checkDesign(index);
-        expect(run(document).results).toHaveLength(diagnostics.length);
+        expect(sarifRunOf(document).results).toHaveLength(diagnostics.length);
       }),
       { numRuns: 15 },
     );

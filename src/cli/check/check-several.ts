@@ -35,11 +35,14 @@ export function checkSeveral(
       const reviews = designs.map(({ file, checked }) =>
         reviewBlocks(checked.index, language, file),
       );
-      return printMarkdown([heading(1, texts.title), overview(designs, unread), reviews], language);
+      return printMarkdown(
+        [heading(1, texts.title), overviewTable(designs, unread), reviews],
+        language,
+      );
     }
     case 'text':
       return [
-        printTerminal(overview(designs, unread), language),
+        printTerminal(overviewTable(designs, unread), language),
         ...designs.map(
           ({ file, checked }) => `${plainText(file)}\n${checkText(checked, language)}`,
         ),
@@ -47,7 +50,7 @@ export function checkSeveral(
   }
 }
 
-function overview(designs: readonly CheckedDesign[], unread: readonly UnreadDesign[]): Block {
+function overviewTable(designs: readonly CheckedDesign[], unread: readonly UnreadDesign[]): Block {
   const checked = designs.map(({ file, checked: { index, diagnostics } }) => [
     file,
     wholeStatement(sayVerdict(index)),

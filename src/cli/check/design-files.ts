@@ -3,8 +3,8 @@ import { designsBelow, isFolder } from '../files-below.ts';
 import { isLink } from '../read-bytes.ts';
 
 /**
- * The designs that the arguments name, each once. A folder stands for the topology files in it and
- * in its subfolders. A folder without one holds the files of a cluster.
+ * Expands the arguments into design paths, without duplicates. A folder is replaced by the topology
+ * files below it. If it has none, it is kept, to be imported as config files.
  */
 export async function designFiles(paths: readonly string[]): Promise<readonly string[]> {
   const found = new Map<string, string>();

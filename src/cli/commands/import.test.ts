@@ -18,7 +18,7 @@ type Files = Readonly<Record<string, string>>;
 
 const onMasters = (path: string, text: (n: number) => string): Files =>
   Object.fromEntries([1, 2, 3].map((n) => [`m${n}${path}`, text(n)]));
-const record = (host: string, ...lines: string[]): Files => ({
+const hostRecordFile = (host: string, ...lines: string[]): Files => ({
   [`${host}/etc/quorate/collected.txt`]: [
     '# Collected by Quorate.',
     `host ${host}`,
@@ -26,26 +26,26 @@ const record = (host: string, ...lines: string[]): Files => ({
     '',
   ].join('\n'),
 });
-const nodes = (states: string, version = 'v1.36.2'): Files => ({
+const nodeListFile = (states: string, version = 'v1.36.2'): Files => ({
   'nodes.txt': `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${states
     .split(' ')
     .map((state, at) => `m${at + 1}  ${state}  control-plane  4d  ${version}  10.0.0.1${at + 1}\n`)
     .join('')}`,
 });
-const front = (haproxy = haproxyFile()): Files => ({
+const balancerFiles = (haproxy = haproxyFile()): Files => ({
   'lb1/etc/haproxy/haproxy.cfg': haproxy,
   'lb2/etc/haproxy/haproxy.cfg': haproxy,
   'lb1/etc/keepalived/keepalived.conf': keepalivedFile({ priority: '101' }),
   'lb2/etc/keepalived/keepalived.conf': keepalivedFile(),
 });
-const pod = (rest: string): string =>
+const podManifest = (rest: string): string =>
   `apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - ${rest}\n`;
 const masters = onMasters('/etc/kubernetes/manifests/kube-apiserver.yaml', (n) =>
-  pod(
+  podManifest(
     `command: [kube-apiserver, --advertise-address=10.0.0.1${n}, "--etcd-servers=https://127.0.0.1:2379"]\n    image: kube-apiserver:v1.36.2`,
   ),
 );
-const kubeVip = pod(
+const kubeVip = podManifest(
   'image: kube-vip:v1.0.1\n    env: [{ name: cp_enable, value: "true" }, { name: vip_arp, value: "true" }, { name: address, value: 10.0.0.100 }]',
 );
 const rke2 = onMasters(
@@ -53,15 +53,15 @@ const rke2 = onMasters(
   (n) =>
     `node-ip: 10.0.0.1${n}\ntls-san: [10.0.0.100]\n${n > 1 ? 'server: https://10.0.0.100:9345\n' : ''}`,
 );
-const sound = { ...front(), ...masters };
-const notReady = { ...sound, ...nodes('Ready Ready NotReady') };
+const sound = { ...balancerFiles(), ...masters };
+const notReady = { ...sound, ...nodeListFile('Ready Ready NotReady') };
 const members = [1, 2, 3].map((n) => ({
   ID: n,
   name: n < 3 ? `m${n}` : '',
   peerURLs: [`https://10.0.0.1${n}:2380`],
 }));
 
-async function imported(files: Files, flags = '') {
+async function runImport(files: Files, flags = '') {
   rmSync('in', { recursive: true, force: true });
   for (const [file, text] of Object.entries(files)) {
     mkdirSync(dirname(`in/${file}`), { recursive: true });
@@ -77,7 +77,7 @@ async function imported(files: Files, flags = '') {
 it.each<[string, Files, string]>([
   [
     'keepalived did not run on “lb2”',
-    { ...sound, ...record('lb2', 'runs haproxy', 'stopped keepalived') },
+    { ...sound, ...hostRecordFile('lb2', 'runs haproxy', 'stopped keepalived') },
     'lb1',
   ],
   ['“m3” was not ready', notReady, 'm1'],
@@ -106,7 +106,7 @@ it.each<[string, Files, string]>([
     'm1',
   ],
 ])('counts what the files show: %s', async (problem, files, fatal) => {
-  const { said } = await imported(files);
+  const { said } = await runImport(files);
   expect(said).toContain(problem);
   expect(said).toContain(`\nFails if ${fatal} `);
   expect((await runHere('check d.json')).status).toBe(1);
@@ -116,7 +116,10 @@ it.each<[string, Files, string]>([
 it.each<[string, Files]>([
   [
     'a program that the cluster does not use',
-    { ...sound, ...record('m1', 'runs kube-apiserver', 'stopped haproxy', 'stopped keepalived') },
+    {
+      ...sound,
+      ...hostRecordFile('m1', 'runs kube-apiserver', 'stopped haproxy', 'stopped keepalived'),
+    },
   ],
   [
     'a manifest for all servers',
@@ -132,11 +135,11 @@ it.each<[string, Files]>([
     },
   ],
 ])('finds no error in %s', async (_, files) => {
-  expect((await imported(files)).said).not.toContain('error');
+  expect((await runImport(files)).said).not.toContain('error');
 });
 
 it('lets the user say whether a master that is not ready runs', async () => {
-  const { design, said } = await imported(notReady);
+  const { design, said } = await runImport(notReady);
   expect(said).toContain('Fails if m1 or m2 is lost, unless “m3” is still running');
   const index = indexTopology(design);
   const states = questionOf(index, sayVerdict(index).facts[0]!)!.answers.map(
@@ -146,13 +149,13 @@ it('lets the user say whether a master that is not ready runs', async () => {
     },
   );
   expect(states).toEqual(['survives', 'fails']);
-  expect((await imported({ ...sound, ...nodes('NotReady NotReady NotReady') })).said).toMatch(
-    /\nSurvives any one host, if “m1” is still/,
-  );
+  expect(
+    (await runImport({ ...sound, ...nodeListFile('NotReady NotReady NotReady') })).said,
+  ).toMatch(/\nSurvives any one host, if “m1” is still/);
 });
 
 it('plans with the failed master, and removes it only if it is lost', async () => {
-  const found = (await imported(notReady)).design;
+  const found = (await runImport(notReady)).design;
   const design = { ...found, cluster: { ...found.cluster, installer: 'manual' as const } };
   const { steps, start } = checkedPlan(design, withoutFaults(design));
   expect({ steps, up: start.etcd?.up }).toEqual({ steps: [], up: 2 });
@@ -172,7 +175,7 @@ it.each([
     "[Service]\nExecStart=/usr/local/bin/k3s \\\n    server \\\n\t'--datastore-endpoint=postgres://k3s@db/k3s' \\\n\n",
   ],
 ])('does not judge the SQL datastore in %s', async (path, text) => {
-  const { said, design } = await imported({
+  const { said, design } = await runImport({
     ...onMasters(path, () => text),
     'm1/var/lib/rancher/k3s/server/manifests/vip.yaml': kubeVip,
   });
@@ -192,17 +195,20 @@ it.each([
 
 it('assumes no etcd on servers of k3s that lack this role', async () => {
   const config = { 'm1/etc/rancher/k3s/config.yaml': 'node-ip: 10.0.0.11\n' };
-  const { design } = await imported({ ...config, ...nodes('Ready Ready Ready', 'v1.36.2+k3s1') });
+  const { design } = await runImport({
+    ...config,
+    ...nodeListFile('Ready Ready Ready', 'v1.36.2+k3s1'),
+  });
   expect(design.etcdClusters).toEqual([]);
 });
 
 it('keeps two collected hosts with one address apart, and names one that was not reached', async () => {
   const lines = ['address 10.0.0.5', 'runs haproxy', 'runs keepalived'];
-  const { said } = await imported({
+  const { said } = await runImport({
     ...sound,
-    ...record('lb1', ...lines),
-    ...record('lb2', ...lines),
-    ...record('m3', 'unreached'),
+    ...hostRecordFile('lb1', ...lines),
+    ...hostRecordFile('lb2', ...lines),
+    ...hostRecordFile('m3', 'unreached'),
   });
   expect(said).toMatch(
     /Incomplete.*\n.*no files from m3[^]*2 load balancers.*\n.*error: .*10\.0\.0\.5/,
@@ -210,8 +216,8 @@ it('keeps two collected hosts with one address apart, and names one that was not
 });
 
 it('says each cause once, and the rest with --verbose', async () => {
-  const files = { ...sound, ...front(haproxyFile().trimEnd()), 'todo.txt': 'Buy disks' };
-  expect((await imported(files)).said.trim().split('\n')).toEqual(
+  const files = { ...sound, ...balancerFiles(haproxyFile().trimEnd()), 'todo.txt': 'Buy disks' };
+  expect((await runImport(files)).said.trim().split('\n')).toEqual(
     [
       /^Skipped/,
       /^Wrote/,
@@ -223,20 +229,23 @@ it('says each cause once, and the rest with --verbose', async () => {
       /^--verbose/,
     ].map((line) => expect.stringMatching(line)),
   );
-  const { said } = await imported(files, ' --verbose');
+  const { said } = await runImport(files, ' --verbose');
   expect(said).toMatch(/m1: control-plane[^]*note: Quorate did not find/);
   expect(said.match(/Skipped/g)).toHaveLength(1);
 });
 
 it('says in one line that two hosts lack a program', async () => {
-  const { said } = await imported({ ...masters, 'm1/etc/kubernetes/manifests/vip.yaml': kubeVip });
+  const { said } = await runImport({ ...masters, 'm1/etc/kubernetes/manifests/vip.yaml': kubeVip });
   expect(said.match(/found kube-vip.*/g)).toEqual([expect.stringMatching(/“m2”.*applies to m3/)]);
 });
 
 it.each(['v1.30.2', 'v1.36.2'])('plans nothing from an assumed version to %s', async (version) => {
-  const { design } = await imported({ ...front(), ...nodes('Ready Ready Ready', version) });
+  const { design } = await runImport({
+    ...balancerFiles(),
+    ...nodeListFile('Ready Ready Ready', version),
+  });
   writeFileSync('target.json', JSON.stringify(design));
-  await imported(front());
+  await runImport(balancerFiles());
   const { out } = await runHere('plan d.json target.json');
   expect(out).toContain(`values of the target design: Kubernetes version ${version.slice(1)}`);
   expect(out).not.toMatch(/will run Kubernetes|\d\. Upgrade/);

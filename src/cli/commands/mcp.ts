@@ -15,11 +15,12 @@ export const mcpCommand: CliCommand = {
   async run({ positionals: [folder = '.'], language, environment }) {
     if (!(await isFolder(folder))) throw new CliError(message(texts.noFolder, { folder }));
     process.chdir(folder);
-    // Desktop programs start their servers there.
+    // Refuses to serve the file system root, where desktop programs start their MCP servers by
+    // default.
     if (dirname(process.cwd()) === process.cwd()) {
       throw new CliError(message(texts.root));
     }
-    // `quorate --help` loads this command, too.
+    // Imports the MCP server lazily, because `quorate --help` loads this module too.
     const { serveStdio } = await import('@modelcontextprotocol/server/stdio');
     const { agentServer } = await import('../mcp/server.ts');
     serveStdio(() => agentServer(environment, language), {

@@ -14,11 +14,11 @@ import { folderWithDesign } from '../testing/design-folder.ts';
 const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
 const { at, quorate } = folderWithDesign(design);
 
-const page = (...lines: string[]): string => lines.join('\n');
+const joinLines = (...lines: string[]): string => lines.join('\n');
 
 describe('quorate render --update', () => {
   const readme = (inside: string): string =>
-    page(
+    joinLines(
       '# Cluster',
       '<!-- quorate: ha.topology.json view=traffic direction=LR -->',
       `${inside}<!-- /quorate -->`,
@@ -60,7 +60,7 @@ describe('quorate render --update', () => {
   });
 
   it('draws the canvas into a picture beside the page', async () => {
-    const text = page(
+    const text = joinLines(
       '<!-- quorate: ha.topology.json --view canvas --theme both -->',
       '<!-- /quorate -->',
       '',
@@ -150,7 +150,7 @@ describe('quorate render --update', () => {
       );
     };
     /** The names of the designs that a page shows. */
-    const shown = (file: string): string[] =>
+    const designsShownIn = (file: string): string[] =>
       [...readFileSync(at(file), 'utf8').matchAll(/\]\((.*?\.svg)\)/g)].map(
         ([, picture = '']) =>
           /<title>(.*?)<\/title>/.exec(readFileSync(at(picture), 'utf8'))?.[1] ?? '',
@@ -167,13 +167,14 @@ describe('quorate render --update', () => {
         writeFileSync(at(`${n}.md`), block(path));
         return `${n}.md`;
       });
-      // One by one, together, and all in one page.
+      // Updates the pages one by one, then checks them together, and then has all blocks in one
+      // page.
       for (const file of files) await quorate('render', '--update', at(file));
-      expect(files.map(shown)).toEqual(paths.map((path) => [path]));
+      expect(files.map(designsShownIn)).toEqual(paths.map((path) => [path]));
       expect(await quorate('render', '--check', ...files.map(at))).toMatchObject({ status: 0 });
       writeFileSync(at('all.md'), paths.map((path) => block(`./${path}`)).join('\n'));
       expect(await quorate('render', '--update', at('all.md'))).toMatchObject({ status: 0 });
-      expect(shown('all.md')).toEqual(paths);
+      expect(designsShownIn('all.md')).toEqual(paths);
       expect(await quorate('render', '--check', ...files.map(at))).toMatchObject({ status: 0 });
     });
 

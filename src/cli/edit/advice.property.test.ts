@@ -22,14 +22,14 @@ import { listOffers, remedyId } from './offers.ts';
 import { voiceIn } from './voice.ts';
 
 const voice = voiceIn('en');
-const places = (least: number, most: number) =>
+const locationNumbers = (least: number, most: number) =>
   fc.array(fc.nat(2), { minLength: least, maxLength: most, size: 'max' });
 
 /** The location of each host of a cluster in one subnet. */
 const placement = fc.record({
-  masters: places(1, 5),
-  etcd: fc.oneof(fc.constant([]), places(1, 4)),
-  balancers: places(0, 2),
+  masters: locationNumbers(1, 5),
+  etcd: fc.oneof(fc.constant([]), locationNumbers(1, 4)),
+  balancers: locationNumbers(0, 2),
   hasVip: fc.boolean(),
 });
 type Placement = typeof placement extends fc.Arbitrary<infer Value> ? Value : never;
@@ -55,7 +55,7 @@ const clusters = fc.tuple(fc.constantFrom(...kinds), placement).map((each) => cl
 const designs = fc.oneof(clusters, clusters, asRunning(arbitraryLikelyDesign));
 const applyId = (design: Topology, id: string): Topology =>
   changeDesign(design, { apply: [id] }, voice);
-const runs = (numRuns: number) => (process.env['QUORATE_FC_RUNS'] ? {} : { numRuns });
+const runOptions = (numRuns: number) => (process.env['QUORATE_FC_RUNS'] ? {} : { numRuns });
 
 it('writes the same design through every door, and lists each result once', () => {
   fc.assert(
@@ -74,7 +74,7 @@ it('writes the same design through every door, and lists each result once', () =
       const results = offers.map(({ id }) => JSON.stringify(applyId(design, id)));
       expect(new Set(results).size).toBe(results.length);
     }),
-    runs(12),
+    runOptions(12),
   );
 });
 
@@ -107,7 +107,7 @@ it('keeps the promise of each change, names its cost, and trades nothing', () =>
           );
       }
     }),
-    runs(50),
+    runOptions(50),
   );
 });
 
@@ -122,7 +122,7 @@ it('ends, and never returns to a design', () => {
       }
       fc.pre(seen.length > 1);
     }),
-    runs(40),
+    runOptions(40),
   );
 });
 
@@ -137,6 +137,6 @@ it('makes the same moves to a green verdict in zones, racks and hypervisors', ()
       expect(others).toEqual([first, first]);
       expect(first?.colour).toBe('green');
     }),
-    runs(40),
+    runOptions(40),
   );
 });

@@ -7,7 +7,7 @@ import { voiceIn } from './voice.ts';
 
 const vip = '10.0.0.10';
 
-function changed(changes: RequestedChanges) {
+function changeThreeMasters(changes: RequestedChanges) {
   const masters = withAddressesByName(topology().stacked(3).build());
   return changeDesign(masters, changes, voiceIn('en'));
 }
@@ -18,7 +18,7 @@ it.each<RequestedChanges>([
   { do: ['endpoint kind=vip'], vip },
   { do: ['endpoint kind=vip'], set: { 'api-vip.address': vip, 'cluster.endpoint': vip } },
 ])('gives no new load balancer the address of the VIP: %j', (changes) => {
-  const { hosts, endpoints, checks, cluster } = changed(changes);
+  const { hosts, endpoints, checks, cluster } = changeThreeMasters(changes);
   const proposed = ['10.0.0.11', '10.0.0.12'];
   expect(endpoints).toMatchObject([{ kind: 'vip', address: vip }]);
   expect(
@@ -32,7 +32,7 @@ it.each<RequestedChanges>([
 });
 
 it('keeps an address that the user gave, even if the VIP has it', () => {
-  const { hosts } = changed({
+  const { hosts } = changeThreeMasters({
     do: ['endpoint kind=vip'],
     vip: '10.0.0.9',
     set: { 'lb-1.addresses': ['10.0.0.9'] },

@@ -7,7 +7,7 @@ import { runCommands } from '../../testing/run-commands.ts';
 import { changeDesign } from './change-design.ts';
 import { voiceIn } from './voice.ts';
 
-const put = (design: Topology, address: string, at = 0): Topology =>
+const putMaster = (design: Topology, address: string, at = 0): Topology =>
   changeDesign(design, { hosts: [{ name: `m${at}`, roles: ['master'], address }] }, voiceIn('en'));
 
 it('moves the networks that Quorate chose away from the hosts', () =>
@@ -15,7 +15,7 @@ it('moves the networks that Quorate chose away from the hosts', () =>
     fc.property(
       fc.shuffledSubarray(['10.96.0.5', '10.112.0.5', '10.244.1.5', '10.32.0.5', '172.24.0.5']),
       (addresses) => {
-        const { podSubnets, serviceSubnets } = addresses.reduce(put, blankTopology()).cluster;
+        const { podSubnets, serviceSubnets } = addresses.reduce(putMaster, blankTopology()).cluster;
         const taken = [...podSubnets, ...serviceSubnets].filter((network) =>
           addresses.some((each) => cidrContains(network, each)),
         );
@@ -30,11 +30,11 @@ it('keeps a network that the user chose, and that of a running cluster', () => {
   const chosen = { ...blank, cluster: { ...blank.cluster, serviceSubnets: ['10.96.0.0/20'] } };
   const running = { ...blank, checks: { ...blank.checks, runningVersion: '1.35.1' } };
   for (const design of [chosen, running])
-    expect(put(design, '10.96.0.5').cluster).toEqual(design.cluster);
+    expect(putMaster(design, '10.96.0.5').cluster).toEqual(design.cluster);
 });
 
 it('also moves them for an address that is typed on the page', () => {
-  const design = put(blankTopology(), '10.0.0.5');
+  const design = putMaster(blankTopology(), '10.0.0.5');
   const patch = { addresses: ['10.96.0.5'] };
   const typed = runCommands(design, {
     type: 'update-element',

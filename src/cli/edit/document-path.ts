@@ -1,8 +1,8 @@
 import { isRecord } from '../../design/model/values.ts';
 
 /**
- * Returns a document with another value at a path of its file, such as `hosts.0.addresses.0`.
- * Undefined if the file has no value there.
+ * Returns a copy of `value` with `given` at a path such as `hosts.0.addresses.0`. Undefined if the
+ * path does not exist.
  */
 export function withValueAt(value: unknown, [key, ...rest]: string[], given: unknown): unknown {
   if (key === undefined) return typeof given === 'string' ? parseLike(value, given) : given;
@@ -17,7 +17,10 @@ export function withValueAt(value: unknown, [key, ...rest]: string[], given: unk
     : { ...(value as object), [key]: inner };
 }
 
-/** Reads JSON, or else text. A text stays a text, so that version `1.30` is not the number 1.3. */
+/**
+ * Parses `text` as JSON, or returns it as it is. If `before` is a string, so is the result: version
+ * `1.30` must not become 1.3.
+ */
 function parseLike(before: unknown, text: string): unknown {
   try {
     const value = JSON.parse(text) as unknown;
