@@ -15,7 +15,7 @@ const lines = (count: number, line: (n: number) => string): string =>
     .map((n) => `${line(n)}\n`)
     .join('');
 
-/** Each kind of file that names masters, with their real names or with names of its own. */
+/** Builders for each kind of file that lists masters. */
 const lists: readonly ((count: number, name: (n: number) => string) => Record<string, string>)[] = [
   (count, name) => ({
     'nodes.txt': `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${lines(count, (n) => `${name(n)}  Ready  control-plane  1d  v1.35.1  ${address(n)}`)}`,
@@ -107,7 +107,8 @@ it('gives an imported list the hosts, roles and locations of a pasted one', () =
     fc.constantFrom('master', 'worker', 'load balancer', 'etcd'),
     fc.constantFrom('Zone A', 'zone-a', 'ZONE_A', 'zone-b', 'Zone B'),
   );
-  // A paste asks where etcd runs, and an import lists that as unknown.
+  // Summarises the hosts for comparison. etcd is optional, because a paste asks where it runs, but
+  // an import marks that as unknown.
   const hostsOf = (design: Topology, hasEtcd: boolean): string[] => {
     const { domains, componentsOnHost } = indexTopology(design);
     return design.hosts

@@ -17,7 +17,7 @@ const texts = localizedTexts({
     'timeoutForControlPlane {value} was not imported. Set timeouts.controlPlaneComponentHealthCheck on each master.',
 });
 
-/** kubeadm's own value, which every stored configuration contains. */
+/** kubeadm's default for `timeoutForControlPlane`, which every stored configuration contains. */
 const usualTimeout = '4m0s';
 
 /** Returns the fields of a document that the design has no property for, by the document's kind. */
@@ -26,7 +26,7 @@ export function keptFields(
   document: ConfigValue,
   { notes }: KubeadmContext,
 ): { readonly kubeadm?: KubeadmFields } {
-  // Fields had other names then.
+  // Keeps nothing of a v1alpha document, whose fields have other names.
   if (document.at('apiVersion')?.text()?.startsWith('kubeadm.k8s.io/v1alpha') === true) return {};
   const data = document.data();
   if (!isRecord(data)) {
@@ -45,8 +45,8 @@ export function keptFields(
 }
 
 /**
- * Removes what the design says of a node, and writes the kubelet's flags as a list, which kubeadm
- * requires since v1beta4.
+ * Removes `node-ip` and the control plane taint from `nodeRegistration`, because the design
+ * provides them. Converts `kubeletExtraArgs` to the list that v1beta4 requires.
  */
 function withPlainRegistration(document: FieldTree): FieldTree {
   const { nodeRegistration: registration, ...others } = document;

@@ -51,7 +51,7 @@ export const kubeApiserverReader: ConfigReader = {
   },
 };
 
-/** @param image undefined for a unit, which kubeadm never writes */
+/** @param image undefined for a systemd unit, which implies a manual installation */
 function factsOf(options: readonly GivenOption[], image: string | undefined, file: string): Fact[] {
   const option = (name: string): GivenOption | undefined =>
     options.findLast((each) => each.name === name);
@@ -90,7 +90,7 @@ function factsOf(options: readonly GivenOption[], image: string | undefined, fil
       ...etcdEndpoints(remote),
       at: { file, line: option('etcd-servers')?.line ?? line },
       servers: { remote: remote.length, hasLocal: remote.length < urls.length },
-      // An API server that uses only the local etcd depends on that member.
+      // etcd is stacked if `--etcd-servers` has only loopback URLs.
       placement: remote.length === 0 ? 'stacked' : 'external',
     },
   ];

@@ -36,7 +36,7 @@ export function nodeConfiguration(document: ConfigValue, context: KubeadmContext
   const nodeIps = extraArgs(registration?.at('kubeletExtraArgs'))
     .filter(({ name }) => name === 'node-ip')
     .flatMap(({ value }) => value.split(','));
-  const machine = together(
+  const machine = hostReferenceOf(
     [...(isExample ? [] : [address?.text() ?? '']), ...nodeIps],
     (registration?.at('name') ?? document.at('nodeName'))?.text(),
     file,
@@ -94,7 +94,7 @@ export function clusterStatus(document: ConfigValue, { file, facts }: KubeadmCon
 }
 
 /** Combines the addresses and name of one host. Without a name, the file's folder provides one. */
-function together(
+function hostReferenceOf(
   addresses: readonly string[],
   name: string | undefined,
   file: string,

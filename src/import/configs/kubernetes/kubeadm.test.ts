@@ -34,7 +34,7 @@ apiServer:
       value: "6444"
 `;
 
-const ofCluster = (rest: string, version = 'v1beta3'): string =>
+const clusterConfig = (rest: string, version = 'v1beta3'): string =>
   `apiVersion: kubeadm.k8s.io/${version}\nkind: ClusterConfiguration\n${rest}`;
 
 describe('kubeadm', () => {
@@ -101,7 +101,7 @@ nodeRegistration: { name: NAME }
   it('reads the endpoints of an external etcd, and that it has no TLS', () => {
     const { of } = readConfig(
       kubeadmReader,
-      ofCluster(`etcd:
+      clusterConfig(`etcd:
   external:
     endpoints:
       - http://10.0.0.21:2379
@@ -128,7 +128,7 @@ nodeRegistration: { name: NAME }
     const rest = `networking: { podSubnet: 10.244.0.0/24 }\n${map}`;
     const { notes, of } = readConfig(
       kubeadmReader,
-      ofCluster(`${rest}apiServer: { timeoutForControlPlane: 4m0s }\n`, 'v1beta4'),
+      clusterConfig(`${rest}apiServer: { timeoutForControlPlane: 4m0s }\n`, 'v1beta4'),
     );
     expect(notes).toEqual([
       expect.stringMatching(/^1 .*no controlPlaneEndpoint/),
@@ -138,13 +138,13 @@ nodeRegistration: { name: NAME }
       expect.stringMatching(/^7 .*timeoutForControlPlane/),
     ]);
     expect(of('cluster')[0]?.settings.podSubnets).toEqual(['10.0.0.0/16']);
-    const older = readConfig(kubeadmReader, ofCluster(`kubernetesVersion: stable\n${list}`));
+    const older = readConfig(kubeadmReader, clusterConfig(`kubernetesVersion: stable\n${list}`));
     expect(older.notes).toEqual([
       expect.stringMatching(/^1 .*no controlPlaneEndpoint/),
       expect.stringMatching(/^3 .*“stable” is not a version number/),
       expect.stringMatching(/^5 .*scheduler.extraArgs as a mapping/),
     ]);
-    const ancient = ofCluster('', 'v1alpha2').replace('Cluster', 'Master');
+    const ancient = clusterConfig('', 'v1alpha2').replace('Cluster', 'Master');
     expect(readConfig(kubeadmReader, ancient).notes).toEqual([
       expect.stringMatching(/^1 current kubeadm versions no longer read kubeadm.k8s.io\/v1alpha2/),
     ]);
@@ -152,7 +152,7 @@ nodeRegistration: { name: NAME }
 
   it('reads masters from the certificate only if each has an address', () => {
     const sans = (...names: string[]): string =>
-      ofCluster(
+      clusterConfig(
         `controlPlaneEndpoint: 10.0.0.9:8443\napiServer:\n  certSANs: [${names.join(', ')}]\n`,
       );
     const paired = readConfig(
@@ -171,7 +171,7 @@ nodeRegistration: { name: NAME }
   });
 
   it('refuses a template', () => {
-    const template = ofCluster('controlPlaneEndpoint: {{ vip }}:6443\n');
+    const template = clusterConfig('controlPlaneEndpoint: {{ vip }}:6443\n');
     expect(() => readConfig(kubeadmReader, template)).toThrow(
       /^3 This file is an unrendered template, with {{ vip }}/,
     );
@@ -239,7 +239,7 @@ done
   it('reads the members listed for a master', () => {
     const { of } = readConfig(
       kubeadmReader,
-      ofCluster(`controlPlaneEndpoint: api.example.com:6443
+      clusterConfig(`controlPlaneEndpoint: api.example.com:6443
 etcd:
   local:
     extraArgs: { initial-cluster: "cp1=https://10.0.0.1:2380,cp2=https://10.0.0.2:2380" }

@@ -36,14 +36,15 @@ export const kubeadmReader: ConfigReader = {
   read: (text, file) => {
     const notes = new FileNotes(file);
     const config = withoutShell(text, (body) => group.test(body));
-    // In a script, placeholders are variables of the script.
+    // Placeholders mean an unrendered template only in a plain file. In a script, they are shell
+    // variables.
     const fault = config === text ? templateFault(text) : undefined;
     if (fault !== undefined) return fault;
     const read = readYamlFile(config, notes);
     if (!read.ok) return read;
     const context: KubeadmContext = { file, facts: [], notes };
     const known = read.documents
-      .flatMap((document) => unpacked(document, notes))
+      .flatMap((document) => unpackConfigMaps(document, notes))
       .filter((document) => readDocument(document, context));
     const versions = new Set(
       known.flatMap((each) => textAt(each, 'apiVersion')?.match(/^kubeadm\..*/) ?? []),
@@ -56,7 +57,9 @@ export const kubeadmReader: ConfigReader = {
   },
 };
 
-/** kubeadm can set up only an etcd member. The InitConfiguration then describes no master. */
+/**
+ * Gives the host the role `etcd` instead of master if the kubeadm file sets up only an etcd member.
+ */
 function withEtcdHost(facts: readonly Fact[]): readonly Fact[] {
   const isEtcdOnly = hasOnlyEtcd(facts);
   return facts.map((fact) =>
@@ -73,7 +76,7 @@ function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
   const kind = document.at('kind')?.text();
   if (/^kube(?:let|proxy)\.config\.k8s\.io\//.test(api)) {
     if (kind !== 'KubeletConfiguration' && kind !== 'KubeProxyConfiguration') return false;
-    keepForCluster(kind, document, context);
+    addKeptFieldsFact(kind, document, context);
     if (
       textAt(document, 'mode') === 'ipvs' &&
       itemsAt(document, 'ipvs', 'excludeCIDRs').length === 0
@@ -88,8 +91,9 @@ function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
   switch (kind) {
     case 'ClusterConfiguration':
       readClusterConfiguration(document, context);
-      // The file of an etcd host has the names of that member, and no setting of the cluster.
-      if (!hasOnlyEtcd(context.facts.slice(before))) keepForCluster(kind, document, context);
+      // Keeps no fields from an etcd-only file, because they apply to one member and not to the
+      // cluster.
+      if (!hasOnlyEtcd(context.facts.slice(before))) addKeptFieldsFact(kind, document, context);
       break;
     case 'InitConfiguration':
     case 'JoinConfiguration':
@@ -109,7 +113,7 @@ function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
   return true;
 }
 
-function keepForCluster(
+function addKeptFieldsFact(
   kind: (typeof clusterKinds)[number],
   document: ConfigValue,
   context: KubeadmContext,
@@ -121,9 +125,9 @@ function keepForCluster(
 }
 
 /** Replaces a ConfigMap by the documents that it contains as text. */
-function unpacked(document: ConfigValue, notes: FileNotes): readonly ConfigValue[] {
+function unpackConfigMaps(document: ConfigValue, notes: FileNotes): readonly ConfigValue[] {
   if (document.at('kind')?.text() === 'List') {
-    return (document.at('items')?.items() ?? []).flatMap((item) => unpacked(item, notes));
+    return (document.at('items')?.items() ?? []).flatMap((item) => unpackConfigMaps(item, notes));
   }
   if (document.at('kind')?.text() !== 'ConfigMap') return [document];
   return (document.at('data')?.entries() ?? []).flatMap(([, value]) => {

@@ -34,7 +34,7 @@ export const kubectlNodesReader: ConfigReader = {
     !/^[ \t]*```/m.test(text) &&
     (isNodeTable(text) ||
       (/["']?\bkind["']?\s*:\s*["']?(?:Node|NodeList)["']?\s*(?:,|\}|$)/m.test(text) &&
-        // Other resources can refer to the kind.
+        // Checks the top-level `kind`, because other resources can contain a nested `kind: Node`.
         (!/^kind:/m.test(text) || /^kind:\s*["']?(?:Node|NodeList|List)\b/m.test(text)) &&
         /\bapiVersion["']?\s*:\s*["']?v1\b/.test(text))),
   read: (text, file) => {
@@ -89,8 +89,8 @@ function machineOf(node: ConfigValue, file: string): HostFact {
     return isOwn ? clueOf(item.at('address')?.text() ?? '').addresses : [];
   });
   const line = (node.at('metadata', 'name') ?? node).line;
-  const cpus = quantity(status?.at('capacity', 'cpu')?.text());
-  const memory = quantity(status?.at('capacity', 'memory')?.text());
+  const cpus = parseQuantity(status?.at('capacity', 'cpu')?.text());
+  const memory = parseQuantity(status?.at('capacity', 'memory')?.text());
   return {
     kind: 'machine',
     at: { file, line },
@@ -141,7 +141,7 @@ const units: Readonly<Record<string, number>> = {
 };
 
 /** A quantity of Kubernetes: `4`, `3920m`, `16393180Ki`. */
-function quantity(text: string | undefined): number | undefined {
+function parseQuantity(text: string | undefined): number | undefined {
   const [, digits, unit = ''] = /^(\d+(?:\.\d+)?)([a-zA-Z]*)$/.exec(text ?? '') ?? [];
   const factor = unit === '' ? 1 : units[unit];
   return digits === undefined || factor === undefined ? undefined : Number(digits) * factor;

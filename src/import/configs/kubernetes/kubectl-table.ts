@@ -46,7 +46,8 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
       at: place,
       machine,
       roles: rolesIn(cell('ROLES')),
-      // Without its first line, this can be what grep has left of the table.
+      // Without the header, the rows may be grep output, so they do not count as the full node
+      // list.
       ...(from < 0 ? { isOnlyOwn: true } : { isNode: true }),
       ...omitUndefined({
         version: readKubernetesVersion(cell('VERSION')),
@@ -69,13 +70,18 @@ export function notReadyFact({ at, machine }: Pick<HostFact, 'at' | 'machine'>):
   return { kind: 'state', at, of: machine, fault: 'not-ready' };
 }
 
-/** Aligned columns have at least two spaces between them. A web page can leave only one. */
+/**
+ * Splits a row at tabs or runs of spaces. Falls back to single spaces, because copying from a web
+ * page can collapse them.
+ */
 function cellsOf(line: string): string[] {
   const text = line.normalize('NFKC').trim();
   return text.split(/ {2,}|\t/.test(text) ? /(?: {2,}|\t)\s*/ : / /);
 }
 
-/** The table does not show whether a master also runs other pods. By default, it does not. */
+/**
+ * Parses the ROLES column. The table shows no taints, so a master is assumed not to be a worker.
+ */
 function rolesIn(cell: string | undefined): HostFact['roles'] {
   const words = new Set((cell ?? '').split(','));
   const isMaster = ['control-plane', 'master', 'controlplane'].some((word) => words.has(word));

@@ -14,13 +14,13 @@ export function readKubernetesVersion(text: string | undefined): string | undefi
 
 /** During an upgrade, the oldest version counts as that of the cluster. */
 export function oldestRelease(versions: readonly (string | undefined)[]): string | undefined {
-  const key = (version: string): number => {
+  const sortKey = (version: string): number => {
     const [, minor = '0', patch = '0'] = version.split('.');
     return Number(minor) * 1000 + Number(patch);
   };
   return versions
     .flatMap((version) => version ?? [])
-    .toSorted((a, b) => key(a) - key(b))
+    .toSorted((a, b) => sortKey(a) - sortKey(b))
     .at(0);
 }
 
@@ -30,7 +30,7 @@ export function subnetsOf(text: string | undefined): string[] | undefined {
   return found.length === 0 || hasPlaceholder(text ?? '') ? undefined : found;
 }
 
-/** Undefined for a text with a mark, whose value is unknown. */
+/** Returns `text`, or undefined if it contains a template placeholder. */
 export function filledText(text: string | undefined): string | undefined {
   return hasPlaceholder(text ?? '') ? undefined : text;
 }
@@ -52,18 +52,21 @@ export function extraArgs(args: ConfigValue | undefined): GivenOption[] {
     return name === undefined ? [] : [[name, item.at('value')]];
   });
   return [...(args?.entries() ?? []), ...listed].flatMap(([name, value]) => {
-    // An empty value turns a setting off, so it counts.
+    // Keeps flags with an empty value, which turns a setting off.
     return value === undefined ? [] : [{ name, value: value.text() ?? '', line: value.line }];
   });
 }
 
-/** Flags that every bundle sets if suitable, so the design does not need them. */
+/** Flag values that the export adds itself if suitable, so the design need not store them. */
 const usual: Readonly<Record<string, string>> = {
   'shutdown-delay-duration': '15s',
   'goaway-chance': '0.001',
 };
 
-/** Returns the flags that the design keeps, without secrets, marks, overlong values and invalid names. */
+/**
+ * Returns the flags that the design keeps, without secrets, placeholders, overlong values and
+ * invalid names.
+ */
 export function optionsToKeep(options: readonly GivenOption[]): ProgramOption[] {
   return options
     .filter(

@@ -7,7 +7,7 @@ export function placeLabels(labels: ConfigValue | undefined): PlacesInFact {
   return placesInLabels(labels?.entries().map(([key, value]) => `${key}=${value.text() ?? ''}`));
 }
 
-/** The same for labels as flags have them: `key=value`. */
+/** Returns the region, zone and rack from node labels in the form `key=value`. */
 export function placesInLabels(labels: readonly string[] = []): PlacesInFact {
   const entries = labels.map((each) => each.split('='));
   const label = (pattern: RegExp): string | undefined =>

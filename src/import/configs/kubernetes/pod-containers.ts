@@ -1,7 +1,7 @@
 import type { CommandWord } from '../text/command-words.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
-/** One program of a pod, as the kubelet starts it. */
+/** One container of a pod. */
 export interface PodContainer {
   readonly image: string;
   /** Command and arguments together. */

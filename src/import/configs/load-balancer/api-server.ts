@@ -1,7 +1,7 @@
 /** Common ports that are never kube-apiserver's. */
 const otherPorts = new Set([80, 2379, 2380, 5432, 8080, 9345, 10250, 22623]);
 
-/** Names that people give to the way to the API, such as `kube-api` and `k8s-masters`. */
+/** Usual names of the frontend or backend for the API, such as `kube-api` and `k8s-masters`. */
 const apiNames =
   /api[-_.]?server|(?:kube|k8s|openshift|okd|ocp).*(?:api|master|control)|(?:master|control).*(?:kube|k8s)/i;
 
@@ -15,12 +15,12 @@ export function leadsToApiServers(
 ): boolean {
   if (ports.includes(6443)) return true;
   if (ports.every((port) => port !== undefined && otherPorts.has(port))) return false;
-  // Websites on port 443 can have such names, too.
+  // Excludes web traffic on port 443, whose names can also match `apiNames`.
   const isWeb = ports.includes(443) && names.some((name) => /gateway|ingress|web|http/i.test(name));
   return !isWeb && names.some((name) => apiNames.test(name));
 }
 
-/** Whether a page of the API server fails without etcd. `/healthz` and `/livez` are older names. */
+/** Whether `text` requests a health path of the API server: `/readyz`, `/healthz` or `/livez`. */
 export function asksReadiness(text: string): boolean {
   return /\/(?:readyz|healthz|livez)\b/.test(text);
 }

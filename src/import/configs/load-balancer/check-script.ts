@@ -7,7 +7,10 @@ const names = /check|chk|health|alive|notify/i;
 /** Words of a script that checks or stops a load balancer. */
 const words =
   /\b(?:haproxy|nginx|keepalived|kube-?apiserver|healthz|readyz|livez|pidof|pgrep|killall)\b|\/dev\/tcp\//;
-/** Longer scripts install something, or do more than keepalived would wait for. */
+/**
+ * A longer script is recognised as a check only by its name. It probably installs something, or
+ * runs longer than keepalived waits.
+ */
 const mostLines = 40;
 
 /** A script that keepalived runs, such as `check_apiserver.sh` or one that a `notify` names. */

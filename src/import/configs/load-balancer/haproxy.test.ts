@@ -30,7 +30,7 @@ backend masters
     server m3 m3.example.com:6443 check check-ssl verify none backup
 `;
 
-function read(text: string): { proxy: ProxyFact; notes: string[]; faults: string[] } {
+function readProxy(text: string): { proxy: ProxyFact; notes: string[]; faults: string[] } {
   const reading = haproxyReader.read(text, 'haproxy.cfg');
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
   const [proxy] = reading.facts;
@@ -44,7 +44,7 @@ function read(text: string): { proxy: ProxyFact; notes: string[]; faults: string
 
 it('reads the masters, the port and the settings of the proxy', () => {
   expect(haproxyReader.canRead(usual, 'x')).toBe(true);
-  const { proxy, notes, faults } = read(usual);
+  const { proxy, notes, faults } = readProxy(usual);
   expect(proxy.settings).toMatchObject({
     software: 'haproxy',
     port: 8443,
@@ -72,7 +72,7 @@ it.each([
 ])(
   'recognises the health check like HAProxy: %s, %s, %s',
   (first, second, word, healthCheck, said) => {
-    const { proxy, notes, faults } = read(
+    const { proxy, notes, faults } = readProxy(
       `listen kube-api\n bind :6443\n ${first}\n ${second}\n server a 10.0.0.1:6443 ${word}\n`,
     );
     expect(proxy.settings.healthCheck).toBe(healthCheck);
@@ -83,7 +83,7 @@ it.each([
 );
 
 it('prefers the tunnel timeout to others, and reads the bound addresses', () => {
-  const { proxy } = read(
+  const { proxy } = readProxy(
     `defaults
   timeout client 1h
   timeout tunnel 4h
@@ -104,7 +104,7 @@ it('reports a proxy without a kube-apiserver behind it', () => {
 });
 
 it('reports a file that HAProxy refuses for its missing final line break', () => {
-  expect(read('listen kube\n bind :6443\n server a 10.0.0.1:6443 check').notes).toEqual([
+  expect(readProxy('listen kube\n bind :6443\n server a 10.0.0.1:6443 check').notes).toEqual([
     '3 The last line has no line break. HAProxy 2.3 and later reject the file.',
   ]);
 });
@@ -134,13 +134,13 @@ listen https\n bind :443\n server worker-1 10.0.0.21:30443\n server worker-2 10.
 it('lists other services of the load balancer, which the export would drop', () => {
   const web = (port: number) =>
     `listen web-${port}\n  bind *:${port}\n  server w1 10.0.0.31:${port}\n`;
-  const { notes } = read(usual + web(80) + web(443));
+  const { notes } = readProxy(usual + web(80) + web(443));
   expect(notes).toContainEqual(expect.stringMatching(/^26 It also serves web-80, web-443,/));
 });
 
 it('leaves the idle timeout open if HAProxy cannot read one of the timeouts', () => {
   const idle = (client: string) =>
-    read(usual.replace('client  50000', `client ${client}`)).proxy.settings.idleTimeout;
+    readProxy(usual.replace('client  50000', `client ${client}`)).proxy.settings.idleTimeout;
   expect(idle('30s')).toBe(30);
   expect(idle(`1${'0'.repeat(39)}x`)).toBeUndefined();
 });
@@ -150,7 +150,7 @@ it.each([
   ['weight 0', 'weight 10', 1],
 ])('skips servers with weight 0 (default “%s”, own “%s”)', (all, own, left) => {
   const text = usual.replace('fall 2', all).replace('11:6443', `11:6443 ${own}`);
-  expect(read(text).proxy.backends).toHaveLength(left);
+  expect(readProxy(text).proxy.backends).toHaveLength(left);
 });
 
 it.each([
@@ -161,7 +161,7 @@ it.each([
   [true, ['status 500', '! status 200', '!rstatus ^2', 'string OK', 'rstatus (', 'hdr name a']],
 ])('doubts an expectation unless a ready master meets it (%s)', (doubts, rules) => {
   for (const rule of rules) {
-    const { notes } = read(`${usual}    http-check expect ${rule}\n`);
+    const { notes } = readProxy(`${usual}    http-check expect ${rule}\n`);
     expect([rule, notes.join().includes('may not meet')]).toEqual([rule, doubts]);
   }
 });

@@ -41,7 +41,7 @@ export const keepalivedContainerReader: ConfigReader = {
       ...(seesHost || !image.test(text)
         ? []
         : [{ kind: 'isolated-keepalived', at, ...omitUndefined({ machine }) } as const]),
-      ...variables.flatMap((each) => virtualAddress(each, at, machine, isOnMasters(documents))),
+      ...variables.flatMap((each) => vipFactsFromEnv(each, at, machine, isOnMasters(documents))),
       ...services.flatMap(([, service]) => publishedPorts(service, file)),
     ];
     return { ok: true, facts, notes: [] };
@@ -59,7 +59,7 @@ function isOnMasters(documents: readonly ConfigValue[]): boolean {
   );
 }
 
-/** Compose has a mapping, or a list of `NAME=value`. */
+/** Reads Compose's `environment`, which is a mapping or a list of `NAME=value`. */
 function variablesOf(environment: ConfigValue | undefined): Variables {
   return new Map([
     ...(environment?.entries() ?? []).map(([name, value]) => [name, value.text()] as const),
@@ -70,8 +70,11 @@ function variablesOf(environment: ConfigValue | undefined): Variables {
   ]);
 }
 
-/** The image osixia/keepalived writes its keepalived.conf from variables. It has no health check. */
-function virtualAddress(
+/**
+ * Reads the VIP from the `KEEPALIVED_*` variables of the image osixia/keepalived, which has no
+ * health check.
+ */
+function vipFactsFromEnv(
   variables: Variables,
   at: FileLine,
   host: HostReference | undefined,
@@ -88,7 +91,8 @@ function virtualAddress(
       kind: 'virtual-address',
       at,
       by: 'keepalived',
-      // The list of peers usually is the same on all hosts, so it can include this one.
+      // With two or more peers, no unnamed host is added for this file, because the peer list
+      // usually includes its host.
       ...(isDaemonSet
         ? { isDaemonSet }
         : (host !== undefined || peers.length < 2) && { machine: host ?? clueOf('') }),
@@ -98,7 +102,7 @@ function virtualAddress(
         address,
         check: 'none',
         virtualRouterId: wholeNumber(value('ROUTER_ID')),
-        // The template in the image decides these, and users often replace it.
+        // These are unknown: the image's config template sets them, and users often replace it.
         unicast: undefined,
         preempt: undefined,
         initialState: undefined,
@@ -109,7 +113,10 @@ function virtualAddress(
   ];
 }
 
-/** `8443:6443`, `10.0.0.5:8443:6443/tcp`, or a mapping with `published` and `target`. */
+/**
+ * Reads the `ports` of an HAProxy or NGINX service: `8443:6443`, `10.0.0.5:8443:6443/tcp`, or a
+ * mapping with `published` and `target`.
+ */
 function publishedPorts(service: ConfigValue, file: string): Fact[] {
   if (!/haproxy|nginx/.test(textAt(service, 'image') ?? '')) return [];
   return itemsAt(service, 'ports').flatMap((item): Fact[] => {

@@ -10,15 +10,15 @@ export function parseKeepalived(text: string): readonly Statement[] {
     for (const [word] of line.matchAll(/"[^"]*"?|[!#].*|[^\s"!#]+/g)) {
       if (/^[!#]/.test(word)) break;
       if (word.startsWith('"')) tree.word(word.replaceAll('"', ''), at + 1);
-      else addBare(tree, word, at + 1);
+      else addUnquoted(tree, word, at + 1);
     }
     tree.end();
   }
   return tree.root;
 }
 
-/** Braces end a word, as in `track_script{`. */
-function addBare(tree: StatementTree, text: string, line: number): void {
+/** Adds an unquoted word to the tree, splitting it at braces, as in `track_script{`. */
+function addUnquoted(tree: StatementTree, text: string, line: number): void {
   for (const [part] of text.matchAll(/[{}]|[^{}]+/g)) {
     if (part === '{') tree.open(line);
     else if (part === '}') tree.close();
