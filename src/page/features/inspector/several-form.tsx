@@ -94,7 +94,7 @@ export function SeveralForm(): ReactElement {
         <Section title={t('sections.place')}>
           <DomainProperty
             label={t('fields.moveTo')}
-            value={common(places)}
+            value={commonDomain(places)}
             without={new Set(domains)}
             write={move}
           />
@@ -113,7 +113,7 @@ export function SeveralForm(): ReactElement {
 }
 
 /** The common value. Null if the values differ. */
-function common(domains: readonly (string | undefined)[]): string | null | undefined {
+function commonDomain(domains: readonly (string | undefined)[]): string | null | undefined {
   const [first] = domains;
   return domains.every((domain) => domain === first) ? first : null;
 }

@@ -1,10 +1,13 @@
 import { useEffect } from 'react';
 import { useSession } from '../../platform/react/workspace.tsx';
 
-/** Text fields and switches come first, because a list begins with buttons that remove values. */
+/**
+ * Selectors for the control to focus, in order of preference. Buttons come last, because the first
+ * ones in a list field remove values.
+ */
 const controls = ['input, textarea, [role=switch], [role=combobox]', 'button'];
 
-/** Moves the focus to the property that was asked for. Its section is open already. */
+/** Focuses the field named by `session.askedSetting`. Its section is already expanded. */
 export function useAskedSetting(): void {
   const asked = useSession((state) => state.askedSetting);
   const set = useSession((state) => state.set);
@@ -15,7 +18,7 @@ export function useAskedSetting(): void {
     const control = controls
       .map((selector) => field?.querySelector<HTMLElement>(selector))
       .find((found) => found !== null && found !== undefined);
-    // The header of the form would cover a field at the edge.
+    // Centres the field, because the header of the form would cover it at the top edge.
     (control ?? field?.firstElementChild)?.scrollIntoView({ block: 'center' });
     control?.focus({ preventScroll: true });
   }, [asked, set]);

@@ -61,10 +61,10 @@ export async function addDesigns(
     const { id } = design;
     const designId = added.ids[at] ?? id;
     const there = designId === id ? [] : await versions.list(designId);
-    const isThere = (version: LibraryVersion): boolean =>
+    const isAlreadyStored = (version: LibraryVersion): boolean =>
       there.some(({ savedAt, text }) => savedAt === version.savedAt && text === version.text);
     for (const version of kept) {
-      if (isThere(version)) continue;
+      if (isAlreadyStored(version)) continue;
       // The original ids prevent duplicates when the same zip is imported again. A copy gets new
       // ids.
       const own = { ...version, designId, id: designId === id ? version.id : newId() };
@@ -98,8 +98,8 @@ export async function chooseLibrary(
     const design = {
       id: id ?? newId(),
       name: reading.topology.metadata.name,
-      // Not in the future: otherwise the next visit would open this design instead of the latest
-      // one.
+      // Capped at the current time. With a future date, the next visit would open this design
+      // instead of the last edited one.
       savedAt: Math.min(savedAt ?? 0, Date.now()) || file.lastModified,
       text: writeOwnText(reading.topology),
     };

@@ -23,7 +23,7 @@ export function StorageLine({ changes }: { changes: unknown }): ReactElement | n
   }, [changes]);
   if (use === null) return null;
   const size = (bytes: number): string => sizeText(bytes, language);
-  const ask = async (): Promise<void> => {
+  const askToPersist = async (): Promise<void> => {
     setRefused(!(await requestPersistence()));
     setUse(await storageUse());
   };
@@ -43,7 +43,7 @@ export function StorageLine({ changes }: { changes: unknown }): ReactElement | n
         </p>
       )}
       {use.persisted === false && !refused && (
-        <Button size="s" onClick={() => void ask()}>
+        <Button size="s" onClick={() => void askToPersist()}>
           {t('askToKeep')}
         </Button>
       )}

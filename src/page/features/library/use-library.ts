@@ -63,7 +63,7 @@ export function useLibrary(
   useEffect(() => void reload(), [reload, saveState]);
   useEffect(() => storage.onChange(() => void reload()), [storage, reload]);
 
-  const change = (make: () => Promise<LibraryNote | null>): void => {
+  const runAndReport = (make: () => Promise<LibraryNote | null>): void => {
     tell(null);
     void make()
       .catch((error: unknown): LibraryNote => ({
@@ -76,17 +76,17 @@ export function useLibrary(
       });
   };
   /** The text of a design with another name. Throws if the design cannot be read. */
-  const textNamed = async (design: StoredDesign, name: string): Promise<string> => {
+  const renamedText = async (design: StoredDesign, name: string): Promise<string> => {
     const reading = await readStoredDesign(design);
     if (!reading.ok) throw new Error(renderMessage(reading.message, language));
     const { topology } = reading;
     return writeOwnText({ ...topology, metadata: { ...topology.metadata, name } });
   };
-  const named = ({ name }: StoredDesign) => ({ name: name || t('unnamed') });
+  const nameData = ({ name }: StoredDesign) => ({ name: name || t('unnamed') });
   const restore = (design: StoredDesign): void =>
-    change(async () => {
+    runAndReport(async () => {
       await storage.change(design.id, (now) => ({ ...now, trashedAt: undefined }));
-      return { tone: 'ok', text: t('restored', named(design)) };
+      return { tone: 'ok', text: t('restored', nameData(design)) };
     });
 
   return {
@@ -102,8 +102,8 @@ export function useLibrary(
           .dispatch({ type: 'update-settings', part: 'metadata', patch: { name } });
         return;
       }
-      change(async () => {
-        const text = await textNamed(design, name);
+      runAndReport(async () => {
+        const text = await renamedText(design, name);
         // If another tab changed the design in the meantime, keep that version and its name.
         await storage.change(design.id, (now) =>
           now.text === design.text ? { ...now, name, text } : now,
@@ -112,37 +112,38 @@ export function useLibrary(
       });
     },
     duplicate(design) {
-      change(async () => {
+      runAndReport(async () => {
         const taken = new Set((designs ?? []).map((other) => other.name));
         const name = copyName(design.name, taken, (base, number) =>
           number === 1 ? t('copyOf', { name: base }) : t('furtherCopyOf', { name: base, number }),
         );
-        const text = await textNamed(design, name);
+        const text = await renamedText(design, name);
         // Keep the original date, so that the open design stays the newest.
         await storage.add([{ id: newId(), name, savedAt: design.savedAt, text }]);
         return { tone: 'ok', text: t('duplicated', { name }) };
       });
     },
     rescue(design) {
-      change(async () => {
+      runAndReport(async () => {
         const { rescueText } = await import('../../../design/persistence/rescue-text.ts');
         const rescued = rescueText(design.text);
-        if (rescued === undefined) return { tone: 'error', text: t('notRescued', named(design)) };
+        if (rescued === undefined)
+          return { tone: 'error', text: t('notRescued', nameData(design)) };
         openDesign(rescued.topology);
-        const data = { name: named(design).name, count: rescued.leftOut };
+        const data = { name: nameData(design).name, count: rescued.leftOut };
         session.getState().notify('warning', message(rescuedText, data));
         return null;
       });
     },
     trash(design) {
-      change(async () => {
-        if (document.getState().designId === design.id) leave();
+      runAndReport(async () => {
+        if (document.getState().designId === design.id) openBlankDesign();
         await storage.change(design.id, (now) => ({ ...now, trashedAt: Date.now() }));
-        return { tone: 'ok', text: t('trashed', named(design)), undo: () => restore(design) };
+        return { tone: 'ok', text: t('trashed', nameData(design)), undo: () => restore(design) };
       });
     },
     remove(gone) {
-      change(async () => {
+      runAndReport(async () => {
         await storage.remove(gone.map(({ id }) => id));
         for (const { id } of gone) {
           for (const version of await versions.list(id)) await versions.remove(version.id);
@@ -154,7 +155,7 @@ export function useLibrary(
   };
 
   /** Replaces the open design with an empty one. Its last edits are saved first. */
-  function leave(): void {
+  function openBlankDesign(): void {
     document.getState().open(newId(), blankTopology());
     session.getState().select([]);
     session.getState().requestView('fit');

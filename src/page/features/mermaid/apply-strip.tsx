@@ -8,7 +8,7 @@ import type { DraftState } from './use-draft.ts';
 
 export interface ApplyStripProps {
   readonly edits: DraftState;
-  /** Called before the strip disappears with the button that has the focus. */
+  /** Moves the focus elsewhere. Called before the strip and its focused button are removed. */
   readonly onLeave: () => void;
 }
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createNewestOnly } from './newest-only.ts';
 
-/** A computation that ends when the test says so. */
-function bench() {
+/** Creates a `NewestOnly` whose computations the test resolves or rejects by hand. */
+function createHarness() {
   const started: string[] = [];
   const told: string[] = [];
   const ends = new Map<string, { resolve: (text: string) => void; reject: (e: Error) => void }>();
@@ -26,7 +26,7 @@ function bench() {
 
 describe('createNewestOnly', () => {
   it('skips outdated requests and drops outdated results', async () => {
-    const { work, started, told, end } = bench();
+    const { work, started, told, end } = createHarness();
     for (const input of ['a', 'b', 'c']) work.ask(input);
     expect(started).toEqual(['a']);
     await end('a');
@@ -36,7 +36,7 @@ describe('createNewestOnly', () => {
   });
 
   it('continues after a failure, and reports it only if it is the latest', async () => {
-    const { work, told, end } = bench();
+    const { work, told, end } = createHarness();
     work.ask('a');
     work.ask('b');
     await end('a', 'too old to matter');
@@ -47,7 +47,7 @@ describe('createNewestOnly', () => {
   });
 
   it('reports nothing after cancelling', async () => {
-    const { work, started, told, end } = bench();
+    const { work, started, told, end } = createHarness();
     work.ask('a');
     work.ask('b');
     work.cancel();

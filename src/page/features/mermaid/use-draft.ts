@@ -37,7 +37,7 @@ export type TextMistake = Extract<ParsedFlowchart, { ok: false }>;
 
 export interface DraftState {
   readonly draft: MermaidDraft | undefined;
-  /** Of the last text without a mistake. */
+  /** The proposal from the last text that had no syntax error. */
   readonly proposal: TextProposal | undefined;
   readonly mistake: TextMistake | undefined;
   readonly type: (text: string) => void;
@@ -46,14 +46,17 @@ export interface DraftState {
   readonly apply: () => Promise<void>;
 }
 
-/** The last reading of a draft. It stays while the next one is made, so that nothing flickers. */
+/** The last parse result of a draft. It is kept while the next is computed, to avoid flicker. */
 interface DraftReading {
   readonly drawn: Diagram;
   readonly proposal: TextProposal | undefined;
   readonly mistake?: TextMistake;
 }
 
-/** The edits of a view's text. Without any, the text follows the canvas. */
+/**
+ * Manages the user's unapplied edits of a view's Mermaid text. Without edits, the text is generated
+ * from the design.
+ */
 export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
   const { document, preferences } = useWorkspace();
   const edit = useEdit();
@@ -64,7 +67,7 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
     if (draft === undefined) return undefined;
     let isWanted = true;
     const timer = setTimeout(() => {
-      void propose(topology, view, draft).then((result) => {
+      void proposeEdits(topology, view, draft).then((result) => {
         if (isWanted) setRead((last) => nextReading(last, draft.drawn, result));
       });
     }, pause);
@@ -74,7 +77,7 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
     };
   }, [draft, topology, view]);
 
-  const keep = (next: MermaidDraft | undefined): void => {
+  const storeDraft = (next: MermaidDraft | undefined): void => {
     if (next === undefined) setRead(undefined);
     mermaidWork.setState((all) => ({
       [designId]: { view, drafts: { ...all[designId]?.drafts, [view]: next } },
@@ -86,12 +89,12 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
     draft,
     proposal: current?.proposal,
     mistake: current?.mistake,
-    type: (text) => keep(text === shownText(drawn) ? undefined : { text, drawn }),
-    discard: () => keep(undefined),
+    type: (text) => storeDraft(text === shownText(drawn) ? undefined : { text, drawn }),
+    discard: () => storeDraft(undefined),
     async apply() {
       if (draft === undefined) return;
-      // The last keys may not have been read yet.
-      const result = await propose(topology, view, draft);
+      // Parses again, because the debounced result may lack the last keystrokes.
+      const result = await proposeEdits(topology, view, draft);
       if (!result.ok || document.getState().topology !== topology) return;
       const { commands, direction } = result;
       const label = message(editedText);
@@ -100,7 +103,7 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
       if (direction !== directionIn(diagram)) {
         set({ mermaidDirections: { ...mermaidDirections, [view]: direction } });
       }
-      keep(undefined);
+      storeDraft(undefined);
     },
   };
 }
@@ -114,7 +117,7 @@ function nextReading(
   return { drawn, proposal: last?.drawn === drawn ? last.proposal : undefined, mistake: result };
 }
 
-async function propose(
+async function proposeEdits(
   base: Topology,
   view: ViewId,
   { text, drawn }: MermaidDraft,
@@ -124,10 +127,12 @@ async function propose(
   const known = await parseFlowchart(drawn.text);
   if (!known.ok) return known;
   const { direction, vertices, subgraphs } = edited.flowchart;
-  // The direction is an option of the panel, and no edit of the design.
+  // Gives both flowcharts the same direction, because it is a panel option and must not count as an
+  // edit.
   const before = { flowchart: { ...known.flowchart, direction }, shapes: drawn.shapes };
   const { commands, notes, topology } = reconcileTextEdits(base, view, before, edited.flowchart);
-  // The spacing of the view stays, so that the diagram does not jump at the first key.
+  // Keeps the `%%{…}%%` spacing directives of the generated text, so that the diagram does not jump
+  // on the first keystroke.
   const spacing = drawn.text.split('\n').filter((line) => line.trimStart().startsWith('%%{'));
   return {
     ok: true,

@@ -34,7 +34,7 @@ type Drawing =
   | { readonly ok: true; readonly picture: DecodedPicture }
   | { readonly ok: false; readonly error: Message };
 
-async function draw(source: PictureSource): Promise<Drawing> {
+async function renderPicture(source: PictureSource): Promise<Drawing> {
   const drawn = await drawDiagramImage(source.text, source.theme);
   return drawn.ok ? { ok: true, picture: { source, ...drawn.image } } : drawn;
 }
@@ -44,18 +44,19 @@ export function usePicture(source: PictureSource | null): PictureState {
   const [picture, setPicture] = useState<DecodedPicture | null>(null);
   const [failure, setFailure] = useState<{ source: PictureSource; error: Message } | null>(null);
   const work = useRef<NewestOnly<PictureSource> | null>(null);
-  // Mermaid blocks the page while it draws, so slow pictures wait for a longer pause in typing.
+  // How long the last drawing took. Mermaid blocks the page while it draws, so slow pictures wait
+  // for a longer pause in typing.
   const took = useRef(0);
   const lastTitle = useRef<string>(undefined);
 
   useEffect(() => {
-    const timed = async (wanted: PictureSource): Promise<Drawing> => {
+    const renderAndTime = async (wanted: PictureSource): Promise<Drawing> => {
       const started = performance.now();
-      const drawing = await draw(wanted);
+      const drawing = await renderPicture(wanted);
       took.current = performance.now() - started;
       return drawing;
     };
-    const created = createNewestOnly(timed, {
+    const created = createNewestOnly(renderAndTime, {
       onResult: (drawn, wanted) => {
         if (drawn.ok) setPicture(drawn.picture);
         setFailure(drawn.ok ? null : { source: wanted, error: drawn.error });
@@ -73,7 +74,7 @@ export function usePicture(source: PictureSource | null): PictureState {
   const theme = source?.theme;
   useEffect(() => {
     if (title === undefined || text === undefined || theme === undefined) return undefined;
-    // Nobody types across views, so another view need not wait.
+    // Resets the delay when the view changes, because it is needed only while the user types.
     if (title !== lastTitle.current) took.current = 0;
     lastTitle.current = title;
     const pause = Math.min(pauses.most, Math.max(pauses.least, 2 * took.current));

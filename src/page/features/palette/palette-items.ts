@@ -40,8 +40,8 @@ const rareGroup: PaletteGroup = {
 };
 
 /**
- * The groups that the palette shows. A strip has room for seven entries and “More”, so the note and
- * the API address are under “More” there.
+ * The groups that the palette shows. The strip on a narrow screen has room for seven entries and
+ * “More”, so the note and the API address are under “More” there.
  */
 export function shownPaletteGroups(showsMore: boolean, isStrip: boolean): readonly PaletteGroup[] {
   if (showsMore) return [...paletteGroups, rareGroup];

@@ -42,7 +42,7 @@ export function Palette(): ReactElement {
         aria-expanded={more}
         onClick={({ currentTarget }) => {
           flushSync(() => setMore(!more));
-          // In a small window, the new entries are beyond the edge of the palette.
+          // Scrolls to the added entries, which are out of view in a small window.
           currentTarget.scrollIntoView({ block: 'nearest', inline: 'nearest' });
         }}
       >
@@ -61,12 +61,12 @@ function PaletteEntry({ item }: { item: PaletteChoice }): ReactElement {
   const name = t(`items.${kind}.name`);
   const verb = useAction(`add-${kind}`);
   const { isDragged, ...pointer } = useDragOut(item, verb.run);
-  // The glossary has nothing to say about notes.
+  // Opens the glossary at this kind. Notes have no glossary entry.
   const explain =
     kind === 'note'
       ? undefined
       : (): void => session.getState().set({ dialog: { id: 'glossary', term: kind } });
-  const press = (event: KeyboardEvent): void => {
+  const handleKey = (event: KeyboardEvent): void => {
     if (event.key !== '?' || explain === undefined) return;
     event.preventDefault();
     explain();
@@ -83,7 +83,7 @@ function PaletteEntry({ item }: { item: PaletteChoice }): ReactElement {
           data-testid={testIds.paletteItem(kind)}
           data-dragged={isDragged || undefined}
           {...pointer}
-          onKeyDown={press}
+          onKeyDown={handleKey}
         >
           <span className={styles['tile']}>
             <Icon size={15} aria-hidden />

@@ -13,7 +13,10 @@ export interface DragOut {
   readonly onClick: (event: MouseEvent) => void;
 }
 
-/** Tells a click on a palette entry from the start of a drag, which the canvas then follows. */
+/**
+ * Pointer handlers for a palette entry. A click calls `add`. A drag sets `session.draggedItem`, and
+ * the canvas takes over.
+ */
 export function useDragOut(item: PaletteChoice, add: () => void): DragOut {
   const { session } = useWorkspace();
   const press = useRef<{ readonly x: number; readonly y: number } | 'used' | null>(null);
@@ -22,7 +25,7 @@ export function useDragOut(item: PaletteChoice, add: () => void): DragOut {
     onPointerDown: ({ button, isPrimary, currentTarget, pointerId, clientX: x, clientY: y }) => {
       press.current = button === 0 && isPrimary ? { x, y } : null;
       if (press.current === null) return;
-      // The browser would drag selected text instead, and cancel the pointer.
+      // Clears selected text. The browser would otherwise drag that text and fire `pointercancel`.
       getSelection()?.removeAllRanges();
       currentTarget.setPointerCapture(pointerId);
     },
@@ -35,13 +38,14 @@ export function useDragOut(item: PaletteChoice, add: () => void): DragOut {
       session.getState().set({ draggedItem: item });
     },
     onPointerUp: ({ pointerType }) => {
-      // Browsers send no click for a tap that closely follows a quick drag.
+      // Handles taps here, because browsers send no click for a tap right after a quick drag.
       if (pointerType === 'mouse' || press.current === null || press.current === 'used') return;
       press.current = 'used';
       add();
     },
     onClick: ({ detail }) => {
-      // A drag with the mouse ends in a click too. That of a key has no count.
+      // Ignores the click that follows a drag or a handled tap. A keyboard click (`detail` 0)
+      // always adds.
       if (detail === 0 || press.current !== 'used') add();
       press.current = null;
     },

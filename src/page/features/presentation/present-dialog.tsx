@@ -113,7 +113,8 @@ function SlideList({ all, slides, shown }: SlideListProps): ReactElement {
     <ol aria-label={t(shown ? 'shown' : 'others')}>
       {told.map(({ slide, title: headline, tone, report, lost, effect, note }, at) => {
         const title = say(headline);
-        // Only a name of its own does not say what is lost.
+        // Adds `lost` only if the slide has a custom name. A generated title already names the lost
+        // elements.
         const details = [slide.name && lost, effect, note].flatMap((each) =>
           each ? say(each) : [],
         );

@@ -48,7 +48,7 @@ export function Presentation(): ReactElement {
   const leave = (): void => set({ dialog: null });
   useLeaveWithFullScreen(leave);
   const onKeyDown = (event: KeyboardEvent): void => {
-    const step = stepOf(event);
+    const step = slideStepOfKey(event);
     if (step === undefined) return;
     event.preventDefault();
     goTo(step === 'first' ? 0 : step === 'last' ? last : at + step);
@@ -128,8 +128,8 @@ export function Presentation(): ReactElement {
   );
 }
 
-/** The step for a key. A focused button keeps Space and Enter for itself. */
-function stepOf(event: KeyboardEvent): number | 'first' | 'last' | undefined {
+/** How a key moves through the slides. Space and Enter are ignored on a focused button. */
+function slideStepOfKey(event: KeyboardEvent): number | 'first' | 'last' | undefined {
   if (event.ctrlKey || event.metaKey || event.altKey) return undefined;
   const onButton = event.target instanceof HTMLButtonElement;
   switch (event.key) {
@@ -203,7 +203,7 @@ function SlidePicture({ told, title }: { told: ToldSlide; title: string }): Reac
   );
 }
 
-/** The reasons and durations, for whoever presents the slide. */
+/** Speaker notes with the reasons and durations. */
 function Notes({ told: { report, times } }: { told: ToldSlide }): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();

@@ -47,7 +47,10 @@ export function useToldSlides(slides: readonly Slide[]): readonly ToldSlide[] {
   return useMemo(() => slides.map((slide) => tellSlide(index, slide)), [index, slides]);
 }
 
-/** The chosen slides with the one that the presentation was opened at. */
+/**
+ * The slides to show and the index to start at. If the presentation was opened for a scenario that
+ * has no slide, one is inserted.
+ */
 export function useAskedSlide(): { readonly shown: readonly Slide[]; readonly first: number } {
   const { shown } = useSlides();
   const [asked] = useState(useSession(({ dialog }) => dialogData(dialog, 'presentation')?.at));

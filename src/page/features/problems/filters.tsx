@@ -25,7 +25,7 @@ import { texts } from './texts.ts';
 
 export interface FiltersProps {
   readonly all: readonly Listed[];
-  /** Without filters, because the list is short. */
+  /** Whether to hide the filters, because the list is short. */
   readonly plain: boolean;
 }
 

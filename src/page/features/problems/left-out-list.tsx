@@ -11,7 +11,7 @@ import { texts } from './texts.ts';
 
 const dismissed: Localized = { en: 'Dismiss a part that was not imported' };
 
-/** What the import of this design left out. A line goes when the user has dealt with it. */
+/** Lists the parts that the import left out. The user can dismiss each line. */
 export function LeftOutList(): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
@@ -25,7 +25,7 @@ export function LeftOutList(): ReactNode {
   const dismiss = ({ entries }: LeftOutLine): void => {
     const left = all.filter((each) => !entries.includes(each));
     const patch = { leftOut: left.length === 0 ? undefined : left };
-    // The button goes with its line.
+    // Moves the focus away, because the focused button is removed with its line.
     const next =
       left.length === 0
         ? list.current?.parentElement?.closest<HTMLElement>('[tabindex]')

@@ -28,14 +28,14 @@ const waivedHead = 'group waived';
 
 /** Number of rows per group, and of groups, shown at first and added by each “More”. */
 const portion = { rows: 100, groups: 40 } as const;
-/** Key for the number of groups, next to the keys of the groups themselves. */
+/** The key of the “more groups” button. `further` counts its clicks under this key. */
 const moreGroups = 'more groups';
 
 export interface ProblemListProps {
   readonly groups: readonly ProblemGroup[];
   readonly waived: readonly Listed[];
   readonly unused: Assessment['unusedWaivers'];
-  /** Without headings of groups, because the list is short. */
+  /** Whether to hide the group headings, because the list is short. */
   readonly plain: boolean;
 }
 
@@ -123,7 +123,8 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
         else if (letter === 'f' && diagnostic.fixable) {
           const row = document.activeElement?.closest('[data-row]');
           const button = (): HTMLElement | null | undefined => row?.querySelector('[data-apply]');
-          // A fix that the verdict line offers too is only in the open row.
+          // Opens the row if it has no fix button. A closed row hides it if the verdict line offers
+          // the same fix.
           if (button() === null) flushSync(() => setOpen(key, true));
           button()?.focus();
         } else return false;
@@ -135,7 +136,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
   useSteadyRow(list, open);
   const tabbable = current !== null && shown.above.has(current) ? current : (shown.keys[0] ?? null);
 
-  const more = (of: string, key: string, count: number): ReactNode => (
+  const moreButton = (of: string, key: string, count: number): ReactNode => (
     <Button
       size="s"
       data-walk={key}
@@ -193,7 +194,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
                   />
                 ))}
                 {left > 0 && (
-                  <li className={styles['further']}>{more(head, moreKey(head), left)}</li>
+                  <li className={styles['further']}>{moreButton(head, moreKey(head), left)}</li>
                 )}
               </ul>
             )}
@@ -201,7 +202,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
         ))}
         {groups.length > drawn.length && (
           <div className={styles['further']}>
-            {more(moreGroups, moreGroups, groups.length - drawn.length)}
+            {moreButton(moreGroups, moreGroups, groups.length - drawn.length)}
           </div>
         )}
         {waived.length + unused.length > 0 && (

@@ -32,7 +32,10 @@ import { useAskedProblem } from './use-asked-problem.ts';
 
 /** Up to this number, a list needs no headings. */
 const few = 5;
-/** A shorter list is read faster than filtered. */
+/**
+ * From this number of problems, the list gets filters. A shorter one is faster to read than to
+ * filter.
+ */
 const many = 20;
 
 /** The problems of the design, each with reason, elements, fix and waiver. */
@@ -56,14 +59,14 @@ function Content(): ReactNode {
   );
   const isIncomplete = useDocument(({ topology }) => (topology.checks.leftOut ?? []).length > 0);
   const { severity, category, fixableOnly, query, grouping } = useProblemsMemory();
-  const place = usePlaces();
+  const place = useElementOrder();
 
   const all = useMemo(
     () => withKeys((assessment?.diagnostics ?? []).filter((each) => !isSettingsNote(each))),
     [assessment],
   );
   useAskedProblem(all);
-  // Once the filters are there, they stay, so that the list does not jump while it is worked off.
+  // Once shown, the filters stay, so that the list does not jump as the user fixes problems.
   const [wasLong, setLong] = useState(false);
   if (!wasLong && all.length >= many) setLong(true);
   const waived = useMemo(() => withKeys(assessment?.waived ?? []), [assessment]);
@@ -133,7 +136,10 @@ function Content(): ReactNode {
   );
 }
 
-/** Says why the list is empty. “No problems found” is only for a design with no held-back problem. */
+/**
+ * Explains why the list is empty. It shows “No problems found” only if no checks are postponed
+ * (`hasHeldBack`).
+ */
 function NoProblems({
   assessment,
   isAsking,
@@ -163,7 +169,7 @@ function NoProblems({
 }
 
 /** Position of an element in the document. Settings come before all elements. */
-function usePlaces(): (id: string) => number {
+function useElementOrder(): (id: string) => number {
   const { elements } = usePositionFreeIndex();
   return useMemo(() => {
     let places: ReadonlyMap<string, number> | undefined;

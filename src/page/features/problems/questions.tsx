@@ -20,8 +20,8 @@ export interface QuestionsProps {
 }
 
 /**
- * What nobody knows. A question has its answers beside it. Any other fact leads to the element whose
- * property says it.
+ * Lists the unknown facts of the design. A question has buttons for its answers. Any other fact is
+ * a button that opens its field.
  */
 export function OpenQuestions({ facts, assumption }: QuestionsProps): ReactNode {
   const t = useTexts(texts);
@@ -44,7 +44,7 @@ export function OpenQuestions({ facts, assumption }: QuestionsProps): ReactNode 
         <p className={styles['unstated']}>
           {t('unstated')}
           {shown.map((fact) => (
-            <Unstated key={fact.key} fact={fact} />
+            <UnknownFactButton key={fact.key} fact={fact} />
           ))}
           {shown.length < others.length && (
             <Button size="s" onClick={() => setMost(most + portion.next)}>
@@ -62,7 +62,7 @@ export function OpenQuestions({ facts, assumption }: QuestionsProps): ReactNode 
 function Question({ fact }: { fact: OpenFact }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
-  const show = useShow(fact);
+  const show = useOpenFactField(fact);
   const { question, answers } = fact;
   const id = useId();
   return (
@@ -93,9 +93,9 @@ function Question({ fact }: { fact: OpenFact }): ReactNode {
   );
 }
 
-function Unstated({ fact }: { fact: OpenFact }): ReactNode {
+function UnknownFactButton({ fact }: { fact: OpenFact }): ReactNode {
   const { say } = useText();
-  const show = useShow(fact);
+  const show = useOpenFactField(fact);
   return (
     <Button size="s" onClick={show}>
       {say(fact.name)}
@@ -103,8 +103,8 @@ function Unstated({ fact }: { fact: OpenFact }): ReactNode {
   );
 }
 
-/** Leads to the field that says a fact. */
-function useShow({ key, element }: OpenFact): () => void {
+/** Returns a function that opens the field in which the user can enter a fact. */
+function useOpenFactField({ key, element }: OpenFact): () => void {
   const { session } = useWorkspace();
   return () => {
     const { select, requestView, set } = session.getState();

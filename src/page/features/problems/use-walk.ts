@@ -15,7 +15,7 @@ export interface WalkActions {
 }
 
 /** Headings and rows in order. Each has its key as `data-walk`. */
-function stops(list: HTMLElement): HTMLElement[] {
+function focusableRows(list: HTMLElement): HTMLElement[] {
   return [...list.querySelectorAll<HTMLElement>('[data-walk]')];
 }
 
@@ -33,7 +33,7 @@ export function handleTreeKeys(event: KeyboardEvent<HTMLElement>, actions: WalkA
     target.closest('[data-row]')?.querySelector<HTMLElement>('[data-walk]')?.focus();
     return;
   }
-  const all = stops(event.currentTarget);
+  const all = focusableRows(event.currentTarget);
   const at = all.indexOf(target);
   const used = ((): boolean => {
     switch (event.key) {
@@ -84,7 +84,7 @@ export function useListFocus(
       return;
     }
     if (document.activeElement !== null && document.activeElement !== document.body) return;
-    const all = stops(list.current);
+    const all = focusableRows(list.current);
     all[Math.min(was.at, all.length - 1)]?.focus();
   }, [list, keys]);
   const onFocus = useCallback(

@@ -41,7 +41,7 @@ export function RulePage({ rule, count }: RulePageProps): ReactNode {
     <ReaderArticle title={pick(rule.title)}>
       <div className={styles['here']}>{count === 0 ? t('hereNone') : t('here', { count })}</div>
       <Facts rule={rule} example={example} />
-      <Says rule={rule} example={example} />
+      <RuleMessages rule={rule} example={example} />
       <h4>{pick(pageWords.why)}</h4>
       <p>{pick(rule.why)}</p>
       <h4>{pick(pageWords.what)}</h4>
@@ -93,7 +93,7 @@ function Facts({ rule, example }: PartProps): ReactNode {
   );
 }
 
-function Says({ rule, example }: PartProps): ReactNode {
+function RuleMessages({ rule, example }: PartProps): ReactNode {
   const { pick, say } = useText();
   return (
     <>

@@ -18,7 +18,7 @@ export function searchRules(
 ): readonly FoundRules[] {
   const words = query.toLowerCase().split(/\s+/).filter(Boolean);
   const found = rules.filter((rule) => {
-    const text = textOf(rule, language);
+    const text = searchableTextOf(rule, language);
     return words.every((word) => text.includes(word));
   });
   return ruleGroupIds
@@ -26,7 +26,7 @@ export function searchRules(
     .filter((each) => each.rules.length > 0);
 }
 
-function textOf(rule: Rule, language: Language): string {
+function searchableTextOf(rule: Rule, language: Language): string {
   const { id, title, says, why } = rule;
   const texts = [title, ruleGroups[groupOf(rule)], ...Object.values(says), why];
   return [id, ...texts.map((text) => inLanguage(text, language))].join(' ').toLowerCase();

@@ -43,17 +43,17 @@ function SaveDialog({ onClose }: { onClose: () => void }): ReactElement {
   if (simulation === null) return <></>;
   const steps = simulation.steps.slice(0, simulation.cursor);
 
-  const done = (id: string | undefined, savedName: string): void => {
+  const afterSave = (id: string | undefined, savedName: string): void => {
     session.getState().simulate((now) => ({ ...now, saved: id ?? null }));
     announce(t('saved', { name: savedName }));
     onClose();
   };
   const save = (): void => {
     if (name.trim() === '' || !edit({ type: 'add-scenario', name: name.trim(), steps }).ok) return;
-    done(document.getState().topology.scenarios.at(-1)?.id, name.trim());
+    afterSave(document.getState().topology.scenarios.at(-1)?.id, name.trim());
   };
   const replace = ({ id, name: old }: SavedScenario): void => {
-    if (edit({ type: 'update-scenario', id, steps }).ok) done(id, old);
+    if (edit({ type: 'update-scenario', id, steps }).ok) afterSave(id, old);
   };
   return (
     <Dialog

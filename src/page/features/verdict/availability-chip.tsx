@@ -27,7 +27,8 @@ export function AvailabilityChip(props: { availability: ServiceAvailability }): 
   const { say } = useText();
   const set = useSession((state) => state.set);
   const { own } = props.availability;
-  // The canvas shows that the design has no zones, and the tooltip says what follows from that.
+  // For a design without zones, the chip omits the caveat about that. The canvas shows that there
+  // are none, and the tooltip explains the effect.
   const downtime = useDocument(({ topology }) =>
     say(
       lacksZones(topology)
@@ -61,7 +62,7 @@ const mainFigures = [
   'etcd',
 ] as const;
 
-function has(topology: Topology, key: (typeof mainFigures)[number]): boolean {
+function hasElementOfKind(topology: Topology, key: (typeof mainFigures)[number]): boolean {
   if (key === 'zone') return topology.failureDomains.some(({ kind }) => kind === key);
   if (key === 'host') return topology.hosts.length > 0;
   if (kindHas(key, 'outside')) {
@@ -80,7 +81,7 @@ function Explanation({ exact }: { exact: string }): ReactNode {
   );
   const figures = useDocument(({ topology }) =>
     mainFigures.flatMap((key: FigureKey & (typeof mainFigures)[number]) =>
-      has(topology, key)
+      hasElementOfKind(topology, key)
         ? [
             t('availability.figure', {
               what: t(`availability.${key}`),

@@ -6,7 +6,10 @@ import { Button } from '../../ui/button.tsx';
 import { texts } from './texts.ts';
 import styles from './verdict.module.css';
 
-/** Says that the design does not survive what it must. Without a repair, leads to other designs. */
+/**
+ * Shows that the design misses its goal. If there is no repair, it is a button that opens the
+ * search for other designs.
+ */
 export function MissedGoal(): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();

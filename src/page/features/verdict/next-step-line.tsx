@@ -16,7 +16,13 @@ import { useAnnouncement } from './use-announcement.ts';
 import { useShowProblem } from './use-show-problem.ts';
 import styles from './verdict.module.css';
 
-function Next({ sentence, children }: { sentence: string; children?: ReactNode }): ReactNode {
+function NextStepSentence({
+  sentence,
+  children,
+}: {
+  sentence: string;
+  children?: ReactNode;
+}): ReactNode {
   useAnnouncement(sentence);
   return (
     <>
@@ -57,22 +63,22 @@ export function NextStepLine(): ReactNode {
   const step = useMemo(() => nextSketchStep(index), [index]);
   if (step === undefined) {
     return (
-      <Next sentence={t('front.next')}>
+      <NextStepSentence sentence={t('front.next')}>
         <FrontButton>{t('front.choose')}</FrontButton>
         <FirstError />
-      </Next>
+      </NextStepSentence>
     );
   }
   return (
-    <Next sentence={say(step.sentence)}>
+    <NextStepSentence sentence={say(step.sentence)}>
       {step.choices.map(({ label, command }, at) => (
         <StepButton key={say(label)} label={label} command={command} isMain={at === 0} />
       ))}
-    </Next>
+    </NextStepSentence>
   );
 }
 
-/** The sentence that replaces the line while a palette entry is dragged, if there is one. */
+/** The content that replaces the verdict line while a palette entry is dragged, if any. */
 export function useDragLine(isEmpty: boolean): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
@@ -83,10 +89,10 @@ export function useDragLine(isEmpty: boolean): ReactNode {
     () => item && planAddition(workspace, item, place).foretold,
     [workspace, item, place],
   );
-  if (item === null || !isEmpty) return foretold && <Next sentence={say(foretold)} />;
+  if (item === null || !isEmpty) return foretold && <NextStepSentence sentence={say(foretold)} />;
   return (
-    <Next sentence={t('dropAnywhere')}>
+    <NextStepSentence sentence={t('dropAnywhere')}>
       <span className={styles['quiet']}>{t('escape')}</span>
-    </Next>
+    </NextStepSentence>
   );
 }

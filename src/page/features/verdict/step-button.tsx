@@ -18,9 +18,10 @@ import styles from './verdict.module.css';
 
 const done: Localized = { en: 'Changes made: {changes}' };
 
-/** A button of the line. The main one is blue. */
+/** A button in the verdict line. The main one has the primary style. */
 export function LineButton({ isMain, ...props }: ButtonProps & { isMain: boolean }): ReactNode {
-  // The screen has one blue button, and Export and the wide panels have their own.
+  // Not primary while Export or a wide panel is open. They have their own, and a screen has only
+  // one primary button.
   const isNext = useSession(
     (state) => (shownSize(state) ?? 'slim') === 'slim' && state.dialog?.id !== 'export',
   );
@@ -44,12 +45,15 @@ interface StepButtonProps {
   readonly command: Command;
   /** The repair that the command makes. The canvas shows it while the user points at the button. */
   readonly repair?: Repair | undefined;
-  /** The question that the button answers. The line can have several conditions. */
+  /**
+   * The question that the button answers, shown as its tooltip because the verdict can depend on
+   * several.
+   */
   readonly question?: Message | undefined;
   readonly isMain: boolean;
 }
 
-/** A button of the line that changes the design. */
+/** A button in the verdict line that applies `command` to the design. */
 export function StepButton({
   label,
   command,
@@ -70,7 +74,7 @@ export function StepButton({
     markChosenPlaces(workspace, before);
     const { select, notify } = workspace.session.getState();
     select([]);
-    // A finger gets no tooltip.
+    // Lists the changes in a notification too, because touch screens show no tooltip.
     if (repair !== undefined)
       notify('info', message(done, { changes: asSentences([...repair.moves, ...repair.cost]) }));
   };

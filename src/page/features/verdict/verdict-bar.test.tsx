@@ -23,7 +23,7 @@ import { click, mount, type Mounted } from '../../ui/testing/mount.ts';
 import { TooltipProvider } from '../../ui/tooltip.tsx';
 import { VerdictBar } from './verdict-bar.tsx';
 
-/** Every action, without effect. The page has the real ones. */
+/** Stub actions that only record their ids in `ran`. */
 const ran: string[] = [];
 const actions = new Proxy({} as Actions, {
   get: (_, id) => ({ id, group: 'view', run: () => void ran.push(String(id)) }),
@@ -43,7 +43,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function starter(id: string): Topology {
+function buildTemplate(id: string): Topology {
   const template = templateById(id);
   if (template === undefined) throw new Error(`no starter ${id}`);
   return template.build();
@@ -63,8 +63,8 @@ const availability = {
   },
 } as const;
 
-/** The bar for a design, and a way to show another one. */
-function show(design: Topology) {
+/** Renders the verdict bar for `design`. The result can switch to another design. */
+function renderBar(design: Topology) {
   const workspace: Workspace = {
     document: createDocumentStore('one', design),
     session: createSessionStore(),
@@ -106,13 +106,13 @@ const sentence = `[data-testid="${testIds.verdictSentence}"]`;
 
 describe('VerdictBar', () => {
   it('says nothing while the canvas is empty', () => {
-    const { page: bar } = show(emptyTopology('new'));
+    const { page: bar } = renderBar(emptyTopology('new'));
     expect(bar.all(`${sentence}, [data-testid="${testIds.nextStep}"]`)).toEqual([]);
   });
 
   it('says what an unfinished design needs next, and adds it', () => {
     const design = topology().controlPlanes(3).loadBalancers(1).build();
-    const { page: bar, document } = show(design);
+    const { page: bar, document } = renderBar(design);
     expect(bar.container.textContent).toContain('Next: where does etcd run?');
     click(bar.get(`[data-testid="${testIds.step}"]`));
     expect(document.getState().topology.components).toHaveLength(design.components.length + 3);
@@ -120,7 +120,7 @@ describe('VerdictBar', () => {
 
   it('is not green while the design misses its goal', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
-    const { page: bar, judge, session } = show(design);
+    const { page: bar, judge, session } = renderBar(design);
     judge(design);
     expect(bar.get(sentence).dataset['colour']).toBe('green');
     const { assessment, set } = session.getState();
@@ -130,7 +130,7 @@ describe('VerdictBar', () => {
 
   it('is green before the API has an address, and counts what is left to fill in', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('').build();
-    const { page: bar, session } = show(design);
+    const { page: bar, session } = renderBar(design);
     act(() =>
       session
         .getState()
@@ -145,8 +145,8 @@ describe('VerdictBar', () => {
   });
 
   it('names the zone that must not fail first, and selects and highlights it', () => {
-    const design = starter('bad-two-zones-2-1');
-    const { page: bar, judge, session } = show(design);
+    const design = buildTemplate('bad-two-zones-2-1');
+    const { page: bar, judge, session } = renderBar(design);
     judge(design);
     expect(bar.container.textContent).toMatch(
       /Fails if zone-a is lost: only 1 of 3 etcd members is left.*Survives any one host/,
@@ -164,9 +164,9 @@ describe('VerdictBar', () => {
   });
 
   it('says why the cluster cannot be installed, and opens the problem', () => {
-    const design = starter('stacked-3-zones');
+    const design = buildTemplate('stacked-3-zones');
     design.cluster.serviceSubnets = ['10.96.0.0/30'];
-    const { page: bar, judge, session } = show(design);
+    const { page: bar, judge, session } = renderBar(design);
     judge(design);
     const cause = bar.get(sentence);
     expect(cause.textContent).toMatch(/^Cannot be installed: the service network .* is too small/);
@@ -178,8 +178,8 @@ describe('VerdictBar', () => {
   });
 
   it('keeps the previous verdict while the new one is computed', () => {
-    const design = starter('bad-two-zones-2-1');
-    const { page: bar, judge, session } = show(design);
+    const design = buildTemplate('bad-two-zones-2-1');
+    const { page: bar, judge, session } = renderBar(design);
     judge(design);
     act(() => session.getState().set({ assessing: true }));
     expect(bar.get(sentence).textContent).toContain('zone-a');
@@ -188,8 +188,8 @@ describe('VerdictBar', () => {
   it('announces a changed verdict once it is stable', () => {
     const said: string[] = [];
     const stop = onAnnounce(({ text, urgent }) => said.push(`${urgent} ${text}`));
-    const design = starter('bad-two-zones-2-1');
-    const { judge } = show(design);
+    const design = buildTemplate('bad-two-zones-2-1');
+    const { judge } = renderBar(design);
     judge(design);
     act(() => vi.advanceTimersByTime(5000));
     const before = said.length;
@@ -203,8 +203,8 @@ describe('VerdictBar', () => {
   });
 
   it('asks for the fact on which the verdict depends, and writes the answer', () => {
-    const design = starter('stacked-3-zones');
-    const { page: bar, judge, session, document } = show(design);
+    const design = buildTemplate('stacked-3-zones');
+    const { page: bar, judge, session, document } = renderBar(design);
     judge(design);
     const answer = (en: string, name: string): Fix => ({
       kind: 'suggestion',
@@ -231,8 +231,8 @@ describe('VerdictBar', () => {
   });
 
   it('opens the views of the design', () => {
-    const design = starter('bad-two-zones-2-1');
-    const { page: bar, judge } = show(design);
+    const design = buildTemplate('bad-two-zones-2-1');
+    const { page: bar, judge } = renderBar(design);
     judge(design);
     ran.length = 0;
     for (const view of bar.all('fieldset button')) click(view);
@@ -246,8 +246,8 @@ describe('VerdictBar', () => {
   });
 
   it('shows the downtime in round figures, and opens the analysis after a click', () => {
-    const design = starter('bad-two-zones-2-1');
-    const { page: bar, judge, session } = show(design);
+    const design = buildTemplate('bad-two-zones-2-1');
+    const { page: bar, judge, session } = renderBar(design);
     judge(design);
     const figure = bar.get(`[data-testid="${testIds.availabilityChip}"]`);
     expect(figure.textContent).toBe('About 2 hours down a year (99.982% ≈ 95 min/year)');
@@ -258,8 +258,8 @@ describe('VerdictBar', () => {
   });
 
   it('shows no availability if the API is down without a failure', () => {
-    const design = starter('bad-two-zones-2-1');
-    const { page: bar, judge } = show(design);
+    const design = buildTemplate('bad-two-zones-2-1');
+    const { page: bar, judge } = renderBar(design);
     judge({ ...design, endpoints: [], links: [] });
     expect(bar.all(`[data-testid="${testIds.availabilityChip}"]`)).toEqual([]);
   });

@@ -8,31 +8,31 @@ import { testIds } from '../../ui/test-ids.ts';
 import { texts } from './texts.ts';
 import styles from './verdict.module.css';
 
-/** The words of the bar. Each opens and closes a panel. */
+/** The buttons in the verdict bar that open and close the panels. */
 export const Views = memo(function Views({ disabled }: { disabled: boolean }): ReactNode {
   const t = useTexts(texts);
   const problems = useSession(countedDiagnostics);
   const toFill = useSession(({ assessment }) => assessment?.toFill ?? 0);
   return (
     <fieldset className={styles['views']} aria-label={t('views')} disabled={disabled}>
-      <View id="show-problems">
+      <PanelToggle id="show-problems">
         {problems.count > 0 && <Badge tone={problems.worst}>{problems.count}</Badge>}
-      </View>
-      <View id="show-hosts">
+      </PanelToggle>
+      <PanelToggle id="show-hosts">
         {toFill > 0 && (
           <Badge tone="accent">
             <span data-testid={testIds.toFill}>{t('toFill', { count: toFill })}</span>
           </Badge>
         )}
-      </View>
-      <View id="show-mermaid" />
-      <View id="show-files" />
-      <View id="show-settings" />
+      </PanelToggle>
+      <PanelToggle id="show-mermaid" />
+      <PanelToggle id="show-files" />
+      <PanelToggle id="show-settings" />
     </fieldset>
   );
 });
 
-function View({ id, children }: { id: ActionId; children?: ReactNode }): ReactNode {
+function PanelToggle({ id, children }: { id: ActionId; children?: ReactNode }): ReactNode {
   const { label, checked, run } = useAction(id);
   return (
     <button

@@ -25,9 +25,9 @@ import { texts } from './texts.ts';
 
 type Subjects = Readonly<Record<'checks' | 'cluster' | 'network', FormSubject>>;
 
-const split = (key: SettingKey) => key.split('.') as [keyof Subjects, string];
+const splitSettingKey = (key: SettingKey) => key.split('.') as [keyof Subjects, string];
 
-/** The settings of the whole design: those that most designs need, then folds with the rest. */
+/** The settings of the whole design: the common ones first, then the rest in collapsed sections. */
 export function SettingsPanel(): ReactElement {
   const t = useTexts(texts);
   const set = useSession((state) => state.set);
@@ -53,7 +53,7 @@ export function SettingsPanel(): ReactElement {
         {query.trim() === '' ? (
           <AllSettings subjects={subjects} />
         ) : (
-          <Found query={query} subjects={subjects} />
+          <SearchResults query={query} subjects={subjects} />
         )}
       </div>
     </PanelFrame>
@@ -64,7 +64,7 @@ export function SettingsPanel(): ReactElement {
 function useSubjects(): Subjects {
   const topology = useDocument((state) => state.topology);
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
-  // Notes only repeat that a switch is off.
+  // Skips `info` problems, which only repeat that a switch is off.
   const counted = diagnostics?.filter(({ severity }) => severity !== 'info') ?? [];
   const parts = ['cluster', 'network'] as const;
   const names = parts.flatMap((part) => shownRows(part, [topology[part]]).map(([name]) => name));
@@ -77,7 +77,7 @@ function useSubjects(): Subjects {
 }
 
 function SettingInput({ id, subjects }: { id: SettingKey; subjects: Subjects }): ReactElement {
-  const [part, name] = split(id);
+  const [part, name] = splitSettingKey(id);
   return id === 'checks.profile' ? (
     <div data-property={id}>
       <MustSurvive />
@@ -92,7 +92,7 @@ function SettingInput({ id, subjects }: { id: SettingKey; subjects: Subjects }):
 function AllSettings({ subjects }: { subjects: Subjects }): ReactElement {
   const t = useTexts(texts);
   const isShown = (id: SettingKey): boolean => {
-    const [part, name] = split(id);
+    const [part, name] = splitSettingKey(id);
     return shownRows(part, subjects[part].elements).some(([each]) => each === name);
   };
   return (
@@ -125,13 +125,17 @@ function AllSettings({ subjects }: { subjects: Subjects }): ReactElement {
 
 const defaults = emptyTopology('');
 
-/** The group “Network” shows these in short. */
+/**
+ * Settings that the “Network” group already shows in a short form, so section summaries omit them.
+ */
 const shownAbove: ReadonlySet<SettingKey> = new Set([
   'network.hostSubnets',
   'network.roundTripTimes',
 ]);
 
-/** Opens for a problem, and for a setting that was searched for. */
+/**
+ * A collapsed section of rare settings. It expands if a field has a problem or was searched for.
+ */
 function SettingsFold({
   fold,
   subjects,
@@ -144,7 +148,7 @@ function SettingsFold({
   const asked = useSession((state) => state.askedSetting);
   const ids: readonly SettingKey[] = settingFolds[fold];
   const changed = ids.flatMap((id) => {
-    const [part, name] = split(id);
+    const [part, name] = splitSettingKey(id);
     const [value, property] = [subjects[part].elements[0]?.[name], propertyOf(part, name)];
     const usual = [undefined, defaults[part][name], properties[part].usual[name]];
     if (
@@ -160,7 +164,7 @@ function SettingsFold({
     return isText ? (valueText(property, value, language) ?? []) : label;
   });
   const opens = ids
-    .map(split)
+    .map(splitSettingKey)
     .some(
       ([part, name]) =>
         subjects[part].diagnostics.has(name) || (asked?.part === part && asked.name === name),
@@ -178,7 +182,7 @@ function SettingsFold({
   );
 }
 
-function Found({ query, subjects }: { query: string; subjects: Subjects }): ReactElement {
+function SearchResults({ query, subjects }: { query: string; subjects: Subjects }): ReactElement {
   const t = useTexts(texts);
   const { language } = useText();
   const { session } = useWorkspace();
