@@ -16,8 +16,9 @@ import { listenerBeside } from '../../design/graph/listeners.ts';
 const proxyOf = ({ id }: LoadBalancer): string => partId(id, 'proxy');
 
 /**
- * The stops of a load balancer that runs and sees its masters, but that no client reaches. Its health
- * check passes, so it keeps the VIP. A stopped proxy or stopped links to the masters could release it.
+ * Returns the IDs of a load balancer's inbound paths: its VIP memberships and incoming links.
+ * Disabling these models one that no client reaches, but that passes its health check and keeps the
+ * VIP. Disabling its proxy or backend links could release the VIP.
  */
 export function waysInto(index: TopologyIndex, id: string): string[] {
   const ways = [
@@ -28,9 +29,12 @@ export function waysInto(index: TopologyIndex, id: string): string[] {
   return ways.length > 0 ? ways : [partId(id, 'proxy')];
 }
 
-/** The stops of a load balancer that accepts connections, but fails each request. */
+/**
+ * Returns the IDs to disable for a load balancer that accepts connections, but fails each request.
+ */
 export function servesNobody(index: TopologyIndex, id: string): string[] {
-  // A client of a DNS name tries the next address only if it cannot connect.
+  // Behind a link, as from a DNS name, disable the backend links. With the inbound link disabled,
+  // clients would wrongly try the next address.
   return index.topology.links.some(({ to }) => to === id)
     ? controlPlaneBackendsOf(index, id).map(({ link }) => link.id)
     : waysInto(index, id);
@@ -55,7 +59,10 @@ export const lacksFiles: Condition<LoadBalancer, 'haproxy' | 'nginx'> = (balance
     : { ...problem, stops: [proxyOf(balancer)] };
 };
 
-/** An assumed port is not a wrong one. Neither is the port of a program that no file shows. */
+/**
+ * Whether the load balancer's port is a fact. False if the import assumed the port or the whole
+ * load balancer, so that no rule reports a guess.
+ */
 export function hasKnownPort({ topology }: TopologyIndex, { id }: LoadBalancer): boolean {
   return (ifUnknown(topology, 'port', id) ?? ifUnknown(topology, 'invented', id)) === undefined;
 }
@@ -70,7 +77,10 @@ export const portTaken: Condition<LoadBalancer> = (balancer, { index }) => {
   return { data, on: [balancer, host], stops: [proxyOf(balancer)] };
 };
 
-/** The holder starts, because it has the address. */
+/**
+ * Reports a load balancer that binds to the VIP without `ip_nonlocal_bind`. Only a standby fails to
+ * start, because the holder has the address.
+ */
 export const bindsToForeignAddress: Condition<LoadBalancer> = (balancer, { index }) => {
   const { bindTo, nonlocalBind } = loadBalancerSettings(balancer);
   const vips = (index.vipsOf.get(balancer.id) ?? []).filter(
@@ -87,10 +97,13 @@ export const bindsToForeignAddress: Condition<LoadBalancer> = (balancer, { index
   return { stops: isStandby ? [proxyOf(balancer)] : [], assumes };
 };
 
-/** The name of a server whose master has no usable one. */
+/** The fallback backend server name, for a master whose name has no usable characters. */
 export const nameOfServer = 'master';
 
-/** Reports every master with the name except the first, once for all load balancers. */
+/**
+ * Reports masters whose names give the same backend server name as an earlier master's. Each is
+ * reported once, not once per load balancer.
+ */
 export const sameServerName: Condition<TopologyIndex> = (index) => {
   const found = new Map<Component, { balancers: LoadBalancer[]; first: Component }>();
   for (const balancer of index.loadBalancers) {

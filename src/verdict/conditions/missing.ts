@@ -7,14 +7,16 @@ import { listedUnknown, isUnknown, ifUnknown } from '../../design/model/unknown.
 import { sharedEndpoint } from '../../design/site/shared-endpoint.ts';
 import { networkSettings, type Violation } from './condition.ts';
 
-// A design can lack what clients and config files need. That does not change its verdict. An example,
-// or a value that exists but is unknown, is not missing.
+// Checks for missing values that clients and config files need. They do not change the verdict.
+// Example values, and values marked as unknown, do not count as missing.
 
 export function lacksVipAddress({ address }: VirtualIp): boolean {
   return address.trim() === '';
 }
 
-/** Clients have no name for the API, and no address that all masters are behind. */
+/**
+ * Reports a design with neither `cluster.endpoint` nor a shared address in front of all masters.
+ */
 export function withoutEndpoint(index: TopologyIndex): Violation<'one' | 'several'> | false {
   const { topology, controlPlanes } = index;
   const masters = controlPlanes.length;
@@ -27,7 +29,10 @@ export function withoutEndpoint(index: TopologyIndex): Violation<'one' | 'severa
     : { says: 'several', data: { masters } };
 }
 
-/** As long as no host and no VIP has an address, somebody only sketches, and gets one note. */
+/**
+ * Reports each host without an IP address, except workers. If no host or VIP has one yet, the
+ * design is an early draft and gets a single note instead.
+ */
 export function hostsWithoutAddress(index: TopologyIndex): Violation<'missing' | 'missingAll'>[] {
   const { hosts } = index.topology;
   const unknown = new Set(
@@ -35,9 +40,11 @@ export function hostsWithoutAddress(index: TopologyIndex): Violation<'missing' |
       fact === 'address' ? [element] : [],
     ),
   );
-  const needs = (host: Host): boolean =>
+  const needsAddress = (host: Host): boolean =>
     (index.componentsOnHost.get(host.id) ?? []).some(({ kind }) => kind !== 'worker');
-  const missing = hosts.filter((host) => needs(host) && !hasAddress(host) && !unknown.has(host.id));
+  const missing = hosts.filter(
+    (host) => needsAddress(host) && !hasAddress(host) && !unknown.has(host.id),
+  );
   if (missing.length === 0) return [];
   if (hosts.some(hasAddress) || unknown.size > 0 || !virtualIps(index).every(lacksVipAddress)) {
     return missing.map((host) => ({ says: 'missing', data: { host: host.name }, on: [host] }));

@@ -10,7 +10,10 @@ import {
 
 type Overlap = Violation<'subnet' | 'hosts'>;
 
-/** Nodes send packets for these hosts into the pod network. */
+/**
+ * Reports host addresses inside the pod network. Those hosts count as down, because nodes route
+ * their packets into the pod network.
+ */
 export const hostsInPodNetwork: Condition<TopologyIndex, 'subnet' | 'hosts'> = (index) =>
   nodeOverlaps(index, index.topology.cluster.podSubnets).map((overlap) => ({
     ...overlap,

@@ -6,14 +6,17 @@ import { networkList } from '../../design/model/ip.ts';
 import { clusterSettings, type Condition, type Violation } from './condition.ts';
 import { apiServersOn, hostsOfMasters } from './masters.ts';
 
-/** Flags that repeat a network of the design. */
+/** Flags that duplicate a subnet setting, as [option list, flag, setting]. */
 const networkFlags = [
   ['apiServerOptions', 'service-cluster-ip-range', 'serviceSubnets'],
   ['controllerManagerOptions', 'service-cluster-ip-range', 'serviceSubnets'],
   ['controllerManagerOptions', 'cluster-cidr', 'podSubnets'],
 ] as const;
 
-/** A flag changes one program, while all other files follow the design. */
+/**
+ * Reports flags that contradict the design's API port, subnets or etcd data folder. A flag changes
+ * only one program, while all other files follow the design.
+ */
 export const overridingFlags: Condition<TopologyIndex, 'port' | 'network' | 'folder'> = (index) => {
   const { cluster, etcdClusters } = index.topology;
   const found: Violation<'port' | 'network' | 'folder'>[] = [];
@@ -38,7 +41,7 @@ export const overridingFlags: Condition<TopologyIndex, 'port' | 'network' | 'fol
     if (value === undefined || networkList(value.split(',')) === own) continue;
     found.push({ says: 'network', data: { list, flag, value, own }, on: [clusterSettings] });
   }
-  // Other installers write their own files, and know their folders.
+  // Check etcd's folders only for plain kubeadm. Other installers manage the folders themselves.
   for (const etcd of isPlainKubeadm(cluster) ? etcdClusters : []) {
     for (const { name: flag, value } of etcdFolderFlags(etcd)) {
       found.push({ says: 'folder', data: { flag, value }, on: [etcd] });

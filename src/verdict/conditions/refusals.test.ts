@@ -10,7 +10,7 @@ const sentenceOf = (design: Topology) => {
   return printedVerdict(index);
 };
 
-const sound = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
+const soundDesign = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
 
 it.each([
   [{ kubernetesVersion: '1.30.0' }, 'kubeadm 1.30.0 is too old for the config files'],
@@ -22,12 +22,12 @@ it.each([
     'kubeadm 1.36.0 does not have the feature gate ControlPlaneKubeletLocalMode',
   ],
 ])('says that kubeadm refuses %o', (cluster, why) => {
-  expect(sentenceOf(sound().cluster(cluster).build())).toBe(`Cannot be installed: ${why}.`);
+  expect(sentenceOf(soundDesign().cluster(cluster).build())).toBe(`Cannot be installed: ${why}.`);
 });
 
 it('names hosts only if kubeadm installs them', () => {
   const named = (at: number, name: string) =>
-    sound()
+    soundDesign()
       .with(({ hosts }) => (hosts[at]!.name = name))
       .build();
   expect(sentenceOf(named(1, 'master-1'))).toBe(
@@ -38,7 +38,7 @@ it('names hosts only if kubeadm installs them', () => {
 });
 
 it('does not count it in a running cluster, or if it is waived', () => {
-  const design = sound().cluster({ kubernetesVersion: '1.30.0' }).build();
+  const design = soundDesign().cluster({ kubernetesVersion: '1.30.0' }).build();
   expect(evaluateScenario(indexTopology(design), { failed: [] })[0]?.api).toBe('available');
   const rule = 'control-plane/api-version';
   design.checks.waivers = [{ rule, severity: 'off', reason: 'We convert the files' }];

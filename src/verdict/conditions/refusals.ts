@@ -23,33 +23,36 @@ export interface InstallRefusal {
   readonly data: MessageData;
 }
 
-const design = (index: TopologyIndex): TopologyIndex[] => [index];
-const hosts = ({ topology }: TopologyIndex) => topology.hosts;
-const clusters = ({ topology }: TopologyIndex) => topology.etcdClusters;
+const wholeDesign = (index: TopologyIndex): TopologyIndex[] => [index];
+const allHosts = ({ topology }: TopologyIndex) => topology.hosts;
+const allEtcdClusters = ({ topology }: TopologyIndex) => topology.etcdClusters;
 
-/** What prevents an installation, by rule. Typing errors come first, because they cause others. */
+/**
+ * The checks that can prevent an installation, by rule ID. Mistyped addresses come first, because
+ * they cause other problems.
+ */
 const conditions = {
-  'network/ip-invalid': violationsOf(design, (index) => [
+  'network/ip-invalid': violationsOf(wholeDesign, (index) => [
     ...invalidAddresses(index),
     ...kubeadm.invalidNetworks(index),
   ]),
-  'network/ip-duplicate': violationsOf(design, duplicateAddress),
+  'network/ip-duplicate': violationsOf(wholeDesign, duplicateAddress),
   'lb/vip-is-host-ip': violationsOf(virtualIps, isHostAddress),
-  'control-plane/unusable-setting': violationsOf(design, unusableApiSettings),
-  'control-plane/api-version': violationsOf(design, kubeadm.oldConfigApi),
-  'control-plane/feature-gate': violationsOf(design, kubeadm.unknownGate),
-  'etcd/kubeadm-min-version': violationsOf(clusters, kubeadm.oldExternalEtcd),
-  'etcd/initial-cluster': violationsOf(clusters, wrongInitialCluster),
-  'control-plane/installer-setting': violationsOf(design, fixedSettings),
-  'etcd/installer-placement': violationsOf(clusters, unsupportedEtcd),
+  'control-plane/unusable-setting': violationsOf(wholeDesign, unusableApiSettings),
+  'control-plane/api-version': violationsOf(wholeDesign, kubeadm.oldConfigApi),
+  'control-plane/feature-gate': violationsOf(wholeDesign, kubeadm.unknownGate),
+  'etcd/kubeadm-min-version': violationsOf(allEtcdClusters, kubeadm.oldExternalEtcd),
+  'etcd/initial-cluster': violationsOf(allEtcdClusters, wrongInitialCluster),
+  'control-plane/installer-setting': violationsOf(wholeDesign, fixedSettings),
+  'etcd/installer-placement': violationsOf(allEtcdClusters, unsupportedEtcd),
   'lb/sealed-host': violationsOf(({ loadBalancers }) => loadBalancers, onSealedHost),
-  'naming/hostname-invalid': violationsOf(hosts, kubeadm.invalidHostName),
-  'naming/hostname-duplicate': violationsOf(design, kubeadm.sameHostName),
-  'network/family-mismatch': violationsOf(design, familyMismatch),
-  'network/pod-mask-diff': violationsOf(design, kubeadm.largePodNetwork),
-  'network/service-large': violationsOf(design, kubeadm.largeServiceNetwork),
-  'network/service-small': violationsOf(design, kubeadm.smallServiceNetwork),
-  'sizing/master-min': violationsOf(design, kubeadm.smallMaster),
+  'naming/hostname-invalid': violationsOf(allHosts, kubeadm.invalidHostName),
+  'naming/hostname-duplicate': violationsOf(wholeDesign, kubeadm.sameHostName),
+  'network/family-mismatch': violationsOf(wholeDesign, familyMismatch),
+  'network/pod-mask-diff': violationsOf(wholeDesign, kubeadm.largePodNetwork),
+  'network/service-large': violationsOf(wholeDesign, kubeadm.largeServiceNetwork),
+  'network/service-small': violationsOf(wholeDesign, kubeadm.smallServiceNetwork),
+  'sizing/master-min': violationsOf(wholeDesign, kubeadm.smallMaster),
 } as const;
 
 export type RefusalRule = keyof typeof conditions;

@@ -8,12 +8,15 @@ import { rejectsProbes } from './masters.ts';
 
 type Text = 'probes' | 'installer' | 'flag' | 'unsure';
 
-/** Health checks send no credentials, so they get 401 from API servers that demand them. */
+/**
+ * Reports `/readyz` health checks against API servers that reject anonymous requests. The checks
+ * send no credentials, so they get 401.
+ */
 export const rejectedChecks: Condition<TopologyIndex, Text> = (index, context) => {
   const { cluster } = index.topology;
   const answers = answersReadyz(cluster);
   if (answers === true) return false;
-  // Then the API servers themselves do not stay up.
+  // With kubeadm, the kubelet's probes fail too, so the API servers keep restarting.
   if (runsKubeadm(index)) return rejectsProbes(index, context);
   const { name: installer, answersReadyz: isUsual } = installerOf(cluster);
   const forwarders = [...index.loadBalancers, ...configuredProxies(index).map(asLoadBalancer)];

@@ -20,8 +20,8 @@ const flags = {
 } as const;
 
 /**
- * Finds flags with the address of one master, for example from the first one, which all masters get.
- * The API server’s bind-address has more effects and its own check.
+ * Reports flags that all masters get, but that contain one master's own address.
+ * `apiServerBindProblem` checks the API server's `bind-address`, which has more effects.
  */
 export function sharedAddresses(
   index: TopologyIndex,
@@ -39,21 +39,23 @@ export function sharedAddresses(
   return options.flatMap(([program, given]) =>
     given.flatMap(({ name, value }): Violation<'shared' | 'advertised'>[] => {
       if (!(flags[program] as readonly string[]).includes(name)) return [];
-      const address = addressesIn(value).find((each) => masters.some((host) => has(host, each)));
-      const others = masters.filter((host) => address !== undefined && !has(host, address));
+      const address = addressesIn(value).find((each) =>
+        masters.some((host) => hasAddress(host, each)),
+      );
+      const others = masters.filter((host) => address !== undefined && !hasAddress(host, address));
       if (address === undefined || others.length === 0) return [];
       const data = { program, option: name, address, hosts: nameList(others) };
       const on = [clusterSettings, ...others] as const;
       if (program === 'kube-apiserver') {
         return [{ says: 'advertised', severity: 'error', data, on }];
       }
-      const stops = partsOn(index, others, program);
+      const stops = processIdsOn(index, others, program);
       return [{ says: 'shared', severity: 'error', data, on, stops }];
     }),
   );
 }
 
-function has({ addresses }: Host, address: string): boolean {
+function hasAddress({ addresses }: Host, address: string): boolean {
   return addresses.some((text) => canonicalIp(text) === address);
 }
 
@@ -68,10 +70,10 @@ function addressesIn(value: string): string[] {
   });
 }
 
-function partsOn(index: TopologyIndex, hosts: readonly Host[], program: string): string[] {
-  const isThere = (component: { readonly host: string }): boolean =>
+function processIdsOn(index: TopologyIndex, hosts: readonly Host[], program: string): string[] {
+  const isOnHosts = (component: { readonly host: string }): boolean =>
     hosts.some(({ id }) => id === component.host);
   return program === 'etcd'
-    ? index.etcdMembers.filter(isThere).map(({ id }) => id)
-    : index.controlPlanes.filter(isThere).map(({ id }) => partId(id, program));
+    ? index.etcdMembers.filter(isOnHosts).map(({ id }) => id)
+    : index.controlPlanes.filter(isOnHosts).map(({ id }) => partId(id, program));
 }

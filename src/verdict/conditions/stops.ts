@@ -26,22 +26,25 @@ import { violationsOf } from './violations.ts';
 import { rejectedChecks } from './rejected-checks.ts';
 import * as vips from './vips.ts';
 
-/** Something that never works, although the design has it. */
+/**
+ * A configuration fault that permanently disables parts of a design, such as an HAProxy that cannot
+ * start.
+ */
 export interface Stop {
   /** The rule that reports it. */
   readonly rule: string;
-  /** The element with the problem, which a waiver names. */
+  /** ID of the element with the problem. Waivers are matched against it. */
   readonly about: string;
-  /** See `Problem.stops`. */
+  /** IDs of the disabled parts. See `Violation.stops`. */
   readonly ids: readonly string[];
-  /** See `Problem.assumes`. */
+  /** The open question that decides whether the fault exists. See `Violation.assumes`. */
   readonly assumes?: UnknownFact | undefined;
 }
 
-/** Returns what some elements stop. */
+/** Runs one condition on a design, and returns the faults that disable parts of it. */
 type Check = (index: TopologyIndex) => readonly Omit<Stop, 'rule'>[];
 
-function on<Element extends object>(
+function checkOn<Element extends object>(
   elementsOf: (index: TopologyIndex) => readonly Element[],
   condition: Condition<Element, string>,
 ): Check {
@@ -52,62 +55,68 @@ function on<Element extends object>(
     );
 }
 
-const endpoints = ({ topology }: TopologyIndex): readonly Endpoint[] => topology.endpoints;
-const design = (index: TopologyIndex): TopologyIndex[] => [index];
-const hosts = ({ topology }: TopologyIndex): readonly Host[] => topology.hosts;
-const clusters = ({ topology }: TopologyIndex): readonly EtcdCluster[] => topology.etcdClusters;
-const proxies = ({ loadBalancers }: TopologyIndex): readonly LoadBalancer[] => loadBalancers;
-const ofKeepalived = ({ topology }: TopologyIndex): { readonly endpoint: VipEndpoint }[] =>
+const allEndpoints = ({ topology }: TopologyIndex): readonly Endpoint[] => topology.endpoints;
+const wholeDesign = (index: TopologyIndex): TopologyIndex[] => [index];
+const allHosts = ({ topology }: TopologyIndex): readonly Host[] => topology.hosts;
+const allEtcdClusters = ({ topology }: TopologyIndex): readonly EtcdCluster[] =>
+  topology.etcdClusters;
+const allBalancers = ({ loadBalancers }: TopologyIndex): readonly LoadBalancer[] => loadBalancers;
+const keepalivedVips = ({ topology }: TopologyIndex): { readonly endpoint: VipEndpoint }[] =>
   topology.endpoints.flatMap((endpoint) => (endpoint.kind === 'vip' ? [{ endpoint }] : []));
 
-/** What can keep parts of a design from working, by the rule that reports it. */
+/**
+ * The checks for faults that disable parts of a design, by the ID of the rule that reports them.
+ */
 export const conditions = {
-  'control-plane/bind-address': on(design, masters.bindAddress),
-  'control-plane/colocated': on(hosts, masters.sharesHost),
-  'control-plane/endpoint-mismatch': on(design, pointsNowhere),
-  'control-plane/endpoint-node-ip': on(design, pointsToMaster),
-  'control-plane/endpoint-port': on(endpoints, otherPort),
-  'control-plane/endpoint-unused': on(endpoints, unusedEndpoint),
-  'control-plane/overriding-flag': on(design, overridingFlags),
-  'control-plane/unusable-setting': on(design, vips.invalidInterfaces),
-  'etcd/advertise-loopback': on(clusters, etcd.advertisesLoopback),
-  'etcd/election-max': on(clusters, etcd.electionTooLong),
-  'etcd/election-ratio': on(clusters, etcd.electionTooShort),
-  'etcd/listen-dns': on(clusters, etcd.listensOnName),
-  'etcd/removed-flag': on(clusters, etcd.removedFlag),
-  'etcd/state-flag': on(clusters, etcd.wrongState),
-  'lb/external-address': on(externalBalancers, addressStays),
-  'lb/external-devices': on(externalBalancers, devicesTogether),
-  'lb/fd-limit': on(proxies, balancers.lacksFiles),
-  'lb/imported-fault': on(faultyElements, importedFaults),
-  'lb/kube-vip-stays': on(endpoints, vips.outlivesMaster),
-  'lb/l7-mode': on(proxies, balancers.terminatesTls),
-  'lb/port-clash': on(proxies, balancers.portTaken),
-  'lb/priority-255': on(proxies, vips.invalidPriority),
-  'lb/readyz-anonymous': on(design, rejectedChecks),
-  'lb/script-user': on(ofKeepalived, vips.userMissing),
-  'lb/vip-bind': on(proxies, balancers.bindsToForeignAddress),
-  'lb/vip-duplicate': on(virtualIps, vips.sharedAddress),
-  'lb/vip-is-host-ip': on(virtualIps, vips.isHostAddress),
-  'lb/vip-subnet': on(virtualIps, vips.outsideSubnet),
-  'lb/vrid-range': on(ofKeepalived, vips.invalidRouterId),
-  'lb/vrid-collision': on(ofKeepalived, vips.sharedRouterId),
-  'lb/vrrp-firewall': on(design, vips.vrrpBlocked),
-  'lb/vrrp-public-cloud': on(virtualIps, vips.inPublicCloud),
-  'lb/vrrp-strict': on(ofKeepalived, vips.strictMode),
-  'naming/etcd-name': on(clusters, etcd.sameMemberName),
-  'naming/haproxy-server': on(design, balancers.sameServerName),
-  'network/family-mismatch': on(design, familyMismatch),
-  'network/ip-duplicate': on(design, masters.duplicateAddress),
-  'network/pod-node-overlap': on(design, hostsInPodNetwork),
-  'network/port-blocked': on(design, portBlocked),
-  'network/service-order': on(design, masters.otherServiceFamily),
-  'network/vip-in-cluster-cidr': on(virtualIps, vips.inClusterNetwork),
+  'control-plane/bind-address': checkOn(wholeDesign, masters.bindAddress),
+  'control-plane/colocated': checkOn(allHosts, masters.sharesHost),
+  'control-plane/endpoint-mismatch': checkOn(wholeDesign, pointsNowhere),
+  'control-plane/endpoint-node-ip': checkOn(wholeDesign, pointsToMaster),
+  'control-plane/endpoint-port': checkOn(allEndpoints, otherPort),
+  'control-plane/endpoint-unused': checkOn(allEndpoints, unusedEndpoint),
+  'control-plane/overriding-flag': checkOn(wholeDesign, overridingFlags),
+  'control-plane/unusable-setting': checkOn(wholeDesign, vips.invalidInterfaces),
+  'etcd/advertise-loopback': checkOn(allEtcdClusters, etcd.advertisesLoopback),
+  'etcd/election-max': checkOn(allEtcdClusters, etcd.electionTooLong),
+  'etcd/election-ratio': checkOn(allEtcdClusters, etcd.electionTooShort),
+  'etcd/listen-dns': checkOn(allEtcdClusters, etcd.listensOnName),
+  'etcd/removed-flag': checkOn(allEtcdClusters, etcd.removedFlag),
+  'etcd/state-flag': checkOn(allEtcdClusters, etcd.wrongState),
+  'lb/external-address': checkOn(externalBalancers, addressStays),
+  'lb/external-devices': checkOn(externalBalancers, devicesTogether),
+  'lb/fd-limit': checkOn(allBalancers, balancers.lacksFiles),
+  'lb/imported-fault': checkOn(faultyElements, importedFaults),
+  'lb/kube-vip-stays': checkOn(allEndpoints, vips.outlivesMaster),
+  'lb/l7-mode': checkOn(allBalancers, balancers.terminatesTls),
+  'lb/port-clash': checkOn(allBalancers, balancers.portTaken),
+  'lb/priority-255': checkOn(allBalancers, vips.invalidPriority),
+  'lb/readyz-anonymous': checkOn(wholeDesign, rejectedChecks),
+  'lb/script-user': checkOn(keepalivedVips, vips.userMissing),
+  'lb/vip-bind': checkOn(allBalancers, balancers.bindsToForeignAddress),
+  'lb/vip-duplicate': checkOn(virtualIps, vips.sharedAddress),
+  'lb/vip-is-host-ip': checkOn(virtualIps, vips.isHostAddress),
+  'lb/vip-subnet': checkOn(virtualIps, vips.outsideSubnet),
+  'lb/vrid-range': checkOn(keepalivedVips, vips.invalidRouterId),
+  'lb/vrid-collision': checkOn(keepalivedVips, vips.sharedRouterId),
+  'lb/vrrp-firewall': checkOn(wholeDesign, vips.vrrpBlocked),
+  'lb/vrrp-public-cloud': checkOn(virtualIps, vips.inPublicCloud),
+  'lb/vrrp-strict': checkOn(keepalivedVips, vips.strictMode),
+  'naming/etcd-name': checkOn(allEtcdClusters, etcd.sameMemberName),
+  'naming/haproxy-server': checkOn(wholeDesign, balancers.sameServerName),
+  'network/family-mismatch': checkOn(wholeDesign, familyMismatch),
+  'network/ip-duplicate': checkOn(wholeDesign, masters.duplicateAddress),
+  'network/pod-node-overlap': checkOn(wholeDesign, hostsInPodNetwork),
+  'network/port-blocked': checkOn(wholeDesign, portBlocked),
+  'network/service-order': checkOn(wholeDesign, masters.otherServiceFamily),
+  'network/vip-in-cluster-cidr': checkOn(virtualIps, vips.inClusterNetwork),
 } as const satisfies Readonly<Record<string, Check>>;
 
 const known = new WeakMap<TopologyIndex, readonly Stop[]>();
 
-/** Returns what never works in a design. A waived problem stops nothing. */
+/**
+ * Returns the configuration faults that permanently disable parts of a design, except waived ones.
+ * Cached for each index.
+ */
 export function stopsOf(index: TopologyIndex): readonly Stop[] {
   let stops = known.get(index);
   if (stops === undefined) {
@@ -124,8 +133,8 @@ export function stopsOf(index: TopologyIndex): readonly Stop[] {
 }
 
 /**
- * The same design, as if everything in it worked, or only without some problems, for example
- * those that assume a fact that nobody knows.
+ * Returns a copy of `index` for which `stopsOf` omits the faults that match `without`, by default
+ * all. The analysis then treats their parts as working.
  */
 export function withoutStops(
   index: TopologyIndex,
@@ -143,7 +152,9 @@ const stoppedIds = memoizeWeak(
   (stops: readonly Stop[]) => new Set(stops.flatMap(({ ids }) => ids)),
 );
 
-/** Whether something never works, by an id of `Problem.stops`. */
+/**
+ * Whether a configuration fault permanently disables this part. `id` is as in `Violation.stops`.
+ */
 export function isStopped(index: TopologyIndex, id: string): boolean {
   return stoppedIds(stopsOf(index)).has(id);
 }

@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { clusterSettings, type Condition, type Violation } from './condition.ts';
 
-/** A problem, with the element that a waiver names. */
+/** A problem with `about`, the element ID that waivers are matched against. */
 export interface WaivableViolation extends Violation {
   readonly about: string;
 }

@@ -10,7 +10,7 @@ const errorsOf = (design: TopologyBuilder): string[] =>
     severity === 'error' ? rule : [],
   );
 
-const unchecked = (): TopologyBuilder =>
+const withoutHealthChecks = (): TopologyBuilder =>
   topology()
     .stacked(3)
     .loadBalancers(2, {
@@ -19,14 +19,14 @@ const unchecked = (): TopologyBuilder =>
     })
     .vip('10.0.0.100');
 
-const waiving = (rule: string): TopologyBuilder =>
-  unchecked().with(
+const withWaiver = (rule: string): TopologyBuilder =>
+  withoutHealthChecks().with(
     ({ checks }) => void checks.waivers.push({ rule, severity: 'off', reason: 'Known' }),
   );
 
 it('makes a missing health check the error, instead of each master', () => {
-  expect(errorsOf(unchecked())).toEqual(['lb/imported-fault']);
-  expect(errorsOf(unchecked().profile('learning'))).toEqual([]);
+  expect(errorsOf(withoutHealthChecks())).toEqual(['lb/imported-fault']);
+  expect(errorsOf(withoutHealthChecks().profile('learning'))).toEqual([]);
 });
 
 it('reports too few hosts once', () => {
@@ -36,6 +36,6 @@ it('reports too few hosts once', () => {
 });
 
 it('passes a design whose losses are waived, but not one whose warning is', () => {
-  expect(errorsOf(waiving(consequence))).toEqual([]);
-  expect(errorsOf(waiving('lb/imported-fault'))).toContain(consequence);
+  expect(errorsOf(withWaiver(consequence))).toEqual([]);
+  expect(errorsOf(withWaiver('lb/imported-fault'))).toContain(consequence);
 });

@@ -7,19 +7,20 @@ import { ruleById } from './registry.ts';
 import type { RuleContext } from './rule.ts';
 
 /**
- * Replaces each problem that only names a fatal loss with the problems that explain the loss. They
- * take its severity, so a check fails as it would without them.
+ * Drops each “losing X takes the API down” problem if another problem reports its cause. The cause
+ * gets the higher of both severities, so that a failing check still fails.
  */
 export function withoutConsequences(
   { design, verdict }: RuleContext,
   all: readonly Diagnostic[],
 ): Diagnostic[] {
-  // A waiver accepts one problem. It must neither hide another one nor be undone by it.
+  // Leave waived problems out. They must neither replace another problem nor get their severity
+  // raised again.
   const open = all.filter((each) => waiverOf(design.topology.checks.waivers, each) === undefined);
   const explaining = open.filter(({ rule }) => ruleById.get(rule)?.explains !== undefined);
   const now = new Map(all.map((each) => [each, each]));
   for (const loss of open) {
-    // If moving hosts helps, their locations are a cause.
+    // Keep a fixable loss. Its fix moves hosts, so their placement is a cause too.
     if (ruleById.get(loss.rule)?.namesLoss !== true || loss.fixable) continue;
     const state = verdict().single.find(({ id }) => id === loss.targets[0].id)?.state;
     if (state === undefined) continue;
@@ -34,7 +35,10 @@ export function withoutConsequences(
   return [...now.values()];
 }
 
-/** The problems because of which some requests fail, with or without a single loss. */
+/**
+ * Returns the problems that cause a partial outage, either without any failure or after a single
+ * one.
+ */
 export function causesOfLostRequests(
   index: TopologyIndex,
   diagnostics: readonly Diagnostic[],
@@ -46,7 +50,11 @@ export function causesOfLostRequests(
   );
 }
 
-/** Whether a problem is about the sender of the lost requests, or else about a lost component. */
+/**
+ * Whether a problem is the cause of an outage of the kind `loss`, according to its rule's
+ * `explains`. It must be about the sender of the failing requests, or in a full outage about a
+ * component that is down.
+ */
 function explainsLoss(
   index: TopologyIndex,
   { rule, messageId, targets }: Diagnostic,

@@ -14,7 +14,8 @@ export interface DiagnosticOptions {
  * Returns the input of the rules. The verdict is computed when a rule first needs it.
  */
 export function ruleContext(index: TopologyIndex, options: DiagnosticOptions = {}): RuleContext {
-  // What a rule reports itself must not cause problems of other rules as well.
+  // Rules get the verdict without configuration faults. Each fault has its own rule, and must not
+  // trigger the rules about redundancy too.
   const whole = withoutStops(index);
   const { survive, kind } = demandOf(index.topology.checks);
   return {

@@ -5,7 +5,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { applyFix, fixAllSafe, fixFor, isImprovement } from './fix.ts';
 import { runDiagnostics } from './run.ts';
 
-const broken = (): Topology =>
+const brokenDesign = (): Topology =>
   topology()
     .stacked(3)
     .loadBalancers(2, { priority: 255 })
@@ -19,7 +19,7 @@ const broken = (): Topology =>
 
 describe('fixAllSafe', () => {
   it('resolves problems without changing the intent of the design', () => {
-    const before = broken();
+    const before = brokenDesign();
     const { topology: after, resolved } = fixAllSafe(before);
     expect(resolved.map(({ rule }) => rule).toSorted()).toEqual([
       'lb/backends-incomplete',
@@ -37,11 +37,11 @@ describe('fixAllSafe', () => {
   });
 
   it('returns the commands and does not modify its argument', () => {
-    const before = broken();
+    const before = brokenDesign();
     const { topology: after, commands } = fixAllSafe(before);
     const label = { text: { en: '' } };
     expect(applyFix(before, { kind: 'safe', label, commands })).toEqual(after);
-    expect(before).toEqual(broken());
+    expect(before).toEqual(brokenDesign());
   });
 
   it("leaves out suggestions, which need the user's consent", () => {
@@ -76,21 +76,23 @@ it('brings a design up, even if rules then report what it does not survive', () 
 
 describe('fixFor', () => {
   it('returns a fix for exactly the problems marked as fixable', () => {
-    const index = indexTopology(broken());
+    const index = indexTopology(brokenDesign());
     for (const diagnostic of runDiagnostics(index)) {
       expect(fixFor(index, diagnostic) !== undefined).toBe(diagnostic.fixable);
     }
   });
 
   it('returns nothing for an unknown rule', () => {
-    const [diagnostic] = runDiagnostics(indexTopology(broken()));
-    expect(fixFor(indexTopology(broken()), { ...diagnostic!, rule: 'no/such' })).toBeUndefined();
+    const [diagnostic] = runDiagnostics(indexTopology(brokenDesign()));
+    expect(
+      fixFor(indexTopology(brokenDesign()), { ...diagnostic!, rule: 'no/such' }),
+    ).toBeUndefined();
   });
 });
 
 describe('applyFix', () => {
   it('returns nothing if the design has changed and an edit is refused', () => {
-    const design = broken();
+    const design = brokenDesign();
     const index = indexTopology(design);
     const missing = runDiagnostics(index).find(({ rule }) => rule === 'lb/backends-incomplete')!;
     const fix = fixFor(index, missing)!;

@@ -40,7 +40,7 @@ export function applyFix(topology: Topology, fix: Fix): Topology | undefined {
 
 export interface SafeFixes {
   readonly topology: Topology;
-  /** The problems with a safe fix that are gone, in the order of the fixes. */
+  /** The problems that the safe fixes solved, in the order of the fixes. */
   readonly resolved: readonly Diagnostic[];
   /** All edits in order, for one undo step. */
   readonly commands: readonly Command[];
@@ -53,7 +53,7 @@ export interface SafeFixes {
  * together.
  */
 export function fixAllSafe(topology: Topology): SafeFixes {
-  let state = checked(topology);
+  let state = checkDesign(topology);
   const resolved: Diagnostic[] = [];
   const commands: Command[] = [];
   for (;;) {
@@ -64,7 +64,7 @@ export function fixAllSafe(topology: Topology): SafeFixes {
     const steps = [...fixable.map((each) => [each]), ...(fixable.length > 1 ? [fixable] : [])];
     const before = state;
     const step = steps.find((diagnostics) => {
-      state = improved(before, diagnostics) ?? before;
+      state = tryFixes(before, diagnostics) ?? before;
       return state !== before;
     });
     if (step === undefined) return { topology: state.topology, resolved, commands };
@@ -80,7 +80,7 @@ interface Checked {
   readonly isUp: boolean;
 }
 
-function checked(topology: Topology): Checked {
+function checkDesign(topology: Topology): Checked {
   const index = indexTopology(topology);
   const context = ruleContext(index);
   const diagnostics = runDiagnostics(index);
@@ -88,12 +88,13 @@ function checked(topology: Topology): Checked {
 }
 
 /** The design after the fixes of some problems, if that solves all of them and causes no new one. */
-function improved(before: Checked, diagnostics: readonly Diagnostic[]): Checked | undefined {
+function tryFixes(before: Checked, diagnostics: readonly Diagnostic[]): Checked | undefined {
   let topology: Topology | undefined = before.topology;
   for (const { fix } of diagnostics) topology = topology && fix && applyFix(topology, fix);
   if (topology === undefined) return undefined;
-  const after = checked(topology);
-  // While the API is down, no rule reports which failures it does not survive.
+  const after = checkDesign(topology);
+  // If the API was down before, ignore `-not-survived` problems. They were only hidden, so the fix
+  // has not caused them.
   const caused = before.isUp
     ? after.diagnostics
     : after.diagnostics.filter(({ rule }) => !rule.endsWith('-not-survived'));

@@ -11,7 +11,7 @@ import { applyFix, fixAllSafe, fixFor } from './fix.ts';
 import { renderDiagnostic } from './render.ts';
 import { runDiagnostics } from './run.ts';
 
-const opens = (topology: Topology): boolean =>
+const canBeParsed = (topology: Topology): boolean =>
   parseTopology(JSON.parse(JSON.stringify(topology))).ok;
 
 describe('the rules', () => {
@@ -59,7 +59,7 @@ describe('the fixes', () => {
           reached(topology);
           const fixed = applyFix(topology, fix);
           const outcome =
-            fixed === undefined ? 'refused' : opens(fixed) ? 'opens' : 'does not open';
+            fixed === undefined ? 'refused' : canBeParsed(fixed) ? 'opens' : 'does not open';
           expect(`${diagnostic.rule}: ${outcome}`).toBe(`${diagnostic.rule}: opens`);
         }
       }),
@@ -67,16 +67,16 @@ describe('the fixes', () => {
   });
 
   it('come to an end, and add no error, when all safe ones are applied', () => {
-    // A design has failures to survive only once its API is up.
-    const errors = (topology: Topology): number =>
+    // Ignore `-not-survived` errors. They appear only once a fix has brought the API up.
+    const countErrors = (topology: Topology): number =>
       runDiagnostics(indexTopology(topology)).filter(
         ({ rule, severity }) => severity === 'error' && !rule.endsWith('-not-survived'),
       ).length;
     fc.assert(
       fc.property(arbitraryTopology(), (topology) => {
         const { topology: fixed } = fixAllSafe(topology);
-        expect(errors(fixed)).toBeLessThanOrEqual(errors(topology));
-        expect(opens(fixed)).toBe(true);
+        expect(countErrors(fixed)).toBeLessThanOrEqual(countErrors(topology));
+        expect(canBeParsed(fixed)).toBe(true);
       }),
     );
   });

@@ -2,7 +2,10 @@ import { sayVerdict } from '../../../statement/say-verdict.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
-/** No design whose verdict says that the API never works passes a check. */
+/**
+ * The fallback error for a design whose API is down without any failure. It makes the check fail
+ * even if no other rule finds the cause.
+ */
 export const rule = ruleOnDesign({
   id: 'control-plane/api-down',
   severity: 'error',

@@ -4,11 +4,11 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { rule } from './bind-address.ts';
 
-const bound = (value: string) =>
+const withBindAddress = (value: string) =>
   topology().cluster({ apiServerOptions: [{ name: 'bind-address', value }] });
 
 type Options = 'apiServerOptions' | 'controllerManagerOptions' | 'schedulerOptions';
-const shared = (list: Options, name: string, value: string) =>
+const withSharedFlag = (list: Options, name: string, value: string) =>
   topology().cluster({ [list]: [{ name, value }] });
 const stackedEtcd = (value: string) =>
   topology()
@@ -21,29 +21,36 @@ ruleTester(rule, {
   valid: [
     {
       name: 'the scheduler on loopback, as kubeadm sets it',
-      topology: shared('schedulerOptions', 'bind-address', '127.0.0.1').stacked(3),
+      topology: withSharedFlag('schedulerOptions', 'bind-address', '127.0.0.1').stacked(3),
     },
     {
       name: 'the only master with its own address',
-      topology: shared('controllerManagerOptions', 'bind-address', '10.0.0.11').stacked(1),
+      topology: withSharedFlag('controllerManagerOptions', 'bind-address', '10.0.0.11').stacked(1),
     },
     {
       name: 'another flag with the address of a master',
-      topology: shared('apiServerOptions', 'etcd-servers', 'https://10.0.0.11:2379').stacked(3),
+      topology: withSharedFlag(
+        'apiServerOptions',
+        'etcd-servers',
+        'https://10.0.0.11:2379',
+      ).stacked(3),
     },
     { name: 'etcd on loopback', topology: stackedEtcd('https://127.0.0.1:2379') },
     { name: 'not set', topology: topology().stacked(3).kubeVip('10.0.0.100') },
-    { name: 'all IPv4 addresses', topology: bound('0.0.0.0').stacked(3).kubeVip('10.0.0.100') },
-    { name: 'all addresses', topology: bound('::').stacked(3).kubeVip('10.0.0.100') },
-    { name: 'an empty value', topology: bound('eth0').stacked(3).kubeVip('10.0.0.100') },
-    { name: 'no master', topology: bound('127.0.0.1').workers(1) },
+    {
+      name: 'all IPv4 addresses',
+      topology: withBindAddress('0.0.0.0').stacked(3).kubeVip('10.0.0.100'),
+    },
+    { name: 'all addresses', topology: withBindAddress('::').stacked(3).kubeVip('10.0.0.100') },
+    { name: 'an empty value', topology: withBindAddress('eth0').stacked(3).kubeVip('10.0.0.100') },
+    { name: 'no master', topology: withBindAddress('127.0.0.1').workers(1) },
     {
       name: 'one master on its own address, with a check of the load balancer',
-      topology: bound('10.0.0.11').stacked(1).loadBalancersOnMasters().vip('10.0.0.100'),
+      topology: withBindAddress('10.0.0.11').stacked(1).loadBalancersOnMasters().vip('10.0.0.100'),
     },
     {
       name: 'one master that is checked by a load balancer on another host',
-      topology: bound('10.0.0.11')
+      topology: withBindAddress('10.0.0.11')
         .stacked(1)
         .loadBalancers(2)
         .vip('10.0.0.100', { check: 'api-server' }),
@@ -52,7 +59,7 @@ ruleTester(rule, {
   invalid: [
     ...(['controllerManagerOptions', 'schedulerOptions'] as const).map((list) => ({
       name: `the first master’s address in ${list}`,
-      topology: shared(list, 'bind-address', '10.0.0.11').stacked(3),
+      topology: withSharedFlag(list, 'bind-address', '10.0.0.11').stacked(3),
       diagnostics: [
         {
           messageId: 'shared',
@@ -65,13 +72,13 @@ ruleTester(rule, {
     })),
     {
       name: 'one address that all API servers advertise',
-      topology: shared('apiServerOptions', 'advertise-address', '10.0.0.12').stacked(3),
+      topology: withSharedFlag('apiServerOptions', 'advertise-address', '10.0.0.12').stacked(3),
       diagnostics: [{ messageId: 'advertised', targets: ['cluster', 'host-m1', 'host-m3'] }],
       fix: 'suggestion',
     },
     {
       name: 'servers of RKE2 that advertise their load balancer',
-      topology: shared('apiServerOptions', 'advertise-address', '10.0.0.100')
+      topology: withSharedFlag('apiServerOptions', 'advertise-address', '10.0.0.100')
         .cluster({ installer: 'rke2' })
         .stacked(3),
       diagnostics: [{ messageId: 'front', severity: 'error' }],
@@ -85,7 +92,7 @@ ruleTester(rule, {
     },
     {
       name: 'loopback',
-      topology: bound('127.0.0.1').stacked(3).loadBalancers(2).vip('10.0.0.100'),
+      topology: withBindAddress('127.0.0.1').stacked(3).loadBalancers(2).vip('10.0.0.100'),
       diagnostics: [
         {
           messageId: 'loopback',
@@ -98,7 +105,7 @@ ruleTester(rule, {
     },
     {
       name: 'the address of one of three masters',
-      topology: bound('10.0.0.12').stacked(3).kubeVip('10.0.0.100'),
+      topology: withBindAddress('10.0.0.12').stacked(3).kubeVip('10.0.0.100'),
       diagnostics: [
         {
           messageId: 'elsewhere',
@@ -111,13 +118,13 @@ ruleTester(rule, {
     },
     {
       name: 'one master with kube-vip',
-      topology: bound('10.0.0.11').stacked(1).kubeVip('10.0.0.100'),
+      topology: withBindAddress('10.0.0.11').stacked(1).kubeVip('10.0.0.100'),
       diagnostics: [{ messageId: 'local', severity: 'warning', targets: ['cluster', 'kube-vip'] }],
       fix: 'suggestion',
     },
     {
       name: 'one master that keepalived checks on the same host',
-      topology: bound('10.0.0.11')
+      topology: withBindAddress('10.0.0.11')
         .stacked(1)
         .loadBalancersOnMasters()
         .vip('10.0.0.100', { check: 'api-server' }),

@@ -5,7 +5,9 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 const OPTION = 'bind-address';
 const optionLists = Object.keys(programOfOptions) as OptionList[];
 
-/** kubeadm gives these flags to all masters. */
+/**
+ * Reports address flags that do not suit every master. kubeadm gives all masters the same flags.
+ */
 export const rule = ruleOnDesign({
   id: 'control-plane/bind-address',
   severity: 'warning',
@@ -44,7 +46,7 @@ export const rule = ruleOnDesign({
     front: 'Requests that need no kubelet work.',
   },
   wrong: bindAddress,
-  // Removes the restriction. A user who needs it must use a firewall instead.
+  // The fix removes the flag. To restrict access, the user must use a firewall instead.
   fix: (index, _, { messageId, data }) => {
     if (!['shared', 'advertised', 'front'].includes(messageId)) {
       return {

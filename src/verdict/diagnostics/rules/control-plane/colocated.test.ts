@@ -35,7 +35,7 @@ ruleTester(rule, {
         },
       ],
       fix: 'suggestion',
-      // Its host has the same name.
+      // The new host is named after the moved master.
       fixed: (design) => expect(design.hosts.map(({ name }) => name)).toContain('master-2'),
     },
     {

@@ -21,7 +21,8 @@ export const rule = ruleOnEndpoint({
   remedy: 'Use the same port for the endpoint and for all programs behind it.',
   references: [references.kubeadmHa, references.kubeadmConsiderations],
   wrong: otherPort,
-  // Skips ports that another program uses, or that would break another endpoint.
+  // The fix picks one port for all load balancers. It skips ports that another program uses, or
+  // that would break another endpoint.
   fix: (endpoint, { index }) => {
     const members = loadBalancersOf(index, endpoint);
     const [only = index.topology.cluster.apiServerPort, other] = new Set(
@@ -34,7 +35,7 @@ export const rule = ruleOnEndpoint({
         patch: { port: undefined },
       };
     }
-    const before = mismatched(index).filter((id) => id !== endpoint.id);
+    const before = endpointsWithMixedPorts(index).filter((id) => id !== endpoint.id);
     for (const port of new Set(members.map((member) => member.port))) {
       const draft = new DesignDraft(index);
       if (endpoint.port !== undefined) draft.patch('endpoints', endpoint.id, { port: undefined });
@@ -45,7 +46,7 @@ export const rule = ruleOnEndpoint({
       const isFree = loadBalancersOf(after, endpoint).every(
         (member) => listenerBeside(after, member, port) === undefined,
       );
-      if (!isFree || mismatched(after).some((id) => !before.includes(id))) continue;
+      if (!isFree || endpointsWithMixedPorts(after).some((id) => !before.includes(id))) continue;
       const { commands = [] } = draft;
       return {
         suggestion: 'Use port {port} on all load balancers of “{endpoint}”',
@@ -57,7 +58,7 @@ export const rule = ruleOnEndpoint({
   },
 });
 
-function mismatched(index: TopologyIndex): string[] {
+function endpointsWithMixedPorts(index: TopologyIndex): string[] {
   return index.topology.endpoints
     .filter(
       (endpoint) => new Set(loadBalancersOf(index, endpoint).map(({ port }) => port)).size > 1,

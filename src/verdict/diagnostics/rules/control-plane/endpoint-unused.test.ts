@@ -6,8 +6,8 @@ import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { rule } from './endpoint-unused.ts';
 
-/** The name still points to the first master. */
-function direct(design: Topology): void {
+/** Adds a leftover endpoint that points directly to the first master. */
+function addDirectEndpoint(design: Topology): void {
   design.endpoints.unshift({ kind: 'direct', id: 'old', name: 'k8s-api' });
   design.links.push({ kind: 'forwards', id: 'old-m1', from: 'old', to: 'm1', mode: 'active' });
 }
@@ -26,7 +26,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'a VIP beside a name that points to one master',
-      topology: pair().with(direct),
+      topology: pair().with(addDirectEndpoint),
       diagnostics: [
         {
           messageId: 'single',

@@ -16,7 +16,8 @@ export const rule = ruleOnEndpoint({
   remedy: 'Point the API endpoint to the VIP or load balancer that clients should use.',
   references: [references.kubeadmHa],
   wrong: unusedEndpoint,
-  // Two endpoints that can fail over may serve different clients.
+  // Offer a fix only if the used endpoint depends on one host. Two redundant endpoints may be meant
+  // for different clients.
   fix: ({ id, name }, _, { messageId }) =>
     messageId === 'single' && {
       suggestion: 'Point the API endpoint to “{name}”',

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './feature-gate.ts';
 
-const gated = (kubernetesVersion: string, featureGates?: Record<string, boolean>) =>
+const withGates = (kubernetesVersion: string, featureGates?: Record<string, boolean>) =>
   topology()
     .cluster(
       featureGates === undefined ? { kubernetesVersion } : { kubernetesVersion, featureGates },
@@ -16,15 +16,15 @@ const local = { ControlPlaneKubeletLocalMode: true };
 
 ruleTester(rule, {
   valid: [
-    { name: 'no gates', topology: gated('1.36.0') },
-    { name: 'the first version with the gate', topology: gated('1.31.0', local) },
-    { name: 'the last version with the gate', topology: gated('1.35.4', local) },
-    { name: 'an unknown gate', topology: gated('1.36.0', { Other: true }) },
+    { name: 'no gates', topology: withGates('1.36.0') },
+    { name: 'the first version with the gate', topology: withGates('1.31.0', local) },
+    { name: 'the last version with the gate', topology: withGates('1.35.4', local) },
+    { name: 'an unknown gate', topology: withGates('1.36.0', { Other: true }) },
   ],
   invalid: [
     {
       name: '1.30',
-      topology: gated('1.30.4', local),
+      topology: withGates('1.30.4', local),
       diagnostics: [
         {
           messageId: 'early',
@@ -38,13 +38,13 @@ ruleTester(rule, {
     },
     {
       name: 'a gate that was removed earlier',
-      topology: gated('1.34.9', { EtcdLearnerMode: true }),
+      topology: withGates('1.34.9', { EtcdLearnerMode: true }),
       diagnostics: [{ messageId: 'gone', data: { gate: 'EtcdLearnerMode', gone: 33 } }],
       fix: 'safe',
     },
     {
       name: '1.36, with another gate',
-      topology: gated('1.36.1', { ...local, Other: true }),
+      topology: withGates('1.36.1', { ...local, Other: true }),
       diagnostics: [{ messageId: 'gone', data: { gone: 36 } }],
       fix: 'safe',
       fixed: ({ cluster }) => expect(cluster.featureGates).toEqual({ Other: true }),

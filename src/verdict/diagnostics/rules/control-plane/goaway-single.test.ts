@@ -3,14 +3,15 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './goaway-single.ts';
 
-const chance = (value: string) => ({
+const goawayOptions = (value: string) => ({
   apiServerOptions: [
     { name: 'profiling', value: 'false' },
     { name: 'goaway-chance', value },
   ],
 });
 
-const stacked = (value: string, masters = 3) => topology().cluster(chance(value)).stacked(masters);
+const stacked = (value: string, masters = 3) =>
+  topology().cluster(goawayOptions(value)).stacked(masters);
 
 ruleTester(rule, {
   valid: [
@@ -22,7 +23,7 @@ ruleTester(rule, {
     { name: 'zero', topology: stacked('0', 1) },
     { name: 'not a number', topology: stacked('often', 1) },
     { name: 'not set', topology: topology().stacked(1) },
-    { name: 'no master', topology: topology().cluster(chance('0.001')).workers(1) },
+    { name: 'no master', topology: topology().cluster(goawayOptions('0.001')).workers(1) },
   ],
   invalid: [
     {

@@ -5,7 +5,10 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 
 const OPTION = 'goaway-chance';
 
-/** kube-vip does not balance, so a client reconnects to the same API server. */
+/**
+ * Reports `goaway-chance` without load balancing. kube-vip does not count, because its clients
+ * reconnect to the same API server.
+ */
 export const rule = ruleOnDesign({
   id: 'control-plane/goaway-single',
   severity: 'warning',

@@ -4,13 +4,13 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './installer-setting.ts';
 
 const design = (cluster: Partial<Cluster>) => topology().cluster(cluster).stacked(3);
-const flag = (name: string) =>
+const talosWithFlag = (name: string) =>
   design({ installer: 'talos', apiServerOptions: [{ name, value: 'x' }] });
 
 ruleTester(rule, {
   valid: [
     { name: 'another port with k3s', topology: design({ installer: 'k3s', apiServerPort: 7443 }) },
-    { name: 'a flag that Talos allows', topology: flag('oidc-client-id') },
+    { name: 'a flag that Talos allows', topology: talosWithFlag('oidc-client-id') },
   ],
   invalid: [
     {
@@ -21,7 +21,7 @@ ruleTester(rule, {
     },
     {
       name: 'another etcd with Talos',
-      topology: flag('etcd-servers'),
+      topology: talosWithFlag('etcd-servers'),
       diagnostics: [{ messageId: 'flag' }],
       fix: 'suggestion',
     },

@@ -29,7 +29,7 @@ export const rule = ruleOnDesign({
       : { suggestion: 'Remove the installer’s own flags', edit: removeFlags },
 });
 
-const allowed = (program: string, options: readonly ProgramOption[]): ProgramOption[] =>
+const withoutTalosFlags = (program: string, options: readonly ProgramOption[]): ProgramOption[] =>
   options.filter(({ name }) => !isTalosFlag(program, name));
 
 function removeFlags(draft: DesignDraft): void {
@@ -37,10 +37,10 @@ function removeFlags(draft: DesignDraft): void {
   const patch = Object.fromEntries(
     Object.entries(controlPlanePrograms).map(([program, { options }]) => [
       options,
-      allowed(program, cluster[options]),
+      withoutTalosFlags(program, cluster[options]),
     ]),
   );
   draft.run({ type: 'update-settings', part: 'cluster', patch });
   for (const { id, options } of etcdClusters)
-    draft.patch('etcdClusters', id, { options: allowed('etcd', options) });
+    draft.patch('etcdClusters', id, { options: withoutTalosFlags('etcd', options) });
 }

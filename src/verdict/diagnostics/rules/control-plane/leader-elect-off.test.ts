@@ -7,28 +7,35 @@ import { rule } from './leader-elect-off.ts';
 const design = (cluster: Partial<Cluster>, masters = 3) =>
   topology().cluster(cluster).stacked(masters).loadBalancers(2).vip('10.0.0.100');
 
-const elect = (...values: string[]) => values.map((value) => ({ name: 'leader-elect', value }));
+const leaderElectFlags = (...values: string[]) =>
+  values.map((value) => ({ name: 'leader-elect', value }));
 
 ruleTester(rule, {
   valid: [
     { name: 'not set', topology: design({}) },
-    { name: 'leader election on', topology: design({ controllerManagerOptions: elect('true') }) },
+    {
+      name: 'leader election on',
+      topology: design({ controllerManagerOptions: leaderElectFlags('true') }),
+    },
     {
       name: 'a later flag that turns it on',
-      topology: design({ schedulerOptions: elect('false', 'true') }),
+      topology: design({ schedulerOptions: leaderElectFlags('false', 'true') }),
     },
-    { name: 'one master', topology: design({ schedulerOptions: elect('false') }, 1) },
-    { name: 'no flags at all', topology: design({ schedulerOptions: elect('never') }) },
+    { name: 'one master', topology: design({ schedulerOptions: leaderElectFlags('false') }, 1) },
+    { name: 'no flags at all', topology: design({ schedulerOptions: leaderElectFlags('never') }) },
     {
       name: 'a flag of the API server',
-      topology: design({ apiServerOptions: elect('false') }),
+      topology: design({ apiServerOptions: leaderElectFlags('false') }),
     },
   ],
   invalid: [
     {
       name: 'controller managers',
       topology: design({
-        controllerManagerOptions: [{ name: 'profiling', value: 'false' }, ...elect('false')],
+        controllerManagerOptions: [
+          { name: 'profiling', value: 'false' },
+          ...leaderElectFlags('false'),
+        ],
       }),
       diagnostics: [
         {
@@ -45,7 +52,10 @@ ruleTester(rule, {
     {
       name: 'both programs',
       topology: design(
-        { controllerManagerOptions: elect('F'), schedulerOptions: elect('true', '0') },
+        {
+          controllerManagerOptions: leaderElectFlags('F'),
+          schedulerOptions: leaderElectFlags('true', '0'),
+        },
         2,
       ),
       diagnostics: [{ messageId: 'manager' }, { messageId: 'scheduler', data: { value: '0' } }],

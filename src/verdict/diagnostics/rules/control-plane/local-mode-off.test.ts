@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './local-mode-off.ts';
 
-const gated = (kubernetesVersion: string, gate?: boolean, masters = 3) =>
+const withGate = (kubernetesVersion: string, gate?: boolean, masters = 3) =>
   topology()
     .cluster(
       gate === undefined
@@ -16,15 +16,15 @@ const gated = (kubernetesVersion: string, gate?: boolean, masters = 3) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'the gate is not set, so the bundle sets it', topology: gated('1.32.4') },
-    { name: 'the gate is on', topology: gated('1.31.4', true) },
-    { name: 'one master', topology: gated('1.31.4', false, 1) },
-    { name: 'a version where it is on by default', topology: gated('1.33.4', false) },
-    { name: 'a version without the gate', topology: gated('1.30.4', false) },
+    { name: 'the gate is not set, so the bundle sets it', topology: withGate('1.32.4') },
+    { name: 'the gate is on', topology: withGate('1.31.4', true) },
+    { name: 'one master', topology: withGate('1.31.4', false, 1) },
+    { name: 'a version where it is on by default', topology: withGate('1.33.4', false) },
+    { name: 'a version without the gate', topology: withGate('1.30.4', false) },
   ],
   invalid: ['1.31.4', '1.32.10'].map((version) => ({
     name: version,
-    topology: gated(version, false),
+    topology: withGate(version, false),
     diagnostics: [
       {
         messageId: 'off',

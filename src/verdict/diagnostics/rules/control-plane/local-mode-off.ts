@@ -17,7 +17,7 @@ const thresholds = {
   },
 } as const;
 
-/** If the design does not set it, the bundle switches it on. */
+/** Reports the gate only if it is explicitly off. If it is unset, the bundle turns it on. */
 export const rule = ruleOnDesign({
   id: 'control-plane/local-mode-off',
   severity: 'warning',

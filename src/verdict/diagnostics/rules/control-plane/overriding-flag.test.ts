@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './overriding-flag.ts';
 
-const flagged = (list: string, name: string, value: string) =>
+const withFlag = (list: string, name: string, value: string) =>
   topology()
     .cluster({ [list]: [{ name, value }] })
     .stacked(3);
@@ -13,24 +13,24 @@ ruleTester(rule, {
   valid: [
     {
       name: 'the port of the design',
-      topology: flagged('apiServerOptions', 'secure-port', '6443'),
+      topology: withFlag('apiServerOptions', 'secure-port', '6443'),
     },
     {
       name: 'the pod network of the design',
-      topology: flagged('controllerManagerOptions', 'cluster-cidr', '10.244.0.0/16'),
+      topology: withFlag('controllerManagerOptions', 'cluster-cidr', '10.244.0.0/16'),
     },
     { name: 'the usual folder', topology: inFolder('/var/lib/etcd/') },
   ],
   invalid: [
     {
       name: 'another port',
-      topology: flagged('apiServerOptions', 'secure-port', '8443'),
+      topology: withFlag('apiServerOptions', 'secure-port', '8443'),
       diagnostics: [{ messageId: 'port' }],
       fix: 'suggestion',
     },
     {
       name: 'another service network',
-      topology: flagged('apiServerOptions', 'service-cluster-ip-range', '10.97.0.0/16'),
+      topology: withFlag('apiServerOptions', 'service-cluster-ip-range', '10.97.0.0/16'),
       diagnostics: [{ messageId: 'network' }],
       fix: 'suggestion',
     },

@@ -4,7 +4,7 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import { rule } from './shutdown-delay.ts';
 
-const delayed = (value: string | undefined, patch: Partial<LoadBalancer> = {}, masters = 3) =>
+const withDelay = (value: string | undefined, patch: Partial<LoadBalancer> = {}, masters = 3) =>
   topology()
     .cluster({
       apiServerOptions: value === undefined ? [] : [{ name: 'shutdown-delay-duration', value }],
@@ -14,21 +14,21 @@ const delayed = (value: string | undefined, patch: Partial<LoadBalancer> = {}, m
 
 ruleTester(rule, {
   valid: [
-    { name: 'the default of the bundle', topology: delayed(undefined) },
-    { name: 'as long as the checks', topology: delayed('6s') },
-    { name: 'faster checks', topology: delayed('2s', { checkInterval: 0.5 }) },
+    { name: 'the default of the bundle', topology: withDelay(undefined) },
+    { name: 'as long as the checks', topology: withDelay('6s') },
+    { name: 'faster checks', topology: withDelay('2s', { checkInterval: 0.5 }) },
     {
       name: 'a TCP check, which ignores the delay',
-      topology: delayed('0s', { healthCheck: 'tcp' }),
+      topology: withDelay('0s', { healthCheck: 'tcp' }),
     },
-    { name: 'NGINX', topology: delayed('0s', { software: 'nginx' }) },
-    { name: 'one master, without a load balancer', topology: delayed('0s', {}, 1) },
-    { name: 'an invalid duration', topology: delayed('soon') },
+    { name: 'NGINX', topology: withDelay('0s', { software: 'nginx' }) },
+    { name: 'one master, without a load balancer', topology: withDelay('0s', {}, 1) },
+    { name: 'an invalid duration', topology: withDelay('soon') },
   ],
   invalid: [
     {
       name: 'no delay',
-      topology: delayed('0'),
+      topology: withDelay('0'),
       diagnostics: [
         {
           messageId: 'short',
@@ -45,13 +45,13 @@ ruleTester(rule, {
     },
     {
       name: 'checks that take longer than the default delay',
-      topology: delayed(undefined, { checkInterval: 5, checkFall: 4 }),
+      topology: withDelay(undefined, { checkInterval: 5, checkFall: 4 }),
       diagnostics: [{ messageId: 'short', data: { delay: 15, window: 20 } }],
       fix: 'safe',
     },
     {
       name: 'checks that take longer than any possible delay',
-      topology: delayed(undefined, { checkInterval: 10 }),
+      topology: withDelay(undefined, { checkInterval: 10 }),
       diagnostics: [{ messageId: 'short', data: { window: 30 } }],
       fix: 'none',
     },

@@ -4,8 +4,10 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { rule } from './version-skew.ts';
 
-/** Versions by component id. */
-const running = (kubernetesVersion: string, versions: Record<string, string>) =>
+/**
+ * Builds a design in which some components have their own version. `versions` is by component ID.
+ */
+const withVersions = (kubernetesVersion: string, versions: Record<string, string>) =>
   topology()
     .cluster({ kubernetesVersion })
     .stacked(3)
@@ -24,14 +26,20 @@ const versionOf = (id: string) => (document: Topology) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'the same version everywhere', topology: running('1.34.9', {}) },
-    { name: 'masters in the middle of an upgrade', topology: running('1.34.9', { m1: '1.35.0' }) },
+    { name: 'the same version everywhere', topology: withVersions('1.34.9', {}) },
+    {
+      name: 'masters in the middle of an upgrade',
+      topology: withVersions('1.34.9', { m1: '1.35.0' }),
+    },
     {
       name: 'kubelets three minor versions older',
-      topology: running('1.34.9', { w1: 'v1.31.14', w2: '1.32' }),
+      topology: withVersions('1.34.9', { w1: 'v1.31.14', w2: '1.32' }),
     },
-    { name: 'a newer patch version on a worker', topology: running('1.34.1', { w1: '1.34.9' }) },
-    { name: 'invalid versions', topology: running('1.34.9', { w1: 'newest', m2: '' }) },
+    {
+      name: 'a newer patch version on a worker',
+      topology: withVersions('1.34.1', { w1: '1.34.9' }),
+    },
+    { name: 'invalid versions', topology: withVersions('1.34.9', { w1: 'newest', m2: '' }) },
     {
       name: 'workers without a master',
       topology: topology()
@@ -44,7 +52,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'masters two minor versions apart',
-      topology: running('1.34.9', { m2: '1.36.0' }),
+      topology: withVersions('1.34.9', { m2: '1.36.0' }),
       diagnostics: [
         {
           messageId: 'apiServers',
@@ -58,7 +66,7 @@ ruleTester(rule, {
     },
     {
       name: 'a worker newer than the oldest master',
-      topology: running('1.34.9', { m1: '1.35.0', m2: '1.35.0', w2: '1.35.0' }),
+      topology: withVersions('1.34.9', { m1: '1.35.0', m2: '1.35.0', w2: '1.35.0' }),
       diagnostics: [
         {
           messageId: 'newer',
@@ -71,7 +79,7 @@ ruleTester(rule, {
     },
     {
       name: 'workers that are too old after an upgrade of the masters',
-      topology: running('1.34.9', { m1: '1.35.0', w1: '1.31.14' }),
+      topology: withVersions('1.34.9', { m1: '1.35.0', w1: '1.31.14' }),
       diagnostics: [
         { messageId: 'older', targets: ['w1', 'm1'], data: { masterVersion: '1.35.0' } },
       ],
@@ -79,7 +87,7 @@ ruleTester(rule, {
     },
     {
       name: 'masters whose upgrade would leave the workers too old',
-      topology: running('1.36.0', {
+      topology: withVersions('1.36.0', {
         m1: '1.34.9',
         m2: '1.32.9',
         m3: '1.34.9',

@@ -26,8 +26,8 @@ export const rule = ruleOnDesign({
     'Kubernetes, Version Skew Policy: https://kubernetes.io/releases/version-skew-policy/',
   ],
   wrong: unsupportedSkews,
-  // Changes nodes to the cluster's version, except a node for which that would cause another
-  // problem.
+  // The fix resets nodes to the cluster's version. It is not offered if that would cause a new
+  // version skew.
   fix: (index, _, { messageId, targets: [target] }) => {
     const isMaster = messageId === 'apiServers';
     return {

@@ -8,7 +8,7 @@ import {
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './advertise-loopback.ts';
 
-const advertised = (url: string) => ({
+const withClientUrl = (url: string) => ({
   options: toProgramOptions({ 'advertise-client-urls': url }),
 });
 
@@ -17,11 +17,11 @@ ruleTester(rule, {
     { name: 'the URLs from the bundle', topology: externalEtcd() },
     {
       name: 'a host name',
-      topology: externalEtcd(advertised('https://etcd.example.internal:2379')),
+      topology: externalEtcd(withClientUrl('https://etcd.example.internal:2379')),
     },
     {
       name: 'a host name that only starts like an address',
-      topology: externalEtcd(advertised('https://127.example.internal:2379')),
+      topology: externalEtcd(withClientUrl('https://127.example.internal:2379')),
     },
     {
       name: 'all addresses in the listen URLs',
@@ -31,13 +31,13 @@ ruleTester(rule, {
     },
     {
       name: 'a single stacked member',
-      topology: withCluster(topology().stacked(1), advertised('https://127.0.0.1:2379')),
+      topology: withCluster(topology().stacked(1), withClientUrl('https://127.0.0.1:2379')),
     },
   ],
   invalid: [
     {
       name: 'loopback',
-      topology: externalEtcd(advertised('https://127.0.0.1:2379')),
+      topology: externalEtcd(withClientUrl('https://127.0.0.1:2379')),
       diagnostics: [
         {
           messageId: 'own',

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './election-max.ts';
 
-const timers = (heartbeatInterval: number, electionTimeout: number) =>
+const withTimers = (heartbeatInterval: number, electionTimeout: number) =>
   topology()
     .stacked(3)
     .loadBalancers(2)
@@ -15,13 +15,13 @@ const timers = (heartbeatInterval: number, electionTimeout: number) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'the default of etcd', topology: timers(100, 1000) },
-    { name: '50 s', topology: timers(5000, 50_000) },
+    { name: 'the default of etcd', topology: withTimers(100, 1000) },
+    { name: '50 s', topology: withTimers(5000, 50_000) },
   ],
   invalid: [
     {
       name: 'one millisecond too long',
-      topology: timers(5000, 50_001),
+      topology: withTimers(5000, 50_001),
       diagnostics: [
         { messageId: 'max', severity: 'error', targets: ['etcd'], data: { election: 50_001 } },
       ],
@@ -30,7 +30,7 @@ ruleTester(rule, {
     },
     {
       name: 'a heartbeat that would need a longer timeout',
-      topology: timers(12_000, 60_000),
+      topology: withTimers(12_000, 60_000),
       diagnostics: [{ messageId: 'max' }],
       fix: 'none',
     },

@@ -4,7 +4,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './election-ratio.ts';
 
-const timers = (heartbeatInterval: number, electionTimeout: number, roundTrip = 1) =>
+const withTimers = (heartbeatInterval: number, electionTimeout: number, roundTrip = 1) =>
   topology()
     .zones(3)
     .stacked(3)
@@ -21,14 +21,14 @@ const electionTimeout = (expected: number) => (design: Topology) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'the defaults of etcd', topology: timers(100, 1000) },
-    { name: 'exactly five heartbeats', topology: timers(100, 500) },
+    { name: 'the defaults of etcd', topology: withTimers(100, 1000) },
+    { name: 'exactly five heartbeats', topology: withTimers(100, 500) },
     { name: 'no etcd', topology: topology() },
   ],
   invalid: [
     {
       name: 'just below five heartbeats',
-      topology: timers(100, 499),
+      topology: withTimers(100, 499),
       diagnostics: [
         {
           messageId: 'ratio',
@@ -42,27 +42,27 @@ ruleTester(rule, {
     },
     {
       name: 'a round trip longer than the heartbeat',
-      topology: timers(100, 300, 150),
+      topology: withTimers(100, 300, 150),
       diagnostics: [{ messageId: 'ratio' }],
       fix: 'safe',
       fixed: electionTimeout(1500),
     },
     {
       name: 'only a heartbeat of which etcd allows only five in a timeout',
-      topology: timers(9000, 1000),
+      topology: withTimers(9000, 1000),
       diagnostics: [{ messageId: 'ratio' }],
       fix: 'safe',
       fixed: electionTimeout(50_000),
     },
     {
       name: 'a heartbeat too long for any timeout',
-      topology: timers(10_001, 1000),
+      topology: withTimers(10_001, 1000),
       diagnostics: [{ messageId: 'ratio' }],
       fix: 'none',
     },
     {
       name: 'an invalid heartbeat',
-      topology: timers(-1, -10),
+      topology: withTimers(-1, -10),
       diagnostics: [{ messageId: 'ratio' }],
       fix: 'none',
     },

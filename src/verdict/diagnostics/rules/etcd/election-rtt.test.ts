@@ -17,7 +17,7 @@ const design = (roundTrip: number, timers: object = {}) =>
       );
     });
 
-const towards = (domain: string) =>
+const withFarZone = (domain: string) =>
   topology()
     .domain('region', 'north')
     .domain('zone', 'north-a', 'north')
@@ -32,8 +32,8 @@ ruleTester(rule, {
   valid: [
     { name: 'ten round trips', topology: design(100) },
     { name: 'no round-trip time set', topology: topology().zones(3).stacked(3) },
-    { name: 'a far zone without a voter', topology: towards('far') },
-    { name: 'a round trip within one region', topology: towards('north-a') },
+    { name: 'a far zone without a voter', topology: withFarZone('far') },
+    { name: 'a round trip within one region', topology: withFarZone('north-a') },
     {
       name: 'a timeout that etcd rejects anyway',
       topology: design(200, { heartbeatInterval: 300, electionTimeout: 1000 }),

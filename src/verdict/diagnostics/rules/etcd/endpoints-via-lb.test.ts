@@ -4,7 +4,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './endpoints-via-lb.ts';
 
-const servers = (value: string, design = externalEtcd()) =>
+const withEtcdServers = (value: string, design = externalEtcd()) =>
   design.cluster({
     apiServerOptions: [
       { name: 'etcd-servers', value },
@@ -17,22 +17,25 @@ ruleTester(rule, {
     { name: 'the flag as kubeadm sets it', topology: externalEtcd() },
     {
       name: 'the members, set manually',
-      topology: servers('https://10.0.0.14:2379,https://10.0.0.15:2379'),
+      topology: withEtcdServers('https://10.0.0.14:2379,https://10.0.0.15:2379'),
     },
-    { name: 'an unknown name', topology: servers('https://etcd.example.internal:2379') },
+    { name: 'an unknown name', topology: withEtcdServers('https://etcd.example.internal:2379') },
     {
       name: 'a member on the host of a load balancer',
-      topology: servers('https://10.0.0.11:2379', topology().stacked(3).loadBalancersOnMasters()),
+      topology: withEtcdServers(
+        'https://10.0.0.11:2379',
+        topology().stacked(3).loadBalancersOnMasters(),
+      ),
     },
     {
       name: 'an endpoint without an address',
-      topology: servers('https://:2379', topology().stacked(3).loadBalancers(2).vip('')),
+      topology: withEtcdServers('https://:2379', topology().stacked(3).loadBalancers(2).vip('')),
     },
   ],
   invalid: [
     {
       name: 'the VIP',
-      topology: servers('https://10.0.0.100:2379'),
+      topology: withEtcdServers('https://10.0.0.100:2379'),
       diagnostics: [
         {
           messageId: 'via',
@@ -46,7 +49,7 @@ ruleTester(rule, {
     },
     {
       name: 'the name of a load balancer',
-      topology: servers('https://LB-1:2379', stackedEtcdDesign()),
+      topology: withEtcdServers('https://LB-1:2379', stackedEtcdDesign()),
       diagnostics: [{ messageId: 'via', targets: ['cluster', 'lb1'] }],
       fix: 'suggestion',
     },

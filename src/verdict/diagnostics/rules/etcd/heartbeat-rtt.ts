@@ -35,10 +35,10 @@ export const rule = ruleOnEtcd({
   references: [references.etcdTuning],
   needs: { rtt: longestRoundTrip },
   wrong: ({ heartbeatInterval: heartbeat }, { rtt, index }) =>
-    !fits(heartbeat, rtt) &&
+    !suitsRoundTrip(heartbeat, rtt) &&
     (heartbeat < rtt
       ? { data: { heartbeat, rtt } }
-      : // The installer's own default is no mistake of the design.
+      : // Do not report a long heartbeat that is the installer's default.
         heartbeat !== usualEtcdTimers(index.topology.cluster).heartbeatInterval && {
           says: 'long',
           data: { heartbeat, rtt, fitting: heartbeatFor(rtt) },
@@ -56,7 +56,7 @@ export const rule = ruleOnEtcd({
   },
 });
 
-function fits(heartbeat: number, roundTrip: number): boolean {
+function suitsRoundTrip(heartbeat: number, roundTrip: number): boolean {
   const { least, most, near } = thresholds;
   return (
     heartbeat >= least.value * roundTrip &&

@@ -6,11 +6,13 @@ import {
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './initial-cluster.ts';
 
-const list = (value: string) => ({ options: toProgramOptions({ 'initial-cluster': value }) });
+const withInitialCluster = (value: string) => ({
+  options: toProgramOptions({ 'initial-cluster': value }),
+});
 const one = 'etcd-1=https://10.0.0.14:2380';
 const two = 'etcd-2=https://10.0.0.15:2380';
 const three = 'etcd-3=https://10.0.0.16:2380';
-const advertised = (url: string) => ({
+const withPeerUrl = (url: string) => ({
   options: toProgramOptions({ 'initial-advertise-peer-urls': url }),
 });
 
@@ -19,16 +21,18 @@ ruleTester(rule, {
     { name: 'the list from the bundle', topology: externalEtcd() },
     {
       name: 'the same list, set manually',
-      topology: externalEtcd(list([one, two, three].join(','))),
+      topology: externalEtcd(withInitialCluster([one, two, three].join(','))),
     },
     {
       name: 'names that may resolve to the right addresses',
-      topology: externalEtcd(list(`${one}, ${two},etcd-3=https://etcd-3.example.internal:2380`)),
+      topology: externalEtcd(
+        withInitialCluster(`${one}, ${two},etcd-3=https://etcd-3.example.internal:2380`),
+      ),
     },
     {
       name: 'a list without the learner',
       topology: externalEtcd({
-        ...list([one, two].join(',')),
+        ...withInitialCluster([one, two].join(',')),
         members: ['e1', 'e2', 'e3'].map((component) => ({
           component,
           learner: component === 'e3',
@@ -38,24 +42,26 @@ ruleTester(rule, {
     {
       name: 'node names, as kubeadm uses them',
       topology: stackedEtcdDesign(
-        list(
+        withInitialCluster(
           'master-1=https://10.0.0.11:2380,master-2=https://10.0.0.12:2380,master-3=https://10.0.0.13:2380',
         ),
       ),
     },
     {
       name: 'plain HTTP (reported by another rule)',
-      topology: externalEtcd(list([one, two, three].join(',').replaceAll('https', 'http'))),
+      topology: externalEtcd(
+        withInitialCluster([one, two, three].join(',').replaceAll('https', 'http')),
+      ),
     },
     {
       name: 'loopback for all members (reported by another rule)',
-      topology: externalEtcd(advertised('https://127.0.0.1:2380')),
+      topology: externalEtcd(withPeerUrl('https://127.0.0.1:2380')),
     },
   ],
   invalid: [
     {
       name: 'a missing member',
-      topology: externalEtcd(list([one, three].join(','))),
+      topology: externalEtcd(withInitialCluster([one, three].join(','))),
       diagnostics: [
         { messageId: 'missing', severity: 'error', targets: ['etcd'], data: { members: 'etcd-2' } },
       ],
@@ -63,7 +69,9 @@ ruleTester(rule, {
     },
     {
       name: 'a member with another name',
-      topology: externalEtcd(list([one, two, three.replace('etcd-3', 'node-3')].join(','))),
+      topology: externalEtcd(
+        withInitialCluster([one, two, three.replace('etcd-3', 'node-3')].join(',')),
+      ),
       diagnostics: [
         { messageId: 'missing', data: { members: 'etcd-3' } },
         { messageId: 'unknown', data: { members: 'node-3' } },
@@ -72,7 +80,9 @@ ruleTester(rule, {
     },
     {
       name: 'another port and another address',
-      topology: externalEtcd(list([one.replace('2380', '2379'), two, three].join(','))),
+      topology: externalEtcd(
+        withInitialCluster([one.replace('2380', '2379'), two, three].join(',')),
+      ),
       diagnostics: [
         {
           messageId: 'address',
@@ -87,7 +97,7 @@ ruleTester(rule, {
     },
     {
       name: 'the same peer URL for all',
-      topology: externalEtcd(advertised('https://10.0.0.14:2380')),
+      topology: externalEtcd(withPeerUrl('https://10.0.0.14:2380')),
       diagnostics: [{ messageId: 'same', data: { given: 'https://10.0.0.14:2380' } }],
       fix: 'suggestion',
     },

@@ -5,7 +5,7 @@ import { rule } from './installer-placement.ts';
 
 const external = (installer: InstallerId) =>
   topology().cluster({ installer }).controlPlanes(3).externalEtcd(3);
-const witness = (installer: InstallerId) =>
+const withEtcdOnlyHost = (installer: InstallerId) =>
   topology()
     .cluster({ installer })
     .stacked(3)
@@ -20,7 +20,7 @@ ruleTester(rule, {
       topology: topology().cluster({ installer: 'talos' }).stacked(3),
     },
     { name: 'external etcd of k0s', topology: external('k0s') },
-    { name: 'a server of k3s with only etcd', topology: witness('k3s') },
+    { name: 'a server of k3s with only etcd', topology: withEtcdOnlyHost('k3s') },
   ],
   invalid: [
     {
@@ -31,7 +31,7 @@ ruleTester(rule, {
     },
     {
       name: 'a member of k0s without a master',
-      topology: witness('k0s'),
+      topology: withEtcdOnlyHost('k0s'),
       diagnostics: [{ messageId: 'alone' }],
       fix: 'suggestion',
     },

@@ -15,13 +15,13 @@ const external = (version: string, kubernetesVersion: string) =>
       if (cluster) cluster.version = version;
     });
 
-const accepted = (version: string, kubernetesVersion: string) => ({
+const validCase = (version: string, kubernetesVersion: string) => ({
   name: `etcd ${version} with Kubernetes ${kubernetesVersion}`,
   topology: external(version, kubernetesVersion),
 });
 
-const refused = (version: string, kubernetesVersion: string, least: string) => ({
-  ...accepted(version, kubernetesVersion),
+const invalidCase = (version: string, kubernetesVersion: string, least: string) => ({
+  ...validCase(version, kubernetesVersion),
   diagnostics: [
     {
       messageId: 'old',
@@ -37,24 +37,24 @@ const refused = (version: string, kubernetesVersion: string, least: string) => (
 
 ruleTester(rule, {
   valid: [
-    accepted('3.5.11', '1.31.13'),
-    accepted('3.5.24', '1.31.14'),
-    accepted('3.5.11', '1.32.9'),
-    accepted('3.5.24', '1.32.10'),
-    accepted('3.5.11', '1.33.5'),
-    accepted('3.5.24', '1.33.6'),
-    accepted('3.5.21', '1.34.1'),
-    accepted('3.5.24', '1.34.2'),
-    accepted('3.5.24', '1.35.0'),
-    accepted('3.6.4', '1.35.0'),
-    accepted('3.5.24', '1.37.1'),
+    validCase('3.5.11', '1.31.13'),
+    validCase('3.5.24', '1.31.14'),
+    validCase('3.5.11', '1.32.9'),
+    validCase('3.5.24', '1.32.10'),
+    validCase('3.5.11', '1.33.5'),
+    validCase('3.5.24', '1.33.6'),
+    validCase('3.5.21', '1.34.1'),
+    validCase('3.5.24', '1.34.2'),
+    validCase('3.5.24', '1.35.0'),
+    validCase('3.6.4', '1.35.0'),
+    validCase('3.5.24', '1.37.1'),
     // Unknown versions are not reported: a version without a patch number, or an unlisted minor
     // version.
-    accepted('3.5', '1.34.9'),
-    accepted('3.5.21', '1.34'),
-    accepted('3.4.20', '1.30.4'),
-    accepted('3.4.20', '1.49.0'),
-    accepted('latest', '1.34.9'),
+    validCase('3.5', '1.34.9'),
+    validCase('3.5.21', '1.34'),
+    validCase('3.4.20', '1.30.4'),
+    validCase('3.4.20', '1.49.0'),
+    validCase('latest', '1.34.9'),
     {
       name: 'stacked etcd, whose version kubeadm chooses',
       topology: topology()
@@ -65,18 +65,18 @@ ruleTester(rule, {
     },
   ],
   invalid: [
-    refused('3.5.10', '1.31.13', '3.5.11'),
-    refused('3.5.23', '1.31.14', '3.5.24'),
-    refused('3.5.10', '1.32.9', '3.5.11'),
-    refused('3.5.23', '1.32.10', '3.5.24'),
-    refused('3.5.10', '1.33.5', '3.5.11'),
-    refused('3.5.23', '1.33.6', '3.5.24'),
-    refused('3.5.20', '1.34.1', '3.5.21'),
-    refused('3.5.23', '1.34.2', '3.5.24'),
-    refused('v3.5.23', '1.35.1', '3.5.24'),
-    refused('3.5.23', '1.36.0', '3.5.24'),
-    refused('3.5.23', '1.37.1', '3.5.24'),
-    refused('3.4.45', '1.34.9', '3.5.24'),
-    refused('3.4', '1.34', '3.5.21'),
+    invalidCase('3.5.10', '1.31.13', '3.5.11'),
+    invalidCase('3.5.23', '1.31.14', '3.5.24'),
+    invalidCase('3.5.10', '1.32.9', '3.5.11'),
+    invalidCase('3.5.23', '1.32.10', '3.5.24'),
+    invalidCase('3.5.10', '1.33.5', '3.5.11'),
+    invalidCase('3.5.23', '1.33.6', '3.5.24'),
+    invalidCase('3.5.20', '1.34.1', '3.5.21'),
+    invalidCase('3.5.23', '1.34.2', '3.5.24'),
+    invalidCase('v3.5.23', '1.35.1', '3.5.24'),
+    invalidCase('3.5.23', '1.36.0', '3.5.24'),
+    invalidCase('3.5.23', '1.37.1', '3.5.24'),
+    invalidCase('3.4.45', '1.34.9', '3.5.24'),
+    invalidCase('3.4', '1.34', '3.5.21'),
   ],
 });

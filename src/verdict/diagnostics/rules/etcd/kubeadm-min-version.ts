@@ -15,6 +15,6 @@ export const rule = ruleOnEtcd({
     'kubeadm, preflight check ExternalEtcdVersion; kubernetes/cmd/kubeadm/app/constants/constants.go, MinExternalEtcdVersion',
   ],
   wrong: oldExternalEtcd,
-  // 3.5 in every case, because 3.4 is only one minor version older.
+  // The fix always upgrades to 3.5, which even etcd 3.4 can reach in one step.
   fix: goodEtcdFix,
 });

@@ -3,28 +3,31 @@ import { externalEtcd, toProgramOptions } from '../../../../testing/etcd-designs
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './listen-dns.ts';
 
-const given = (values: Record<string, string>) =>
+const withEtcdFlags = (values: Record<string, string>) =>
   externalEtcd({ options: toProgramOptions(values) });
 
 ruleTester(rule, {
   valid: [
     { name: 'the URLs from the bundle', topology: externalEtcd() },
-    { name: 'all addresses', topology: given({ 'listen-peer-urls': 'https://0.0.0.0:2380' }) },
-    { name: 'IPv6', topology: given({ 'listen-client-urls': 'https://[::]:2379' }) },
+    {
+      name: 'all addresses',
+      topology: withEtcdFlags({ 'listen-peer-urls': 'https://0.0.0.0:2380' }),
+    },
+    { name: 'IPv6', topology: withEtcdFlags({ 'listen-client-urls': 'https://[::]:2379' }) },
     {
       name: 'localhost, which etcd accepts',
-      topology: given({ 'listen-metrics-urls': 'http://localhost:2381' }),
+      topology: withEtcdFlags({ 'listen-metrics-urls': 'http://localhost:2381' }),
     },
-    { name: 'a socket', topology: given({ 'listen-client-urls': 'unix://etcd.sock:0' }) },
+    { name: 'a socket', topology: withEtcdFlags({ 'listen-client-urls': 'unix://etcd.sock:0' }) },
     {
       name: 'a host name in an advertised URL',
-      topology: given({ 'advertise-client-urls': 'https://etcd.example.internal:2379' }),
+      topology: withEtcdFlags({ 'advertise-client-urls': 'https://etcd.example.internal:2379' }),
     },
   ],
   invalid: [
     {
       name: 'a host name',
-      topology: given({
+      topology: withEtcdFlags({
         'listen-peer-urls': 'https://0.0.0.0:2380,https://etcd-1.example.internal:2380',
         'listen-metrics-urls': 'http://etcd-1:2381',
         'listen-client-urls': 'https://0.0.0.0:2379',
@@ -45,7 +48,7 @@ ruleTester(rule, {
     },
     {
       name: 'no host',
-      topology: given({ 'listen-client-urls': 'https://:2379' }),
+      topology: withEtcdFlags({ 'listen-client-urls': 'https://:2379' }),
       diagnostics: [{ messageId: 'name', data: { url: 'https://:2379' } }],
       fix: 'suggestion',
     },

@@ -40,12 +40,12 @@ export const rule = ruleOnEtcd({
       suggestion: 'Move all members to “{region}”',
       data: { region: home.name },
       edit: (draft) => {
-        const held = (zone: string): number =>
+        const votersInZone = (zone: string): number =>
           voters.filter((voter) => zoneIdOf(draft, voter) === zone).length;
         for (const { domain, members } of groups) {
           if (domain === home) continue;
           for (const member of members) {
-            const emptiest = zones.toSorted((a, b) => held(a.id) - held(b.id))[0];
+            const emptiest = zones.toSorted((a, b) => votersInZone(a.id) - votersInZone(b.id))[0];
             moveHostOf(draft, member, emptiest?.id ?? home.id);
           }
         }

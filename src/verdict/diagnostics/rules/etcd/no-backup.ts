@@ -29,6 +29,6 @@ export const rule = ruleOnEtcd({
       savesSnapshots === true && (cluster.placement === 'stacked' || hasEmbeddedEtcd(index));
     return !isLocal || { says: 'local', data: { installer: name } };
   },
-  // Only the operator knows a suitable destination.
+  // No fix, because only the operator knows a suitable backup target.
   fix: null,
 });

@@ -7,14 +7,17 @@ import {
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './no-client-auth.ts';
 
-const given = (values: Record<string, string>) =>
+const withEtcdFlags = (values: Record<string, string>) =>
   externalEtcd({ options: toProgramOptions(values) });
 
 ruleTester(rule, {
   valid: [
     { name: 'the flags from the bundle', topology: externalEtcd() },
     { name: 'the flags from kubeadm', topology: stackedEtcdDesign() },
-    { name: 'the same flags, set manually', topology: given({ 'client-cert-auth': 'true' }) },
+    {
+      name: 'the same flags, set manually',
+      topology: withEtcdFlags({ 'client-cert-auth': 'true' }),
+    },
     {
       name: 'a flag set twice, on the second time',
       topology: externalEtcd({
@@ -28,7 +31,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'no client certificates',
-      topology: given({ 'client-cert-auth': 'false', 'snapshot-count': '5000' }),
+      topology: withEtcdFlags({ 'client-cert-auth': 'false', 'snapshot-count': '5000' }),
       diagnostics: [
         {
           messageId: 'off',
@@ -43,7 +46,7 @@ ruleTester(rule, {
     },
     {
       name: 'no certificates for clients or peers',
-      topology: given({ 'peer-client-cert-auth': ' 0 ', 'client-cert-auth': 'F' }),
+      topology: withEtcdFlags({ 'peer-client-cert-auth': ' 0 ', 'client-cert-auth': 'F' }),
       diagnostics: [
         { messageId: 'off', data: { options: 'client-cert-auth, peer-client-cert-auth' } },
       ],

@@ -5,7 +5,10 @@ import { ruleOnEtcd } from '../../support/rule-on.ts';
 
 const guards = ['client-cert-auth', 'peer-client-cert-auth'];
 
-/** The bundle and kubeadm switch both on, so only a flag can switch them off. */
+/**
+ * The bundle and kubeadm turn client and peer certificate checks on, so only a user's flag can turn
+ * them off.
+ */
 export const rule = ruleOnEtcd({
   id: 'etcd/no-client-auth',
   severity: 'error',

@@ -2,7 +2,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './no-time-sync.ts';
 
-const clock = (timeSync: boolean, ...ids: string[]) =>
+const withTimeSync = (timeSync: boolean, ...ids: string[]) =>
   topology()
     .stacked(3)
     .workers(1)
@@ -13,13 +13,16 @@ const clock = (timeSync: boolean, ...ids: string[]) =>
 ruleTester(rule, {
   valid: [
     { name: 'hosts without this setting', topology: topology().stacked(3) },
-    { name: 'hosts with an NTP client', topology: clock(true, 'host-m1', 'host-m2', 'host-m3') },
-    { name: 'a worker without an NTP client', topology: clock(false, 'host-w1') },
+    {
+      name: 'hosts with an NTP client',
+      topology: withTimeSync(true, 'host-m1', 'host-m2', 'host-m3'),
+    },
+    { name: 'a worker without an NTP client', topology: withTimeSync(false, 'host-w1') },
   ],
   invalid: [
     {
       name: 'a voter on a host without an NTP client',
-      topology: clock(false, 'host-m2'),
+      topology: withTimeSync(false, 'host-m2'),
       diagnostics: [{ messageId: 'drifts', severity: 'warning', targets: ['host-m2', 'e2'] }],
       fix: 'none',
     },

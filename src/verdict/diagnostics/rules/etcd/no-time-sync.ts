@@ -1,6 +1,6 @@
 import { ruleOnEtcdHost } from '../../support/rule-on.ts';
 
-/** Only if the design states that a clock is not synchronised. */
+/** Reports a host only if `timeSync` is explicitly false. */
 export const rule = ruleOnEtcdHost({
   id: 'etcd/no-time-sync',
   severity: 'warning',
@@ -13,6 +13,6 @@ export const rule = ruleOnEtcdHost({
   remedy: 'Run an NTP client, such as chrony, on every etcd host.',
   references: ['Certificates and logs use the clock of the host'],
   wrong: ({ host, member }) => host.timeSync === false && { on: [host, member] },
-  // Nothing that is exported would set up the client.
+  // No fix, because the exported files do not set up an NTP client.
   fix: null,
 });

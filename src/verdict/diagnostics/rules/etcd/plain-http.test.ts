@@ -8,7 +8,7 @@ import {
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './plain-http.ts';
 
-const given = (values: Record<string, string>) =>
+const withEtcdFlags = (values: Record<string, string>) =>
   externalEtcd({ options: toProgramOptions(values) });
 
 ruleTester(rule, {
@@ -16,18 +16,20 @@ ruleTester(rule, {
     { name: 'the URLs from the bundle', topology: externalEtcd() },
     {
       name: 'metrics on loopback',
-      topology: given({ 'listen-metrics-urls': 'http://127.0.0.1:2381' }),
+      topology: withEtcdFlags({ 'listen-metrics-urls': 'http://127.0.0.1:2381' }),
     },
     {
       name: 'https',
-      topology: given({ 'listen-client-urls': 'https://10.0.0.14:2379,https://127.0.0.1:2379' }),
+      topology: withEtcdFlags({
+        'listen-client-urls': 'https://10.0.0.14:2379,https://127.0.0.1:2379',
+      }),
     },
-    { name: 'an empty URL list', topology: given({ 'listen-client-urls': 'http' }) },
+    { name: 'an empty URL list', topology: withEtcdFlags({ 'listen-client-urls': 'http' }) },
   ],
   invalid: [
     {
       name: 'clients on loopback in addition to HTTPS',
-      topology: given({
+      topology: withEtcdFlags({
         'listen-client-urls': 'https://10.0.0.14:2379,http://127.0.0.1:2379',
         'snapshot-count': '5000',
       }),
@@ -62,7 +64,9 @@ ruleTester(rule, {
     },
     {
       name: 'a value that is too long for another letter',
-      topology: given({ 'listen-peer-urls': 'http://0.0.0.0:2380,'.padEnd(limits.text, 'x') }),
+      topology: withEtcdFlags({
+        'listen-peer-urls': 'http://0.0.0.0:2380,'.padEnd(limits.text, 'x'),
+      }),
       diagnostics: [{ messageId: 'plain' }],
       fix: 'none',
     },

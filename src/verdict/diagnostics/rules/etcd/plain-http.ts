@@ -33,7 +33,8 @@ export const rule = ruleOnEtcd({
     const options = urlOptions.filter((name) => (optionOf(cluster, name) ?? '').search(plain) >= 0);
     return options.length > 0 && { data: { options } };
   },
-  // A text can become too long, which the editor refuses.
+  // Uses `edit` instead of `patch`, so that the fix is dropped if `https` makes a value too long to
+  // be accepted.
   fix: {
     suggestion: 'Use https in every URL',
     edit: (draft, { id, options }) =>

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology, type TopologyBuilder } from '../../../../testing/topology-builder.ts';
 import { rule } from './quota-memory.ts';
 
-const memory = (design: TopologyBuilder, sizes: Record<string, number>, quota?: number) =>
+const withMemory = (design: TopologyBuilder, sizes: Record<string, number>, quota?: number) =>
   design.with(({ hosts, etcdClusters: [cluster] }) => {
     for (const host of hosts) {
       const size = sizes[host.id] ?? sizes['all'];
@@ -17,18 +17,18 @@ const external = () => topology().controlPlanes(3).externalEtcd(3).loadBalancers
 ruleTester(rule, {
   valid: [
     { name: 'unknown memory', topology: stacked() },
-    { name: 'enough memory for 8 GiB and a master', topology: memory(stacked(), { all: 14 }) },
-    { name: 'enough memory for 8 GiB', topology: memory(external(), { all: 10 }) },
-    { name: 'enough memory for the default', topology: memory(external(), { all: 4 }, 0) },
+    { name: 'enough memory for 8 GiB and a master', topology: withMemory(stacked(), { all: 14 }) },
+    { name: 'enough memory for 8 GiB', topology: withMemory(external(), { all: 10 }) },
+    { name: 'enough memory for the default', topology: withMemory(external(), { all: 4 }, 0) },
     {
       name: 'little memory on hosts without etcd',
-      topology: memory(external(), { 'host-m1': 4, 'host-lb1': 1 }),
+      topology: withMemory(external(), { 'host-m1': 4, 'host-lb1': 1 }),
     },
   ],
   invalid: [
     {
       name: 'hosts with memory for the database, but not for the master',
-      topology: memory(stacked(), { all: 13.9 }),
+      topology: withMemory(stacked(), { all: 13.9 }),
       diagnostics: [
         {
           messageId: 'tight',
@@ -42,7 +42,7 @@ ruleTester(rule, {
     },
     {
       name: 'one small host among three',
-      topology: memory(external(), { 'host-e2': 8, 'host-e3': 9, all: 16 }),
+      topology: withMemory(external(), { 'host-e2': 8, 'host-e3': 9, all: 16 }),
       diagnostics: [
         {
           messageId: 'tight',
@@ -55,7 +55,7 @@ ruleTester(rule, {
     },
     {
       name: 'too little even for the default, so only more memory helps',
-      topology: memory(external(), { all: 3 }, 0),
+      topology: withMemory(external(), { all: 3 }, 0),
       diagnostics: [{ messageId: 'tight', data: { quota: 2, needed: 4, memory: 3 } }],
       fix: 'none',
     },

@@ -12,7 +12,7 @@ const external = (version: string, values: Record<string, string>) =>
   externalEtcd({ version, options: toProgramOptions(values) });
 const stacked = (kubernetesVersion: string, values: Record<string, string>) =>
   stackedEtcdDesign({ options: toProgramOptions(values) }).cluster({ kubernetesVersion });
-const left =
+const expectFlags =
   (values: Record<string, string>) =>
   ({ etcdClusters: [cluster] }: { etcdClusters: EtcdCluster[] }) =>
     expect(cluster?.options).toEqual(toProgramOptions(values));
@@ -49,14 +49,14 @@ ruleTester(rule, {
         },
       ],
       fix: 'suggestion',
-      fixed: left({ 'snapshot-count': '5000' }),
+      fixed: expectFlags({ 'snapshot-count': '5000' }),
     },
     {
       name: 'an experimental flag on masters whose kubeadm installs 3.7',
       topology: stacked('1.37.1', { 'experimental-max-learners': '2' }),
       diagnostics: [{ messageId: 'stops', data: { version: '3.7.0' } }],
       fix: 'suggestion',
-      fixed: left({ 'max-learners': '2' }),
+      fixed: expectFlags({ 'max-learners': '2' }),
     },
     {
       name: 'the old discovery service on masters whose kubeadm installs 3.7',
@@ -66,7 +66,7 @@ ruleTester(rule, {
       }),
       diagnostics: [{ messageId: 'stops', data: { options: 'discovery', version: '3.7.0' } }],
       fix: 'suggestion',
-      fixed: left({ 'max-learners': '2' }),
+      fixed: expectFlags({ 'max-learners': '2' }),
     },
     {
       name: 'a flag that 3.6 removed, in the environment',
@@ -79,7 +79,7 @@ ruleTester(rule, {
         },
       ],
       fix: 'suggestion',
-      fixed: left({}),
+      fixed: expectFlags({}),
     },
     {
       name: 'a flag that 3.7 renamed',
@@ -91,14 +91,16 @@ ruleTester(rule, {
       }),
       diagnostics: [{ messageId: 'ignored' }],
       fix: 'suggestion',
-      fixed: left({ 'max-learners': '3', 'warning-apply-duration': '200ms' }),
+      fixed: expectFlags({ 'max-learners': '3', 'warning-apply-duration': '200ms' }),
     },
     {
       name: 'a flag that became a feature gate, with the gates of the bundle',
       topology: external('3.7.1', { 'experimental-stop-grpc-service-on-defrag': 'true' }),
       diagnostics: [{ messageId: 'ignored' }],
       fix: 'suggestion',
-      fixed: left({ 'feature-gates': 'InitialCorruptCheck=true,StopGRPCServiceOnDefrag=true' }),
+      fixed: expectFlags({
+        'feature-gates': 'InitialCorruptCheck=true,StopGRPCServiceOnDefrag=true',
+      }),
     },
     {
       name: 'a flag that became a feature gate, with the gates of the user',
@@ -108,7 +110,7 @@ ruleTester(rule, {
       }),
       diagnostics: [{ messageId: 'ignored' }],
       fix: 'suggestion',
-      fixed: left({ 'feature-gates': 'LeaseCheckpoint=true,InitialCorruptCheck=false' }),
+      fixed: expectFlags({ 'feature-gates': 'LeaseCheckpoint=true,InitialCorruptCheck=false' }),
     },
   ],
 });
