@@ -8,12 +8,17 @@ export type FaultKind =
   | (typeof hostFaults)[number]
   | (typeof kubeVipFaults)[number]
   | VipFault;
-/** A fault as the design stores it. */
+/**
+ * A misconfiguration or failure that an import found in the files of an element, as stored in
+ * `faults`.
+ */
 export type Fault<Kind extends FaultKind = FaultKind> = NonNullable<
   (Host | KubeVipEndpoint | LoadBalancer | VipEndpoint)['faults']
 >[number] & { readonly kind: Kind };
 
-/** What is wrong and what follows from it, for the import and for the rule that reports it. */
+/**
+ * The message for each kind of fault, used by the import and by the rule that reports the fault.
+ */
 export const faultTexts = {
   'masters-down': {
     en: '{place}: the health check requests {about} without TLS (no “check-ssl”). kube-apiserver rejects that, so every master counts as down.',
@@ -117,7 +122,7 @@ export const faultTexts = {
   },
 } satisfies Readonly<Record<FaultKind, Localized>>;
 
-/** Whether the files of an element have one of these faults. */
+/** Whether an import found a fault of one of these `kinds` in the element's files. */
 export function hasFault(
   { faults = [] }: { readonly faults?: readonly Fault[] | undefined },
   ...kinds: readonly FaultKind[]
@@ -125,21 +130,24 @@ export function hasFault(
   return faults.some(({ kind }) => kinds.includes(kind));
 }
 
-/** The design as it runs once its exported files are installed. They have none of the faults. */
+/**
+ * Clears all imported `faults`, which gives the design as it runs once its exported files are
+ * installed.
+ */
 export function withoutFaults(topology: Topology): Topology {
-  const corrected = <Element extends object>(element: Element): Element =>
+  const clearFaults = <Element extends object>(element: Element): Element =>
     'faults' in element ? { ...element, faults: undefined } : element;
   return {
     ...topology,
-    hosts: topology.hosts.map(corrected),
-    components: topology.components.map(corrected),
-    endpoints: topology.endpoints.map(corrected),
+    hosts: topology.hosts.map(clearFaults),
+    components: topology.components.map(clearFaults),
+    endpoints: topology.endpoints.map(clearFaults),
   };
 }
 
 /**
- * The reason of the waiver with which an import records that each master has its own bind-address.
- * The design has no property for it, so the files for kubeadm lack it.
+ * The waiver reason by which an import records that each API server has its own `bind-address`. The
+ * design has no property for this flag, so the exported kubeadm files lack it.
  */
 export const ownBindReason =
   'kube-apiserver listens only on the address of its host (bind-address).';

@@ -21,7 +21,8 @@ export function isHostName(text: string): boolean {
 
 /** Names that open a device on Windows, whatever their extension. */
 const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
-// Separators of either system, a step upwards, a drive letter, or what no file name may hold.
+// Matches names that are unsafe in a path: with a slash, backslash, control character or drive
+// letter, or `.` and `..`.
 // eslint-disable-next-line no-control-regex
 const OUTSIDE = /[/\\\u0000-\u001f]|^\.{1,2}$|^[A-Za-z]:/;
 

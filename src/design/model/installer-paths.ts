@@ -1,4 +1,4 @@
-/** Where an installer keeps its files on a host. A path can be a pattern of the shell. */
+/** Where an installer keeps its files on a host. A path can be a shell glob. */
 interface InstallerPaths {
   readonly kubeconfig: readonly string[];
   readonly configs?: readonly string[];
@@ -10,19 +10,25 @@ interface InstallerPaths {
   readonly addons?: readonly string[];
 }
 
-/** Source: k3s-io/k3s, install.sh; docs.rke2.io, “Architecture” and “Managing Packaged Components”. */
-const ofRancher = (name: string): InstallerPaths => ({
+/**
+ * The paths of k3s or RKE2. Source: k3s-io/k3s, install.sh; docs.rke2.io, “Architecture” and
+ * “Managing Packaged Components”.
+ */
+const rancherPaths = (name: string): InstallerPaths => ({
   kubeconfig: [`/etc/rancher/${name}/${name}.yaml`],
   configs: [`/etc/rancher/${name}/config.yaml`, `/etc/rancher/${name}/config.yaml.d/*.yaml`],
   pods: [`/var/lib/rancher/${name}/agent/pod-manifests/*`],
   addons: [`/var/lib/rancher/${name}/server/manifests/*`],
 });
 
-/** `collect.sh` looks at these paths, and an import knows the host of a file by them. */
+/**
+ * The paths that `collect.sh` reads on each host. An import also uses them to find which host a
+ * file came from.
+ */
 export const installerPaths = {
   kubeadm: { kubeconfig: ['/etc/kubernetes/admin.conf'], pods: ['/etc/kubernetes/manifests/*'] },
-  k3s: { ...ofRancher('k3s'), unit: ['/etc/systemd/system/k3s.service'] },
-  rke2: ofRancher('rke2'),
+  k3s: { ...rancherPaths('k3s'), unit: ['/etc/systemd/system/k3s.service'] },
+  rke2: rancherPaths('rke2'),
 } satisfies Record<string, InstallerPaths>;
 
 type PathKind = keyof InstallerPaths;
@@ -34,7 +40,10 @@ export function pathsOnHosts(kinds: readonly PathKind[]): string[] {
   );
 }
 
-/** The folder that stands for the host of a file at such a path. */
+/**
+ * Returns the part of `file` before a known installer path, which identifies its host: `cp-1` for
+ * `cp-1/etc/kubernetes/admin.conf`.
+ */
 export function folderOfHost(file: string, kinds: readonly PathKind[]): string | undefined {
   const end = pathsOnHosts(kinds)
     .map((path) => file.lastIndexOf(path.split('*')[0] ?? path))

@@ -8,7 +8,7 @@ export type InstallerId = NonNullable<Cluster['installer']>;
 
 const distributionIds = ['k3s', 'rke2', 'talos', 'k0s'] as const;
 
-/** The installers that bring their own Kubernetes. The bundle has their input files. */
+/** The installers that are Kubernetes distributions. The bundle contains their config files. */
 export type DistributionId = (typeof distributionIds)[number];
 
 export function isDistribution(id: InstallerId | undefined): id is DistributionId {
@@ -18,19 +18,24 @@ export function isDistribution(id: InstallerId | undefined): id is DistributionI
 /** A TCP port of the masters that a load balancer in front of them must forward, too. */
 export interface FurtherPort {
   readonly port: number;
-  /** As the installer's documents call the service. */
+  /** The name of the service in the installer's documentation. */
   readonly service: string;
   /** Whether workers connect to it. Masters always do. */
   readonly isForWorkers: boolean;
 }
 
-/** The proxy to all masters that is part of an installer's own programs on each node. */
+/**
+ * A node-local proxy to all masters that is built into an installer, such as KubePrism of Talos.
+ */
 export interface BuiltInProxy {
   readonly name: string;
   readonly port: number;
-  /** Whether the nodes have it also if the design does not show it. */
+  /** Whether the proxy runs even if the design has no `node-proxy` endpoint. */
   readonly isAlways: boolean;
-  /** Whether a setting can turn it off all the same, so that an import needs a file that shows it. */
+  /**
+   * Whether a setting can disable the proxy despite `isAlways`. An import then needs a config file
+   * to confirm that it runs.
+   */
   readonly canBeOff?: true;
   /** Whether it finds the masters by the addresses that they advertise. */
   readonly followsAdvertised?: true;
@@ -50,25 +55,28 @@ export interface NetworkPlugin {
 
 type NodeRole = 'masters' | 'nodes';
 
-/** What an installer does unless its settings say otherwise. An absent fact is unknown. */
+/** The default behaviour of an installer. An absent property means unknown. */
 export interface Installer {
   readonly name: string | Localized;
   /** Whether kubeadm sets up the nodes, so that its files, commands and limits apply. */
   readonly usesKubeadm: boolean;
   readonly networks?: { readonly pods: string; readonly services: string };
-  /** The network plugin that is part of it. */
+  /** The network plugin (CNI) that ships with the installer. */
   readonly plugin?: NetworkPlugin;
-  /** The plugin that it installs with the inventory of the bundle, if the design names none. */
+  /** The network plugin that is installed with the exported inventory if the design names none. */
   readonly inventoryPlugin?: string;
   readonly proxy?: BuiltInProxy;
   /** Whether the API servers answer /readyz without credentials. */
   readonly answersReadyz?: boolean;
   readonly ports: readonly FurtherPort[];
-  /** The port of the API servers, if no setting changes it. */
+  /** The API server port, if the installer does not allow changing it. */
   readonly fixedApiPort?: number;
   /** The port of each node that administrators use instead of ssh. */
   readonly adminPort?: number;
-  /** Whether logs and exec use a connection that the node opens, so only metrics need its kubelet. */
+  /**
+   * Whether logs and exec use a tunnel that the node opens, so that only metrics need the kubelet
+   * port.
+   */
   readonly hasKubeletTunnel?: true;
   /** Whether it installs metrics-server, and only its workers have a kubelet. */
   readonly hasMetricsOnWorkers?: true;
@@ -78,11 +86,14 @@ export interface Installer {
     readonly from: NodeRole;
     readonly to: NodeRole;
   }[];
-  /** `external`: a service whose members all API servers use, also if it runs on the masters. */
+  /**
+   * The installer's default etcd setup. `external` means that each API server uses all members,
+   * even if they run on the masters.
+   */
   readonly etcd?: {
     readonly placement: 'stacked' | 'external';
     readonly folder: string;
-    /** In milliseconds, unless they are etcd's own. */
+    /** In milliseconds. Absent if the installer keeps etcd's defaults. */
     readonly timers?: { readonly heartbeatInterval: number; readonly electionTimeout: number };
   };
   /** Whether it can set up nodes that run etcd and no API server. */
@@ -96,7 +107,10 @@ export interface Installer {
   readonly isOneProcess?: true;
   /** Whether it saves snapshots of etcd on the masters. */
   readonly savesSnapshots?: true;
-  /** How its masters elect the holder of its own VIP. The design has it as a `kube-vip` endpoint. */
+  /**
+   * How the masters elect the holder of the installer's built-in VIP, which the design stores as a
+   * `kube-vip` endpoint.
+   */
   readonly vip?: 'etcd' | 'vrrp';
   /** Whether kube-vip can keep running, and keep the VIP, when the installer's service is stopped. */
   readonly outlivedByKubeVip?: true;
@@ -104,7 +118,7 @@ export interface Installer {
   readonly isSealed?: true;
 }
 
-/** The facts are from the sources of August 2026. */
+/** The defaults of each installer, as in its source code and documentation of August 2026. */
 export const installers: Readonly<Record<InstallerId, Installer>> = {
   /** Source: kubernetes, cmd/kubeadm/app/apis/kubeadm/v1beta4/defaults.go. It has no pod network. */
   kubeadm: {
@@ -252,12 +266,15 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     hasMetricsOnWorkers: true,
     vip: 'vrrp',
   },
-  /** The programs run as services of the host, with their own defaults. */
+  /**
+   * A manual installation: the Kubernetes programs run as host services, with their upstream
+   * defaults.
+   */
   manual: { name: { en: 'By hand' }, usesKubeadm: false, answersReadyz: true, ports: [] },
   other: { name: { en: 'Another installer' }, usesKubeadm: false, ports: [] },
 };
 
-/** A design that names no installer is for kubeadm. */
+/** Returns the installer of a cluster. The default is kubeadm. */
 export function installerOf({ installer = 'kubeadm' }: Pick<Cluster, 'installer'>): Installer {
   return installers[installer];
 }
@@ -270,7 +287,10 @@ export function isPlainKubeadm({ installer = 'kubeadm' }: Pick<Cluster, 'install
   return installer === 'kubeadm';
 }
 
-/** The kind by which readers know an element. The VIP of Talos or k0s is not kube-vip. */
+/**
+ * The kind to display for an element: `vip` instead of `kube-vip` with Talos and k0s, which have
+ * their own VIP.
+ */
 export function shownKind<Kind extends string>(cluster: Cluster, kind: Kind): Kind | 'vip' {
   return kind === 'kube-vip' && installerOf(cluster).vip !== undefined ? 'vip' : kind;
 }
@@ -303,20 +323,24 @@ export function answersReadyz(cluster: ApiSettings): boolean | undefined {
   const stated = flagValue(optionValue(options, 'anonymous-auth') ?? '');
   if (stated !== undefined) return stated;
   const usual = installerOf(cluster).answersReadyz;
-  // k3s, RKE2, Talos and k0s do not set the flag if there is this file, which can open single paths.
+  // With `authentication-config`, k3s, RKE2, Talos and k0s do not set `anonymous-auth`. That file
+  // may open /readyz, so the answer is unknown.
   return usual === false && optionValue(options, 'authentication-config') !== undefined
     ? undefined
     : usual;
 }
 
-/** The health check of a new load balancer, if the usual one may take every master out of the pool. */
+/**
+ * Returns a TCP health check for a new load balancer if /readyz may need credentials, which would
+ * mark every master as down. Otherwise the default stays.
+ */
 export function workingCheck(cluster: ApiSettings): { readonly healthCheck?: 'tcp' } {
   return answersReadyz(cluster) === true ? {} : { healthCheck: 'tcp' };
 }
 
 /**
- * Whether a load balancer that others run can check /readyz. kubeadm's own probes need it, so a flag
- * that closes it is a problem of the API servers.
+ * Whether a cloud or external load balancer can check /readyz. Always true with kubeadm, whose own
+ * probes need /readyz, so blocking it is a problem of the API servers.
  */
 export function outsideAsksReadyz(cluster: Cluster): boolean {
   return installerOf(cluster).usesKubeadm || answersReadyz(cluster) === true;

@@ -6,7 +6,7 @@ import { emptyTopology, topologySchema, type Topology } from './topology.ts';
 
 const document = (parts: object): Topology =>
   topologySchema.parse({ ...emptyTopology('t'), ...parts });
-const paths = (parts: object): string[] =>
+const issuePaths = (parts: object): string[] =>
   findIntegrityIssues(document(parts)).map((issue) => issue.path);
 
 const hosts = [{ id: 'h', name: 'h' }];
@@ -31,15 +31,19 @@ const link = (kind: string, from: string, to: string) => ({ id: `${from}-${to}`,
 
 describe('integrity', () => {
   it('accepts a valid but bad design', () => {
-    expect(paths(base)).toEqual([]);
-    expect(paths({ hosts: [{ id: 'h', name: 'not a host name!', addresses: ['999'] }] })).toEqual(
-      [],
-    );
+    expect(issuePaths(base)).toEqual([]);
+    expect(
+      issuePaths({ hosts: [{ id: 'h', name: 'not a host name!', addresses: ['999'] }] }),
+    ).toEqual([]);
   });
 
   it('reports a duplicate id, also for elements of different kinds', () => {
     expect(
-      paths({ ...base, etcdClusters: [], failureDomains: [{ id: 'h', kind: 'zone', name: '' }] }),
+      issuePaths({
+        ...base,
+        etcdClusters: [],
+        failureDomains: [{ id: 'h', kind: 'zone', name: '' }],
+      }),
     ).toEqual(['hosts[0].id']);
   });
 
@@ -102,7 +106,7 @@ describe('integrity', () => {
     ],
     ['storage in a worker', { links: [link('stores-in', 'cp', 'w')] }, 'links[0].to'],
   ])('reports %s to a missing or wrong element', (_, parts, path) => {
-    expect(paths({ ...base, ...parts })).toContain(path);
+    expect(issuePaths({ ...base, ...parts })).toContain(path);
   });
 
   it('accepts valid links', () => {
@@ -114,8 +118,8 @@ describe('integrity', () => {
       link('stores-in', 'cp', 'ec'),
       link('stores-in', 'cp', 'e'),
     ];
-    expect(paths({ ...base, links })).toEqual([]);
-    expect(paths({ ...base, links: [...links, { ...links[0], id: 'again' }] })).toEqual([
+    expect(issuePaths({ ...base, links })).toEqual([]);
+    expect(issuePaths({ ...base, links: [...links, { ...links[0], id: 'again' }] })).toEqual([
       'links[6]',
     ]);
   });
@@ -123,10 +127,16 @@ describe('integrity', () => {
   it('reports duplicate members', () => {
     const members = [{ component: 'e' }, { component: 'e' }];
     expect(
-      paths({ ...base, etcdClusters: [{ id: 'ec', name: '', placement: 'external', members }] }),
+      issuePaths({
+        ...base,
+        etcdClusters: [{ id: 'ec', name: '', placement: 'external', members }],
+      }),
     ).toEqual(['etcdClusters[0].members[1].component']);
     expect(
-      paths({ ...base, endpoints: [{ id: 'v', kind: 'vip', name: '', members: ['lb', 'lb'] }] }),
+      issuePaths({
+        ...base,
+        endpoints: [{ id: 'v', kind: 'vip', name: '', members: ['lb', 'lb'] }],
+      }),
     ).toEqual(['endpoints[0].members[1]']);
   });
 
@@ -149,7 +159,7 @@ describe('integrity', () => {
             at = up(at);
           return at === n ? [`failureDomains[${n}].parent`] : [];
         });
-        expect(paths({ failureDomains })).toEqual(inside);
+        expect(issuePaths({ failureDomains })).toEqual(inside);
       }),
       { numRuns: 500 },
     );

@@ -7,7 +7,7 @@ import type { Component, Topology } from './topology.ts';
 
 /** An error in a document: its location and what to do about it. */
 export interface DocumentIssue {
-  /** The location in the words of the file: `hosts[2].failureDomain`. */
+  /** The path of the field in the document, such as `hosts[2].failureDomain`. */
   readonly path: string;
   readonly message: Message;
 }
@@ -34,7 +34,8 @@ export function findIntegrityIssues(topology: Topology): DocumentIssue[] {
     issues.push({ path, message: message(text, data) });
   };
 
-  // Paths are written only for errors, because this check follows every edit.
+  // Do a cheap test first and build the paths only if it fails, because this check runs after every
+  // edit.
   if (hasDuplicateIds(topology)) {
     const firstSeen = new Map<string, string>();
     for (const collection of identified) {
@@ -54,24 +55,24 @@ export function findIntegrityIssues(topology: Topology): DocumentIssue[] {
       report(`notes[${at}].id`, texts.duplicateId, { id, first: `notes[${first}].id` });
   });
 
-  const ids = (elements: readonly { id: string }[]): Set<string> =>
+  const toIdSet = (elements: readonly { id: string }[]): Set<string> =>
     new Set(elements.map((element) => element.id));
-  const components = (kind: string): ReadonlySet<string> =>
+  const componentIds = (kind: string): ReadonlySet<string> =>
     idsOfKind(topology.components).get(kind) ?? new Set();
   const domains = idsIn(topology.failureDomains);
   const hosts = idsIn(topology.hosts);
-  const loadBalancers = components('load-balancer');
-  const controlPlanes = components('control-plane');
-  const etcdMembers = components('etcd');
+  const loadBalancers = componentIds('load-balancer');
+  const controlPlanes = componentIds('control-plane');
+  const etcdMembers = componentIds('etcd');
   const clusters = idsIn(topology.etcdClusters);
-  const cloudOrDns = ids(topology.endpoints.filter(leadsToBalancers));
-  const toMasters = ids(
+  const cloudOrDns = toIdSet(topology.endpoints.filter(leadsToBalancers));
+  const toMasters = toIdSet(
     topology.endpoints.filter((each) => !hasHolders(each) && !leadsToBalancers(each)),
   );
   // Created only once, because a design may have ten thousand links.
-  const stores = union(clusters, etcdMembers);
-  const forwarders = union(loadBalancers, cloudOrDns, toMasters);
-  const mastersAndBalancers = union(controlPlanes, loadBalancers);
+  const stores = mergeSets(clusters, etcdMembers);
+  const forwarders = mergeSets(loadBalancers, cloudOrDns, toMasters);
+  const mastersAndBalancers = mergeSets(controlPlanes, loadBalancers);
 
   const mustExist = (
     path: () => string,
@@ -85,7 +86,7 @@ export function findIntegrityIssues(topology: Topology): DocumentIssue[] {
   topology.failureDomains.forEach((domain, i) =>
     mustExist(() => `failureDomains[${i}].parent`, domain.parent, domains, 'failure domain'),
   );
-  for (const index of domainsInCircles(topology)) {
+  for (const index of domainsInCycles(topology)) {
     const domain = topology.failureDomains[index];
     if (domain) report(`failureDomains[${index}].parent`, texts.cycle, { id: domain.id });
   }
@@ -189,23 +190,23 @@ function hasDuplicateIds(topology: Topology): boolean {
   return lists.some((list, at) => {
     const ids = idsIn(list);
     return (
-      ids.size < list.length || lists.slice(at + 1).some((other) => overlap(ids, idsIn(other)))
+      ids.size < list.length || lists.slice(at + 1).some((other) => setsOverlap(ids, idsIn(other)))
     );
   });
 }
 
-function overlap(a: ReadonlySet<string>, b: ReadonlySet<string>): boolean {
+function setsOverlap(a: ReadonlySet<string>, b: ReadonlySet<string>): boolean {
   const [small, large] = a.size < b.size ? [a, b] : [b, a];
   for (const id of small) if (large.has(id)) return true;
   return false;
 }
 
-function union(...sets: readonly ReadonlySet<string>[]): Set<string> {
+function mergeSets(...sets: readonly ReadonlySet<string>[]): Set<string> {
   return new Set(sets.flatMap((set) => [...set]));
 }
 
 /** Indices of the domains that are their own ancestor. Each domain is visited at most twice. */
-function domainsInCircles({ failureDomains }: Topology): number[] {
+function domainsInCycles({ failureDomains }: Topology): number[] {
   const parent = new Map(failureDomains.map((domain) => [domain.id, domain.parent]));
   const settled = new Set<string>();
   const circular = new Set<string>();

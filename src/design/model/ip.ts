@@ -17,7 +17,7 @@ const mostRemembered = 10_000;
 /**
  * Adds a cache to `read`, because every rule parses the same few texts. A full cache is cleared.
  */
-function remembering<T>(read: (text: string) => T): (text: string) => T {
+function memoizeByText<T>(read: (text: string) => T): (text: string) => T {
   const known = new Map<string, T>();
   return (text) => {
     const before = known.get(text);
@@ -35,9 +35,9 @@ interface ReadAddress {
   readonly canonical: string;
 }
 
-const parse = remembering((text: string): ReadAddress | undefined => {
-  // ipaddr.js also accepts the shorthand of inet_aton (10.1, 0x7f.1), which no config file uses.
-  // It throws inside for each text that is none, which is slow.
+const parseAddress = memoizeByText((text: string): ReadAddress | undefined => {
+  // Check the form first: ipaddr.js also accepts inet_aton shorthand (10.1, 0x7f.1), which no
+  // config file uses, and it is slow on invalid text because it throws internally.
   const dotted = /^[\d.]{7,15}$/.test(text) && ipaddr.IPv4.isValidFourPartDecimal(text);
   const colons = text.includes(':') && !text.includes('%') && ipaddr.IPv6.isValid(text);
   if (!dotted && !colons) return undefined;
@@ -48,24 +48,24 @@ const parse = remembering((text: string): ReadAddress | undefined => {
 
 /** The family of an address. Undefined if the text is not an address. */
 export function ipFamily(text: string): IpFamily | undefined {
-  return parse(text)?.family;
+  return parseAddress(text)?.family;
 }
 
 /**
  * The canonical form of an address (RFC 5952 for IPv6). Undefined if the text is not an address.
  */
 export function canonicalIp(text: string): string | undefined {
-  return parse(text)?.canonical;
+  return parseAddress(text)?.canonical;
 }
 
 interface ReadCidr extends Cidr {
   readonly base: Address;
 }
 
-const readCidr = remembering((text: string): ReadCidr | undefined => {
+const readCidr = memoizeByText((text: string): ReadCidr | undefined => {
   const slash = text.indexOf('/');
   if (slash < 0 || !/^\d{1,3}$/.test(text.slice(slash + 1))) return undefined;
-  const family = parse(text.slice(0, slash))?.family;
+  const family = parseAddress(text.slice(0, slash))?.family;
   const prefixLength = Number(text.slice(slash + 1));
   if (family === undefined || prefixLength > (family === 'IPv4' ? 32 : 128)) return undefined;
   const base =
@@ -85,7 +85,7 @@ export function parseCidr(text: string): Cidr | undefined {
 /** Whether the network contains the address. False if either is invalid or the families differ. */
 export function cidrContains(cidr: string, ip: string): boolean {
   const network = readCidr(cidr);
-  const read = parse(ip);
+  const read = parseAddress(ip);
   if (network === undefined || read?.family !== network.family) return false;
   return read.address.match(network.base, network.prefixLength);
 }
@@ -122,7 +122,7 @@ const notOfOneHost: readonly string[] = [
  * multicast, broadcast or reserved. Private, unique-local and documentation addresses are allowed.
  */
 export function isUnicastHostAddress(text: string): boolean {
-  const range = parse(text)?.address.range();
+  const range = parseAddress(text)?.address.range();
   if (range === undefined) return false;
   return (
     !notOfOneHost.includes(range) ||
@@ -158,7 +158,9 @@ export function nthAddress(cidr: string, n: number): string | undefined {
   return carry === 0 && cidrContains(network.text, address) ? address : undefined;
 }
 
-/** Networks as one text, which is the same for every spelling of them. */
+/**
+ * Joins CIDRs in canonical form with commas, so that lists can be compared regardless of spelling.
+ */
 export function networkList(cidrs: readonly string[]): string {
   return cidrs.map((cidr) => parseCidr(cidr.trim())?.text ?? cidr).join(',');
 }

@@ -1,11 +1,11 @@
 import { message, verbatim, type Localized, type Message, type MessageValue } from './message.ts';
 
-/** `a, b and c` */
+/** Joins items as `a, b and c`. */
 export function joinWithAnd(items: readonly MessageValue[]): Message {
   return joinWith({ en: '{others} and {last}' }, items);
 }
 
-/** `a, b or c` */
+/** Joins items as `a, b or c`. */
 export function joinWithOr(items: readonly MessageValue[]): Message {
   return joinWith({ en: '{others} or {last}' }, items);
 }

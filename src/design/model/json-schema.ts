@@ -15,15 +15,18 @@ export function topologyJsonSchema(): Record<string, unknown> {
   const schema = z.toJSONSchema(topologySchema, {
     io: 'input',
     target: 'draft-7',
-    override: explain,
+    override: addFieldDocs,
   });
   return { title: 'Quorate topology, version 1', ...schema };
 }
 
 const tables: readonly PropertyTable[] = Object.values(properties);
 
-/** Adds the labels and help texts of the inspector, which editors show while they complete. */
-function explain({
+/**
+ * Adds the inspector's labels and help texts as `title` and `description`, which code editors show
+ * in autocompletion.
+ */
+function addFieldDocs({
   zodSchema,
   jsonSchema,
 }: {

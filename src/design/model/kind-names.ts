@@ -44,7 +44,7 @@ export const kindNames: Readonly<Record<ElementKind, Localized>> = {
   'etcd-cluster': { en: 'etcd cluster' },
 };
 
-/** Names of the cloud providers that have one. */
+/** Display names of the cloud providers, except `other`. */
 export const providerNames = localizedTexts({
   aws: 'AWS',
   gcp: 'Google Cloud',

@@ -9,7 +9,7 @@ import { isRecord } from './values.ts';
 
 export type FieldTree = Readonly<Record<string, unknown>>;
 
-/** The fields by the kind of their document. */
+/** Preserved kubeadm fields by document kind, such as `ClusterConfiguration`. */
 export type KubeadmFields = Readonly<Record<string, FieldTree>>;
 
 /** Documents that apply to the whole cluster. */
@@ -24,8 +24,8 @@ export const hostKinds = ['InitConfiguration', 'JoinConfiguration'] as const;
 export type KubeadmKind = (typeof clusterKinds)[number] | (typeof hostKinds)[number];
 
 /**
- * Fields that the design has as properties, that are made for each join, or that current kubeadm
- * versions no longer have. They are never kept.
+ * Fields that an import never preserves verbatim: the design has a property for them, they are
+ * generated for each join, or current kubeadm versions no longer have them.
  */
 const ownFields: Readonly<Record<KubeadmKind, readonly string[]>> = {
   ClusterConfiguration: [
@@ -63,7 +63,10 @@ const registration = {
   imagePullPolicy: 'IfNotPresent',
 } as const;
 
-/** What the bundle writes, or kubeadm sets, if no other value was kept. */
+/**
+ * The default values that the bundle writes or kubeadm sets, unless the design preserves another
+ * value.
+ */
 export const usualFields = {
   ClusterConfiguration: {
     certificatesDir: '/etc/kubernetes/pki',
@@ -100,8 +103,8 @@ export const usualFields = {
 const usualRegistries = ['registry.k8s.io', 'k8s.gcr.io'];
 
 /**
- * Returns the registry of `imageRepository`. Undefined for the default, which every stored
- * configuration contains. A name without a registry is a folder of Docker Hub.
+ * Normalises kubeadm's `imageRepository`: a name without a registry host gets `docker.io/`.
+ * Undefined for the default registry, which kubeadm writes into every stored config.
  */
 export function registryOf(text: string | undefined): string | undefined {
   const registry = text?.trim() ?? '';
@@ -110,8 +113,8 @@ export function registryOf(text: string | undefined): string | undefined {
 }
 
 /**
- * Moves fields to the properties that they have now. Older designs and bundles have them among the
- * kept ones.
+ * Migrates `imageRepository` from the preserved kubeadm fields, where older designs and bundles
+ * have it, to `imageRegistry`.
  */
 export function withMovedFields<
   T extends {
@@ -136,10 +139,10 @@ export function withMovedFields<
 /** Returns the fields to keep of a document: those that the export would not write anyway. */
 export function fieldsToKeep(kind: KubeadmKind, document: FieldTree): FieldTree {
   const own = new Set(['apiVersion', 'kind', ...ownFields[kind]]);
-  return remaining(document, own, usualFields[kind], '');
+  return nonDefaultFields(document, own, usualFields[kind], '');
 }
 
-function remaining(
+function nonDefaultFields(
   tree: FieldTree,
   own: ReadonlySet<string>,
   usual: unknown,
@@ -151,13 +154,13 @@ function remaining(
       const same = isRecord(usual) && Object.hasOwn(usual, key) ? usual[key] : undefined;
       if (value === null || value === same || own.has(path)) return [];
       if (!isRecord(value)) return [[key, value]];
-      const left = remaining(value, own, same, `${path}.`);
+      const left = nonDefaultFields(value, own, same, `${path}.`);
       return Object.keys(left).length === 0 ? [] : [[key, left]];
     }),
   );
 }
 
-/** One field in a line, for people. */
+/** One preserved kubeadm field, formatted for display. */
 export interface FieldLine {
   /** Keys from the kind of the document to the field. */
   readonly path: readonly string[];
@@ -168,20 +171,20 @@ export interface FieldLine {
 
 /** Lists the fields of all documents. A list is one field. */
 export function fieldLines(fields: KubeadmFields | undefined): FieldLine[] {
-  const lines = (value: unknown, path: readonly string[]): FieldLine[] =>
+  const flattenField = (value: unknown, path: readonly string[]): FieldLine[] =>
     isRecord(value) && Object.keys(value).length > 0
-      ? Object.entries(value).flatMap(([key, child]) => lines(child, [...path, key]))
-      : [{ path, name: path.slice(1).join('.'), value: shown(value) }];
+      ? Object.entries(value).flatMap(([key, child]) => flattenField(child, [...path, key]))
+      : [{ path, name: path.slice(1).join('.'), value: formatValue(value) }];
   return Object.entries(fields ?? {}).flatMap(([kind, tree]) =>
-    Object.entries(tree).flatMap(([key, value]) => lines(value, [kind, key])),
+    Object.entries(tree).flatMap(([key, value]) => flattenField(value, [kind, key])),
   );
 }
 
-function shown(value: unknown): string {
-  if (Array.isArray(value)) return value.map(shown).join(value.some(isRecord) ? '; ' : ', ');
+function formatValue(value: unknown): string {
+  if (Array.isArray(value)) return value.map(formatValue).join(value.some(isRecord) ? '; ' : ', ');
   if (!isRecord(value)) return String(value);
   return Object.entries(value)
-    .map(([key, child]) => `${key} ${shown(child)}`)
+    .map(([key, child]) => `${key} ${formatValue(child)}`)
     .join(', ');
 }
 
@@ -190,12 +193,12 @@ export function withoutField(
   fields: KubeadmFields,
   path: readonly string[],
 ): KubeadmFields | undefined {
-  const left = without(fields, path) as KubeadmFields;
+  const left = withoutPath(fields, path) as KubeadmFields;
   return Object.keys(left).length === 0 ? undefined : left;
 }
 
-function without(tree: FieldTree, [key = '', ...below]: readonly string[]): FieldTree {
+function withoutPath(tree: FieldTree, [key = '', ...below]: readonly string[]): FieldTree {
   const { [key]: value, ...others } = tree;
-  const left = below.length > 0 && isRecord(value) ? without(value, below) : {};
+  const left = below.length > 0 && isRecord(value) ? withoutPath(value, below) : {};
   return Object.keys(left).length === 0 ? others : { ...tree, [key]: left };
 }

@@ -2,7 +2,10 @@ import { localizedTexts, message, type Message } from './message.ts';
 import type { Topology } from './topology.ts';
 import { groupBy } from './group-by.ts';
 
-/** What an import can leave out. `{about}` is one entry, or several of one place. */
+/**
+ * A message for each kind of input that an import did not use. `{about}` names one item, or several
+ * from one file.
+ */
 const leftOutTexts = localizedTexts({
   address: '{about} may belong to a host or the VIP, and {count|was|were} not used.',
   host: 'The design lacks {about}.',
@@ -11,7 +14,7 @@ const leftOutTexts = localizedTexts({
   backend:
     'A load balancer forwards to {about}, but the list of hosts has no such {count|master|masters}.',
   location: 'The files give {about} more than one location. The design has only one.',
-  // Only in stored designs. An import now stores a fault of the host.
+  // `pod` occurs only in older saved designs. Imports store a fault of the host instead.
   pod: 'This master lacks the static {count|pod|pods} of {about} that others have. The design assumes {count|it|them}.',
   etcd: 'etcd is stacked according to this file, but external according to {about}. The design has one stacked etcd with all members.',
   datastore:
@@ -72,7 +75,8 @@ const leftOutTexts = localizedTexts({
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
   'one-master':
     'Cilium reaches the API only through the master {about} (k8sServiceHost). The verdict does not consider that.',
-  // Only in stored designs. The verdict now asks about each such column.
+  // `zone-column` occurs only in older saved designs. The verdict asks about each such column
+  // instead.
   'zone-column':
     'Which of the columns {about} has the locations that can fail? Quorate used none of them. Choose one as the zone when you paste the list, or remove the others.',
   comment:
@@ -105,18 +109,24 @@ export interface LeftOut {
 /** An entry as it is stored. Newer versions of Quorate may store other kinds. */
 export type StoredLeftOut = NonNullable<Topology['checks']['leftOut']>[number];
 
-/** The first line of an incomplete result, without a full stop. Undefined if nothing was left out. */
+/**
+ * The “Incomplete: …” headline of an import that left something out, without a full stop. Otherwise
+ * undefined.
+ */
 export function sayIncomplete(all: readonly StoredLeftOut[] = []): Message | undefined {
   const count = leftOutLines(all).length;
   return count === 0 ? undefined : message(texts.incomplete, { count });
 }
 
-/** Entries that one sentence says: those of one kind in one file, or the same in several files. */
+/**
+ * Left-out entries that share one message: those of one kind in one file, or identical ones in
+ * several files.
+ */
 export interface LeftOutLine {
   readonly entries: readonly StoredLeftOut[];
   readonly places: readonly string[];
   readonly note: Message;
-  /** The places and the note. */
+  /** The complete line: `places`, followed by `note`. */
   readonly whole: Message;
 }
 
@@ -131,7 +141,7 @@ export function leftOutLines(all: readonly StoredLeftOut[] = []): readonly LeftO
     if (group === undefined) groups.set(key, [entry]);
     else group.push(entry);
   }
-  // Many hosts have a copy of the same file, which is still one cause.
+  // Merge identical groups from different files, because many hosts have a copy of the same file.
   const causes = groupBy([...groups.values()], (entries) =>
     JSON.stringify([...new Set(entries.map(({ kind, about }) => `${kind} ${about}`))]),
   );
@@ -140,7 +150,7 @@ export function leftOutLines(all: readonly StoredLeftOut[] = []): readonly LeftO
     const [{ kind, about: first }] = entries as [StoredLeftOut];
     const about = [...new Set(entries.flatMap((each) => each.about ?? []))];
     const named = first === undefined ? entries : files.flatMap((each) => each.slice(0, 1));
-    const places = some(named.map(({ place }) => place));
+    const places = truncateList(named.map(({ place }) => place));
     const note = sayLeftOut(kind, about, first === undefined ? entries.length : about.length);
     return { entries, places, note, whole: message(texts.placed, { places, note }) };
   });
@@ -148,10 +158,10 @@ export function leftOutLines(all: readonly StoredLeftOut[] = []): readonly LeftO
 
 export function sayLeftOut(kind: string, about: readonly string[], count: number): Message {
   const text = Object.hasOwn(leftOutTexts, kind) ? leftOutTexts[kind as LeftOutKind] : texts.other;
-  return message(text, { about: some(about), count });
+  return message(text, { about: truncateList(about), count });
 }
 
-function some(items: readonly string[]): readonly string[] {
+function truncateList(items: readonly string[]): readonly string[] {
   const rest = items.length - mostNamed;
   return rest > 0 ? [...items.slice(0, mostNamed), `+${rest}`] : items;
 }

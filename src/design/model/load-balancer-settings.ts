@@ -1,7 +1,7 @@
 import { haproxyTimers } from './timers.ts';
 import type { LoadBalancer } from './topology.ts';
 
-/** The program that answers at a load balancer's host, by its usual name. */
+/** Display names of the load balancer software. `none` means that only keepalived runs. */
 export const softwareNames = {
   haproxy: 'HAProxy',
   nginx: 'NGINX',
@@ -10,8 +10,9 @@ export const softwareNames = {
 } as const satisfies Readonly<Record<LoadBalancer['software'], string>>;
 
 /**
- * Whether a program of its own accepts the connections. keepalived alone, with or without LVS, binds
- * no port, opens no file for a connection, and cannot keep the VIP after its own failure.
+ * Whether the load balancer runs a proxy process (HAProxy or NGINX). keepalived alone, with or
+ * without LVS, binds no port, uses no file descriptor per connection, and cannot keep the VIP after
+ * its own failure.
  */
 export function hasProxy({ software }: Pick<LoadBalancer, 'software'>): boolean {
   return software === 'haproxy' || software === 'nginx';

@@ -1,6 +1,6 @@
 /**
- * Equal for two spellings of one location, such as `Zone A` and `zone-a`. Otherwise a slip of the
- * keyboard would make a design look safer than it is. `dc-1-12` and `dc-11-2` stay different.
+ * Normalises a location name, so that `Zone A` and `zone-a` get the same key. As two locations,
+ * they would make the design look safer than it is. `dc-1-12` and `dc-11-2` stay different.
  */
 export function locationKey(name: string): string {
   const parts = name
@@ -15,26 +15,29 @@ export function isSameLocation(one: string, other: string): boolean {
 }
 
 /**
- * Spellings that two names share if they may mean one location: without accents, leading zeros or a
- * DNS domain, or with one slip inside a long word. Digits and the letters at the ends of a word stay,
- * because they tell locations apart: `dc1` and `dc2`, `siteA` and `siteB`.
+ * Returns keys for fuzzy matching of location names. `own` ignores accents and leading zeros.
+ * `near` also ignores a DNS suffix or one typo inside a long word. Digits and the ends of words
+ * always count, as in `dc1` and `dc2`, or `siteA` and `siteB`.
  */
 export function spellingsOf(name: string): { own: readonly string[]; near: readonly string[] } {
   const lower = name.normalize('NFKC').toLowerCase().replaceAll('ß', 'ss').normalize('NFD');
   const plain = [lower, lower.replaceAll('\u0308', 'e')].map((each) =>
     each.replace(/[\u0300-\u036f]/g, '').replace(/(?<!\d)0{1,9}(?=\d)/g, ''),
   );
-  const near = plain.flatMap((each) => [each.split(/\.[a-z]{2}/)[0] ?? each, ...slipsIn(each)]);
+  const near = plain.flatMap((each) => [
+    each.split(/\.[a-z]{2}/)[0] ?? each,
+    ...typoVariants(each),
+  ]);
   return { own: plain.map(locationKey), near: [...plain, ...near].map(locationKey) };
 }
 
 /** The text with one inner letter of a long word left out, or swapped with the next one. */
-function slipsIn(text: string): string[] {
+function typoVariants(text: string): string[] {
   return [...text.matchAll(/[a-z]{6,}/g)].flatMap(({ index, 0: word }) =>
     Array.from({ length: word.length - 3 }, (_, n) => index + 1 + n).flatMap((at) => {
       const [before, one, next] = [text.slice(0, at), text.charAt(at), text.charAt(at + 1)];
       const after = text.slice(at + 2);
-      // `siteIII` is no slip for `siteII`.
+      // Skip `ii`, because `siteIII` is not a typo for `siteII`.
       if (one === 'i' && next === 'i') return [];
       return [before + next + after, before + next + one + after];
     }),

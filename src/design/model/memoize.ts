@@ -1,6 +1,6 @@
 /**
- * Computes something once for each part of a design, such as its list of hosts. An edit replaces only
- * the parts that it changes, so most results stay valid from one design to the next.
+ * Caches the result of `compute` by the identity of its argument, such as a design's list of hosts.
+ * An edit replaces only the objects that it changes, so most results stay cached.
  * @__NO_SIDE_EFFECTS__
  */
 export function memoizeWeak<Part extends object, Result>(

@@ -14,7 +14,7 @@ export interface NodeProxySettings {
 /** Where the proxy of a node listens. Only programs on this node reach it. */
 export const nodeProxyAddress = '127.0.0.1';
 
-/** The proxy that every node of the design uses, or undefined. Further ones are not used. */
+/** The first `node-proxy` endpoint, which every node uses. Further ones are ignored. */
 export function nodeProxyOf(endpoints: readonly Endpoint[]): NodeProxy | undefined {
   return endpoints.find((each) => each.kind === 'node-proxy');
 }
@@ -34,8 +34,7 @@ export function nodeProxySettings(proxy: NodeProxy): NodeProxySettings {
 }
 
 /**
- * The same proxy as a load balancer without a host. On each node, it treats the masters like a load
- * balancer with these settings.
+ * Converts a node proxy to a `LoadBalancer` without a host, because both treat the masters alike.
  */
 export function asLoadBalancer(proxy: NodeProxy): LoadBalancer {
   const { id, name, software, port, checkInterval, checkFall, idleTimeout, faults } = proxy;

@@ -2,7 +2,7 @@ import { devicesIn } from './devices.ts';
 import { idsIn } from './ids.ts';
 import type { DesignNote, Topology } from './topology.ts';
 
-/** The id under which `metadata.description` is a note. No stored note can have it. */
+/** The reserved note id under which `metadata.description` is shown as a note. */
 export const descriptionNoteId = 'metadata:description';
 
 /**
@@ -22,7 +22,10 @@ export function canHaveNote(topology: Topology, id: string): boolean {
   return idsIn(hosts).has(id) || idsIn(failureDomains).has(id) || devicesIn(topology).has(id);
 }
 
-/** Replaces the stored notes. A design without notes has no such key, as before there were any. */
+/**
+ * Replaces the stored notes. For an empty list it removes the `notes` key, so that designs without
+ * notes stay unchanged.
+ */
 export function withDesignNotes(topology: Topology, notes: readonly DesignNote[]): Topology {
   if (notes.length > 0) return { ...topology, notes: [...notes] };
   if (topology.notes === undefined) return topology;

@@ -11,7 +11,10 @@ export function locationsOf(endpoint: Endpoint): readonly string[] {
   return [...new Set(endpoint.devices.flatMap(({ failureDomain }) => failureDomain ?? []))];
 }
 
-/** Replaces the locations of an endpoint. Undefined removes one, but no device. */
+/**
+ * Maps each location id of an endpoint through `next`. Undefined drops the zone, or leaves the
+ * device without a location.
+ */
 export function withLocations<T extends Endpoint>(
   endpoint: T,
   next: (id: string) => string | undefined,
@@ -30,13 +33,16 @@ export function withLocations<T extends Endpoint>(
 /**
  * Clouds whose load balancer cannot return a master's connection to the same master (lb/hairpin).
  */
-const sendsNobodyBack: ReadonlySet<string> = new Set(['azure', 'tencent', 'gcp']);
+const cloudsWithoutHairpin: ReadonlySet<string> = new Set(['azure', 'tencent', 'gcp']);
 
-/** How masters must reach the load balancer of a provider, if the usual way does not work. */
+/**
+ * Returns the `selfAccess` workaround for providers whose load balancer does not support hairpin
+ * connections from masters.
+ */
 export function selfAccessFor(provider: string | undefined): {
   readonly selfAccess?: 'hosts-file';
 } {
-  return provider !== undefined && sendsNobodyBack.has(provider)
+  return provider !== undefined && cloudsWithoutHairpin.has(provider)
     ? { selfAccess: 'hosts-file' }
     : {};
 }

@@ -6,7 +6,7 @@ import { emptyTopology } from './topology.ts';
 
 const minimal = { apiVersion: 'quorate/v1', kind: 'Topology', metadata: { name: 'd' } };
 
-function first(value: unknown): string {
+function firstIssue(value: unknown): string {
   const result = parseTopology(value);
   if (result.ok) return 'read';
   const [issue] = result.issues;
@@ -18,7 +18,7 @@ describe('parseTopology', () => {
     const result = parseTopology(minimal);
     const blank = emptyTopology('d');
     const cluster = { ...blank.cluster, kubernetesVersion: '1.34.9' };
-    // Nobody has chosen this version.
+    // The default version is recorded as an unknown fact.
     const checks = { ...blank.checks, unknown: [{ fact: 'kubernetes-version' }] };
     expect(result).toEqual({ ok: true, topology: { ...blank, cluster, checks } });
     expect(result).toMatchObject({
@@ -79,22 +79,22 @@ describe('parseTopology', () => {
       'hosts[0].failureDomain: It refers to “z”',
     ],
   ])('explains the error in %j: %s', (value, expected) => {
-    expect(first(value)).toContain(expected);
+    expect(firstIssue(value)).toContain(expected);
   });
 
   it('explains a text format with an example, not with a pattern', () => {
-    expect(first({ ...minimal, cluster: { kubernetesVersion: 'v1.34' } })).toBe(
+    expect(firstIssue({ ...minimal, cluster: { kubernetesVersion: 'v1.34' } })).toBe(
       'cluster.kubernetesVersion: Must be a Kubernetes version such as 1.34, with or without a patch number.',
     );
     const options = [{ name: '--Audit', value: '' }];
-    expect(first({ ...minimal, cluster: { apiServerOptions: options } })).toContain(
+    expect(firstIssue({ ...minimal, cluster: { apiServerOptions: options } })).toContain(
       'without leading dashes',
     );
   });
 
   it('reports an unknown kind of component, with the known ones', () => {
     expect(
-      first({ ...minimal, components: [{ id: 'c', kind: 'proxy', name: '', host: 'h' }] }),
+      firstIssue({ ...minimal, components: [{ id: 'c', kind: 'proxy', name: '', host: 'h' }] }),
     ).toBe('components[0].kind: Must be one of: load-balancer, control-plane, etcd, worker.');
   });
 
@@ -112,7 +112,7 @@ describe('parseTopology', () => {
       name: '',
       host: id,
     }));
-    expect(first({ ...minimal, hosts, components })).toContain('24000 elements');
+    expect(firstIssue({ ...minimal, hosts, components })).toContain('24000 elements');
   });
 
   it('handles any input, and accepts its own result unchanged', () => {

@@ -48,7 +48,7 @@ const forms: Readonly<Record<string, Localized>> = {
  * in document order and have the path of the field. Nothing is repaired here.
  */
 export function parseTopology(value: unknown): ParseResult {
-  const foreign = notOurDocument(value);
+  const foreign = foreignDocumentIssue(value);
   if (foreign !== undefined) return { ok: false, issues: [foreign] };
   const result = topologySchema.safeParse(value);
   if (!result.success) {
@@ -65,15 +65,18 @@ export function parseTopology(value: unknown): ParseResult {
   if (issues.length > 0) return { ok: false, issues };
   const cluster = withMovedFields(result.data.cluster);
   const topology = cluster === result.data.cluster ? result.data : { ...result.data, cluster };
-  return { ok: true, topology: withoutVersion(value) ? versionUnknown(topology) : topology };
+  return { ok: true, topology: lacksVersion(value) ? markVersionUnknown(topology) : topology };
 }
 
-function withoutVersion(value: unknown): boolean {
+function lacksVersion(value: unknown): boolean {
   return valueAt(value, ['cluster', 'kubernetesVersion']) === undefined;
 }
 
-/** A file without a version gets that of the schema, but nobody has chosen it. */
-function versionUnknown(topology: Topology): Topology {
+/**
+ * Records the Kubernetes version in `checks.unknown`, for a file that only got the schema's
+ * default.
+ */
+function markVersionUnknown(topology: Topology): Topology {
   const { unknown = [] } = topology.checks;
   const fact = 'kubernetes-version' satisfies FactId;
   return unknown.some((each) => each.fact === fact)
@@ -81,21 +84,24 @@ function versionUnknown(topology: Topology): Topology {
     : { ...topology, checks: { ...topology.checks, unknown: [...unknown, { fact }] } };
 }
 
-function notOurDocument(value: unknown): DocumentIssue | undefined {
+function foreignDocumentIssue(value: unknown): DocumentIssue | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     return { path: '', message: message(texts.notAnObject) };
   }
   const { apiVersion, kind } = value as { apiVersion?: unknown; kind?: unknown };
   if (kind === undefined) return { path: '', message: message(texts.noKind) };
   if (kind !== 'Topology') {
-    return { path: 'kind', message: message(texts.foreign, { found: show(kind) }) };
+    return { path: 'kind', message: message(texts.foreign, { found: previewValue(kind) }) };
   }
   if (
     apiVersion !== 'quorate/v1' &&
     typeof apiVersion === 'string' &&
     apiVersion.startsWith('quorate/')
   ) {
-    return { path: 'apiVersion', message: message(texts.newer, { found: show(apiVersion) }) };
+    return {
+      path: 'apiVersion',
+      message: message(texts.newer, { found: previewValue(apiVersion) }),
+    };
   }
   return undefined;
 }
@@ -152,7 +158,7 @@ export function pathText(path: readonly PropertyKey[]): string {
     .join('');
 }
 
-function show(value: unknown): string {
+function previewValue(value: unknown): string {
   const text = typeof value === 'string' ? JSON.stringify(value) : typeof value;
   return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 }
