@@ -18,7 +18,10 @@ import type { ContentOptions } from './options.ts';
 import { scopeOf, type PictureScope } from './scope.ts';
 import type { Bar, Card, CardLink, DesignTable, Row, Slot } from './table.ts';
 
-/** Reads a design as a table. The boxes are still empty. */
+/**
+ * Arranges a design as a table: locations are columns, layers are rows, and hosts are cards.
+ * `drawTable` sets their boxes later.
+ */
 export function designTable(index: TopologyIndex, options: ContentOptions): DesignTable {
   const { language, small = false, regionFrame = false } = options;
   const scope = scopeOf(index, options);
@@ -31,7 +34,8 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     finder.placeOf(failureDomain) !== undefined;
   const layerRows = layerRowsOf(index, scope.hosts);
   const balancers = layerRows.find(({ layer }) => layer === 'load-balancer')?.hosts ?? [];
-  // If all load balancers are outside the places, they get a row above them.
+  // If no load balancer is in a location but other hosts are, the load balancers get a row above
+  // the columns.
   const above = balancers.length > 0 && !balancers.some(isPlaced) && scope.hosts.some(isPlaced);
   const inColumns = above ? scope.hosts.filter((host) => !balancers.includes(host)) : scope.hosts;
   const { columns, columnOf } = columnsOf(index, finder, scope, inColumns, options);
@@ -47,7 +51,8 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     const over = above && key === 'load-balancer';
     const inside = hosts.some((host) => scope.componentsOn(host).length > 1);
     const joinedBalancers = balancersFormOne(index, scope, flows, hosts);
-    // Lines from the load balancers end at the masters.
+    // Load balancers outside their own row have no arrows to the masters, so they list them as
+    // text, unless one line joins them all.
     const namesTargets = key !== 'load-balancer' && !joinedBalancers;
     const facts: RowFacts = { key, inside, namesTargets };
     const cards = hosts.map((host) => writer.card(host, over ? undefined : columnOf(host), facts));
@@ -70,7 +75,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
   });
 
   const bars = scope.endpoints.map((each) => barOf(index, scope, each, options));
-  // A sketch shows a part of a cluster, so nothing is missing from it.
+  // Show a “no endpoint” bar, except for a sketch, which is only part of a cluster.
   const missing =
     scope.whole && index.topology.endpoints.length === 0 && !isSketch(index)
       ? missingBar(index, language)
@@ -101,7 +106,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
   return withStacks(table, gridOf(index), language);
 }
 
-/** What clients reach if the design has no endpoint. */
+/** The flow from the “no endpoint” bar to the load balancer or master that clients use directly. */
 function directFlow(
   index: TopologyIndex,
   scope: PictureScope,
@@ -138,7 +143,8 @@ function cardLinks(
     const port = ports ? portOf(index, index.components.get(to)) : undefined;
     add({ from: source, to: target, colour, standby, loses, peers: false, port });
   }
-  // Members of one cluster are also joined if they are in two rows.
+  // Add peer lines between the etcd members of one cluster if some are on masters and others are in
+  // the etcd row.
   for (const { id, kind } of index.topology.components) {
     const upper = cardOf.get(id);
     const cluster = index.clusterOfMember.get(id);
@@ -149,7 +155,7 @@ function cardLinks(
       const member = index.components.get(component);
       if (lower === undefined || member === undefined || !scope.works(component)) continue;
       if (lower.row !== layerKeyOf(index, member)) continue;
-      // An arrow between the two cards is line enough.
+      // Skip the peer line if an etcd arrow already connects the two cards.
       if (links.has(`${upper.id} ${lower.id} etcdLine false`)) continue;
       add({ from: upper, to: lower, colour: 'etcdLine', standby: false, peers: true });
     }

@@ -10,7 +10,7 @@ import { clientWords } from '../words.ts';
 import { inLanguage } from '../../design/model/message.ts';
 
 const nameStyle = { size: 13, bold: true };
-/** The room for the words before the arrow. */
+/** The width of the “Clients” label, left of its arrow to the endpoint. */
 const clientsWidth = 70;
 
 export interface MeasuredBars {
@@ -34,7 +34,10 @@ export function drawEndpoints(
   for (const [at, bar] of endpoints.entries()) drawBar(sheet, bar, lines[at] ?? []);
 }
 
-/** Writes left of the endpoints who uses them. */
+/**
+ * Draws the “Clients” label left of the endpoints, with an arrow if there is one endpoint and it is
+ * not down.
+ */
 export function drawClients(sheet: PictureSheet, endpoints: readonly Bar[]): void {
   const [first, second] = endpoints;
   if (first === undefined) return;

@@ -12,7 +12,10 @@ const signStyle = { size: 12, bold: true };
 const signHeight = 24;
 const signGap = 6;
 
-/** Lines, because not every font has these signs. Each begins at the left middle of its square. */
+/**
+ * SVG paths for ✓, ✗, ! and ?, because not every font has these characters. Each starts at the
+ * middle of its left edge.
+ */
 const marks: Readonly<Record<SurvivalSign['state'], string>> = {
   good: 'm0 0.5l3.5 3.5l6.5 -8',
   bad: 'm1 -4l8 8m0 -8l-8 8',
@@ -20,7 +23,7 @@ const marks: Readonly<Record<SurvivalSign['state'], string>> = {
   open: 'm1.5 -3c0 -4.5 7 -4.5 7 -0.5c0 3 -3.5 2.5 -3.5 5.5m0 3v0.5',
 };
 
-/** The character for the path of a sign, in formats that have texts instead. */
+/** Converts an SVG path from `marks` back to its character, for formats that use text instead. */
 export function signCharacter(path: string): string {
   const characters = [
     [marks.good, '✓'],
@@ -62,7 +65,7 @@ function signWidth({ text }: SurvivalSign): number {
   return Math.round(widthOf(text, signStyle)) + 36;
 }
 
-/** Returns the bottom of the signs. */
+/** Draws the survival badges in rows that wrap, and returns the y of their bottom edge. */
 function drawSigns(
   sheet: PictureSheet,
   signs: readonly SurvivalSign[],

@@ -19,7 +19,7 @@ export function layerLabel(
   { name, needs, detail, lacks }: LayerWords,
   room = margin - 12,
 ): LayerCaption {
-  // Too long for one line, `needs 2 of 3 · 1 up` breaks in the middle.
+  // If `needs 2 of 3 · 1 up` is too long for one line, break it at the dot.
   const parts = widthOf(needs, { size: 11 }) > room ? needs.split(' · ') : [needs];
   return {
     name: wrapToWidth(name, room, { size: 12, bold: true }),
@@ -34,7 +34,10 @@ export function captionHeight({ name, needs, detail }: LayerCaption): number {
   return lineHeight * (name.length + needs.length + detail.length);
 }
 
-/** @param y of the first line of text */
+/**
+ * Draws a layer's label in the left margin.
+ * @param y baseline of the first line
+ */
 export function drawLabel(
   sheet: PictureSheet,
   y: number,

@@ -20,24 +20,25 @@ interface Item {
   readonly colour: LineColour | 'amber';
 }
 
-/** What a picture has. */
+/** The contents of a picture, which decide the entries of its legend. */
 export interface Explained {
   readonly table: DesignTable;
   readonly lines: LinkLines;
-  /** What the names of hosts lack. */
+  /** The suffixes that were cut from host names to shorten them. */
   readonly endings: readonly string[];
   readonly ports?: boolean;
 }
 
 const style = { size: 11 };
 
-/** Explains what the picture has, and nothing else. */
+/** Draws the legend, with entries only for the line styles and terms that the picture uses. */
 export function drawLegend(sheet: PictureSheet, explained: Explained, width: number): void {
   let x = edge;
-  itemsOf(sheet, explained).forEach((item, at) => {
+  legendItems(sheet, explained).forEach((item, at) => {
     const indent = item.sample === 'none' ? 0 : 34;
     const needed = indent + widthOf(item.words, style);
-    // Without frames, the label of the last row can end below its cards.
+    // Leave a larger gap if the table has no frames, because the last row's label can then extend
+    // below its cards.
     if (at === 0) sheet.y += explained.table.framed ? 24 : 32;
     else if (x + needed > width - edge) {
       x = edge;
@@ -52,7 +53,10 @@ export function drawLegend(sheet: PictureSheet, explained: Explained, width: num
   });
 }
 
-function itemsOf(sheet: PictureSheet, { table, lines, endings, ports = false }: Explained): Item[] {
+function legendItems(
+  sheet: PictureSheet,
+  { table, lines, endings, ports = false }: Explained,
+): Item[] {
   const items: Item[] = [];
   const add = (
     sample: Sample,
@@ -62,19 +66,19 @@ function itemsOf(sheet: PictureSheet, { table, lines, endings, ports = false }: 
   ) => {
     items.push({ sample, colour, words: renderMessage(message(text, data), sheet.language) });
   };
-  const joins = (colour: LineColour): boolean =>
+  const hasJoinLine = (colour: LineColour): boolean =>
     sheet.layers.joins.some(({ attributes }) => attributes['stroke'] === sheet.colours[colour]);
   if (lines.hasArrows('line')) add('arrow', pictureTexts.requests);
   if (lines.losing) add('arrow', pictureTexts.failingRequests, 'amber');
-  // Without masters, the picture is about how the VIP moves.
+  // A picture with only VIPs and load balancers is about VIP failover, so its legend names VRRP.
   const isPair =
     table.endpoints.every(({ kind }) => kind === 'vip') &&
     table.rows.every(({ key }) => key === 'load-balancer');
   if (lines.dashed) add('dashes', isPair ? pictureTexts.takesOverByVrrp : pictureTexts.takesOver);
   if (lines.hasBalancerBus) add('thick', pictureTexts.eachToEach);
-  else if (joins('line')) add('thick', pictureTexts.joinedBalancers);
+  else if (hasJoinLine('line')) add('thick', pictureTexts.joinedBalancers);
   if (lines.hasArrows('etcdLine')) add('arrow', pictureTexts.toEtcd, 'etcdLine');
-  if (joins('etcdLine') || table.links.some(({ peers }) => peers)) {
+  if (hasJoinLine('etcdLine') || table.links.some(({ peers }) => peers)) {
     add('thick', ports ? pictureTexts.replicateOn : pictureTexts.replicate, 'etcdLine', {
       port: String(flowPorts.etcdPeers),
     });

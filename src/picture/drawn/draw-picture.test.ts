@@ -29,7 +29,7 @@ const textsOf = (design: Topology, options: Partial<PictureOptions> = {}): reado
     ({ text }) => text,
   );
 
-const playing = (
+const scenarioOptions = (
   index: TopologyIndex,
   scenario: Scenario = { failed: [] },
 ): ReturnType<typeof showScenario> =>
@@ -38,7 +38,11 @@ const playing = (
 describe.each(Object.entries(pictureDesigns))('%s', (_, { design, scenario }) => {
   describe.each(['en', 'zh'] as const)('in %s', (language) => {
     const index = indexTopology(design);
-    const picture = drawPicture(index, { language, theme: 'light', ...playing(index, scenario) });
+    const picture = drawPicture(index, {
+      language,
+      theme: 'light',
+      ...scenarioOptions(index, scenario),
+    });
     const { lines, cards, texts } = shapesOf(picture);
 
     it('has lines, unless nothing is linked or works', () => {
@@ -120,7 +124,7 @@ describe('in a scenario', () => {
   const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
   const index = indexTopology(design);
   const draw = (scenario: Scenario): SvgElement =>
-    drawPicture(index, { ...english, ...playing(index, scenario) });
+    drawPicture(index, { ...english, ...scenarioOptions(index, scenario) });
   const told = (scenario: Scenario): readonly string[] =>
     shapesOf(draw(scenario)).texts.map(({ text }) => text);
 

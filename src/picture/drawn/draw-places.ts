@@ -12,7 +12,7 @@ import {
   type PictureColumn,
 } from './table.ts';
 
-/** Room for the heads of the arrows into the first cards. */
+/** Top padding of a rack or hypervisor frame, which leaves room for arrowheads. */
 const innerHead = 12;
 const nameStyle = { size: 12, bold: true };
 
@@ -27,9 +27,9 @@ export interface MeasuredPlaces {
 }
 
 /**
- * Returns the room that the names of the places need. If a line would cross a name, all names go to
- * the bottom, so that the lines stay in the middle of their cards.
- * @param lineEntries where lines come down
+ * Returns the space that frames need above and below their cards for location names. If a line
+ * would cross a name, all names move to the bottom, so that lines stay centred on their cards.
+ * @param lineEntries the x of each line that enters a column from above
  */
 export function measurePlaces(
   sheet: PictureSheet,
@@ -43,12 +43,12 @@ export function measurePlaces(
     const end = start + Math.max(0, ...linesOf(column).map((line) => widthOf(...line))) + 4;
     return column.name === '' || lineEntries.every((x) => x < column.box.x || x > end);
   });
-  const most = (texts: readonly (readonly TitleLine[])[]): number =>
+  const maxLineCount = (texts: readonly (readonly TitleLine[])[]): number =>
     Math.max(0, ...texts.map(({ length }) => length));
-  const moreLines = 14 * Math.max(0, most(columns.map(linesOf)) - 1);
+  const moreLines = 14 * Math.max(0, maxLineCount(columns.map(linesOf)) - 1);
   const { placeHead, placeFoot } = sheet.sizes;
   const inner = columns.flatMap((column) => column.inner);
-  const regionLines = most([...regionNames(sheet, table, regions).values()]);
+  const regionLines = maxLineCount([...regionNames(sheet, table, regions).values()]);
   return {
     hasNamesAtTop,
     room: {
@@ -56,12 +56,15 @@ export function measurePlaces(
       place: hasNamesAtTop
         ? { head: placeHead + moreLines, foot: placeFoot }
         : { head: placeHead - 4, foot: placeFoot + 16 + moreLines },
-      inner: { head: innerHead, foot: 10 + 13 * most(inner.map(innerLinesOf)) },
+      inner: { head: innerHead, foot: 10 + 13 * maxLineCount(inner.map(innerLinesOf)) },
     },
   };
 }
 
-/** As the cards, which have less room around them in narrow places. */
+/**
+ * The left indent of a column's name. It is smaller in a narrow column, like the padding of its
+ * cards.
+ */
 function indentOf({ box }: PictureColumn): number {
   return box.width < 120 ? 7 : 10;
 }

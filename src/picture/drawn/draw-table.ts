@@ -16,18 +16,19 @@ import { emptyBox, type Card, type CardLink, type DesignTable, type PictureBox }
 import { pictureTexts } from '../words.ts';
 
 /**
- * With more sets of targets, lines would be unreadable, so each load balancer names its targets.
+ * If load balancers have more distinct sets of backends than this, lines would be unreadable, so
+ * each card lists its backends as text.
  */
 const mostTargetSets = 4;
 
-/** The width of a table, for what is drawn above it. */
+/** The width of a table before it is drawn, which the title and notes above it need. */
 export function widthOfTable({ table, widths }: FittedTable, { sizes }: PictureSheet): number {
   return layoutTable(sizedTable(table, widths, sizes), tableSizes(widths, sizes)).bounds.width;
 }
 
 /**
- * Draws a table at the height of the sheet, and moves the sheet below it. The layout runs twice,
- * because the heights of the texts depend on the widths of their boxes.
+ * Draws a table at `sheet.y`, and advances `sheet.y` past it. The layout runs twice, because the
+ * heights of the texts depend on the widths of their boxes.
  */
 export function drawTable(sheet: PictureSheet, { table, widths }: FittedTable): LinkLines {
   const { links, named } = linksWithLines(sheet, table);
@@ -46,7 +47,7 @@ export function drawTable(sheet: PictureSheet, { table, widths }: FittedTable): 
   const first = layOut();
   const bars = measureEndpoints(sheet, table.endpoints);
   const rows = new Map(table.rows.map((row) => [row, measureRow(sheet, row, named)]));
-  const places = measurePlaces(sheet, table, regions, entriesOf(table, links, first));
+  const places = measurePlaces(sheet, table, regions, lineEntryXs(table, links, first));
   const cardHeights = new Map([...rows.values()].flatMap((row) => [...row.cardHeights]));
   const placed = layOut({
     bar: bars.height,
@@ -59,7 +60,7 @@ export function drawTable(sheet: PictureSheet, { table, widths }: FittedTable): 
   if (!sheet.small) drawClients(sheet, table.endpoints);
   for (const [row, measured] of rows) drawRow(sheet, row, measured);
   if (table.framed) drawPlaces(sheet, table, regions, places);
-  const lines = new LinkLines(routed(links, placed));
+  const lines = new LinkLines(routeLinks(links, placed));
   lines.draw(sheet);
   sheet.y += placed.bounds.height;
   return lines;
@@ -74,7 +75,7 @@ function boxesOf({ endpoints, rows, columns }: DesignTable): [string, PictureBox
   return [...endpoints, ...frames, ...cards].map(({ id, box }) => [id, box]);
 }
 
-function routed(links: Links, { lanes, rects, shift }: Placed): RoutedLink[] {
+function routeLinks(links: Links, { lanes, rects, shift }: Placed): RoutedLink[] {
   return [...links].flatMap(([key, link]) => {
     const [lane, from, to] = [lanes.get(key), rects.get(key.from), rects.get(key.to)];
     const corners = lane && from && to && cornersInLane(from, to, lane);
@@ -85,8 +86,8 @@ function routed(links: Links, { lanes, rects, shift }: Placed): RoutedLink[] {
   });
 }
 
-/** Where lines come down into the first row of the places. */
-function entriesOf({ rows }: DesignTable, links: Links, { lanes }: Placed): number[] {
+/** The x of each line that enters the columns from above, into their first row of cards. */
+function lineEntryXs({ rows }: DesignTable, links: Links, { lanes }: Placed): number[] {
   const first = rows.find(({ above }) => !above)?.key;
   const offsetOf = (lane: LinkLane): number => (lane.passes ?? lane).offset;
   return [...links].flatMap(([key, { to }]) => {
@@ -95,7 +96,10 @@ function entriesOf({ rows }: DesignTable, links: Links, { lanes }: Placed): numb
   });
 }
 
-/** The links that get a line, and what is said in words for want of lines. */
+/**
+ * Chooses the links to draw as lines. If a row's lines would be too tangled, `named` has a
+ * “forwards to” text for each source card instead.
+ */
 function linksWithLines(
   { language, small }: PictureSheet,
   { links, rows }: DesignTable,
@@ -123,7 +127,10 @@ function linksWithLines(
   return { links: new Map(drawn.map((link) => [keyOf(link), link])), named };
 }
 
-/** In how many different ways the sources of some links reach their targets. */
+/**
+ * The number of distinct target sets among the sources of `links`. It is 1 if all load balancers
+ * forward to the same masters.
+ */
 export function countTargetSets(links: readonly CardLink[]): number {
   const bySource = groupBy(links, ({ from, colour, peers }) => `${from.id} ${colour} ${peers}`);
   const sets = Array.from(bySource.values(), (own) =>

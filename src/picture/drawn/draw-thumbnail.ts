@@ -14,9 +14,12 @@ export interface ThumbnailOptions {
   readonly marked?: ReadonlySet<string> | undefined;
 }
 
-/** Small designs are not enlarged, so that all pictures in a list have the same scale. */
+/**
+ * The minimum size of the `viewBox`, so that small designs are not enlarged and thumbnails share a
+ * scale.
+ */
 const usual = { width: 338, height: 196 };
-/** Around the drawing. */
+/** The padding around the drawing. */
 const space = 6;
 
 /** Draws a design as a small picture without text. The page gives it its size. */

@@ -1,6 +1,9 @@
 import { widestPiece, wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
 
-/** Breaks a text into as few lines as `wrap`, but of like length, so that no word is left alone. */
+/**
+ * Wraps a text into as few lines as `wrapToWidth`, but balances their lengths, so that no word is
+ * left alone.
+ */
 export function evenLines(text: string, width: number, style: TextStyle): readonly string[] {
   let best = wrapToWidth(text, width, style);
   if (best.length < 2) return best;
@@ -8,12 +11,13 @@ export function evenLines(text: string, width: number, style: TextStyle): readon
   while (wide - narrow > 2) {
     const middle = (narrow + wide) / 2;
     const lines = wrapToWidth(text, middle, style);
-    if (lines.length > best.length || brokenWords(lines) > brokenWords(best)) narrow = middle;
+    if (lines.length > best.length || countBrokenWords(lines) > countBrokenWords(best))
+      narrow = middle;
     else [best, wide] = [lines, middle];
   }
   return best;
 }
 
-function brokenWords(lines: readonly string[]): number {
+function countBrokenWords(lines: readonly string[]): number {
   return lines.slice(0, -1).filter((line) => /[-._/]$/.test(line)).length;
 }

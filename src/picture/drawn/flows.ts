@@ -11,7 +11,10 @@ import type { Component, Endpoint } from '../../design/model/topology.ts';
 import type { PictureScope } from './scope.ts';
 import type { LineColour } from './table.ts';
 
-/** A request from an endpoint or component to a component. Both are up, unless it `loses`. */
+/**
+ * Traffic from an endpoint or component to a component. Both work, unless `loses` is set: then the
+ * target still gets requests but cannot answer.
+ */
 export interface RequestFlow {
   readonly from: string;
   readonly to: string;
@@ -20,20 +23,22 @@ export interface RequestFlow {
   readonly loses?: boolean;
 }
 
-/** What passes between endpoints, load balancers, masters and etcd, without what has failed. */
+/**
+ * The request flows between endpoints, load balancers, masters and etcd. Failed elements send none.
+ */
 export function flowsOf(index: TopologyIndex, scope: PictureScope): readonly RequestFlow[] {
   const { components, endpoints } = index.topology;
   return [
     ...endpoints
       .filter(({ id }) => scope.works(id))
-      .flatMap((each) => fromEndpoint(index, scope, each)),
+      .flatMap((each) => endpointFlows(index, scope, each)),
     ...components
       .filter(({ id }) => scope.works(id))
-      .flatMap((each) => fromComponent(index, scope, each)),
+      .flatMap((each) => componentFlows(index, scope, each)),
   ];
 }
 
-function fromEndpoint(
+function endpointFlows(
   index: TopologyIndex,
   scope: PictureScope,
   endpoint: Endpoint,
@@ -42,22 +47,23 @@ function fromEndpoint(
   const process = kind === 'vip' ? 'keepalived' : 'kube-vip';
   const holders = possibleHolders(index, endpoint).filter(({ id }) => scope.works(id));
   return [
-    // One holds the address, and the next ones take it over in this order.
+    // The first holder has the VIP, and the others are on standby. In a simulation, the scene
+    // decides.
     ...holders.flatMap(({ id: to }, at): RequestFlow[] => {
       const state = scope.scene?.link({ id: `${from} ${to}`, from, to, process });
       if (state === 'failed') return [];
       const standby = scope.scene === undefined ? at > 0 : state !== 'carries';
       return [{ from, to, colour: 'line', standby }];
     }),
-    ...forwards(index, scope, from),
+    ...backendFlows(index, scope, from),
   ];
 }
 
-function forwards(index: TopologyIndex, scope: PictureScope, from: string): RequestFlow[] {
+function backendFlows(index: TopologyIndex, scope: PictureScope, from: string): RequestFlow[] {
   const loses = (link: PlayedLine): boolean => scope.scene?.link(link) === 'loses';
   return backendsOf(index, from)
     .filter(
-      ({ component, link }) => loses(link) || (scope.works(component.id) && carries(scope, link)),
+      ({ component, link }) => loses(link) || (scope.works(component.id) && isLinkUp(scope, link)),
     )
     .map(({ component, link }) => ({
       from,
@@ -69,20 +75,20 @@ function forwards(index: TopologyIndex, scope: PictureScope, from: string): Requ
 }
 
 /** Whether requests can pass a link: it has not failed, and its ends can reach each other. */
-function carries(scope: PictureScope, link: PlayedLine): boolean {
+function isLinkUp(scope: PictureScope, link: PlayedLine): boolean {
   return !scope.isDown(storedLinkId(link.id)) && scope.scene?.link(link) !== 'cut';
 }
 
-function fromComponent(
+function componentFlows(
   index: TopologyIndex,
   scope: PictureScope,
   { id, kind }: Component,
 ): RequestFlow[] {
-  if (kind !== 'control-plane') return forwards(index, scope, id);
+  if (kind !== 'control-plane') return backendFlows(index, scope, id);
   return storesInLinks(index, id).flatMap((link) =>
     membersUsedBy(index, link)
       .filter(
-        (to) => index.components.has(to) && scope.works(to) && carries(scope, { ...link, to }),
+        (to) => index.components.has(to) && scope.works(to) && isLinkUp(scope, { ...link, to }),
       )
       .map((to): RequestFlow => ({ from: id, to, colour: 'etcdLine', standby: false })),
   );

@@ -20,7 +20,7 @@ import { clientWords, hasUndrawnProxies } from '../words.ts';
 import type { PlayedScene } from '../../verdict/analysis/scenario/played-scene.ts';
 import type { RowColour } from './table.ts';
 
-/** What the margin of the canvas says beside a row. */
+/** A label in the left margin of the canvas, next to a row. */
 export interface LayerLabel {
   readonly key: LayerKey | 'clients' | 'region';
   readonly name: string;
@@ -33,7 +33,7 @@ export interface LayerLabel {
   readonly count?: number;
   readonly usesOne?: boolean;
   readonly lacks?: RowColour;
-  /** The cluster or region that the label stands for. */
+  /** Id of the etcd cluster or region that the label represents. */
   readonly element: string | undefined;
   /** The elements of the layer. */
   readonly members: readonly string[];
@@ -44,14 +44,16 @@ export interface LayerLabel {
 
 export const labelWidth = 126;
 export const labelHeight = 34;
-/** A long `detail` needs two lines while the view is zoomed out. */
+/**
+ * The number of lines to reserve for `detail`. A long one needs two while the view is zoomed out.
+ */
 export const linesOfDetail = (detail = ''): number => Math.min(2, Math.ceil(detail.length / 14));
-/** The room below a label, by the lines of its `detail`. */
+/** The height to reserve below a label, indexed by `linesOfDetail`. */
 const detailHeights = [0, 28, 44];
-/** Between the margin and the design. */
+/** The gap between the margin labels and the design. */
 const gap = 14;
 
-/** Where the margin of a drawing begins. */
+/** The x of the labels left of a drawing with these bounds. */
 export function marginOf(bounds: Rect): number {
   return bounds.x - labelWidth - gap;
 }
@@ -66,9 +68,9 @@ export function layerLabels(
 ): readonly LayerLabel[] {
   const x = marginOf(layout.bounds);
   const labels = [
-    ...layersOf(index, layout, language, failed, scene),
-    ...clientsOf(index, layout, language),
-    ...regionOf(index, layout),
+    ...rowLabels(index, layout, language, failed, scene),
+    ...clientLabels(index, layout, language),
+    ...regionLabels(index, layout),
   ].toSorted((a, b) => a.middle - b.middle);
   let free = -Infinity;
   return labels.map(({ middle, ...label }): LayerLabel => {
@@ -78,10 +80,10 @@ export function layerLabels(
   });
 }
 
-/** A label that knows only which row it is beside. */
+/** A label without a rectangle yet. `middle` is the y on which it should be centred. */
 type Unplaced = Omit<LayerLabel, 'rect'> & { readonly middle: number };
 
-function layersOf(
+function rowLabels(
   index: TopologyIndex,
   layout: Layout,
   language: Language,
@@ -103,15 +105,15 @@ function layersOf(
   );
 }
 
-/** Beside the endpoint, where clients enter. */
-function clientsOf(index: TopologyIndex, layout: Layout, language: Language): Unplaced[] {
+/** The “Clients” label, level with the topmost endpoint. */
+function clientLabels(index: TopologyIndex, layout: Layout, language: Language): Unplaced[] {
   const { topology } = index;
   const rects = topology.endpoints.flatMap(({ id }) => layout.shapes.get(id)?.rect ?? []);
   const [first] = rects.toSorted((a, b) => a.y - b.y || a.x - b.x);
   if (first === undefined) return [];
   const middle = first.y + first.height / 2;
   const way = { x: layout.bounds.x, y: middle, width: first.x - layout.bounds.x, height: 1 };
-  // A user can move a shape into the way of the arrow.
+  // Draw the arrow only if the user has not moved a shape into its path.
   const isFree = ![...layout.shapes.values()].some(({ rect }) => rectsOverlap(rect, way));
   const [name, needs] = clientWords(topology.endpoints, hasUndrawnProxies(index));
   return [
@@ -127,7 +129,7 @@ function clientsOf(index: TopologyIndex, layout: Layout, language: Language): Un
   ];
 }
 
-function regionOf(index: TopologyIndex, layout: Layout): Unplaced[] {
+function regionLabels(index: TopologyIndex, layout: Layout): Unplaced[] {
   const region = onlyRegion(index);
   const rect = region && layout.shapes.get(region.id)?.rect;
   if (region === undefined || rect === undefined) return [];
@@ -139,8 +141,8 @@ function regionOf(index: TopologyIndex, layout: Layout): Unplaced[] {
 }
 
 /**
- * The middle of the highest card of `row`, or part of a card, that shows `layer`. Moved cards count
- * only if the row has no other.
+ * The y for the label of `layer`: the centre of the topmost card in `row`, or component in a card,
+ * that shows it. Cards that the user moved count only if the row has no others.
  */
 function middleOfLabel(
   index: TopologyIndex,

@@ -33,15 +33,23 @@ export interface LayerWords {
   /** The two numbers in `needs`. */
   readonly needed?: number;
   readonly count?: number;
-  /** Whether clients know only one of several components, so that the others do not help. */
+  /**
+   * Whether clients connect to only one of several components, so that the others add no
+   * redundancy.
+   */
   readonly usesOne?: boolean;
-  /** Set if fewer are up, or if requests fail in this row. */
+  /**
+   * The label's warning colour. Set if fewer than `needed` are up, or if this layer loses requests.
+   */
   readonly lacks: RowColour;
 }
 
 export const noLayerWords: LayerWords = { name: '', needs: '', detail: '', lacks: undefined };
 
-/** Counts the whole design, also if only a part of it is drawn. */
+/**
+ * The label of a layer: its name, `needs 2 of 3` and its software. Counts the whole design, even if
+ * only a part is drawn.
+ */
 export function layerWords(
   index: TopologyIndex,
   scope: PictureScope,
@@ -63,12 +71,15 @@ export function layerWords(
   // In a partition, only members that reach each other count.
   const up = (cluster && scope.scene?.shapes.get(cluster.id)?.up) ?? running;
   const needed = cluster === undefined ? 1 : quorumSize(count);
-  const usesOne = count > 1 && onlyKnown(index)?.kind === key;
+  const usesOne = count > 1 && soleClientTarget(index)?.kind === key;
   const usual = up < count ? pictureTexts.needsNow : pictureTexts.needs;
   const loses = standing.some(({ id }) => scope.scene?.shapes.get(id)?.losesRequests);
   const text = loses ? pictureTexts.needsButLoses : usesOne ? pictureTexts.usesOne : usual;
-  const isShort = usesOne ? scope.isDown(onlyKnown(index)?.id ?? '') : up < Math.min(needed, count);
-  // A row is never worse than the result: clients may not use it, or it may have unknown hosts.
+  const isShort = usesOne
+    ? scope.isDown(soleClientTarget(index)?.id ?? '')
+    : up < Math.min(needed, count);
+  // Colour a row no worse than the scenario's overall result. Clients may not use the layer, or it
+  // may have unknown hosts.
   const result = scope.scene?.colour ?? 'red';
   const isBare =
     count > 0 &&
@@ -78,7 +89,7 @@ export function layerWords(
   return {
     name: several
       ? pictureName(cluster)
-      : (program ?? inLanguage(layerNames[plainKey(key)], language)),
+      : (program ?? inLanguage(layerNames[layerKind(key)], language)),
     needs: count === 0 ? '' : renderMessage(message(text, { needed, count, up }), language),
     detail: isBare ? '' : detailOf(index, key, language),
     needed,
@@ -88,7 +99,10 @@ export function layerWords(
   };
 }
 
-/** The words of a label in the margin. A layer that was counted twice would look like two layers. */
+/**
+ * The texts of a margin label. A layer that appears in a second row shows only its name there,
+ * because a second count would suggest two layers.
+ */
 export function labelWords(
   index: TopologyIndex,
   scope: PictureScope,
@@ -110,7 +124,10 @@ function detailOf(index: TopologyIndex, key: LayerKey, language: Language): stri
   return `${unit} ${cloudWords(index, language)}`.trim();
 }
 
-/** Whether “needs 1 of 3” holds only for the API servers, because etcd needs more of their hosts. */
+/**
+ * Whether several masters also run etcd. “needs 1 of 3” then holds only for their API servers,
+ * because the quorum needs more of those hosts.
+ */
 export function etcdNeedsMasters({ controlPlanes, etcdMembers }: TopologyIndex): boolean {
   const withEtcd = new Set(etcdMembers.map(({ host }) => host));
   return controlPlanes.filter(({ host }) => withEtcd.has(host)).length > 1;
@@ -125,14 +142,17 @@ function cloudWords(index: TopologyIndex, language: Language): string {
   return renderMessage(message(pictureTexts.onCloud, { provider }), language);
 }
 
-/** Devices in front of other load balancers cannot take their place, so they do not count. */
+/**
+ * The load balancers to count in `needs 1 of N`. Devices of an external load balancer count only if
+ * there are no others, because they cannot replace the ones behind them.
+ */
 function countedBalancers(index: TopologyIndex): readonly Component[] {
   const behind = index.loadBalancers.filter(({ id }) => !isDevice(id));
   return behind.length > 0 ? behind : usableDevices(index);
 }
 
 /** The component that clients connect to, if no endpoint gives them a choice. */
-function onlyKnown(index: TopologyIndex): Component | undefined {
+function soleClientTarget(index: TopologyIndex): Component | undefined {
   const target = endpointTargetOf(index);
   const isOpen = isSketch(index) || isUnknown(index.topology, 'load-balancers');
   if (target === undefined || isOpen) return undefined;
@@ -140,7 +160,7 @@ function onlyKnown(index: TopologyIndex): Component | undefined {
   return first?.component ?? index.components.get(target.id);
 }
 
-function plainKey(key: LayerKey): keyof typeof layerNames {
+function layerKind(key: LayerKey): keyof typeof layerNames {
   return key === 'load-balancer' || key === 'control-plane' || key === 'worker' || key === 'empty'
     ? key
     : 'etcd';

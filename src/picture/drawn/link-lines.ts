@@ -5,14 +5,14 @@ import { svgElement, roundToTenth } from '../../format/svg-element.ts';
 import { dashes, type PictureSheet } from './sheet.ts';
 import type { CardLink, LineColour } from './table.ts';
 
-/** A link with its way through the picture. */
+/** A link with the corners of its route. */
 export interface RoutedLink {
   readonly link: CardLink;
   readonly lane: LinkLane;
   readonly corners: readonly Position[];
 }
 
-/** A straight line, which all links of a lane share as far as they run together. */
+/** A straight segment, drawn once for all links of a lane that overlap on it. */
 interface Stroke {
   readonly lane: LinkLane;
   readonly links: readonly [CardLink, ...CardLink[]];
@@ -25,7 +25,7 @@ interface Stroke {
   readonly arrives: boolean;
 }
 
-/** Between the ends of a line that another one crosses. */
+/** Half the width of the gap in a horizontal line where a vertical one crosses it. */
 const cut = 5;
 
 /** All lines of a picture. A horizontal line has a gap where a vertical one crosses it. */
@@ -42,7 +42,7 @@ export class LinkLines {
     this.#levels = strokes.flatMap(({ levels }) => levels);
   }
 
-  /** The left end of all vertical lines. */
+  /** The x of the leftmost vertical line. */
   get left(): number {
     return Math.min(...this.#uprights.map(({ at }) => at));
   }
@@ -105,7 +105,10 @@ export class LinkLines {
     this.#writePorts(sheet);
   }
 
-  /** Right of the last arrow into each card, where no other line is in the way. */
+  /**
+   * Writes the port numbers to the right of the rightmost arrow into each card, where no line is in
+   * the way.
+   */
   #writePorts(sheet: PictureSheet): void {
     const arriving = this.#uprights.filter(({ arrives }) => arrives);
     for (const arrows of groupBy(arriving, ({ links }) => links[0].to).values()) {
@@ -134,7 +137,10 @@ function isLosing({ links, arrives }: Stroke): boolean {
   return arrives ? links.some(({ loses }) => loses) : links.every(({ loses }) => loses);
 }
 
-/** Load balancers that all links reach only on standby. They get no requests until they take over. */
+/**
+ * The load balancers whose incoming links are all on standby. They get no requests until they take
+ * over.
+ */
 function idleBalancers(links: readonly CardLink[]): ReadonlySet<CardLink['from']> {
   const into = groupBy(links, ({ to }) => (to.row === 'load-balancer' ? to : undefined));
   return new Set(
@@ -142,7 +148,10 @@ function idleBalancers(links: readonly CardLink[]): ReadonlySet<CardLink['from']
   );
 }
 
-/** Joins the parts of the links of one lane that lie on each other. */
+/**
+ * Splits the routes of one lane into vertical (`uprights`) and horizontal (`levels`) strokes, and
+ * merges those that overlap.
+ */
 function strokesOf(routes: readonly RoutedLink[], idle: ReadonlySet<CardLink['from']>) {
   const parts = routes.flatMap(({ link, lane, corners }) =>
     corners.slice(1).map((end, turn) => {

@@ -12,7 +12,7 @@ import { emptyBox, type Card, type PictureColumn, type DesignTable } from './tab
 import { domainCounts } from '../../design/model/domain-counts.ts';
 import { pictureTexts } from '../words.ts';
 
-/** The table with equal places as one column. Equal places have equal hosts. */
+/** Merges locations of the same kind, with equal hosts, into one column. */
 export function mergeEqualColumns(table: DesignTable, language: Language): DesignTable {
   const lookOf = cardLooks(table);
   const cardsIn = (column: PictureColumn): readonly Card[] =>

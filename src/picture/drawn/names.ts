@@ -25,10 +25,13 @@ export function isSameName(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase();
 }
 
-/** All names. A long list shows its first and last name if it is a range, otherwise the first two. */
+/**
+ * Joins up to three names. A longer list becomes `w-1 … w-9` if the names are consecutive, and
+ * otherwise the first two and `…`.
+ */
 export function spanOf(names: readonly string[], separator: string): string {
   if (names.length < 4) return names.join(separator);
-  const isRange = names.every((name, at) => at === 0 || follows(name, names[at - 1] ?? ''));
+  const isRange = names.every((name, at) => at === 0 || isNextName(name, names[at - 1] ?? ''));
   return isRange
     ? `${names[0] ?? ''} … ${names.at(-1) ?? ''}`
     : [...names.slice(0, 2), '…'].join(separator);
@@ -45,7 +48,7 @@ export function spansOfPools(names: readonly string[], separator: string): strin
 }
 
 /** `worker-10` follows `worker-9`, and `zone-b` follows `zone-a`. */
-function follows(name: string, before: string): boolean {
+function isNextName(name: string, before: string): boolean {
   let at = 0;
   while (at < name.length && name[at] === before[at]) at += 1;
   while (/\d/.test(name[at - 1] ?? '')) at -= 1;

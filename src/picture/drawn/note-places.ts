@@ -3,7 +3,9 @@ import { widestPiece } from '../../design/layout/text-size.ts';
 import type { DesignNote } from '../../design/model/topology.ts';
 import { noteMetrics, widthForNote, writeNote, type WrittenNote } from './note-text.ts';
 
-/** Where notes go, on the canvas and in the picture. No note covers a card or another note. */
+/**
+ * A note with its position, on the canvas or in the picture. It covers no card and no other note.
+ */
 
 export interface PlacedNote extends Pick<WrittenNote, 'heading' | 'lines'> {
   readonly id: string;
@@ -22,11 +24,11 @@ export interface NoteOwner {
 }
 
 export interface NoteSurroundings {
-  /** The drawing. Notes hang below it, and stay within its width. */
+  /** The bounds of the drawing. Notes placed below it stay within its width. */
   readonly area: Rect;
   readonly cards: readonly Rect[];
   readonly frames: readonly Rect[];
-  /** What else no note may cover. */
+  /** Other rectangles that no note may cover, such as endpoint bars. */
   readonly others: readonly Rect[];
   /** Texts below the cards, which no note covers and no line crosses. */
   readonly names?: readonly Rect[];
@@ -34,18 +36,18 @@ export interface NoteSurroundings {
 }
 
 const gap = 8;
-/** Between the drawing and the notes below it. */
+/** The gap between the drawing and the notes below it. */
 const drop = 22;
 /** Height of the name of a frame. */
 const frameHead = 38;
-/** How far a note below the drawing may step aside from its line. */
+/** How far a note below the drawing may be shifted sideways from its leader line. */
 const aside = 48;
 
 const rightOf = ({ x, width }: Rect): number => x + width;
 const bottomOf = ({ y, height }: Rect): number => y + height;
-const mirrored = (rect: Rect): Rect => ({ ...rect, x: -rightOf(rect) });
+const mirrorRect = (rect: Rect): Rect => ({ ...rect, x: -rightOf(rect) });
 
-function placed(
+function noteAt(
   { id, text, on }: DesignNote,
   { heading, lines, width, height }: WrittenNote,
   { x, y }: Position,
@@ -65,7 +67,7 @@ export function notesInRows(
   return notes.map((note) => {
     const written = writeNote(note.text, Math.min(width, 1.4 * noteMetrics.widest));
     if (x > corner.x && x + written.width > corner.x + width) [x, y] = [corner.x, bottom + gap];
-    const result = placed(note, written, { x, y });
+    const result = noteAt(note, written, { x, y });
     x += written.width + gap;
     bottom = Math.max(bottom, y + written.height);
     return result;
@@ -83,14 +85,18 @@ export function notesAtOwners(
     const { cards, others, names = [] } = around;
     const taken = [...cards, ...others, ...names, ...done.map(({ rect }) => rect)];
     const near =
-      owner.rect && (owner.isFrame ? inFrame : besideCard)(note, owner.rect, around, taken);
-    done.push(near ?? hanging(note, owner, around, done));
+      owner.rect &&
+      (owner.isFrame ? placeInFrame : placeBesideCard)(note, owner.rect, around, taken);
+    done.push(near ?? placeBelowDrawing(note, owner, around, done));
   }
   return done;
 }
 
-/** Takes a row of cards in which the frame has none. */
-function inFrame(
+/**
+ * Places a note inside a location's frame, in a row where it has no card. Undefined if the note
+ * fits in none.
+ */
+function placeInFrame(
   note: DesignNote,
   frame: Rect,
   { cards, frames }: NoteSurroundings,
@@ -110,7 +116,7 @@ function inFrame(
     const cell = { ...row, x: frame.x, width: frame.width };
     if (written.height > cell.height + gap || isCrossed(cell, cards)) continue;
     const y = cell.y + Math.max(-gap / 2, Math.min(13, (cell.height - written.height) / 2));
-    const result = placed(note, written, { x: frame.x + (frame.width - written.width) / 2, y });
+    const result = noteAt(note, written, { x: frame.x + (frame.width - written.width) / 2, y });
     const isFree = ![...taken, ...inner].some(
       (each) => rectsOverlap(each, cell) || rectsOverlap(each, result.rect),
     );
@@ -123,7 +129,10 @@ function breaksNoWord({ text }: DesignNote, width: number): boolean {
   return widestPiece(text, noteMetrics) + 2 * noteMetrics.side <= width;
 }
 
-/** Whether the line between etcd members may pass: below the first row, from card to card. */
+/**
+ * Whether the line between etcd members might cross `cell`: it is below the first row, with cards
+ * on both sides.
+ */
 function isCrossed(cell: Rect, cards: readonly Rect[]): boolean {
   const level = cards.filter(({ y }) => y === cell.y);
   return (
@@ -133,24 +142,34 @@ function isCrossed(cell: Rect, cards: readonly Rect[]): boolean {
   );
 }
 
-/** Takes the room to the right of a card, or else to its left, which is the right in a mirror. */
-function besideCard(
+/**
+ * Places a note to the right of a card, or else to its left, by mirroring all rectangles and trying
+ * the right again.
+ */
+function placeBesideCard(
   note: DesignNote,
   card: Rect,
   { area, cards, frames }: NoteSurroundings,
   taken: readonly Rect[],
 ): PlacedNote | undefined {
-  const right = rightOfCard(note, card, { area, cards, frames }, taken);
+  const right = placeRightOfCard(note, card, { area, cards, frames }, taken);
   if (right !== undefined) return right;
-  const mirror = { area: mirrored(area), cards: cards.map(mirrored), frames: frames.map(mirrored) };
-  const left = rightOfCard(note, mirrored(card), mirror, taken.map(mirrored));
+  const mirror = {
+    area: mirrorRect(area),
+    cards: cards.map(mirrorRect),
+    frames: frames.map(mirrorRect),
+  };
+  const left = placeRightOfCard(note, mirrorRect(card), mirror, taken.map(mirrorRect));
   if (left === undefined) return undefined;
   const leader = left.leader.map(({ x, y }) => ({ x: -x, y }));
-  return { ...left, rect: mirrored(left.rect), leader };
+  return { ...left, rect: mirrorRect(left.rect), leader };
 }
 
-/** Takes the room to the right of a card, unless the card is in the last row. */
-function rightOfCard(
+/**
+ * Places a note to the right of a card. Undefined if it does not fit, or if the card is in the last
+ * row.
+ */
+function placeRightOfCard(
   note: DesignNote,
   card: Rect,
   { area, cards, frames }: Pick<NoteSurroundings, 'area' | 'cards' | 'frames'>,
@@ -171,7 +190,7 @@ function rightOfCard(
   if (written.height > card.height + gap) return undefined;
   const y = card.y + Math.min(13, (card.height - written.height) / 2);
   const middle = y + written.height / 2;
-  return placed(note, written, { x, y }, [
+  return noteAt(note, written, { x, y }, [
     { x: rightOf(card), y: middle },
     { x, y: middle },
   ]);
@@ -181,8 +200,11 @@ function isFreeBelow(x: number, from: Rect, cards: readonly Rect[]): boolean {
   return !cards.some((card) => card.y >= bottomOf(from) && x > card.x - 2 && x < rightOf(card) + 2);
 }
 
-/** The way down from a shape that passes between the cards. */
-function wayDown(
+/**
+ * The first corners of a leader line, from the bottom of a shape to the nearest x at which it can
+ * run down between the cards.
+ */
+function leaderStart(
   from: Rect,
   isFrame: boolean,
   { cards, names = [] }: NoteSurroundings,
@@ -195,7 +217,7 @@ function wayDown(
     lanes
       .toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))
       .find((lane) => isFreeBelow(lane, from, obstacles)) ?? wanted;
-  // Requests leave a card in its middle.
+  // Avoid starting at the middle of a card, where its request arrow leaves.
   const meetsLink =
     !isFrame &&
     Math.abs(x - wanted) < gap &&
@@ -209,18 +231,18 @@ function wayDown(
   ];
 }
 
-function hanging(
+function placeBelowDrawing(
   note: DesignNote,
   { name, rect: from, isFrame }: NoteOwner,
   around: NoteSurroundings,
   done: readonly PlacedNote[],
 ): PlacedNote {
   const { area, cards } = around;
-  const way = from === undefined ? [] : wayDown(from, isFrame, around);
+  const way = from === undefined ? [] : leaderStart(from, isFrame, around);
   const lane = way.at(-1)?.x ?? area.x;
   const widest = Math.min(area.width, Math.max(widthForNote(note.text), from?.width ?? 0));
   const top = bottomOf(area) + drop;
-  const at = (heading: string): PlacedNote => {
+  const placeWithHeading = (heading: string): PlacedNote => {
     const written = writeNote(note.text, widest, heading);
     const wanted = lane - (isFrame ? Math.min(22, written.width / 2) : written.width / 2);
     const others = done.flatMap(({ rect }) => (rect.y >= top ? [rect] : []));
@@ -239,16 +261,17 @@ function hanging(
       spot.y < best.y && (way.length === 0 || Math.abs(spot.end - lane) <= aside) ? spot : best,
     );
     const bend = [lane, end].map((each) => ({ x: each, y: top - gap }));
-    return placed(
+    return noteAt(
       note,
       written,
       { x, y },
       way.length === 0 ? [] : [...way, ...bend, { x: end, y }],
     );
   };
-  // A line that is long, or passes another note, does not say whose the note is.
+  // Add the owner's name as a heading, unless the leader line is short, straight and passes no
+  // other note.
   const isPlain = from !== undefined && way.length === 1 && isFreeBelow(lane, from, cards);
   const isLowest = isPlain && !cards.some(({ y }) => y >= bottomOf(from));
-  const plain = at('');
-  return isLowest && plain.rect.y === top ? plain : at(name);
+  const plain = placeWithHeading('');
+  return isLowest && plain.rect.y === top ? plain : placeWithHeading(name);
 }

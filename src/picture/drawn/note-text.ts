@@ -8,14 +8,14 @@ export const noteMetrics = { size: 12, line: 16, side: 10, top: 7, widest: 420 }
 /** Only a description can be longer. Its last lines are left out whole. */
 const mostLines = 20;
 
-/** The text of a note in lines, and the size of its paper. */
+/** The wrapped text of a note, and the size of its box. */
 export interface WrittenNote extends Size {
-  /** The name of the owner, above the text. Empty if the place of the note says it. */
+  /** The owner's name, above the text. Empty if the note's position makes the owner clear. */
   readonly heading: readonly string[];
   readonly lines: readonly string[];
 }
 
-/** Breaks a note into lines. The paper is only as wide as they need. */
+/** Wraps a note into lines, and makes its box only as wide as they need. */
 export function writeNote(text: string, widest: number, owner = ''): WrittenNote {
   const { size, line, side, top } = noteMetrics;
   const bold = { size, bold: true };
@@ -35,7 +35,7 @@ export function writeNote(text: string, widest: number, owner = ''): WrittenNote
   };
 }
 
-/** The width at which a text is not much higher than it is wide. */
+/** A width at which the text wraps to about six lines, between 170 and `noteMetrics.widest`. */
 export function widthForNote(text: string): number {
   const { size, side, widest } = noteMetrics;
   return Math.min(widest, Math.max(170, widthOf(text, { size }) / 6 + 2 * side));

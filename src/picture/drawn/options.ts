@@ -8,7 +8,7 @@ export interface ContentOptions {
   readonly language: Language;
   /** Leaves out all text, for a picture that is too small for it. */
   readonly small?: boolean;
-  /** Each one is shown unless it is false. */
+  /** Addresses and workers are shown by default. */
   readonly addresses?: boolean;
   readonly workers?: boolean;
   /** Writes the port beside each arrow. */
@@ -27,11 +27,11 @@ export interface ContentOptions {
 /** Elements to outline. */
 export interface Marks {
   readonly ids: ReadonlySet<string>;
-  /** Whether the outline says that they are wrong or right. Without it, all others are pale. */
+  /** Colours the outline as bad or good. Without a tone, all other elements are faded instead. */
   readonly tone?: 'bad' | 'good';
 }
 
-/** The result of a loss, such as `survives losing 2 hosts`. */
+/** A badge next to the title, such as `survives losing 2 hosts`. */
 export interface SurvivalSign {
   readonly text: string;
   readonly state: Sign['state'];
@@ -42,18 +42,21 @@ export interface PictureOptions extends Omit<ContentOptions, 'small' | 'regionFr
   readonly theme: 'light' | 'dark' | 'auto';
   /** Title of the picture. False for none. */
   readonly title?: string | false;
-  /** Shown instead of the title, which then only names the file. */
+  /** Drawn instead of `title`, which then appears only in the file's metadata. */
   readonly heading?: string | undefined;
   /** The installer, the place of etcd and the cloud, below the title. */
   readonly subtitle?: string;
-  /** Drawn unless it is false. `owned` leaves out those of the design, for a page that has them. */
+  /**
+   * Notes are drawn by default. `owned` draws only those attached to an element, for a document
+   * that prints the general ones itself.
+   */
   readonly notes?: boolean | 'owned';
-  /** The colour of a heading that is the result of a failure. */
+  /** The colour of the heading, if it states the result of a simulated failure. */
   readonly tone?: VerdictColour | undefined;
   readonly signs?: readonly SurvivalSign[] | undefined;
-  /** What the analysis says about the design, below the title. The picture never works it out. */
+  /** The verdict text below the title. The caller must compute it. */
   readonly verdict?: string;
-  /** Drawn unless it is false. */
+  /** The legend is drawn by default. */
   readonly legend?: boolean;
   readonly marked?: Marks | undefined;
   /** Pixels that the picture may be wide. It gets wider only if the cards do not fit. */

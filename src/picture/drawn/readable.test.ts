@@ -123,7 +123,7 @@ it('draws the line of a load balancer on standby dashed', () => {
   const dashed = svgMarkup(draw(template('stacked-3-zones'), { legend: false })).match(
     /stroke-dasharray/g,
   );
-  // To it, and from it.
+  // One dashed line to the standby load balancer, and one from it.
   expect(dashed).toHaveLength(2);
 });
 

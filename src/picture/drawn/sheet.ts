@@ -58,7 +58,7 @@ export interface SheetLook {
   readonly marked?: Marks | undefined;
 }
 
-/** The paper of one picture: collects its elements by layer. */
+/** The drawing surface of one picture. It collects SVG elements by layer. */
 export class PictureSheet {
   readonly colours: PictureColours;
   readonly language: Language;
@@ -80,9 +80,9 @@ export class PictureSheet {
   /** Where each element is drawn, by its id. */
   readonly areas = new Map<string, Readonly<PictureBox>>();
   readonly #texts = new Map<SvgElement, PlacedText>();
-  /** What no text may run into. */
+  /** The boxes whose edges no text may cross, see `inAnyFont`. */
   readonly #edges: PictureBox[] = [];
-  /** How far down the picture is drawn. */
+  /** The vertical cursor: the y at which drawing continues. */
   y: number = edge;
 
   constructor(
@@ -122,7 +122,7 @@ export class PictureSheet {
     this.keepFree(areaOf(placed));
   }
 
-  /** Keeps texts from running into or out of an area in a wider font. */
+  /** Registers an area whose left and right edges no text may cross, even in a wider font. */
   keepFree(area: PictureBox): void {
     this.#edges.push({ ...area });
   }
@@ -134,7 +134,7 @@ export class PictureSheet {
     this.keepFree(box);
   }
 
-  /** A rectangle that stands for some elements. */
+  /** Draws a rectangle that represents the design's `elements`, and records it in `areas`. */
   shape(
     layer: SheetLayer,
     elements: readonly string[],

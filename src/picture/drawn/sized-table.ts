@@ -1,4 +1,4 @@
-/** The table of a picture in the form that `layoutTable` takes. */
+/** The widths that `fitTable` chooses for a table. */
 
 import type { SizedTable, TableFrame, TableSizes } from '../../design/layout/table.ts';
 import { widestPiece, widthOf } from '../../design/layout/text-size.ts';
@@ -8,7 +8,7 @@ import { innerPadding, regionPadding, widestName, type PictureSizes } from './si
 import type { Bar, Boxed, Card, DesignTable, PictureColumn, Row } from './table.ts';
 
 export interface TableWidths {
-  /** Of the cards in the columns, and of those above them. */
+  /** The width of a card in the columns (`card`), and in the row above them (`above`). */
   readonly card: number;
   readonly above: number;
   /** Whether cards and places have less room around them. */
@@ -19,11 +19,14 @@ export interface TableWidths {
   readonly room: number;
 }
 
-/** What depends on how the texts break, and so on the widths. */
+/**
+ * The heights in a table. They depend on text wrapping, so they are measured after the widths are
+ * known.
+ */
 export interface TableHeights {
   readonly bar: number;
   readonly card: (card: Card) => number;
-  /** A label in the margin may be higher than the cards of its row. */
+  /** The minimum height of a row, because its margin label may be taller than its cards. */
   readonly row: (row: Row) => number;
   readonly frames: Readonly<Record<'region' | 'place' | 'inner', FrameRoom>>;
 }
@@ -38,15 +41,18 @@ const noHeights: TableHeights = {
   frames: { region: noRoom, place: noRoom, inner: noRoom },
 };
 
-/** A card is in a column, or in a hypervisor or rack of it. */
+/** The innermost frame around a card: its rack or hypervisor, or else its column. */
 export const cellOf = ({ inner, column }: Card): Boxed | undefined => inner ?? column;
 
-/** Between the cards above the places. */
+/** The gap between the cards in the row above the columns. */
 export function gapAbove(cards: number): number {
   return Math.min(60, 200 / cards);
 }
 
-/** The width of an endpoint on one line, with `note` at its end. Without text, any width will do. */
+/**
+ * The width that an endpoint bar needs for its texts on one line, with `note` at the end. 0 for a
+ * bar without text.
+ */
 export function barWidth({ name, address, dnsName, kindName }: Bar, note = kindName): number {
   if (name === '') return 0;
   const addresses = widthOf(joinWithDots(dnsName, address), { size: 12 });
@@ -58,7 +64,10 @@ export function tableSizes({ isTight }: TableWidths, sizes: PictureSizes): Table
   return { ...sizes.table, gap: isTight ? 8 : 12 };
 }
 
-/** Without links, which the widths do not need. */
+/**
+ * Converts a table to the input of `layoutTable`. `links` stays empty, because the widths do not
+ * depend on them.
+ */
 export function sizedTable(
   table: DesignTable,
   widths: TableWidths,
@@ -88,7 +97,7 @@ export function sizedTable(
       const reached = links.flatMap(({ from, to }) => (from === bar ? [to] : []));
       return {
         id: bar.id,
-        // An endpoint that is down reaches nothing, and still is above the table.
+        // An endpoint that is down has no links, so let its bar span all cards.
         reaches: (reached.length > 0 ? reached : cards).map(({ id }) => id),
         leastWidth: Math.min(widths.room, barWidth(bar)),
         height: heights.bar,
@@ -134,7 +143,7 @@ function framesOf(
         2 * padding +
         stretch;
       const { id } = column;
-      // Stretched around its hypervisors or racks, a place has more room beside them.
+      // A column with racks or hypervisors gets its `stretch` as padding on both sides of them.
       const beside = padding + (column.inner.length > 0 ? stretch / 2 : 0);
       return [
         { id, parent, isColumn: true, leastWidth, padding: beside, ...room.place },

@@ -1,17 +1,20 @@
 import type { TableSizes } from '../../design/layout/table.ts';
 
-/** Around the whole picture, and left of the table for the names of its rows. */
+/**
+ * `edge` is the padding around the picture. `margin` is the width of the row labels left of the
+ * table.
+ */
 export const edge = 16;
 export const margin = 104;
 export const left = edge + margin;
 
-/** Narrower cards have less room before their text. */
+/** From this width on, a card counts as wide and indents its text more. */
 export const leastWideCard = 130;
-/** A longer name breaks, because it would make every card too wide. */
+/** A name wider than this wraps, because it would make every card too wide. */
 export const widestName = 240;
-/** Around the places inside the frame of a region. */
+/** The padding between a region's frame and its columns. */
 export const regionPadding = 6;
-/** Between a hypervisor or rack and its cards. */
+/** The padding between the frame of a hypervisor or rack and its cards. */
 export const innerPadding = 6;
 
 /** Sizes in pixels that differ between a picture with text and a small one without. */
@@ -25,11 +28,11 @@ export interface PictureSizes {
   readonly cardWithParts: number;
   /** Height of a component inside a card, if its text has one line. */
   readonly part: number;
-  /** From the top of a place to its first cards, if the names have one line. */
+  /** The top padding of a column's frame, with room for a one-line name. */
   readonly placeHead: number;
-  /** Below the last cards of a place. */
+  /** The bottom padding of a column's frame. */
   readonly placeFoot: number;
-  /** Between rows without a bus. */
+  /** The gap between two rows if no horizontal link line (bus) runs between them. */
   readonly rowGap: number;
   readonly table: Omit<TableSizes, 'gap'>;
 }

@@ -7,8 +7,8 @@ import type {
 } from '../../design/model/topology.ts';
 
 /**
- * A design as a table: places are columns, layers are rows, hosts are cards. Later steps set the
- * boxes. Everything else is fixed.
+ * A design as a table: locations (places) are columns, layers are rows, and hosts are cards. Only
+ * the boxes are mutable, and the layout sets them.
  */
 export interface DesignTable {
   readonly columns: readonly PictureColumn[];
@@ -17,7 +17,7 @@ export interface DesignTable {
   readonly links: readonly CardLink[];
   /** Regions with a frame: all if there are several, or the only one if it shows a subnet. */
   readonly regions: readonly FailureDomain[];
-  /** By the id of the region. */
+  /** The subnets to show for each region, by region id. */
   readonly regionSubnets: ReadonlyMap<string, readonly string[]>;
   /** Name of the only region, if it has no frame. Otherwise empty. */
   readonly region: string;
@@ -38,7 +38,6 @@ export const middleOf = ({ box }: Boxed): number => box.x + box.width / 2;
 export const rightOf = ({ box }: Boxed): number => box.x + box.width;
 export const bottomOf = ({ box }: Boxed): number => box.y + box.height;
 
-/** Something that has a box. */
 export interface Boxed {
   readonly id: string;
   readonly box: PictureBox;
@@ -49,12 +48,14 @@ export interface PictureColumn extends Boxed {
   readonly elements: readonly string[];
   readonly name: string;
   readonly subnets: readonly string[];
-  /** Undefined for hosts outside all places. */
+  /**
+   * The failure domain that the column shows. Undefined for the column of hosts that are in none.
+   */
   readonly place: FailureDomain | undefined;
   /** The region around it. */
   readonly region: FailureDomain | undefined;
   readonly down: boolean;
-  /** Whether other places cannot reach it. */
+  /** Whether a simulated partition disconnects it from other locations. */
   readonly cut: boolean;
   /** The hypervisors or racks in it. */
   readonly inner: readonly InnerColumn[];
@@ -83,29 +84,35 @@ export interface Row {
 
 export interface Slot {
   readonly key: LayerKey;
-  /** Counts the slots of a layer, for hosts with several components of it. */
+  /**
+   * The index among the slots of the same layer. Above 0 only if a host has several components of
+   * that layer.
+   */
   readonly turn: number;
-  /** Empty if the name of the row says it. */
+  /** The slot's label in the margin. Empty if another label already names its layer. */
   readonly name: string;
   readonly needs: string;
   readonly detail: string;
   readonly lacks: RowColour;
-  /** Colour of the line between its cards. Undefined if there is none. */
+  /**
+   * The colour of the thick line that connects this slot across the cards. Undefined if there is
+   * none.
+   */
   readonly joined: LineColour | undefined;
 }
 
 export interface Card extends Boxed {
   readonly row: LayerKey;
-  /** Undefined in a row above the places. */
+  /** Undefined in the row above the columns. */
   readonly column: PictureColumn | undefined;
   readonly inner?: InnerColumn | undefined;
   /** More than one if equal hosts are drawn as one. */
   readonly hosts: readonly Host[];
-  /** The card of each host, if there are several. */
+  /** For a card of several hosts, the original cards that were merged. */
   readonly merged?: readonly Card[];
   /** The innermost location of each host, if it has no frame. */
   readonly unframed: readonly FailureDomain[];
-  /** Ids of the hosts, and of their components if these have no part of the card. */
+  /** Ids of the hosts, and of their components unless these are drawn as `parts`. */
   readonly elements: readonly string[];
   readonly kind: ComponentKind | 'host';
   readonly name: string;
@@ -118,7 +125,7 @@ export interface Card extends Boxed {
   readonly dashed: boolean;
 }
 
-/** Whether a card is in the row of the masters only for its etcd member. */
+/** Whether a card is in the masters' row without running a master, as an etcd-only host is. */
 export function isBesideMasters({ row, parts }: Card): boolean {
   return row === 'control-plane' && parts.length > 0 && parts.every(({ slot }) => slot !== row);
 }
@@ -130,11 +137,13 @@ export function isInSlot(part: CardPart, { key, turn }: Slot): boolean {
 /** A component inside a card. */
 export interface CardPart {
   readonly id: string;
-  /** Its id, and those of the same parts of the other hosts of the card. */
+  /**
+   * The component's id. On a merged card, also those of the matching components of the other hosts.
+   */
   readonly elements: readonly string[];
   readonly kind: ComponentKind;
   readonly slot: LayerKey;
-  /** Counts the components of that layer on the host. */
+  /** The index among the host's components of the same layer. Matches `Slot.turn`. */
   readonly turn: number;
   readonly text: string;
   /** Used where {@link text} needs more than one line. */
@@ -147,7 +156,10 @@ export interface CardPart {
 
 /** An API endpoint: a bar above everything that it reaches. */
 export interface Bar extends Boxed {
-  /** Whether the workers do not use it, because of their installer's own proxy. */
+  /**
+   * Whether only clients outside the cluster use the endpoint, because workers use their
+   * installer's local proxy.
+   */
   readonly isForOutsiders: boolean;
   readonly kind: EndpointKind;
   readonly name: string;
@@ -163,7 +175,9 @@ export interface Bar extends Boxed {
   readonly state: 'up' | 'down' | 'missing';
 }
 
-/** The colour of the label of a row that fails requests. */
+/**
+ * The warning colour of a row's label, if the layer loses requests or has too few components up.
+ */
 export type RowColour = 'amber' | 'red' | undefined;
 
 export type LineColour = 'line' | 'etcdLine';
@@ -172,12 +186,12 @@ export interface CardLink {
   readonly from: Card | Bar;
   readonly to: Card;
   readonly colour: LineColour;
-  /** Takes over if the others fail. */
+  /** Whether the link carries traffic only after a failover. It is drawn dashed. */
   readonly standby: boolean;
   /** Its target cannot answer, but still gets requests. */
   readonly loses?: boolean | undefined;
-  /** Where it arrives. Undefined if ports are not shown. */
+  /** The target's port. Undefined if ports are not shown. */
   readonly port?: number | undefined;
-  /** Members of one cluster: a line without an arrow. */
+  /** Whether the link joins members of one etcd cluster. It then has no arrowhead. */
   readonly peers: boolean;
 }
