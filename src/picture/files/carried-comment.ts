@@ -4,7 +4,9 @@ import { designLines, withDesign } from '../mermaid/design-comment.ts';
 import type { DocJob } from './doc-format.ts';
 import { widelyKnown } from './page-text.ts';
 
-/** Lengths of a diagram up to which Gitea draws it, and GitLab without being asked. */
+/**
+ * The most characters of Mermaid text that Gitea renders, and that GitLab renders automatically.
+ */
 const siteLimits = { gitea: 5_000, gitlab: 2_000 } as const;
 
 const texts = localizedTexts({
@@ -32,8 +34,8 @@ export interface PageDiagram {
 }
 
 /**
- * Returns the Mermaid text of a job for a page and the design as lines for a comment after it.
- * Inside the diagram it would count as its text, and sites refuse long ones.
+ * Returns the Mermaid text for a documentation page, and the encoded design as lines for a comment
+ * after it. Inside the diagram, the design would count towards `siteLimits`.
  */
 export function diagramForPage(job: DocJob): PageDiagram {
   const text = widelyKnown(job.diagram.text);

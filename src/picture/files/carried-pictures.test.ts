@@ -5,7 +5,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import type { DocJob, FormatId } from './doc-format.ts';
 import { docFormats, writeDoc } from './registry.ts';
 
-async function text(format: FormatId, from: DocJob): Promise<string> {
+async function writeAsText(format: FormatId, from: DocJob): Promise<string> {
   const { content } = await docFormats[format].write(from);
   return typeof content === 'string' ? content : Buffer.from(content).toString('latin1');
 }
@@ -45,15 +45,15 @@ describe.each(pictures)('%s', (id) => {
 
   it('is the same each time', async () => {
     const [one, two] = [
-      await text(id, quickJob(hostileDesign)),
-      await text(id, quickJob(hostileDesign)),
+      await writeAsText(id, quickJob(hostileDesign)),
+      await writeAsText(id, quickJob(hostileDesign)),
     ];
     expect(one).toBe(two);
   });
 });
 
 it('pdf is one page with the design as an attachment', async () => {
-  const pdf = await text('pdf', quickJob(hostileDesign));
+  const pdf = await writeAsText('pdf', quickJob(hostileDesign));
   expect(pdf).toMatch(/^%PDF-1\.\d/);
   expect(pdf).toContain('/EmbeddedFiles');
   expect(pdf).toMatch(/\/MediaBox \[ 0 0 75 37\.5 \]/);

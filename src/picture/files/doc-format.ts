@@ -8,18 +8,18 @@ export type PictureTheme = (typeof pictureThemes)[number];
 
 /** The design that is embedded in a file, so that Quorate can open it again. */
 export interface CarriedDesign {
-  /** The encoded design from `carryTopology`. */
+  /** The encoded design from `encodeTopology`. */
   readonly word: string;
-  /** The document itself, for programs that show attachments. */
+  /** The text of the topology file, for formats with attachments. */
   readonly document: string;
   readonly drawn: DrawnAs;
 }
 
-/** One diagram and the format to write it in. */
+/** Everything that a `DocFormat` needs to write one Mermaid diagram. */
 export interface DocJob {
   /** Description of the picture, free text. */
   readonly title: string;
-  /** For readers who do not see the picture: the view, and what the design has in a sentence. */
+  /** Alternative text: the view's title, and one sentence that counts the design's components. */
   readonly summary: { readonly title: string; readonly text: string };
   readonly diagram: Diagram;
   readonly language: Language;
@@ -28,7 +28,10 @@ export interface DocJob {
   readonly scale?: number | undefined;
   /** If absent, the file cannot be opened as a design. */
   readonly carried?: CarriedDesign | undefined;
-  /** Whether Markdown has the design inside the diagram: Hugo removes comments, MDX refuses them. */
+  /**
+   * Embeds the design inside the Mermaid text instead of in an HTML comment, which Hugo removes and
+   * MDX rejects.
+   */
   readonly noComment?: boolean | undefined;
   /** Notes for the user about what no format can include. Not part of the file. */
   readonly notes: readonly Message[];

@@ -2,7 +2,7 @@ import type { DocJob, PictureTheme } from './doc-format.ts';
 import { finishSvg } from './finish-svg.ts';
 import type { PaintTheme } from './mermaid-look.ts';
 
-/** The finished SVG of a job. Its theme can differ from that of the job. */
+/** Draws the complete SVG of a job in `theme`, which overrides `job.theme`. */
 export async function drawSvg(
   { diagram, title, summary, carried, painter }: DocJob,
   theme: PictureTheme,

@@ -7,7 +7,7 @@ export interface SvgParts {
   readonly title: string;
   /** A sentence that describes the picture. Can be empty. */
   readonly description: string;
-  /** The design that travels in the picture. */
+  /** The encoded design to embed in the SVG. */
   readonly carried?: string | undefined;
 }
 
@@ -18,12 +18,12 @@ export interface SvgParts {
  */
 export function finishSvg({ drawn, title, description, carried }: SvgParts): string {
   const theme: PaintTheme = drawn.light === undefined ? 'dark' : 'light';
-  const [head = '', ...lines] = withGround(drawn[theme] ?? '', theme);
+  const [head = '', ...lines] = withBackground(drawn[theme] ?? '', theme);
   const second = theme === 'light' && drawn.dark !== undefined ? drawn.dark : undefined;
   const both =
     second === undefined
       ? { lines: [head, ...lines], styles: [] }
-      : inBothThemes([head, ...lines], withGround(second, 'dark'));
+      : inBothThemes([head, ...lines], withBackground(second, 'dark'));
   const [first = '', ...rest] = both.lines;
   return [
     first.replace(/^<svg\b/, '<svg role="img"'),
@@ -35,8 +35,8 @@ export function finishSvg({ drawn, title, description, carried }: SvgParts): str
   ].join('\n');
 }
 
-/** The lines of a picture, with a background after the first one. */
-function withGround(picture: string, theme: PaintTheme): string[] {
+/** Splits SVG markup into lines, and inserts a background rectangle after the opening tag. */
+function withBackground(picture: string, theme: PaintTheme): string[] {
   const [head = '', ...lines] = picture.split('\n');
   const [x, y, width, height] = /\sviewBox="([^"]*)"/.exec(head)?.[1]?.split(/\s+/) ?? [];
   return [head, svg('rect', { x, y, width, height, fill: grounds[theme] }).markup, ...lines];
@@ -45,8 +45,8 @@ function withGround(picture: string, theme: PaintTheme): string[] {
 const colour = /\s(fill|stroke)="(#[\da-f]{3,8})"/g;
 
 /**
- * Gives each element whose colour differs in the dark theme a class with that colour. The names of
- * the classes say what they do, so pictures in one page cannot disturb each other.
+ * Adds a CSS class to each element whose colour differs in the dark theme. The class name contains
+ * the colour (`dark-fill-14171f`), so the rules of several pictures in one page cannot conflict.
  */
 function inBothThemes(
   light: readonly string[],

@@ -11,7 +11,7 @@ import { formatIds, type DocJob, type FormatId } from './doc-format.ts';
 import { widelyKnown } from './page-text.ts';
 import { docFormats } from './registry.ts';
 
-async function text(format: FormatId, from: DocJob): Promise<string> {
+async function writeAsText(format: FormatId, from: DocJob): Promise<string> {
   const { content } = await docFormats[format].write(from);
   return typeof content === 'string' ? content : Buffer.from(content).toString('latin1');
 }
@@ -23,26 +23,26 @@ it.each(formatIds)('%s has its own name as id', (id) => {
 describe('text for pages', () => {
   it('is the diagram inside the markup of its format', async () => {
     const from = quickJob(hostileDesign);
-    const plain = await text('mermaid', from);
+    const plain = await writeAsText('mermaid', from);
     const page = widelyKnown(from.diagram.text);
     expect(withoutDesign(plain)).toBe(page);
     const back = readDesignComment(plain, 'x.mmd')?.design;
     expect(back?.ok === true && encodeTopology(back.topology)).toBe(from.carried?.word);
     const design = plain.slice(page.length).trimEnd().replace(/^%% /gm, '');
-    expect(await text('markdown', from)).toBe(
+    expect(await writeAsText('markdown', from)).toBe(
       `\`\`\`mermaid\n${page}\`\`\`\n<!-- ${design}\n-->\n`,
     );
-    expect(await text('asciidoc', from)).toBe(
+    expect(await writeAsText('asciidoc', from)).toBe(
       `[mermaid]\n....\n${page}....\n${design.replace(/^/gm, '// ')}\n`,
     );
-    const hugo = await text('hugo', from);
+    const hugo = await writeAsText('hugo', from);
     expect(hugo.startsWith(`{{< mermaid >}}\n${page}%% quorate1-view:`)).toBe(true);
     expect(hugo.endsWith('\n{{< /mermaid >}}\n')).toBe(true);
     expect((await mermaidDb(plain)).getVertices().size).toBeGreaterThan(4);
   });
 
   it('contains nothing that starts or ends a shortcode, fence or block', async () => {
-    const lines = (await text('mermaid', quickJob(hostileDesign))).split('\n');
+    const lines = (await writeAsText('mermaid', quickJob(hostileDesign))).split('\n');
     for (const line of lines) {
       expect(line).not.toMatch(/\{\{|\}\}|^\.{4}|```|<(?!br\/>)/);
     }
@@ -72,19 +72,19 @@ it.each([
 
 describe('svg', () => {
   it("follows the reader's theme if it contains both", async () => {
-    const both = await text('svg', quickJob(hostileDesign, { theme: 'both' }));
+    const both = await writeAsText('svg', quickJob(hostileDesign, { theme: 'both' }));
     expect(both).toMatch(
       /<style>@media \(prefers-color-scheme: dark\)\{\s*\.dark-fill-eeeeee\{fill:#eeeeee\}\s*\.dark-fill-14171f\{fill:#14171f\}/,
     );
     expect(both).toMatch(/^<svg [^>]*class="dark-fill-eeeeee"[^>]* fill="#111111"/);
     expect(both).toMatch(/<rect class="dark-fill-14171f"[^>]* fill="#ffffff"/);
-    const dark = await text('svg', quickJob(hostileDesign, { theme: 'dark' }));
+    const dark = await writeAsText('svg', quickJob(hostileDesign, { theme: 'dark' }));
     expect(dark).not.toContain('@media');
     expect(dark).toMatch(/<rect [^>]*fill="#14171f"/);
   });
 
   it('is well-formed, has a title and a ground', async () => {
-    const svg = await text('svg', quickJob(hostileDesign));
+    const svg = await writeAsText('svg', quickJob(hostileDesign));
     const parsed = new DOMParser().parseFromString(svg, 'image/svg+xml');
     expect(parsed.querySelector('parsererror')).toBeNull();
     expect(parsed.querySelector('title')?.textContent).toContain('<script>alert(1)</script>');
@@ -94,7 +94,7 @@ describe('svg', () => {
 });
 
 it('html runs no scripts and loads nothing, whatever the names', async () => {
-  const html = await text('html', quickJob(hostileDesign, { theme: 'both' }));
+  const html = await writeAsText('html', quickJob(hostileDesign, { theme: 'both' }));
   const page = new DOMParser().parseFromString(html, 'text/html');
   expect(page.querySelectorAll('script, iframe, img, link, object, [onload], [href]')).toHaveLength(
     0,

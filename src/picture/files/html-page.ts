@@ -8,7 +8,7 @@ import {
 import type { PictureTheme } from './doc-format.ts';
 import type { PaintTheme } from './mermaid-look.ts';
 
-/** A page that loads nothing and runs nothing. */
+/** A content security policy that allows only inline styles. */
 const policy = "default-src 'none'; style-src 'unsafe-inline'";
 const inks: Readonly<Record<PaintTheme, string>> = { light: '#1b2140', dark: '#e8ebf7' };
 
@@ -20,7 +20,7 @@ export interface HtmlPage {
   readonly svg: string;
   /** Text below the picture, unless the picture contains it. */
   readonly caption?: string;
-  /** The design that travels in the page. */
+  /** The encoded design to embed in the page. */
   readonly carried?: string | undefined;
   readonly notes: readonly Message[];
 }

@@ -56,8 +56,8 @@ export function docJob(
 }
 
 /**
- * The design as files carry it, or a note why it is left out. One that seems to contain a secret is
- * not embedded, because pictures are passed on to others.
+ * The design to embed in an exported file, or a note on why it is left out. A design that seems to
+ * contain a secret is not embedded, because pictures are passed on to others.
  */
 export function carriedDesign(
   topology: Topology,

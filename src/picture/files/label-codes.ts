@@ -14,26 +14,29 @@ const named: Readonly<Record<string, string>> = {
   nbsp: ' ',
 };
 
-/** The digits 0 to 3. */
+/** Four invisible characters, used as the base-4 digits of a character code. */
 const digits = '\u2061\u2062\u2063\u2064';
 const hidden = /[iaO]([\u2061-\u2064]{4})/g;
 const narrow = /[ "'|;:!.,()[\]`]/;
 const broad = /[#%&<>~^+=@]/;
 
-/** A Mermaid text without codes in its quoted labels. */
+/**
+ * Replaces entity codes such as `#quot;` in quoted labels with placeholders of similar width.
+ * `showCodes` turns them into the characters.
+ */
 export function hideCodes(text: string): string {
   return text.replace(/"[^"\n]*"/g, (label) =>
     label.replace(/#(?:(\d{1,7})|(\w+));/g, (all, decimal: string | undefined, name: string) => {
       const character =
         decimal === undefined ? named[name] : String.fromCodePoint(Math.min(+decimal, 0x10_ff_ff));
-      return character === undefined ? all : hide(character);
+      return character === undefined ? all : placeholderFor(character);
     }),
   );
 }
 
-function hide(character: string): string {
+function placeholderFor(character: string): string {
   const code = character.codePointAt(0) ?? 0;
-  // A joint that keeps two characters apart, and nothing to see.
+  // Drop a zero-width space, which only separated two characters in the source.
   if (code === 0x20_0b) return '';
   if (code > 0xff) return character;
   const width = narrow.test(character) ? 'i' : broad.test(character) ? 'O' : 'a';
@@ -41,7 +44,7 @@ function hide(character: string): string {
   return width + places.join('');
 }
 
-/** The text of a label as it was typed. */
+/** Turns the placeholders of `hideCodes` into the characters that they encode. */
 export function showCodes(text: string): string {
   return text.replace(hidden, (_, places: string) =>
     String.fromCodePoint([...places].reduce((code, each) => 4 * code + digits.indexOf(each), 0)),

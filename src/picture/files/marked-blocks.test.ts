@@ -100,7 +100,7 @@ const line = fc.constantFrom(
   '> {/* quorate: a */}',
 );
 
-/** Random lines rarely form a block. */
+/** Generate whole blocks too, because random lines rarely form one. */
 const block = fc
   .array(line, { maxLength: 2 })
   .map((content) => ['<!-- quorate: a -->', ...content, '<!-- /quorate -->']);

@@ -7,7 +7,7 @@ import {
 
 /** A block of a Markdown page that is generated from a design. */
 export interface MarkedBlock {
-  /** Of the line that starts it, from 1. */
+  /** The line number of the opening marker, from 1. */
   readonly line: number;
   /** The words of its first line: a file, then options. */
   readonly words: readonly string[];
@@ -31,9 +31,11 @@ const texts = localizedTexts({
 
 const begin = /^(?:<!--|\{\/\*)\s*quorate:/;
 const wholeBegin = /^(?:<!--\s*quorate:\s(.*)-->|\{\/\*\s*quorate:\s(.*)\*\/\})\s*$/;
-/** Also with capitals, because only its end reveals a block whose first line is mistyped. */
+/**
+ * Case-insensitive, because a stray end marker is the only way to detect a mistyped opening marker.
+ */
 const end = /^(?:<!--\s*\/quorate\s*-->|\{\/\*\s*\/quorate\s*\*\/\})\s*$/i;
-/** Longer lines cannot be markers, because nobody writes such long ones. */
+/** The maximum length of an opening marker. A longer one is reported as malformed. */
 const longestMarker = 2_000;
 
 /**
@@ -42,7 +44,7 @@ const longestMarker = 2_000;
  * use `{/* … *\/}`. Markers in code are examples and do not count.
  */
 export function markedBlocks(page: string): MarkedPage {
-  const lines = page.split(/\r\n|\n/).map(placedLine);
+  const lines = page.split(/\r\n|\n/).map(parseLine);
   const blocks: MarkedBlock[] = [];
   let fence = '';
   for (let at = 0; at < lines.length; at += 1) {
@@ -90,21 +92,24 @@ interface PlacedLine {
   readonly text: string;
   /** Quote marks and indentation, with spaces instead of the list marker. */
   readonly margin: string;
-  /** Columns before the text, and before the sign of its list item, without quote marks. */
+  /**
+   * `column` is where the text starts, and `start` where the list marker starts. Neither counts `>`
+   * quote marks.
+   */
   readonly column: number;
   readonly start: number;
   /** Column of the content in the list item, tab or note that starts on this line. */
   readonly opens: number | undefined;
 }
 
-function placedLine(whole: string): PlacedLine {
+function parseLine(whole: string): PlacedLine {
   const [, quotes = '', indent = '', item = ''] =
     /^((?:[ \t]*>)*)([ \t]*)((?:(?:[-*+]|\d{1,9}[.)])[ \t]+)?)/.exec(whole) ?? [];
   const text = whole.slice(quotes.length + indent.length + item.length);
   // One space after a quote mark belongs to the mark.
-  const start = columnsOf(indent) - (quotes === '' ? 0 : 1);
+  const start = indentWidth(indent) - (quotes === '' ? 0 : 1);
   const column = start + item.length;
-  // Tabs and notes of MkDocs hold what is indented by four spaces.
+  // MkDocs tabs (`===`) and admonitions (`!!!`, `???`) indent their content by four spaces.
   const isNote = /^(?:===\+?!? "|!!! |\?\?\?\+? )/.test(text);
   return {
     whole,
@@ -116,7 +121,7 @@ function placedLine(whole: string): PlacedLine {
   };
 }
 
-function columnsOf(indent: string): number {
+function indentWidth(indent: string): number {
   return indent.replaceAll('\t', '    ').length;
 }
 
@@ -133,7 +138,10 @@ function isCode(lines: readonly PlacedLine[], at: number): boolean {
   return start > 3;
 }
 
-/** The content for a block, in the list, quote or tab of its marker. */
+/**
+ * Prefixes each line of `content` with the block's `margin`, so that it stays in the marker's list,
+ * quote or tab.
+ */
 export function inMargin({ margin }: Pick<MarkedBlock, 'margin'>, content: string): string {
   return content.replace(/^(.*)\n/gm, (_, line: string) => `${`${margin}${line}`.trimEnd()}\n`);
 }
@@ -148,7 +156,7 @@ export function withContents(
   contents: readonly string[],
 ): string {
   const ending = page.includes('\r\n') ? '\r\n' : '\n';
-  // Each line with its own end, so that joining gives the page.
+  // Keep each line's ending, so that joining the lines restores the page.
   const lines = page.match(/[^\n]+\n?|\n/g) ?? [];
   const parts: string[] = [];
   let from = 0;

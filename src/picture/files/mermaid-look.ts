@@ -13,7 +13,7 @@ interface PictureColours {
   readonly line: string;
   readonly node: { readonly fill: string; readonly stroke: string };
   readonly box: { readonly fill: string; readonly stroke: string };
-  /** Behind the label of a line. */
+  /** The background of an edge label. */
   readonly labelGround: string;
 }
 
@@ -50,8 +50,8 @@ export function mermaidLook(fontFamily: string) {
 }
 
 /**
- * Whether Mermaid may break a text that it measures into lines. It would also break inside a word,
- * which makes long names and addresses hard to read.
+ * Whether Mermaid may wrap a text: only if it has spaces or CJK characters. Otherwise Mermaid would
+ * break inside a long name or address.
  * @param title whether it is the title of a box, which has only one line
  */
 export function mayBreak(text: string, title: boolean): boolean {

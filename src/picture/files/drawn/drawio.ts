@@ -37,13 +37,13 @@ export function writeDrawio(job: DrawnJob): string {
   return page.print(job.title, colours.ground, { quorate: job.carried?.word });
 }
 
-const rounded = (radius: number): DrawioStyle => ({
+const roundedStyle = (radius: number): DrawioStyle => ({
   rounded: 1,
   absoluteArcSize: 1,
   arcSize: 2 * radius,
   whiteSpace: 'wrap',
 });
-const holds: DrawioStyle = { container: 1, collapsible: 0 };
+const containerStyle: DrawioStyle = { container: 1, collapsible: 0 };
 
 class Converter {
   readonly #page: DrawioPageWriter;
@@ -76,8 +76,8 @@ class Converter {
       const area = areas.get(each.id);
       if (area === undefined) continue;
       const style = {
-        ...rounded(10),
-        ...holds,
+        ...roundedStyle(10),
+        ...containerStyle,
         fillColor: region,
         strokeColor: frame,
         fontColor: text,
@@ -101,11 +101,11 @@ class Converter {
     if (!table.framed) return;
     table.columns.forEach((column) => {
       const { x, y, width, height } = column.box;
-      const name = names.map(numbersOf).find((each) => each.x > x && each.x < x + width);
+      const name = names.map(boxOf).find((each) => each.x > x && each.x < x + width);
       const failed = column.down || column.cut;
       const style = {
-        ...rounded(8),
-        ...holds,
+        ...roundedStyle(8),
+        ...containerStyle,
         fillColor: zone,
         strokeColor: failed ? bad : frame,
         fontColor: failed ? bad : muted,
@@ -127,7 +127,7 @@ class Converter {
       for (const inner of column.inner) {
         const look = {
           ...style,
-          ...rounded(6),
+          ...roundedStyle(6),
           strokeColor: inner.down ? bad : frame,
           dashed: undefined,
           verticalAlign: 'bottom',
@@ -151,7 +151,10 @@ class Converter {
     );
     const shows = bar.state === 'missing' ? 'gap' : undefined;
     const label = linesOf(bar.name, [joinWithDots(bar.kindName, bar.dnsName, bar.address)]);
-    this.#shapes.set(bar, this.#page.shape(bar.box, label, { ...rounded(18), ...look, shows }));
+    this.#shapes.set(
+      bar,
+      this.#page.shape(bar.box, label, { ...roundedStyle(18), ...look, shows }),
+    );
   }
 
   #card(card: Card): void {
@@ -159,14 +162,15 @@ class Converter {
     const { kind, down, unusable, dashed, parts, column } = card;
     const own = cards[down ? 'down' : unusable ? 'missing' : kind];
     const style = {
-      ...rounded(5),
-      ...(parts.length > 0 && holds),
+      ...roundedStyle(5),
+      ...(parts.length > 0 && containerStyle),
       ...this.#look(own, own === cards.etcd ? own.ink : text, dashed || unusable),
       align: 'left',
       verticalAlign: 'top',
       spacingLeft: 4,
       spacingTop: 2,
-      // Only the colour shows a role, which a reader of the shapes cannot know.
+      // Store the role in the style. Otherwise only the colour would show it, which an importer
+      // cannot interpret.
       shows: kind,
     };
     const shape = this.#page.shape(
@@ -181,7 +185,7 @@ class Converter {
       if (area === undefined) continue;
       const colours = cards[down || part.down ? 'down' : part.unusable ? 'missing' : part.kind];
       const look = {
-        ...rounded(4),
+        ...roundedStyle(4),
         ...this.#look(colours, colours.ink, part.learner || part.unusable),
         align: 'left',
         spacingLeft: 3,
@@ -191,7 +195,10 @@ class Converter {
     }
   }
 
-  /** A note in a zone moves with it. Others are tied to their owner with a line. */
+  /**
+   * Adds a note. One inside a zone becomes its child and moves with it. Others get a dotted line to
+   * their owner.
+   */
   #note({ on = '', rect, heading, lines, leader }: PlacedNote): void {
     const { columns, regions, rows } = this.#drawn.table;
     const drawn = [...columns, ...rows.flatMap(({ cards }) => cards)].find(({ elements }) =>
@@ -200,7 +207,7 @@ class Converter {
     const owner = this.#shapes.get(drawn ?? regions.find(({ id }) => id === on) ?? {});
     const { cards, line } = this.#colours;
     const style = {
-      ...rounded(3),
+      ...roundedStyle(3),
       ...this.#look(cards.note, cards.note.ink, false),
       align: 'left',
       spacingLeft: 4,
@@ -220,7 +227,10 @@ class Converter {
     });
   }
 
-  /** Lines with equal targets may lie on each other as in the picture. Others stay straight. */
+  /**
+   * Adds the links. If all sources have the same targets, they are elbow lines that overlap as in
+   * the picture. Otherwise they are straight.
+   */
   #links(): void {
     const { links, rows } = this.#drawn.table;
     const rowOf = (spot: Bar | Card): number =>
@@ -231,7 +241,8 @@ class Converter {
     const named = new Set<Card>();
     for (const { from, to, colour, standby, peers, port, loses } of links) {
       const [source, target] = [this.#shapes.get(from), this.#shapes.get(to)];
-      // Inside a row, the thick line or the text of a part says the same.
+      // Skip links that do not lead down to another row. A thick line or a component's text already
+      // shows them.
       if (source === undefined || target === undefined || rowOf(to) <= rowOf(from)) continue;
       const along = (middleOf(to) - from.box.x) / from.box.width;
       const exitX = 'row' in from || along < 0 || along > 1 ? 0.5 : Math.round(along * 1000) / 1000;
@@ -255,7 +266,7 @@ class Converter {
     }
   }
 
-  /** The thick lines between parts or cards that work together. */
+  /** Adds the thick lines between the working etcd members, or load balancers, of a row. */
   #joins({ key, cards, slots }: Row): void {
     const works = ({ down, unusable }: Card | CardPart): boolean => !down && !unusable;
     const fromLeft = cards.filter(works).toSorted((a, b) => a.box.x - b.box.x);
@@ -282,11 +293,11 @@ class Converter {
     }
   }
 
-  /** Title, signs, margin and legend, as they are in the picture. */
+  /** Copies the title, badges, margin labels and legend from the SVG picture. */
   #rest(): void {
     const { picture, table } = this.#drawn;
     const margin = layerOf(picture, 'labels').filter(
-      (each) => each.name === 'text' && numbersOf(each).x < left,
+      (each) => each.name === 'text' && boxOf(each).x < left,
     );
     const legend = layerOf(picture, 'legend');
     for (const each of [...layerOf(picture, 'titles'), ...margin, ...legend]) {
@@ -299,14 +310,14 @@ class Converter {
       const mark = signCharacter(String(signs[at + 1]?.attributes['d']));
       const text = `${mark} ${signs[at + 2]?.children.join('') ?? ''}`;
       const style = {
-        ...rounded(12),
+        ...roundedStyle(12),
         whiteSpace: undefined,
         fillColor: 'none',
         strokeColor: colour,
         fontColor: colour,
         fontSize: 12,
       };
-      this.#page.shape(numbersOf(each), [{ text, bold: true }], style);
+      this.#page.shape(boxOf(each), [{ text, bold: true }], style);
     });
     for (const { attributes } of legend) {
       const [, x, y, length] =
@@ -335,7 +346,7 @@ class Converter {
     const { attributes, children } = element;
     const size = Number(attributes['font-size'] ?? 12);
     const [text, bold] = [children.join(''), attributes['font-weight'] === 'bold'];
-    const { x, y, width } = areaOf({ ...numbersOf(element), words: text, size, bold });
+    const { x, y, width } = areaOf({ ...boxOf(element), words: text, size, bold });
     const style = {
       text: '',
       fillColor: 'none',
@@ -364,7 +375,7 @@ function layerOf(parent: SvgElement, layer: string): readonly SvgElement[] {
     : elements.flatMap((child) => layerOf(child, layer));
 }
 
-function numbersOf(element: SvgElement | undefined): DrawioShape['area'] {
+function boxOf(element: SvgElement | undefined): DrawioShape['area'] {
   const [x = 0, y = 0, width = 0, height = 0] = ['x', 'y', 'width', 'height'].map((name) =>
     Number(element?.attributes[name] ?? 0),
   );

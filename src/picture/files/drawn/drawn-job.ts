@@ -37,7 +37,10 @@ export interface DrawnJob extends Pick<Caption, 'title' | 'heading' | 'verdict'>
   readonly painter: Pick<Painter, 'png' | 'fonts'>;
 }
 
-/** @param known see {@link captionOf} */
+/**
+ * Prepares the drawn picture of a design for any file format.
+ * @param known see {@link captionOf}
+ */
 export function drawnJob(
   index: TopologyIndex,
   { theme, scale, carry, played, ...options }: DrawnOptions,

@@ -23,8 +23,8 @@ const writers: Readonly<Record<LinkingFormat, (file: string, alternative: string
 };
 
 /**
- * The line of a page that shows the picture.
- * @param file of the picture, relative to the page
+ * The Markdown, Hugo or AsciiDoc line that embeds the picture, with its alternative text.
+ * @param file path of the picture, relative to the page
  */
 export function linkPicture(
   format: LinkingFormat,

@@ -26,12 +26,15 @@ const texts = localizedTexts({
   assumed: '{place} (assumed)',
 });
 
-/** `k3s · stacked etcd on the masters · AWS`. Empty for a design without masters. */
+/**
+ * The subtitle of a picture, such as `k3s · stacked etcd on the masters · AWS`. Empty for a design
+ * without masters.
+ */
 export function subtitleOf(index: TopologyIndex, language: Language): string {
   if (index.controlPlanes.length === 0) return '';
   const { cluster } = index.topology;
   const { name } = installerOf(cluster);
-  const place = placeOfEtcd(index);
+  const place = describeEtcdPlacement(index);
   const only = masterOfOutsideClients(index);
   const isAssumed = isUnknown(index.topology, 'etcd-placement');
   return [
@@ -51,8 +54,15 @@ export function subtitleOf(index: TopologyIndex, language: Language): string {
     .join(' · ');
 }
 
-/** Counts the hosts, because `placement` is also `external` for Kubespray's etcd on the masters. */
-function placeOfEtcd({ controlPlanes, etcdMembers, topology }: TopologyIndex): Message | undefined {
+/**
+ * Describes where etcd runs. It compares hosts, because `placement` is also `external` for
+ * Kubespray's etcd on the masters.
+ */
+function describeEtcdPlacement({
+  controlPlanes,
+  etcdMembers,
+  topology,
+}: TopologyIndex): Message | undefined {
   const hosts = new Set(etcdMembers.map(({ host }) => host));
   if (hosts.size === 0) return undefined;
   const masterHosts = new Set(controlPlanes.map(({ host }) => host));

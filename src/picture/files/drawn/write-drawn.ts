@@ -52,7 +52,9 @@ const writers: Readonly<Record<DrawnFormat, (job: DrawnJob) => Promise<DocFile>>
   }),
 };
 
-/** The design comes last, so that it stays out of the way of people who read the file. */
+/**
+ * Appends the encoded design as `<metadata>`. It comes last, so that the SVG source stays readable.
+ */
 function withDesign(picture: SvgElement, { carried }: DrawnJob): SvgElement {
   if (carried === undefined) return picture;
   const design = svgElement('metadata', {}, carried.word);

@@ -2,9 +2,9 @@ import { mermaidToKeep } from '../carried-comment.ts';
 import type { DocFormat } from '../doc-format.ts';
 
 /**
- * The shortcode of some Hugo themes (Book, Relearn, Learn). Mermaid's printer escapes braces in
- * labels, so the text cannot end the shortcode or start another one. The design stays inside,
- * because Hugo removes comments of a page, and no limit is known there but Mermaid's.
+ * The shortcode of some Hugo themes (Book, Relearn, Learn). Our Mermaid printer escapes braces in
+ * labels, so the text cannot end the shortcode or start another one. The design is embedded inside
+ * the diagram, because Hugo removes HTML comments and has no known size limit beyond Mermaid's.
  */
 export const hugoFormat: DocFormat = {
   id: 'hugo',

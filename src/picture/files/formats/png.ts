@@ -4,7 +4,7 @@ import { drawSvg, oneTheme } from '../draw-svg.ts';
 import { grounds } from '../mermaid-look.ts';
 import { pixelScale } from '../pixel-scale.ts';
 
-/** The keyword of the text in the PNG file. */
+/** The keyword of the PNG text chunk that holds the design. */
 export const pngKeyword = 'Quorate';
 
 const defaultScale = 2;
