@@ -1,12 +1,12 @@
 import type { Fact, HostReference } from './facts.ts';
 
-/** Gives the facts of a file the host that it is known to be on. */
+/** Assigns the facts of a file to `host`, which the file is known to come from. */
 export function onKnownHost(
   facts: readonly Fact[],
   host: HostReference | undefined,
 ): readonly Fact[] {
   if (host === undefined) return facts;
-  const withOwn = ({ addresses }: HostReference): HostReference => ({
+  const mergeWithHost = ({ addresses }: HostReference): HostReference => ({
     names: host.names,
     addresses: [...new Set([...host.addresses, ...addresses])],
   });
@@ -17,19 +17,20 @@ export function onKnownHost(
         return { ...fact, machine: host };
       case 'virtual-address':
         return fact.by === 'kube-vip' || fact.machine !== undefined
-          ? { ...fact, machine: withOwn(fact.machine ?? host) }
+          ? { ...fact, machine: mergeWithHost(fact.machine ?? host) }
           : fact;
       case 'cluster':
         return fact.ofHost === undefined ? fact : { ...fact, ofHost: host };
       case 'machine': {
         if (!fact.isOnlyOwn) return fact;
         const { isPattern: _, ...own } = fact;
-        // Several hosts can have a copy of the file of the first master.
+        // Leaves the fact unchanged if it has another host's address. Several hosts can have a copy
+        // of the first master's file.
         const isOther =
           fact.machine.addresses.length > 0 &&
           host.addresses.length > 0 &&
           !fact.machine.addresses.some((each) => host.addresses.includes(each));
-        return isOther ? fact : { ...own, machine: withOwn(fact.machine) };
+        return isOther ? fact : { ...own, machine: mergeWithHost(fact.machine) };
       }
       default:
         return fact;

@@ -8,7 +8,7 @@ import type { LoadBalancer, Topology, VipEndpoint } from '../../design/model/top
 import { preemptDelaySeconds, vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import { importConfigs, isConfig } from './read-configs.ts';
 
-const option = <T>(...values: readonly T[]) => fc.constantFrom(undefined, ...values);
+const optionalOf = <T>(...values: readonly T[]) => fc.constantFrom(undefined, ...values);
 
 /** Valid designs with load balancers that have unusual settings. */
 const configured: fc.Arbitrary<Topology> = fc
@@ -22,24 +22,24 @@ const configured: fc.Arbitrary<Topology> = fc
     balancer: fc.record({
       port: fc.constantFrom(6443, 8443, 16443),
       healthCheck: fc.constantFrom('readyz', 'tcp'),
-      bindTo: option('any', 'vip'),
-      maxConnections: option(500, 20_000),
-      idleTimeout: option(90, 7_200),
-      checkInterval: option(0.5, 10),
-      checkFall: option(1, 5),
-      metrics: option('loopback', 'any'),
+      bindTo: optionalOf('any', 'vip'),
+      maxConnections: optionalOf(500, 20_000),
+      idleTimeout: optionalOf(90, 7_200),
+      checkInterval: optionalOf(0.5, 10),
+      checkFall: optionalOf(1, 5),
+      metrics: optionalOf('loopback', 'any'),
     }),
     vip: fc.record({
       prefixLength: fc.constantFrom(24, 16),
       virtualRouterId: fc.integer({ min: 1, max: 255 }),
       unicast: fc.boolean(),
-      preemptDelay: option(30),
-      initialState: option('backup', 'master'),
-      checkInterval: option(1, 5),
-      checkFall: option(1, 4),
-      advertInterval: option(1, 3),
-      vrrpVersion: option(2, 3),
-      strict: option(true),
+      preemptDelay: optionalOf(30),
+      initialState: optionalOf('backup', 'master'),
+      checkInterval: optionalOf(1, 5),
+      checkFall: optionalOf(1, 4),
+      advertInterval: optionalOf(1, 3),
+      vrrpVersion: optionalOf(2, 3),
+      strict: optionalOf(true),
     }),
   })
   .map(({ design, balancer, vip }) => {
@@ -48,20 +48,21 @@ const configured: fc.Arbitrary<Topology> = fc
       host.interface = `ens${at}`;
     });
     for (const component of design.components) {
-      if (component.kind === 'load-balancer') Object.assign(component, given(balancer));
+      if (component.kind === 'load-balancer') Object.assign(component, definedOnly(balancer));
     }
     for (const endpoint of design.endpoints) {
-      if (endpoint.kind === 'vip') Object.assign(endpoint, { address: '10.0.0.200' }, given(vip));
+      if (endpoint.kind === 'vip')
+        Object.assign(endpoint, { address: '10.0.0.200' }, definedOnly(vip));
     }
     return design;
   });
 
-function given(values: object): object {
+function definedOnly(values: object): object {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
 }
 
 /** The part of a design that the load balancers' files contain, with hosts by name. */
-function toldBy({
+function balancerSummaryOf({
   topology,
   loadBalancers,
   hosts,
@@ -81,7 +82,8 @@ function toldBy({
         const mixed = links.some(({ mode }) => mode === 'active');
         const host = hostOf(balancer.id);
         const moves = vipsOf.has(balancer.id);
-        // Peers are identified by it, and so is everything else on the host.
+        // The files have the host's address only if it is a unicast peer or runs further
+        // components.
         const isAddressed =
           (componentsOnHost.get(balancer.host) ?? []).length > 1 ||
           vipsOf.get(balancer.id)?.some((vip) => vip.unicast && vip.members.length > 1) === true;
@@ -138,7 +140,7 @@ function vipOf(vip: VipEndpoint, { software }: LoadBalancer) {
     vrrpVersion,
     strict,
     delay: preemptDelaySeconds(settings),
-    // A single holder has no peers.
+    // A VIP with one holder has no peers, so its config cannot show unicast.
     unicast: vip.unicast && members.length > 1,
     ...(check === 'none' ? {} : { checkInterval, checkFall, checkWeight, checkUser }),
   };
@@ -154,7 +156,9 @@ it('exported load balancer files give the same design when imported', async () =
         .filter((each) => isConfig(each));
       const { result } = await importConfigs(files);
       if (!result.ok) throw new Error('not read');
-      expect(toldBy(indexTopology(result.design.topology))).toEqual(toldBy(indexTopology(design)));
+      expect(balancerSummaryOf(indexTopology(result.design.topology))).toEqual(
+        balancerSummaryOf(indexTopology(design)),
+      );
     }),
     { numRuns: 25 },
   );

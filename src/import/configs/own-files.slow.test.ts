@@ -50,7 +50,7 @@ function factsOf({ files }: Bundle, path: RegExp): Fact[] {
     });
 }
 
-/** `role address`, sorted. For a design, those of its components. */
+/** Returns sorted `role address` strings for the hosts in `facts`. */
 function rolesIn(facts: readonly Fact[]): string[] {
   const all = facts.flatMap((fact) =>
     fact.kind === 'machine'
@@ -74,7 +74,7 @@ function rolesOf(design: Topology, ...kinds: string[]): string[] {
  * Components by host, voters, and possible holders of each VIP, independent of the document's
  * order.
  */
-function whoIsWhere({ hosts, components, etcdClusters, endpoints, links }: Topology) {
+function placementOf({ hosts, components, etcdClusters, endpoints, links }: Topology) {
   const hostOf = new Map(
     components.map(({ id, host }) => [id, hosts.find((each) => each.id === host)?.name]),
   );
@@ -186,7 +186,7 @@ describe('exported files give the same design when imported', () => {
         .filter((each) => isConfig(each));
       const { result } = await importConfigs(files);
       if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
-      expect(whoIsWhere(result.design.topology)).toEqual(whoIsWhere(design));
+      expect(placementOf(result.design.topology)).toEqual(placementOf(design));
     },
   );
 

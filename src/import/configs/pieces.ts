@@ -9,7 +9,7 @@ import { tablesByCluster } from './tools/table-columns.ts';
 export interface ConfigPiece {
   readonly text: string;
   readonly reader: AnyReader;
-  /** Whether a page only shows it. */
+  /** Whether it is a code block or table in documentation. */
   readonly isQuoted?: true;
 }
 
@@ -22,30 +22,33 @@ const program =
  * the files that a script writes. Empty if no reader knows any of them.
  */
 export function piecesOf(text: string, file: string, list?: ListChoices): readonly ConfigPiece[] {
-  // Pictures and programs decode to a text, too.
+  // A NUL byte means a binary file that was decoded as text.
   if (program.test(file) || text.includes('\0')) return [];
   const blocks = codeBlocks(text);
-  const whole = list ? [hostTableReader] : blocks.length === 0 ? knownIn(text, file) : [];
+  const whole = list ? [hostTableReader] : blocks.length === 0 ? readersFor(text, file) : [];
   if (whole.length > 0) {
     const tables = whole.includes(hostTableReader) ? tablesByCluster(text, list) : undefined;
     return whole.flatMap((reader) => (tables ?? [text]).map((each) => ({ text: each, reader })));
   }
-  const quoted = (block: Block, readers: readonly AnyReader[]): ConfigPiece[] =>
+  const quotedPieces = (block: Block, readers: readonly AnyReader[]): ConfigPiece[] =>
     readers.map((reader) => ({
       text: '\n'.repeat(block.line - 1) + block.text,
       reader,
       isQuoted: true,
     }));
   const pieces = blocks.flatMap((block) =>
-    // A page shows only parts of a project.
-    quoted(block, block.mermaid ? [] : knownIn(block.text, file).filter((each) => 'read' in each)),
+    // Skips project readers such as Terraform's, because a code block is only a part of a project.
+    quotedPieces(
+      block,
+      block.mermaid ? [] : readersFor(block.text, file).filter((each) => 'read' in each),
+    ),
   );
   const isInBlock = ({ line }: Block): boolean =>
     blocks.some((block) => line >= block.line && line < block.line + block.text.split('\n').length);
   const tables = tablesIn(text).filter(
     (each) => hostTableReader.canRead(each.text, file) && !isInBlock(each),
   );
-  return [...tables.flatMap((table) => quoted(table, [hostTableReader])), ...pieces];
+  return [...tables.flatMap((table) => quotedPieces(table, [hostTableReader])), ...pieces];
 }
 
 interface Block {
@@ -67,10 +70,13 @@ function tablesIn(page: string): Block[] {
   return tables;
 }
 
-/** A script can write several kinds of files. Any other text has only one kind. */
-function knownIn(text: string, file: string): readonly AnyReader[] {
-  const knows = (reader: AnyReader): boolean => reader.canRead(text, file);
-  const first = configReaders.find(knows);
+/**
+ * Returns the first reader that recognises `text`, or all of them if it is a script that writes
+ * files.
+ */
+function readersFor(text: string, file: string): readonly AnyReader[] {
+  const recognises = (reader: AnyReader): boolean => reader.canRead(text, file);
+  const first = configReaders.find(recognises);
   if (first === undefined) return [];
-  return 'read' in first && writesFiles(text) ? configReaders.filter(knows) : [first];
+  return 'read' in first && writesFiles(text) ? configReaders.filter(recognises) : [first];
 }

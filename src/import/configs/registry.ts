@@ -31,12 +31,12 @@ export const configReaders: readonly AnyReader[] = [
   // First, because its files are by far the largest and should not be searched by the others.
   namingInstaller(kubectlNodesReader),
   collectedReader,
-  // Its files can contain those of all others, as templates.
+  // Before the config readers, because Terraform files can embed any config as a template.
   terraformReader,
   haproxyReader,
   keepalivedReader,
   nginxReader,
-  // A Clusterfile of sealos can include documents of kubeadm.
+  // Before `kubeadmReader`, because a sealos Clusterfile can include kubeadm documents.
   hostListReader,
   kubeadmReader,
   kubeadmCommandReader,

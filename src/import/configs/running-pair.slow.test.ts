@@ -15,11 +15,14 @@ const pair = Object.fromEntries(
   }),
 );
 
-/** A change to every file whose name contains the first text. */
+/** Replaces `from` with `to` in every file whose name contains `file`. */
 type Edit = readonly [file: string, from: string, to: string];
 
-/** What Quorate says of the pair after some edits, and after the failure of the first HAProxy. */
-async function judged(edits: readonly Edit[], more: Readonly<Record<string, string>> = {}) {
+/**
+ * Imports the load balancer pair with `edits`, and analyses it intact and after the first HAProxy
+ * fails.
+ */
+async function analysePair(edits: readonly Edit[], more: Readonly<Record<string, string>> = {}) {
   const files = Object.entries(pair).map(([file, text]) => ({
     file,
     text: edits.reduce((now, [name, from, to]) => {
@@ -61,14 +64,14 @@ async function judged(edits: readonly Edit[], more: Readonly<Record<string, stri
 }
 
 it('moves the VIP of a pair that is set up well', async () => {
-  const { problems, now, failover, moves, hostLost } = await judged([]);
+  const { problems, now, failover, moves, hostLost } = await analysePair([]);
   expect(problems).toEqual([]);
   expect([now.api, failover.api, hostLost.api]).toEqual(['available', 'degraded', 'degraded']);
   expect(moves).toBe(1);
 });
 
 it('finds the address of each host in the file of its partner', async () => {
-  const { problems, hosts, moves } = await judged([
+  const { problems, hosts, moves } = await analysePair([
     ['lb1/k', 'unicast_src_ip 192.0.2.11', ''],
     ['lb2/k', 'unicast_src_ip 192.0.2.12', ''],
   ]);
@@ -86,7 +89,7 @@ describe('partners that ignore each other both hold the VIP', () => {
     ['advert_int', [['lb2/k', 'advert_int 1', 'advert_int 2']]],
     ['vrrp_version', [['lb2/k', 'advert_int 1', 'version 3\n    advert_int 1']]],
   ])('%s', async (setting, edits) => {
-    const { problems, now, moves } = await judged(edits);
+    const { problems, now, moves } = await analysePair(edits);
     expect(problems).toEqual([expect.stringMatching(`^error .*the hosts differ in ${setting}`)]);
     expect(now.heldTwice).toHaveLength(1);
     expect(moves).toBe(0);
@@ -102,7 +105,7 @@ describe('partners that ignore each other both hold the VIP', () => {
         ['lb2/k', 's3cret', 'eight888'],
       ],
     ] satisfies Edit[][]) {
-      expect((await judged(edits)).problems).toEqual([]);
+      expect((await analysePair(edits)).problems).toEqual([]);
     }
   });
 });
@@ -123,7 +126,7 @@ describe('a health check counts by its result', () => {
     ],
   ])('that always succeeds: %s', async (_, edits, text) => {
     const files = text === undefined ? undefined : { 'lb1/check_api.sh': text };
-    const { problems, failover, moves } = await judged(edits, files);
+    const { problems, failover, moves } = await analysePair(edits, files);
     expect(problems).toEqual([expect.stringMatching(/^error .*no working health check/)]);
     expect([failover.api, moves]).toEqual(['unavailable', 0]);
   });
@@ -134,7 +137,7 @@ describe('a health check counts by its result', () => {
       'ps -C haproxy --no-header\n',
       'if ! pidof haproxy; then systemctl stop keepalived; fi\n',
     ]) {
-      const { problems, moves } = await judged([script], { 'lb1/check_api.sh': text });
+      const { problems, moves } = await analysePair([script], { 'lb1/check_api.sh': text });
       expect([problems, moves]).toEqual([[], 1]);
     }
   });
@@ -142,11 +145,11 @@ describe('a health check counts by its result', () => {
   it.each(['haproxy_check.sh', 'k8s-health'])('of a script with another name: %s', async (name) => {
     const other: Edit = ['keepalived', command, `/usr/local/bin/${name}`];
     const text = '#!/bin/sh\npidof haproxy\n';
-    expect((await judged([other], { [`lb1/${name}`]: text })).problems).toEqual([]);
+    expect((await analysePair([other], { [`lb1/${name}`]: text })).problems).toEqual([]);
   });
 
   it('of a script that nobody imported', async () => {
-    const { problems, unknown, failover, moves, follows, hostLost } = await judged([script]);
+    const { problems, unknown, failover, moves, follows, hostLost } = await analysePair([script]);
     expect(problems).toEqual([]);
     expect(unknown).toEqual([
       expect.stringMatching(/not known what \/etc\/keepalived\/check_api\.sh checks/),
@@ -161,12 +164,12 @@ describe('a health check counts by its result', () => {
       '    track_script {',
       '    notify_backup "/usr/bin/systemctl stop haproxy"\n    track_script {',
     ];
-    const lowered = await judged([stop]);
+    const lowered = await analysePair([stop]);
     expect(lowered.problems).toEqual([expect.stringMatching(/^error .*notify_backup stops/)]);
     expect([lowered.failover.api, lowered.moves]).toEqual(['unavailable', 0]);
     const inGroup = 'vrrp_sync_group g {\n    notify_backup "/usr/bin/pkill haproxy"\n}\n';
     expect(
-      (await judged([['keepalived', 'vrrp_instance', `${inGroup}vrrp_instance`]])).problems,
+      (await analysePair([['keepalived', 'vrrp_instance', `${inGroup}vrrp_instance`]])).problems,
     ).toHaveLength(1);
     const inScript: Edit = [
       'keepalived',
@@ -174,7 +177,7 @@ describe('a health check counts by its result', () => {
       '    notify /etc/keepalived/state.sh\n    track_script {',
     ];
     const stops = '#!/bin/sh\n[ "$3" = BACKUP ] && systemctl disable --now haproxy\n';
-    const scripted = await judged([inScript], { 'lb1/state.sh': stops });
+    const scripted = await analysePair([inScript], { 'lb1/state.sh': stops });
     expect(scripted.problems).toEqual([expect.stringMatching(/^error .*notify stops/)]);
     expect(scripted.moves).toBe(0);
     // With a lower priority, the backup still takes over from a host that is silent, but nothing has
@@ -182,7 +185,7 @@ describe('a health check counts by its result', () => {
     expect([lowered.hostLost.api, scripted.hostLost.api]).toEqual(['unavailable', 'unavailable']);
     expect(inEnglish(lowered.hostLost.sentence)).toContain(': lb2 does not work.');
     // Without a weight, no host ever takes the VIP (measured with keepalived 2.2.7).
-    expect((await judged([stop, ['keepalived', 'weight -60', 'weight 0']])).now.api).toBe(
+    expect((await analysePair([stop, ['keepalived', 'weight -60', 'weight 0']])).now.api).toBe(
       'unavailable',
     );
   });
@@ -200,7 +203,7 @@ describe('a health check counts by its result', () => {
   ])(
     'knows whether the load balancer of the backup runs after a failover: %s',
     async (lines, api) => {
-      const { hostLost } = await judged([
+      const { hostLost } = await analysePair([
         ['keepalived', '    track_script {', `    ${lines}\n    track_script {`],
       ]);
       expect(hostLost.api.replace('degraded', 'available')).toBe(api);
@@ -209,7 +212,7 @@ describe('a health check counts by its result', () => {
 
   it('knows that only the host of the file stops its load balancer', async () => {
     const stop = '    notify_backup "pkill haproxy"\n    track_script {';
-    const on = (file: string) => judged([[file, '    track_script {', stop]]);
+    const on = (file: string) => analysePair([[file, '    track_script {', stop]]);
     expect((await on('lb1/k')).hostLost.api).toBe('available');
     expect((await on('lb2/k')).hostLost.api).toBe('unavailable');
   });
@@ -219,11 +222,11 @@ describe('a health check counts by its result', () => {
     ['Compose', 'services:\n  vip:\n    image: "example/keepalived"\n'],
   ])('that cannot see the process from its container: %s', async (_, text) => {
     const file = 'lb1/keepalived.yaml';
-    const blind = await judged([], { [file]: text });
+    const blind = await analysePair([], { [file]: text });
     expect(blind.problems).toEqual([expect.stringMatching(/^error .*never finds the load/)]);
     expect([blind.failover.api, blind.moves]).toEqual(['unavailable', 0]);
     const sees = text.includes('Pod') ? `${text}  hostPID: true\n` : `${text}    pid: host\n`;
-    expect((await judged([], { [file]: sees })).problems).toEqual([]);
+    expect((await analysePair([], { [file]: sees })).problems).toEqual([]);
   });
 });
 
@@ -244,7 +247,7 @@ describe('what the files of HAProxy say stays with the design', () => {
       'available',
     ],
   ])('%s', async (_, edit, severity, said, api) => {
-    const { problems, notes, now } = await judged([edit]);
+    const { problems, notes, now } = await analysePair([edit]);
     expect(problems).toHaveLength(2);
     expect(problems[0]).toContain(severity);
     expect(problems[0]).toContain(said);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { importFiles, keepalivedFile } from '../../testing/imported.ts';
 
 /** The notes of an import, or its refusal. */
-const said = (text: string): Promise<string> =>
+const notesOrError = (text: string): Promise<string> =>
   importFiles({ file: text }).then(({ notes }) => notes, String);
 
 const password = (type: string, word: string): string =>
@@ -26,6 +26,6 @@ it.each([
   ['only one node', kubeadm('api:6443'), kubeadm('api:6443', mask)],
   ['no longer has enable-v2', etcd(true), etcd(false)],
 ])('says “%s” only about the file with that fault', async (words, wrong, right) => {
-  expect(await said(wrong)).toContain(words);
-  expect(await said(right)).not.toContain(words);
+  expect(await notesOrError(wrong)).toContain(words);
+  expect(await notesOrError(right)).not.toContain(words);
 });

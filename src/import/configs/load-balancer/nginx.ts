@@ -49,7 +49,7 @@ export const nginxReader: ConfigReader = {
     const root = parseNginx(text);
     const [proxy, ...others] = proxiesIn(root, [], false).filter(({ name, backends }) =>
       leadsToApiServers(
-        backends.map((each) => target(each).port),
+        backends.map((each) => addressOf(each).port),
         [name],
       ),
     );
@@ -61,7 +61,7 @@ export const nginxReader: ConfigReader = {
     const notes = new FileNotes(file);
     for (const { server } of others)
       notes.add(server.line, texts.more, {}, ['unjudged', 'server { … }']);
-    noteMethods(proxy, notes);
+    noteBalancingMethods(proxy, notes);
     const key = lastOf(proxy.upstream?.block, 'hash');
     if (key?.words[1]?.startsWith('$') === true && isExpanded(given, key.line)) {
       notes.add(key.line, texts.emptied, { variable: key.words[1] });
@@ -105,7 +105,7 @@ function includesIn(block: readonly Statement[]): string[] {
   );
 }
 
-function noteMethods({ upstream }: Proxy, notes: FileNotes): void {
+function noteBalancingMethods({ upstream }: Proxy, notes: FileNotes): void {
   const methods = (upstream?.block ?? []).flatMap(({ words: [word = ''] }) =>
     /^(?:least_conn|hash|ip_hash|random|least_time)$/.test(word) ? [word] : [],
   );
@@ -113,7 +113,7 @@ function noteMethods({ upstream }: Proxy, notes: FileNotes): void {
   notes.add(upstream.line, texts.methods, { name: upstream.words[1] ?? '', methods });
 }
 
-function target({ words }: Statement): AddressPort {
+function addressOf({ words }: Statement): AddressPort {
   return readAddressPort(words[1] ?? '');
 }
 
@@ -131,12 +131,13 @@ function factOf(
   notes: FileNotes,
   isExported: boolean,
 ): ProxyFact {
-  // Exported files keep connections in reserve. Other files need only one, for listening.
+  // Converts NGINX's connection limit to a number of clients, which need two connections each.
+  // Quorate's own files keep a reserve. For other files, only the listening socket is subtracted.
   const clientsOf = isExported
     ? nginxClients
     : (all: number) => Math.max(1, Math.floor((all - 1) / 2));
   const listens = allOf(server.block, 'listen').map(({ words: [, text = ''] }) =>
-    // A single word is a port.
+    // A bare number or placeholder is a port.
     readAddressPort(/^(?:\d+|<[^<>]*>)$/.test(text) ? `:${text}` : text),
   );
   const port = listens[0]?.port;
@@ -187,7 +188,7 @@ function factOf(
       ...(fileLimit === undefined ? {} : { fileLimit }),
     } satisfies ProxyAnswers,
     backends: used.map((each) => {
-      const { host, port: at } = target(each);
+      const { host, port: at } = addressOf(each);
       return {
         at: { file, line: each.line },
         machine: clueOf(host),

@@ -9,7 +9,7 @@ it.each([
   ['', 's', undefined],
   ['m', 's', undefined],
   ['1x', 's', undefined],
-  // An expression that tries all ways to split the digits would never end.
+  // A regex that backtracks over the digits would hang on these.
   [`1${'0'.repeat(5_000)}x`, 'ms', undefined],
   [`${'1m'.repeat(5_000)}x`, 'ms', undefined],
 ] as const)('reads “%.20s” as a duration', (text, unit, result) => {

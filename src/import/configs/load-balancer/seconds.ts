@@ -14,7 +14,8 @@ const units: Readonly<Record<string, number>> = {
  * @param unit unit of a number without one: milliseconds for HAProxy, seconds for NGINX
  */
 export function parseSeconds(text: string | undefined, unit: 'ms' | 's'): number | undefined {
-  // Only the last part may lack its unit. Otherwise 40 digits could be split in 2^39 ways.
+  // Only the last part may lack its unit. Otherwise the regex would backtrack exponentially on a
+  // long number.
   if (!/^(?:\d+(?:us|ms|[smhdw]))*\d+(?:us|ms|[smhdw])?$/.test(text ?? '')) return undefined;
   const sum = [...(text ?? '').matchAll(/(\d+)([a-z]*)/g)].reduce(
     (before, [, count, of]) => before + Number(count) * (units[of === '' ? unit : (of ?? '')] ?? 0),

@@ -38,8 +38,8 @@ export function statementNumber(
 }
 
 /**
- * The number after a keyword. Undefined if a mark is in its place.
- * @param usual what the program takes without a number
+ * Returns the number after `keyword`, or undefined if the value is a placeholder.
+ * @param usual the program's default, used if there is no number
  */
 export function answeredNumber(
   block: readonly Statement[] | undefined,

@@ -12,7 +12,7 @@ const texts = localizedTexts({
   lvs: 'keepalived itself balances the connections here (LVS). Quorate did not find the routes and ARP settings that LVS needs on the masters.',
 });
 
-/** From the Linux kernel's IPVS. */
+/** The valid values of `lb_algo`: the IPVS schedulers of the Linux kernel. */
 const schedulers = /^(?:w?rr|w?lc|lblcr?|[ds]h|sed|nq|fo|ovf|mh|twos)$/;
 
 /** The first `virtual_server` of a keepalived.conf that forwards to API servers. */
@@ -25,7 +25,7 @@ export function apiServerIn(root: readonly Statement[]): Statement | undefined {
   );
 }
 
-/** LVS, which keepalived sets up in the kernel. */
+/** Reads the `virtual_server` for the API as an LVS load balancer. */
 export function virtualServer(
   root: readonly Statement[],
   machine: HostReference,

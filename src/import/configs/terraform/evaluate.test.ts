@@ -25,10 +25,10 @@ it.each<[string, Value]>([
   ['[for i, zone in var.zones : "${zone}${i}" if i > 0]', ['b1']],
   ['{ for zone in var.zones : zone => upper(zone) }["b"]', 'B'],
   ['cidrhost(cidrsubnet("10.0.0.0/16", 8, var.n), 11)', '10.0.3.11'],
-  // The grammar alone cannot read these.
+  // These need `parenthesizeValues` before parsing.
   ['{\n a = format("%s#", 1) # note\n "b" = max(1, 2)\n c : <<-END\n "\n END\n}.a', '1#'],
   ['{ a = { b = length(var.zones) }, c = [1,\n2] }.a.b', 2],
-  // Only Terraform knows these.
+  // These cannot be evaluated from the files alone.
   ['var.other + 1', undefined],
   ['file("hosts")', undefined],
   ['var.other ? 1 : 3', undefined],

@@ -35,7 +35,7 @@ export class Evaluator {
     return this.#steps <= 0;
   }
 
-  /** Counts work that is not an expression. */
+  /** Charges work outside expressions to the step budget. */
   spend(steps: number): void {
     this.#steps -= steps;
   }
@@ -43,7 +43,7 @@ export class Evaluator {
   valueOf(expression: Expression | undefined, scope: NameScope): Value {
     if (expression === undefined || this.isExhausted || this.#depth > mostDepth) return undefined;
     this.#depth += 1;
-    const value = this.#sequence(flattened(expression.node), expression.source, scope);
+    const value = this.#sequence(flattenExpression(expression.node), expression.source, scope);
     this.#depth -= 1;
     const size = isList(value) || typeof value === 'string' ? value.length : 0;
     this.#steps -= 1 + size / 100;
@@ -53,7 +53,7 @@ export class Evaluator {
   #sequence(nodes: readonly Node[], source: string, scope: NameScope): Value {
     if (nodes.length > mostDepth) return undefined;
     const text = (node: Node | undefined): string => source.slice(node?.from ?? 0, node?.to ?? 0);
-    const part = (from: number, to?: number): Value =>
+    const evaluateSlice = (from: number, to?: number): Value =>
       this.#sequence(nodes.slice(from, to), source, scope);
     const marks = nodes.map((node) =>
       /(?:Control|Arith|Logic|Compare)Op$/.test(node.name) ? text(node) : '',
@@ -64,22 +64,27 @@ export class Evaluator {
       const colon = marks.findIndex((mark) =>
         mark === '?' ? ++open < 0 : mark === ':' && --open === 0,
       );
-      const holds = truthOf(part(0, question));
-      return holds === undefined ? undefined : holds ? part(question + 1, colon) : part(colon + 1);
+      const holds = truthOf(evaluateSlice(0, question));
+      return holds === undefined
+        ? undefined
+        : holds
+          ? evaluateSlice(question + 1, colon)
+          : evaluateSlice(colon + 1);
     }
     for (const level of operators) {
       const at = marks.findLastIndex(
         (mark, place) => level.includes(mark) && marks[place - 1] === '',
       );
-      if (at > 0) return operate(marks[at] ?? '', part(0, at), part(at + 1));
+      if (at > 0)
+        return applyOperator(marks[at] ?? '', evaluateSlice(0, at), evaluateSlice(at + 1));
     }
-    if (marks[0] === '-') return operate('-', 0, part(1));
-    if (marks[0] === '!') return operate('==', truthOf(part(1)), false);
+    if (marks[0] === '-') return applyOperator('-', 0, evaluateSlice(1));
+    if (marks[0] === '!') return applyOperator('==', truthOf(evaluateSlice(1)), false);
     const [first, ...steps] = nodes;
     if (first === undefined) return undefined;
-    const inner = (node: Node | null | undefined): Value =>
+    const evaluateNode = (node: Node | null | undefined): Value =>
       this.valueOf(node ? { node, source } : undefined, scope);
-    const follow = (value: Value, [step, ...rest]: readonly Node[]): Value => {
+    const applyAccessors = (value: Value, [step, ...rest]: readonly Node[]): Value => {
       if (step === undefined || value === undefined) return value;
       if (step.name === 'Splat') {
         // After the older `.*`, an index applies to the whole list.
@@ -88,16 +93,16 @@ export class Evaluator {
           : -1;
         const each = index < 0 ? rest : rest.slice(0, index);
         this.spend(isList(value) ? value.length : 1);
-        const list = (isList(value) ? value : [value]).map((item) => follow(item, each));
-        return follow(list, rest.slice(each.length));
+        const list = (isList(value) ? value : [value]).map((item) => applyAccessors(item, each));
+        return applyAccessors(list, rest.slice(each.length));
       }
       const key =
         step.firstChild?.name === 'NewIndex'
-          ? inner(step.firstChild.getChild('Expression'))
+          ? evaluateNode(step.firstChild.getChild('Expression'))
           : text(step).slice(1).trim();
-      return follow(itemOf(value, key), rest);
+      return applyAccessors(itemOf(value, key), rest);
     };
-    return follow(this.#term(first, source, scope), steps);
+    return applyAccessors(this.#term(first, source, scope), steps);
   }
 
   #term(node: Node, source: string, scope: NameScope): Value {
@@ -126,7 +131,7 @@ export class Evaluator {
               ? text(each).replace(/\\(["\\])/g, '$1')
               : value(each.getChild('Expression')),
           );
-        // `"${list}"` is the list itself.
+        // A string with a single interpolation keeps its type: `"${list}"` is the list itself.
         if (parts.length === 1) return parts[0];
         const texts = parts.map(hclText);
         const open = texts.indexOf(undefined);
@@ -185,10 +190,10 @@ const wrappers =
   /^(?:(?:Binary|Unary)?Operation|Conditional|LiteralValue|TemplateExpr|CollectionValue|ForExpr)$/;
 
 /**
- * The terms and operators of an expression in the order of the text. The grammar is made for
- * editors, and its tree has `a.b + c.d * 2` as `(a.b + c).d * 2`.
+ * Returns the terms and operators of an expression in source order. The parse tree has wrong
+ * precedence, because its grammar is made for editors: `a.b + c.d * 2` becomes `(a.b + c).d * 2`.
  */
-function flattened(expression: Node): Node[] {
+function flattenExpression(expression: Node): Node[] {
   const nodes: Node[] = [];
   const open = childNodesOf(expression).toReversed();
   for (let node = open.pop(); node !== undefined; node = open.pop()) {
@@ -200,7 +205,7 @@ function flattened(expression: Node): Node[] {
   return nodes;
 }
 
-function operate(operator: string, left: Value, right: Value): Value {
+function applyOperator(operator: string, left: Value, right: Value): Value {
   if (operator === '&&' || operator === '||') {
     const decides = operator === '||';
     const both = [truthOf(left), truthOf(right)];

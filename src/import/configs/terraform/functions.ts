@@ -12,25 +12,28 @@ import {
 
 type Call = (...values: Value[]) => Value;
 
-const same: Call = (value) => value;
-const onText =
+const identity: Call = (value) => value;
+const withTextArgs =
   (call: (...texts: string[]) => Value): Call =>
   (...values) => {
     const texts = values.map(hclText);
     return texts.every((text) => text !== undefined) ? call(...texts) : undefined;
   };
-const onNumbers =
+const withNumberArgs =
   (call: (...numbers: number[]) => Value): Call =>
   (...values) => {
     const numbers = values.map(hclNumber);
     return numbers.every((number) => number !== undefined) ? call(...numbers) : undefined;
   };
-const flat = (value: Value, depth = 5): Value[] =>
+const flattenDeep = (value: Value, depth = 5): Value[] =>
   isList(value) && depth > 0
-    ? value.flatMap((each) => flat(each, depth - 1)).slice(0, mostItems + 1)
+    ? value.flatMap((each) => flattenDeep(each, depth - 1)).slice(0, mostItems + 1)
     : [value];
 
-/** The functions that people use for the numbers, names and addresses of hosts. */
+/**
+ * The supported Terraform functions: those commonly used for the counts, names and addresses of
+ * hosts.
+ */
 const functions: Readonly<Record<string, Call>> = {
   length: (value) => (typeof value === 'string' ? value.length : entriesOf(value)?.length),
   element: (list, at) =>
@@ -42,12 +45,12 @@ const functions: Readonly<Record<string, Call>> = {
   keys: (mapping) => entriesOf(mapping)?.map(([key]) => key),
   values: (mapping) => entriesOf(mapping)?.map(([, value]) => value),
   concat: (...lists) => (lists.every(isList) ? lists.flat() : undefined),
-  flatten: (list) => (isList(list) ? flat(list) : undefined),
+  flatten: (list) => (isList(list) ? flattenDeep(list) : undefined),
   slice: (list, from, to) =>
-    isList(list) ? onNumbers((a, b) => list.slice(a, b))(from, to) : undefined,
+    isList(list) ? withNumberArgs((a, b) => list.slice(a, b))(from, to) : undefined,
   contains: (list, value) =>
     isList(list) && value !== undefined ? list.includes(value) : undefined,
-  // Mappings of tags often have a part that is unknown.
+  // Ignores unknown arguments, because merged tags are often partly unknown.
   merge: (...all) =>
     all.some(isMapping) ? new Map(all.filter(isMapping).flatMap((each) => [...each])) : undefined,
   map: (...pairs) =>
@@ -58,42 +61,57 @@ const functions: Readonly<Record<string, Call>> = {
     ),
   list: (...items) => items,
   toset: (list) => (isList(list) ? [...new Set(list)] : undefined),
-  tolist: same,
-  tomap: same,
-  try: same,
+  tolist: identity,
+  tomap: identity,
+  try: identity,
   tostring: hclText,
   tonumber: hclNumber,
   coalesce: (...values) => values.find((value) => value !== null && value !== ''),
-  lower: onText((text = '') => text.toLowerCase()),
-  upper: onText((text = '') => text.toUpperCase()),
-  split: onText((separator = '', text = '') => text.split(separator)),
-  replace: onText((text = '', part = '/', by = '') =>
+  lower: withTextArgs((text = '') => text.toLowerCase()),
+  upper: withTextArgs((text = '') => text.toUpperCase()),
+  split: withTextArgs((separator = '', text = '') => text.split(separator)),
+  replace: withTextArgs((text = '', part = '/', by = '') =>
     part.startsWith('/') || text.length * by.length > mostItems
       ? undefined
       : text.split(part).join(by),
   ),
   join: (separator, list) =>
-    isList(list) ? onText((by = '', ...texts) => texts.join(by))(separator, ...list) : undefined,
-  format: onText((form = '', ...values) =>
+    isList(list)
+      ? withTextArgs((by = '', ...texts) => texts.join(by))(separator, ...list)
+      : undefined,
+  format: withTextArgs((form = '', ...values) =>
     form.replace(/%(0\d)?[dsv]/g, (_, width = '0') =>
       (values.shift() ?? '').padStart(Number(width), '0'),
     ),
   ),
-  min: onNumbers(Math.min),
-  max: onNumbers(Math.max),
-  range: onNumbers((first = 0, second, step) => {
+  min: withNumberArgs(Math.min),
+  max: withNumberArgs(Math.max),
+  range: withNumberArgs((first = 0, second, step) => {
     const [from, to] = second === undefined ? [0, first] : [first, second];
     if (step !== undefined || to - from > mostItems) return undefined;
     return Array.from({ length: to - from }, (_, at) => from + at);
   }),
-  cidrhost: onText((network = '', host = '') => moved(network, () => Number(host))?.split('/')[0]),
-  cidrsubnet: onText((network = '', bits = '', at = '') =>
-    moved(network, (length) => Number(at) * 2 ** (32 - length - Number(bits)), Number(bits)),
+  cidrhost: withTextArgs(
+    (network = '', host = '') => offsetNetwork(network, () => Number(host))?.split('/')[0],
+  ),
+  cidrsubnet: withTextArgs((network = '', bits = '', at = '') =>
+    offsetNetwork(
+      network,
+      (length) => Number(at) * 2 ** (32 - length - Number(bits)),
+      Number(bits),
+    ),
   ),
 };
 
-/** Returns an IPv4 network that starts so many addresses later, with a longer prefix. */
-function moved(network: string, offset: (length: number) => number, bits = 0): string | undefined {
+/**
+ * Returns the IPv4 CIDR that starts `offset(prefixLength)` addresses into `network`, with a prefix
+ * that is `bits` longer.
+ */
+function offsetNetwork(
+  network: string,
+  offset: (length: number) => number,
+  bits = 0,
+): string | undefined {
   if (!ipaddr.IPv4.isValidCIDR(network)) return undefined;
   const [, length] = ipaddr.IPv4.parseCIDR(network);
   const by = offset(length);

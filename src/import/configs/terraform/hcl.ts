@@ -33,7 +33,7 @@ export function parseHcl(
   const source = parenthesizeValues(text);
   const tree = hclLanguage.parser.parse(source);
   const textOf = ({ from, to }: Node): string => source.slice(from, to);
-  // Blocks are visited in the order of the text.
+  // `lineAt` counts lines incrementally, which works because blocks are visited in source order.
   let counted = 0;
   let line = 1;
   const lineAt = (offset: number): number => {

@@ -14,7 +14,10 @@ import {
 /** The files of each folder, each as one block. */
 export type Folders = ReadonlyMap<string, readonly HclInputBlock[]>;
 
-/** An attribute that the provider sets, such as an id. It tells which resource another one uses. */
+/**
+ * An attribute that only the provider sets, such as an ID. It keeps its `resource`, so that
+ * references between resources can be followed.
+ */
 export class ComputedAttribute extends Lazy {
   readonly resource: Resource;
 
@@ -27,7 +30,10 @@ export class ComputedAttribute extends Lazy {
 /** One instance of a `resource` block. */
 export class Resource extends Lazy {
   readonly block: HclInputBlock;
-  /** Its role and key, the label of its block and the names of its modules, the nearest first. */
+  /**
+   * Names that may hint at its role, the most specific first: the role and key of its `for_each`
+   * item, its block label and its module names.
+   */
   readonly labels: readonly string[];
   /** Its attributes, also those in nested blocks, by paths such as `network.ip`. */
   readonly settings: () => readonly (readonly [path: string, value: Value])[];
@@ -42,7 +48,9 @@ export class Resource extends Lazy {
     super((name) => own(name) ?? new ComputedAttribute(this));
     this.block = block;
     this.labels = labels;
-    this.settings = once(() => settingsOf(block, '', scope, evaluator)) as Resource['settings'];
+    this.settings = computeOnce(() =>
+      settingsOf(block, '', scope, evaluator),
+    ) as Resource['settings'];
   }
 
   get type(): string {
@@ -63,15 +71,18 @@ function settingsOf(
     ...blocks.flatMap((inner) => {
       if (inner.type !== 'dynamic')
         return settingsOf(inner, `${path}${inner.type}.`, scope, evaluator);
-      // It repeats its `content` for each item. Unknown items still leave its plain values.
+      // A `dynamic` block repeats its `content` for each item. If the items are unknown, it is
+      // evaluated once, for its constant values.
       const [label = ''] = inner.labels;
       const items = entriesOf(evaluator.valueOf(inner.attributes.get('for_each'), scope));
       return (items ?? [[undefined, undefined]]).flatMap(([key, value]) => {
         evaluator.spend(10);
         if (evaluator.isExhausted) return [];
         const item = new Map<string, Value>(Object.entries({ key, value }));
-        const own: NameScope = (name) => (name === label ? item : scope(name));
-        return inner.blocks.flatMap((each) => settingsOf(each, `${path}${label}.`, own, evaluator));
+        const itemScope: NameScope = (name) => (name === label ? item : scope(name));
+        return inner.blocks.flatMap((each) =>
+          settingsOf(each, `${path}${label}.`, itemScope, evaluator),
+        );
       });
     }),
   ];
@@ -83,8 +94,8 @@ export interface Uncounted {
   readonly labels: readonly string[];
 }
 
-/** While it is computed, a value is unknown, so that references in a circle end. */
-function once<Result>(compute: () => Result): () => Result | undefined {
+/** Memoises `compute`. A recursive call returns undefined, which ends circular references. */
+function computeOnce<Result>(compute: () => Result): () => Result | undefined {
   let result: Result | undefined;
   let isStarted = false;
   return () => {
@@ -96,10 +107,10 @@ function once<Result>(compute: () => Result): () => Result | undefined {
   };
 }
 
-function byName(compute: (name: string) => Value): (name: string) => Value {
+function memoizeByName(compute: (name: string) => Value): (name: string) => Value {
   const known = new Map<string, () => Value>();
   return (name) => {
-    const value = known.get(name) ?? once(() => compute(name));
+    const value = known.get(name) ?? computeOnce(() => compute(name));
     known.set(name, value);
     return value();
   };
@@ -110,7 +121,7 @@ function attributesOf(
   scope: NameScope,
   evaluator: Evaluator,
 ): (name: string) => Value {
-  return byName((name) => evaluator.valueOf(block.attributes.get(name), scope));
+  return memoizeByName((name) => evaluator.valueOf(block.attributes.get(name), scope));
 }
 
 /** The folder that a `module` block uses. Undefined if it is not among the files. */
@@ -131,7 +142,10 @@ export function folderOfModule(
 
 const mostNesting = 6;
 
-/** Returns what Terraform would create from a folder, as far as its files tell. */
+/**
+ * Expands the Terraform module in `root` into its resource instances, as far as the files determine
+ * them.
+ */
 export function expandModule(
   root: string,
   folders: Folders,
@@ -149,12 +163,12 @@ export function expandModule(
     const blocks = (folders.get(folder) ?? []).flatMap((file) => file.blocks);
     const find = (type: string, label: string): HclInputBlock | undefined =>
       blocks.find((block) => block.type === type && block.labels[0] === label);
-    const repeated = (
+    const expandInstances = (
       block: HclInputBlock,
       make: (inner: NameScope, labels: readonly string[]) => Value,
     ): Value => {
       const labels = [block.labels.at(-1) ?? '', ...around];
-      const withName =
+      const scopeWith =
         (name: string, values: Readonly<Record<string, Value>>): NameScope =>
         (wanted) =>
           wanted === name ? new Map(Object.entries(values)) : scope(wanted);
@@ -166,14 +180,14 @@ export function expandModule(
       if (length === undefined || length > mostItems || evaluator.isExhausted)
         return void uncounted.push({ block, labels });
       if (count !== undefined)
-        return Array.from({ length }, (_, index) => make(withName('count', { index }), labels));
+        return Array.from({ length }, (_, index) => make(scopeWith('count', { index }), labels));
       return new Map(
         entriesOf(value)?.map(([at, item]) => {
           const key = hclText(isList(value) ? item : at) ?? String(at);
           const roles = isMapping(item)
             ? ['role', 'node_type'].flatMap((name) => hclText(item.get(name)) ?? [])
             : [];
-          return [key, make(withName('each', { key, value: item }), [...roles, key, ...labels])];
+          return [key, make(scopeWith('each', { key, value: item }), [...roles, key, ...labels])];
         }),
       );
     };
@@ -181,8 +195,8 @@ export function expandModule(
       blocks
         .filter(({ type }) => type === 'resource' || type === 'module')
         .map((block) => {
-          const value = once(() =>
-            repeated(block, (inner, labels) => {
+          const value = computeOnce(() =>
+            expandInstances(block, (inner, labels) => {
               if (block.type === 'resource') {
                 const resource = new Resource(block, labels, inner, evaluator);
                 resources.push(resource);
@@ -206,10 +220,10 @@ export function expandModule(
           ];
         }),
     );
-    const scope: NameScope = byName(
+    const scope: NameScope = memoizeByName(
       (first) =>
         new Lazy(
-          byName((name) => {
+          memoizeByName((name) => {
             if (first === 'var') {
               const given = input(name);
               return given
@@ -225,13 +239,15 @@ export function expandModule(
         ),
     );
     return new Lazy(
-      byName((name) => evaluator.valueOf(find('output', name)?.attributes.get('value'), scope)),
+      memoizeByName((name) =>
+        evaluator.valueOf(find('output', name)?.attributes.get('value'), scope),
+      ),
     );
   };
 
   moduleOf(root, [], (name) => {
     const files = (folders.get(root) ?? []).filter(({ attributes }) => attributes.has(name));
-    // Terraform reads other files of variables only if its command names them.
+    // Prefers `terraform.tfvars` and `*.auto.tfvars`, which Terraform loads without `-var-file`.
     const automatic = files.findLast(({ file }) =>
       /(?:^|[/.])(?:terraform|auto)\.tfvars$/.test(file),
     );
