@@ -56,7 +56,7 @@ export const properties = {
   views: viewProperties,
 } as const satisfies Readonly<Record<string, PropertyTable>>;
 
-/** The parts of the settings inside a sentence. */
+/** Names of the settings sections, for use inside a sentence. */
 export const partNames = {
   metadata: { en: 'design details' },
   cluster: { en: 'cluster settings' },
@@ -76,7 +76,7 @@ export function ownerOf(collection: ElementCollection, element: object): Propert
   return ('kind' in element ? element.kind : 'host') as PropertyOwner;
 }
 
-/** Undefined for a property or part that Quorate does not know. Files may contain such. */
+/** Looks up the description of a property. Undefined for unknown keys, which files may contain. */
 export function propertyOf(owner: string, name: string): Property | undefined {
   const table: PropertyTable | undefined = Object.hasOwn(properties, owner)
     ? properties[owner as PropertyOwner]
@@ -120,7 +120,10 @@ export function valueText(
   return unit === undefined ? String(value) : `${String(value)} ${inWords(unit, language)}`;
 }
 
-/** An address, a subnet, a device or a flag of a program. Nothing for what is too long to tell. */
+/**
+ * Formats one list item: an address, subnet, device or flag. Empty for other objects, which are too
+ * long to show.
+ */
 function itemText(item: unknown): string {
   if (typeof item !== 'object' || item === null) return String(item);
   if ('cidr' in item) return String(item.cidr);

@@ -6,7 +6,7 @@ export function runToEnd<T>(steps: Generator<unknown, T>): T {
   }
 }
 
-/** Runs steps as one part of a longer job: their shares from 0 to 1 become those from `start` to `end`. */
+/** Runs `steps` as part of a longer job, and maps their progress from 0..1 to `start`..`end`. */
 export function* scaleProgress<T>(
   steps: Generator<number, T>,
   start: number,

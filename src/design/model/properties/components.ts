@@ -146,7 +146,7 @@ export const controlPlane = propertyTable(controlPlaneSchema, { ...base, version
 export const etcdMember = propertyTable(etcdMemberSchema, base);
 export const worker = propertyTable(workerSchema, {
   ...base,
-  // The API does not depend on workers.
+  // The form hides a worker's availability, because the API does not depend on workers.
   availability: { ...base.availability, control: 'none' },
   version,
 });

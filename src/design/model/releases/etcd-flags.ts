@@ -25,14 +25,14 @@ const removedIn36 = new Set([
   'proxy-read-timeout',
 ]);
 
-/** Flags without the prefix that etcd 3.7 removed (etcd, server/embed/config.go of 3.6 and 3.7). */
+/** Non-experimental flags that etcd 3.7 removed (etcd, server/embed/config.go of 3.6 and 3.7). */
 const removedIn37 = new Set(['discovery', 'discovery-proxy']);
 
 const EXPERIMENTAL = 'experimental-';
 
 /**
- * Feature gates of 3.6 that replace experimental flags (same page, "Equivalent flags of v3.5
- * feature gates"). All others only lost the prefix.
+ * Feature gates of etcd 3.6 that replace experimental flags (etcd's upgrade guide for 3.6,
+ * "Equivalent flags of v3.5 feature gates"). All others only lost the prefix.
  */
 const featureGates: Readonly<Record<string, string>> = {
   'experimental-compact-hash-check-enabled': 'CompactHashCheck',
@@ -43,7 +43,10 @@ const featureGates: Readonly<Record<string, string>> = {
   'experimental-txn-mode-write-with-shared-buffer': 'TxnModeWriteWithSharedBuffer',
 };
 
-/** Experimental flags that 3.6 also accepts without the prefix (same page, flags deprecated). */
+/**
+ * Experimental flags that etcd 3.6 also accepts without the prefix (etcd's upgrade guide for 3.6,
+ * flags deprecated).
+ */
 const renamed = new Set(
   [
     'bootstrap-defrag-threshold-megabytes',

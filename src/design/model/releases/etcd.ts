@@ -3,15 +3,15 @@ import releases from './releases.json' with { type: 'json' };
 import { kubeadmFacts } from './kubernetes.ts';
 
 /**
- * The patch that a line 3.x of etcd must have before the upgrade to the next line. Older patches
- * lose members or cannot work beside the next line.
- * Source: etcd-io/website, docs/v3.7/upgrades, upgrade_3_6.md and upgrade_3_7.md, of 2026-08-20.
+ * By etcd minor version, the minimum patch release from which to upgrade to the next minor. Older
+ * patches lose members or cannot run alongside the next minor. Source: etcd-io/website,
+ * docs/v3.7/upgrades, upgrade_3_6.md and upgrade_3_7.md, of 2026-08-20.
  */
 const leastBeforeNext: Readonly<Record<number, string>> = { 5: '3.5.32', 6: '3.6.11' };
 
 /**
- * The oldest line that gets fixes. Support for 3.4 ended in June 2026.
- * Source: https://etcd.io/blog/2026/june-patch-release/
+ * The oldest etcd minor version that gets fixes. Support for 3.4 ended in June 2026. Source:
+ * https://etcd.io/blog/2026/june-patch-release/
  */
 const oldestMaintained = '3.5.0';
 
@@ -22,7 +22,7 @@ const oldestMaintained = '3.5.0';
  */
 export const firstImageWithEtcdutl = '3.6.5';
 
-/** The newest patch of a line 3.x, or undefined if unknown. */
+/** The newest patch release of etcd 3.`minor`, or undefined if unknown. */
 export function newestEtcd(minor: number): string | undefined {
   const patch = new Map(Object.entries(releases.etcd)).get(String(minor));
   return patch === undefined ? undefined : `3.${minor}.${patch}`;
@@ -31,7 +31,7 @@ export function newestEtcd(minor: number): string | undefined {
 /** An etcd version with all fixes. kubeadm accepts it for every listed Kubernetes version. */
 export const goodEtcd: string = newestEtcd(5) ?? '';
 
-/** The newest line of etcd that the tables have, if a version is newer. */
+/** If `version` is newer than every known etcd minor version, returns the newest known one. */
 export function newestEtcdBefore(version: string): string | undefined {
   const release = parseRelease(version);
   const minor = Math.max(...Object.keys(releases.etcd).map(Number));
@@ -40,7 +40,7 @@ export function newestEtcdBefore(version: string): string | undefined {
   return isNewer ? `3.${minor}` : undefined;
 }
 
-/** The patch that a version's line must have before the upgrade to the next one, if known. */
+/** The minimum etcd patch release from which to upgrade to the next minor version, if known. */
 export function leastBeforeUpgrade({ major, minor }: Release): string | undefined {
   return major === 3 ? leastBeforeNext[minor] : undefined;
 }

@@ -7,13 +7,16 @@ import { isOlder, parseRelease } from './release.ts';
 interface InstallerRelease {
   readonly release: string;
   readonly oldest: string;
-  /** The newest known patch of each minor version, oldest first. Without a patch: every patch. */
+  /**
+   * The newest supported patch of each minor version, oldest first. An entry such as `1.37` allows
+   * every patch.
+   */
   readonly newest: readonly string[];
   readonly skipped?: readonly string[];
 }
 
 /**
- * The newest releases of the installers. A later one may know more.
+ * The newest known release of each installer. Later releases may support more Kubernetes versions.
  */
 const installers = {
   /**
@@ -42,13 +45,19 @@ const installers = {
 
 export type ReleasedInstaller = keyof typeof installers;
 
-/** What the newest release of an installer can install instead of a version that it lacks. */
+/**
+ * For a Kubernetes version that an installer lacks: its newest `release`, and the nearest version
+ * that it can install (`known`).
+ */
 export interface InstallerGap {
   readonly release: string;
   readonly known: string;
 }
 
-/** Returns the gap if the newest release of an installer cannot install a Kubernetes version. */
+/**
+ * Returns the nearest supported version if the installer's newest release cannot install
+ * `kubernetesVersion`, otherwise undefined.
+ */
 export function installerGap(
   name: ReleasedInstaller,
   kubernetesVersion: string,
@@ -73,7 +82,10 @@ export function usualKubernetesVersion({ installer }: Pick<Cluster, 'installer'>
 
 const firstBuilds = { k3s: '+k3s1', rke2: '+rke2r1', talos: '', k0s: '+k0s.0' } as const;
 
-/** What an installer calls its build of a Kubernetes version. Without a patch, the newest known one. */
+/**
+ * The distribution's release tag for a Kubernetes version, with a suffix such as `+k3s1`. A version
+ * without a patch number gets the newest known patch.
+ */
 export function distributionTag(id: DistributionId, version: string): string {
   const { release, newest }: InstallerRelease = installers[id];
   const whole =
@@ -83,7 +95,10 @@ export function distributionTag(id: DistributionId, version: string): string {
   return release.startsWith(`v${whole}+`) ? release : `v${whole}${firstBuilds[id]}`;
 }
 
-/** The version of Talos whose form the patches have. Later versions read it, too. */
+/**
+ * The Talos version whose config format the exported config patches use. Later versions read it
+ * too.
+ */
 export const talosConfigForm = '1.12';
 
 /**
@@ -95,7 +110,10 @@ export function talosMinorFor(kubernetesVersion: string): string {
   return minor <= 35 ? talosConfigForm : `1.${minor - 23}`;
 }
 
-/** It takes the API's address from admin.conf, which has the VIP. Source: kube-vip issue 1654. */
+/**
+ * The kube-vip version that cannot fail over, because it reaches the API through the VIP in
+ * admin.conf. Source: kube-vip issue 1654.
+ */
 export const kubeVipWithoutFailover = 'v1.2.2';
 
 /** The Helm charts of the pod network. Source: tags of cilium/cilium and projectcalico/calico, December 2026. */

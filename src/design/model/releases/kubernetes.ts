@@ -1,12 +1,12 @@
 import { isOlder, parseRelease, type Release } from './release.ts';
 import releases from './releases.json' with { type: 'json' };
 
-/** What the source of kubeadm says of etcd, from a patch release on. */
+/** The etcd versions in kubeadm's source code, valid from the patch number `from` on. */
 export interface KubeadmFacts {
   readonly from: number;
-  /** The etcd that it installs on stacked masters: `DefaultEtcdVersion`. */
+  /** The etcd version that kubeadm installs on stacked masters: `DefaultEtcdVersion`. */
   readonly etcd: string;
-  /** The oldest external etcd that it accepts: `MinExternalEtcdVersion`. */
+  /** The oldest external etcd version that kubeadm accepts: `MinExternalEtcdVersion`. */
   readonly leastEtcd: string;
 }
 
@@ -69,14 +69,13 @@ const containerd: readonly { readonly from: number; readonly least: string }[] =
 export const containerdList =
   'https://github.com/containerd/containerd/blob/main/RELEASES.md#kubernetes-support';
 
-/** The newest minor version 1.x that the list of containerd has. */
+/** The newest Kubernetes minor version in containerd's support table. */
 const newestListed = 37;
 
 /**
  * kubeadm's own feature gates: the first minor version 1.x with the gate, and the first one without
- * it. kubeadm stops at every other gate.
- * Source: kubernetes/kubernetes, cmd/kubeadm/app/features/features.go, of 1.31.0 to 1.37.3
- * (2026-11-25).
+ * it. kubeadm rejects any other gate. Source: kubernetes/kubernetes,
+ * cmd/kubeadm/app/features/features.go, of 1.31.0 to 1.37.3 (2026-11-25).
  */
 const kubeadmGates: Readonly<Record<string, { readonly first: number; readonly gone?: number }>> = {
   PublicKeysECDSA: { first: 19, gone: 37 },
@@ -90,7 +89,10 @@ const kubeadmGates: Readonly<Record<string, { readonly first: number; readonly g
 /** The minor versions in which `ControlPlaneKubeletLocalMode` exists but is off by default. */
 export const localModeOffByDefault = { first: 31, last: 32 } as const;
 
-/** Whether a version of kubeadm stops at one of its former or future feature gates, and why. */
+/**
+ * If this kubeadm version rejects a known feature gate, returns the minor version that adds it
+ * (`first`) or removed it (`gone`).
+ */
 export function refusedGate(
   gate: string,
   { major, minor }: Release,
@@ -108,16 +110,19 @@ export function supportEnd({ major, minor }: Release): string | undefined {
 
 /** The containerd that a version of Kubernetes needs. */
 export interface ContainerdNeed {
-  /** The oldest one for {@link ContainerdNeed.listed}. */
+  /** The oldest containerd version recommended for {@link ContainerdNeed.listed}. */
   readonly least: string;
-  /** The version that the list has: the given one, or else the nearest. */
+  /**
+   * The requested Kubernetes version if containerd's support table has it, otherwise the nearest
+   * one there.
+   */
   readonly listed: string;
   readonly isKnown: boolean;
 }
 
 /**
- * Always has an answer, because a missing one would read as "any containerd will do". A version that
- * is newer than the list needs at least what the newest one there needs.
+ * Returns the minimum containerd for a Kubernetes version. An unlisted version gets that of the
+ * nearest listed one, because no answer would read as "any containerd will do".
  */
 export function containerdFor({ minor }: Release): ContainerdNeed {
   const [oldest] = containerd;
@@ -126,7 +131,9 @@ export function containerdFor({ minor }: Release): ContainerdNeed {
   return { least, listed: `1.${listed}`, isKnown: listed === minor };
 }
 
-/** What kubeadm of a version says of etcd. Without a patch number, what its first patch says. */
+/**
+ * The default and minimum etcd versions of a kubeadm version. A missing patch number counts as 0.
+ */
 export function kubeadmFacts({ major, minor, patch = 0 }: Release): KubeadmFacts | undefined {
   if (major !== 1) return undefined;
   return minors.get(minor)?.kubeadm.findLast(({ from }) => from <= patch);

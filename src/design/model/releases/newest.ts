@@ -2,8 +2,8 @@ import newest from './newest.json' with { type: 'json' };
 import { parseRelease, releaseText } from './release.ts';
 
 /**
- * The newest patch of each supported minor version of Kubernetes, newest first. Only of versions that
- * have had a patch release. The page needs these few texts at once, so they have a file of their own.
+ * The newest patch of each supported Kubernetes minor version that has had a patch release, newest
+ * first. Kept in a separate small file, because the page needs it at startup.
  */
 export const supportedKubernetes: readonly string[] = newest.kubernetes;
 
@@ -13,12 +13,15 @@ export const supportedKubernetes: readonly string[] = newest.kubernetes;
  */
 export const newKubernetesVersion: string = newest.kubernetes[0] ?? '';
 
-/** The etcd version of new external clusters, of the line that kubeadm of that version installs. */
+/**
+ * The etcd version of new external clusters: the same minor version that kubeadm installs for
+ * `newKubernetesVersion`.
+ */
 export const newEtcdVersion: string = newest.etcd;
 
 /**
- * The newest minor version of Kubernetes that the tables have, if a version is newer. Nothing is
- * known of such a version, and it may be a typo.
+ * If `version` is newer than every known Kubernetes minor version, and so may be a typo, returns
+ * the newest known one.
  */
 export function newestKnownBefore(version: string): string | undefined {
   const release = parseRelease(version);

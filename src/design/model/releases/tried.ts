@@ -4,7 +4,7 @@ export const triedReleases = {
   kubernetes: ['1.37.3'],
 } as const;
 
-/** What can distinguish one installation from another. */
+/** The features by which a design is compared with the clusters that were tested in the lab. */
 export type InstallationTrait =
   | 'vip'
   | 'direct'
@@ -34,19 +34,22 @@ export interface PlayedCluster {
   readonly design: string;
   readonly release: string;
   readonly traits: readonly InstallationTrait[];
-  /** An earlier version of the scripts ran. */
+  /** True if the test used an earlier version of the exported scripts. */
   readonly isEarlier?: true;
-  /** What passed afterwards, with the seconds without a write, and those that were predicted. */
+  /**
+   * The lab scenarios that passed, each with the measured and the predicted seconds without API
+   * writes.
+   */
   readonly plays: readonly (readonly [play: string, gap?: number, predicted?: number])[];
 }
 
-/** The system of all hosts in the lab. */
+/** The operating system of all hosts in the lab. */
 export const playedSystem = 'Debian 12';
 
 const earlier = { release: '1.33.4', isEarlier: true } as const;
 
 /**
- * What was played on whole clusters. Add only a play that has run and passed. The
+ * The scenarios that the lab has run on whole clusters. Add only one that has run and passed. The
  * README of each bundle and docs/development/lab.md print from this table.
  */
 export const playedClusters: readonly PlayedCluster[] = [

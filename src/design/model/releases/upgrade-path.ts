@@ -3,23 +3,23 @@ import { newestPatch } from './kubernetes.ts';
 import { isOlder, parseRelease, releaseText, type Release } from './release.ts';
 
 /**
- * Returns the versions that external etcd passes through, one line at a time, with the wanted one
- * last. Empty if the wanted version is not newer.
+ * Returns the upgrade steps of external etcd, one minor version at a time and ending with `to`.
+ * Empty if `to` is not newer.
  */
 export function etcdPath(from: string, to: string): readonly string[] {
-  return path(from, to, newestEtcd, (start) => {
+  return upgradeSteps(from, to, newestEtcd, (start) => {
     const least = leastBeforeUpgrade(start);
     return least !== undefined && (start.patch === undefined || isOlder(start, least));
   });
 }
 
 /**
- * The same for Kubernetes, one minor version at a time. If kubeadm takes stacked etcd to its next
- * line, the path first passes the newest patch of the present minor version: older patches run an
- * etcd whose members become learners again in the next line (etcd issue 20793).
+ * Returns the upgrade steps of Kubernetes, one minor version at a time. If the next one upgrades
+ * stacked etcd to a new minor version, the first step is the newest patch of the current version.
+ * With older patches, etcd members become learners again (etcd issue 20793).
  */
 export function kubernetesPath(from: string, to: string, stacked: boolean): readonly string[] {
-  return path(from, to, newestPatch, (start) => {
+  return upgradeSteps(from, to, newestPatch, (start) => {
     const newest = newestPatch(start.minor);
     if (!stacked || newest === undefined) return false;
     const [now, next] = [newest, newestPatch(start.minor + 1) ?? ''].map(stackedEtcd);
@@ -28,10 +28,11 @@ export function kubernetesPath(from: string, to: string, stacked: boolean): read
 }
 
 /**
+ * Returns the versions of an upgrade that skips no minor version, ending with `to`.
  * @param newest the newest patch of a minor version
- * @param isTooOld whether the present version needs a newer patch before the next minor version
+ * @param isTooOld whether `from` needs a newer patch before the next minor version
  */
-function path(
+function upgradeSteps(
   from: string,
   to: string,
   newest: (minor: number) => string | undefined,

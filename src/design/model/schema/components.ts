@@ -6,8 +6,9 @@ export const componentKinds = ['load-balancer', 'control-plane', 'etcd', 'worker
 /** The proxies that Quorate writes files for. */
 export const loadBalancerSoftware = ['haproxy', 'nginx'] as const;
 /**
- * What an import finds on hosts that run keepalived alone. `lvs`: the kernel forwards to the masters.
- * `none`: nothing forwards, so clients reach the API server of the host that holds the VIP.
+ * Values of `software` for imported hosts that run only keepalived. `lvs`: the kernel forwards to
+ * the masters. `none`: nothing forwards, so clients reach the API server of the host that holds the
+ * VIP.
  */
 const withoutProxy = ['lvs', 'none'] as const;
 /** `readyz`: HTTPS GET /readyz, which also fails without etcd. `tcp`: a connection is enough. */

@@ -6,29 +6,35 @@ type OfKind<Kind> = Extract<Endpoint, { readonly kind: Kind }>;
 type Declares<Kind, Field extends string> = unknown extends OfKind<Kind>[Field] ? false : true;
 
 interface Traits<Kind> {
-  /** An address of its own. */
+  /** The endpoint has its own `address` field. */
   readonly address: Declares<Kind, 'address'>;
   /** The address is an IP address that the user chooses, not a name that a provider assigns. */
   readonly chosenAddress: boolean;
-  /** Load balancers or masters that hold its address in turn. They are its `members`. */
+  /**
+   * The endpoint is a VIP that moves between its `members`, which are load balancers or masters.
+   */
   readonly holders: Declares<Kind, 'members'>;
-  /** Units of the company's own load balancer, each in a location. */
+  /** The endpoint has `devices`: the appliances of the company's own load balancer. */
   readonly devices: Declares<Kind, 'devices'>;
   /** Faults that an import found in its files. */
   readonly faults: Declares<Kind, 'faults'>;
-  /** No program runs for it: clients get the addresses that its links lead to. */
+  /**
+   * The endpoint is only a name or address: clients connect directly to the targets of its links.
+   */
   readonly onlyAName: boolean;
-  /** Others run it, on no host of the design. */
+  /** The endpoint runs outside the design's hosts, as a cloud or external load balancer. */
   readonly outside: boolean;
-  /** It is a load balancer itself: it accepts connections and passes them on. */
+  /** The endpoint is itself a load balancer: it accepts and forwards connections. */
   readonly balances: boolean;
-  /** It finds a working master without a load balancer on a host. */
+  /** The endpoint fails over between masters without needing load balancer components. */
   readonly failsOver: boolean;
-  /** Its links can lead to load balancers, and not only to masters. */
+  /** The endpoint can link to load balancers, and not only to masters. */
   readonly leadsToBalancers: boolean;
 }
 
-/** What each kind of endpoint has. The compiler holds each row against the schema of its kind. */
+/**
+ * The traits of each kind of endpoint. The compiler checks each row against the schema of its kind.
+ */
 const endpointTraits = {
   vip: {
     address: true,
@@ -126,7 +132,7 @@ export type EndpointWith<T extends Trait> = OfKind<EndpointKindWith<T>>;
 
 const rows: Readonly<Partial<Record<string, Readonly<Record<Trait, boolean>>>>> = endpointTraits;
 
-/** Takes the kind of any element. A master, for example, has none of the traits. */
+/** Whether an endpoint kind has a trait. False for the kinds of other elements, such as masters. */
 export function kindHas<T extends Trait>(
   kind: string | undefined,
   trait: T,

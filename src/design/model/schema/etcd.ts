@@ -10,7 +10,7 @@ export const etcdClusterSchema = z.looseObject({
   version: z._default(shortText, '3.6.14'),
   /** Version that an existing cluster runs now, if it is to be upgraded to `version`. */
   runningVersion: z.optional(shortText),
-  /** A learner does not vote. */
+  /** The etcd members, by component id. A learner does not vote. */
   members: list(z.looseObject({ component: id, learner: z._default(z.boolean(), false) })),
   /** Milliseconds. */
   heartbeatInterval: z._default(z.int(), 100),

@@ -3,7 +3,7 @@ import { z } from './z.ts';
 
 export const noteLimits = { length: 1_000, count: 200 } as const;
 
-/** Plain text for the reader. It means nothing to the cluster. */
+/** A free-text note for readers. It has no effect on the cluster. */
 export const noteSchema = z.looseObject({
   /** Unique among the notes. */
   id,
