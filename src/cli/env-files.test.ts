@@ -9,7 +9,7 @@ workInEmptyFolder();
 
 const plain = 'VIP=10.7.0.10\nM1=10.7.0.21\nM2=10.7.0.22\n';
 
-async function imported(env: string, text: string, files = `lb/${env} lb/*`) {
+async function importWithEnv(env: string, text: string, files = `lb/${env} lb/*`) {
   mkdirSync('lb', { recursive: true });
   writeFileSync(`lb/${env}`, text);
   writeFileSync('lb/haproxy.cfg', haproxyFile({ servers: ['m1 ${M1}:6443', 'm2 $M2:6443'] }));
@@ -36,7 +36,7 @@ it.each([
     undefined,
   ],
 ])('fills variables from a named %s (%#)', async (env, text, files) => {
-  const { addresses, said } = await imported(env, text, files);
+  const { addresses, said } = await importWithEnv(env, text, files);
   expect(addresses).toBe('10.7.0.10 10.7.0.21 10.7.0.22');
   expect(said).not.toMatch(/Incomplete|Skipped/);
 });
@@ -46,16 +46,16 @@ it.each([
   ['an address is not used', `${plain}MASTER3=10.7.0.23\n`, undefined],
   ['the file only lies in the folder', plain, 'lb'],
 ])('is incomplete if %s', async (_, text, files) => {
-  expect((await imported('prod.env', text, files)).said).toMatch(/^Incomplete/);
+  expect((await importWithEnv('prod.env', text, files)).said).toMatch(/^Incomplete/);
 });
 
 it('keeps secrets out of the design and its notes', async () => {
   const text = `${plain}VRRP_PASS=hunter2\nDB_URL=pg://me:hunter2@10.7.0.99/db\n`;
-  const { said, design } = await imported('.env', text);
+  const { said, design } = await importWithEnv('.env', text);
   expect(said + design).not.toMatch(/hunter2|10\.7\.0\.99|Incomplete/);
 });
 
-const filled = (file: string, text: string, ...envs: string[]) =>
+const expandWithEnvs = (file: string, text: string, ...envs: string[]) =>
   withEnvValues(
     [{ file, text }, ...envs.map((each, at) => ({ file: `${at}.env`, text: each }))],
     () => true,
@@ -65,17 +65,19 @@ it('leaves NGINX and scripts their own variables', () => {
   const env = 'host=x\nM1=10.7.0.21\nN=9\nPORT=1\n';
   const nginx =
     'stream {\n log_format a $host;\n upstream api {\n server ${M1}:6443;\n }\n server {\n listen 6443;\n proxy_pass api;\n }\n}\n';
-  expect(filled('nginx.conf', nginx, env)).toBe(nginx.replace('${M1}', '10.7.0.21'));
+  expect(expandWithEnvs('nginx.conf', nginx, env)).toBe(nginx.replace('${M1}', '10.7.0.21'));
   const script = '#!/bin/sh\nPORT=6443\nfor N in 1 2; do curl $M1:$PORT/$N \\$M1; done\n';
-  expect(filled('check.sh', script, env)).toBe(script.replace('$M1', '10.7.0.21'));
+  expect(expandWithEnvs('check.sh', script, env)).toBe(script.replace('$M1', '10.7.0.21'));
 });
 
 it('does not choose between two files', () => {
-  expect(filled('a.cfg', '$A $B', 'A=1\nB=2', 'A=1\nB=3')).toBe('1 $B');
+  expect(expandWithEnvs('a.cfg', '$A $B', 'A=1\nB=2', 'A=1\nB=3')).toBe('1 $B');
 });
 
 it('takes the default only of a variable that the named files do not set', () => {
-  expect(filled('a.cfg', '${A-1} ${B:-2} ${C-3}', 'A=9\nC=$(nproc --all)')).toBe('9 2 ${C-3}');
+  expect(expandWithEnvs('a.cfg', '${A-1} ${B:-2} ${C-3}', 'A=9\nC=$(nproc --all)')).toBe(
+    '9 2 ${C-3}',
+  );
 });
 
 async function importedPair(named: string) {

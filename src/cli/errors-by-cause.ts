@@ -7,7 +7,10 @@ import { runDiagnostics } from '../verdict/diagnostics/run.ts';
 
 const alsoOn: Localized = { en: '{problem} The same applies to {names}.' };
 
-/** The errors of an import. A fault that several hosts have is said once. */
+/**
+ * The error messages of an imported design. A config fault that several hosts share is reported
+ * once.
+ */
 export function errorsByCause(index: TopologyIndex): Message[] {
   const causes = groupBy(
     runDiagnostics(index).filter(({ severity, isGap }) => severity === 'error' && !isGap),

@@ -24,7 +24,10 @@ export async function isFolder(path: string): Promise<boolean> {
   return found?.isDirectory() === true;
 }
 
-/** The names of the files that a folder stands for. */
+/**
+ * Matches the design files to look for in a folder, such as `topology.json` or
+ * `prod.topology.yaml`.
+ */
 export const designFilePattern = /^(?:.*\.)?topology\.(?:json|ya?ml)$/i;
 
 /** The topology files in a folder and its subfolders. */

@@ -68,12 +68,12 @@ export function goalText(
 }
 
 export function goalJson({ goal, heading, choices, impossible }: GoalAnswer, language: Language) {
-  const say = (told: Message): string => renderMessage(told, language);
+  const render = (told: Message): string => renderMessage(told, language);
   const warning = warningOn(goal);
   return {
     possible: choices.length > 0,
-    answer: say(heading),
-    warning: warning === undefined ? null : say(warning),
+    answer: render(heading),
+    warning: warning === undefined ? null : render(warning),
     designs: choices.map((choice, at) => {
       const { hosts, layout, survives, downtime } = choice;
       const { masters, etcd, balancers } = sizeOf(layout);
@@ -90,20 +90,20 @@ export function goalJson({ goal, heading, choices, impossible }: GoalAnswer, lan
           zoneAndHost: survives.hostToo,
         },
         downtimeMinutesPerYear: downtime?.isMeasured === true ? downtime.minutesPerYear : null,
-        parts: say(describeParts(layout, goal)),
-        reason: say(reasonFor(choice, goal, choices)),
-        verdict: say(choice.verdict.sentence),
+        parts: render(describeParts(layout, goal)),
+        reason: render(reasonFor(choice, goal, choices)),
+        verdict: render(choice.verdict.sentence),
         problems: choice.problems.map(({ rule, severity, text }) => ({
           rule,
           severity,
-          message: say(text),
+          message: render(text),
         })),
         zones: hostsByZone(choice),
       };
     }),
-    notes: choices.length === 0 ? [] : notesOn(goal, choices).map(say),
-    reason: impossible === undefined ? null : say(impossible.reason),
-    remedies: impossible?.remedies.map(({ label }) => say(label)) ?? [],
+    notes: choices.length === 0 ? [] : notesOn(goal, choices).map(render),
+    reason: impossible === undefined ? null : render(impossible.reason),
+    remedies: impossible?.remedies.map(({ label }) => render(label)) ?? [],
   };
 }
 

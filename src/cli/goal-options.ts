@@ -49,7 +49,7 @@ export const goalOptions = {
 export function goalOf(options: OptionValues, list: string | undefined): Goal {
   const text = textOption(options, 'survive');
   const { kind = 'zone', survive } = text === undefined ? {} : parseDemand(text, zoneKinds);
-  const given = optionsOf(options, kind);
+  const given = goalFromOptions(options, kind);
   const pasted = list === undefined ? undefined : withPastedHosts(given, list);
   if (pasted?.ok === false) throw new CliError(message(texts.hosts, { problem: pasted.message }));
   const goal = pasted?.goal ?? given;
@@ -57,17 +57,17 @@ export function goalOf(options: OptionValues, list: string | undefined): Goal {
   return { ...goal, survive: survive ?? usual };
 }
 
-function optionsOf(options: OptionValues, kind: ZoneKind): Goal {
+function goalFromOptions(options: OptionValues, kind: ZoneKind): Goal {
   return {
     ...usualGoal,
     kind,
     zones: zonesOption(options, kind),
-    mostHosts: whole(options, 'max-hosts', 1, mostGoalHosts) ?? mostGoalHosts,
-    mostMinutes: number(options, 'max-minutes', 0, 1e6) ?? Infinity,
-    environment: oneOf(options, 'environment', environments) ?? usualGoal.environment,
-    installer: oneOf(options, 'installer', installerIds),
-    nodes: whole(options, 'nodes', 1, 1e6) ?? usualGoal.nodes,
-    roundTrip: number(options, 'round-trip', 0, 60_000),
+    mostHosts: integerOption(options, 'max-hosts', 1, mostGoalHosts) ?? mostGoalHosts,
+    mostMinutes: numberOption(options, 'max-minutes', 0, 1e6) ?? Infinity,
+    environment: enumOption(options, 'environment', environments) ?? usualGoal.environment,
+    installer: enumOption(options, 'installer', installerIds),
+    nodes: integerOption(options, 'nodes', 1, 1e6) ?? usualGoal.nodes,
+    roundTrip: numberOption(options, 'round-trip', 0, 60_000),
     sharedNetwork: options['separate-networks'] !== true,
     ownBalancer: options['own-load-balancer'] === true,
   };
@@ -102,7 +102,10 @@ export function parseDemand<Kind extends FailureDomainKind>(
   return { kind, survive };
 }
 
-/** `3`, or names with the most hosts there: `fra:4,muc:4,witness:1`. */
+/**
+ * Parses `--zones`: a count such as `3`, or names with optional host limits, such as
+ * `fra:4,muc:4,witness:1`.
+ */
 function zonesOption(options: OptionValues, kind: ZoneKind): readonly GoalZone[] {
   const text = textOption(options, 'zones') ?? '1';
   const parts = /^\d+$/.test(text)
@@ -123,7 +126,7 @@ function zonesOption(options: OptionValues, kind: ZoneKind): readonly GoalZone[]
   return zones;
 }
 
-function oneOf<Id extends string>(
+function enumOption<Id extends string>(
   options: OptionValues,
   name: string,
   known: readonly Id[],
@@ -134,18 +137,19 @@ function oneOf<Id extends string>(
   throw new CliError(message(sharedTexts.choose, { name, text, known }));
 }
 
-function whole(
+function integerOption(
   options: OptionValues,
   name: string,
   least: number,
   most: number,
 ): number | undefined {
-  const value = number(options, name, least, most);
-  if (value !== undefined && !Number.isInteger(value)) throw outside(options, name, least, most);
+  const value = numberOption(options, name, least, most);
+  if (value !== undefined && !Number.isInteger(value))
+    throw outOfRangeError(options, name, least, most);
   return value;
 }
 
-function number(
+function numberOption(
   options: OptionValues,
   name: string,
   least: number,
@@ -155,10 +159,15 @@ function number(
   if (text === undefined) return undefined;
   const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN;
   if (value >= least && value <= most) return value;
-  throw outside(options, name, least, most);
+  throw outOfRangeError(options, name, least, most);
 }
 
-function outside(options: OptionValues, name: string, least: number, most: number): CliError {
+function outOfRangeError(
+  options: OptionValues,
+  name: string,
+  least: number,
+  most: number,
+): CliError {
   return new CliError(
     message(texts.range, { name, text: textOption(options, name) ?? '', least, most }),
   );

@@ -4,7 +4,7 @@ import { runHere, workInEmptyFolder } from './testing/run-here.ts';
 
 workInEmptyFolder();
 
-const block = (words: string): string => `<!-- quorate: ${words} -->\n<!-- /quorate -->\n`;
+const markerBlock = (words: string): string => `<!-- quorate: ${words} -->\n<!-- /quorate -->\n`;
 
 beforeAll(async () => {
   await runHere('new --template stacked-3-zones -o a.json');
@@ -13,9 +13,9 @@ beforeAll(async () => {
   writeFileSync('other/empty.cfg', '');
   writeFileSync('other/notes.txt', 'x');
   writeFileSync('a.mmd', 'flowchart LR\n  lb --> m1\n  lb --> x\n');
-  writeFileSync('page.md', block('a.json'));
-  writeFileSync('option.md', block('a.json --nope'));
-  writeFileSync('missing.md', block('b.json'));
+  writeFileSync('page.md', markerBlock('a.json'));
+  writeFileSync('option.md', markerBlock('a.json --nope'));
+  writeFileSync('missing.md', markerBlock('b.json'));
 });
 
 it.each([
@@ -68,7 +68,7 @@ it.each([
   'serve --port x',
   'open bare',
   'mcp a.json',
-  // Messages that are no refusals.
+  // Command lines that print messages other than usage errors.
   'render --check page.md',
   'render --update a.mmd',
   'export a.json -o a.zip',

@@ -67,14 +67,19 @@ export async function readNamed(
   if (files.length === 0) throw new CliError(plainMessage(noDesign));
   const candidates = await importClusters(files);
   try {
-    return withText(await (take ?? onlyImport(name, environment, language))(candidates), 'import');
+    return withText(
+      await (take ?? takeSingleImport(name, environment, language))(candidates),
+      'import',
+    );
   } catch (error) {
     if (!(error instanceof CliError) || candidates.some(({ result }) => result.ok)) throw error;
     throw new CliError(inTurn(sharedTexts.lines, [plainMessage(noDesign), error.reason]));
   }
 }
 
-/** Reads any file but a correct topology in JSON. */
+/**
+ * Reads any file that is not a valid JSON topology: YAML, a bundle, a picture or a file to import.
+ */
 export async function readOtherFile(
   file: string,
   bytes: Uint8Array,
@@ -87,19 +92,19 @@ export async function readOtherFile(
   const reading = await readAnyFile(bytes, name, parseFlowchartInNode, { path });
   if (!reading.ok) {
     if (take === undefined || reading.list === undefined) throw new CliError(reading.message);
-    // The caller may know what the columns mean.
+    // Passes the unreadable host list to `take`, which may have the user's column choices.
     const result = { ok: false, failure: { message: reading.message } } as const;
     return withText(await take([{ title: name, line: 1, result }], reading.list), 'import');
   }
   if (!('topology' in reading)) {
     const candidates = await candidatesOf(reading, name);
     const config = 'config' in reading ? reading.config : undefined;
-    const choose = take ?? onlyImport(name, environment, language);
+    const choose = take ?? takeSingleImport(name, environment, language);
     return withText(await choose(candidates, config), 'import');
   }
   const { topology, text } = reading;
   if (text === undefined) {
-    // A drawing can have been edited since it got its design.
+    // Logs `leftOut`, which warns if a draw.io drawing was edited after its design was embedded.
     logLeftOut(topology, environment, language);
     return { ...withText(topology, 'bundle'), ...(looksLikeZip(bytes) && { zip: path }) };
   }
@@ -112,8 +117,15 @@ const withText = (topology: Topology, from: ReadDesign['from']): ReadDesign => (
   from,
 });
 
-/** The design of an import. Standard error says that it is one, and what it lacks. */
-function onlyImport(file: string, environment: CliEnvironment, language: Language): TakeImport {
+/**
+ * The default `TakeImport`: requires exactly one design, and logs that it was imported and what was
+ * left out.
+ */
+function takeSingleImport(
+  file: string,
+  environment: CliEnvironment,
+  language: Language,
+): TakeImport {
   return async ([first, second]) => {
     if (first === undefined || second !== undefined)
       throw new CliError(plainMessage(message(texts.several, { file })));
@@ -129,8 +141,8 @@ function onlyImport(file: string, environment: CliEnvironment, language: Languag
 }
 
 function logLeftOut({ checks }: Topology, { log }: CliEnvironment, language: Language): void {
-  const say = (text: Message): string => plainText(renderMessage(text, language));
+  const render = (text: Message): string => plainText(renderMessage(text, language));
   const incomplete = sayIncomplete(checks.leftOut);
-  if (incomplete !== undefined) log(say(incomplete));
-  for (const { whole } of leftOutLines(checks.leftOut)) log(`  ${say(whole)}`);
+  if (incomplete !== undefined) log(render(incomplete));
+  for (const { whole } of leftOutLines(checks.leftOut)) log(`  ${render(whole)}`);
 }

@@ -12,14 +12,16 @@ export function isMdx(page: string | undefined): boolean {
 }
 
 /**
- * The format of a Mermaid block. Hugo gets a fence, which it passes to a render hook or a theme. The
- * shortcode of some themes would stop every other site.
+ * The format in which to write a Mermaid block. Hugo gets a Markdown fence, because the `mermaid`
+ * shortcode breaks sites whose theme lacks it.
  */
 export function blockFormat(format: FormatId): FormatId {
   return format === 'hugo' ? 'markdown' : format;
 }
 
-/** Makes a piece of a page a page of its own: Hugo and Antora need a title in each file. */
+/**
+ * Turns the fragment `piece` into a whole page by adding the title that Hugo and Antora require.
+ */
 export function asPage(format: FileFormat, page: string, title: string, piece: string): string {
   if (format === 'hugo') return `${hugoFrontMatter(title)}\n${piece}`;
   return format === 'asciidoc' && antoraPages(page) !== undefined
@@ -27,7 +29,7 @@ export function asPage(format: FileFormat, page: string, title: string, piece: s
     : piece;
 }
 
-/** Where the tool of a page looks for its picture, and how the page names it. */
+/** The path at which to save a page's picture, and the link to it from the page. */
 export function pictureOfPage(
   format: FileFormat,
   page: string,
@@ -35,12 +37,12 @@ export function pictureOfPage(
   const { dir, name } = parse(page);
   const pages = format === 'asciidoc' ? antoraPages(page) : undefined;
   if (pages === undefined) {
-    // AsciiDoc cannot quote these signs in a way that both browsers and converters to PDF read.
+    // Avoids characters that AsciiDoc cannot escape for both browsers and PDF converters.
     const isUnsafe = format === 'asciidoc' && /[[\]{}:#?%&<>"]|^\s|\s\s/.test(name);
     const path = join(dir, `${isUnsafe ? plainName(name) : name}.svg`);
     return { path, link: pathFrom(format, page, path) };
   }
-  // Antora reads the target as an id of its own, not as an address, so it must need no quoting.
+  // Antora reads the link as a resource id and not as a URL, so its parts must need no escaping.
   const parts = [
     ...relative(pages, resolve(dir))
       .split(sep)
@@ -51,7 +53,10 @@ export function pictureOfPage(
   return { path: join(dir, relative(resolve(dir), pages), '..', 'images', link), link };
 }
 
-/** A name of letters that need no quoting. Different names stay different. */
+/**
+ * Removes the characters that would need escaping, and then appends a hash to keep different names
+ * distinct.
+ */
 function plainName(name: string): string {
   if (/^[\w.-]+$/.test(name)) return name;
   const kept = name.replace(/[^\w.-]+/g, '') || 'page';
@@ -61,7 +66,7 @@ function plainName(name: string): string {
 /** Returns the path from a page to the picture next to it. */
 export function pathFrom(format: FileFormat, page: string, picture: string): string {
   const name = basename(picture);
-  return format === 'hugo' ? `${wayToFolder(page, hugoSettings(page))}${name}` : name;
+  return format === 'hugo' ? `${urlToSourceFolder(page, hugoSettings(page))}${name}` : name;
 }
 
 /**
@@ -70,14 +75,14 @@ export function pathFrom(format: FileFormat, page: string, picture: string): str
  */
 export function needsHugoLink(page: string): boolean {
   const settings = /\.(?:md|markdown)$/i.test(page) ? hugoSettings(page) : undefined;
-  return settings !== undefined && wayToFolder(page, settings) !== '';
+  return settings !== undefined && urlToSourceFolder(page, settings) !== '';
 }
 
 /**
- * The way from a published page to the files next to its source. Hugo publishes `a/b.md` as `a/b/`.
- * With `uglyURLs`, both `a/b.md` and `a/b/index.md` become `a/b.html`.
+ * The relative URL from a published Hugo page to the files next to its source. Hugo publishes
+ * `a/b.md` as `a/b/`. With `uglyURLs`, both `a/b.md` and `a/b/index.md` become `a/b.html`.
  */
-function wayToFolder(page: string, settings = ''): string {
+function urlToSourceFolder(page: string, settings = ''): string {
   const name = basename(page);
   if (!/^[ \t]*"?uglyURLs"? ?[=:] ?true/im.test(settings))
     return /^_?index\./.test(name) ? '' : '../';
@@ -99,7 +104,7 @@ function hugoSettings(page: string): string | undefined {
     const file = hugoFiles.map((name) => join(dirname(folder), name)).find(existsSync);
     if (file === undefined) continue;
     const text = readFileSync(file, 'utf8');
-    // Zola, too, has `config.toml` and `content`, but no shortcodes of Hugo.
+    // `base_url` marks a Zola site, which has the same layout but not Hugo's shortcodes.
     return /^base_url\b/m.test(text) ? undefined : text;
   }
   return undefined;

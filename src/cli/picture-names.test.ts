@@ -14,7 +14,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** The names for designs that one new page shows, in this order. */
+/** The picture file names for `designs`, if one new page shows them in this order. */
 async function namesFor(...designs: string[]): Promise<string[]> {
   const page = join(folder, 'page.md');
   const blocks = designs.map((each) => `<!-- quorate: ${each} view=canvas -->\n<!-- /quorate -->`);

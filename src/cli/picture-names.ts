@@ -8,7 +8,7 @@ import { markdownPagePattern } from './files-below.ts';
 interface WantedPicture {
   /** The path of its design, relative to the folder. */
   readonly design: string;
-  /** Its name if no other design needs the same one. */
+  /** The picture's default file name, used unless another design needs it too. */
   readonly plain: string;
   readonly isShown: boolean;
 }
@@ -22,12 +22,12 @@ interface WantedPicture {
 export class PictureNames {
   readonly #folders = new Map<string, Promise<ReadonlyMap<string, string>>>();
 
-  /** The name for a block of the page. */
+  /** The picture's file name for the marker in `page` that has these `words`. */
   async nameFor(page: string, words: readonly string[]): Promise<string> {
     const folder = resolve(dirname(page));
     const names = this.#folders.get(folder) ?? wantedPictures(folder).then(chooseNames);
     this.#folders.set(folder, names);
-    const { design, plain } = wantedBy(folder, readBlockWords(words), '');
+    const { design, plain } = pictureOfBlock(folder, readBlockWords(words), '');
     return (await names).get(keyOf(design, plain)) ?? plain;
   }
 }
@@ -42,16 +42,17 @@ async function wantedPictures(folder: string): Promise<WantedPicture[]> {
   for (const name of pages.toSorted()) {
     const text = await readFile(join(folder, name), 'utf8').catch(() => '');
     const page = markedBlocks(text);
-    // A faulty page is reported when somebody updates it.
+    // Skips pages with invalid markers. Their errors are reported when they are updated themselves.
     for (const block of page.ok ? page.blocks : []) {
-      const words = readable(block.words);
-      if (words?.values.view === 'canvas') wanted.push(wantedBy(folder, words, block.content));
+      const words = tryReadBlockWords(block.words);
+      if (words?.values.view === 'canvas')
+        wanted.push(pictureOfBlock(folder, words, block.content));
     }
   }
   return wanted;
 }
 
-function wantedBy(folder: string, words: BlockWords, content: string): WantedPicture {
+function pictureOfBlock(folder: string, words: BlockWords, content: string): WantedPicture {
   const [named = ''] = words.positionals;
   const design = relative(folder, resolve(folder, named)).split(sep).join('/');
   const plain = pictureFileName(words);
@@ -64,7 +65,7 @@ function wantedBy(folder: string, words: BlockWords, content: string): WantedPic
   return { design, plain, isShown };
 }
 
-function readable(words: readonly string[]): BlockWords | undefined {
+function tryReadBlockWords(words: readonly string[]): BlockWords | undefined {
   try {
     return readBlockWords(words);
   } catch {
@@ -73,8 +74,8 @@ function readable(words: readonly string[]): BlockWords | undefined {
 }
 
 function chooseNames(wanted: readonly WantedPicture[]): ReadonlyMap<string, string> {
-  // A picture that a page already shows keeps its name. A design next to the page has no folder
-  // that could distinguish it, so it comes before the others.
+  // Orders by who gets the default name: first a picture that a page already shows, then the design
+  // with the fewest folders that could serve as a prefix.
   const depth = ({ design }: WantedPicture): number => design.split('/').length;
   const inOrder = wanted.toSorted(
     (a, b) =>
@@ -104,7 +105,10 @@ function chooseNames(wanted: readonly WantedPicture[]): ReadonlyMap<string, stri
   return names;
 }
 
-/** With as many folders in front as needed, or with a number if the folders do not help. */
+/**
+ * Makes `plain` unique by prefixing the design's folders, as in `staging-cluster.svg`, or else by
+ * appending a number.
+ */
 function freeName(design: string, plain: string, taken: ReadonlySet<string>): string {
   const folders = design
     .split('/')

@@ -3,8 +3,8 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { elementsNamed, resolveElement, resolveName } from '../names.ts';
 
 /**
- * The elements with a name. `etcd-cluster` and `endpoint` also name the only one of its kind, because
- * templates and imports call it differently.
+ * The elements called `name`. As a fallback, `etcd-cluster` and `endpoint` match by kind, because
+ * templates and imports name these differently.
  */
 export function elementsMeant(
   index: TopologyIndex,
@@ -26,7 +26,9 @@ export function idMeant(index: TopologyIndex, name: string): string {
   return another === undefined ? first.element.id : resolveName(index, name);
 }
 
-/** The elements whose properties a name stands for: a host also stands for what runs on it. */
+/**
+ * The elements whose properties `NAME.property` can set. A host's name also covers its components.
+ */
 export function propertyOwners(index: TopologyIndex, name: string) {
   const named = elementsMeant(index, name);
   const inside = named

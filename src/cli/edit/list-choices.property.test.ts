@@ -17,7 +17,7 @@ import { voiceIn } from './voice.ts';
 
 workInEmptyFolder();
 
-async function started(text: string, ...apply: string[]): Promise<Topology> {
+async function designFromList(text: string, ...apply: string[]): Promise<Topology> {
   writeFileSync('clipboard', text);
   const changes = { from: 'clipboard', apply };
   return (await prepareEdit('new.json', changes, {} as CliEnvironment, voiceIn('en'), {})).topology;
@@ -25,7 +25,9 @@ async function started(text: string, ...apply: string[]): Promise<Topology> {
 
 const colourOf = (design: Topology) => verdictColour(sayVerdict(indexTopology(design)));
 
-/** A master for each cell of a further column, behind kube-vip. */
+/**
+ * A CSV host list with kube-vip and an extra column `head`, with one master for each of `cells`.
+ */
 const listWith = (head: string, cells: readonly string[]): string =>
   `name,ip,role,${head}\n${cells.map((cell, at) => `s${at},10.0.0.1${at},master+etcd,${cell}\n`).join('')}api,10.0.0.9,kube-vip,\n`;
 
@@ -52,7 +54,7 @@ it('gives the page and the command line the same design for the same list and ch
           ...(field === undefined ? [] : [`list:Wo=${field ?? 'unused'}`]),
           ...(mergedRoles ? [] : ['list:unmerged-roles']),
         ];
-        expect(await started(text, 'list:confirm', ...ids)).toEqual(
+        expect(await designFromList(text, 'list:confirm', ...ids)).toEqual(
           withListedHosts(emptyTopology('new'), listed!),
         );
       },
@@ -69,14 +71,16 @@ it('is never green if an unused column would make it red, and one answer gives t
   const reached = countCases();
   return fc.assert(
     fc.asyncProperty(fc.constantFrom('Node', 'Wo', '所属'), cells, async (head, all) => {
-      const truth = await started(listWith('Hypervisor', all));
+      const truth = await designFromList(listWith('Hypervisor', all));
       fc.pre(colourOf(truth) === 'red');
-      const open = await started(listWith(head, all));
+      const open = await designFromList(listWith(head, all));
       expect([colourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
-      expect(hostsAsLines(await started(listWith(head, all), `column:${head}:hypervisor`))).toEqual(
-        hostsAsLines(truth),
+      expect(
+        hostsAsLines(await designFromList(listWith(head, all), `column:${head}:hypervisor`)),
+      ).toEqual(hostsAsLines(truth));
+      expect(colourOf(await designFromList(listWith(head, all), `column:${head}:unused`))).toBe(
+        'green',
       );
-      expect(colourOf(await started(listWith(head, all), `column:${head}:unused`))).toBe('green');
       reached(all);
     }),
     { numRuns: 12 },
@@ -94,7 +98,7 @@ it.each([
   ['Password', 'correct horse', '', ''],
   ['Password', 'hunter2', 'hunter2', 'hunter2'],
 ])('neither asks about the column %s nor stores it', async (head, ...cells) => {
-  const design = await started(listWith(head, cells));
+  const design = await designFromList(listWith(head, cells));
   expect(colourOf(design)).toBe('green');
   expect(JSON.stringify(design)).not.toContain(head);
 });
@@ -104,20 +108,26 @@ it.each([
   ['poweredOff', 'host-state:host-4:3'],
 ])('removes the hosts with the state %s by one answer', async (state, id) => {
   const text = listWith('State', ['on', 'on', 'on', state, state]);
-  expect(colourOf(await started(text))).not.toBe('green');
-  expect((await started(text, id)).hosts.map(({ name }) => name)).toEqual(['s0', 's1', 's2']);
+  expect(colourOf(await designFromList(text))).not.toBe('green');
+  expect((await designFromList(text, id)).hosts.map(({ name }) => name)).toEqual([
+    's0',
+    's1',
+    's2',
+  ]);
 });
 
 it('counts a master with an unusual state as failed, if the user says that it is down', async () => {
   const text = listWith('State', ['on', 'on', 'halted']);
-  expect(colourOf(await started(text, 'in-service:host-3:yes'))).toBe('green');
-  expect(colourOf(await started(text, 'in-service:host-3:down'))).toBe('red');
+  expect(colourOf(await designFromList(text, 'in-service:host-3:yes'))).toBe('green');
+  expect(colourOf(await designFromList(text, 'in-service:host-3:down'))).toBe('red');
 });
 
 it('fills merged cells as the dialog does', async () => {
   const text = listWith('zone,rack', ['a,r1', ',', ',r2', 'b,r1', ',']);
   const listed = await designOfList(text, { mergedPlaces: true });
-  expect(hostsAsLines(await started(text, 'merged-cells:yes'))).toEqual(hostsAsLines(listed!));
+  expect(hostsAsLines(await designFromList(text, 'merged-cells:yes'))).toEqual(
+    hostsAsLines(listed!),
+  );
 });
 
 it('says what a list needs, and which roles it guessed', async () => {
@@ -130,20 +140,20 @@ it('says what a list needs, and which roles it guessed', async () => {
 
 it('asks about a column inside one site, although the list does not say where etcd runs', async () => {
   const text = listWith('Site,Device', ['Ulm,a1', 'Ulm,a1', 'Ulm,a2']).replaceAll('+etcd', '');
-  expect(sayVerdict(indexTopology(await started(text))).facts[0]?.column).toBe('Device');
+  expect(sayVerdict(indexTopology(await designFromList(text))).facts[0]?.column).toBe('Device');
 });
 
 it('takes the answer to each question of the verdict', async () => {
   const rows = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master+etcd,z${n}\n`).join('');
   const text = `name,ip,role,zone\n${rows}`;
   const ids = ['load-balancers:1', 'location:host-4:1', 'subnet:vip-1:1'];
-  expect(colourOf(await started(text, ...ids))).toBe('green');
+  expect(colourOf(await designFromList(text, ...ids))).toBe('green');
 });
 
 it('asks about a state that is only filled in for the exception', async () => {
   const text = listWith('Status', ['', '', 'Planned']);
-  expect(colourOf(await started(text))).toBe('amber');
-  expect(colourOf(await started(text, 'in-service:host-3:remove'))).toBe('red');
+  expect(colourOf(await designFromList(text))).toBe('amber');
+  expect(colourOf(await designFromList(text, 'in-service:host-3:remove'))).toBe('red');
 });
 
 it('asks once about any remark that singles out a master', () =>
@@ -154,10 +164,10 @@ it('asks once about any remark that singles out a master', () =>
       async (remark, at) => {
         const workers = 'w1,10.0.0.21,worker,gpu\nw2,10.0.0.22,worker,gpu\n';
         const text = listWith('Notes', ['', '', ''].with(at, remark)) + workers;
-        const open = await started(text);
+        const open = await designFromList(text);
         expect([colourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
-        expect(colourOf(await started(text, `in-service:host-${at + 1}:yes`))).toBe('green');
-        expect(colourOf(await started(text, `in-service:host-${at + 1}:down`))).toBe('red');
+        expect(colourOf(await designFromList(text, `in-service:host-${at + 1}:yes`))).toBe('green');
+        expect(colourOf(await designFromList(text, `in-service:host-${at + 1}:down`))).toBe('red');
       },
     ),
     { numRuns: 10 },
@@ -166,17 +176,21 @@ it('asks once about any remark that singles out a master', () =>
 it('puts a master beside the host that its remark names, and asks about each remark alone', async () => {
   const text = listWith('Notes', ['new disk', '', 'same box as s1']);
   const first = 'in-service:host-1:yes';
-  expect(colourOf(await started(text, first))).toBe('amber');
-  expect(colourOf(await started(text, first, 'in-service:host-3:same-hypervisor'))).toBe('red');
+  expect(colourOf(await designFromList(text, first))).toBe('amber');
+  expect(colourOf(await designFromList(text, first, 'in-service:host-3:same-hypervisor'))).toBe(
+    'red',
+  );
 });
 
 it('takes no full column for remarks because a host is switched off', async () => {
-  const design = await started(listWith('State,Template', ['on,False', 'on,False', 'off,False']));
+  const design = await designFromList(
+    listWith('State,Template', ['on,False', 'on,False', 'off,False']),
+  );
   expect(isUnknown(design, 'in-service')).toBe(false);
 });
 
 it('stores no remark that speaks of a password', async () => {
-  const design = await started(listWith('Notes', ['root pw hunter2', '', '']));
+  const design = await designFromList(listWith('Notes', ['root pw hunter2', '', '']));
   expect(JSON.stringify(design)).not.toContain('hunter2');
 });
 
@@ -186,20 +200,20 @@ it.each(['ds01', 'synology'])('reads a column with %s as shared storage', async 
     [1, 2, 3].map((n) => `esx${n},${name}`),
   );
   const id = 'column:Datastore:storage';
-  expect(colourOf(await started(text, id))).toBe('amber');
-  expect(colourOf(await started(text, id, 'storage:host-1:no'))).toBe('red');
+  expect(colourOf(await designFromList(text, id))).toBe('amber');
+  expect(colourOf(await designFromList(text, id, 'storage:host-1:no'))).toBe('red');
 });
 
-const masters = (count: number): string =>
+const masterList = (count: number): string =>
   `name,ip,role\n${Array.from({ length: count }, (_, at) => `m${at},10.0.0.1${at},master\n`).join('')}`;
 
 it.each([
   [2, 'etcd-placement:2'],
   [3, 'etcd-placement:1'],
 ])('gives an answer the same name with %i masters, and still takes %s', async (count, id) => {
-  const design = await started(masters(count), 'etcd-placement:masters');
+  const design = await designFromList(masterList(count), 'etcd-placement:masters');
   expect(design.etcdClusters[0]?.placement).toBe('stacked');
-  expect(await started(masters(count), id)).toEqual(design);
+  expect(await designFromList(masterList(count), id)).toEqual(design);
 });
 
 it('reads a VIP beside a table as it reads its row', () =>
@@ -209,10 +223,10 @@ it('reads a VIP beside a table as it reads its row', () =>
       fc.constantFrom(',', '\t', '|'),
       fc.boolean(),
       async (line, gap, isAbove) => {
-        const table = masters(3).replaceAll(',', gap).replace('|role\n', '|role\n--|--|--\n');
-        expect(await started(isAbove ? `${line}\n\n${table}` : `${table}\n${line}\n`)).toEqual(
-          await started(`${masters(3)}VIP,10.0.0.9,VIP\n`),
-        );
+        const table = masterList(3).replaceAll(',', gap).replace('|role\n', '|role\n--|--|--\n');
+        expect(
+          await designFromList(isAbove ? `${line}\n\n${table}` : `${table}\n${line}\n`),
+        ).toEqual(await designFromList(`${masterList(3)}VIP,10.0.0.9,VIP\n`));
       },
     ),
     { numRuns: 20 },
@@ -220,7 +234,7 @@ it('reads a VIP beside a table as it reads its row', () =>
 
 it('makes kube-vip of a VIP without load balancers by one answer', async () => {
   const ids = ['invented:external-lb-1:kube-vip', 'etcd-placement:masters'];
-  const design = await started(`${masters(3)}api,10.0.0.9,vip\n`, ...ids);
+  const design = await designFromList(`${masterList(3)}api,10.0.0.9,vip\n`, ...ids);
   expect(design.endpoints).toMatchObject([{ kind: 'kube-vip', address: '10.0.0.9' }]);
   expect(colourOf(design)).toBe('green');
 });
@@ -229,7 +243,9 @@ it.each(['}', ', fe80::1}', ', fe80::1...}', ', 10.9.0.1...'])(
   'reads the addresses of PowerShell that end with %s',
   async (end) => {
     const rows = [1, 2].map((n) => `cp-${n} Running {10.0.0.${n}${end}\n`).join('');
-    const { hosts } = await started(`Name State   IPAddresses\n---- -----   -----------\n${rows}`);
+    const { hosts } = await designFromList(
+      `Name State   IPAddresses\n---- -----   -----------\n${rows}`,
+    );
     expect(hosts.map(({ addresses }) => addresses)).toEqual([['10.0.0.1'], ['10.0.0.2']]);
   },
 );
@@ -243,7 +259,7 @@ it.each(['import a.csv -o d.json', 'edit e.json --start a.csv'])(
 );
 
 it('warns of no priority after the load balancers of a list get a VIP', async () => {
-  writeFileSync('a.csv', `${masters(3)}lb1,10.0.0.5,lb\nlb2,10.0.0.6,lb\n`);
+  writeFileSync('a.csv', `${masterList(3)}lb1,10.0.0.5,lb\nlb2,10.0.0.6,lb\n`);
   await runHere('import a.csv -o a.json');
   const { status, out } = await runHere('edit a.json --apply load-balancers:yes');
   expect([status, out.includes('priority')]).toEqual([0, false]);
@@ -254,7 +270,7 @@ it.each([
   ['k3s', false],
   ['kubespray', true],
 ] as const)('with %s, asks where etcd runs: %s', async (installer, asks) => {
-  writeFileSync('a.csv', masters(3));
+  writeFileSync('a.csv', masterList(3));
   const { out } = await runHere(
     `edit ${installer}.json --start a.csv --set cluster.installer=${installer}`,
   );
@@ -263,7 +279,7 @@ it.each([
   const empty = emptyTopology('new');
   const pasted = withListedHosts(
     { ...empty, cluster: { ...empty.cluster, installer } },
-    (await designOfList(masters(3), {}))!,
+    (await designOfList(masterList(3), {}))!,
   );
   expect(isUnknown(pasted, 'etcd-placement')).toBe(asks);
 });
@@ -273,21 +289,23 @@ it.each([
   '| Name | Networks |\n| cp-1 | private=10.0.0.1 |\n| cp-2 | private=10.0.0.2 |\n',
   'Masters:\n  * cp-1 (10.0.0.1)\n  * cp-2 (10.0.0.2)\nkube-vip: 10.0.0.9\n',
 ])('reads the hosts of %j as those of a CSV file', async (text) => {
-  const plain = await started('name,ip\ncp-1,10.0.0.1\ncp-2,10.0.0.2\n');
-  expect((await started(text)).hosts).toEqual(plain.hosts);
+  const plain = await designFromList('name,ip\ncp-1,10.0.0.1\ncp-2,10.0.0.2\n');
+  expect((await designFromList(text)).hosts).toEqual(plain.hosts);
 });
 
 it.each(['VM', 'Name'])('reads “Host” beside “%s” as the hypervisor', async (head) => {
   for (const last of ['esx1', 'esx3']) {
     const rows = `cp01,on,esx1\ncp02,on,esx2\ncp03,on,${last}\n`;
-    expect(await started(`${head},Powerstate,Host\n${rows}`)).toEqual(
-      await started(`Name,Powerstate,Hypervisor\n${rows}`),
+    expect(await designFromList(`${head},Powerstate,Host\n${rows}`)).toEqual(
+      await designFromList(`Name,Powerstate,Hypervisor\n${rows}`),
     );
   }
 });
 
 it('takes no DNS name of a host for its hypervisor', async () => {
-  const design = await started(listWith('Host', ['s0.corp.test', 's1.corp.test', 's2.corp.test']));
+  const design = await designFromList(
+    listWith('Host', ['s0.corp.test', 's1.corp.test', 's2.corp.test']),
+  );
   expect(design.failureDomains).toEqual([]);
 });
 
@@ -298,18 +316,18 @@ it.each([
 ])('asks about the location in a remark beside “%s”: %s', async (usual, remark, key) => {
   const cells = [usual, usual && `${usual} 2`, remark].map((each, at) => `esx${at + 1},${each}`);
   const text = listWith('ESXi,Notes', cells);
-  expect(colourOf(await started(text))).toBe('amber');
-  expect(colourOf(await started(text, 'in-service:host-3:yes'))).toBe('green');
-  expect(colourOf(await started(text, `in-service:host-3:${key}`))).toBe('red');
+  expect(colourOf(await designFromList(text))).toBe('amber');
+  expect(colourOf(await designFromList(text, 'in-service:host-3:yes'))).toBe('green');
+  expect(colourOf(await designFromList(text, `in-service:host-3:${key}`))).toBe('red');
 });
 
 it('asks about the host in a remark, although every master has a remark', async () => {
   const text = listWith('Notes', ['new disk', 'old disk', 'same box as s1']);
-  expect(colourOf(await started(text, 'in-service:host-3:same-hypervisor'))).toBe('red');
+  expect(colourOf(await designFromList(text, 'in-service:host-3:same-hypervisor'))).toBe('red');
 });
 
 it('has an answer for a single load balancer, and keeps the numbers of the others', async () => {
-  const answered = (key: string) => started(masters(3), `load-balancers:${key}`);
+  const answered = (key: string) => designFromList(masterList(3), `load-balancers:${key}`);
   const single = await answered('one');
   expect([colourOf(single), isUnknown(single, 'load-balancers')]).toEqual(['red', false]);
   expect([indexTopology(single).loadBalancers.length, single.endpoints]).toEqual([1, []]);
@@ -325,7 +343,7 @@ it('takes no local disk for shared storage', async () => {
     'local-lvm',
     'local-esx01',
   ]);
-  const { hosts } = await started(text, 'column:Datastore:storage');
+  const { hosts } = await designFromList(text, 'column:Datastore:storage');
   expect(hosts.flatMap(({ storage }) => storage ?? [])).toEqual([
     'nas.local',
     'nas.local',
@@ -335,21 +353,21 @@ it('takes no local disk for shared storage', async () => {
 
 it('asks about an unknown column with merged cells, and then reads it like a known one', async () => {
   const [open, known] = ['Standort', 'Zone'].map((head) => listWith(head, ['RZ1', '', 'RZ2']));
-  expect(colourOf(await started(open!))).toBe('amber');
+  expect(colourOf(await designFromList(open!))).toBe('amber');
   for (const id of ['merged-cells:yes', 'merged-cells:no'])
-    expect(hostsAsLines(await started(open!, 'column:Standort:zone', id))).toEqual(
-      hostsAsLines(await started(known!, id)),
+    expect(hostsAsLines(await designFromList(open!, 'column:Standort:zone', id))).toEqual(
+      hostsAsLines(await designFromList(known!, id)),
     );
 });
 
 it('reads aligned columns with empty cells as it reads a CSV file', async () => {
   const text = 'NAME,SPOT,IP,NAT,ZONE\ncp-1,,10.0.0.1,,a\nworker-1,true,10.0.0.2,,b\n';
   const aligned = text.replace(/([\w.-]{0,9}),/g, (_, cell: string) => cell.padEnd(11));
-  expect(await started(aligned)).toEqual(await started(text));
+  expect(await designFromList(aligned)).toEqual(await designFromList(text));
 });
 
 it('lists the open questions first, and takes an ID with its printed quotes', async () => {
-  writeFileSync('a.csv', masters(3));
+  writeFileSync('a.csv', masterList(3));
   await runHere('edit open.json --start a.csv');
   const [first = ''] = (await runHere('edit open.json --list offers')).out.split('\n');
   expect(first).toContain('?');

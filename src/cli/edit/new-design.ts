@@ -32,19 +32,23 @@ export async function newDesign(
   voice: Voice,
 ): Promise<DesignSource> {
   checkDesignName(file, voice);
-  const { topology, notes, isList = false } = await startOf(file, changes, environment, voice);
+  const {
+    topology,
+    notes,
+    isList = false,
+  } = await startingDesign(file, changes, environment, voice);
   const metadata = { ...topology.metadata, name: designName(file) };
   return { topology: { ...topology, metadata }, notes, isList };
 }
 
-/** The extension decides the format. Throws CliError if it names none. */
+/** Throws CliError unless the file name ends in .json, .yaml or .yml, which decides the format. */
 export function checkDesignName(file: string, { refuse }: Voice): void {
   if (!isDesignName(file)) refuse(texts.extension, { file });
 }
 
 export const isDesignName = (file: string): boolean => /\.(?:json|ya?ml)$/i.test(file);
 
-async function startOf(
+async function startingDesign(
   file: string,
   changes: RequestedChanges,
   environment: CliEnvironment,
@@ -65,7 +69,10 @@ async function startOf(
   return { topology: emptyTopology(''), notes: [] };
 }
 
-/** Whether a new design is found for a goal, instead of being drawn from the roles of its hosts. */
+/**
+ * Whether Quorate must search for a design that reaches the goal `survive`, because no start design
+ * or control plane roles are given.
+ */
 export function isSearch({ from, survive, hosts = [] }: RequestedChanges): boolean {
   return (
     from === undefined &&

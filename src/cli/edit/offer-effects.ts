@@ -8,8 +8,8 @@ import { singleEdits, withRemovedHosts } from '../../design/commands/removed-hos
 const texts = localizedTexts({ endpoint: 'new API endpoint: {kind}' });
 
 /**
- * The label of an offer, with the API endpoint that it adds and the hosts that it removes. The page
- * shows them on the canvas, but the user of an agent agrees to the words alone.
+ * Extends an offer's label with the API endpoint that it adds and the hosts that it removes,
+ * because CLI and agent users cannot see them on a canvas.
  */
 export function withEffects(
   index: TopologyIndex,

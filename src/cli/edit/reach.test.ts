@@ -1,4 +1,4 @@
-/** Guards that callers without a canvas reach everything that the tables of the core have. */
+/** Tests that the CLI and agents can make every edit that the canvas can. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Command, CommandType } from '../../design/commands/command.ts';
 import { possibleOffers } from '../../design/commands/offers/offer.ts';
@@ -33,15 +33,18 @@ import { voiceIn } from './voice.ts';
 import { definitionOf } from '../../design/commands/registry.ts';
 
 const voice = voiceIn('en');
-const template = (name: string): Topology => templates.find(({ id }) => id === name)!.build();
-const start = template('stacked-3-zones');
-const change = (changes: RequestedChanges, design = start): Topology =>
+const buildTemplate = (name: string): Topology => templates.find(({ id }) => id === name)!.build();
+const start = buildTemplate('stacked-3-zones');
+const applyRequest = (changes: RequestedChanges, design = start): Topology =>
   changeDesign(design, changesSchema.parse(changes), voice);
-const edit = (...lines: string[]): Topology => change({ do: lines });
+const applyDoLines = (...lines: string[]): Topology => applyRequest({ do: lines });
 
 const drill = 'scenario name=Drill action=fail targets=zone-a';
 
-/** A new command does not compile here until a caller can ask for it, or there is a reason why not. */
+/**
+ * For each command type, a CLI request that uses it, or the reason why none does. A new type is a
+ * compile error until it is added.
+ */
 const ways: Readonly<Record<CommandType, RequestedChanges | string>> = {
   'add-failure-domain': { do: ['location kind=rack name=r1 in=zone-a'] },
   'add-host': { hosts: [{ name: 'spare' }] },
@@ -76,7 +79,7 @@ it.each(
 )('reaches the command $type', ({ type, way }) => {
   const apply = vi.spyOn(definitionOf({ type } as Command), 'apply');
   onTestFinished(() => apply.mockRestore());
-  change(way);
+  applyRequest(way);
   const { calls, results } = apply.mock;
   expect(results.some((each, at) => each.type === 'return' && each.value !== calls[at]?.[0])).toBe(
     true,
@@ -92,7 +95,7 @@ it('takes and lists an edit that only the core has got', () => {
     edit: (editor, { name }) => editor.run({ type: 'remove', ids: [name] }),
   });
   try {
-    expect(edit('retire name=worker-1').hosts).toHaveLength(start.hosts.length - 1);
+    expect(applyDoLines('retire name=worker-1').hosts).toHaveLength(start.hosts.length - 1);
     expect(optionLines(indexTopology(start), 'edits', voice)).toContain('retire name=NAME');
   } finally {
     delete table['retire'];
@@ -109,9 +112,9 @@ it('has a role for every kind of component', () => {
 });
 
 it.each(failureDomainKinds)('puts a host into a %s', (kind) => {
-  const { hosts, failureDomains } = change(
+  const { hosts, failureDomains } = applyRequest(
     { hosts: [{ name: 'new', [kind]: 'there' }] },
-    template('single-master'),
+    buildTemplate('single-master'),
   );
   expect(failureDomains.at(-1)).toMatchObject({ kind, id: hosts.at(-1)?.failureDomain });
 });
@@ -121,13 +124,13 @@ describe.each(endpointKinds)('an endpoint of the kind %s', (kind) => {
     name: `m${n}`,
     roles: ['master' as const, 'etcd' as const],
   }));
-  const bare = change({ hosts }, emptyTopology(''));
+  const bare = applyRequest({ hosts }, emptyTopology(''));
 
   it.each<readonly [string, Topology]>([
     ['no endpoint', bare],
-    ...endpointKinds.map((old) => [old, edit(`endpoint kind=${old}`)] as const),
+    ...endpointKinds.map((old) => [old, applyDoLines(`endpoint kind=${old}`)] as const),
   ])('replaces %s, and the API works', (_, design) => {
-    const index = indexTopology(change({ do: [`endpoint kind=${kind}`] }, design));
+    const index = indexTopology(applyRequest({ do: [`endpoint kind=${kind}`] }, design));
     expect(index.topology.endpoints).toEqual([apiEndpointOf(index)]);
     expect(apiEndpointOf(index)?.kind).toBe(kind);
     expect(sayVerdict(index).likely).not.toBe('down');
@@ -136,8 +139,8 @@ describe.each(endpointKinds)('an endpoint of the kind %s', (kind) => {
 
 it('sets and lists every property of the table', () => {
   const designs = [
-    template('external-5-5-3-zones'),
-    ...endpointKinds.map((kind) => edit(`endpoint kind=${kind}`)),
+    buildTemplate('external-5-5-3-zones'),
+    ...endpointKinds.map((kind) => applyDoLines(`endpoint kind=${kind}`)),
   ];
   const reached = new Set<PropertyOwner>();
   for (const index of designs.map((design) => indexTopology(design))) {
@@ -163,14 +166,14 @@ it('sets and lists every property of the table', () => {
 });
 
 it.each(['single-master', 'bad-two-zones-2-1'])('applies and lists the offers of %s', (name) => {
-  const design = template(name);
+  const design = buildTemplate(name);
   const index = indexTopology(design);
-  const listed = listOffers(index).map(({ id }) => change({ apply: [id] }, design));
+  const listed = listOffers(index).map(({ id }) => applyRequest({ apply: [id] }, design));
   for (const family of offerFamilies) {
     const [first] = possibleOffers(index, family(index));
     if (first === undefined) continue;
-    expect(listed).toContainEqual(change({ apply: [first.id] }, design));
-    expect(change({ apply: [first.id] }, design)).not.toEqual(design);
+    expect(listed).toContainEqual(applyRequest({ apply: [first.id] }, design));
+    expect(applyRequest({ apply: [first.id] }, design)).not.toEqual(design);
   }
 });
 
@@ -180,16 +183,16 @@ describe('the placement of etcd', () => {
     [1, 2, 3].map((n) => ({ name: `${prefix}-${n}`, roles: list }));
 
   it('follows the roles, there and back', () => {
-    const apart = change({ hosts: [...roles('own', 'etcd'), ...roles('master', 'master')] });
+    const apart = applyRequest({ hosts: [...roles('own', 'etcd'), ...roles('master', 'master')] });
     const remove = roles('own').map(({ name }) => name);
-    const back = change({ hosts: roles('master', 'master', 'etcd'), remove }, apart);
+    const back = applyRequest({ hosts: roles('master', 'master', 'etcd'), remove }, apart);
     expect([apart, back].flatMap(placement)).toEqual(['external', 'stacked']);
     for (const design of [apart, back])
       expect(sayVerdict(indexTopology(design)).likely).toBe('survives');
   });
 
   it('moves the members when it is set', () => {
-    const design = change({ set: { 'etcd-cluster.placement': 'external' } });
+    const design = applyRequest({ set: { 'etcd-cluster.placement': 'external' } });
     expect(design.hosts).toHaveLength(start.hosts.length + 3);
   });
 });
@@ -199,34 +202,37 @@ it.each<RequestedChanges>([
   { hosts: [{ name: 'm4', roles: ['master', 'etcd'], zone: 'zone-d' }] },
   { do: ['location kind=zone name=zone-d', 'move name=master-3 to=zone-d'] },
 ])('keeps %j in the only region, which the caller does not see', (changes) => {
-  expect(sayVerdict(indexTopology(change(changes))).likely).toBe('survives');
+  expect(sayVerdict(indexTopology(applyRequest(changes))).likely).toBe('survives');
 });
 
 it('removes a location with its hosts, as the page does', () => {
-  const names = edit('remove-all in=zone-c').hosts.map(({ name }) => name);
+  const names = applyDoLines('remove-all in=zone-c').hosts.map(({ name }) => name);
   expect(names).toEqual(['lb-1', 'lb-2', 'master-1', 'master-2', 'worker-1', 'worker-2']);
 });
 
 it('waives a rule or one of its problems, and removes the waiver', () => {
-  const weak = change({ set: { 'master-1.cpus': 1 } });
+  const weak = applyRequest({ set: { 'master-1.cpus': 1 } });
   const rule = checkDesign(indexTopology(weak)).diagnostics.find(
     ({ severity }) => severity !== 'info',
   )!.rule;
-  const waived = change({ do: [`waive rule=${rule} on=master-1 reason="A test, cpus=1"`] }, weak);
+  const waived = applyRequest(
+    { do: [`waive rule=${rule} on=master-1 reason="A test, cpus=1"`] },
+    weak,
+  );
   expect(waived.checks.waivers).toEqual([
     { rule, element: expect.any(String), severity: 'off', reason: 'A test, cpus=1' },
   ]);
   expect(checkDesign(indexTopology(waived)).waived).toHaveLength(1);
-  expect(change({ do: [`unwaive rule=${rule}`] }, waived).checks.waivers).toEqual([]);
-  expect(() => change({ do: [`waive rule=${rule} on=lb-1 reason=x`] }, weak)).toThrow(
+  expect(applyRequest({ do: [`unwaive rule=${rule}`] }, waived).checks.waivers).toEqual([]);
+  expect(() => applyRequest({ do: [`waive rule=${rule} on=lb-1 reason=x`] }, weak)).toThrow(
     'no problem there',
   );
 });
 
 it('names, notes and removes a device, and finds the only endpoint and etcd cluster', () => {
-  const design = change(
+  const design = applyRequest(
     { set: { 'etcd-cluster.name': 'etcd' } },
-    edit('endpoint kind=external-lb'),
+    applyDoLines('endpoint kind=external-lb'),
   );
   const set = {
     'lb-1.note': 'Rented',
@@ -234,7 +240,7 @@ it('names, notes and removes a device, and finds the only endpoint and etcd clus
     'endpoint.takeover': 3,
     'etcd-cluster.backupTarget': 'x',
   };
-  expect(change({ remove: ['lb-2'], set }, design)).toMatchObject({
+  expect(applyRequest({ remove: ['lb-2'], set }, design)).toMatchObject({
     endpoints: [{ devices: [{ name: 'f5' }], takeover: 3 }],
     etcdClusters: [{ backupTarget: 'x' }],
     notes: [{ text: 'Rented' }],
@@ -257,5 +263,5 @@ it.each<[RequestedChanges, string]>([
     'failureDomain: string',
   ],
 ])('says what %j must be instead', (changes, reason) => {
-  expect(() => change(changes)).toThrow(reason);
+  expect(() => applyRequest(changes)).toThrow(reason);
 });

@@ -23,7 +23,7 @@ const texts = localizedTexts({
 
 const mostGuesses = 12;
 
-/** A design, and what its reader should know about how it was made. */
+/** A design with notes for the user on how it was read or created. */
 export interface DesignSource {
   readonly topology: Topology;
   readonly notes: readonly string[];
@@ -32,9 +32,9 @@ export interface DesignSource {
 }
 
 /**
- * Reads whatever `readDesign` reads. What that says on standard error is in the notes, because an
- * agent sees only the answer. Throws CliError.
- * @param adapt changes what an import found
+ * Like `readDesign`, but returns its log messages as `notes`, because an agent does not see
+ * standard error. Throws CliError.
+ * @param adapt changes the result of an import
  */
 export async function readSource(
   path: string,
@@ -46,12 +46,13 @@ export async function readSource(
   const notes: string[] = [];
   let isList = false;
   const log = (text: string): void => void notes.push(text.split(', ').map(shortLine).join(', '));
-  const take: TakeImport = async (candidates, config) => {
+  const takeFirstDesign: TakeImport = async (candidates, config) => {
     const count = candidates.length;
-    // The first cluster of a folder may not be the one that a plan is meant for.
+    // Refuses a folder with several clusters, because taking the first could give a plan for the
+    // wrong one.
     if (count > 1 && (await isFolder(path)))
       refuse(texts.several, { file: path, titles: candidates.map(({ title }) => title) });
-    // A readable file has at least one.
+    // A readable file has at least one candidate.
     const first = candidates[0]!;
     const { result } = (await adapt?.(first, config)) ?? first;
     if (!result.ok)
@@ -64,7 +65,7 @@ export async function readSource(
     notes.push(...guessLines(design, voice));
     return withKeptNotes(design, language);
   };
-  const design = await readDesign(path, { ...environment, log }, language, take);
+  const design = await readDesign(path, { ...environment, log }, language, takeFirstDesign);
   if (design.from === 'file' && (await isFolder(path))) notes.push(say(texts.inside, { path }));
   return { ...design, notes, isList };
 }

@@ -37,12 +37,12 @@ const placeholders = {
   placed: 'NAME in LOCATION,…',
 } satisfies Record<Extract<RequestField, string>, string>;
 
-/** `move name=NAME [to=NAME]` */
+/** The usage line of an edit, such as `move name=NAME [to=NAME]`. */
 export function requestUsage(name: string, { needs, may }: EditRequest): string {
-  const shown = ([key, field]: [string, RequestField]): string =>
+  const fieldUsage = ([key, field]: [string, RequestField]): string =>
     `${key}=${typeof field === 'string' ? placeholders[field] : field.join('|')}`;
-  const optional = Object.entries(may).map((entry) => `[${shown(entry)}]`);
-  return [name, ...Object.entries(needs).map(shown), ...optional].join(' ');
+  const optional = Object.entries(may).map((entry) => `[${fieldUsage(entry)}]`);
+  return [name, ...Object.entries(needs).map(fieldUsage), ...optional].join(' ');
 }
 
 /** Reads the fields of `on=m1 text=On loan`. A value ends where the next field begins. */
@@ -57,10 +57,10 @@ function readFields(words: readonly string[]): ReadonlyMap<string, string> {
     else if (open !== undefined) values.set(open, `${sofar} ${word}`);
     else if (word !== '') values.set(word, '');
   }
-  return new Map([...values].map(([key, text]) => [key, unquoted(text)]));
+  return new Map([...values].map(([key, text]) => [key, stripQuotes(text)]));
 }
 
-const unquoted = (text: string): string => text.trim().replace(/^"([^"]*)"$/, '$1');
+const stripQuotes = (text: string): string => text.trim().replace(/^"([^"]*)"$/, '$1');
 
 /** Checks the fields of an edit, turns names into ids, and applies it. Throws `EditRefusal`. */
 export function runRequest(editor: RequestEditor, line: string): void {
@@ -80,12 +80,12 @@ export function runRequest(editor: RequestEditor, line: string): void {
   request.edit(editor, Object.fromEntries(values));
 }
 
-/** Undefined if the text does not fit the field. */
+/** Parses `text` as the field's type, resolving names to ids. Undefined if it is not valid. */
 function fieldValue(index: TopologyIndex, field: RequestField, text: string): unknown {
   if (text === '') return undefined;
   const items = text
     .split(',')
-    .map(unquoted)
+    .map(stripQuotes)
     .filter((item) => item !== '');
   switch (field) {
     case 'text':
@@ -101,13 +101,13 @@ function fieldValue(index: TopologyIndex, field: RequestField, text: string): un
     case 'location':
       return locationNamed(index, text);
     case 'placed':
-      return items.map((item) => placed(index, item));
+      return items.map((item) => parseNameInLocation(index, item));
     default:
       return field.find((each) => each === text);
   }
 }
 
-function placed(index: TopologyIndex, text: string) {
+function parseNameInLocation(index: TopologyIndex, text: string) {
   const [name = '', ...place] = text.split(' in ');
   return {
     name,

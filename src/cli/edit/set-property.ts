@@ -33,7 +33,7 @@ const texts = localizedTexts({
 
 export const settableParts = Object.keys(partNames) as (keyof typeof partNames)[];
 
-/** Fields that store the id of a location, or of a location or host. Callers know them by name. */
+/** Fields that store the id of a location or host. The CLI shows and accepts names for them. */
 export const fieldsWithPlaceIds: ReadonlySet<string> = new Set([
   'failureDomain',
   'host',
@@ -58,9 +58,9 @@ export function setOption(
 }
 
 /**
- * The edit for `cluster.endpoint`, `NAME.property`, or a path of the file such as `hosts.0.name`. The
- * name of a host also means what runs on it. A property that is neither known nor in the file is
- * refused.
+ * The command for `--set` with `cluster.endpoint`, `NAME.property`, or a document path such as
+ * `hosts.0.name`. A host's name also covers its components. Throws CliError for an unknown
+ * property.
  */
 export function settingOf(
   index: TopologyIndex,
@@ -73,7 +73,7 @@ export function settingOf(
   const valueFor = (owner: PropertyOwner): unknown => {
     const shape = shapeOfProperty(owner, key);
     const isLink = owner === 'forwards' || owner === 'stores-in';
-    return mapTexts(valueOf(owner, key, given), key, shape, {
+    return mapTexts(parseValue(owner, key, given), key, shape, {
       change: (field, text) =>
         fieldsWithPlaceIds.has(field) && !isLink ? placeId(index, text) : text,
       stray: (field) =>
@@ -92,14 +92,14 @@ export function settingOf(
     if (ids.length > 1) refuse(texts.several, { path, ids });
     if (ids.length === 0 && name !== 'design') refuse(texts.noteOwner, { path });
     if (given !== null && typeof given !== 'string') return refuse(texts.noteText, { path });
-    return noteSetting(index.topology, ids[0], given ?? '');
+    return setNoteCommand(index.topology, ids[0], given ?? '');
   }
   const newName = key === 'name' && typeof given === 'string' ? given : undefined;
   const fitting = owners.filter(({ owner }) => key === 'name' || propertyOf(owner, key));
   const [first] = fitting;
   if (first === undefined) {
     const topology = withValueAt(index.topology, path.split('.'), given) as Topology | undefined;
-    // This command checks the document against the schema.
+    // Uses `restore-version`, because that command validates the whole document against the schema.
     if (topology !== undefined) return { type: 'restore-version', label: verbatim(path), topology };
     if (devices.length > 0) {
       if (newName === undefined) return refuse(texts.property, { path, known: ['name', 'note'] });
@@ -118,22 +118,28 @@ export function settingOf(
   if (newName !== undefined)
     return { type: 'rename', id, name: newName, also: componentsNamedAfterHost(index, id) };
   const cluster = index.clusters.get(id);
-  // As in the inspector, the members and links follow the placement.
+  // Changing etcd's `placement` also moves its members and links, as in the inspector.
   if (cluster && key === 'placement' && given !== cluster.placement) {
     if (given === 'stacked' || given === 'external') return planPlacement(index, cluster, given);
   }
   return { type: 'update-element', collection, id, patch: { [key]: valueFor(owner) } };
 }
 
-/** A name wins over an id, because ids such as `zone-1` look like names that people choose. */
+/**
+ * The id of a location or host. A name wins over an id, because ids such as `zone-1` look like
+ * names.
+ */
 function placeId(index: TopologyIndex, name: string): string {
   const { failureDomains, hosts } = index.topology;
   const [only, another] = [...failureDomains, ...hosts].filter((each) => each.name === name);
   return only !== undefined && another === undefined ? only.id : resolvePlace(index, name);
 }
 
-/** Gives a host, a failure domain or the design this note instead of those that it has. */
-function noteSetting({ notes = [] }: Topology, on: string | undefined, text: string): Command {
+/**
+ * The command that replaces the notes of a host, a failure domain or the design. An empty `text`
+ * removes them.
+ */
+function setNoteCommand({ notes = [] }: Topology, on: string | undefined, text: string): Command {
   const own = notes.filter((note) => note.on === on);
   const kept = text === '' ? undefined : own[0];
   const commands = own.map(({ id }): Command =>
@@ -144,9 +150,13 @@ function noteSetting({ notes = [] }: Topology, on: string | undefined, text: str
   return { type: 'batch', label: message({ en: 'Change a note' }), commands };
 }
 
-/** A shell has only text, so the property decides what it means: version `1.30` is not 1.3. */
-function valueOf(owner: PropertyOwner, key: string, given: unknown): unknown {
-  // As in the inspector: 0 stands for etcd's default, and an absent quota for Quorate's.
+/**
+ * Converts a command line string to the property's type. A text property stays text, so version
+ * `1.30` is not 1.3.
+ */
+function parseValue(owner: PropertyOwner, key: string, given: unknown): unknown {
+  // An empty quota becomes 0, etcd's default, as in the inspector. Undefined would mean Quorate's
+  // default.
   if (given === '' && propertyOf(owner, key)?.control === 'gibibytes') return 0;
   if (given === '' || given === null) return undefined;
   const { type } = valueType(owner, key);
@@ -160,7 +170,7 @@ function valueOf(owner: PropertyOwner, key: string, given: unknown): unknown {
   }
 }
 
-/** `--a=1,2 --b`, as on the program's command line. A comma can be part of a value. */
+/** Parses flags such as `--a=1,2 --b` into names and values. A comma can be part of a value. */
 function flagsIn(text: string): ProgramOption[] {
   return text
     .trim()

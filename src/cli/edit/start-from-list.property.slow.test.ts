@@ -19,7 +19,7 @@ import { voiceIn } from './voice.ts';
 const folder = await mkdtemp(join(tmpdir(), 'quorate-list-'));
 afterAll(() => rm(folder, { recursive: true }));
 
-async function started(text: string): Promise<Topology> {
+async function designFromList(text: string): Promise<Topology> {
   const from = join(folder, 'hosts.csv');
   await writeFile(from, text);
   const environment = {} as CliEnvironment;
@@ -27,7 +27,7 @@ async function started(text: string): Promise<Topology> {
 }
 
 const row = fc.record({
-  // Templates have such names too, also for other roles.
+  // `master-` and `lb-` collide with the host names of templates, here also with other roles.
   name: fc.constantFrom('srv-', 'Node-', 'master-', 'lb-'),
   role: fc.constantFrom('master', 'master + etcd', 'etcd', 'worker', 'lb', 'master + lb'),
   zone: fc.constantFrom('FRA', 'MUC', 'zone-a', 'Zone A', 'TBD', ''),
@@ -53,7 +53,7 @@ it('gives the same hosts on the empty page, over a design and with --start', () 
   fc.assert(
     fc.asyncProperty(list, design, async (text, before) => {
       const listed = await listedDesign(text);
-      const expected = await started(text);
+      const expected = await designFromList(text);
       for (const on of [blankTopology(), before]) {
         const topology = withListedHosts(on, listed);
         expect(documentProblem(topology)).toBeUndefined();

@@ -9,14 +9,14 @@ export interface ValueShape {
   readonly properties?: Readonly<Record<string, ValueShape>>;
 }
 
-/** Undefined for a row of the table that the schema does not have. */
+/** The JSON schema of a property. Undefined if the owner's schema has no such key. */
 export function shapeOfProperty(owner: PropertyOwner, key: string): ValueShape | undefined {
   const shape: Readonly<Record<string, z.ZodMiniType>> = properties[owner].shape;
   const schema = Object.hasOwn(shape, key) ? shape[key] : undefined;
   return schema && (z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as ValueShape);
 }
 
-/** `[{cidr: string, stretched: boolean}]` */
+/** Writes a shape like a type, such as `[{cidr: string, stretched: boolean}]`. */
 export function shapeText({
   type = 'any',
   enum: choices,
@@ -31,8 +31,8 @@ export function shapeText({
 }
 
 /**
- * Copies a value, and lets `change` replace each text in it.
- * @param stray called for a key that the shape does not have
+ * Deep-copies a value, replacing each string with the result of `visit.change`. Calls `visit.stray`
+ * for each key that the shape lacks.
  */
 export function mapTexts(
   value: unknown,

@@ -12,10 +12,15 @@ import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { CliError } from '../cli-error.ts';
 import { plainMessage } from '../shared-texts.ts';
 
-/** Names come from other people's files. An agent must not read a page of orders in one. */
+/**
+ * Names are cut at this length, so that an untrusted file cannot hide long instructions for an
+ * agent in one.
+ */
 const longestName = 120;
 
-/** A text from a file on one line, so that it cannot pose as a line of the answer. */
+/**
+ * Flattens untrusted text to one short line, so that it cannot imitate a line of Quorate's output.
+ */
 export function shortLine(text: string): string {
   const letters = [...plainText(text)];
   return letters.length > longestName
@@ -23,7 +28,10 @@ export function shortLine(text: string): string {
     : letters.join('');
 }
 
-/** A text of Quorate's own that is computed and has no translation. Unlike a name, it is not cut. */
+/**
+ * Wraps a text that Quorate generated as `Localized`, so that it is not shortened like an untrusted
+ * name.
+ */
 export function ownWords(en: string): Localized {
   return { en };
 }
@@ -31,7 +39,7 @@ export function ownWords(en: string): Localized {
 /** Renders messages as single lines with short names. */
 export interface Voice {
   readonly language: Language;
-  /** An agent must pass questions on to its user, while a person answers them. */
+  /** Who reads the output. Texts for an agent tell it to ask its user. */
   readonly reader: 'person' | 'agent';
   readonly tell: (message: Message) => string;
   readonly say: (text: Localized, data?: MessageData) => string;
@@ -55,7 +63,7 @@ export function voiceIn(language: Language, reader: Voice['reader'] = 'person'):
   };
 }
 
-/** A message on one line with short names, as a {@link Voice} tells it. */
+/** Flattens a message to one line and shortens its values, as {@link Voice} does. */
 export function shortMessage({ text, data = {} }: Message): Message {
   return plainMessage({ text, data: shortData(data) });
 }

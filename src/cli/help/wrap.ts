@@ -1,10 +1,13 @@
 import { printedWidth } from '../../report/blocks/text-table.ts';
 
-/** A word or one Chinese character, with its spaces and the signs that must not begin a line. */
+/**
+ * Matches one unit for line wrapping: a word or Chinese character, with trailing spaces and
+ * punctuation that must not begin a line.
+ */
 const unbreakable =
   /(?:[（“]?\p{Script=Han}|[^ ，。、；：）”\p{Script=Han}]+|[ ，。、；：）”])[，。、；：）”]* */gu;
 
-/** Breaks a text that follows `start`. Further lines begin below the text. */
+/** Wraps `text` after the prefix `start`. Later lines are indented by the prefix's width. */
 export function wrapAfterPrefix(start: string, text: string, columns: number): string[] {
   const indent = ' '.repeat(printedWidth(start));
   const lines = [start];
@@ -17,7 +20,9 @@ export function wrapAfterPrefix(start: string, text: string, columns: number): s
   return lines.map((line) => line.trimEnd());
 }
 
-/** Names with their meanings in a column. A name that is too long gets a line of its own. */
+/**
+ * Formats names and wrapped descriptions as two columns. A name that is too long gets its own line.
+ */
 export function wrappedRows(
   rows: readonly (readonly [string, string])[],
   columns: number,

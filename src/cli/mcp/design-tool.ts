@@ -34,7 +34,8 @@ export const designTool = defineTool({
     written.delete(file);
     const isTouched = last !== undefined && before !== undefined && before !== last.after;
     const isUndone = isTouched && before === last.before;
-    // Only once: after that, the user may have agreed.
+    // Refuses to repeat a change that the user undid, but only once, because the agent may then
+    // have asked.
     if (isUndone && after === last.after) voice.refuse(texts.repeated);
     await saveEdit(edit, voice);
     if (before !== after) written.set(file, { before, after });

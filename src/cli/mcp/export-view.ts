@@ -18,7 +18,7 @@ const texts = localizedTexts({
 });
 
 export interface AskedView {
-  /** Undefined to get the text as the answer. */
+  /** The output file. Undefined to return the text in the tool's answer. */
   readonly to: string | undefined;
   readonly view: string | undefined;
   readonly format: (typeof formatNames)[number] | undefined;
@@ -29,7 +29,10 @@ export interface AskedView {
 /** Without a view, these formats show the canvas. */
 const pictures: readonly string[] = ['svg', 'png', 'pdf', 'drawio', 'html'];
 
-/** Flags that choose or replace files, which an agent may not, or that have their own field. */
+/**
+ * Flags of `render` that agents cannot pass in `options`: they choose or overwrite files, or have
+ * their own field.
+ */
 const withheld = ['output', 'force', 'update', 'check', 'view', 'format'];
 
 const extensionOf = (format: (typeof formatNames)[number]): string =>
@@ -55,16 +58,17 @@ export async function exportView(
     format !== undefined &&
     format !== 'csv'
   ) {
-    // The picture of a page is a second file, which can be in another folder.
+    // Also checks the path of the page's picture, which can be in another folder.
     await ownPath(pictureOfPage(format, to).path, 'write', voice);
   }
-  // Loads fonts and a DOM, which no other tool needs.
+  // Imports `render` lazily, because it loads fonts and a DOM that no other tool needs.
   const { renderCommand } = await import('../commands/render.ts');
   const [printed, notes]: [string[], string[]] = [[], []];
   await renderCommand.run({
     positionals: ['-'],
     options: {
-      // The encoded design is long, and an agent may not copy it exactly.
+      // Omits the embedded design from returned text, because it is long and an agent may not copy
+      // it exactly.
       ...(to === undefined && view !== 'connections' && format !== 'csv' && { 'no-design': true }),
       ...flagsOf(given, renderCommand.options, voice),
       view,

@@ -11,8 +11,8 @@ const texts = localizedTexts({
 });
 
 /**
- * Returns a path as the working folder sees it. Throws CliError if the path leaves that folder, also
- * through a symbolic link, or if it is a pipe or a device, which may never answer.
+ * Returns `path` relative to the working folder. Throws CliError if it leaves that folder, even
+ * through a symbolic link, or is a pipe or device, which could block forever.
  */
 export async function ownPath(
   path: string,
@@ -20,7 +20,7 @@ export async function ownPath(
   { refuse }: Voice,
 ): Promise<string> {
   const folder = await realpath('.');
-  const real = await realPlace(resolve(path));
+  const real = await resolveSymlinks(resolve(path));
   const way = real === undefined ? '..' : relative(folder, real);
   const names = way.split(sep);
   if (names[0] === '..' || isAbsolute(way)) refuse(texts.outside, { path, folder });
@@ -28,7 +28,7 @@ export async function ownPath(
   if (use === 'write' && names.some(isHidden)) refuse(texts.hidden, { path });
   const found = await stat(join(folder, way)).catch(() => undefined);
   if (found?.isFile() === false && !found.isDirectory()) refuse(texts.special, { path });
-  // `-` would be standard input, which carries the protocol.
+  // Writes `-` as `./-`, because `-` means standard input, which carries the MCP protocol.
   return way === '-' ? `.${sep}-` : way || '.';
 }
 
@@ -37,12 +37,14 @@ export async function ownSource(source: string, voice: Voice): Promise<string> {
   return isLink(source) ? source : ownPath(source, 'read', voice);
 }
 
-/** Where a path leads, also if its end does not exist yet. Undefined for a link that leads nowhere. */
-async function realPlace(path: string): Promise<string | undefined> {
+/**
+ * Like `realpath`, but the end of the path need not exist. Undefined for a broken symbolic link.
+ */
+async function resolveSymlinks(path: string): Promise<string | undefined> {
   const real = await realpath(path).catch(() => undefined);
   if (real !== undefined) return real;
   const exists = (await lstat(path).catch(() => undefined)) !== undefined;
   if (exists || dirname(path) === path) return undefined;
-  const above = await realPlace(dirname(path));
+  const above = await resolveSymlinks(dirname(path));
   return above && join(above, basename(path));
 }

@@ -34,17 +34,18 @@ export function agentServer(outer: CliEnvironment, language: Language): McpServe
     voice: voiceIn(language, 'agent'),
     written: new Map(),
   };
-  // Agents send calls at the same time. Each must see the file that the one before it wrote.
+  // Runs tool calls one at a time. Agents send them in parallel, but each must see the previous
+  // one's writes.
   let queue: Promise<unknown> = Promise.resolve();
   for (const [name, tool] of Object.entries(tools)) {
     const annotations = { readOnlyHint: !tool.writes, openWorldHint: false };
     const config = {
       description: tool.description,
-      inputSchema: described(tool.input),
+      inputSchema: withJsonSchema(tool.input),
       annotations,
     };
     server.registerTool(name, config, (input) => {
-      const answered = queue.then(() => answer(tool, input, context));
+      const answered = queue.then(() => callTool(tool, input, context));
       queue = answered;
       return answered;
     });
@@ -52,7 +53,7 @@ export function agentServer(outer: CliEnvironment, language: Language): McpServe
   return server;
 }
 
-async function answer(tool: Tool, input: unknown, context: ToolContext): Promise<CallToolResult> {
+async function callTool(tool: Tool, input: unknown, context: ToolContext): Promise<CallToolResult> {
   try {
     return { content: [{ type: 'text', text: (await tool.run(input, context)).join('\n') }] };
   } catch (error) {
@@ -65,12 +66,13 @@ async function answer(tool: Tool, input: unknown, context: ToolContext): Promise
   }
 }
 
-/** The small edition of zod does not describe its schemas without being asked. */
-function described(schema: z.ZodMiniType) {
+/** Adds the JSON Schema that the MCP SDK needs, because zod/mini schemas do not provide one. */
+function withJsonSchema(schema: z.ZodMiniType) {
   const asJson = (): Record<string, unknown> => {
     const { $schema: _, ...rest } = z.toJSONSchema(schema, {
       io: 'input',
-      // Limits that no ordinary call meets are still checked, but not worth an agent's reading.
+      // Omits limits that ordinary calls never reach, to keep the schema short. They are still
+      // enforced.
       override: ({ jsonSchema }) => {
         delete jsonSchema.minLength;
         delete jsonSchema.propertyNames;

@@ -4,7 +4,10 @@ import { readSource, type DesignSource } from '../edit/read-source.ts';
 import type { Voice } from '../edit/voice.ts';
 import { ownSource } from './own-folder.ts';
 
-/** What all calls of one connection share. The designs are only in their files. */
+/**
+ * The state that all tool calls of one connection share. Each call reads its design from the file
+ * again.
+ */
 export interface ToolContext {
   readonly environment: CliEnvironment;
   readonly voice: Voice;
@@ -14,10 +17,10 @@ export interface ToolContext {
 
 export interface Tool<Input extends z.ZodMiniType = z.ZodMiniType> {
   readonly description: string;
-  /** Clients may run a tool that only reads without asking the user. */
+  /** Whether the tool writes files. Clients may run read-only tools without asking the user. */
   readonly writes: boolean;
   readonly input: Input;
-  /** Resolves to the lines of the answer. Throws CliError for what the agent must correct. */
+  /** Resolves to the lines of the answer. Throws CliError for input that the agent must correct. */
   run(input: z.output<Input>, context: ToolContext): Promise<readonly string[]>;
 }
 

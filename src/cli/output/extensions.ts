@@ -1,6 +1,9 @@
 import type { WrittenText } from '../../design/model/message.ts';
 
-/** The formats of Quorate, and others that people expect of a report or a picture. */
+/**
+ * The format of each file extension. Includes unsupported ones such as docx, so that they can be
+ * refused.
+ */
 const formatsByExtension: ReadonlyMap<string, string> = new Map([
   ...'json yaml markdown sarif csv html svg png pdf drawio zip docx xlsx pptx xml jpg jpeg'
     .split(' ')

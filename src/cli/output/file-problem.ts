@@ -15,7 +15,10 @@ const texts = localizedTexts({
   notWritten: '{file} cannot be written: {problem}.',
 });
 
-/** Why a file could not be read or written, in a few words. Rare reasons are in those of the system. */
+/**
+ * Why a file could not be read or written, in a few words. Falls back to the system's error
+ * message.
+ */
 export function fileProblem(error: unknown): Localized | string {
   const { code = '', message: ofSystem } = error as { code?: string; message?: string };
   return problems[code] ?? ofSystem ?? texts.unknown;

@@ -6,7 +6,7 @@ export function numberedFileName(output: string, position: number): string {
   return join(dirname(output), `${designName(output)}-${position}.topology${extension}`);
 }
 
-/** The name of a file without the endings of designs. */
+/** The base name of a design file without its extension: `prod` for `prod.topology.json`. */
 export function designName(file: string): string {
   return basename(file).replace(/(\.topology)?\.(json|ya?ml)$/, '');
 }

@@ -24,9 +24,10 @@ export async function runWithOutput(
   const { writes } = command;
   const format = formatNamedBy(path);
   if (writes !== undefined && format !== undefined) {
-    // Any other `--format` is that of the printed answer, and says nothing about the file.
+    // Accepts the file if the command can write the format of its extension or of `--format`. Any
+    // other `--format` applies only to the printed output.
     const isKnown = writes.some((each) => each === format || each === options['format']);
-    if (!isKnown && !(await isFolder(path))) throw refusal(path, format, writes);
+    if (!isKnown && !(await isFolder(path))) throw wrongFormatError(path, format, writes);
   }
   return command.run(invocation);
 }
@@ -46,11 +47,12 @@ async function printToFile(command: CliCommand, invocation: Invocation): Promise
     })
     .catch((error: unknown) => {
       if (!(error instanceof FormatRefused) || named === undefined) throw error;
-      throw refusal(path, named, [...error.formats, 'yaml', ...(command.writes ?? [])]);
+      throw wrongFormatError(path, named, [...error.formats, 'yaml', ...(command.writes ?? [])]);
     });
   if (parts.length === 0) return status;
   const content = named === 'yaml' ? await asYaml(parts.join('')) : parts.join('');
-  // Nothing marks a report as Quorate's, so it may be a file of the user.
+  // Never overwrites without `--force`, because an old report cannot be distinguished from a user's
+  // file.
   await writeOutput([{ path, content }], replaceNothing, invocation);
   return status;
 }
@@ -60,6 +62,6 @@ async function asYaml(json: string): Promise<string> {
   return printYaml([{ value: JSON.parse(json) as YamlValue }]);
 }
 
-function refusal(path: string, format: string, formats: readonly WrittenText[]): CliError {
+function wrongFormatError(path: string, format: string, formats: readonly WrittenText[]): CliError {
   return new CliError(message(texts.format, { path, format, formats: [...new Set(formats)] }));
 }

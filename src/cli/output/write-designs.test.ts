@@ -6,7 +6,7 @@ workInEmptyFolder();
 beforeEach(() => readdirSync('.').forEach((name) => rmSync(name)));
 
 const list = 'name,ip,role\nm1,10.0.0.1,master\n';
-const copies = () => readdirSync('.').filter((name) => name.endsWith('.bak'));
+const backupFiles = () => readdirSync('.').filter((name) => name.endsWith('.bak'));
 
 it.each(['a.csv', '.'])(
   'names and saves the edits that a second import of %s replaces',
@@ -19,7 +19,7 @@ it.each(['a.csv', '.'])(
     expect(await runHere(line)).toMatchObject({ status: 0, err: expect.stringContaining('nas7') });
     expect(readFileSync('a.yaml.bak', 'utf8')).toBe(edited);
     await runHere(line);
-    expect(copies()).toEqual(['a.yaml.bak']);
+    expect(backupFiles()).toEqual(['a.yaml.bak']);
   },
 );
 
@@ -35,5 +35,5 @@ it('saves another design before edit -o replaces it, and keeps an existing copy'
     'nas7 → nas8',
   );
   await runHere('edit a.json --set m1.storage=nas8 -o c.json --force');
-  expect(copies().map((name) => readFileSync(name, 'utf8'))).toEqual([other, 'mine']);
+  expect(backupFiles().map((name) => readFileSync(name, 'utf8'))).toEqual([other, 'mine']);
 });
