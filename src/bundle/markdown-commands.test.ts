@@ -11,7 +11,7 @@ const designs = [
 ];
 
 /**
- * All shell blocks in the bundles' Markdown files. Blocks that differ only in IP addresses count
+ * All shell blocks in the bundles' Markdown files. Blocks that differ only in numbers count
  * once.
  */
 const blocks = new Map(
