@@ -62,8 +62,10 @@ function designOf({ endpoint, external, family, masters, workers, sudo }: Shape)
   return design;
 }
 
-/** Starts the script again after it has waited, and does what it has asked for. */
-function withPeople(hosts: Hosts, words: readonly string[]) {
+/**
+ * Runs `setup.sh`. If it stops for a manual task (status 3), simulates that task and runs it again.
+ */
+function runWithManualTasks(hosts: Hosts, words: readonly string[]) {
   const first = hosts.setup(words);
   if (first.status !== 3) return first;
   const isPlugin = /network plugin/.test(first.said.split('Your turn:')[1] ?? '');
@@ -78,7 +80,7 @@ const sizes = fc.record({
   sudo: fc.boolean(),
 });
 const names = Object.keys(endpoints);
-/** Every endpoint, and every family with each kind of etcd. */
+/** Covers every kind of endpoint, and each IP family with stacked and external etcd. */
 const shapes = fc.sample(sizes, names.length).map((size, at): Shape => ({
   ...size,
   endpoint: names[at] ?? 'direct',
@@ -92,7 +94,7 @@ it.each(shapes)('each check fails before its step and passes after it: %j', (sha
   for (const { number, title, looks } of hosts.steps) {
     const failsBefore = looks || hosts.setup(['--check', number]).status === 1;
     expect({ title, failsBefore }).toEqual({ title, failsBefore: true });
-    const ran = withPeople(hosts, ['--to', number]);
+    const ran = runWithManualTasks(hosts, ['--to', number]);
     expect(ran).toEqual({ ...ran, status: 0 });
     said = ran.said;
   }

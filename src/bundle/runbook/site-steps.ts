@@ -57,7 +57,10 @@ export const preflightStep: MakeStep = (context) => {
   };
 };
 
-/** Before all other steps on hosts, because install.sh of a node needs the programs. */
+/**
+ * Installs containerd and the Kubernetes packages. It precedes all other changes on hosts, because
+ * a node's install.sh needs them.
+ */
 export const programsStep: MakeStep = (context, written) => {
   if (firstMaster(context, written) === undefined) return undefined;
   const groups = inGroups([...context.site.controlPlanes, ...context.site.workers]);

@@ -6,9 +6,12 @@ import type { SiteHost } from '../../design/site/site.ts';
 import type { StepItem, Step } from '../shell/step.ts';
 
 export interface RunbookStep extends Step {
-  /** When an operator needs it, for the table at the start. Steps that come in turn have none. */
+  /**
+   * The situation in which an operator needs the step, for the table at the top of the runbook.
+   * Unset for plain installation steps.
+   */
   readonly when?: Localized;
-  /** It disturbs a working cluster, so `setup.sh` leaves it out. */
+  /** Marks a drill. It disturbs a working cluster, so `setup.sh` skips it. */
   readonly rehearsal?: true;
   /** The data that its rollback destroys, for the table in the README. */
   readonly undoDestroys?: Localized;
@@ -36,12 +39,15 @@ export type MakeStep = (
   written: readonly BundleFile[],
 ) => RunbookStep | undefined;
 
-/** What an operator can see, each with what to do. */
+/** Returns a bullet list of cases, each with a symptom and its remedy. */
 export const caseList = (...items: readonly StepItem[]): StepItem => ({
   list: items.flatMap((item) => ('text' in item ? item.text : [])),
 });
 
-/** The master that initialises, if its files were written. A script logs in to one that works. */
+/**
+ * Returns the first master, which runs `kubeadm init`, or undefined if it has no `init.yaml`. For
+ * `setup.sh`, its login is `$through`, a working master chosen at run time.
+ */
 export function firstMaster(
   { site, isForScript }: ExportContext,
   written: readonly BundleFile[],
@@ -56,7 +62,10 @@ export function isInstalled(at: SiteHost, written: readonly BundleFile[]): boole
   return fileAt(`${at.folder}/install.sh`, written) !== undefined;
 }
 
-/** One command gets at most this many hosts. The length of its words is limited, and tokens expire. */
+/**
+ * The maximum number of hosts in one command, because arguments have a length limit and join tokens
+ * expire.
+ */
 const mostInGroup = 100;
 
 export function inGroups(hosts: readonly SiteHost[]): SiteHost[][] {

@@ -15,29 +15,34 @@ const stories = fc.noBias(
   fc.record({ external: fc.boolean(), starts: fc.array(start, { minLength: 2, maxLength: 3 }) }),
 );
 
-/** Read from the hosts, and not from the script: why no script could finish this cluster. */
+/**
+ * Predicts from the hosts' state why `setup.sh` cannot finish the cluster, as a phrase that it must
+ * print. Undefined if it can finish.
+ */
 function obstacleOn({ site, read }: SimulatedHosts): string | undefined {
-  const having = (file: string) =>
+  const hostsWithFile = (file: string) =>
     site.hosts.filter(({ name }) => read(`${name}/${file}`) !== undefined);
-  const data = ['etc/kubernetes/kubelet.conf', 'var/lib/etcd/member/keys'].flatMap(having);
+  const data = ['etc/kubernetes/kubelet.conf', 'var/lib/etcd/member/keys'].flatMap(hostsWithFile);
   if (data.length === 0) return undefined;
   const voters = site.hosts.filter(({ name }) => read(`cluster/member.${name}`) !== undefined);
-  const up = having('var/lib/etcd/member/db').filter((at) => voters.includes(at));
-  if (having('master').length === 0 || 2 * up.length <= voters.length) return 'the restore';
-  // A roll back that was interrupted just after etcd had removed the member.
-  const isLeft = ({ name }: SiteHost) =>
+  const up = hostsWithFile('var/lib/etcd/member/db').filter((at) => voters.includes(at));
+  if (hostsWithFile('master').length === 0 || 2 * up.length <= voters.length) return 'the restore';
+  // Detects a rollback that was interrupted after the etcd member was removed, but before the host
+  // was marked.
+  const isUnmarked = ({ name }: SiteHost) =>
     read(`${name}/etc/quorate/unfinished-joined`) === undefined;
-  if (having('stacked').some((at) => !voters.includes(at) && isLeft(at))) return 'has failed';
+  if (hostsWithFile('stacked').some((at) => !voters.includes(at) && isUnmarked(at)))
+    return 'has failed';
   return site.externalClusters.length > 0 && up.length < 3 ? 'Replace an etcd member' : undefined;
 }
 
-function missingOn({ site, read, steps, setup }: SimulatedHosts): string[] {
+function unfinishedNodesAndSteps({ site, read, steps, setup }: SimulatedHosts): string[] {
   const authority = `BEGIN ${read('cluster/api')}`;
   return [
     ...[...site.controlPlanes, ...site.workers]
       .map(({ name }) => name)
       .filter((name) => read(`${name}/etc/kubernetes/pki/ca.crt`) !== authority),
-    // The step after it removes the test pods.
+    // Skips the check of “Test pods”, because the next step deletes those pods.
     ...steps
       .filter(
         ({ title, number }) =>
@@ -49,7 +54,8 @@ function missingOn({ site, read, steps, setup }: SimulatedHosts): string[] {
 
 const reached = { finished: 0, stopped: 0, interrupted: 0 };
 
-// Each story takes seconds, so it is a test with its own time limit.
+// Each generated sequence of runs takes seconds, so each is a separate test with its own time
+// limit.
 it.each(fc.sample(stories))('ends with one cluster or with the cause: %j', (story) => {
   const hosts = watchedHosts(shopDesign(story.external ? 2 : 3, 1, story.external));
   const names = hosts.site.hosts.map(({ name }) => name);
@@ -68,7 +74,7 @@ it.each(fc.sample(stories))('ends with one cluster or with the cause: %j', (stor
   expect({
     status,
     harm: hosts.read('harm'),
-    missing: status === 0 ? missingOn(hosts) : [],
+    missing: status === 0 ? unfinishedNodesAndSteps(hosts) : [],
   }).toEqual({
     status: obstacle === undefined ? 0 : 1,
     missing: [],

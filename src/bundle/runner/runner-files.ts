@@ -10,7 +10,10 @@ const sources = import.meta.glob<string>('./*.sh', {
   eager: true,
 });
 
-/** Splits a script into lines, without the first. git on Windows changes the line ends. */
+/**
+ * Returns the lines of a script without its shebang. Accepts CRLF, which git can produce on
+ * Windows.
+ */
 export function linesAfterShebang(source = ''): string[] {
   return source.trimEnd().split(/\r?\n/).slice(1);
 }
@@ -20,7 +23,7 @@ export function runnerSource(name: string): string[] {
   return linesAfterShebang(sources[`./${name}.sh`]);
 }
 
-/** What a script reads at its start, in this order. */
+/** The files in `runner/` that `setup.sh` and `change.sh` source, in order. */
 export const runnerParts = {
   setup: ['texts', 'steps', 'sort-hosts', 'install-steps'],
   change: ['texts', 'steps', 'plan-steps'],
@@ -39,7 +42,8 @@ export function runnerFiles(kind: RunnerKind, header: string, language: Language
     syntax: 'shell',
   });
   return [
-    // They share their variables. A test checks them as one file.
+    // These files share variables, so shellcheck's warnings about them are off here. A test checks
+    // the files joined together.
     ...runnerParts[kind].map((name) =>
       file(name, 'shellcheck disable=SC1112,SC2016,SC2034,SC2154'),
     ),

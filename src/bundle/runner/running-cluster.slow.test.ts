@@ -17,7 +17,7 @@ const named = { input: 'shop\n' };
 const allFiles = (hosts: SimulatedHosts) =>
   hosts.site.hosts.flatMap(({ name }) => hosts.filesOn(name));
 
-function edited(design: Topology, edit: (design: Topology) => unknown): Topology {
+function applyEdit(design: Topology, edit: (design: Topology) => unknown): Topology {
   edit(design);
   return design;
 }
@@ -112,15 +112,15 @@ it('stops before any change that needs a plan, and prints its command', () => {
   const hosts = installedHosts(shopDesign(2, 1));
   const before = allFiles(hosts);
   const changes = {
-    'cluster.kubernetesVersion': edited(
+    'cluster.kubernetesVersion': applyEdit(
       shopDesign(2, 2),
       ({ cluster }) => (cluster.kubernetesVersion = '1.35.1'),
     ),
-    'cluster.endpoint': edited(
+    'cluster.endpoint': applyEdit(
       shopDesign(2, 1),
       ({ cluster }) => (cluster.endpoint = 'new.example'),
     ),
-    'cluster.auditLog': edited(shopDesign(2, 1), ({ cluster }) => (cluster.auditLog = true)),
+    'cluster.auditLog': applyEdit(shopDesign(2, 1), ({ cluster }) => (cluster.auditLog = true)),
     'etcd.placement': shopDesign(2, 1, true),
     'worker-1': shopDesign(2, 0),
     'master-2': shopDesign(1, 1),
@@ -214,7 +214,9 @@ it.each([false, true])('resets the hosts, and installs again (external etcd: %s)
 
 it('shows the name of the design and the address of the API before it asks for the name', () => {
   const name = `Ann's $(staging)`;
-  const hosts = installedHosts(edited(shopDesign(1, 0), ({ metadata }) => (metadata.name = name)));
+  const hosts = installedHosts(
+    applyEdit(shopDesign(1, 0), ({ metadata }) => (metadata.name = name)),
+  );
   for (const words of [['--reset'], ['--undo', '2'], ['--adopt']]) {
     expect(saidWith(3, hosts.setup(words))).toContain(
       `“${name}”, with the API at api.example.internal:6443 (10.0.0.100).\nType the cluster’s name`,

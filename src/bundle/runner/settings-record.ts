@@ -8,7 +8,10 @@ import { shellComments } from '../../format/shell.ts';
 import { fileText } from '../../format/text.ts';
 import type { BundleFile } from '../exporter.ts';
 
-/** Fields that no running host has. Every other one needs a plan, so a new field is safe by default. */
+/**
+ * Design fields that can change without a plan, because they configure nothing on a running host.
+ * All others need a plan, so a new field is safe by default.
+ */
 const freeFields: ReadonlySet<string> = new Set(
   `id name host members faults availability clusterName sshUser sshPort sshJumpHost containerdSource
   etcdSource environment movableAddress plannedNodes controlPlaneCpus eventsEtcd installer backupTarget runningVersion
@@ -22,7 +25,7 @@ const settingsOf = (element: object = {}): [string, unknown][] =>
 const sortedEntries = (element: object): [string, unknown][] =>
   Object.entries(element).toSorted(([a], [b]) => (a < b ? -1 : 1));
 
-function digest(value: unknown): string {
+function shortHash(value: unknown): string {
   const text = JSON.stringify(value, (_, each: unknown) =>
     isRecord(each) ? Object.fromEntries(sortedEntries(each)) : each,
   );
@@ -30,39 +33,40 @@ function digest(value: unknown): string {
 }
 
 /**
- * The design in lines that a shell can compare, see `compare_design` in `sort-hosts.sh`. The masters
- * keep them for later versions of Quorate, so a design must keep its lines. They depend on no id.
+ * Returns a file with checksums of the design's settings, which `compare_design` in `sort-hosts.sh`
+ * compares with the copy on the masters. A design must give the same lines in later versions of
+ * Quorate. The lines do not depend on element ids.
  */
 export function settingsRecord(index: TopologyIndex, header: string, path: string): BundleFile {
   const { cluster, network, endpoints, etcdClusters, links } = index.topology;
   const site = buildSite(index);
   const members = site.externalClusters.flatMap((each) => each.members);
   const services = new Set(members.map(({ at }) => at.name));
-  const lines = (kind: string, prefix: string, settings: [string, unknown][]): string[] =>
+  const checksumLines = (kind: string, prefix: string, settings: [string, unknown][]): string[] =>
     settings.map(
-      ([key, value]) => `${kind} ${prefix}.${key.replaceAll(/\W/g, '_')} ${digest(value)}`,
+      ([key, value]) => `${kind} ${prefix}.${key.replaceAll(/\W/g, '_')} ${shortHash(value)}`,
     );
   const nameOf = (id: string): string =>
     site.hostById.get(index.components.get(id)?.host ?? '')?.name ??
     `(${index.endpoints.get(id)?.kind ?? 'etcd'})`;
-  // A setting of the cluster that is off is the same as one that is not set.
+  // Drops falsy cluster settings, so that “off” and “not set” give the same record.
   const stated = settingsOf(cluster).filter(([, value]) => Boolean(value));
   const all = [
-    ...lines('setting', 'cluster', stated),
-    `setting endpoint ${digest([site.endpoint.host, site.endpoint.port])}`,
+    ...checksumLines('setting', 'cluster', stated),
+    `setting endpoint ${shortHash([site.endpoint.host, site.endpoint.port])}`,
     `setting network.hostFirewall ${network.hostFirewall !== false}`,
-    `setting network.hostSubnets ${digest(network.hostSubnets.map(({ cidr }) => cidr).toSorted())}`,
-    ...endpoints.flatMap((each) => lines('setting', each.kind, settingsOf(each))),
-    ...etcdClusters.flatMap((each) => lines('etcd', 'etcd', settingsOf(each))),
+    `setting network.hostSubnets ${shortHash(network.hostSubnets.map(({ cidr }) => cidr).toSorted())}`,
+    ...endpoints.flatMap((each) => checksumLines('setting', each.kind, settingsOf(each))),
+    ...etcdClusters.flatMap((each) => checksumLines('etcd', 'etcd', settingsOf(each))),
     ...members.map(
-      ({ at, name, learner }) => `etcd ${at.name} ${digest([name, at.address, learner])}`,
+      ({ at, name, learner }) => `etcd ${at.name} ${shortHash([name, at.address, learner])}`,
     ),
     ...site.hosts.flatMap(
       ({ name, address = name, host, loadBalancer, controlPlane, worker, etcd }) => {
         const roles = [loadBalancer, controlPlane, worker, etcd];
         if (roles.every((each) => each === undefined)) return [];
         const joins = (controlPlane ?? worker) !== undefined && !services.has(name);
-        const settings = digest([host, ...roles].map((each) => settingsOf(each)));
+        const settings = shortHash([host, ...roles].map((each) => settingsOf(each)));
         return `host ${name} ${address} ${joins ? 'node' : 'other'} ${settings}`;
       },
     ),

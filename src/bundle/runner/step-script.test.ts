@@ -33,10 +33,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const at = (name: string): string => path.join(folder, name);
-const does = (word: string) => stepCommands(`echo ${word} >>did`);
+const pathInFolder = (name: string): string => path.join(folder, name);
+const logCommand = (word: string) => stepCommands(`echo ${word} >>did`);
 
-/** One master, whose `/etc` is a folder here. */
+/**
+ * A stub of `./on` for one master. It runs the command locally, with `/etc` redirected to the
+ * test's folder.
+ */
 const on = `#!/bin/sh
 for last; do :; done
 sh -c "$(printf %s "$last" | sed 's#/etc/#etc/#g')" | sed 's/^/master: /'
@@ -50,7 +53,13 @@ function scriptWith(more: Partial<StepScript>, ...parts: readonly Part[]) {
     number: number + 1,
     settings: { keepers: 'master' },
     confirm,
-    step: { title: verbatim(`part ${number}`), run: [], check: [], undo: [does('undo')], ...part },
+    step: {
+      title: verbatim(`part ${number}`),
+      run: [],
+      check: [],
+      undo: [logCommand('undo')],
+      ...part,
+    },
   }));
   const variables = { cluster: 'shop', all_masters: 'master', final_masters: 'master' };
   const files = stepScriptFiles({
@@ -63,13 +72,13 @@ function scriptWith(more: Partial<StepScript>, ...parts: readonly Part[]) {
     ...more,
   });
   for (const each of ['runner', 'etc/kubernetes/admin.conf'])
-    mkdirSync(at(each), { recursive: true });
-  for (const file of files) writeFileSync(at(file.path), file.content);
-  writeFileSync(at('on'), on, { mode: 0o755 });
+    mkdirSync(pathInFolder(each), { recursive: true });
+  for (const file of files) writeFileSync(pathInFolder(file.path), file.content);
+  writeFileSync(pathInFolder('on'), on, { mode: 0o755 });
   return (args: readonly string[] = [], input = '') => {
-    writeFileSync(at('did'), '');
+    writeFileSync(pathInFolder('did'), '');
     const ran = spawnSync('sh', ['change.sh', ...args], { cwd: folder, encoding: 'utf8', input });
-    const did = readFileSync(at('did'), 'utf8').split('\n').filter(Boolean);
+    const did = readFileSync(pathInFolder('did'), 'utf8').split('\n').filter(Boolean);
     return { status: ran.status, did, said: ran.stdout + ran.stderr };
   };
 }
@@ -78,22 +87,22 @@ const scriptOf = (...parts: readonly Part[]) => scriptWith({}, ...parts);
 
 it('runs the commands and checks of each step once, and no roll back', () => {
   const run = scriptOf(
-    { run: [stepText({ en: 'Read' }), does('a')], check: [does('b')] },
-    { run: [does('c')] },
+    { run: [stepText({ en: 'Read' }), logCommand('a')], check: [logCommand('b')] },
+    { run: [logCommand('c')] },
   );
   expect(run()).toMatchObject({ status: 0, did: ['a', 'b', 'c'] });
   expect(run()).toMatchObject({ status: 0, did: [] });
 });
 
 it('does not take the steps of an earlier export as done', () => {
-  expect(scriptOf({ run: [does('a')] })()).toMatchObject({ status: 0, did: ['a'] });
-  expect(scriptOf({ run: [does('b')] })()).toMatchObject({ status: 0, did: ['b'] });
+  expect(scriptOf({ run: [logCommand('a')] })()).toMatchObject({ status: 0, did: ['a'] });
+  expect(scriptOf({ run: [logCommand('b')] })()).toMatchObject({ status: 0, did: ['b'] });
 });
 
 it('lets no other user read its logs', () => {
-  expect(scriptOf({ run: [does('a')] })().status).toBe(0);
+  expect(scriptOf({ run: [logCommand('a')] })().status).toBe(0);
   const folders = ['private', 'private/logs'];
-  expect(folders.map((name) => (statSync(at(name)).mode & 0o777).toString(8))).toEqual([
+  expect(folders.map((name) => (statSync(pathInFolder(name)).mode & 0o777).toString(8))).toEqual([
     '700',
     '700',
   ]);
@@ -101,24 +110,26 @@ it('lets no other user read its logs', () => {
 
 it('stops at a failed check with its last lines, and goes on there', () => {
   const check = stepCommands('echo not ready', '[ -e ready ]', 'echo b >>did');
-  const run = scriptOf({ run: [does('a')], check: [check] }, { run: [does('c')] });
+  const run = scriptOf({ run: [logCommand('a')], check: [check] }, { run: [logCommand('c')] });
   const first = run();
   expect(first).toMatchObject({ status: 1, did: ['a'] });
   expect(first.said).toMatch(/not ready\nStep 1 has failed/);
-  writeFileSync(at('ready'), '');
+  writeFileSync(pathInFolder('ready'), '');
   expect(run()).toMatchObject({ status: 0, did: ['b', 'c'] });
 });
 
 it('waits for a person once, and shows user text as it is', () => {
   const name = `it's $(touch hacked)`;
-  const run = scriptOf({ run: [does('a'), byHand({ en: 'Sign {name}' }, { name }), does('b')] });
+  const run = scriptOf({
+    run: [logCommand('a'), byHand({ en: 'Sign {name}' }, { name }), logCommand('b')],
+  });
   const first = run();
   expect(first).toMatchObject({ status: 3, did: ['a'] });
   expect(first.said).toContain(`Your turn:\n    Sign ${name}`);
   const second = run();
   expect(second).toMatchObject({ status: 0, did: ['b'] });
   expect(second.said).not.toContain('Your turn');
-  expect(existsSync(at('hacked'))).toBe(false);
+  expect(existsSync(pathInFolder('hacked'))).toBe(false);
 });
 
 it('gives its input only to commands that ask', () => {
@@ -129,19 +140,19 @@ it('gives its input only to commands that ask', () => {
 });
 
 it('changes nothing in a dry run', () => {
-  const ran = scriptOf({ run: [byHand({ en: 'Sign' }), does('a')] })(['--dry-run']);
+  const ran = scriptOf({ run: [byHand({ en: 'Sign' }), logCommand('a')] })(['--dry-run']);
   expect(ran).toMatchObject({ status: 0, did: [] });
   expect(ran.said).toContain('echo a >>did');
-  expect(existsSync(at('private'))).toBe(false);
+  expect(existsSync(pathInFolder('private'))).toBe(false);
 });
 
 it('repeats from a step, and never returns to the steps before it', () => {
   const run = scriptOf(
-    { run: [byHand({ en: 'Sign' }), does('a')] },
-    { run: [does('b'), stepCommands('[ -e ready ]'), does('c')] },
+    { run: [byHand({ en: 'Sign' }), logCommand('a')] },
+    { run: [logCommand('b'), stepCommands('[ -e ready ]'), logCommand('c')] },
   );
   expect(run(['--from', '2'])).toMatchObject({ status: 1, did: ['b'] });
-  writeFileSync(at('ready'), '');
+  writeFileSync(pathInFolder('ready'), '');
   expect(run()).toMatchObject({ status: 0, did: ['c'] });
   expect(run(['--from', '2']).did).toEqual(['b', 'c']);
 });
@@ -158,7 +169,7 @@ it.each([
   ['--undo 1 --check 1', '--undo cannot be combined'],
   ['--check 1 --from 1', '--check cannot be combined'],
 ])('refuses %s, and says why', (args, reason) => {
-  const refused = scriptOf({ run: [does('a')] }, { run: [does('b')] })(args.split(' '));
+  const refused = scriptOf({ run: [logCommand('a')] }, { run: [logCommand('b')] })(args.split(' '));
   expect(refused).toMatchObject({ status: 2, did: [] });
   expect(refused.said).toContain(reason);
 });
@@ -167,21 +178,21 @@ it('does not start for a draft unless it is told that the examples are right', (
   const example = `Address of $(touch hacked): 192.0.2.10`;
   const run = scriptWith(
     { examples: [verbatim(example)] },
-    { run: [does('a'), stepCommands('false')] },
+    { run: [logCommand('a'), stepCommands('false')] },
   );
   for (const refused of [run(), run(['--from', '1'])]) {
     expect(refused).toMatchObject({ status: 2, did: [] });
     expect(refused.said).toContain(example);
   }
   expect(run(['--dry-run']).said).toContain('echo a');
-  expect(['private', 'hacked'].filter((name) => existsSync(at(name)))).toEqual([]);
+  expect(['private', 'hacked'].filter((name) => existsSync(pathInFolder(name)))).toEqual([]);
   const ran = run(['--examples-are-right']);
   expect(ran.said).toContain('sh change.sh --examples-are-right');
   expect(ran.did).toEqual(['a']);
 });
 
 it('does not start for a design with errors', () => {
-  const run = scriptWith({ errors: [verbatim('No quorum')] }, { run: [does('a')] });
+  const run = scriptWith({ errors: [verbatim('No quorum')] }, { run: [logCommand('a')] });
   const refused = run(['--examples-are-right']);
   expect(refused).toMatchObject({ status: 2, did: [] });
   expect(refused.said).toContain('The design has errors:\n  - No quorum');
@@ -189,19 +200,19 @@ it('does not start for a design with errors', () => {
 
 it('waits until a person has done it, and not at all if it is done already', () => {
   const signed = stepCommands('echo no signature', '[ -e signed ]');
-  const run = scriptOf({ run: [byHand({ en: 'Sign' }, {}, signed)] }, { run: [does('a')] });
+  const run = scriptOf({ run: [byHand({ en: 'Sign' }, {}, signed)] }, { run: [logCommand('a')] });
   expect(run().status).toBe(3);
   const second = run();
   expect(second).toMatchObject({ status: 3, did: [] });
   expect(second.said).toMatch(/no signature\n.*sh change\.sh --from 2\n/);
-  writeFileSync(at('signed'), '');
+  writeFileSync(pathInFolder('signed'), '');
   expect(run()).toMatchObject({ status: 0, did: ['a'] });
   expect(run(['--from', '1'])).toMatchObject({ status: 0, did: ['a'] });
 });
 
 it('asks before a step, and goes on only at “yes”', () => {
   const confirm = verbatim('The API stops.');
-  const run = scriptOf({ confirm, run: [does('a')] }, { confirm, run: [does('b')] });
+  const run = scriptOf({ confirm, run: [logCommand('a')] }, { confirm, run: [logCommand('b')] });
   for (const answer of ['', 'y\n']) expect(run([], answer)).toMatchObject({ status: 3, did: [] });
   const ran = run([], 'yes\nno\n');
   expect(ran).toMatchObject({ status: 3, did: ['a'] });
@@ -211,9 +222,9 @@ it('asks before a step, and goes on only at “yes”', () => {
 
 it('asks again before it goes on with a step that has failed', () => {
   const confirm = verbatim('The API stops.');
-  const run = scriptOf({ confirm, run: [stepCommands('[ -e ready ]'), does('a')] });
+  const run = scriptOf({ confirm, run: [stepCommands('[ -e ready ]'), logCommand('a')] });
   expect(run([], 'yes\n').status).toBe(1);
-  writeFileSync(at('ready'), '');
+  writeFileSync(pathInFolder('ready'), '');
   expect(run()).toMatchObject({ status: 3, did: [] });
   expect(run([], 'yes\n')).toMatchObject({ status: 0, did: ['a'] });
   expect(run()).toMatchObject({ status: 0, did: [] });
@@ -225,7 +236,7 @@ it('does not say “Done” if the check of its last finished step fails', () =>
     check: [stepCommands('ls ready')],
   });
   expect(run().status).toBe(0);
-  rmSync(at('ready'));
+  rmSync(pathInFolder('ready'));
   expect(run().status).toBe(1);
 });
 
@@ -233,7 +244,7 @@ it('stops after a step, and runs a single check once', () => {
   const check = stepCommands(retryCommand('[ -e ready ]'), 'echo checked >>did');
   const run = scriptOf(
     { run: [stepCommands('touch ready')], check: [check] },
-    { run: [does('b')] },
+    { run: [logCommand('b')] },
   );
   expect(run(['--check', '1'])).toMatchObject({ status: 1, did: [] });
   expect(run(['--to', '1'])).toMatchObject({ status: 0, did: ['checked'] });
@@ -247,7 +258,7 @@ it('gives advice at a failure, and shows results and reminders at the end', () =
     run: [...texts, stepCommands('[ -e ready ]'), commandsWithOutput('echo 3 nodes')],
   });
   expect(run().said).toMatch(/has failed\.\nLook at the disk\.\n(?!.*Store)/s);
-  writeFileSync(at('ready'), '');
+  writeFileSync(pathInFolder('ready'), '');
   expect(run().said).toMatch(/^Step 1: part 0\n3 nodes\nDone, after .*\n {2}- Store the key\.\n$/s);
 });
 
@@ -263,11 +274,11 @@ it('speaks the language of the bundle', () => {
 
 it('says how to go on after Ctrl+C', () => {
   const interrupt = stepCommands('{ [ -e ready ] || kill -INT "$(cat private/running)"; }');
-  const run = scriptOf({ run: [does('a'), interrupt, does('b')] });
+  const run = scriptOf({ run: [logCommand('a'), interrupt, logCommand('b')] });
   const first = run();
   expect(first).toMatchObject({ status: 1, did: ['a'] });
   expect(first.said).toContain('interrupted. Go on with: sh change.sh');
-  writeFileSync(at('ready'), '');
+  writeFileSync(pathInFolder('ready'), '');
   expect(run()).toMatchObject({ status: 0, did: ['b'] });
 });
 
@@ -275,23 +286,27 @@ it('rolls back only its last step, after the name, and stops at each task for a 
   const undo = [stepText({ en: 'Put the file back.' }), stepCommands('rm ready')];
   const run = scriptOf(
     {},
-    { run: [stepCommands('touch ready'), does('a')], check: [stepCommands('ls ready')], undo },
+    {
+      run: [stepCommands('touch ready'), logCommand('a')],
+      check: [stepCommands('ls ready')],
+      undo,
+    },
   );
   expect(run().status).toBe(0);
   expect(run(['--undo', '1'], 'shop\n')).toMatchObject({ status: 2, did: [] });
   for (const input of ['yes\nyes\n', 'shop\n']) expect(run(['--undo', '2'], input).status).toBe(3);
-  expect(existsSync(at('ready'))).toBe(true);
+  expect(existsSync(pathInFolder('ready'))).toBe(true);
   expect(run(['--undo', '2'], 'shop\nyes\n').status).toBe(0);
   expect(run()).toMatchObject({ status: 0, did: ['a'] });
 });
 
 it('does not go on after another plan, or without a master', () => {
-  const first = () => scriptOf({}, { run: [does('a')] }, { run: [does('b')] });
+  const first = () => scriptOf({}, { run: [logCommand('a')] }, { run: [logCommand('b')] });
   expect(first()(['--to', '2']).did).toEqual(['a']);
-  expect(scriptOf({}, { run: [does('c')] })().did).toEqual(['c']);
+  expect(scriptOf({}, { run: [logCommand('c')] })().did).toEqual(['c']);
   const run = first();
   expect(run()).toMatchObject({ status: 2, did: [] });
-  rmSync(at('etc'), { recursive: true });
+  rmSync(pathInFolder('etc'), { recursive: true });
   expect(run()).toMatchObject({ status: 1, did: [] });
 });
 
@@ -299,7 +314,7 @@ it('defines each function once, and tells those with the same name apart', () =>
   const block = (word: string) =>
     stepCommands(`put_word() { echo ${word} >>did; }`, 'is_put() { put_word; } && retry is_put');
   expect(scriptOf({ run: ['a', 'b', 'a'].map(block) })().did).toEqual(['a', 'b', 'a']);
-  const defined = readFileSync(at('change.sh'), 'utf8').match(/^\w+\(\)/gm) ?? [];
+  const defined = readFileSync(pathInFolder('change.sh'), 'utf8').match(/^\w+\(\)/gm) ?? [];
   expect(defined).toEqual([...new Set(defined)]);
 });
 
@@ -316,7 +331,7 @@ it('never advises a command that goes further than --to', () => {
   const run = scriptWith(
     { examples: [verbatim('An address')] },
     { run: [byHand({ en: 'Sign' }), stepCommands('{ [ -e ready ] || ! touch ready; }')] },
-    { run: [does('b')] },
+    { run: [logCommand('b')] },
   );
   let words = ['--to', '1'];
   for (const status of [2, 3, 1, 0]) {
@@ -340,7 +355,7 @@ it('says once where to look while a check keeps failing', () => {
   expect(attempts(20)().said.match(/still.*logs\/1-check-1\.log/g)).toHaveLength(1);
 });
 
-/** Calls a function of the runner, whose texts are their names here. */
+/** Runs `commands` with the functions of `runner/steps.sh`. Messages are printed as their keys. */
 function callRunner(commands: string): string {
   scriptWith({}, {});
   const script = `. runner/steps.sh; logs=.; tell() { echo "$1"; }; ${commands}`;
@@ -366,16 +381,16 @@ it.each([
 
 it('shows three of many hosts that refuse the login, and a host with another cause', () => {
   const refusing = ['a', 'b', 'c', 'd', 'e'].map((host) => `${host}: Permission denied (key)\n`);
-  writeFileSync(at('log'), `${refusing.join('')}f: No space left on device\n`);
+  writeFileSync(pathInFolder('log'), `${refusing.join('')}f: No space left on device\n`);
   const said = callRunner('log=log; show_hosts a,b,c,d,e,f');
   expect(said.match(/cause\w+/g)).toEqual(['causeLogin', 'causeLogin', 'causeLogin', 'causeDisk']);
 });
 
 it('does not begin while a host that is said to be lost still runs', () => {
   const declarations = ['lost_hosts=master', 'PATH=$PWD:$PATH'];
-  const run = scriptWith({ declarations }, { run: [does('a')] });
+  const run = scriptWith({ declarations }, { run: [logCommand('a')] });
   const unitsAnswer = (status: number): void =>
-    writeFileSync(at('systemctl'), `#!/bin/sh\nexit ${status}\n`, { mode: 0o755 });
+    writeFileSync(pathInFolder('systemctl'), `#!/bin/sh\nexit ${status}\n`, { mode: 0o755 });
   unitsAnswer(0);
   expect(run()).toMatchObject({ status: 1, did: [] });
   unitsAnswer(3);

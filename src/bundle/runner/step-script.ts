@@ -11,19 +11,22 @@ import type { Step, StepItem } from '../shell/step.ts';
 import { runnerFiles, runnerParts } from './runner-files.ts';
 import type { RunnerKind } from './texts.ts';
 
-/** Items by the name under which the runner plays them. */
+/**
+ * The items of each part of a step, by the part's name in the shell runner, such as `run`, `check`
+ * or `undo`.
+ */
 export type ScriptParts = Readonly<Record<string, readonly StepItem[]>>;
 type Variables = Readonly<Record<string, string | number>>;
 
-/** A step with the number that it has in the text for people. */
+/** A step with its number in `RUNBOOK.md` or `PLAN.md`. */
 export interface Numbered {
   readonly number: number;
   readonly step: Step;
   /** Why the script asks for a “yes” before the step. */
   readonly confirm?: Message | undefined;
-  /** `install-steps.sh` and `plan-steps.sh` explain them. */
+  /** Shell variables for the step, explained in `install-steps.sh` and `plan-steps.sh`. */
   readonly settings?: Variables;
-  /** Parts that only the script has, or that it has instead of those of the step. */
+  /** Parts for the script only. They add to or replace the step's `run`, `check` and `undo`. */
   readonly parts?: ScriptParts;
 }
 
@@ -31,15 +34,15 @@ export interface StepScript {
   readonly kind: RunnerKind;
   readonly header: string;
   readonly variables: Variables;
-  /** Lines after the variables. */
+  /** Shell lines that follow the assignments of `variables`. */
   readonly declarations?: readonly string[];
   readonly steps: readonly Numbered[];
-  /** Parts that belong to no step. */
+  /** Named groups of commands that the runner calls outside any step, such as `snapshot`. */
   readonly procedures: ScriptParts;
   readonly language: Language;
-  /** With any, the script does not start. */
+  /** Errors of the design. If there are any, the script prints them and does not start. */
   readonly errors?: readonly Message[];
-  /** Values that nobody has stated. With any, the script needs `--examples-are-right`. */
+  /** Values that Quorate chose. If there are any, the script needs `--examples-are-right`. */
   readonly examples?: readonly Message[];
 }
 
@@ -48,44 +51,49 @@ const pages = { setup: 'RUNBOOK.md', change: 'PLAN.md' };
 /** `setup.sh` or `change.sh`, which lists the steps, and the runner that carries them out. */
 export function stepScriptFiles(given: StepScript): BundleFile[] {
   const { kind, header, steps, language, errors = [], examples = [] } = given;
-  const said = (text: Message): string => plainText(renderMessage(text, language));
-  const withLines = (name: string, lines: readonly string[]): string[] =>
+  const renderText = (text: Message): string => plainText(renderMessage(text, language));
+  const callWithLines = (name: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [hereDocument(name, `${lines.join('\n')}\n`)];
-  const withTexts = (name: string, texts: readonly Message[], bullet = ''): string[] =>
-    withLines(name, [...new Set(texts.map((text) => `${bullet}${said(text)}`))]);
-  const functions = sharedFunctions();
+  const callWithTexts = (name: string, texts: readonly Message[], bullet = ''): string[] =>
+    callWithLines(name, [...new Set(texts.map((text) => `${bullet}${renderText(text)}`))]);
+  const functions = createFunctionCollector();
   const printItem = (item: StepItem, part: string): string[] => {
     if ('list' in item) return [];
     const only = item.only === undefined ? [] : [command('only', item.only)];
     if ('commands' in item) {
       const name = command('commands', part, item.terminal ?? 'logs');
-      return [...only, ...withLines(name, functions.takeFrom(item.commands))];
+      return [...only, ...callWithLines(name, functions.takeFrom(item.commands))];
     }
     if (item.byHand !== undefined) {
       return [
-        ...withLines(`done_if ${part}`, functions.takeFrom(item.byHand.isDone ?? [])),
+        ...callWithLines(`done_if ${part}`, functions.takeFrom(item.byHand.isDone ?? [])),
         ...only,
-        ...withTexts(`by_hand ${part}`, [item.text]),
+        ...callWithTexts(`by_hand ${part}`, [item.text]),
       ];
     }
     if (part === 'undo' || part === 'leave') {
-      // In a plan, such a text can be a task, or a condition for the commands after it.
-      return withTexts(`${kind === 'change' ? 'confirm' : 'explain'} ${part}`, [item.text]);
+      // `change.sh` waits for a confirmation at each rollback text, because it can be a manual task
+      // or a condition for the next commands. `setup.sh` only prints it.
+      return callWithTexts(`${kind === 'change' ? 'confirm' : 'explain'} ${part}`, [item.text]);
     }
-    return part === 'check' ? withTexts('if_it_fails check', textsOf([item], 'on-failure')) : [];
+    return part === 'check'
+      ? callWithTexts('if_it_fails check', textsOf([item], 'on-failure'))
+      : [];
   };
   const printParts = (parts: ScriptParts): string[] =>
     Object.entries(parts).flatMap(([part, items]) => [
-      ...(part === 'check' ? [] : withTexts(`if_it_fails ${part}`, textsOf(items, 'on-failure'))),
+      ...(part === 'check'
+        ? []
+        : callWithTexts(`if_it_fails ${part}`, textsOf(items, 'on-failure'))),
       ...items.flatMap((item) => printItem(item, part)),
     ]);
   const listed = [
     ...steps.flatMap(({ number, step, confirm, settings = {}, parts }) => [
       '',
-      command('step', number, said(verbatim(step.title)), ...(step.looks ? ['looks'] : [])),
+      command('step', number, renderText(verbatim(step.title)), ...(step.looks ? ['looks'] : [])),
       ...shellFunction(`step_${number}`, [
-        ...withTexts('confirm ask', confirm === undefined ? [] : [confirm]),
-        ...assignments(settings),
+        ...callWithTexts('confirm ask', confirm === undefined ? [] : [confirm]),
+        ...assignmentLines(settings),
         ...printParts({ run: step.run, mend: [], check: step.check, undo: step.undo, ...parts }),
       ]),
     ]),
@@ -103,13 +111,13 @@ export function stepScriptFiles(given: StepScript): BundleFile[] {
     [
       'cd -- "$(dirname -- "$0")"',
       ...runnerParts[kind].map((name) => `. ./runner/${name}.sh`),
-      ...assignments({ page: pages[kind], ...given.variables }),
+      ...assignmentLines({ page: pages[kind], ...given.variables }),
       ...(given.declarations ?? []),
-      ...withTexts('has_errors', errors, '  - '),
-      ...withTexts('is_draft', examples, '  - '),
-      ...withLines('shared_functions', functions.definitions()),
+      ...callWithTexts('has_errors', errors, '  - '),
+      ...callWithTexts('is_draft', examples, '  - '),
+      ...callWithLines('shared_functions', functions.definitions()),
       ...listed,
-      ...withTexts('remind', reminders, '  - '),
+      ...callWithTexts('remind', reminders, '  - '),
       'main "$@"',
     ],
   );
@@ -119,7 +127,7 @@ export function stepScriptFiles(given: StepScript): BundleFile[] {
   ];
 }
 
-const assignments = (variables: Variables): string[] =>
+const assignmentLines = (variables: Variables): string[] =>
   Object.entries(variables).map(([name, value]) => assignment(name, value));
 
 const shellFunction = (name: string, lines: readonly string[]): string[] => [
@@ -129,30 +137,31 @@ const shellFunction = (name: string, lines: readonly string[]): string[] => [
 ];
 
 /**
- * A block for people defines its functions, so that it can be pasted alone. A script defines each once.
- * Functions with the same name and another body get a number.
+ * Returns a collector that moves shell function definitions out of command blocks, so that a script
+ * defines each once. The blocks repeat them so that each can be pasted alone. A second body with
+ * the same name gets a suffix, such as `etcd_ctl_2`.
  */
-function sharedFunctions() {
+function createFunctionCollector() {
   const bodies = new Map<string, string[]>();
-  const numbered = (name: string, at: number): string => (at === 0 ? name : `${name}_${at + 1}`);
+  const withSuffix = (name: string, at: number): string => (at === 0 ? name : `${name}_${at + 1}`);
   return {
     definitions: (): string[] =>
       [...bodies].flatMap(([name, all]) =>
-        all.map((body, at) => `${numbered(name, at)}() ${body}`),
+        all.map((body, at) => `${withSuffix(name, at)}() ${body}`),
       ),
     takeFrom(lines: readonly string[]): string[] {
       const names = new Map<string, string>();
-      const renamed = (text: string): string =>
+      const renameCalls = (text: string): string =>
         text.replaceAll(/\w+/g, (word) => names.get(word) ?? word);
       return lines.flatMap((line) => {
         const [, name, body = '', rest = ''] =
           /^(\w+)\(\) (\{ .*; \}) &&( retry \1(?: &&)?)?$/.exec(line) ?? [];
-        if (name === undefined) return renamed(line);
-        const own = renamed(body);
+        if (name === undefined) return renameCalls(line);
+        const own = renameCalls(body);
         const all = [...new Set([...(bodies.get(name) ?? []), own])];
         bodies.set(name, all);
-        names.set(name, numbered(name, all.indexOf(own)));
-        return rest === '' ? [] : renamed(rest.trim());
+        names.set(name, withSuffix(name, all.indexOf(own)));
+        return rest === '' ? [] : renameCalls(rest.trim());
       });
     },
   };

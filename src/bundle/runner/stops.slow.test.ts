@@ -16,9 +16,9 @@ import { simulatedHosts } from '../../testing/simulated-hosts.ts';
 import { runnerParts, runnerSource } from './runner-files.ts';
 
 /**
- * How each script ends in each situation and mode: its exit status, and the first text of its stop.
- * The first mode has no option. `3 otherName` means that no guard came before the question for the
- * cluster's name, which the test leaves unanswered.
+ * The expected exit status and first stop message of each script, by situation (row) and option
+ * (column). The first column has no option. `3 otherName` means that no guard stopped the script
+ * before it asked for the cluster's name, which the test does not answer.
  */
 const stops = {
   setup: `
@@ -83,7 +83,10 @@ useless rollback    | 0               | 0               | 0             | 3 stil
 const allStops: string[] = [];
 const reachedStops = new Set<string>();
 
-/** The runner, in which each stop first prints its place, because several stops have the same text. */
+/**
+ * A copy of the runner in which each `stop` call prints its source position, because several calls
+ * have the same message.
+ */
 const tracedRunner = [...new Set(Object.values(runnerParts).flat())]
   .filter((name) => name !== 'texts')
   .map((name) => {
@@ -115,7 +118,10 @@ afterAll(() => {
   for (const { hosts } of started.values()) hosts.remove();
 });
 
-/** Installs each cluster only once, because that takes longer than a whole row. */
+/**
+ * Returns simulated hosts in the state `start`. Each cluster is installed once and then restored
+ * from a copy, because installing is slow.
+ */
 function hostsAt(start: RunnerSituation['start']): SimulatedHosts {
   const known = started.get(start);
   known?.restore();
@@ -126,7 +132,7 @@ function hostsAt(start: RunnerSituation['start']): SimulatedHosts {
   return hosts;
 }
 
-function endsOf(kind: string, situation: RunnerSituation, modes: readonly string[]): string[] {
+function outcomesOf(kind: string, situation: RunnerSituation, modes: readonly string[]): string[] {
   const { start, arrange, step = 'Workers', options = '', input = '', stopsHalfway } = situation;
   const hosts = hostsAt(start);
   arrange?.(hosts);
@@ -167,7 +173,7 @@ describe.each([
   });
 
   it.for(rows)('%s', ([name = '', ...ends]) => {
-    expect(endsOf(kind, situations[name] ?? {}, modes)).toEqual(ends);
+    expect(outcomesOf(kind, situations[name] ?? {}, modes)).toEqual(ends);
   });
 });
 

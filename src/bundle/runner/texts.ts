@@ -7,7 +7,10 @@ import {
 } from '../../design/model/message.ts';
 import { sh } from '../../format/shell.ts';
 
-/** The scripts of this folder say these with `tell NAME`. The names in braces are their variables. */
+/**
+ * Messages that the shell scripts of this folder print with `tell NAME`. `{name}` becomes the shell
+ * variable `$name`.
+ */
 const shared = localizedTexts({
   unknownOption: '{self} has no option {value}.',
   needsStep: '{value} needs the number of a step from this list.',
@@ -198,9 +201,11 @@ const change = localizedTexts({
 export const runnerTexts = { setup: { ...shared, ...setup }, change: { ...shared, ...change } };
 export type RunnerKind = keyof typeof runnerTexts;
 
-/** Defines `tell`. */
+/**
+ * Defines the shell function `tell NAME`, which prints a message from `runnerTexts` in `language`.
+ */
 export function tellFunction(kind: RunnerKind, language: Language): string[] {
-  const word = (text: Localized): string => {
+  const toShellWord = (text: Localized): string => {
     const names = Array.from(text.en.matchAll(/\{(\w+)\}/g), ([, name = '']) => name);
     const data = Object.fromEntries(names.map((name) => [name, `@${name}@`]));
     const parts = renderMessage(message(text, data), language).split('@');
@@ -210,7 +215,7 @@ export function tellFunction(kind: RunnerKind, language: Language): string[] {
     'tell() {',
     '    case $1 in',
     ...Object.entries(runnerTexts[kind]).map(
-      ([name, text]) => `        ${name}) say ${word(text)} ;;`,
+      ([name, text]) => `        ${name}) say ${toShellWord(text)} ;;`,
     ),
     '    esac',
     '}',

@@ -2,7 +2,10 @@ import { command, type ShellWord } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { byHand, type StepText } from './step.ts';
 
-/** A version as kubeadm takes it. Without a patch version, it takes the newest one. */
+/**
+ * Formats a version for kubeadm: `1.34.2` becomes `v1.34.2`, and `1.34` becomes `stable-1.34`, the
+ * newest patch release.
+ */
 function imageVersion(release: string): string {
   return /^\d+\.\d+\.\d+$/.test(release) ? `v${release}` : `stable-${release}`;
 }
@@ -35,7 +38,8 @@ export function askToCopyImages(
   release: string,
   others: readonly string[],
 ): StepText {
-  // A variable of the operator’s shell is not set on that other machine.
+  // `$version` is not set on the computer that copies the images, so the command uses the version
+  // of its kubeadm.
   const version = release.startsWith('$')
     ? { code: '"$(kubeadm version -o short)"' }
     : imageVersion(release);

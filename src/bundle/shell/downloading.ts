@@ -1,6 +1,6 @@
 import { proxyFile } from '../../design/site/proxy.ts';
 
-/** Gives the proxy to the commands that follow. */
+/** Exports the HTTP proxy variables for the commands that follow. */
 const loadProxy = `set -a && . ${proxyFile} && set +a`;
 
 /** A command with which a host downloads something, through the proxy if there is one. */

@@ -2,7 +2,7 @@ import { encryptionFile } from '../../design/site/api-server-settings.ts';
 import { kubeadmFolder, kubectl, onAll, onHost, retryCommand, sendToEach } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 
-/** Makes and changes {@link encryptionFile} on a master. */
+/** The script on a master that creates and changes {@link encryptionFile}. */
 export const encryptionScript = `${kubeadmFolder}/encryption.sh`;
 
 /** What {@link encryptionScript} can do. `encryption-script.ts` explains it. */
@@ -37,8 +37,8 @@ export function haveSameKeys(masters: readonly SiteHost[]): string {
 }
 
 /**
- * Writes every Secret again, so that etcd stores it with the first key. A Secret that changes at the
- * same moment is refused, so the command is repeated.
+ * Returns a command that rewrites every Secret, so that it is stored with the current key. It
+ * retries, because a Secret that changes at the same time causes a conflict.
  */
 export function rewriteSecrets(master: SiteHost): string {
   const get = `${kubectl} get secrets --all-namespaces -o`;
@@ -50,8 +50,8 @@ export function rewriteSecrets(master: SiteHost): string {
 export const countSecrets =
   'get /registry/secrets/ --prefix --print-value-only | tr -d "\\0" | grep -aoE "^k8s(:enc:[a-z]+)?" | sort | uniq -c';
 
-/** Like {@link countSecrets}, but fails if one is encrypted. */
+/** Arguments of `etcdctl`, and a filter that fails if any Secret is encrypted. */
 export const noneEncrypted = `${countSecrets} | awk "{ print } /enc/ { found = 1 } END { exit found }"`;
 
-/** Like {@link countSecrets}, but fails if one is not encrypted. */
+/** Arguments of `etcdctl`, and a filter that fails if any Secret is not encrypted. */
 export const allEncrypted = `${countSecrets} | awk "{ print } !/enc/ { found = 1 } END { exit found }"`;

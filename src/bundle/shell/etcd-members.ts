@@ -23,12 +23,15 @@ export interface RunningMember {
   readonly runs: 'pod' | 'service';
 }
 
-/** For commands that run on the host of a member. They ask only this member. */
+/** Returns the `etcdctl` command for a member's host. It connects only to that member. */
 export function etcdctlOf({ at, runs }: RunningMember): string {
   return runs === 'pod' ? stackedEtcdctl(at) : `${askLocalEtcd} /usr/local/bin/etcdctl`;
 }
 
-/** Commands in which `etcd_ctl` is `etcdctl` on the host of a working member. */
+/**
+ * Returns `lines` after the definition of the shell function `etcd_ctl`, which runs `etcdctl` on
+ * the working member `through`.
+ */
 export function withEtcd(through: RunningMember, ...lines: readonly string[]): StepCommands {
   const ask = onHost(through.at, `${etcdctlOf(through)} $words`);
   return stepCommands(`etcd_ctl() { words=$*; ${ask}; }`, ...lines);
@@ -46,24 +49,25 @@ const peerUrlOf = ({ at }: RunningMember): string =>
   `https://${urlHost(at.address ?? at.name)}:2380`;
 
 const listMembers = 'members=$(etcd_ctl member list)';
-const rowOf = (member: RunningMember): string => `echo "$members" | grep -F "${peerUrlOf(member)}"`;
+const grepMemberRow = (member: RunningMember): string =>
+  `echo "$members" | grep -F "${peerUrlOf(member)}"`;
 const findId = (member: RunningMember, filter = ''): string =>
-  `${listMembers} && id=$(${rowOf(member)}${filter} | cut -d, -f1)`;
+  `${listMembers} && id=$(${grepMemberRow(member)}${filter} | cut -d, -f1)`;
 
 /** A line for {@link withEtcd} that waits until a member has started and has its role. */
 export function untilStarted(member: RunningMember, isLearner = false): string {
-  const row = `${rowOf(member)} | grep ", started, .*, ${String(isLearner)}$"`;
+  const row = `${grepMemberRow(member)} | grep ", started, .*, ${String(isLearner)}$"`;
   return `has_started() { ${listMembers} && ${row}; } && ${retryCommand('has_started')}`;
 }
 
 /** A line for {@link withEtcd} that fails while etcd lists a member. */
 export function isNoMember(member: RunningMember): string {
-  return `${listMembers} && ! ${rowOf(member)}`;
+  return `${listMembers} && ! ${grepMemberRow(member)}`;
 }
 
 /**
- * Removes a member, unless it is gone already. For some seconds after a start or a change, etcd
- * rejects changes of its members, so they are repeated.
+ * Returns commands that remove `member` from etcd, if it is still listed. They retry, because etcd
+ * rejects membership changes for some seconds after a start or another change.
  */
 export function removeMember(through: RunningMember, member: RunningMember): StepCommands {
   const remove = retryCommand('etcd_ctl member remove "$id"');
@@ -84,8 +88,8 @@ export function leaveEtcd(
 }
 
 /**
- * Ends the daily snapshots on a host whose member leaves. A cluster that was set up in another way
- * has no such timer.
+ * Stops the daily snapshots on a host whose member leaves. It ignores errors, because a cluster
+ * that Quorate did not install has no such timer.
  */
 export const stopBackup = '{ systemctl disable --now etcd-backup.timer || true; }';
 
@@ -96,7 +100,7 @@ export function stopMember({ at, runs }: RunningMember): string {
     runs === 'pod'
       ? `{ [ ! -e ${manifest} ] || mv ${manifest} /root/; }`
       : 'systemctl disable --now etcd';
-  // Not the folder itself, because it may be a separate disk.
+  // Moves only `member`, because /var/lib/etcd itself may be a mount point.
   const aside =
     '{ [ ! -e /var/lib/etcd/member ] || mv /var/lib/etcd/member "/var/lib/etcd.removed-$(date +%s)"; }';
   return onHost(at, `${stopBackup} && ${stop} && ${aside}`);
@@ -105,11 +109,11 @@ export function stopMember({ at, runs }: RunningMember): string {
 export interface NewMember {
   readonly member: RunningMember;
   readonly through: RunningMember;
-  /** Whether it stays without a vote. */
+  /** Whether the member remains a learner instead of being promoted. */
   readonly isLearner?: boolean;
-  /** Of the bundle, ending with `/`. */
+  /** The bundle's folder, ending with `/`. */
   readonly folder?: string;
-  /** What must happen between its installation and its first start. */
+  /** Steps to run after the member's files are installed, and before it is added to etcd. */
   readonly whenInstalled?: readonly (StepText | StepCommands)[];
 }
 
@@ -136,7 +140,8 @@ export function addMember({
   return {
     run: [
       stepText({ en: 'For its first start, it must know exactly the members that etcd has now:' }),
-      // If the installation stops, etcd does not have the member yet. Until then, it does not start.
+      // Installs the files before `member add`, so that a failed installation leaves the etcd
+      // cluster unchanged. The member cannot start until it is added.
       withEtcd(
         through,
         listMembers,
@@ -164,7 +169,7 @@ export function addMember({
         through,
         untilStarted(member, isLearner),
         `{ [ ! -e ${kept} ] || mv ${kept} ${file}; }`,
-        // Into the existing file, so that it keeps its owner and mode.
+        // Overwrites the existing file with `cat`, which keeps its owner and mode.
         `${onHost(at, 'cat >/etc/etcd/etcd.env')} <${file}`,
       ),
     ],
@@ -173,9 +178,11 @@ export function addMember({
   };
 }
 
-/** Saves a snapshot on the host of a member, and copies it to the private folder of this machine. */
+/**
+ * Saves a snapshot on the host of a member, and moves it to `private/` on the operator's computer.
+ */
 export function saveSnapshot(through: RunningMember, file: string): StepCommands {
-  // The only folder that the pod of a member shares with its host.
+  // /var/lib/etcd is the only data folder that the etcd pod shares with its host.
   const snapshot = `/var/lib/etcd/${file}`;
   return withEtcd(
     through,
@@ -187,10 +194,10 @@ export function saveSnapshot(through: RunningMember, file: string): StepCommands
 }
 
 /**
- * Fails unless this machine has the authority of a running external etcd. Without it, `gen-certs.sh`
- * would make a new one, whose certificates no member accepts.
- * @param at the host of one of its members, or a master that uses it
- * @param authority its folder on this machine
+ * Returns commands that fail unless the operator's computer has the CA of the running external
+ * etcd. Without it, `gen-certs.sh` would create a new CA, whose certificates no member accepts.
+ * @param at the host of a member, or a master that uses this etcd
+ * @param authority the CA's folder on the operator's computer
  */
 export function hasAuthority(at: SiteHost, authority: string): string[] {
   const running = onHost(
@@ -208,7 +215,10 @@ export function authorityFolder({ name }: EtcdCluster): string {
   return `pki/out/${hostnameSlug(name, 'etcd')}`;
 }
 
-/** After the installation, the keys are moved off the operator’s machine. */
+/**
+ * Asks the operator to copy the etcd CA back, because its key is stored offline after the
+ * installation.
+ */
 export function bringBackAuthority(authority: string): StepText {
   return byHand(
     {

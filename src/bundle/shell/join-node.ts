@@ -14,11 +14,11 @@ import { stepCommands, type StepCommands, type StepText } from './step.ts';
 
 export interface Join {
   readonly at: SiteHost;
-  /** A master that runs. */
+  /** A running master, which provides the join token. */
   readonly through: SiteHost;
-  /** What the host has of etcd: a member that kubeadm runs, one that systemd runs, or none. */
+  /** How etcd runs on the host: as a static pod of kubeadm, as a systemd service, or not at all. */
   readonly etcd: 'pod' | 'service' | 'none';
-  /** Of the bundle, ending with `/`. */
+  /** The bundle's folder, ending with `/`. */
   readonly folder?: string;
 }
 
@@ -31,7 +31,11 @@ export function joinNode({
 }: Join): Record<'run' | 'check' | 'undo', (StepText | StepCommands)[]> {
   const role = at.controlPlane === undefined ? 'worker' : 'master';
   const masters = `${kubectl} get nodes -l node-role.kubernetes.io/control-plane -o name`;
-  const pod = (host: SiteHost): RunningMember => ({ at: host, name: host.name, runs: 'pod' });
+  const stackedMember = (host: SiteHost): RunningMember => ({
+    at: host,
+    name: host.name,
+    runs: 'pod',
+  });
   return {
     run: [
       ...(etcd === 'pod' ? [{ text: learnerWarnings }] : []),
@@ -42,18 +46,20 @@ export function joinNode({
         untilNodesReady(through, [at]),
         ...(role === 'master' ? [onHost(through, `${masters} | grep -x node/${at.name}`)] : []),
       ),
-      ...(etcd === 'pod' ? [withEtcd(pod(through), untilStarted(pod(at)))] : []),
+      ...(etcd === 'pod'
+        ? [withEtcd(stackedMember(through), untilStarted(stackedMember(at)))]
+        : []),
     ],
     undo: [
       stepCommands(resetNode(at, etcd === 'service'), retryCommand(deleteNode(through, at))),
-      ...(etcd === 'pod' ? [removeMember(pod(through), pod(at))] : []),
+      ...(etcd === 'pod' ? [removeMember(stackedMember(through), stackedMember(at))] : []),
     ],
   };
 }
 
 /**
- * Installs the files of hosts, and joins them at once. etcd takes one new member at a time, so only
- * workers may be several.
+ * Returns commands that install the files of `hosts` and join them in parallel. Pass several hosts
+ * only if they are workers, because etcd adds one member at a time.
  */
 export function joinCommands(
   hosts: readonly SiteHost[],
@@ -66,7 +72,7 @@ export function joinCommands(
   return stepCommands(
     ...installTogether(hosts, folder),
     joinThrough(through, hosts, role),
-    // install.sh detects whether anything changes after the join.
+    // Runs install.sh again for changes that apply only after the join, such as in `/etc/hosts`.
     runOnHosts(hosts, `./${name}/install.sh`),
   );
 }

@@ -5,33 +5,36 @@ import type { SiteHost } from '../../design/site/site-host.ts';
 /** Commands for the nodes of a cluster, which the runbook and the plan of a change share. */
 
 /**
- * Moves all pods off a node. Run it while the API server of a master is up, because the kubelet
- * there asks only this one which pods to end. A pod that must not move yet ends it after a while.
+ * Returns the `kubectl drain` command, which gives up after ten minutes if a pod cannot be evicted.
+ * Drain a master while its API server runs, because its kubelet uses only that one.
  */
 export function drainNode(node: string): string {
   return `${kubectl} drain --ignore-daemonsets --delete-emptydir-data --timeout=10m ${node}`;
 }
 
-/** Takes a node off the list of the cluster, unless it is gone already. */
+/** Returns a command that deletes the Node object, if it exists. */
 export function deleteNode(master: SiteHost, { name }: SiteHost): string {
   return onHost(master, `${kubectl} delete node --ignore-not-found ${name}`);
 }
 
-const listed = (nodes: readonly SiteHost[]): string =>
+const queryNodes = (nodes: readonly SiteHost[]): string =>
   `nodes=$(${kubectl} get nodes --ignore-not-found -o name ${nodes.map(({ name }) => name).join(' ')})`;
 
-/** Like {@link deleteNode}, but only after the pods of the node run elsewhere. */
+/** Returns a command that drains a node and then deletes its Node object, if it exists. */
 export function drainAndDelete(master: SiteHost, at: SiteHost): string {
-  const empty = onHost(master, `${listed([at])} && { [ -z "$nodes" ] || ${drainNode(at.name)}; }`);
+  const empty = onHost(
+    master,
+    `${queryNodes([at])} && { [ -z "$nodes" ] || ${drainNode(at.name)}; }`,
+  );
   return `${empty} && ${deleteNode(master, at)}`;
 }
 
 /** Fails while the cluster lists one of the nodes. */
 export function nodesAbsentCheck(master: SiteHost, nodes: readonly SiteHost[]): string {
-  return retryCommand(onHost(master, `${listed(nodes)} && echo "$nodes" && [ -z "$nodes" ]`));
+  return retryCommand(onHost(master, `${queryNodes(nodes)} && echo "$nodes" && [ -z "$nodes" ]`));
 }
 
-/** Removes a worker only after its pods run elsewhere. */
+/** Returns a command that drains a worker, deletes its Node object and resets its host. */
 export function removeWorker(master: SiteHost, at: SiteHost): string {
   return `${drainAndDelete(master, at)} && ${resetNode(at, at.etcd !== undefined)}`;
 }
@@ -45,7 +48,8 @@ export const restartKubeVipPod = `[ ! -e ${kubeVipManifest} ] || ${endKubeVip}`;
 const removeKubeVipPod = `if [ -e ${kubeVipManifest} ]; then rm ${kubeVipManifest}; ${endKubeVip}; fi`;
 
 /**
- * Removes what kubeadm has made of a host. It also empties `/var/lib/etcd`, even if etcd is external.
+ * Returns the `kubeadm reset` command for a host. By default, that also empties `/var/lib/etcd`,
+ * even if etcd is external.
  * @param hasService whether the host has an etcd member that systemd runs, which must keep its data
  */
 export function resetNode(at: SiteHost, hasService = false): string {
@@ -81,9 +85,9 @@ export function onEveryWorker(master: SiteHost, remote: string): string {
 
 /** A Kubernetes version as the package repositories name it. */
 export function packagesOf(release: string): {
-  /** The part of the repository's address: major and minor version. */
+  /** The minor version for the repository's URL, such as `1.34`. */
   readonly minor: string;
-  /** The packages of this version, as a pattern. */
+  /** A pattern for the package version, such as `1.34.2-*`. */
   readonly version: string;
 } {
   const [major, middle, patch] = release.split('.');

@@ -33,5 +33,5 @@ export function installPrograms(
   };
 }
 
-/** What a master with its own etcd member prints while it joins. */
+/** Explains the harmless warnings that kubeadm prints while a master with stacked etcd joins. */
 export const learnerWarnings: Message = message(texts.learner);

@@ -16,7 +16,7 @@ const runbookOf = (design: Topology): string =>
     ?.content ?? '';
 
 /** Blocks of commands in the runbook of a design and in plans that change it. */
-function blocks(): string[] {
+function commandBlocks(): string[] {
   const runbook = runbookOf(
     withAddressesByName(topology().stacked(3).workers(1).loadBalancers(2).build()),
   );
@@ -41,10 +41,10 @@ function blocks(): string[] {
 }
 
 it('defines in each block what the block uses, and waits for a limited time', () => {
-  const waiting = blocks().filter((block) => /(?:^|[&|] )retry \.\/on /m.test(block));
+  const waiting = commandBlocks().filter((block) => /(?:^|[&|] )retry \.\/on /m.test(block));
   expect(waiting.length).toBeGreaterThan(10);
   for (const block of waiting) expect(block).toMatch(/^(?:\S+='.*' &&\n)?retry\(\) \{/);
-  const asking = blocks().flatMap((block) => block.match(/.{19}until curl/g) ?? []);
+  const asking = commandBlocks().flatMap((block) => block.match(/.{19}until curl/g) ?? []);
   expect(new Set(asking)).toEqual(new Set([`timeout 300 sh -c "until curl`]));
 });
 
@@ -62,7 +62,7 @@ it('gives up after 60 attempts, and stops what follows', () => {
 });
 
 it('asks the API server of a master itself, not the endpoint', () => {
-  const readyz = blocks().flatMap((block) => block.match(/^\.\/on .*\/readyz\b.*/gm) ?? []);
+  const readyz = commandBlocks().flatMap((block) => block.match(/^\.\/on .*\/readyz\b.*/gm) ?? []);
   expect(readyz.length).toBeGreaterThan(5);
   for (const line of readyz) expect(line).not.toContain('admin.conf kubectl get --raw');
 });

@@ -6,21 +6,27 @@ import {
 } from '../../design/model/message.ts';
 import { chainCommands } from './remote.ts';
 
-/** One kind of step for the runbook, the plan of a change, and the scripts that carry them out. */
+/**
+ * A step of the runbook or of a plan. The Markdown pages and the scripts are both generated from
+ * it.
+ */
 export interface Step {
   readonly title: Localized | Message;
   readonly run: readonly StepItem[];
   /** Its commands fail unless the step has reached its goal. */
   readonly check: readonly StepItem[];
   readonly undo: readonly StepItem[];
-  /** It changes nothing on the hosts, so its check may pass before it. */
+  /** Marks a read-only step. Its check may pass even before the step has run. */
   readonly looks?: true;
 }
 
 export type StepItem = StepText | StepCommands | { readonly list: readonly Message[] };
 
 interface Conditional {
-  /** `setup.sh` plays it only if some hosts have these facts. See `pick` in `runner/sort-hosts.sh`. */
+  /**
+   * A condition on hosts, such as `due !node`. `setup.sh` runs the item only if a host matches. See
+   * `pick` in `runner/sort-hosts.sh`.
+   */
   readonly only?: string;
 }
 
@@ -31,21 +37,30 @@ export interface StepText extends Conditional {
    * stops once.
    */
   readonly byHand?: { readonly isDone?: readonly string[] };
-  /** When a script prints the text. It prints no other texts. */
+  /** When a script prints this text: after a failure, or as a reminder at the end. */
   readonly shown?: 'on-failure' | 'at-end';
 }
 
-/** Never optional: a condition belongs in the commands, not in the sentence before them. */
+/**
+ * Commands that always run. Put any condition into the commands, not into the text before them,
+ * which a script does not evaluate.
+ */
 export interface StepCommands extends Conditional {
   readonly commands: readonly string[];
-  /** A script writes their output to a log, unless they ask a question or show a result. */
+  /**
+   * Connects the commands to the terminal, because they prompt (`asks`) or print a result
+   * (`shows`). Otherwise a script logs their output.
+   */
   readonly terminal?: 'asks' | 'shows';
 }
 
 export const stepText = (said: Localized, data?: MessageData): StepText => ({
   text: message(said, data),
 });
-/** @param isDone commands that pass only if the person has done it */
+/**
+ * A manual task, at which a script stops.
+ * @param isDone commands that pass only once the task is done
+ */
 export const byHand = (said: Localized, data?: MessageData, isDone?: StepCommands): StepText => ({
   ...stepText(said, data),
   byHand: isDone === undefined ? {} : { isDone: isDone.commands },
