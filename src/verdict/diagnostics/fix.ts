@@ -53,7 +53,7 @@ export interface SafeFixes {
  * together.
  */
 export function fixAllSafe(topology: Topology): SafeFixes {
-  let state = checkDesign(topology);
+  let state = diagnoseDesign(topology);
   const resolved: Diagnostic[] = [];
   const commands: Command[] = [];
   for (;;) {
@@ -80,7 +80,7 @@ interface Checked {
   readonly isUp: boolean;
 }
 
-function checkDesign(topology: Topology): Checked {
+function diagnoseDesign(topology: Topology): Checked {
   const index = indexTopology(topology);
   const context = ruleContext(index);
   const diagnostics = runDiagnostics(index);
@@ -92,7 +92,7 @@ function tryFixes(before: Checked, diagnostics: readonly Diagnostic[]): Checked 
   let topology: Topology | undefined = before.topology;
   for (const { fix } of diagnostics) topology = topology && fix && applyFix(topology, fix);
   if (topology === undefined) return undefined;
-  const after = checkDesign(topology);
+  const after = diagnoseDesign(topology);
   // If the API was down before, ignore `-not-survived` problems. They were only hidden, so the fix
   // has not caused them.
   const caused = before.isUp

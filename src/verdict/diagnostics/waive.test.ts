@@ -20,30 +20,30 @@ const withWaivers = (...waivers: Waiver[]): Topology =>
     .with((document) => document.checks.waivers.push(...waivers))
     .build();
 
-function after(before: Topology, command: Command): readonly Waiver[] {
+function waiversAfter(before: Topology, command: Command): readonly Waiver[] {
   const result = applyCommand(before, command);
   if (!result.ok) throw new Error(renderMessage(result.reason, 'en'));
   return result.topology.checks.waivers;
 }
 
-const waived = (before: Topology, waiver: Waiver): readonly Waiver[] =>
-  after(before, waiveCommand(before, waiver, title));
-const takenBack = (before: Topology, waiver: Waiver): readonly Waiver[] =>
-  after(before, removeWaiverCommand(before, waiver, title));
+const afterWaiving = (before: Topology, waiver: Waiver): readonly Waiver[] =>
+  waiversAfter(before, waiveCommand(before, waiver, title));
+const afterRemoving = (before: Topology, waiver: Waiver): readonly Waiver[] =>
+  waiversAfter(before, removeWaiverCommand(before, waiver, title));
 
 describe('waiveCommand', () => {
   it('adds a waiver and leaves those of other elements and rules', () => {
-    expect(waived(withWaivers(other, elsewhere), one)).toEqual([other, elsewhere, one]);
-    expect(waived(withWaivers(all), one)).toEqual([all, one]);
+    expect(afterWaiving(withWaivers(other, elsewhere), one)).toEqual([other, elsewhere, one]);
+    expect(afterWaiving(withWaivers(all), one)).toEqual([all, one]);
   });
 
   it('replaces the waiver for the same element', () => {
     const graded: Waiver = { ...one, severity: 'info', reason: 'better known' };
-    expect(waived(withWaivers(one, other), graded)).toEqual([other, graded]);
+    expect(afterWaiving(withWaivers(one, other), graded)).toEqual([other, graded]);
   });
 
   it('for a whole rule replaces all waivers of that rule', () => {
-    expect(waived(withWaivers(one, other, elsewhere), all)).toEqual([elsewhere, all]);
+    expect(afterWaiving(withWaivers(one, other, elsewhere), all)).toEqual([elsewhere, all]);
   });
 
   it('is refused without a reason', () => {
@@ -55,8 +55,8 @@ describe('waiveCommand', () => {
 
 describe('removeWaiverCommand', () => {
   it('removes one waiver', () => {
-    expect(takenBack(withWaivers(all, one, elsewhere), one)).toEqual([all, elsewhere]);
-    expect(takenBack(withWaivers(all, one, elsewhere), all)).toEqual([one, elsewhere]);
+    expect(afterRemoving(withWaivers(all, one, elsewhere), one)).toEqual([all, elsewhere]);
+    expect(afterRemoving(withWaivers(all, one, elsewhere), all)).toEqual([one, elsewhere]);
   });
 });
 

@@ -6,7 +6,7 @@ import { diagnosticKey } from './diagnostic.ts';
 import { checkDesign } from './run.ts';
 import { unusedWaivers } from './waivers.ts';
 
-function judged(document: Topology, ...waivers: Waiver[]) {
+function checkWithWaivers(document: Topology, ...waivers: Waiver[]) {
   return checkDesign(indexTopology({ ...document, checks: { ...document.checks, waivers } }));
 }
 
@@ -19,8 +19,8 @@ const single: Waiver = {
 
 describe('waivers', () => {
   it('hide problems and keep them with the reason', () => {
-    const before = judged(lonely);
-    const after = judged(lonely, single);
+    const before = checkWithWaivers(lonely);
+    const after = checkWithWaivers(lonely, single);
     // The waiver accepts the cause. The goal is still missed, so the loss is reported instead.
     const loss = 'failure-domain/host-not-survived no-quorum host host-m1';
     expect(after.diagnostics.map(diagnosticKey)).toContain(loss);
@@ -37,7 +37,7 @@ describe('waivers', () => {
   });
 
   it('change the severity of a problem and its position in the list', () => {
-    const { diagnostics, waived } = judged(lonely, { ...single, severity: 'info' });
+    const { diagnostics, waived } = checkWithWaivers(lonely, { ...single, severity: 'info' });
     const found = diagnostics.findIndex(({ rule }) => rule === single.rule);
     expect(diagnostics[found]).toMatchObject({ severity: 'info', waiver: { from: 'error' } });
     expect(diagnostics.map(({ severity }) => severity)).toEqual(
@@ -51,18 +51,20 @@ describe('waivers', () => {
   it('for one element leave the others alone, and override those for the rule', () => {
     const pair = topology().stacked(3).loadBalancers(2).build();
     for (const host of pair.hosts) host.addresses = ['10.0.0.1'];
-    const all = judged(pair).diagnostics.filter(({ rule }) => rule === 'network/ip-duplicate');
+    const all = checkWithWaivers(pair).diagnostics.filter(
+      ({ rule }) => rule === 'network/ip-duplicate',
+    );
     const about = all[0]?.targets[0].id ?? '';
     const rule = 'network/ip-duplicate';
     const one: Waiver = { rule, element: about, severity: 'off', reason: 'known' };
-    expect(judged(pair, one).waived.map(({ targets }) => targets[0].id)).toEqual([about]);
-    const mixed = judged(pair, one, { rule, severity: 'warning', reason: 'a clone' });
+    expect(checkWithWaivers(pair, one).waived.map(({ targets }) => targets[0].id)).toEqual([about]);
+    const mixed = checkWithWaivers(pair, one, { rule, severity: 'warning', reason: 'a clone' });
     expect(mixed.waived.map(({ targets }) => targets[0].id)).toEqual([about]);
   });
 
   it('are listed if they match no problem', () => {
     const waivers: Waiver[] = [single, { ...single, rule: 'etcd/no-such-rule' }];
-    const { diagnostics, waived } = judged(lonely, ...waivers);
+    const { diagnostics, waived } = checkWithWaivers(lonely, ...waivers);
     expect(unusedWaivers(waivers, [...diagnostics, ...waived])).toEqual([waivers[1]]);
   });
 });

@@ -6,7 +6,10 @@ import type { Goal } from './goal.ts';
 import { whyImpossible, type Impossible } from './why-impossible.ts';
 import type { Message } from '../../design/model/message.ts';
 
-/** The answer to a goal: designs, or the reason why there is none. Plain data for a worker. */
+/**
+ * The designs that meet a goal, or the reason why none does. Plain data, so that a Web Worker can
+ * send it.
+ */
 export interface GoalAnswer {
   readonly goal: Goal;
   readonly heading: Message;
@@ -15,7 +18,10 @@ export interface GoalAnswer {
   readonly impossible: (Impossible & { readonly proof: Proof | undefined }) | undefined;
 }
 
-/** A design that comes closest, and the zone that it does not survive. */
+/**
+ * An example that shows why a goal is impossible: the best attempt, and the ID of the zone whose
+ * loss it does not survive.
+ */
 export interface Proof {
   readonly design: Topology;
   readonly failed: string;
@@ -27,18 +33,21 @@ export function answerTo(goal: Goal): GoalAnswer {
   if (recommended !== undefined) {
     return { goal, heading: headingOf(recommended), choices, impossible: undefined };
   }
-  // Either there is a design, or a reason why there is none.
+  // `whyImpossible` always has a reason if there is no design.
   const impossible = whyImpossible(goal)!;
   return {
     goal,
     heading: impossible.heading,
     choices,
-    impossible: { ...impossible, proof: proofFor(goal, impossible) },
+    impossible: { ...impossible, proof: twoZoneCounterExample(goal, impossible) },
   };
 }
 
-/** With two zones, a picture says more than the reason. */
-function proofFor(goal: Goal, { demands }: Impossible): Proof | undefined {
+/**
+ * Returns a design with 2 + 1 masters, to show in a picture why two zones cannot survive a zone
+ * failure. Undefined for other impossible goals.
+ */
+function twoZoneCounterExample(goal: Goal, { demands }: Impossible): Proof | undefined {
   if (goal.zones.length !== 2 || demands.join() !== 'zones') return undefined;
   const none = [0, 0];
   const layout = { front: 'kube-vip', masters: [2, 1], etcd: none, balancers: none } as const;

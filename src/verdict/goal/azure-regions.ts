@@ -38,14 +38,17 @@ const continents: readonly Readonly<Record<string, readonly number[]>>[] = [
 
 export const azureRegions: readonly string[] = continents.flatMap((each) => Object.keys(each));
 
-/** Azure also writes West Europe as `westeurope`. */
-const plain = (name: string): string => name.toLowerCase().replaceAll(/[\s_-]/g, '');
+/** Normalises a region name, because Azure writes both `West Europe` and `westeurope`. */
+const regionKey = (name: string): string => name.toLowerCase().replaceAll(/[\s_-]/g, '');
 
-/** The slower direction between two regions. Undefined if the table does not have the pair. */
+/**
+ * Returns the round-trip time in ms between two Azure regions, in the slower direction. Undefined
+ * if the table does not have the pair.
+ */
 export function azureRoundTrip(one: string, other: string): number | undefined {
   for (const continent of continents) {
-    const names = Object.keys(continent).map(plain);
-    const [a, b] = [names.indexOf(plain(one)), names.indexOf(plain(other))];
+    const names = Object.keys(continent).map(regionKey);
+    const [a, b] = [names.indexOf(regionKey(one)), names.indexOf(regionKey(other))];
     const rows = Object.values(continent);
     if (a >= 0 && b >= 0 && a !== b) return Math.max(rows[a]![b]!, rows[b]![a]!);
   }

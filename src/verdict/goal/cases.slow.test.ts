@@ -17,7 +17,7 @@ import { usualGoal, type Goal, type GoalZone } from './goal.ts';
 import { sum, type GoalLayout } from './layout.ts';
 import { whyImpossible } from './why-impossible.ts';
 
-const say = (told: Message): string => renderMessage(told, 'en');
+const inEnglish = (told: Message): string => renderMessage(told, 'en');
 const zones = (name: string, ...room: number[]): readonly GoalZone[] =>
   room.map((n, at) => ({ name: `${name}-${'abcde'[at]}`, room: n }));
 const hosts = (n: number): Survival => ({ hosts: n, zones: 0, hostToo: false });
@@ -199,7 +199,7 @@ const cases: readonly Case[] = [
   },
 ];
 
-function told({ front, masters, etcd, balancers }: GoalLayout): string {
+function layoutText({ front, masters, etcd, balancers }: GoalLayout): string {
   const own = front === 'own-hosts' ? ` ${balancers.join('+')}` : '';
   return `${masters.join('+')} ${front}${own}${sum(etcd) > 0 ? `, etcd ${etcd.join('+')}` : ''}`;
 }
@@ -210,12 +210,12 @@ describe('the answer to', () => {
     const choices = chooseDesigns(goal);
     const answers = choices.map(
       (choice) =>
-        `${told(choice.layout)}: ${say(describeSurvival(choice.survives, goal.kind))}, ${say(describeDowntime(choice))}`,
+        `${layoutText(choice.layout)}: ${inEnglish(describeSurvival(choice.survives, goal.kind))}, ${inEnglish(describeDowntime(choice))}`,
     );
     expect(answers).toEqual(designs);
     const impossible = choices.length === 0 ? whyImpossible(goal) : undefined;
-    expect(impossible && say(impossible.reason)).toBe(reason);
-    expect(impossible?.remedies.map(({ label }) => say(label))).toEqual(remedies);
+    expect(impossible && inEnglish(impossible.reason)).toBe(reason);
+    expect(impossible?.remedies.map(({ label }) => inEnglish(label))).toEqual(remedies);
     const changed = impossible?.remedies.flatMap((remedy) => remedy.goal ?? []) ?? [];
     expect(changed.filter((each) => chooseDesigns(each).length === 0)).toEqual([]);
   });
@@ -266,20 +266,24 @@ it('keeps addresses, and invents none', () => {
 
 it('says what is equal in all designs once, and why to choose each', () => {
   const choices = chooseDesigns(usualGoal);
-  expect(say(headingOf(choices[0]!))).toBe('Three hosts are enough');
-  expect(choices.map((choice) => say(choiceTitle(choice, choices)))).toEqual([
+  expect(inEnglish(headingOf(choices[0]!))).toBe('Three hosts are enough');
+  expect(choices.map((choice) => inEnglish(choiceTitle(choice, choices)))).toEqual([
     'Three hosts, kube-vip',
     'Three hosts, HAProxy on the masters',
     'Five hosts, separate load balancers',
     'Five hosts, kube-vip',
   ]);
-  expect(new Set(choices.map((choice) => say(reasonFor(choice, usualGoal, choices)))).size).toBe(4);
-  expect(notesOn(usualGoal, choices).map(say)[0]).toBe('While a zone is down, no host may fail.');
+  expect(
+    new Set(choices.map((choice) => inEnglish(reasonFor(choice, usualGoal, choices)))).size,
+  ).toBe(4);
+  expect(notesOn(usualGoal, choices).map(inEnglish)[0]).toBe(
+    'While a zone is down, no host may fail.',
+  );
   expect(warningOn(usualGoal)).toBeUndefined();
 });
 
 it('says first what a write costs across regions', () => {
-  expect(say(warningOn({ ...usualGoal, kind: 'region', roundTrip: 20 })!)).toBe(
+  expect(inEnglish(warningOn({ ...usualGoal, kind: 'region', roundTrip: 20 })!)).toBe(
     'A write to etcd waits 20 ms for another region. Most people run one cluster in each region.',
   );
 });
@@ -308,5 +312,7 @@ it.each([
 
 it('uses the load balancer of the company, and says what it does not know of it', () => {
   const [best] = chooseDesigns({ ...usualGoal, ownBalancer: true });
-  expect(say(best!.verdict.sentence)).toMatch(/, if the devices of “api” are in different zones$/);
+  expect(inEnglish(best!.verdict.sentence)).toMatch(
+    /, if the devices of “api” are in different zones$/,
+  );
 });

@@ -26,11 +26,10 @@ export interface GoalChoice {
   readonly survives: Survival;
   /** Null if the analysis exceeded its budget. */
   readonly downtime: OwnDowntime | null;
-  /** Its verdict. */
   readonly verdict: SaidVerdict;
-  /** What the rules still report: errors, warnings, and the notes that bear on the choice. */
+  /** The errors and warnings of this design, and the notes that matter for choosing it. */
   readonly problems: readonly RemainingProblem[];
-  /** What it offers that no earlier choice does. Empty for the recommended one. */
+  /** The advantages of this design over all earlier choices. Empty for the recommended one. */
   readonly offers: readonly GoalOffer[];
 }
 
@@ -41,7 +40,10 @@ export interface RemainingProblem {
 }
 
 export const offers = ['fewer', 'hosts', 'zones', 'hostToo', 'shared', 'separate', 'etcd'] as const;
-/** Ways to the API that need no common subnet, and serve clients outside the cluster, too. */
+/**
+ * The kinds of load balancing that need no shared subnet, and also serve clients outside the
+ * cluster.
+ */
 const routedFronts = ['dns', 'dns-checked', 'outside'] as const;
 export type GoalOffer = (typeof offers | typeof routedFronts)[number];
 
@@ -55,19 +57,19 @@ const mostChoices = 5;
  */
 export function chooseDesigns(goal: Goal): readonly GoalChoice[] {
   const candidates = [...survivingLayouts(goal)];
-  const judged = memoizeWeak((candidate: Survivor) => judge(goal, candidate));
-  const weight = (choice: GoalChoice): number => weightOf(goal, choice);
+  const judged = memoizeWeak((candidate: Survivor) => evaluateLayout(goal, candidate));
+  const penalty = (choice: GoalChoice): number => penaltyOf(goal, choice);
   let best: GoalChoice | undefined;
   for (const candidate of candidates) {
     const choice = judged(candidate);
-    if (choice !== undefined && (best === undefined || weight(choice) < weight(best)))
+    if (choice !== undefined && (best === undefined || penalty(choice) < penalty(best)))
       best = choice;
-    if (best !== undefined && weight(best) === 0) break;
+    if (best !== undefined && penalty(best) === 0) break;
   }
   const chosen = best === undefined ? [] : [best];
   for (const candidate of candidates) {
     if (best === undefined || chosen.length === mostChoices) break;
-    const found = newOffers(chosen, candidate);
+    const found = newAdvantages(chosen, candidate);
     const choice = found.length === 0 ? undefined : judged(candidate);
     if (choice !== undefined) chosen.push({ ...choice, offers: found });
   }
@@ -80,10 +82,13 @@ export function chooseDesigns(goal: Goal): readonly GoalChoice[] {
   return chosen;
 }
 
-/** Undefined if the design is down for too long. */
-function judge(goal: Goal, { size, layout }: Survivor): GoalChoice | undefined {
+/**
+ * Builds the design of a layout, with its downtime, problems and verdict. Undefined if the downtime
+ * exceeds the goal's limit.
+ */
+function evaluateLayout(goal: Goal, { size, layout }: Survivor): GoalChoice | undefined {
   const drawn = buildGoalDesign(goal, layout);
-  // A fix could rename hosts, which is wrong for those that exist.
+  // Skip the safe fixes if the user gave existing hosts, because a fix could rename them.
   const design = hasRealHosts(goal) ? drawn : fixAllSafe(drawn).topology;
   const downtime = ownDowntimeOf(design);
   if (isTooLong(goal, downtime)) return undefined;
@@ -112,30 +117,36 @@ function judge(goal: Goal, { size, layout }: Survivor): GoalChoice | undefined {
 
 const isAboutSize = (rule: string): boolean => rule === 'sizing/stacked-large';
 
-/** Warnings that only repeat the goal of a design that need not survive anything. */
+/** Rules that are ignored in the ranking if the goal asks for no redundancy. */
 const noRedundancy: ReadonlySet<string> = new Set([
   'etcd/single-member',
   'control-plane/single-master',
 ]);
 
-/** A warning outweighs any number of notes on size, and an error any number of warnings. */
-function weightOf(goal: Goal, { problems, layout }: GoalChoice): number {
+/**
+ * Returns the penalty of a choice. Lower is better. An error outweighs the warnings, and a warning
+ * the notes on size.
+ */
+function penaltyOf(goal: Goal, { problems, layout }: GoalChoice): number {
   const { survive } = goal;
   const weights = { error: 10_000, warning: 100, info: 1 };
-  const isWanted = (rule: string): boolean =>
+  const isAccepted = (rule: string): boolean =>
     survive.hosts + survive.zones === 0 && noRedundancy.has(rule);
   return (
-    Number(isOnRequest(goal, layout)) +
+    Number(isOptInBalancing(goal, layout)) +
     sum(
       problems.map(({ rule, severity }) =>
-        isWanted(rule) || (severity === 'info' && !isAboutSize(rule)) ? 0 : weights[severity],
+        isAccepted(rule) || (severity === 'info' && !isAboutSize(rule)) ? 0 : weights[severity],
       ),
     )
   );
 }
 
-/** Whether `advise` would not give this front: it leaves outside clients out, or needs a further service. */
-function isOnRequest(goal: Goal, { front }: GoalLayout): boolean {
+/**
+ * Whether this kind of load balancing is not recommended by default, as in `advise`: it does not
+ * serve outside clients, or needs an extra service.
+ */
+function isOptInBalancing(goal: Goal, { front }: GoalLayout): boolean {
   if (front === 'outside') return !goal.ownBalancer && !hasCloudBalancer(goal);
   return front === 'node-proxy' || front === 'dns-checked';
 }
@@ -144,26 +155,27 @@ export function ownDowntimeOf(design: Topology): OwnDowntime | null {
   return availabilityOf(indexTopology(design))?.own ?? null;
 }
 
-/** Whether a design is down longer than allowed. Figures that nobody measured refuse none. */
+/** Whether the downtime exceeds the goal's limit. False if it rests on SLAs or guesses. */
 export function isTooLong({ mostMinutes }: Goal, downtime: OwnDowntime | null): boolean {
   return downtime !== null && downtime.isMeasured && downtime.minutesPerYear > mostMinutes;
 }
 
-function newOffers(
+function newAdvantages(
   chosen: readonly GoalChoice[],
   { size, layout }: Survivor,
 ): readonly GoalOffer[] {
   const survives = survivalOf(layout);
-  const isMore = (of: 'hosts' | 'zones'): boolean =>
+  const survivesMore = (of: 'hosts' | 'zones'): boolean =>
     chosen.every((choice) => survives[of] > choice.survives[of]);
   const isFirst = (test: (layout: GoalLayout) => boolean): boolean =>
     test(layout) && !chosen.some((choice) => test(choice.layout));
   const isNew: Readonly<Record<(typeof offers)[number], boolean>> = {
     fewer: chosen.every(({ hosts }) => hostTotal(size) < hosts),
-    hosts: isMore('hosts'),
-    zones: isMore('zones'),
+    hosts: survivesMore('hosts'),
+    zones: survivesMore('zones'),
     hostToo: survives.hostToo && !chosen.some((choice) => choice.survives.hostToo),
-    // kube-vip sends all requests to one master.
+    // The first choice that balances requests. kube-vip does not count, because it sends all of
+    // them to one master.
     shared: isFirst(({ front }) => front !== 'kube-vip' && front !== 'direct'),
     separate: isFirst(({ front }) => front === 'own-hosts'),
     etcd: isFirst(({ etcd }) => sum(etcd) > 0),

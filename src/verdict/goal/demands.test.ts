@@ -11,16 +11,16 @@ import {
 } from './describe.ts';
 import { usualGoal, zonesNamed, type Goal } from './goal.ts';
 
-const say = (text: Message | undefined): string => (text ? renderMessage(text, 'en') : '');
+const inEnglish = (text: Message | undefined): string => (text ? renderMessage(text, 'en') : '');
 const anyHost = { hosts: 1, zones: 0, hostToo: false };
 const oneSite = { zones: zonesNamed(['room']), survive: anyHost };
 const withRoom = (...rooms: number[]) => rooms.map((room, at) => ({ name: `dc-${at}`, room }));
 
 /** What a reader sees of an answer: its heading, and its reason or its first card. */
-function read(special: Partial<Goal>): string {
+function answerText(special: Partial<Goal>): string {
   const goal = { ...usualGoal, ...special };
   const { heading, impossible, choices } = answerTo(goal);
-  const titles = choices.map((choice) => say(choiceTitle(choice, choices)));
+  const titles = choices.map((choice) => inEnglish(choiceTitle(choice, choices)));
   expect(new Set(titles).size).toBe(choices.length);
   const card = choices
     .slice(0, 1)
@@ -32,7 +32,7 @@ function read(special: Partial<Goal>): string {
       ...best.problems.map(({ text }) => text),
       ...describeHosts(best, goal),
     ]);
-  return [heading, warningOn(goal), impossible?.reason, ...card].map(say).join('\n');
+  return [heading, warningOn(goal), impossible?.reason, ...card].map(inEnglish).join('\n');
 }
 
 it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
@@ -85,6 +85,6 @@ it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
     ['Five masters behind a load balancer outside the cluster', 'if the devices of'],
   ],
 ])('answers the demand: %s', (_, goal, expected) => {
-  const answer = read(goal);
+  const answer = answerText(goal);
   for (const part of expected) expect(answer).toMatch(part);
 });

@@ -18,7 +18,10 @@ const roles = [
   'etcd',
 ] as const satisfies readonly ComponentKind[];
 
-/** Which of the hosts that exist gets which role, and which ones stay free. Empty without any. */
+/**
+ * Lists the user's existing hosts by the role that they get, and the unused ones. Empty if the goal
+ * has no existing hosts.
+ */
 export function describeHosts(
   { design: { hosts, components } }: GoalChoice,
   { zones }: Goal,
@@ -37,7 +40,10 @@ export function describeHosts(
   ];
 }
 
-/** “Hosts: 2 in FRA, 2 in MUC, 1 in BER”, because the picture has no names. Undefined without zones. */
+/**
+ * Returns the host count per zone, which the preview picture does not label: “Hosts: 2 in FRA, 2 in
+ * MUC, 1 in BER”. Undefined without zones.
+ */
 export function describeSpread({
   design: { hosts, failureDomains },
 }: GoalChoice): Message | undefined {

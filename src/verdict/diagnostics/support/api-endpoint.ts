@@ -2,11 +2,15 @@ import { sharedEndpoint } from '../../../design/site/shared-endpoint.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { RuleFix } from '../rule.ts';
 
-/** Proposes the API endpoint that the design shows, if it has one for all clients. */
+/**
+ * Returns the fix that points clients to the design's VIP or load balancer. Undefined if no address
+ * is in front of all masters.
+ */
 export function drawnEndpointFix(index: TopologyIndex): RuleFix | undefined {
   const endpoint = sharedEndpoint(index);
   if (endpoint === undefined) return undefined;
-  // Without a setting, clients use the address of the first endpoint, also when it changes.
+  // Clear `cluster.endpoint` instead of setting it. Clients then follow the first endpoint's
+  // address, even if that changes.
   return {
     suggestion: 'Point clients to {endpoint}',
     data: { endpoint },

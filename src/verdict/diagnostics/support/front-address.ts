@@ -14,7 +14,7 @@ import type { Component } from '../../../design/model/topology.ts';
  */
 export function frontAddressIsDrawn(index: TopologyIndex): boolean {
   const endpoint = apiEndpointOf(index);
-  const isDrawn = (component: Component): boolean =>
+  const hasIpAddress = (component: Component): boolean =>
     canonicalIp(nodeAddress(hostOf(index, component)) ?? '') !== undefined;
   switch (endpoint?.kind) {
     case 'vip':
@@ -24,8 +24,8 @@ export function frontAddressIsDrawn(index: TopologyIndex): boolean {
       return canonicalIp(endpoint.address) !== undefined;
     case 'dns':
       if (endpoint.healthChecks === true) return false;
-      return backendsOf(index, endpoint.id).some(({ component }) => isDrawn(component));
+      return backendsOf(index, endpoint.id).some(({ component }) => hasIpAddress(component));
     default:
-      return [...index.loadBalancers, ...index.controlPlanes].some(isDrawn);
+      return [...index.loadBalancers, ...index.controlPlanes].some(hasIpAddress);
   }
 }

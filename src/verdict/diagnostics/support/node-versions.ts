@@ -26,7 +26,7 @@ export function nodeVersions<T extends ControlPlane | Worker>(
   });
 }
 
-/** The first one with the lowest (`newest`: highest) minor version. */
+/** Returns the first entry with the lowest minor version. */
 export function oldestVersion<T extends NodeVersion>(versions: readonly T[]): T | undefined {
   const least = Math.min(...versions.map(({ minor }) => minor));
   return versions.find(({ minor }) => minor === least);

@@ -3,7 +3,10 @@ import { mastersLackMembers } from '../../analysis/describe-cause.ts';
 import type { ClusterState, UnavailabilityCause } from '../../analysis/verdict.ts';
 import type { RuleContext } from '../rule.ts';
 
-/** A cause that the failure of an element can have. A full etcd is not one. */
+/**
+ * Why the API is down after an element fails. `no-space` is excluded, because no failed element
+ * fills etcd.
+ */
 export type LossCause = Exclude<UnavailabilityCause, 'no-space'>;
 
 /** Why clients lose the API. `partial`: some of their requests keep failing. */
@@ -11,10 +14,10 @@ export type ApiLoss = LossCause | 'partial';
 
 export function lossIn(state: ClusterState): ApiLoss | undefined {
   if (state.api === 'available' || state.api === 'degraded') return undefined;
-  return state.api === 'partial' ? 'partial' : (legsIn(state)[0] ?? 'no-endpoint');
+  return state.api === 'partial' ? 'partial' : (lossCausesOf(state)[0] ?? 'no-endpoint');
 }
 
-function legsIn({ causes }: ClusterState): LossCause[] {
+function lossCausesOf({ causes }: ClusterState): LossCause[] {
   return causes.filter((cause) => cause !== 'no-space');
 }
 
@@ -36,8 +39,9 @@ export function fatalFailures(context: RuleContext): FatalFailure[] {
   return context.verdict().single.flatMap(({ id, state }): FatalFailure[] => {
     const loss = lossIn(state);
     if (loss === undefined) return [];
-    const legs = legsIn(state);
-    // kube-vip gives up its address because it cannot write to etcd. The verdict says the same.
+    const legs = lossCausesOf(state);
+    // Drop `no-endpoint` if kube-vip only lost its VIP because it cannot write to etcd. The verdict
+    // also names etcd as the cause.
     const lacksEtcd = legs.includes('no-quorum') || mastersLackMembers(context.index, state);
     const causes = isKubeVip && lacksEtcd ? legs.filter((leg) => leg !== 'no-endpoint') : legs;
     return [{ id, loss: loss === 'partial' ? loss : (causes[0] ?? loss), causes }];

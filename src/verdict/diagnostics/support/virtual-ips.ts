@@ -3,7 +3,7 @@ import { holdersOf, virtualAddress, type VirtualIp } from '../../../design/graph
 import type { RuleContext, RuleFix } from '../rule.ts';
 import { freeAddressBeside } from '../../../design/commands/parts/proposed-addresses.ts';
 
-/** {@link virtualAddress} as a fact that a rule needs. */
+/** {@link virtualAddress} with the signature that a rule's `needs` expects. */
 export function vipAddressFact(_: TopologyIndex, endpoint: VirtualIp): string | undefined {
   return virtualAddress(endpoint);
 }
@@ -15,7 +15,7 @@ export function freeAddressFix(endpoint: VirtualIp, { index }: RuleContext): Rul
   return {
     suggestion: 'Use {address}, which is unused in this design',
     data: { address },
-    // Only the owner of the network knows whether another device has it.
+    // Mark the address as an example, because a device outside the design may already use it.
     commands: [
       {
         type: 'update-element',

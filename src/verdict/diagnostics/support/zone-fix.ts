@@ -8,25 +8,28 @@ import { evaluateScenario } from '../../analysis/evaluate.ts';
 import type { UnavailabilityCause } from '../../analysis/verdict.ts';
 import { lossIn } from './survival.ts';
 
-/** Spreads each layer that fails with a zone. Refuses the draft if the API still fails with it. */
+/**
+ * Moves or adds etcd members, load balancers and masters so that the API survives the loss of
+ * `zone`. Rejects the draft if that is not enough.
+ */
 export function surviveLoss(draft: DesignDraft, zone: string): void {
   const stateNow = () => evaluateScenario(draft.index, { failed: [zone] })[0];
-  const lacks = (cause: UnavailabilityCause): boolean =>
+  const failsWith = (cause: UnavailabilityCause): boolean =>
     stateNow()?.causes.includes(cause) === true;
   const spread = (layer: readonly Component[]): void =>
     spreadLayer(draft, layer, 'zone', layer.length - 1);
-  for (const cluster of lacks('no-quorum') ? draft.index.topology.etcdClusters : []) {
+  for (const cluster of failsWith('no-quorum') ? draft.index.topology.etcdClusters : []) {
     ensureZones(draft, enoughLocations);
     if (votersOf(draft.index, cluster).length % 2 === 0) addVoter(draft, cluster);
     spreadVoters(draft, cluster, 'zone');
   }
-  if (lacks('no-endpoint')) {
+  if (failsWith('no-endpoint')) {
     const { loadBalancers, componentsOnHost } = draft.index;
     const canMove = loadBalancers.some(({ host }) => componentsOnHost.get(host)?.length === 1);
     if (canMove && loadBalancers.length > 1) spread(loadBalancers);
     else if (loadBalancers.length > 0) growLayer(draft, 'load-balancer');
   }
-  if (lacks('no-control-plane')) spread(draft.index.controlPlanes);
+  if (failsWith('no-control-plane')) spread(draft.index.controlPlanes);
   const state = stateNow();
   if (state === undefined || lossIn(state) !== undefined) draft.refuse();
 }

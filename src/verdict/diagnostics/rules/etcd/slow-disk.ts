@@ -31,8 +31,8 @@ export const rule = ruleOnEtcdHost({
     if (time === undefined) return disk === 'hdd' && { says: 'hdd', on: [host, member] };
     return time > most && { data: { time, most }, on: [host, member] };
   },
-  // The inventory lists the kind of disk to provide. A measured value changes only with a new
-  // measurement.
+  // Only `hdd` has a fix, because the kind of disk is a plan. A measured `fsyncP99` changes only
+  // with a new measurement.
   fix: ({ host: { name } }, _, { messageId }) =>
     messageId === 'hdd' && {
       suggestion: 'Plan an SSD for “{host}”',

@@ -9,7 +9,7 @@ import {
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './state-flag.ts';
 
-const state = (value: string, patch: Partial<EtcdCluster> = {}) => ({
+const withClusterState = (value: string, patch: Partial<EtcdCluster> = {}) => ({
   options: toProgramOptions({ 'initial-cluster-state': value }),
   ...patch,
 });
@@ -20,32 +20,32 @@ const learner = {
 ruleTester(rule, {
   valid: [
     { name: 'the values from the bundle, with a learner', topology: externalEtcd(learner) },
-    { name: '“new” for the first members', topology: externalEtcd(state('new')) },
+    { name: '“new” for the first members', topology: externalEtcd(withClusterState('new')) },
     {
       name: '“existing” for a running cluster',
-      topology: externalEtcd(state('existing', { runningVersion: '3.6.14' })),
+      topology: externalEtcd(withClusterState('existing', { runningVersion: '3.6.14' })),
     },
     {
       name: '“new” for a single master',
-      topology: withCluster(topology().stacked(1), state('new')),
+      topology: withCluster(topology().stacked(1), withClusterState('new')),
     },
   ],
   invalid: [
     {
       name: '“existing” for a cluster that does not exist yet',
-      topology: externalEtcd(state('existing')),
+      topology: externalEtcd(withClusterState('existing')),
       diagnostics: [{ messageId: 'existing', severity: 'error', targets: ['etcd'] }],
       fix: 'suggestion',
     },
     {
       name: '“new” for a learner',
-      topology: externalEtcd(state('new', learner)),
+      topology: externalEtcd(withClusterState('new', learner)),
       diagnostics: [{ messageId: 'joiner', targets: ['etcd', 'e3'], data: { members: 'etcd-3' } }],
       fix: 'suggestion',
     },
     {
       name: '“new” for masters that join',
-      topology: stackedEtcdDesign(state('new')),
+      topology: stackedEtcdDesign(withClusterState('new')),
       diagnostics: [{ messageId: 'joiner', targets: ['etcd', 'e2', 'e3'] }],
       fix: 'suggestion',
     },

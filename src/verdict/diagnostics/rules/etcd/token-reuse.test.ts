@@ -11,7 +11,7 @@ const token = (value: string) => ({
 });
 
 /** Two clusters, the second one for events. */
-const two = (first: string, second: string) =>
+const twoClusters = (first: string, second: string) =>
   externalEtcd(token(first)).with(({ etcdClusters }) => {
     const [cluster] = etcdClusters;
     if (cluster)
@@ -28,7 +28,7 @@ ruleTester(rule, {
   valid: [
     { name: 'the token from the bundle', topology: externalEtcd() },
     { name: 'a unique token', topology: externalEtcd(token('paris-1')) },
-    { name: 'two unique tokens', topology: two('paris-1', 'paris-2') },
+    { name: 'two unique tokens', topology: twoClusters('paris-1', 'paris-2') },
     {
       name: 'the default token, as kubeadm leaves it',
       topology: stackedEtcdDesign(token('etcd-cluster')),
@@ -43,7 +43,7 @@ ruleTester(rule, {
     },
     {
       name: 'the same token in two clusters',
-      topology: two('paris', 'paris'),
+      topology: twoClusters('paris', 'paris'),
       diagnostics: [
         {
           messageId: 'shared',

@@ -3,7 +3,10 @@ import { addVoter } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
-/** A third master also brings the third member, so that remedy takes priority. */
+/**
+ * Yields to control-plane/two-masters-stacked, because its fix (a third master) also adds the third
+ * member.
+ */
 export const rule = ruleOnEtcd({
   id: 'etcd/two-members',
   severity: 'error',

@@ -5,8 +5,8 @@ import { ruleOnEtcd } from '../../support/rule-on.ts';
 import { spreadVoters } from '../../../../design/commands/layers/spread.ts';
 
 /**
- * Reports the distribution of the members over the zones, on the cluster. Other rules report the
- * loss of a zone, on the zone.
+ * Reports an etcd cluster in three or more zones, one of which has more voters than may fail. Other
+ * rules report that zone's loss.
  */
 export const rule = ruleOnEtcd({
   id: 'etcd/unbalanced',

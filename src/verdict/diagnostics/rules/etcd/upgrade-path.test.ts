@@ -9,7 +9,7 @@ const upgrade = (runningVersion: string, version: string) =>
   externalEtcd({ runningVersion, version });
 const stacked = (runningVersion: string, kubernetesVersion: string) =>
   stackedEtcdDesign({ runningVersion }).cluster({ kubernetesVersion });
-const goesTo =
+const expectNewestPatch =
   (minor: number) =>
   ({ etcdClusters: [cluster] }: Topology) =>
     expect(cluster?.version).toBe(newestEtcd(minor));
@@ -43,35 +43,35 @@ ruleTester(rule, {
         },
       ],
       fix: 'suggestion',
-      fixed: goesTo(5),
+      fixed: expectNewestPatch(5),
     },
     {
       name: '3.6, too old for 3.7',
       topology: upgrade('3.6.10', '3.7.1'),
       diagnostics: [{ messageId: 'patch', data: { least: '3.6.11' } }],
       fix: 'suggestion',
-      fixed: goesTo(6),
+      fixed: expectNewestPatch(6),
     },
     {
       name: 'two minor versions at once',
       topology: upgrade('3.4.45', '3.6.14'),
       diagnostics: [{ messageId: 'skips', severity: 'error' }],
       fix: 'suggestion',
-      fixed: goesTo(5),
+      fixed: expectNewestPatch(5),
     },
     {
       name: 'two minor versions at once from a safe version',
       topology: upgrade('3.5.33', '3.7.1'),
       diagnostics: [{ messageId: 'skips' }],
       fix: 'suggestion',
-      fixed: goesTo(6),
+      fixed: expectNewestPatch(6),
     },
     {
       name: 'two minor versions at once from a version that needs a patch first',
       topology: upgrade('3.5.9', '3.7.1'),
       diagnostics: [{ messageId: 'skips' }],
       fix: 'suggestion',
-      fixed: goesTo(5),
+      fixed: expectNewestPatch(5),
     },
     {
       name: 'an unknown version',

@@ -39,7 +39,8 @@ export const rule = ruleOnEtcd({
   wrong: ({ placement }, { upgrade: { running, planned } }) => {
     const data = { running: releaseText(running), version: releaseText(planned) };
     if (planned.minor > running.minor + 1) return { data };
-    // On masters, kubeadm never installs a newer patch than this one.
+    // For stacked etcd, require only the newest patch release that kubeadm installs of this minor
+    // version.
     const newest = placement === 'stacked' ? newestStackedEtcd(running.minor) : undefined;
     const asked = leastBeforeUpgrade(running);
     const least = newest ?? asked;
@@ -55,7 +56,7 @@ export const rule = ruleOnEtcd({
       }
     );
   },
-  // kubeadm chooses the version of a stacked cluster.
+  // No fix for stacked etcd, because kubeadm chooses its version.
   fix: ({ placement }, { upgrade: { running, planned } }) => {
     const [version] = etcdPath(releaseText(running), releaseText(planned));
     return (

@@ -3,21 +3,21 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './goal-missed.ts';
 
-const sound = (masters = 3) => topology().stacked(masters).kubeVip('10.0.0.100');
-const wanting = (goal: NonNullable<Topology['checks']['goal']>) => (design: Topology) => {
+const soundDesign = (masters = 3) => topology().stacked(masters).kubeVip('10.0.0.100');
+const setGoal = (goal: NonNullable<Topology['checks']['goal']>) => (design: Topology) => {
   design.checks.goal = goal;
 };
 
 ruleTester(rule, {
   valid: [
-    { name: 'the goal of the profile', topology: sound() },
-    { name: 'two hosts of five', topology: sound(5).with(wanting({ hosts: 2, zones: 0 })) },
+    { name: 'the goal of the profile', topology: soundDesign() },
+    { name: 'two hosts of five', topology: soundDesign(5).with(setGoal({ hosts: 2, zones: 0 })) },
     { name: 'a sketch', topology: topology().controlPlanes(1) },
   ],
   invalid: [
     {
       name: 'two hosts of three',
-      topology: sound().with(wanting({ hosts: 2, zones: 0 })),
+      topology: soundDesign().with(setGoal({ hosts: 2, zones: 0 })),
       diagnostics: [
         { messageId: 'several', severity: 'error', data: { goal: 'Survives any two hosts' } },
       ],
@@ -29,7 +29,7 @@ ruleTester(rule, {
         .zones(3)
         .stacked(3)
         .kubeVip('10.0.0.100')
-        .with(wanting({ hosts: 1, zones: 1, hostToo: true })),
+        .with(setGoal({ hosts: 1, zones: 1, hostToo: true })),
       diagnostics: [{ messageId: 'several' }],
       fix: 'none',
     },
@@ -40,7 +40,7 @@ ruleTester(rule, {
         .domain('rack', 'r2')
         .stacked(3, { in: ['r1', 'r2'] })
         .kubeVip('10.0.0.100')
-        .with(wanting({ hosts: 1, zones: 1, kind: 'rack' })),
+        .with(setGoal({ hosts: 1, zones: 1, kind: 'rack' })),
       diagnostics: [{ messageId: 'single' }],
       fix: 'none',
     },
@@ -57,7 +57,7 @@ ruleTester(rule, {
     },
     {
       name: 'a zone, although the design has none',
-      topology: sound().profile('multi-zone'),
+      topology: soundDesign().profile('multi-zone'),
       diagnostics: [{ messageId: 'unplaced' }],
       fix: 'none',
     },

@@ -2,7 +2,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './hypervisor.ts';
 
-const machines = () =>
+const threeHypervisors = () =>
   topology()
     .domain('hypervisor', 'vmhost-1')
     .domain('hypervisor', 'vmhost-2')
@@ -13,18 +13,18 @@ ruleTester(rule, {
   valid: [
     {
       name: 'one hypervisor per host',
-      topology: machines().stacked(3, each).loadBalancers(2, each).vip('10.0.0.100'),
+      topology: threeHypervisors().stacked(3, each).loadBalancers(2, each).vip('10.0.0.100'),
     },
     {
       name: 'five voters on three, the best possible',
-      topology: machines().stacked(5, each).kubeVip('10.0.0.100'),
+      topology: threeHypervisors().stacked(5, each).kubeVip('10.0.0.100'),
     },
     { name: 'bare metal', topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100') },
   ],
   invalid: [
     {
       name: 'two of five voters on one hypervisor',
-      topology: machines()
+      topology: threeHypervisors()
         .domain('hypervisor', 'vmhost-4')
         .domain('hypervisor', 'vmhost-5')
         .stacked(5, { in: ['vmhost-1', 'vmhost-1'] })
@@ -45,7 +45,7 @@ ruleTester(rule, {
     },
     {
       name: 'both load balancers on one hypervisor',
-      topology: machines()
+      topology: threeHypervisors()
         .stacked(3, each)
         .loadBalancers(2, { in: ['vmhost-2'] })
         .vip('10.0.0.100'),

@@ -5,7 +5,10 @@ import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { nameList, networkSettings } from '../../../conditions/condition.ts';
 
-/** Reports the missing time on the network settings. etcd/multi-region covers etcd in regions. */
+/**
+ * Reports regions without a round-trip time between them. etcd/multi-region reports that etcd spans
+ * regions.
+ */
 export const rule = ruleOnDesign({
   id: 'failure-domain/region-spread',
   severity: 'warning',
@@ -25,7 +28,7 @@ export const rule = ruleOnDesign({
     const core = [...index.controlPlanes, ...index.etcdMembers];
     const regions = groupByDomain(index, core, 'region').groups.map(({ domain }) => domain);
     const unknown = regions.filter((region) =>
-      regions.some((other) => other !== region && !isMeasured(index, region, other)),
+      regions.some((other) => other !== region && !hasRoundTripTime(index, region, other)),
     );
     return (
       unknown.length > 0 && {
@@ -37,10 +40,11 @@ export const rule = ruleOnDesign({
   fix: null,
 });
 
-function isMeasured(index: TopologyIndex, a: FailureDomain, b: FailureDomain): boolean {
-  const lies = (id: string, region: FailureDomain): boolean =>
+function hasRoundTripTime(index: TopologyIndex, a: FailureDomain, b: FailureDomain): boolean {
+  const isInRegion = (id: string, region: FailureDomain): boolean =>
     domainChain(index, id).includes(region);
   return index.topology.network.roundTripTimes.some(
-    ({ from, to }) => (lies(from, a) && lies(to, b)) || (lies(from, b) && lies(to, a)),
+    ({ from, to }) =>
+      (isInRegion(from, a) && isInRegion(to, b)) || (isInRegion(from, b) && isInRegion(to, a)),
   );
 }

@@ -4,7 +4,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './backends-incomplete.ts';
 
-const without = (id: string) => (design: Topology) => {
+const removeLink = (id: string) => (design: Topology) => {
   design.links = design.links.filter((link) => link.id !== id);
 };
 
@@ -43,7 +43,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'a master missing from one load balancer',
-      topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100').with(without('lb2-m3')),
+      topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100').with(removeLink('lb2-m3')),
       diagnostics: [
         {
           messageId: 'missing',

@@ -4,22 +4,22 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
 import { rule } from './check-missing.ts';
 
-const vip = (patch: Partial<VipEndpoint>, balancers = 2) =>
+const withVip = (patch: Partial<VipEndpoint>, balancers = 2) =>
   topology().stacked(3).loadBalancers(balancers).vip('10.0.0.100', patch);
 
 ruleTester(rule, {
   valid: [
-    { name: 'the check from the bundle', topology: vip({}) },
+    { name: 'the check from the bundle', topology: withVip({}) },
     {
       name: 'a check that includes the masters',
-      topology: vip({ check: 'backends', checkFall: 5 }),
+      topology: withVip({ check: 'backends', checkFall: 5 }),
     },
-    { name: 'a single holder, which none could replace', topology: vip({ check: 'none' }, 1) },
+    { name: 'a single holder, which none could replace', topology: withVip({ check: 'none' }, 1) },
   ],
   invalid: [
     {
       name: 'no check',
-      topology: vip({ check: 'none' }),
+      topology: withVip({ check: 'none' }),
       diagnostics: [{ messageId: 'missing', severity: 'error', targets: ['vip'] }],
       fix: 'safe',
       fixed: ({ endpoints: [endpoint] }) =>

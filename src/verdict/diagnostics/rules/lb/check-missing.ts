@@ -17,7 +17,8 @@ export const rule = ruleOnVip({
   remedy:
     'Make keepalived check the load balancer on its own host. Without a load balancer, check kube-apiserver there.',
   references: [references.kubeadmConsiderations, references.keepalivedConf],
-  // The only imported host probably has a partner.
+  // A VIP with one member is reported too if the load balancers are unknown. The import probably
+  // missed the second host.
   wrong: ({ settings, members }, { index }) =>
     settings.check === 'none' &&
     (members.length > 1 || isUnknown(index.topology, 'load-balancers')) && {

@@ -3,7 +3,7 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
 import { rule } from './check-not-local.ts';
 
-const vip = (check: VipEndpoint['check']) =>
+const withVip = (check: VipEndpoint['check']) =>
   topology()
     .stacked(3)
     .loadBalancers(2)
@@ -11,21 +11,21 @@ const vip = (check: VipEndpoint['check']) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'the check from the bundle', topology: vip(undefined) },
-    { name: 'a check of the load balancer', topology: vip('load-balancer') },
-    { name: 'a check through the load balancer', topology: vip('backends') },
-    { name: 'no check (reported by another rule)', topology: vip('none') },
+    { name: 'the check from the bundle', topology: withVip(undefined) },
+    { name: 'a check of the load balancer', topology: withVip('load-balancer') },
+    { name: 'a check through the load balancer', topology: withVip('backends') },
+    { name: 'no check (reported by another rule)', topology: withVip('none') },
   ],
   invalid: [
     {
       name: 'a check of the VIP itself',
-      topology: vip('vip'),
+      topology: withVip('vip'),
       diagnostics: [{ messageId: 'vip', severity: 'error', targets: ['vip'] }],
       fix: 'safe',
     },
     {
       name: 'a check of a kube-apiserver',
-      topology: vip('api-server'),
+      topology: withVip('api-server'),
       diagnostics: [{ messageId: 'apiServer', targets: ['vip'] }],
       fix: 'safe',
     },

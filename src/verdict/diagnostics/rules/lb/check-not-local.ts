@@ -20,7 +20,8 @@ export const rule = ruleOnVip({
   ],
   wrong: ({ endpoint, settings: { check } }, { design }) => {
     if (check === 'vip') return { says: 'vip' };
-    // If the assumed load balancers do not exist, the API server is the right thing to check.
+    // Accept a check of the API server if the import only assumed the load balancers. Without them,
+    // it is the right check.
     const isAssumed = endpoint.members.some((id) => ifUnknown(design.topology, 'invented', id));
     return check === 'api-server' && !isAssumed && { says: 'apiServer' };
   },

@@ -4,26 +4,26 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { LoadBalancer, VipEndpoint } from '../../../../design/model/topology.ts';
 import { rule } from './check-too-fast.ts';
 
-const vip = (patch: Partial<VipEndpoint>, balancer: Partial<LoadBalancer> = {}) =>
+const withVip = (patch: Partial<VipEndpoint>, balancer: Partial<LoadBalancer> = {}) =>
   topology().stacked(3).loadBalancers(2, balancer).vip('10.0.0.100', patch);
 
 ruleTester(rule, {
   valid: [
-    { name: 'the fast check of the load balancer alone', topology: vip({ checkInterval: 1 }) },
+    { name: 'the fast check of the load balancer alone', topology: withVip({ checkInterval: 1 }) },
     {
       name: 'a slower check that includes the masters',
-      topology: vip({ check: 'backends', checkFall: 4 }),
+      topology: withVip({ check: 'backends', checkFall: 4 }),
     },
     {
       name: 'an even faster HAProxy',
-      topology: vip({ check: 'backends' }, { checkInterval: 1 }),
+      topology: withVip({ check: 'backends' }, { checkInterval: 1 }),
     },
-    { name: 'NGINX', topology: vip({ check: 'backends' }, { software: 'nginx' }) },
+    { name: 'NGINX', topology: withVip({ check: 'backends' }, { software: 'nginx' }) },
   ],
   invalid: [
     {
       name: 'a check that includes the masters, as fast as HAProxy',
-      topology: vip({ check: 'backends' }),
+      topology: withVip({ check: 'backends' }),
       diagnostics: [
         {
           messageId: 'fast',
@@ -37,7 +37,10 @@ ruleTester(rule, {
     },
     {
       name: 'HAProxy too slow for any number of checks',
-      topology: vip({ check: 'backends', checkInterval: 1 }, { checkInterval: 60, checkFall: 20 }),
+      topology: withVip(
+        { check: 'backends', checkInterval: 1 },
+        { checkInterval: 60, checkFall: 20 },
+      ),
       diagnostics: [{ messageId: 'fast', data: { seconds: 3, haproxy: 1_200 } }],
       fix: 'none',
     },

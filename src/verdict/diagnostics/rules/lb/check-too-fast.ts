@@ -24,7 +24,7 @@ export const rule = ruleOnFailoverVip({
   wrong: (vip) => {
     const { check, checkInterval, checkFall } = vip.settings;
     const seconds = checkInterval * checkFall;
-    const haproxy = haproxyWindow(vip);
+    const haproxy = haproxyDetectionTime(vip);
     return (
       check === 'backends' &&
       !hasFault(vip.endpoint, 'check-unknown') &&
@@ -32,7 +32,7 @@ export const rule = ruleOnFailoverVip({
     );
   },
   fix: (vip) => {
-    const checkFall = Math.floor(haproxyWindow(vip) / vip.settings.checkInterval) + 1;
+    const checkFall = Math.floor(haproxyDetectionTime(vip) / vip.settings.checkInterval) + 1;
     return (
       checkFall <= MOST_FAILURES && {
         safe: 'Move the VIP after {checkFall} failed {checkFall|check|checks}',
@@ -47,7 +47,7 @@ export const rule = ruleOnFailoverVip({
  * Returns the longest check time of the load balancers in seconds. 0 without HAProxy, because only
  * HAProxy checks its masters.
  */
-function haproxyWindow({ members }: ConfiguredVip): number {
+function haproxyDetectionTime({ members }: ConfiguredVip): number {
   return Math.max(
     0,
     ...members

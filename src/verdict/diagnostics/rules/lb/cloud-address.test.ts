@@ -2,7 +2,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './cloud-address.ts';
 
-const behind = (provider: 'aws' | 'gcp', endpoint: string) =>
+const behindCloudBalancer = (provider: 'aws' | 'gcp', endpoint: string) =>
   topology()
     .zones(3)
     .stacked(3)
@@ -12,13 +12,13 @@ const behind = (provider: 'aws' | 'gcp', endpoint: string) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'a DNS name on AWS', topology: behind('aws', 'api.corp.example') },
-    { name: 'an address on Google Cloud', topology: behind('gcp', '') },
+    { name: 'a DNS name on AWS', topology: behindCloudBalancer('aws', 'api.corp.example') },
+    { name: 'an address on Google Cloud', topology: behindCloudBalancer('gcp', '') },
   ],
   invalid: [
     {
       name: 'an address on AWS',
-      topology: behind('aws', ''),
+      topology: behindCloudBalancer('aws', ''),
       diagnostics: [{ messageId: 'ip' }],
       fix: 'none',
     },

@@ -5,8 +5,8 @@ import { rule } from './dns-only.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'a name for the load balancers', topology: named(['lb1', 'lb2']) },
-    { name: 'a name for one master', topology: named(['m1']) },
+    { name: 'a name for the load balancers', topology: withVipAndDnsName(['lb1', 'lb2']) },
+    { name: 'a name for one master', topology: withVipAndDnsName(['m1']) },
     {
       name: 'a name with health checks for three masters',
       topology: topology().stacked(3).dnsName(['m1', 'm2', 'm3'], { healthChecks: true }),
@@ -15,7 +15,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'a name for three masters although there are load balancers',
-      topology: named(['m1', 'm2', 'm3']),
+      topology: withVipAndDnsName(['m1', 'm2', 'm3']),
       diagnostics: [
         { messageId: 'direct', severity: 'warning', targets: ['dns', 'm1', 'm2', 'm3'] },
       ],
@@ -24,13 +24,13 @@ ruleTester(rule, {
     },
     {
       name: 'a name for masters and a load balancer',
-      topology: named(['m1', 'm2', 'lb1']),
+      topology: withVipAndDnsName(['m1', 'm2', 'lb1']),
       diagnostics: [{ messageId: 'direct', targets: ['dns', 'm1', 'm2'] }],
       fix: 'suggestion',
     },
     {
       name: 'a name for three masters, without load balancers',
-      topology: dns(topology().stacked(3), ['m1', 'm2', 'm3']),
+      topology: addDnsName(topology().stacked(3), ['m1', 'm2', 'm3']),
       diagnostics: [{ messageId: 'direct', targets: ['dns', 'm1', 'm2', 'm3'] }],
       fix: 'suggestion',
       fixed: ({ endpoints }) => expect(endpoints.map(({ kind }) => kind)).toEqual(['vip']),
@@ -38,11 +38,11 @@ ruleTester(rule, {
   ],
 });
 
-function named(targets: readonly string[]) {
-  return dns(topology().stacked(3).loadBalancers(2).vip('10.0.0.100'), targets);
+function withVipAndDnsName(targets: readonly string[]) {
+  return addDnsName(topology().stacked(3).loadBalancers(2).vip('10.0.0.100'), targets);
 }
 
-function dns(builder: TopologyBuilder, targets: readonly string[]) {
+function addDnsName(builder: TopologyBuilder, targets: readonly string[]) {
   return builder.with((design) => {
     design.endpoints.push({ kind: 'dns', id: 'dns', name: 'dns' });
     for (const to of targets) {

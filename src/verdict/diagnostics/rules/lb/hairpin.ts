@@ -7,8 +7,8 @@ import { ifUnknown } from '../../../../design/model/unknown.ts';
 import { ruleOnCloudBalancer } from '../../support/rule-on.ts';
 
 /**
- * Does not apply if the targets are other load balancers, because then the masters are not targets.
- * On AWS and Alibaba Cloud, the exported files turn off client addresses, which avoids the problem.
+ * Reports cloud load balancers without hairpinning that forward directly to masters. On AWS and
+ * Alibaba Cloud, the exported files avoid the problem by turning off client IP preservation.
  */
 export const rule = ruleOnCloudBalancer({
   id: 'lb/hairpin',
@@ -29,9 +29,9 @@ export const rule = ruleOnCloudBalancer({
     'kubernetes-sigs/cluster-api-provider-gcp issue 1407: https://github.com/kubernetes-sigs/cluster-api-provider-gcp/issues/1407',
   ],
   wrong: (endpoint, { index }) => {
-    const problem = problemOf(endpoint);
+    const problem = hairpinProblemOf(endpoint);
     if (problem === undefined || reachesItself(index.topology.cluster, endpoint)) return false;
-    // Programs on a master then never use the endpoint.
+    // With the installer's built-in proxy, programs on a master never use the endpoint.
     if (impliedProxyOf(index) !== undefined) return false;
     if (controlPlaneBackendsOf(index, endpoint.id).length === 0) return false;
     const assumes = ifUnknown(index.topology, 'master-access', endpoint.id);
@@ -44,7 +44,7 @@ export const rule = ruleOnCloudBalancer({
       selfAccessProblem({ ...cluster, endpoint: name }, { ...endpoint, ...patch }) === undefined;
     if (worksWith(cluster.endpoint))
       return { safe: 'Resolve the endpoint’s name to each master’s own address', patch };
-    // The example waits in Hosts for the real name.
+    // Use an example name. The Hosts table then asks the user for the real one.
     const name = `k8s-api.${exampleDomain}`;
     return (
       worksWith(name) && {
@@ -59,7 +59,7 @@ export const rule = ruleOnCloudBalancer({
 /**
  * Returns what happens if a provider's layer 4 load balancer sends a connection back to its source.
  */
-function problemOf({ provider, scheme }: CloudLoadBalancer) {
+function hairpinProblemOf({ provider, scheme }: CloudLoadBalancer) {
   if (provider === 'gcp') return { says: 'answeredItself', severity: 'warning' } as const;
   return (provider === 'azure' || provider === 'tencent') && scheme === 'internal'
     ? ({ says: 'impossible', severity: 'error' } as const)

@@ -8,7 +8,7 @@ import {
 } from '../../../../design/model/schema/faults.ts';
 import { rule } from './imported-fault.ts';
 
-const drawn = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
+const soundDesign = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
 
 const warnings: readonly FaultKind[] = [
   'masters-unchecked',
@@ -19,7 +19,7 @@ const warnings: readonly FaultKind[] = [
 
 /** @param element id of the host, load balancer or VIP */
 const withFault = (element: string, ...kinds: readonly FaultKind[]) =>
-  drawn().with(({ hosts, components, endpoints }) => {
+  soundDesign().with(({ hosts, components, endpoints }) => {
     const found = [...hosts, ...components, ...endpoints].find(({ id }) => id === element);
     Object.assign(found ?? {}, {
       faults: kinds.map((kind) => ({
@@ -30,7 +30,7 @@ const withFault = (element: string, ...kinds: readonly FaultKind[]) =>
     });
   });
 
-const rejected = (element: string, kind: FaultKind) => ({
+const invalidCase = (element: string, kind: FaultKind) => ({
   name: kind,
   topology: withFault(element, kind),
   diagnostics: [
@@ -44,11 +44,11 @@ const rejected = (element: string, kind: FaultKind) => ({
 });
 
 ruleTester(rule, {
-  valid: [{ name: 'a design without imported files', topology: drawn() }],
+  valid: [{ name: 'a design without imported files', topology: soundDesign() }],
   invalid: [
-    ...hostFaults.map((kind) => rejected('host-m1', kind)),
-    ...loadBalancerFaults.map((kind) => rejected('lb1', kind)),
-    ...vipFaults.map((kind) => rejected('vip', kind)),
+    ...hostFaults.map((kind) => invalidCase('host-m1', kind)),
+    ...loadBalancerFaults.map((kind) => invalidCase('lb1', kind)),
+    ...vipFaults.map((kind) => invalidCase('vip', kind)),
     ...(
       [
         ['shared-ipvs', 'warning'],

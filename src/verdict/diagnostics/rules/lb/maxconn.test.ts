@@ -4,19 +4,19 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import { rule } from './maxconn.ts';
 
-const planned = (plannedNodes: number, patch: Partial<LoadBalancer> = {}) =>
+const withPlannedNodes = (plannedNodes: number, patch: Partial<LoadBalancer> = {}) =>
   topology().cluster({ plannedNodes }).stacked(3).loadBalancers(1, patch);
 
 ruleTester(rule, {
   valid: [
     { name: 'default limit', topology: topology().stacked(3).workers(20).loadBalancers(1) },
-    { name: 'as many nodes as the default allows', topology: planned(760) },
-    { name: 'just enough', topology: planned(100, { maxConnections: 1_400 }) },
+    { name: 'as many nodes as the default allows', topology: withPlannedNodes(760) },
+    { name: 'just enough', topology: withPlannedNodes(100, { maxConnections: 1_400 }) },
   ],
   invalid: [
     {
       name: 'more nodes than the default allows',
-      topology: planned(5_000),
+      topology: withPlannedNodes(5_000),
       diagnostics: [
         {
           messageId: 'few',

@@ -33,14 +33,14 @@ export const rule = ruleOnLoadBalancer({
   ],
   wrong: (loadBalancer, { index }) => {
     const { maxConnections: connections } = loadBalancerSettings(loadBalancer);
-    const needed = neededBy(index);
+    const needed = neededConnections(index);
     return (
       hasProxy(loadBalancer) &&
       connections < needed && { data: { connections, nodes: nodeCount(index), needed } }
     );
   },
   fix: (loadBalancer, { index }) => {
-    const maxConnections = Math.ceil(neededBy(index) / ROUND) * ROUND;
+    const maxConnections = Math.ceil(neededConnections(index) / ROUND) * ROUND;
     const files = filesFor(loadBalancer, maxConnections);
     const isEnough = files <= loadBalancerSettings(loadBalancer).fileLimit;
     return {
@@ -51,7 +51,7 @@ export const rule = ruleOnLoadBalancer({
   },
 });
 
-function neededBy(index: TopologyIndex): number {
+function neededConnections(index: TopologyIndex): number {
   const { perNode, clients, reserve } = thresholds;
   return reserve.value * (perNode.value * nodeCount(index) + clients.value);
 }

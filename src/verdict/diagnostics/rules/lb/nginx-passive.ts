@@ -2,7 +2,10 @@ import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.
 import { answersReadyz } from '../../../../design/model/installer.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
 
-/** A user who selects a TCP check for NGINX knows its limits. */
+/**
+ * Reports NGINX only if it is set to check `/readyz`. A user who selects a TCP check expects no
+ * more than NGINX does.
+ */
 export const rule = ruleOnLoadBalancer({
   id: 'lb/nginx-passive',
   severity: 'warning',

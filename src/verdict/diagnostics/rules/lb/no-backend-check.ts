@@ -12,7 +12,10 @@ import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import { subnetOf } from '../../../../design/graph/virtual-ips.ts';
 import { ruleOnFailoverVip } from '../../support/rule-on.ts';
 
-/** Only if the design has both subnets, so that there is certainly a router between them. */
+/**
+ * Reports only if the load balancers and masters are in different declared subnets, so that a
+ * router is certainly between them.
+ */
 export const rule = ruleOnFailoverVip({
   id: 'lb/no-backend-check',
   severity: 'info',

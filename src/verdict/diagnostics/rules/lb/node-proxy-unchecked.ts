@@ -2,7 +2,7 @@ import { answersReadyz } from '../../../../design/model/installer.ts';
 import { nodeProxySettings } from '../../../../design/model/node-proxy.ts';
 import { ruleOnNodeProxy } from '../../support/rule-on.ts';
 
-/** NGINX has no such checks. lb/tcp-check reports what it misses. */
+/** Only for HAProxy, because NGINX has no active health checks. lb/tcp-check covers NGINX. */
 export const rule = ruleOnNodeProxy({
   id: 'lb/node-proxy-unchecked',
   severity: 'warning',

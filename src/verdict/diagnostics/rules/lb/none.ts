@@ -7,7 +7,10 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';
 import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
 
-/** Clients of a DNS name for several masters depend on none of them. See lb/dns-only. */
+/**
+ * Not reported if a DNS name points to several masters, because clients can then fail over.
+ * lb/dns-only covers that case.
+ */
 export const rule = ruleOnDesign({
   id: 'lb/none',
   asksFront: ['none', 'builtIn'],

@@ -4,19 +4,25 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
 import { rule } from './nopreempt-master.ts';
 
-const vip = (patch: Partial<VipEndpoint>) =>
+const withVip = (patch: Partial<VipEndpoint>) =>
   topology().stacked(3).loadBalancers(2).vip('10.0.0.100', patch);
 
 ruleTester(rule, {
   valid: [
-    { name: 'BACKUP with nopreempt', topology: vip({ initialState: 'backup', preempt: false }) },
-    { name: 'default settings', topology: vip({}) },
-    { name: 'MASTER with preemption', topology: vip({ initialState: 'master', preempt: true }) },
+    {
+      name: 'BACKUP with nopreempt',
+      topology: withVip({ initialState: 'backup', preempt: false }),
+    },
+    { name: 'default settings', topology: withVip({}) },
+    {
+      name: 'MASTER with preemption',
+      topology: withVip({ initialState: 'master', preempt: true }),
+    },
   ],
   invalid: [
     {
       name: 'MASTER with nopreempt',
-      topology: vip({ initialState: 'master', preempt: false }),
+      topology: withVip({ initialState: 'master', preempt: false }),
       diagnostics: [{ messageId: 'cleared', severity: 'error', targets: ['vip'] }],
       fix: 'safe',
       fixed: ({ endpoints: [endpoint] }) =>
@@ -24,7 +30,7 @@ ruleTester(rule, {
     },
     {
       name: 'MASTER with the default for preemption',
-      topology: vip({ initialState: 'master' }),
+      topology: withVip({ initialState: 'master' }),
       diagnostics: [{ messageId: 'cleared' }],
       fix: 'safe',
     },

@@ -4,19 +4,19 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
 import { rule } from './preempt-delay-nopreempt.ts';
 
-const vip = (patch: Partial<VipEndpoint>) =>
+const withVip = (patch: Partial<VipEndpoint>) =>
   topology().stacked(3).loadBalancers(2).vip('10.0.0.100', patch);
 
 ruleTester(rule, {
   valid: [
-    { name: 'default settings', topology: vip({}) },
-    { name: 'a delay with preemption', topology: vip({ preempt: true, preemptDelay: 60 }) },
-    { name: 'a delay of zero', topology: vip({ preemptDelay: 0 }) },
+    { name: 'default settings', topology: withVip({}) },
+    { name: 'a delay with preemption', topology: withVip({ preempt: true, preemptDelay: 60 }) },
+    { name: 'a delay of zero', topology: withVip({ preemptDelay: 0 }) },
   ],
   invalid: [
     {
       name: 'a delay without preemption',
-      topology: vip({ preemptDelay: 60 }),
+      topology: withVip({ preemptDelay: 60 }),
       diagnostics: [
         { messageId: 'nopreempt', severity: 'warning', targets: ['vip'], data: { delay: 60 } },
       ],
@@ -25,7 +25,7 @@ ruleTester(rule, {
     },
     {
       name: 'a delay with state MASTER',
-      topology: vip({ preempt: true, preemptDelay: 5, initialState: 'master' }),
+      topology: withVip({ preempt: true, preemptDelay: 5, initialState: 'master' }),
       diagnostics: [{ messageId: 'master' }],
       fix: 'safe',
       fixed: ({ endpoints: [endpoint] }) =>

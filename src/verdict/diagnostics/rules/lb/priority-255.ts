@@ -29,7 +29,7 @@ export const rule = ruleOnLoadBalancer({
   references: [references.vrrp, references.keepalivedConf],
   wrong: invalidPriority,
   fix: (loadBalancer, { index }) => {
-    const priority = nearestFree(index, loadBalancer);
+    const priority = nearestFreePriority(index, loadBalancer);
     return (
       priority !== undefined && {
         safe: 'Set the priority to {priority}',
@@ -43,7 +43,7 @@ export const rule = ruleOnLoadBalancer({
 /**
  * Returns the nearest allowed priority that is not used, to keep the order of the load balancers.
  */
-function nearestFree(index: TopologyIndex, { priority }: LoadBalancer): number | undefined {
+function nearestFreePriority(index: TopologyIndex, { priority }: LoadBalancer): number | undefined {
   const used = new Set(index.loadBalancers.map((each) => each.priority));
   const allowed = Array.from({ length: thresholds.highest.value }, (_, i) => i + 1);
   const byNearness = priority >= thresholds.owner.value ? allowed.toReversed() : allowed;

@@ -5,12 +5,12 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './readyz-anonymous.ts';
 
-const anonymous = (...values: string[]) =>
+const withAnonymousAuth = (...values: string[]) =>
   topology()
     .cluster({ apiServerOptions: values.map((value) => ({ name: 'anonymous-auth', value })) })
     .stacked(3);
 
-const by = (installer: InstallerId, ...apiServerOptions: ProgramOption[]) =>
+const designFor = (installer: InstallerId, ...apiServerOptions: ProgramOption[]) =>
   topology().cluster({ installer, apiServerOptions }).stacked(3);
 const flag = (value: string) => ({ name: 'anonymous-auth', value });
 
@@ -19,18 +19,18 @@ ruleTester(rule, {
     { name: 'default settings', topology: topology().stacked(3).loadBalancers(2) },
     {
       name: 'RKE2 with a TCP check',
-      topology: by('rke2').loadBalancers(1, { healthCheck: 'tcp' }),
+      topology: designFor('rke2').loadBalancers(1, { healthCheck: 'tcp' }),
     },
     {
       name: 'k3s that allows anonymous access',
-      topology: by('k3s', flag('true')).loadBalancers(1),
+      topology: designFor('k3s', flag('true')).loadBalancers(1),
     },
-    { name: 'the proxy of k3s itself', topology: by('k3s').workers(1).nodeProxy() },
-    { name: 'a service without probes', topology: by('manual', flag('false')) },
-    { name: 'anonymous access allowed', topology: anonymous('true').loadBalancers(2) },
+    { name: 'the proxy of k3s itself', topology: designFor('k3s').workers(1).nodeProxy() },
+    { name: 'a service without probes', topology: designFor('manual', flag('false')) },
+    { name: 'anonymous access allowed', topology: withAnonymousAuth('true').loadBalancers(2) },
     {
       name: 'a flag that a later one overrides',
-      topology: anonymous('false', 'true').loadBalancers(2),
+      topology: withAnonymousAuth('false', 'true').loadBalancers(2),
     },
     {
       name: 'a file that limits anonymous access',
@@ -44,7 +44,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'HAProxy with a /readyz check',
-      topology: anonymous('false').loadBalancers(2).vip('10.0.0.100'),
+      topology: withAnonymousAuth('false').loadBalancers(2).vip('10.0.0.100'),
       diagnostics: [
         {
           messageId: 'probes',
@@ -57,12 +57,12 @@ ruleTester(rule, {
     },
     ...(
       [
-        ['RKE2', by('rke2'), 'installer', 'error'],
-        ['a service with the flag', by('manual', flag('false')), 'flag', 'error'],
-        ['an unknown installer', by('other'), 'unsure', 'warning'],
+        ['RKE2', designFor('rke2'), 'installer', 'error'],
+        ['a service with the flag', designFor('manual', flag('false')), 'flag', 'error'],
+        ['an unknown installer', designFor('other'), 'unsure', 'warning'],
         [
           'k0s with a file',
-          by('k0s', { name: 'authentication-config', value: '/a' }),
+          designFor('k0s', { name: 'authentication-config', value: '/a' }),
           'unsure',
           'warning',
         ],
@@ -75,10 +75,13 @@ ruleTester(rule, {
     })),
     ...(
       [
-        ['a TCP check', anonymous('F').loadBalancers(2, { healthCheck: 'tcp' })],
-        ['NGINX', anonymous('0').loadBalancers(2, { software: 'nginx' })],
-        ['a cloud load balancer with a TCP check', anonymous('false').cloudLoadBalancer('tencent')],
-        ['one master without a load balancer', anonymous('true', 'false')],
+        ['a TCP check', withAnonymousAuth('F').loadBalancers(2, { healthCheck: 'tcp' })],
+        ['NGINX', withAnonymousAuth('0').loadBalancers(2, { software: 'nginx' })],
+        [
+          'a cloud load balancer with a TCP check',
+          withAnonymousAuth('false').cloudLoadBalancer('tencent'),
+        ],
+        ['one master without a load balancer', withAnonymousAuth('true', 'false')],
       ] as const
     ).map(([name, design]) => ({
       name,

@@ -30,7 +30,7 @@ export const rule = ruleOnFailoverVip({
     'RFC 9568, section 6.1 (Active_Down_Interval)',
     'Measured with these settings: 3.4 s after a host failed, 6.2 s after HAProxy failed',
   ],
-  needs: { slow: (_, vip) => slowest(vip) },
+  needs: { slow: (_, vip) => slowestFailover(vip) },
   wrong: (_, { slow: { by, seconds } }) =>
     seconds > thresholds.gap.value && {
       says: by,
@@ -40,12 +40,15 @@ export const rule = ruleOnFailoverVip({
     const patch: Partial<VipEndpoint> = {
       advertInterval: Math.min(vip.settings.advertInterval, vrrpTimers.advertInterval),
       checkInterval: Math.min(vip.settings.checkInterval, vrrpCheckTimers.interval),
-      // A check that includes the masters is intentionally slower than HAProxy's own checks.
+      // Keep `checkFall` of a `backends` check, which must stay slower than HAProxy's own checks.
       ...(vip.settings.check === 'backends'
         ? {}
         : { checkFall: Math.min(vip.settings.checkFall, vrrpCheckTimers.fall) }),
     };
-    const after = slowest({ ...vip, settings: vrrpSettings({ ...vip.endpoint, ...patch }) });
+    const after = slowestFailover({
+      ...vip,
+      settings: vrrpSettings({ ...vip.endpoint, ...patch }),
+    });
     return (
       after !== undefined &&
       after.seconds <= thresholds.gap.value && {
@@ -57,7 +60,7 @@ export const rule = ruleOnFailoverVip({
   },
 });
 
-function slowest({
+function slowestFailover({
   settings,
   members: [first, second],
 }: ConfiguredVip): { by: 'silence' | 'check'; seconds: number } | undefined {

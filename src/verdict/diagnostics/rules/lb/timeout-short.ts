@@ -2,7 +2,10 @@ import { loadBalancerSettings } from '../../../../design/model/load-balancer-set
 import { references } from '../../support/references.ts';
 import { ruleOnForwarder } from '../../support/rule-on.ts';
 
-/** Idle timeout of the kubelet's streams. */
+/**
+ * The idle timeout in seconds that the fix sets: four hours, as for the kubelet's streaming
+ * connections.
+ */
 const PROPOSED = 14_400;
 
 const thresholds = {

@@ -18,6 +18,7 @@ export const rule = ruleOnVirtualIp({
     const range = index.topology.network.dhcpRanges.find((each) => rangeContains(each, address));
     return range !== undefined && { data: { address, range } };
   },
-  // The range belongs to the DHCP server, and the runbook says what to exclude there.
+  // The fix moves the VIP, because the range is set on the DHCP server. The runbook says what to
+  // exclude there.
   fix: freeAddressFix,
 });

@@ -4,7 +4,8 @@ import { freeAddressFix } from '../../support/virtual-ips.ts';
 import { sharedAddress } from '../../../conditions/vips.ts';
 
 /**
- * Reports every endpoint with the address except the first, so that one change fixes each problem.
+ * Reports each VIP that has the same address as an earlier one, so that one change fixes each
+ * problem.
  */
 export const rule = ruleOnVirtualIp({
   id: 'lb/vip-duplicate',

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './weight-too-small.ts';
 
-const vip = (checkWeight: number, ...priorities: number[]) =>
+const withVip = (checkWeight: number, ...priorities: number[]) =>
   topology()
     .stacked(3)
     .loadBalancers(priorities.length)
@@ -15,10 +15,10 @@ const vip = (checkWeight: number, ...priorities: number[]) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'a weight of −2 between 101 and 100', topology: vip(-2, 101, 100) },
-    { name: 'a weight of +2 between 101 and 100', topology: vip(2, 101, 100) },
-    { name: 'a weight above the priority difference', topology: vip(-30, 110, 100, 90) },
-    { name: 'no weight', topology: vip(0, 150, 100) },
+    { name: 'a weight of −2 between 101 and 100', topology: withVip(-2, 101, 100) },
+    { name: 'a weight of +2 between 101 and 100', topology: withVip(2, 101, 100) },
+    { name: 'a weight above the priority difference', topology: withVip(-30, 110, 100, 90) },
+    { name: 'no weight', topology: withVip(0, 150, 100) },
     {
       name: 'no preemption (reported by another rule)',
       topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100', { checkWeight: -2 }),
@@ -34,7 +34,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'a weight of +2 between 150 and 100',
-      topology: vip(2, 150, 100),
+      topology: withVip(2, 150, 100),
       diagnostics: [
         {
           messageId: 'small',
@@ -48,14 +48,14 @@ ruleTester(rule, {
     },
     {
       name: 'a weight that makes the priorities equal',
-      topology: vip(-10, 110, 100),
+      topology: withVip(-10, 110, 100),
       diagnostics: [{ messageId: 'small' }],
       fix: 'safe',
       fixed: ({ endpoints: [endpoint] }) => expect(endpoint).toMatchObject({ checkWeight: -20 }),
     },
     {
       name: 'a priority difference too large for any weight',
-      topology: vip(-10, 254, 3),
+      topology: withVip(-10, 254, 3),
       diagnostics: [{ messageId: 'small', data: { gap: 251 } }],
       fix: 'none',
     },

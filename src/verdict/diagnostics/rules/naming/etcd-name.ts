@@ -5,9 +5,8 @@ import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
 /**
- * Reports every member with the name except the first, including learners. Members of an external
- * cluster start under this name. kubeadm names stacked members after their nodes, so there only the
- * design is misleading.
+ * Reports each member or learner with the same name as an earlier one. For stacked etcd it is only
+ * a note, because kubeadm names members after their nodes.
  */
 export const rule = ruleOnEtcd({
   id: 'naming/etcd-name',

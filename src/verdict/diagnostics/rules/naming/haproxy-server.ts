@@ -2,7 +2,10 @@ import { nameOfServer, sameServerName } from '../../../conditions/load-balancers
 import { identifierSlug, uniqueNames } from '../../../../format/slug.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
-/** Reports every master with the name except the first, once for all load balancers. */
+/**
+ * Reports each master with the same backend server name as an earlier one, once for all load
+ * balancers.
+ */
 export const rule = ruleOnDesign({
   id: 'naming/haproxy-server',
   severity: 'error',

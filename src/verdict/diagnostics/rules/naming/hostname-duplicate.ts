@@ -4,7 +4,8 @@ import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 /**
- * Reports every host with the name except the first. naming/hostname-invalid reports empty names.
+ * Reports each host with the same name as an earlier one. naming/hostname-invalid reports empty
+ * names.
  */
 export const rule = ruleOnDesign({
   id: 'naming/hostname-duplicate',

@@ -3,7 +3,8 @@ import { hostNameFix } from '../../support/host-names.ts';
 import { ruleOnHost } from '../../support/rule-on.ts';
 
 /**
- * The bundle never uses such a name unchanged. This rule explains why the folder has another name.
+ * The bundle always sanitises unsafe host names. This rule tells the user why the host's folder has
+ * another name.
  */
 export const rule = ruleOnHost({
   id: 'naming/path-unsafe',

@@ -35,7 +35,7 @@ export const rule = ruleOnDesign({
       })),
     ];
   },
-  // The subnet of the hosts cannot be changed here.
+  // The fix replaces only a pod or service network. The hosts' subnet belongs to the real network.
   fix: (index, _, { messageId, data }) =>
     messageId !== 'hosts' &&
     replaceNetworkFix(index, messageId === 'pods' ? 'pod' : 'service', String(data['cidr'])),

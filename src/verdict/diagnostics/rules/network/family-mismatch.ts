@@ -37,14 +37,14 @@ export const rule = ruleOnDesign({
   references: [references.dualStack],
   wrong: familyMismatch,
   fix: (index, context, { messageId, targets: [target] }) => {
-    if (messageId === 'networks' || messageId === 'masters') return followMasters(index);
+    if (messageId === 'networks' || messageId === 'masters') return matchMasterFamiliesFix(index);
     const vip = virtualIps(index).find(({ id }) => id === target.id);
     return vip && freeAddressFix(vip, context);
   },
 });
 
 /** Gives pods and services one network for each family of the masters, and keeps those that fit. */
-function followMasters(index: TopologyIndex): RuleFix | undefined {
+function matchMasterFamiliesFix(index: TopologyIndex): RuleFix | undefined {
   const families = familiesOfMasters(index);
   const networks = (purpose: 'pod' | 'service', now: readonly string[]): string[] =>
     families.flatMap(

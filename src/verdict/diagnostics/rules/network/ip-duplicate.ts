@@ -3,7 +3,8 @@ import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 /**
- * Reports every host with the address except the first. No fix, because either host may be right.
+ * Reports each host with the same address as an earlier one. No fix, because either host may be
+ * right.
  */
 export const rule = ruleOnDesign({
   id: 'network/ip-duplicate',

@@ -3,33 +3,36 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './ip-invalid.ts';
 
-const sound = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
-const addressed = (...addresses: string[]) =>
-  sound().with((design) => {
+const soundDesign = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
+const withAddresses = (...addresses: string[]) =>
+  soundDesign().with((design) => {
     const host = design.hosts[0];
     if (host) host.addresses = addresses;
   });
 
 ruleTester(rule, {
   valid: [
-    { name: 'plain addresses', topology: sound() },
-    { name: 'both families', topology: addressed('10.0.0.11', 'fd00::11') },
+    { name: 'plain addresses', topology: soundDesign() },
+    { name: 'both families', topology: withAddresses('10.0.0.11', 'fd00::11') },
     { name: 'an empty canvas', topology: topology() },
     {
       name: 'an empty host and a worker without an address',
-      topology: sound()
+      topology: soundDesign()
         .host('spare')
         .workers(1)
         .with((design) => {
           for (const host of design.hosts.slice(5)) host.addresses = [];
         }),
     },
-    { name: 'a VIP without an address (reported by another rule)', topology: sound().vip('') },
+    {
+      name: 'a VIP without an address (reported by another rule)',
+      topology: soundDesign().vip(''),
+    },
   ],
   invalid: [
     {
       name: 'an address with a prefix length',
-      topology: addressed('10.0.0.11/24'),
+      topology: withAddresses('10.0.0.11/24'),
       diagnostics: [
         {
           messageId: 'notAnAddress',
@@ -49,7 +52,7 @@ ruleTester(rule, {
     },
     {
       name: 'words, shorthand and addresses that no host can have',
-      topology: addressed('master', '10.1', '127.0.0.1', '224.0.0.18', 'fe80::1'),
+      topology: withAddresses('master', '10.1', '127.0.0.1', '224.0.0.18', 'fe80::1'),
       diagnostics: [
         { messageId: 'notAnAddress', data: { address: 'master' } },
         { messageId: 'notAnAddress', data: { address: '10.1' } },
@@ -61,7 +64,7 @@ ruleTester(rule, {
     },
     {
       name: 'the broadcast address of a subnet in the design',
-      topology: addressed('10.0.0.255').with((design) =>
+      topology: withAddresses('10.0.0.255').with((design) =>
         design.network.hostSubnets.push({ cidr: '10.0.0.0/24', stretched: true }),
       ),
       diagnostics: [{ messageId: 'networkAddress', data: { subnet: '10.0.0.0/24' } }],
@@ -69,7 +72,7 @@ ruleTester(rule, {
     },
     {
       name: 'invalid networks',
-      topology: sound()
+      topology: soundDesign()
         .cluster({ podSubnets: ['10.244.0.0'] })
         .with((design) => design.network.hostSubnets.push({ cidr: 'lan', stretched: false })),
       diagnostics: [
@@ -80,7 +83,7 @@ ruleTester(rule, {
     },
     {
       name: 'one host without an address, an error',
-      topology: addressed(),
+      topology: withAddresses(),
       diagnostics: [{ messageId: 'missing', severity: 'error', targets: ['host-m1'] }],
       fix: 'none',
     },

@@ -44,7 +44,8 @@ export const rule = ruleOnDesign({
     ...invalidSubnets(design),
     ...hostsWithoutAddress(design),
   ],
-  // A missing address is not made up, because the machine may exist and have one.
+  // The fix only strips a prefix length or spaces. It never invents a missing address, because the
+  // real host may already have one.
   fix: (index, _, { messageId, data, targets: [target] }) => {
     const host = index.hosts.get(target.id);
     const written = data['address'];
@@ -61,14 +62,20 @@ export const rule = ruleOnDesign({
   },
 });
 
-/** A subnet without a network only says which zones share one. */
+/**
+ * Reports host subnets that are not valid CIDRs. An empty `cidr` is allowed: it only records which
+ * zones share a subnet.
+ */
 function invalidSubnets({ topology }: TopologyIndex): Violation<'notANetwork'>[] {
   return topology.network.hostSubnets
     .filter(({ cidr }) => cidr !== '' && parseCidr(cidr) === undefined)
     .map(({ cidr }) => ({ says: 'notANetwork', data: { cidr }, on: [networkSettings] }));
 }
 
-/** `10.0.0.5/24` or ` 10.0.0.5` was meant as 10.0.0.5. Anything else would be a guess. */
+/**
+ * Strips spaces and a prefix length: `10.0.0.5/24` becomes `10.0.0.5`. Undefined if the rest is not
+ * an IP address.
+ */
 function withoutPrefix(text: string): string | undefined {
   const [plain = ''] = text.trim().split('/');
   return ipFamily(plain) === undefined ? undefined : plain;

@@ -4,7 +4,7 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './plugin-blocked.ts';
 
 const others = ['tcp/6443', 'tcp/10250', 'tcp/2379-2380'];
-const walled = (allow: string[] = [], zones = ['zone-a', 'zone-b', 'zone-c']) =>
+const withFirewall = (allow: string[] = [], zones = ['zone-a', 'zone-b', 'zone-c']) =>
   topology()
     .zones(3)
     .stacked(3, { in: zones })
@@ -13,28 +13,31 @@ const walled = (allow: string[] = [], zones = ['zone-a', 'zone-b', 'zone-c']) =>
       network.firewalls.push({ failureDomain: 'zone-a', allow: [...others, ...allow] }),
     );
 const imported = () =>
-  walled().with(({ checks, cluster }) => {
+  withFirewall().with(({ checks, cluster }) => {
     checks.runningVersion = cluster.kubernetesVersion;
   });
 
 ruleTester(rule, {
   valid: [
-    { name: 'the port is allowed', topology: walled(['udp/8472']) },
-    { name: 'all nodes are on one side', topology: walled([], ['zone-a']) },
-    { name: 'an unknown plugin', topology: walled().cluster({ podNetwork: 'none' }) },
-    { name: 'the default of Kubespray', topology: walled().cluster({ installer: 'kubespray' }) },
+    { name: 'the port is allowed', topology: withFirewall(['udp/8472']) },
+    { name: 'all nodes are on one side', topology: withFirewall([], ['zone-a']) },
+    { name: 'an unknown plugin', topology: withFirewall().cluster({ podNetwork: 'none' }) },
+    {
+      name: 'the default of Kubespray',
+      topology: withFirewall().cluster({ installer: 'kubespray' }),
+    },
     { name: 'a running cluster that names no plugin', topology: imported() },
   ],
   invalid: [
     {
       name: 'Flannel, which the bundle installs by default',
-      topology: walled(),
+      topology: withFirewall(),
       diagnostics: [{ messageId: 'blocked', severity: 'warning', data: { ports: 'udp/8472' } }],
       fix: 'suggestion',
     },
     {
       name: 'the port is allowed only for TCP',
-      topology: walled(['tcp/8472']),
+      topology: withFirewall(['tcp/8472']),
       diagnostics: [{ messageId: 'blocked' }],
       fix: 'suggestion',
     },

@@ -27,7 +27,7 @@ export const rule = ruleOnDesign({
         data: { cidr: network.cidr, parts: nodeCapacityOf(network), mask: network.nodeMask, nodes },
       }));
   },
-  // The replacement must be large enough.
+  // Offer the fix only if the replacement network has room for all nodes.
   fix: (index, _, { data }) => {
     const cidr = String(data['cidr']);
     const free = parseCidr(freeNetwork(index, 'pod', parseCidr(cidr)?.family, cidr) ?? '');

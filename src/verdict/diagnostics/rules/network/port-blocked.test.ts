@@ -19,23 +19,23 @@ ruleTester(rule, {
     { name: 'no firewall', topology: stacked() },
     {
       name: 'a firewall that allows all needed connections',
-      topology: walled(stacked(), 'zone-a', allNeeded),
+      topology: withFirewall(stacked(), 'zone-a', allNeeded),
     },
     {
       name: 'the spelling of firewalld',
-      topology: walled(stacked(), 'zone-a', ['6443/tcp', '2379-10250/tcp']),
+      topology: withFirewall(stacked(), 'zone-a', ['6443/tcp', '2379-10250/tcp']),
     },
     {
       name: 'a wide port range',
-      topology: walled(stacked(), 'zone-a', ['TCP/1-65535']),
+      topology: withFirewall(stacked(), 'zone-a', ['TCP/1-65535']),
     },
     {
       name: 'a firewall around everything',
-      topology: walled(topology().domain('region', 'r').zones(3, 'r').stacked(3), 'r', []),
+      topology: withFirewall(topology().domain('region', 'r').zones(3, 'r').stacked(3), 'r', []),
     },
     {
       name: 'a firewall around a zone without hosts',
-      topology: walled(
+      topology: withFirewall(
         topology()
           .zones(2)
           .stacked(3, { in: ['zone-a'] }),
@@ -45,13 +45,13 @@ ruleTester(rule, {
     },
     {
       name: 'etcd behind a firewall that no etcd connection crosses',
-      topology: walled(external(), 'zone-a', ['tcp/6443', 'tcp/10250']),
+      topology: withFirewall(external(), 'zone-a', ['tcp/6443', 'tcp/10250']),
     },
   ],
   invalid: [
     {
       name: 'stacked masters behind a firewall that allows nothing',
-      topology: walled(stacked(), 'zone-a', ['udp/6443', 'https']),
+      topology: withFirewall(stacked(), 'zone-a', ['udp/6443', 'https']),
       diagnostics: [
         {
           messageId: 'api',
@@ -76,7 +76,7 @@ ruleTester(rule, {
     },
     {
       name: 'a load balancer with another port than the masters',
-      topology: walled(
+      topology: withFirewall(
         external().with((design) =>
           design.components.forEach((each) => {
             if (each.kind === 'load-balancer') each.port = 8443;
@@ -93,7 +93,7 @@ ruleTester(rule, {
     },
     {
       name: 'the kubelets of k3s, which only metrics need',
-      topology: walled(stacked().cluster({ installer: 'k3s' }), 'zone-a', [
+      topology: withFirewall(stacked().cluster({ installer: 'k3s' }), 'zone-a', [
         'tcp/6443',
         'tcp/2379',
         'tcp/2380',
@@ -103,13 +103,13 @@ ruleTester(rule, {
     },
     {
       name: 'two ports of Talos in one problem',
-      topology: walled(stacked().cluster({ installer: 'talos' }), 'zone-a', allNeeded),
+      topology: withFirewall(stacked().cluster({ installer: 'talos' }), 'zone-a', allNeeded),
       diagnostics: [{ messageId: 'installer' }],
       fix: 'suggestion',
     },
     {
       name: 'the supervisor of RKE2',
-      topology: walled(stacked().cluster({ installer: 'rke2' }), 'zone-a', allNeeded),
+      topology: withFirewall(stacked().cluster({ installer: 'rke2' }), 'zone-a', allNeeded),
       diagnostics: [{ messageId: 'installer', data: { ports: 'tcp/9345' } }],
       fix: 'suggestion',
     },
@@ -118,10 +118,10 @@ ruleTester(rule, {
 
 it('does not say that no request arrives if one site lacks the port of the API', () => {
   const design = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment();
-  const said = printedVerdict(walled(design, 'zone-c', allNeeded.slice(1)).build());
+  const said = printedVerdict(withFirewall(design, 'zone-c', allNeeded.slice(1)).build());
   expect(said).toMatch(/^A firewall keeps some nodes from the API/);
 });
 
-function walled(builder: TopologyBuilder, failureDomain: string, allow: string[]) {
+function withFirewall(builder: TopologyBuilder, failureDomain: string, allow: string[]) {
   return builder.with(({ network }) => network.firewalls.push({ failureDomain, allow }));
 }

@@ -6,7 +6,9 @@ import { rule } from './service-order.ts';
 const [pods4, pods6] = ['10.244.0.0/16', 'fd00:10:244::/56'];
 const [services4, services6] = ['10.96.0.0/16', 'fd00:10:96::/112'];
 
-/** Three masters, each with these addresses, ending in its number. */
+/**
+ * Builds three masters, each with one address per prefix. The address ends in the master's number.
+ */
 const masters = (serviceSubnets: string[], podSubnets: string[], ...prefixes: string[]) =>
   topology()
     .cluster({ serviceSubnets, podSubnets })

@@ -9,7 +9,10 @@ import { hostsOf } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
-/** kube-apiserver advertises the first address of its host. */
+/**
+ * Compares the first service subnet with each master's first address, which kube-apiserver
+ * advertises.
+ */
 export const rule = ruleOnDesign({
   id: 'network/service-order',
   severity: 'error',

@@ -5,17 +5,17 @@ import type { Topology } from '../../../../design/model/topology.ts';
 import { findSecrets } from '../../../../design/model/secrets.ts';
 import { rule } from './secret-in-bundle.ts';
 
-const holding = (change: (document: Topology) => void) =>
+const designWith = (change: (document: Topology) => void) =>
   topology().stacked(3).loadBalancers(2).vip('10.0.0.100').with(change);
 
 const pem = '-----BEGIN PRIVATE KEY-----\nMIIE\n-----END PRIVATE KEY-----';
 const hex = '3f9a0c7d5e1b8642'.repeat(4);
 
-const clean = (document: Topology) => expect(findSecrets(document)).toEqual([]);
+const expectNoSecrets = (document: Topology) => expect(findSecrets(document)).toEqual([]);
 
 ruleTester(rule, {
   valid: [
-    { name: 'a design without secrets', topology: holding(() => undefined) },
+    { name: 'a design without secrets', topology: designWith(() => undefined) },
     {
       name: 'a password that is created on the hosts',
       topology: topology()
@@ -25,7 +25,7 @@ ruleTester(rule, {
     },
     {
       name: 'an etcd cluster token, and a file that contains tokens',
-      topology: holding(({ cluster, etcdClusters: [etcd] }) => {
+      topology: designWith(({ cluster, etcdClusters: [etcd] }) => {
         etcd?.options.push({ name: 'initial-cluster-token', value: 'k8s-1a2b3c4d5e6f7a8b' });
         cluster.apiServerOptions.push({ name: 'token-auth-file', value: '/etc/tokens.csv' });
       }),
@@ -34,7 +34,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'a private key in the description',
-      topology: holding(({ metadata }) => {
+      topology: designWith(({ metadata }) => {
         metadata.description = `Prod.\n${pem}`;
       }),
       diagnostics: [
@@ -47,13 +47,13 @@ ruleTester(rule, {
       ],
       fix: 'suggestion',
       fixed: (document) => {
-        clean(document);
+        expectNoSecrets(document);
         expect(document.metadata.description).toBe('Prod.');
       },
     },
     {
       name: 'private keys in notes',
-      topology: holding((document) => {
+      topology: designWith((document) => {
         document.notes = [
           { id: 'a', text: pem },
           { id: 'b', text: `Prod.\n${pem}` },
@@ -65,7 +65,7 @@ ruleTester(rule, {
     },
     {
       name: 'a bootstrap token in an unknown key',
-      topology: holding(({ hosts: [host] }) => {
+      topology: designWith(({ hosts: [host] }) => {
         if (host) host['join'] = { token: 'abcdef.0123456789abcdef', port: 6443 };
       }),
       diagnostics: [
@@ -76,7 +76,7 @@ ruleTester(rule, {
     },
     {
       name: 'a certificate key in the flags',
-      topology: holding(({ cluster }) => {
+      topology: designWith(({ cluster }) => {
         cluster.apiServerOptions.push(
           { name: 'profiling', value: 'false' },
           { name: 'certificate-key', value: hex },
@@ -95,7 +95,7 @@ ruleTester(rule, {
     },
     {
       name: 'passwords in several settings of one VIP',
-      topology: holding(({ endpoints: [vip] }) => {
+      topology: designWith(({ endpoints: [vip] }) => {
         if (!vip) return;
         vip['auth_pass'] = 'K8SHA_KA';
         vip['peers'] = ['a', 'b', 'c'].map((password) => ({ password }));
@@ -112,13 +112,13 @@ ruleTester(rule, {
       ],
       fix: 'suggestion',
       fixed: (document) => {
-        clean(document);
+        expectNoSecrets(document);
         expect(document.endpoints[0]).not.toHaveProperty('auth_pass');
       },
     },
     {
       name: 'secrets in a link and in the network settings',
-      topology: holding(({ links: [link], network }) => {
+      topology: designWith(({ links: [link], network }) => {
         if (link) link['notes'] = pem;
         network['snmp'] = { passphrase: 'hunter2' };
       }),
@@ -127,11 +127,11 @@ ruleTester(rule, {
         { messageId: 'privateKey', targets: ['lb1-m1'] },
       ],
       fix: 'suggestion',
-      fixed: clean,
+      fixed: expectNoSecrets,
     },
     {
       name: 'a key at the top level of the document, which edits cannot reach',
-      topology: holding((document) => {
+      topology: designWith((document) => {
         document['kubeconfig'] = { 'client-key-data': btoa(pem) };
       }),
       diagnostics: [

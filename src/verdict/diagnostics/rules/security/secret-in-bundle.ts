@@ -38,30 +38,30 @@ export const rule = ruleOnDesign({
     'Kubernetes, Authenticating with Bootstrap Tokens: https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/',
   ],
   wrong: ({ topology }) =>
-    Array.from(groupsOf(topology).values(), ([first, ...others]) => {
+    Array.from(groupSecrets(topology).values(), ([first, ...others]) => {
       const places = [first, ...others].slice(0, NAMED).map(({ path }) => quotedPathText(path));
       const place = others.length >= NAMED ? [...places, '…'] : places;
-      return { says: first.kind, data: { place }, on: [holderOf(topology, first)] };
+      return { says: first.kind, data: { place }, on: [elementWithSecret(topology, first)] };
     }),
   fix: (index, _, { messageId, targets: [target] }) => ({
     suggestion: 'Remove the secret from the design',
     edit: (draft) => {
       const key = `${messageId} ${target.id}`;
-      // From the end, because a note that is removed changes the paths after it.
-      for (const { path } of groupsOf(index.topology).get(key)?.toReversed() ?? []) {
-        const command = removal(draft.index, path);
+      // Go backwards, because removing a note shifts the indexes in the later paths.
+      for (const { path } of groupSecrets(index.topology).get(key)?.toReversed() ?? []) {
+        const command = removeSecretCommand(draft.index, path);
         if (command === undefined) return draft.refuse();
         draft.run(command);
       }
-      if (groupsOf(draft.index.topology).has(key)) draft.refuse();
+      if (groupSecrets(draft.index.topology).has(key)) draft.refuse();
     },
   }),
 });
 
 /** Groups the secrets by kind and by the element that contains them. */
-function groupsOf(topology: Topology): Map<string, [FoundSecret, ...FoundSecret[]]> {
+function groupSecrets(topology: Topology): Map<string, [FoundSecret, ...FoundSecret[]]> {
   return groupBy(secretsOfDesign(topology), (secret) => {
-    return `${secret.kind} ${holderOf(topology, secret).id}`;
+    return `${secret.kind} ${elementWithSecret(topology, secret).id}`;
   });
 }
 
@@ -69,7 +69,7 @@ function groupsOf(topology: Topology): Map<string, [FoundSecret, ...FoundSecret[
  * Returns the element that contains the secret, otherwise its settings section. Anything else is
  * reported on the cluster settings.
  */
-function holderOf(topology: Topology, { path: [part, at] }: FoundSecret): Subject {
+function elementWithSecret(topology: Topology, { path: [part, at] }: FoundSecret): Subject {
   const collection = elementCollections.find((each) => each === part);
   const element = collection && typeof at === 'number' ? topology[collection][at] : undefined;
   return element ?? (part === 'network' ? networkSettings : clusterSettings);
@@ -80,7 +80,10 @@ const parts = ['metadata', 'cluster', 'network', 'assumptions', 'checks', 'views
 /**
  * Returns the edit that cleans the property with the secret. Undefined if no edit can change it.
  */
-function removal({ topology }: TopologyIndex, path: FoundSecret['path']): Command | undefined {
+function removeSecretCommand(
+  { topology }: TopologyIndex,
+  path: FoundSecret['path'],
+): Command | undefined {
   const [part, second, third] = path;
   const collection = elementCollections.find((each) => each === part);
   if (collection !== undefined) {

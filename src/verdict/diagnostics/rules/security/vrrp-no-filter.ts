@@ -2,7 +2,10 @@ import { filterFix } from '../../support/firewalls.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 
-/** keepalived itself checks unicast peers (vrrp_check_unicast_src). */
+/**
+ * Unicast VRRP is not reported, because keepalived then checks the sender itself
+ * (`vrrp_check_unicast_src`).
+ */
 export const rule = ruleOnVip({
   id: 'security/vrrp-no-filter',
   severity: 'warning',

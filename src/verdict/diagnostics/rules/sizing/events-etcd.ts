@@ -33,6 +33,6 @@ export const rule = ruleOnDesign({
     const isApart = eventsEtcd === true || overridden.includes('/events#');
     return nodes > most && !isApart && { data: { nodes, most } };
   },
-  // The other etcd is not part of the design.
+  // No fix, because a separate etcd for events is not part of the design.
   fix: null,
 });

@@ -25,7 +25,7 @@ export const rule = ruleOnDesign({
     if (hosts.length < 2 || known.length < hosts.length) return false;
     const most = Math.max(...known);
     const largest = hosts.find(({ cpus }) => cpus === most);
-    // In hundredths, so that fractions of a CPU add up.
+    // Rounded to hundredths, to remove floating-point errors from fractional CPUs.
     const left = Math.round((known.reduce((sum, cpus) => sum + cpus, 0) - most) * 100) / 100;
     if (largest === undefined || left >= needed) return false;
     return { data: { host: largest.name, left, needed }, on: [clusterSettings, largest] };

@@ -33,6 +33,6 @@ export const rule = ruleOnEtcd({
     });
     return nodes > most && placement === 'stacked' && sharesDisk && { data: { nodes, most } };
   },
-  // New hosts, or new disks in the existing ones.
+  // No fix, because the user must choose between new hosts and new disks.
   fix: null,
 });
