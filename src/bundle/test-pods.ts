@@ -9,8 +9,8 @@ export const testPods = {
 } as const;
 
 /**
- * Scripts that prove that pods work on every node. They use the image `pause`, because a host without
- * a way to the Internet may be able to pull no other.
+ * Scripts that test that pods work on every node. They use the `pause` image, because a host
+ * without Internet access may have no other.
  */
 export const testPodsExporter: Exporter = {
   id: 'test-pods',

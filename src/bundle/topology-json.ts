@@ -23,7 +23,10 @@ export const topologyJsonExporter: Exporter = {
   }),
 };
 
-/** No config file has a URL with a password, so this file must not have one either. */
+/**
+ * Removes passwords from the design's proxy and mirror URLs, so that `topology.json`, like the
+ * config files, contains none.
+ */
 export function withoutPasswords(topology: Topology): Topology {
   const cleaned = (['httpProxy', ...sourceSettings, 'registryMirrors'] as const).flatMap((key) => {
     const value = topology.cluster[key];

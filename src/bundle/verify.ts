@@ -8,7 +8,7 @@ export const verifyExporter: Exporter = {
   title: { en: 'Checks' },
   export: ({ header, index }, written) => {
     const hasHosts = written.some(({ path }) => path.startsWith('hosts/'));
-    // The script would end with an error.
+    // Omits `verify.sh` if there are no host folders, because it would fail without any.
     if (!hasHosts && !isPlainKubeadm(index.topology.cluster)) return { files: [], notes: [] };
     const hasKeepalived = written.some(({ path }) => path.endsWith('/keepalived.conf'));
     const content = verifyScript(header, hasKeepalived);

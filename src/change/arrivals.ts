@@ -22,7 +22,7 @@ import { missingComponents } from './hosts.ts';
 import { mainCluster } from './same-things.ts';
 
 /**
- * Adds everything that the target design has on some hosts and the running design lacks: load
+ * Plans the steps that add what the running design lacks on the hosts that `isMeant` selects: load
  * balancers, endpoints, external etcd members, masters and workers.
  */
 export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): void {
@@ -31,12 +31,14 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
       isMeant(id) && canTakeTargetRoles(draft, id) ? [id] : [],
     ),
   );
-  const meant = <T extends Component>(components: readonly T[]): readonly T[] =>
+  const onSelectedHosts = <T extends Component>(components: readonly T[]): readonly T[] =>
     components.filter(({ host }) => free.has(host));
-  const arriving = meant(draft.goal.components.filter(({ id }) => !draft.index.components.has(id)));
+  const arriving = onSelectedHosts(
+    draft.goal.components.filter(({ id }) => !draft.index.components.has(id)),
+  );
   const coming = arriving.map(({ id }) => id);
-  // Nodes would use new proxies at once. They get them when the clients move. That is also the time
-  // to hand an address over.
+  // The new endpoints that can be added now. Node-local proxies, which nodes would use at once, and
+  // endpoints that take over an existing address wait until the clients move.
   const waysIn = draft.goal.endpoints.filter(
     (endpoint) =>
       !draft.index.endpoints.has(endpoint.id) &&
@@ -46,15 +48,15 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
   if (coming.length === 0 && waysIn.length === 0) return;
   const all = [...coming, ...waysIn.map(({ id }) => id)];
   const promoted = [...free].flatMap((host) => workersInTheWay(draft, host));
-  const withAll = (): Topology =>
+  const filesWithArrivals = (): Topology =>
     filesDesign(
       draft,
       withArrivals(withoutElements(draft.now, draft.goal, promoted), draft.goal, all),
     );
-  let files = withAll();
+  let files = filesWithArrivals();
   const workersOnly = waysIn.length === 0 && arriving.every(({ kind }) => kind === 'worker');
-  // A VIP is added together with its first load balancer or master. A load balancer outside has
-  // its own step.
+  // The new endpoints that need no new host. Any other VIP is added with its first load balancer or
+  // master. A cloud or external load balancer gets its own step.
   const atOnce = waysIn.filter((endpoint) => {
     const holders = holderIds(endpoint);
     const isHeld = holders.some((id) => draft.index.components.has(id));
@@ -69,25 +71,26 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
       draft.goal,
       atOnce.flatMap((each) => (isOutsideBalancer(each) ? [] : [each.id])),
     ),
-    // Only the masters' firewalls list new workers, which join through them.
+    // If only workers are added, only the masters need new files now, because their firewall rules
+    // list the workers.
     {
       beforeJoins: arriving.some(({ kind }) => kind === 'control-plane' || kind === 'worker'),
       ...(workersOnly && { isMeant: isMaster }),
     },
   );
-  const masters = meant(missingComponents(draft, 'control-plane'));
+  const masters = onSelectedHosts(missingComponents(draft, 'control-plane'));
   // The step that adds a master or an etcd member also starts the load balancer of its host.
   const withOthers = new Set(
-    [...masters, ...meant(missingComponents(draft, 'etcd'))].map(({ host }) => host),
+    [...masters, ...onSelectedHosts(missingComponents(draft, 'etcd'))].map(({ host }) => host),
   );
-  for (const balancer of meant(missingComponents(draft, 'load-balancer'))) {
+  for (const balancer of onSelectedHosts(missingComponents(draft, 'load-balancer'))) {
     if (!withOthers.has(balancer.host)) planAddLoadBalancer(draft, balancer, files);
   }
-  for (const member of meant(missingComponents(draft, 'etcd'))) {
+  for (const member of onSelectedHosts(missingComponents(draft, 'etcd'))) {
     if (!draft.pods.has(member.id)) planAddEtcdMember(draft, member, files);
   }
-  if (leaveStackedEtcd(draft) && masters.length > 0) {
-    files = withAll();
+  if (switchToExternalEtcd(draft) && masters.length > 0) {
+    files = filesWithArrivals();
     installFiles(
       draft,
       message({ en: 'Add the external etcd to the cluster’s settings' }),
@@ -96,8 +99,9 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
       { isMeant: isMaster },
     );
   }
-  // kubeadm would add a stacked member for a master that joins before.
-  for (const master of leavesStackedEtcd(draft) ? [] : masters) {
+  // Adds no master while the switch to external etcd is pending, because kubeadm would give it a
+  // stacked member.
+  for (const master of isEtcdSwitchPending(draft) ? [] : masters) {
     leaveAsWorker(draft, master.host);
     if (!draft.index.components.has(master.id)) planAddMaster(draft, master, files);
   }
@@ -106,17 +110,17 @@ export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): vo
       planAddEndpoint(draft, endpoint, files);
     }
   }
-  const workers = meant(missingComponents(draft, 'worker'));
+  const workers = onSelectedHosts(missingComponents(draft, 'worker'));
   if (workers.length > 0) planAddWorkers(draft, workers, files);
 }
 
 /**
- * Switches the masters to the external etcd if it replaces the stacked one, because masters that
- * join from now on use it.
+ * Plans the switch from stacked to external etcd, once all external members exist, so that masters
+ * that join later use it. Returns whether it did.
  */
-function leaveStackedEtcd(draft: PlanDraft): boolean {
+function switchToExternalEtcd(draft: PlanDraft): boolean {
   const [now, goal] = [mainCluster(draft.now), mainCluster(draft.goal)];
-  if (now === undefined || goal === undefined || !leavesStackedEtcd(draft)) return false;
+  if (now === undefined || goal === undefined || !isEtcdSwitchPending(draft)) return false;
   const known = new Set(now.members.map(({ component }) => component));
   if (!goal.members.every(({ component }) => known.has(component))) return false;
   const etcdClusters = draft.now.etcdClusters.map((cluster) =>
@@ -129,18 +133,21 @@ function leaveStackedEtcd(draft: PlanDraft): boolean {
   );
   switchEtcd(draft, {
     ...external,
-    links: [...external.links, ...etcdOfMastersThatGo(external, now)],
+    links: [...external.links, ...etcdLinksOfOldMasters(external, now)],
   });
   return true;
 }
 
 /** Whether the masters still use the stacked etcd that an external one will replace. */
-function leavesStackedEtcd({ now, goal }: PlanDraft): boolean {
+function isEtcdSwitchPending({ now, goal }: PlanDraft): boolean {
   return mainCluster(now)?.placement === 'stacked' && mainCluster(goal)?.placement === 'external';
 }
 
-/** Returns links for masters that leave later. Until then, they also use the external etcd. */
-function etcdOfMastersThatGo({ components, links }: Topology, { id: to }: EtcdCluster): Link[] {
+/**
+ * Returns `stores-in` links to the external etcd for masters that have none. These masters are
+ * removed later, and use that etcd until then.
+ */
+function etcdLinksOfOldMasters({ components, links }: Topology, { id: to }: EtcdCluster): Link[] {
   const linked = new Set(links.flatMap(({ kind, from }) => (kind === 'stores-in' ? [from] : [])));
   return components
     .filter(({ id, kind }) => kind === 'control-plane' && !linked.has(id))

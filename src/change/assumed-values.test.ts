@@ -14,7 +14,7 @@ import { topology } from '../testing/topology-builder.ts';
 const inventory =
   '[kube_control_plane]\ncp1 ip=10.0.0.11\ncp2 ip=10.0.0.12\ncp3 ip=10.0.0.13\n[kube_node]\nw1 ip=10.0.0.21\n';
 
-const grown = (design: Topology): Topology => {
+const withMoreMasters = (design: Topology): Topology => {
   const draft = new DesignDraft(indexTopology(design));
   growLayer(draft, 'control-plane');
   return draft.index.topology;
@@ -22,7 +22,7 @@ const grown = (design: Topology): Topology => {
 
 it('has no steps while the networks of an import are guesses', async () => {
   const { topology: running } = await importFiles({ 'hosts.ini': inventory });
-  const { plan, obstacles } = planWithTexts(running, grown(running));
+  const { plan, obstacles } = planWithTexts(running, withMoreMasters(running));
   expect(plan.steps).toEqual([]);
   expect(obstacles).toEqual([
     expect.stringMatching(/Kubernetes version, Pod network, Service network/),
@@ -52,7 +52,7 @@ it('does not move clients away from a name that it made up', () => {
 
 it('does not give a new master of a real cluster an address that it chose', () => {
   const running = stackedDesign(3);
-  const target = grown(running);
+  const target = withMoreMasters(running);
   expect(planWithTexts(running, target).obstacles).toEqual([
     expect.stringContaining('Address of master-4'),
   ]);
@@ -64,7 +64,7 @@ it('does not give a new master of a real cluster an address that it chose', () =
 
 it('shows the steps between two templates', () => {
   const template = templateById('stacked-3-zones')!.build();
-  expect(planWithTexts(template, grown(template)).obstacles).toEqual([]);
+  expect(planWithTexts(template, withMoreMasters(template)).obstacles).toEqual([]);
 });
 
 it.each(['eth0', 'ens192'])('takes the interface %s from the running cluster', (device) => {

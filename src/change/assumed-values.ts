@@ -19,9 +19,9 @@ const texts = localizedTexts({
 });
 
 /**
- * Says which values a plan would write although they are only examples or guesses, or which
- * program it would take for HAProxy. Empty if there are none.
- * @param steps of the plan
+ * Returns the reasons to refuse a plan: it would write values that are only examples or guesses, or
+ * a load balancer runs neither HAProxy nor NGINX. Empty if there are none.
+ * @param steps the steps of the plan
  */
 export function assumedValues(
   from: Topology,
@@ -32,11 +32,12 @@ export function assumedValues(
     each.kind === 'load-balancer' && !hasProxy(each) ? each.name : [],
   );
   if (bare.length > 0) return [message(texts.program, { names: [...new Set(bare)] })];
-  const names = neededOf(from, to);
+  const names = unconfirmedValueNames(from, to);
   const old = isUnknown(from, 'endpoint')
     ? buildSite(indexTopology(from)).endpoint.host
     : undefined;
-  // A guessed name that is replaced matches no kubeconfig, so no client would move.
+  // Detects steps that replace an API name that was only guessed. No kubeconfig would contain it,
+  // so no client would be moved.
   const replacesGuess =
     old !== undefined &&
     old !== buildSite(indexTopology(to)).endpoint.host &&
@@ -57,7 +58,10 @@ export function withRunningInterfaces(from: Topology, to: Topology): Topology {
   return hosts.every((host, at) => host === to.hosts[at]) ? to : { ...to, hosts };
 }
 
-/** Finds the stated interface on which a host holds a VIP today. */
+/**
+ * Returns a lookup of the real (not example) interface on which a host holds a VIP in `from`. Hosts
+ * are matched by their first address.
+ */
 function runningInterfaces(from: Topology): (host: Host | undefined) => string | undefined {
   const index = indexTopology(from);
   const byAddress = new Map(
@@ -70,16 +74,18 @@ function runningInterfaces(from: Topology): (host: Host | undefined) => string |
     host?.addresses[0] === undefined ? undefined : byAddress.get(host.addresses[0]);
 }
 
-function neededOf(from: Topology, to: Topology): readonly Message[] {
+function unconfirmedValueNames(from: Topology, to: Topology): readonly Message[] {
   const index = indexTopology(to);
-  // No cluster runs at the addresses of a template, so a plan for it only shows the steps.
+  // If every running host has an example address, the plan is only a demonstration, so example
+  // values are allowed.
   const isRehearsal = from.hosts.every(({ addresses }) =>
     addresses.some((each) => isExample(from, each)),
   );
-  // A cluster that was installed from a draft really has its example names and addresses.
+  // Example values that the running design also has are allowed, because a cluster installed from a
+  // draft really uses them.
   const running = new Set(openValues(indexTopology(from)).flatMap(({ example }) => example ?? []));
   const isAssumed = ({ example, what }: OpenValue): boolean =>
-    // Rules report a missing address or name.
+    // A missing address or API name does not count here, because rules already report it.
     example === undefined
       ? what !== 'address' && what !== 'api-name'
       : what !== 'interface' && !isRehearsal && !running.has(example);

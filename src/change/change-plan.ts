@@ -97,7 +97,7 @@ export interface ChangePlan {
   readonly goal: Topology;
 }
 
-/** An error of the target design, or of files that a step installs on the way. */
+/** An error in the target design, or in the intermediate files that a step installs. */
 export interface PlanProblem {
   /** Id of the rule that reports it. */
   readonly rule: string;
@@ -110,7 +110,7 @@ export interface PlanProblem {
 export interface CheckedPlan extends ChangePlan {
   /** The design from which the plan starts, as it was given. */
   readonly running: Topology;
-  /** Ids of its hosts that are said to be permanently lost. */
+  /** Ids of the hosts in `running` that the user has declared permanently lost. */
   readonly dead?: readonly string[] | undefined;
   readonly problems: readonly PlanProblem[];
 }

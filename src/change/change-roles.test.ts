@@ -24,7 +24,8 @@ it.each<[string, Roles, Roles]>([
   ] as const) {
     const { plan, obstacles } = planWithTexts(from, to);
     expect(obstacles).toEqual([]);
-    // A master that is left alone restarts without the flags for several masters.
+    // Ignores `restart-masters`: the last remaining master must restart to drop the flags for
+    // several masters, which interrupts the API.
     const moves = plan.steps.filter(({ kind }) => kind !== 'restart-masters');
     expect(moves.some(({ losesApi }) => losesApi)).toBe(false);
     expect(replayPlan(from, plan)).toEqual([]);

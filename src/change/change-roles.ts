@@ -8,9 +8,9 @@ import { canTakeTargetRoles } from './host-roles.ts';
 const order: readonly Component['kind'][] = ['control-plane', 'etcd', 'load-balancer', 'worker'];
 
 /**
- * Gives hosts their new role that must first give up an old one, one after the other. Hosts that
- * become masters come first, so that others can stop being masters. A host whose old role the API
- * needs has to wait for the next ones.
+ * Plans role changes, one host at a time, for hosts that must drop an old role before they get a
+ * new one. Future masters come first, so that other masters can leave. A host is postponed while
+ * the API needs its old role.
  * @param isMeant selects hosts by a component that they get
  */
 export function changeRoles(draft: PlanDraft, isMeant: (coming: Component) => boolean): void {
@@ -20,7 +20,9 @@ export function changeRoles(draft: PlanDraft, isMeant: (coming: Component) => bo
       .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind))
       .find(
         (each) =>
-          isMeant(each) && !canTakeTargetRoles(draft, each.host) && canLeave(draft, each.host),
+          isMeant(each) &&
+          !canTakeTargetRoles(draft, each.host) &&
+          canDropOldRoles(draft, each.host),
       );
     if (next === undefined) return;
     const { steps } = draft;
@@ -31,8 +33,8 @@ export function changeRoles(draft: PlanDraft, isMeant: (coming: Component) => bo
   }
 }
 
-/** Whether the API is available without the parts of a host that the target design does not have. */
-function canLeave(draft: PlanDraft, host: string): boolean {
+/** Whether `host` has components to remove, and the API stays available without them. */
+function canDropOldRoles(draft: PlanDraft, host: string): boolean {
   const wanted = new Set(draft.goal.components.map(({ id }) => id));
   const leaving = (draft.index.componentsOnHost.get(host) ?? []).flatMap(({ id }) =>
     wanted.has(id) ? [] : [id],

@@ -17,8 +17,11 @@ import { joinWithSpaces } from '../report/blocks/inline.ts';
 import type { CheckedPlan, ChangeStep } from './change-plan.ts';
 import { problemText, planTexts } from './plan-report.ts';
 
-/** By address, because a plan can give the name of a host to another one. */
-const listOf = (hosts: readonly SiteHost[]): string =>
+/**
+ * Lists hosts by address, separated by commas, because a plan can give a host's name to another
+ * host.
+ */
+const addressList = (hosts: readonly SiteHost[]): string =>
   [...new Set(hosts.map(({ name, address = name }) => address))].join(',');
 
 const mastersOf = (design: Topology) => buildSite(indexTopology(design)).controlPlanes;
@@ -41,7 +44,8 @@ export function changeScriptFiles(
     steps.flatMap(({ kind, hosts }) => (kind === 'remove-dead-host' ? hosts : [])),
   );
   const lastLoss = steps.findLastIndex(({ kind }) => kind === 'remove-dead-host');
-  // The masters before each step. A host that is still to join could be anybody's.
+  // For each step, the masters that store the plan's progress. Only those that exist before the
+  // step count, because a host that has not joined could belong to another cluster.
   const keepers = steps.map((step, at) =>
     mastersOf((steps[at - 1] ?? step).topology).filter(
       ({ host }) => at > lastLoss || !lost.has(host.id),
@@ -63,19 +67,20 @@ export function changeScriptFiles(
       variables: {
         cluster: markedName(goal.cluster),
         masters: markedMasters(site),
-        all_masters: listOf([...keepers.flat(), ...site.controlPlanes]),
-        lost_hosts: listOf(running.filter(({ host }) => plan.dead?.includes(host.id))),
-        new_hosts: listOf(finalHosts.filter(({ address }) => !addresses.has(address))),
-        final_masters: listOf(site.controlPlanes),
-        final_hosts: listOf(finalHosts),
-        // The journal knows a plan by its checksum, and two plans can differ only in their files.
+        all_masters: addressList([...keepers.flat(), ...site.controlPlanes]),
+        lost_hosts: addressList(running.filter(({ host }) => plan.dead?.includes(host.id))),
+        new_hosts: addressList(finalHosts.filter(({ address }) => !addresses.has(address))),
+        final_masters: addressList(site.controlPlanes),
+        final_hosts: addressList(finalHosts),
+        // Makes the script's checksum depend on the target design. The progress journal identifies
+        // a plan by that checksum, and two plans can differ only in their files.
         target: shortTopologyHash(goal),
       },
       steps: steps.map((step, at) => ({
         number: at + 1,
         step,
-        confirm: reasonToAsk(step),
-        settings: { keepers: listOf(keepers[at] ?? []) },
+        confirm: confirmationText(step),
+        settings: { keepers: addressList(keepers[at] ?? []) },
       })),
       procedures: { check: allReady ?? [] },
     }),
@@ -90,8 +95,9 @@ export function changeScriptFiles(
   ];
 }
 
-function reasonToAsk({ kind, losesApi, noReturn, warnings }: ChangeStep): Message | undefined {
+function confirmationText({ kind, losesApi, noReturn, warnings }: ChangeStep): Message | undefined {
   if (!losesApi && !noReturn && kind !== 'carry-host') return undefined;
-  // A step that takes the API away or turns a host off always has a warning that says so.
+  // The text is never empty, because a step that takes the API down or turns a host off always has
+  // a warning.
   return joinWithSpaces(...warnings, ...(noReturn ? [planTexts.noReturn] : []));
 }

@@ -25,7 +25,7 @@ export function changedLines(before: string, after: string): LineChange {
   const kept =
     (oldMiddle.length + 1) * (nowMiddle.length + 1) <= mostCells
       ? commonInOrder(oldMiddle, nowMiddle)
-      : occurring(oldMiddle, nowMiddle);
+      : commonInAnyOrder(oldMiddle, nowMiddle);
   const changed = nowMiddle.flatMap((_line, at) => (kept.has(at) ? [] : [head + at + 1]));
   return { changed, removed: oldMiddle.length - kept.size };
 }
@@ -37,16 +37,21 @@ export function linesOf(text: string): string[] {
   return lines;
 }
 
-/** Indices of `now` that a longest common subsequence takes. */
+/**
+ * Returns the indices of the lines in `now` that belong to a longest common subsequence with `old`.
+ */
 function commonInOrder(old: readonly string[], now: readonly string[]): ReadonlySet<number> {
   const width = now.length + 1;
-  // At [i, j] the length of the subsequence of old from i on and now from j on.
+  // Cell [i, j] is the length of the longest common subsequence of `old.slice(i)` and
+  // `now.slice(j)`.
   const lengths = new Uint16Array((old.length + 1) * width);
-  const at = (i: number, j: number): number => lengths[i * width + j] ?? 0;
+  const lengthAt = (i: number, j: number): number => lengths[i * width + j] ?? 0;
   for (let i = old.length - 1; i >= 0; i -= 1) {
     for (let j = now.length - 1; j >= 0; j -= 1) {
       lengths[i * width + j] =
-        old[i] === now[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
+        old[i] === now[j]
+          ? lengthAt(i + 1, j + 1) + 1
+          : Math.max(lengthAt(i + 1, j), lengthAt(i, j + 1));
     }
   }
   const kept = new Set<number>();
@@ -55,7 +60,7 @@ function commonInOrder(old: readonly string[], now: readonly string[]): Readonly
       kept.add(j);
       i += 1;
       j += 1;
-    } else if (at(i + 1, j) >= at(i, j + 1)) i += 1;
+    } else if (lengthAt(i + 1, j) >= lengthAt(i, j + 1)) i += 1;
     else j += 1;
   }
   return kept;
@@ -65,7 +70,7 @@ function commonInOrder(old: readonly string[], now: readonly string[]): Readonly
  * Returns the indices of the lines in `now` that also occur in `old`, in any order. Each line of
  * `old` is used only once.
  */
-function occurring(old: readonly string[], now: readonly string[]): ReadonlySet<number> {
+function commonInAnyOrder(old: readonly string[], now: readonly string[]): ReadonlySet<number> {
   const left = new Map<string, number>();
   for (const line of old) left.set(line, (left.get(line) ?? 0) + 1);
   const kept = new Set<number>();

@@ -5,7 +5,7 @@ import { stackedDesign } from '../testing/planned.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { checkedPlan } from './checked-plan.ts';
 
-const running = (kubernetesVersion: string, masters = 3): Topology => {
+const designAtVersion = (kubernetesVersion: string, masters = 3): Topology => {
   const design = stackedDesign(masters);
   design.cluster.kubernetesVersion = kubernetesVersion;
   return design;
@@ -13,12 +13,12 @@ const running = (kubernetesVersion: string, masters = 3): Topology => {
 
 describe('checkedPlan', () => {
   it('lists no error for a good target', () => {
-    expect(checkedPlan(running('1.36.8'), running('1.37.4')).problems).toEqual([]);
+    expect(checkedPlan(designAtVersion('1.36.8'), designAtVersion('1.37.4')).problems).toEqual([]);
   });
 
   it('lists the errors of the target design', () => {
-    const to = running('1.29.4', 5);
-    const plan = checkedPlan(running('1.29.4'), to);
+    const to = designAtVersion('1.29.4', 5);
+    const plan = checkedPlan(designAtVersion('1.29.4'), to);
     expect(plan.problems.map(({ rule, folder }) => [rule, folder])).toContainEqual([
       'control-plane/api-version',
       undefined,
@@ -28,19 +28,19 @@ describe('checkedPlan', () => {
   });
 
   it('lists errors that only the files on the way have', () => {
-    const { problems } = checkedPlan(running('1.29.4'), running('1.31.14', 5));
+    const { problems } = checkedPlan(designAtVersion('1.29.4'), designAtVersion('1.31.14', 5));
     const texts = problems.map((problem) => renderMessage(problemText(problem), 'en'));
     expect(texts).toEqual([expect.stringMatching(/kubeadm 1\.29\.4 .* files in files-1\.$/)]);
   });
 
   it('does not count a waived error', () => {
-    const to = running('1.29.4', 5);
+    const to = designAtVersion('1.29.4', 5);
     to.checks.waivers.push({
       rule: 'control-plane/api-version',
       severity: 'off',
       reason: 'own files',
     });
-    const rules = checkedPlan(running('1.29.4'), to).problems.map(({ rule }) => rule);
+    const rules = checkedPlan(designAtVersion('1.29.4'), to).problems.map(({ rule }) => rule);
     expect(rules).not.toContain('control-plane/api-version');
   });
 });

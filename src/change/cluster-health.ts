@@ -6,7 +6,7 @@ import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import type { ClusterHealth } from './change-plan.ts';
 import { mainCluster } from './same-things.ts';
 
-/** Asks the analysis about one design, again and again. */
+/** Computes the health of one design for different sets of failed elements. */
 export class Assessor {
   readonly #judge: ScenarioEvaluator;
   readonly #hosts: readonly string[];
@@ -23,7 +23,7 @@ export class Assessor {
     return this.#judge.state(away);
   }
 
-  /** @param away ids of what is down at that moment */
+  /** Returns the cluster's health while the elements with the ids in `away` are down. */
   standing(away: readonly string[]): ClusterHealth {
     const state = this.state(away);
     const etcd = state.etcd.find(({ cluster }) => cluster === this.#cluster) ?? null;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Bundle } from '../bundle/bundle.ts';
 import { diffBundles } from './compare-bundles.ts';
 
-function bundle(hash: string, files: Readonly<Record<string, string>>, mode = 0o644): Bundle {
+function fakeBundle(hash: string, files: Readonly<Record<string, string>>, mode = 0o644): Bundle {
   return {
     hash,
     installer: 'kubeadm',
@@ -20,11 +20,15 @@ function bundle(hash: string, files: Readonly<Record<string, string>>, mode = 0o
   };
 }
 
-const before = bundle('0a1b2c3d4e5f', { 'hosts/a/one': 'x\ny\n', 'hosts/b/two': 'z\n', three: '' });
+const before = fakeBundle('0a1b2c3d4e5f', {
+  'hosts/a/one': 'x\ny\n',
+  'hosts/b/two': 'z\n',
+  three: '',
+});
 
 describe('diffBundles', () => {
   it('shows changed, added and removed places, host files first', () => {
-    const after = bundle('5f4e3d2c1b0a', {
+    const after = fakeBundle('5f4e3d2c1b0a', {
       'a-new-one': 'n\n',
       'hosts/a/one': 'x\nY\n',
       'hosts/b/two': 'z\n',

@@ -35,6 +35,6 @@ export function diffBundles(before: BundleState, after: BundleState): FileDiff[]
     const kind = is === undefined ? 'removed' : was === undefined ? 'added' : 'changed';
     return [{ path, kind, plus: count('added'), minus: count('removed'), hunks }];
   });
-  const place = ({ path }: FileDiff): string => (path.startsWith('hosts/') ? '0' : '1') + path;
-  return diffs.toSorted((a, b) => (place(a) < place(b) ? -1 : 1));
+  const sortKey = ({ path }: FileDiff): string => (path.startsWith('hosts/') ? '0' : '1') + path;
+  return diffs.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
 }

@@ -11,7 +11,10 @@ import { removeWorkers } from './steps/remove-workers.ts';
 import type { PlanDraft } from './draft.ts';
 import { surplusComponents } from './hosts.ts';
 
-/** Removes everything on some hosts that the target design does not have, one by one. */
+/**
+ * Plans the removal of all components that the target design lacks, on the hosts that `isMeant`
+ * selects.
+ */
 export function removeAll(draft: PlanDraft, isMeant: (host: string) => boolean): void {
   // Load balancers first, because the old ones do not forward to the new masters.
   for (const balancer of surplusComponents(draft, 'load-balancer')) {
@@ -38,7 +41,10 @@ export function removeWaysIn(draft: PlanDraft): void {
   }
 }
 
-/** Lets the load balancers that stay forward to the masters that stay, before others leave. */
+/**
+ * Before masters are removed, plans a step that adds the target design's missing backends to the
+ * load balancers.
+ */
 export function addRoutes(draft: PlanDraft): void {
   const { now, goal } = draft;
   const known = new Set(now.links.map(({ id }) => id));

@@ -18,7 +18,7 @@ import { settingsWith } from './settings.ts';
 export function withDescriptiveChanges(now: Topology, goal: Topology): Topology {
   const hosts = new Map(goal.hosts.map((host) => [host.id, host]));
   const index = indexTopology(goal);
-  const placesOf = ({ failureDomain }: Host): string[] =>
+  const domainIdsOf = ({ failureDomain }: Host): string[] =>
     domainChain(index, failureDomain).map(({ id }) => id);
   const places = new Set(goal.failureDomains.map(({ id }) => id));
   const cluster: Record<string, unknown> = { ...goal.cluster };
@@ -36,23 +36,26 @@ export function withDescriptiveChanges(now: Topology, goal: Topology): Topology 
     hosts: now.hosts.map((host) => {
       const wanted = hosts.get(host.id) ?? host;
       const { failureDomain } = host;
-      // A domain that was missing before, or a rack in the same zone, is not another location.
-      if (failureDomain === undefined || placesOf(wanted).includes(failureDomain)) return wanted;
+      // Adopts the target's location if it only adds detail: the host had none, or is now in a rack
+      // of the same zone.
+      if (failureDomain === undefined || domainIdsOf(wanted).includes(failureDomain)) return wanted;
       return { ...wanted, failureDomain };
     }),
-    components: told(now.components, goal.components),
+    components: withTargetDescriptions(now.components, goal.components),
     etcdClusters: now.etcdClusters.map((cluster) => {
       const wanted = goal.etcdClusters.find(({ id }) => id === cluster.id);
-      return wanted === undefined ? cluster : { ...wanted, ...runningEtcd(cluster) };
+      return wanted === undefined ? cluster : { ...wanted, ...runtimeEtcdSettings(cluster) };
     }),
-    endpoints: told(now.endpoints, goal.endpoints).map((each) => withWantedDevices(each, goal)),
+    endpoints: withTargetDescriptions(now.endpoints, goal.endpoints).map((each) =>
+      withWantedDevices(each, goal),
+    ),
     links: now.links,
   };
 }
 
 /**
- * Returns the running design for a comparison of files. Where it has no address or interface, or only
- * assumes a value, the target design says what it is.
+ * Fills the running design's missing addresses and interfaces from the target design, and takes its
+ * `checks` and order, so that these cause no differences between their files.
  */
 export function withBlanksFilled(now: Topology, goal: Topology): Topology {
   const wanted = new Map(goal.hosts.map((host) => [host.id, host]));
@@ -67,7 +70,10 @@ export function withBlanksFilled(now: Topology, goal: Topology): Topology {
   return inOrderOf(goal, { ...now, hosts, checks: goal.checks });
 }
 
-/** The network team changes its devices, and no host notices it. */
+/**
+ * Copies the devices and failover settings of an external load balancer from `goal`. They need no
+ * step, because they change nothing on the hosts.
+ */
 function withWantedDevices(endpoint: Endpoint, goal: Topology): Endpoint {
   const wanted = goal.endpoints.find(({ id }) => id === endpoint.id);
   if (endpoint.kind !== 'external-lb' || wanted?.kind !== 'external-lb') return endpoint;
@@ -76,7 +82,7 @@ function withWantedDevices(endpoint: Endpoint, goal: Topology): Endpoint {
 }
 
 /** Returns the settings that affect a running etcd cluster, and its members. */
-function runningEtcd(cluster: EtcdCluster) {
+function runtimeEtcdSettings(cluster: EtcdCluster) {
   const { placement, version, members, options } = cluster;
   const { heartbeatInterval, electionTimeout, quotaBackendBytes } = cluster;
   return {
@@ -91,7 +97,10 @@ function runningEtcd(cluster: EtcdCluster) {
 }
 
 /** Returns the running elements with their names and availabilities from the target design. */
-function told<T extends Component | Endpoint>(now: readonly T[], goal: readonly T[]): T[] {
+function withTargetDescriptions<T extends Component | Endpoint>(
+  now: readonly T[],
+  goal: readonly T[],
+): T[] {
   const wanted = new Map(goal.map((element) => [element.id, element]));
   return now.map((element) => {
     const other = wanted.get(element.id);

@@ -4,11 +4,11 @@ import type { Topology } from '../design/model/topology.ts';
 
 /** Whether two designs differ in more than the order of members. */
 export function designsDiffer(a: Topology, b: Topology): boolean {
-  const { elements, settings } = diffTopologies(inOrder(a), inOrder(b));
+  const { elements, settings } = diffTopologies(withSortedMembers(a), withSortedMembers(b));
   return elements.length + settings.length > 0;
 }
 
-function inOrder(topology: Topology): Topology {
+function withSortedMembers(topology: Topology): Topology {
   return {
     ...topology,
     etcdClusters: topology.etcdClusters.map((cluster) => ({
@@ -22,8 +22,8 @@ function inOrder(topology: Topology): Topology {
 }
 
 /**
- * Sorts the elements of a design as another design has them. Files list hosts in this order, and
- * another order alone is no reason to install them.
+ * Sorts the hosts, components and links of `design` in the order of `model`. Files list hosts in
+ * this order, so a different order alone would make them differ.
  */
 export function inOrderOf(model: Topology, design: Topology): Topology {
   const ids = [...model.hosts, ...model.components, ...model.links].map(({ id }) => id);

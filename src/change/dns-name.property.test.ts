@@ -14,7 +14,7 @@ import { planChange } from './make-plan.ts';
 
 const name = 'k8s.corp.example';
 
-const designs = (...fronts: ('vip' | 'plain' | 'checked')[]): fc.Arbitrary<Topology> =>
+const arbitraryDesigns = (...fronts: ('vip' | 'plain' | 'checked')[]): fc.Arbitrary<Topology> =>
   fc
     .record({
       front: fc.constantFrom(...fronts),
@@ -40,7 +40,7 @@ const isChecked = ({ endpoints }: Topology): boolean => endpoints[0]?.['healthCh
 it('gives nodes every address of a name, or none if it has health checks', () => {
   const reached = countCases();
   fc.assert(
-    fc.property(designs('plain', 'checked'), (design) => {
+    fc.property(arbitraryDesigns('plain', 'checked'), (design) => {
       const index = indexTopology(design);
       const { endpoint, controlPlanes, workers } = buildSite(index);
       for (const { host, address } of [...controlPlanes, ...workers]) {
@@ -67,8 +67,8 @@ it('asks the DNS before a plan takes the name out of /etc/hosts', () => {
   const reached = countCases();
   fc.assert(
     fc.property(
-      designs('vip', 'plain', 'checked'),
-      designs('plain', 'checked', 'checked'),
+      arbitraryDesigns('vip', 'plain', 'checked'),
+      arbitraryDesigns('plain', 'checked', 'checked'),
       (from, to) => {
         const plan = planChange(from, to);
         expect(plan.obstacles).toEqual([]);

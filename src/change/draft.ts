@@ -26,17 +26,18 @@ export interface StepDraft extends Pick<
   readonly away?: readonly (readonly string[])[];
   readonly warnings?: readonly Message[];
   readonly noReturn?: boolean;
-  /** Whether clients lose the API although the design would still be available. */
+  /** Set if clients lose the API during the step although the analysis finds it available. */
   readonly losesApi?: boolean;
-  /** Says how long they lose it. It replaces the general warnings about the state of the cluster. */
+  /** A warning that says how long the API is down. It replaces the warnings from `warningsOf`. */
   readonly outage?: Message;
 }
 
 /**
- * Rules that can report a mix of two designs although its hosts work. A VIP does not stop because its
- * successor is in a cloud, and the files give servers and members unique names.
+ * Rules that give false alarms for intermediate designs, which mix the running and the target
+ * design. An old VIP keeps working when the target is in a cloud, and the files make duplicate
+ * server and member names unique.
  */
-const onlyOnPaper: ReadonlySet<string> = new Set([
+const falseAlarmRules: ReadonlySet<string> = new Set([
   'lb/vrrp-public-cloud',
   'naming/etcd-name',
   'naming/haproxy-server',
@@ -63,7 +64,10 @@ export class PlanDraft {
   readonly files: PlanFiles[] = [];
   readonly notes: Message[] = [];
   readonly installed: InstalledFiles;
-  /** Addresses, or else names, of lost hosts. Their successors may have the same ones. */
+  /**
+   * The addresses of the lost hosts, or their names if they have none. Replacement hosts may reuse
+   * them.
+   */
   readonly lostAddresses: ReadonlySet<string>;
   /** etcd members that kubeadm runs as pods. All others run as services. */
   readonly pods: ReadonlySet<string>;
@@ -71,7 +75,10 @@ export class PlanDraft {
   readonly knowsVersion: boolean;
   readonly #end: ClusterHealth;
   readonly #dead: ReadonlySet<string>;
-  /** What never works in the two designs. */
+  /**
+   * The conditions that stop a component from ever working (`stopsOf`), in the running and the
+   * target design.
+   */
   readonly #stated: readonly Stop[];
   readonly #failed: readonly Host[];
   readonly #goalHosts: readonly SiteHost[];
@@ -79,7 +86,7 @@ export class PlanDraft {
   #assessor: Assessor;
   #site: Site;
 
-  /** @param running `from` as it is stated, without the descriptions of the target design */
+  /** @param running the running design before `withDescriptiveChanges` turned it into `from` */
   constructor(from: Topology, goal: Topology, dead: ReadonlySet<string>, running = from) {
     this.#stated = [running, goal].flatMap((design) => stopsOf(indexTopology(design)));
     this.goal = goal;
@@ -105,7 +112,7 @@ export class PlanDraft {
     return this.#index.topology;
   }
 
-  /** How many masters could answer now. */
+  /** The number of masters that can serve requests at this point of the plan. */
   get usableMasters(): number {
     return this.#assessor.state(this.dead).usableControlPlanes.length;
   }
@@ -155,8 +162,8 @@ export class PlanDraft {
     const moments = away.map((each) => [...this.dead, ...each]);
     if (after !== undefined) this.#become(after);
     const standing = this.#assessor.standing(this.dead);
-    // The moments are evaluated on the design before the step. If the API is unavailable only after
-    // the step, that state is the worst one.
+    // The failures in `moments` are evaluated on the design before the step. If the API is
+    // unavailable only after the step, that state counts as the worst.
     const worst = moments.length === 0 ? standing : before.worst(moments);
     const during = worst.api === 'unavailable' || standing.api !== 'unavailable' ? worst : standing;
     const master = this.#site.controlPlanes.find(({ host }) => !this.isDead(host.id));
@@ -183,7 +190,10 @@ export class PlanDraft {
     this.#become(topology);
   }
 
-  /** The folder that the files of a design are in, ended by a slash. */
+  /**
+   * Returns the folder for the files of `topology`, such as `files-1/`, and adds it to the plan if
+   * it is new.
+   */
   folderOf(topology: Topology): string {
     const known = this.files.find((files) => files.topology === topology);
     if (known !== undefined) return `${known.folder}/`;
@@ -193,10 +203,10 @@ export class PlanDraft {
   }
 
   #assess(index: TopologyIndex): Assessor {
-    const works = ({ rule, about }: Stop): boolean =>
-      onlyOnPaper.has(rule) &&
+    const isFalseAlarm = ({ rule, about }: Stop): boolean =>
+      falseAlarmRules.has(rule) &&
       !this.#stated.some((each) => each.rule === rule && each.about === about);
-    return new Assessor(withoutStops(withFaultsOf(this.#failed, index), works));
+    return new Assessor(withoutStops(withFaultsOf(this.#failed, index), isFalseAlarm));
   }
 
   #become(topology: Topology): void {

@@ -23,8 +23,8 @@ type NoteOnChange = (old: EtcdCluster, wanted: EtcdCluster) => Localized | false
 const withoutNote: NoteOnChange = () => false;
 
 /**
- * What the reader must know if a setting of etcd changes that no step applies. A new setting does not
- * compile without its row.
+ * For each etcd setting, the note to show if it changes and no step applies that change.
+ * `satisfies` forces an entry for every new setting.
  */
 const notes = {
   id: withoutNote,
@@ -50,11 +50,14 @@ const notes = {
     certificateRenewal && old.certificateRenewal !== true && texts.renewal,
 } satisfies Record<keyof typeof etcdClusterSchema.shape, NoteOnChange>;
 
-/** @param running with the ids of the target design */
+/**
+ * Returns notes on changed etcd settings that the plan does not apply, or that need care.
+ * @param running must use the ids of the target design
+ */
 export function etcdNotes(running: Topology, target: Topology): Message[] {
   return target.etcdClusters.flatMap((wanted) => {
     const old = running.etcdClusters.find(({ id }) => id === wanted.id);
-    // With another placement, all members are new.
+    // No notes if etcd changes between stacked and external, because all members are then new.
     if (old?.placement !== wanted.placement) return [];
     return Object.values(notes).flatMap((noteOn) => {
       const text = noteOn(old, wanted);

@@ -20,8 +20,8 @@ type HasId = { readonly id: string };
 export type AddressedEndpoint = EndpointWith<'address'>;
 
 /**
- * Returns the running endpoint next to which one of the target design cannot run: it has the same
- * address, or both are kube-vip, of which a master runs only one.
+ * Returns the running endpoint that must be removed before the new `endpoint` can start: it has the
+ * same address, or both are kube-vip, of which a master runs only one.
  */
 export function predecessorOf(
   now: Topology,
@@ -50,14 +50,14 @@ export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<s
     if (endpoint.kind !== 'vip' || predecessorOf(now, goal, endpoint) !== undefined) continue;
     if (endpoint.members.some((id) => ids.has(id))) ids.add(endpoint.id);
   }
-  const components = join(now.components, goal.components, ids);
+  const components = appendByIds(now.components, goal.components, ids);
   const there = new Set(components.map(({ id }) => id));
   const hosts = new Set(components.map(({ host }) => host));
-  const present = (all: readonly string[], members: readonly string[]): string[] => [
+  const mergeMembers = (all: readonly string[], members: readonly string[]): string[] => [
     ...all.filter((id) => there.has(id)),
     ...members.filter((id) => ids.has(id) && there.has(id) && !all.includes(id)),
   ];
-  const endpoints = join(now.endpoints, goal.endpoints, ids).map((endpoint) => {
+  const endpoints = appendByIds(now.endpoints, goal.endpoints, ids).map((endpoint) => {
     if (!hasHolders(endpoint)) return endpoint;
     const wanted = goal.endpoints.find(({ id }) => id === endpoint.id);
     const isNew = !now.endpoints.includes(endpoint);
@@ -65,7 +65,7 @@ export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<s
       ...endpoint,
       members: isNew
         ? endpoint.members.filter((id) => there.has(id))
-        : present(endpoint.members, holderIds(wanted)),
+        : mergeMembers(endpoint.members, holderIds(wanted)),
     };
   });
   const ends = new Set([...there, ...endpoints.map(({ id }) => id)]);
@@ -73,12 +73,12 @@ export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<s
   for (const { id } of etcdClusters) ends.add(id);
   return {
     ...now,
-    hosts: join(now.hosts, goal.hosts, hosts),
+    hosts: appendByIds(now.hosts, goal.hosts, hosts),
     components,
     etcdClusters,
     endpoints,
     links: [
-      ...join(
+      ...appendByIds(
         now.links,
         goal.links,
         new Set(
@@ -89,7 +89,7 @@ export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<s
             .map(({ id }) => id),
         ),
       ),
-      ...betweenOldAndNew(now, goal, ids),
+      ...temporaryLinks(now, goal, ids),
     ],
   };
 }
@@ -98,22 +98,24 @@ export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<s
  * Returns temporary links while old and new hosts coexist: from new load balancers to old masters,
  * and from old endpoints and load balancers to new masters. Neither design contains these links.
  */
-function betweenOldAndNew(now: Topology, goal: Topology, ids: ReadonlySet<string>): Link[] {
+function temporaryLinks(now: Topology, goal: Topology, ids: ReadonlySet<string>): Link[] {
   const wanted = new Set([...goal.components, ...goal.endpoints].map(({ id }) => id));
   const there = new Set(now.components.map(({ id }) => id));
   const isMaster = ({ kind }: Component): boolean => kind === 'control-plane';
-  const goes = ({ id }: HasId): boolean => !wanted.has(id);
-  const comes = ({ id }: HasId): boolean => ids.has(id) && !there.has(id);
+  const isLeaving = ({ id }: HasId): boolean => !wanted.has(id);
+  const isArriving = ({ id }: HasId): boolean => ids.has(id) && !there.has(id);
   const leading = new Set(
     now.links.flatMap(({ kind, from }) => (kind === 'forwards' ? [from] : [])),
   );
   const oldWays = [...now.components, ...now.endpoints].filter(
-    (each) => goes(each) && leading.has(each.id),
+    (each) => isLeaving(each) && leading.has(each.id),
   );
-  const newWays = goal.components.filter((each) => each.kind === 'load-balancer' && comes(each));
-  const oldMasters = now.components.filter((each) => isMaster(each) && goes(each));
-  const newMasters = goal.components.filter((each) => isMaster(each) && comes(each));
-  const lead = (ways: readonly HasId[], masters: readonly HasId[]): Link[] =>
+  const newWays = goal.components.filter(
+    (each) => each.kind === 'load-balancer' && isArriving(each),
+  );
+  const oldMasters = now.components.filter((each) => isMaster(each) && isLeaving(each));
+  const newMasters = goal.components.filter((each) => isMaster(each) && isArriving(each));
+  const forwardLinks = (ways: readonly HasId[], masters: readonly HasId[]): Link[] =>
     ways.flatMap(({ id: from }) =>
       masters.map(({ id: to }): Link => ({
         kind: 'forwards',
@@ -123,7 +125,7 @@ function betweenOldAndNew(now: Topology, goal: Topology, ids: ReadonlySet<string
         mode: 'active',
       })),
     );
-  return [...lead(newWays, oldMasters), ...lead(oldWays, newMasters)];
+  return [...forwardLinks(newWays, oldMasters), ...forwardLinks(oldWays, newMasters)];
 }
 
 function withMembers(
@@ -147,7 +149,7 @@ function withMembers(
 }
 
 /** Returns the first list, plus those elements of the second list that have one of the ids. */
-function join<T extends HasId>(
+function appendByIds<T extends HasId>(
   now: readonly T[],
   goal: readonly T[],
   ids: ReadonlySet<string>,
@@ -185,10 +187,10 @@ export function withoutElements(
 }
 
 function withoutIds(topology: Topology, ids: readonly string[]): Topology {
-  return remove.apply(topology, { type: 'remove', ids }, same);
+  return remove.apply(topology, { type: 'remove', ids }, keepUnchanged);
 }
 
-const same = (topology: Topology): Topology => topology;
+const keepUnchanged = (topology: Topology): Topology => topology;
 
 /**
  * Changes the links between existing elements to those of the target design, including their mode.
@@ -219,9 +221,9 @@ export function withLinks(
 }
 
 /**
- * Removes domains that the target design does not have, after their last host has left. If the
- * target design has no location for a host, the host keeps its domain only as long as a cloud load
- * balancer uses locations.
+ * Removes failure domains that are no longer used and not in the target design. A host without a
+ * location in the target design loses its own, unless an endpoint such as a cloud load balancer
+ * still uses locations.
  */
 export function withoutEmptyPlaces(now: Topology, goal: Topology): Topology {
   const served = now.endpoints.flatMap(locationsOf);

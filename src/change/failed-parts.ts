@@ -3,7 +3,8 @@ import { faultTexts } from '../design/model/faults.ts';
 import { message, type Localized, type Message } from '../design/model/message.ts';
 import type { Host, Topology } from '../design/model/topology.ts';
 
-// What an import found failed stays failed during a plan, whatever the target design says.
+// A fault that an import found on a host counts in every step of a plan, even if the target design
+// lacks it.
 
 const staysFailed: Localized = { en: 'The plan counts this failure in every step. {fault}' };
 
@@ -28,7 +29,10 @@ export function failedPartNotes(failed: readonly Host[]): Message[] {
   );
 }
 
-/** The successor of a lost host has its name, but not its faults. */
+/**
+ * Clears the imported `faults` of target hosts that have the name of a lost host, because they are
+ * its new replacements.
+ */
 export function withSoundSuccessors(
   from: Topology,
   to: Topology,

@@ -41,7 +41,10 @@ export function filesDesign(draft: PlanDraft, topology: Topology): Topology {
   };
 }
 
-/** New hosts download from the sources of the target design, so they need its proxy too. */
+/**
+ * Copies the HTTP proxy settings from `goal`, because new hosts download from the target design's
+ * sources.
+ */
 function withProxyOf(goal: Topology, design: Topology): Topology {
   if (!hasOtherProxy(design, goal)) return design;
   const { httpProxy = '', noProxy = [] } = goal.cluster;

@@ -67,7 +67,8 @@ it('begins no plan with an outdated design, a lost host that runs, or a foreign 
 
       hosts.wipe('worker-2');
       saidWith(0, start(1, 2));
-      // Until a plan ends, a host that it has joined has only the name in its mark.
+      // Simulates a host that an unfinished plan has joined: its marker has the cluster's name, but
+      // not yet the masters.
       hosts.forget('worker-2/etc/quorate/masters');
       saidWith(0, start(1, 2));
     }),

@@ -3,32 +3,32 @@ import { removeWorkers } from './steps/remove-workers.ts';
 import type { PlanDraft } from './draft.ts';
 
 /**
- * This file knows what already runs on a host. A host cannot be two nodes, have two etcd members, or
- * give one port to two programs. So what is in the way must leave before something else starts there.
+ * This file finds conflicts between a host's current and target components. A host cannot be two
+ * nodes, have two etcd members, or use one port twice, so the old component must leave first.
  */
 
 /**
  * Returns the running components that must leave a host, or change their port, before the target
  * design can start its components there. Those that stay as they are do not count.
  */
-function inTheWay({ now, goal, index }: PlanDraft, host: string): readonly Component[] {
+function blockingComponents({ now, goal, index }: PlanDraft, host: string): readonly Component[] {
   const wanted = new Map(goal.components.map((component) => [component.id, component]));
   const coming = goal.components.filter(
     (component) => component.host === host && !index.components.has(component.id),
   );
   return (index.componentsOnHost.get(host) ?? []).filter(
     (there) =>
-      !staysSo(there, wanted.get(there.id)) &&
-      coming.some((each) => conflict(there, each, now.cluster.apiServerPort)),
+      !isKeptUnchanged(there, wanted.get(there.id)) &&
+      coming.some((each) => cannotShareHost(there, each, now.cluster.apiServerPort)),
   );
 }
 
-function staysSo(there: Component, wanted: Component | undefined): boolean {
+function isKeptUnchanged(there: Component, wanted: Component | undefined): boolean {
   if (there.kind !== 'load-balancer' || wanted?.kind !== there.kind) return wanted !== undefined;
   return wanted.port === there.port;
 }
 
-function conflict(a: Component, b: Component, apiServerPort: number): boolean {
+function cannotShareHost(a: Component, b: Component, apiServerPort: number): boolean {
   const isNode = ({ kind }: Component): boolean => kind === 'control-plane' || kind === 'worker';
   if (isNode(a) && isNode(b)) return true;
   if (a.kind === b.kind) return a.kind === 'etcd';
@@ -41,12 +41,12 @@ function conflict(a: Component, b: Component, apiServerPort: number): boolean {
  * {@link leaveAsWorker} removes it right before.
  */
 export function canTakeTargetRoles(draft: PlanDraft, host: string): boolean {
-  return inTheWay(draft, host).every(({ kind }) => kind === 'worker');
+  return blockingComponents(draft, host).every(({ kind }) => kind === 'worker');
 }
 
 /** Returns ids of the workers that leave their host so that it can become something else. */
 export function workersInTheWay(draft: PlanDraft, host: string): readonly string[] {
-  return inTheWay(draft, host).flatMap(({ id, kind }) => (kind === 'worker' ? [id] : []));
+  return blockingComponents(draft, host).flatMap(({ id, kind }) => (kind === 'worker' ? [id] : []));
 }
 
 /** Drains and resets a host that is a worker now and joins again in another role. */

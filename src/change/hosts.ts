@@ -39,7 +39,7 @@ export function missingComponents<K extends Component['kind']>(
   draft: PlanDraft,
   kind: K,
 ): Extract<Component, { kind: K }>[] {
-  return difference(draft.goal.components, draft.index.components, kind);
+  return componentsNotIn(draft.goal.components, draft.index.components, kind);
 }
 
 /** Returns components that the target design does not have. */
@@ -48,10 +48,10 @@ export function surplusComponents<K extends Component['kind']>(
   kind: K,
 ): Extract<Component, { kind: K }>[] {
   const wanted = new Set(draft.goal.components.map(({ id }) => id));
-  return difference(draft.now.components, wanted, kind);
+  return componentsNotIn(draft.now.components, wanted, kind);
 }
 
-function difference<K extends Component['kind']>(
+function componentsNotIn<K extends Component['kind']>(
   components: readonly Component[],
   others: { readonly has: (id: string) => boolean },
   kind: K,
@@ -62,7 +62,10 @@ function difference<K extends Component['kind']>(
   );
 }
 
-/** Groups hosts: those that affect the API one by one, then all with only workers together. */
+/**
+ * Splits hosts into batches: one for each host that has more than a worker, then one for all
+ * others.
+ */
 export function oneByOne<T extends { readonly id: string }>(
   { now, goal }: PlanDraft,
   hosts: readonly T[],

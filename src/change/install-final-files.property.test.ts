@@ -29,17 +29,17 @@ const designs = fc
 
 type Edit = (design: Topology) => void;
 
-const inCluster =
+const editCluster =
   (patch: Partial<Topology['cluster']>): Edit =>
   (design) =>
     Object.assign(design.cluster, patch);
 
 const defaults: readonly Edit[] = [
-  inCluster({ auditLog: false }),
-  inCluster({ encryptSecrets: false, companyCa: false }),
-  inCluster({ imageRegistry: '', registryMirrors: [], httpProxy: '', noProxy: [] }),
-  inCluster({ installer: 'kubeadm', kubeadm: {} }),
-  inCluster({ kubeadm: { ClusterConfiguration: { encryptionAlgorithm: 'RSA-2048' } } }),
+  editCluster({ auditLog: false }),
+  editCluster({ encryptSecrets: false, companyCa: false }),
+  editCluster({ imageRegistry: '', registryMirrors: [], httpProxy: '', noProxy: [] }),
+  editCluster({ installer: 'kubeadm', kubeadm: {} }),
+  editCluster({ kubeadm: { ClusterConfiguration: { encryptionAlgorithm: 'RSA-2048' } } }),
   ({ network }) => Object.assign(network, { hostFirewall: true }),
   ({ hosts }) => hosts.reverse(),
   ({ etcdClusters }) => {
@@ -58,7 +58,7 @@ const defaults: readonly Edit[] = [
   },
 ];
 
-function edited(design: Topology, edits: readonly Edit[]): Topology {
+function withEdits(design: Topology, edits: readonly Edit[]): Topology {
   const copy = structuredClone(design);
   for (const edit of edits) edit(copy);
   return copy;
@@ -67,7 +67,7 @@ function edited(design: Topology, edits: readonly Edit[]): Topology {
 it('has no step for defaults that are written out', () => {
   fc.assert(
     fc.property(designs, fc.subarray([...defaults], { minLength: 1 }), (design, edits) => {
-      const other = edited(design, edits);
+      const other = withEdits(design, edits);
       expect([planChange(design, other).steps, planChange(other, design).steps]).toEqual([[], []]);
     }),
     { numRuns: 20 },
@@ -75,29 +75,30 @@ it('has no step for defaults that are written out', () => {
 });
 
 const flag = [{ name: 'v', value: '4' }];
-const masters = (): PlanStepKind[] => ['restart-masters'];
-const nothing = (): PlanStepKind[] => [];
-const etcd = ({ etcdClusters }: Topology): PlanStepKind[] => [
+const masterRestart = (): PlanStepKind[] => ['restart-masters'];
+const noRestart = (): PlanStepKind[] => [];
+const etcdRestart = ({ etcdClusters }: Topology): PlanStepKind[] => [
   etcdClusters[0]?.placement === 'stacked' ? 'restart-masters' : 'restart-etcd',
 ];
-const inEtcd =
+const editEtcd =
   (patch: object): Edit =>
   ({ etcdClusters }) =>
     Object.assign(etcdClusters[0] ?? {}, patch);
 
 /** Changes, and the restarts that they need. install.sh restarts all other programs. */
 const changes: readonly (readonly [Edit, (design: Topology) => PlanStepKind[]])[] = [
-  [inCluster({ apiServerOptions: flag }), masters],
-  [inCluster({ controllerManagerOptions: flag }), masters],
-  [inCluster({ schedulerOptions: flag }), masters],
-  [inCluster({ auditLog: true }), masters],
-  [inCluster({ httpProxy: 'http://proxy.example.com:3128' }), nothing],
-  [inCluster({ registryMirrors: ['docker.io=https://mirror.example.com'] }), nothing],
-  // It is in ClusterConfiguration and in etcd's token, but counts only at the first start.
-  [inCluster({ clusterName: 'other' }), nothing],
-  [inEtcd({ heartbeatInterval: 150, electionTimeout: 1500 }), etcd],
-  [inEtcd({ quotaBackendBytes: 2 ** 32 }), etcd],
-  [inEtcd({ options: [{ name: 'log-level', value: 'warn' }] }), etcd],
+  [editCluster({ apiServerOptions: flag }), masterRestart],
+  [editCluster({ controllerManagerOptions: flag }), masterRestart],
+  [editCluster({ schedulerOptions: flag }), masterRestart],
+  [editCluster({ auditLog: true }), masterRestart],
+  [editCluster({ httpProxy: 'http://proxy.example.com:3128' }), noRestart],
+  [editCluster({ registryMirrors: ['docker.io=https://mirror.example.com'] }), noRestart],
+  // The cluster name needs no restart. It is in ClusterConfiguration and in etcd's token, but is
+  // used only at the first start.
+  [editCluster({ clusterName: 'other' }), noRestart],
+  [editEtcd({ heartbeatInterval: 150, electionTimeout: 1500 }), etcdRestart],
+  [editEtcd({ quotaBackendBytes: 2 ** 32 }), etcdRestart],
+  [editEtcd({ options: [{ name: 'log-level', value: 'warn' }] }), etcdRestart],
   [
     ({ hosts }) => {
       for (const host of hosts) host.interface = 'ens192';
@@ -106,7 +107,10 @@ const changes: readonly (readonly [Edit, (design: Topology) => PlanStepKind[]])[
   ],
 ];
 
-/** The hosts that have other files in the two bundles, apart from the hash and the mark, which stays. */
+/**
+ * Returns the hosts whose files differ between the two bundles, ignoring the design hash and the
+ * cluster marker.
+ */
 function hostsWithOtherFiles(a: Topology, b: Topology): string[] {
   const [old, wanted] = [a, b].map((design) => {
     const { files, hash } = buildBundle(design, { language: 'en' });
@@ -128,7 +132,7 @@ it('installs the files that differ, and restarts the programs that read them', (
   const some = fc.subarray([...changes], { minLength: 1, maxLength: 2 });
   fc.assert(
     fc.property(designs, some, fc.boolean(), (design, chosen, isBack) => {
-      const other = edited(
+      const other = withEdits(
         design,
         chosen.map(([edit]) => edit),
       );
@@ -146,27 +150,30 @@ it('installs the files that differ, and restarts the programs that read them', (
   );
 });
 
-const inBalancers =
+const editBalancers =
   (patch: object): Edit =>
   ({ components }) => {
     for (const each of components) if (each.kind === 'load-balancer') Object.assign(each, patch);
   };
-const inVip =
+const editVip =
   (patch: object): Edit =>
   ({ endpoints }) =>
     Object.assign(endpoints[0] ?? {}, patch);
 
 const withBalancers = designs.filter(({ endpoints }) => endpoints[0]?.kind === 'vip');
 
-/** Changes that install.sh alone gets wrong, and what the plan says there and on the way back. */
+/**
+ * Changes that need more than install.sh, each with the text expected in the plan, and in the
+ * reverse plan.
+ */
 const beyondInstall: readonly (readonly [Edit, RegExp, RegExp?])[] = [
-  [inBalancers({ software: 'nginx' }), /disable --now haproxy/, /disable --now nginx/],
-  [inBalancers({ fileLimit: 100_000 }), /Its connections break/],
-  [inVip({ virtualRouterId: 77 }), /systemctl stop keepalived/],
-  [inVip({ unicast: false }), /systemctl stop keepalived/],
-  [inCluster({ imageRegistry: 'registry.example.com' }), /pause image/],
+  [editBalancers({ software: 'nginx' }), /disable --now haproxy/, /disable --now nginx/],
+  [editBalancers({ fileLimit: 100_000 }), /Its connections break/],
+  [editVip({ virtualRouterId: 77 }), /systemctl stop keepalived/],
+  [editVip({ unicast: false }), /systemctl stop keepalived/],
+  [editCluster({ imageRegistry: 'registry.example.com' }), /pause image/],
   [
-    inCluster({ httpProxy: 'http://proxy.example.com:3128' }),
+    editCluster({ httpProxy: 'http://proxy.example.com:3128' }),
     /install.sh/,
     /for file in [^;]*http-proxy.conf[^]* mv [^]* && systemctl try-restart containerd/,
   ],
@@ -175,7 +182,7 @@ const beyondInstall: readonly (readonly [Edit, RegExp, RegExp?])[] = [
 it.for(beyondInstall)('does what install.sh leaves undone: %#', ([edit, there, back = there]) => {
   fc.assert(
     fc.property(withBalancers, (design) => {
-      const other = edited(design, [edit]);
+      const other = withEdits(design, [edit]);
       expect(JSON.stringify(planChange(design, other).steps)).toMatch(there);
       expect(JSON.stringify(planChange(other, design).steps)).toMatch(back);
     }),
@@ -186,7 +193,7 @@ it.for(beyondInstall)('does what install.sh leaves undone: %#', ([edit, there, b
 it('neither stops nor restarts a load balancer for a change that a reload applies', () => {
   fc.assert(
     fc.property(withBalancers, (design) => {
-      const { steps } = planChange(design, edited(design, [inBalancers({ checkFall: 5 })]));
+      const { steps } = planChange(design, withEdits(design, [editBalancers({ checkFall: 5 })]));
       expect(steps.map(({ kind }) => kind)).toContain('install-files');
       expect(JSON.stringify(steps)).not.toMatch(/systemctl (?:stop|disable)|connections break/);
     }),
@@ -197,7 +204,7 @@ it('neither stops nor restarts a load balancer for a change that a reload applie
 it('has no step for a host and its components that only get another name', () => {
   fc.assert(
     fc.property(withBalancers, (design) => {
-      const other = edited(design, [
+      const other = withEdits(design, [
         ({ hosts, components }) => {
           for (const each of [...hosts, ...components]) each.name += '-b';
         },
@@ -211,8 +218,8 @@ it('has no step for a host and its components that only get another name', () =>
 it('stops the other routers only when the first one has its new software and files', () => {
   fc.assert(
     fc.property(withBalancers, (design) => {
-      const both = [inBalancers({ software: 'nginx' }), inVip({ virtualRouterId: 77 })];
-      const { steps } = planChange(design, edited(design, both));
+      const both = [editBalancers({ software: 'nginx' }), editVip({ virtualRouterId: 77 })];
+      const { steps } = planChange(design, withEdits(design, both));
       const run = JSON.stringify(steps.find(({ kind }) => kind === 'install-files')?.run);
       const order = [
         'lb-1/install.sh --dry-run',
@@ -231,8 +238,8 @@ it('stops the other routers only when the first one has its new software and fil
 it('certifies a new VIP behind the same name, and stops no router for it', () => {
   fc.assert(
     fc.property(withBalancers, (plain) => {
-      const design = edited(plain, [inCluster({ endpoint: 'api.example.com' })]);
-      const { steps } = planChange(design, edited(design, [inVip({ address: '10.0.0.101' })]));
+      const design = withEdits(plain, [editCluster({ endpoint: 'api.example.com' })]);
+      const { steps } = planChange(design, withEdits(design, [editVip({ address: '10.0.0.101' })]));
       expect(JSON.stringify(steps.filter(({ kind }) => kind === 'renew-names'))).toContain(
         '-checkip 10.0.0.101',
       );
@@ -250,7 +257,7 @@ it.for([
 ] as const)('says what it does not do about a setting of etcd: %j', ([patch, note]) => {
   fc.assert(
     fc.property(designs, (design) => {
-      const { notes } = planChange(design, edited(design, [inEtcd(patch)]));
+      const { notes } = planChange(design, withEdits(design, [editEtcd(patch)]));
       expect(JSON.stringify(notes)).toMatch(note);
     }),
     { numRuns: 3 },
@@ -260,7 +267,10 @@ it.for([
 it('upgrades etcd, or says that kubeadm chooses its version', () => {
   fc.assert(
     fc.property(designs, (design) => {
-      const { steps, notes } = planChange(design, edited(design, [inEtcd({ version: '3.6.15' })]));
+      const { steps, notes } = planChange(
+        design,
+        withEdits(design, [editEtcd({ version: '3.6.15' })]),
+      );
       const isStacked = design.etcdClusters[0]?.placement === 'stacked';
       expect(JSON.stringify(isStacked ? notes : steps.map(({ title }) => title))).toContain(
         '3.6.15',

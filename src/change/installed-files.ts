@@ -3,10 +3,16 @@ import type { Topology } from '../design/model/topology.ts';
 import { filesOfHost, hostFilesDiffer, type FileTexts } from './host-files.ts';
 import { clusterConfigurationIn } from './program-settings.ts';
 
-/** The programs that install.sh does not restart, because the quorum needs an order. */
+/**
+ * The programs that install.sh does not restart, because they must restart one host at a time to
+ * keep the quorum.
+ */
 export type RestartedProgram = 'control-plane' | 'etcd' | 'kube-vip';
 
-/** During a plan: whose files each host has, and with whose files its programs have started. */
+/**
+ * Tracks during a plan which design's files each host has, and which design's files each program
+ * was started with.
+ */
 export class InstalledFiles {
   readonly running: Topology;
   readonly #installed = new Map<string, Topology>();
@@ -42,7 +48,9 @@ export class InstalledFiles {
     return filesOfHost(this.#started.get(`${program} ${host}`) ?? this.running, host);
   }
 
-  /** Whether a program runs with other settings than the files of its host have. */
+  /**
+   * Whether the settings that `program` was started with differ from those now in its host's files.
+   */
   needsRestart(
     program: RestartedProgram,
     host: string,

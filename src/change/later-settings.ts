@@ -5,7 +5,10 @@ import { message, type Message } from '../design/model/message.ts';
 const later =
   /^(?:Kubelet|KubeProxy)Configuration |^ClusterConfiguration (?:dns|proxy|apiServer certSANs)\b/;
 
-/** Names the kept kubeadm settings of the target design that running programs do not get. */
+/**
+ * Returns a note on changed kubeadm settings that the plan does not apply to running nodes, such as
+ * those of the kubelet.
+ */
 export function laterSettings(
   now: KubeadmFields | undefined,
   goal: KubeadmFields | undefined,

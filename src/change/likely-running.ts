@@ -23,8 +23,8 @@ const settings = [
 ] as const;
 
 /**
- * Replaces the assumed versions and networks of the running design with those of the target, and
- * names them in a note. An assumed value must neither block a stated one nor reach a file.
+ * Where the running design only guesses a version or network, takes the target's value instead, and
+ * lists it in a note. Otherwise a guess could block the plan or end up in a file.
  */
 export function likelyRunning(
   from: Topology,
@@ -48,9 +48,9 @@ export function likelyRunning(
 }
 
 /**
- * Turns a design that was drawn from a list of hosts into a running design. Its defaults are no facts,
- * so it takes the installer and the place of etcd from `later`, and leaves versions and networks to
- * {@link likelyRunning}.
+ * Turns a design made from a host list into a running design. Its settings are only defaults, so
+ * the installer and the etcd placement come from `later`. Versions and networks are marked unknown,
+ * for {@link likelyRunning} to fill in.
  * @param later a later state of the same design
  */
 export function listAsRunning(listed: Topology, later: Topology): Topology {
@@ -61,7 +61,8 @@ export function listAsRunning(listed: Topology, later: Topology): Topology {
     ? withExternalEtcd(listed, { ...later, links: [] }, new Set())
     : listed;
   const { installer, podNetwork, dnsDomain, apiServerPort, kubernetesVersion } = later.cluster;
-  // A list can have a column with the version, from which a plan can upgrade.
+  // A version other than the default came from a column of the host list. It is kept, so that a
+  // plan can upgrade from it.
   const version = listed.cluster.kubernetesVersion;
   const hasVersion =
     version !== blankTopology().cluster.kubernetesVersion && !isOlder(kubernetesVersion, version);
