@@ -15,7 +15,7 @@ const patterns: readonly Pattern[] = [
     text: /-----BEGIN (?:[A-Z0-9]+ ){0,3}PRIVATE KEY-----[\s\S]*?(?:-----END (?:[A-Z0-9]+ ){0,3}PRIVATE KEY-----|$)/g,
   },
   {
-    // The same in base64, as in a kubeconfig: RSA, PKCS 8, EC, OpenSSH, encrypted.
+    // A base64-encoded PEM private key, as in a kubeconfig: RSA, PKCS 8, EC, OpenSSH or encrypted.
     kind: 'privateKey',
     mark: 'LS0tLS1CRUdJTiB',
     text: /LS0tLS1CRUdJTi(?:BSU0EgUFJJVkFURSBLRV|BQUklWQVRFIEtFW|BFQyBQUklWQVRFIEtFW|BPUEVOU1NIIFBSSVZBVEUgS0VZ|BFTkNSWVBURUQgUFJJVkFURSBLRV)[A-Za-z0-9+/=]*/g,
@@ -32,7 +32,7 @@ const patterns: readonly Pattern[] = [
     text: /(?<=\bcertificate[-_]?key["'=:\s]{1,4})(?!(\w)\1{63})[0-9a-f]{64}(?![0-9a-f])/gi,
   },
   {
-    // A line of keepalived.conf. In a sentence, the word is not a secret.
+    // Matches `auth_pass` only as a line of keepalived.conf, not when a sentence mentions it.
     kind: 'password',
     mark: 'auth_pass',
     text: /(?<=(?:^|[\n{;])[ \t]{0,99})auth_pass[ \t]{1,99}\S{1,64}(?=[ \t]{0,99}(?:$|[\n};#]))/g,
@@ -52,7 +52,7 @@ const bootstrapToken: Pattern = {
   text: /(?<![\w.:/@-])(?=[a-z0-9]{6}\.[a-z]*\d)[a-z0-9]{6}\.[a-z0-9]{16}(?![\w:/@-]|\.\w)/g,
 };
 
-/** One look instead of one for each pattern. Hardly any text of a design passes. */
+/** A fast pre-check for the marks of all patterns at once. Hardly any text of a design matches. */
 const anyMark = new RegExp(
   [...patterns.map(({ mark }) => mark), String.raw`\.[a-z0-9]{16}`].join('|'),
 );
@@ -81,7 +81,10 @@ export function withoutSecretsIn(text: string, isName: boolean): string {
 /** Final words of keys whose value is always a password. */
 const passwordKeys = /(?:^|-)(?:password|passwd|passphrase|auth-?pass)$/;
 
-/** Final words of keys whose value is a secret if it looks like one, but may be just a name. */
+/**
+ * Matches key endings whose value is a secret only if it looks random, because it may be just a
+ * name.
+ */
 const secretKeys = /(?:^|-)(?:secret|token|secret-key|access-key|api-key|private-key)$/;
 
 /** The token of an etcd cluster only identifies the cluster. It grants no access. */
@@ -90,7 +93,7 @@ const clusterToken = /(?:^|-)cluster-token$/;
 /** Values that refer to a secret stored elsewhere: a path, a variable or a placeholder. */
 const referencePattern = /^(?:[/$<{*]|%\{|(?:env|file|vault|https?|arn):|redacted$|x+$|-+$|…$)/i;
 
-/** A word of each of the keys above. It is tested first, because that is fast. */
+/** A fast pre-check: every key that can hold a secret contains one of these words. */
 const secretKeyHint = /pass|token|secret|key/i;
 
 /** Returns the kind of secret that a value is according to its key, for example `password`. */
@@ -113,7 +116,10 @@ export function secretUnder(key: string, value: unknown): SecretKind | undefined
   return looksRandom(text) ? 'token' : undefined;
 }
 
-/** Long, without spaces, letters and digits mixed: unlike a word or a name chosen by a person. */
+/**
+ * Whether a text looks generated rather than chosen by a person: long, without spaces, and with
+ * letters and digits mixed.
+ */
 function looksRandom(text: string): boolean {
   return (
     /^[A-Za-z0-9+/=_.~-]{16,}$/.test(text) &&

@@ -7,7 +7,7 @@ const pem = '-----BEGIN EC PRIVATE KEY-----\nMHcCAQEEIJ\n-----END EC PRIVATE KEY
 const base64 = (text: string): string => btoa(text);
 const jwt = `eyJ${'hbGciOiJS'.repeat(2)}.eyJ${'pc3MiOiJr'.repeat(2)}.${'c2lnbmF0dXJl'.repeat(2)}`;
 
-const found = (document: unknown): string[] =>
+const listSecrets = (document: unknown): string[] =>
   findSecrets(document).map(({ kind, path }) => `${kind} ${quotedPathText(path)}`);
 
 describe('secrets', () => {
@@ -40,7 +40,9 @@ describe('secrets', () => {
       },
     ],
   ])('are found at %s', (where, document) => {
-    expect(found(document).map((each) => each.replace(/\["(.*)"\]$/, '"$1"'))).toEqual([where]);
+    expect(listSecrets(document).map((each) => each.replace(/\["(.*)"\]$/, '"$1"'))).toEqual([
+      where,
+    ]);
   });
 
   it.each([
@@ -69,17 +71,17 @@ describe('secrets', () => {
     },
     { backupTarget: 's3://etcd-backups/prod', url: 'http://10.0.0.1:2379,http://10.0.0.2:2379' },
   ])('are not found in %o', (document) => {
-    expect(found(document)).toEqual([]);
+    expect(listSecrets(document)).toEqual([]);
   });
 
   it('are in no template', () => {
-    expect(templates.flatMap(({ build }) => found(build()))).toEqual([]);
+    expect(templates.flatMap(({ build }) => listSecrets(build()))).toEqual([]);
   });
 
   it('are searched in deep and unusual documents without hanging', () => {
     let deep: unknown = pem;
     for (let level = 0; level < 5000; level += 1) deep = [deep];
-    expect(found({ deep, nothing: null, number: NaN })).toEqual([]);
+    expect(listSecrets({ deep, nothing: null, number: NaN })).toEqual([]);
   });
 });
 

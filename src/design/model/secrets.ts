@@ -19,7 +19,7 @@ export function findSecrets(document: unknown): FoundSecret[] {
   const path: (string | number)[] = [];
   const visit = (value: unknown): void => {
     if (typeof value === 'string') {
-      const kinds = new Set(secretsIn(value, () => isName(path)));
+      const kinds = new Set(secretsIn(value, () => isNameField(path)));
       for (const kind of kinds) found.push({ kind, path: [...path] });
     } else if (typeof value === 'object' && value !== null && path.length < DEEPEST) {
       for (const [key, child] of entriesOf(value)) {
@@ -35,7 +35,7 @@ export function findSecrets(document: unknown): FoundSecret[] {
   return found;
 }
 
-/** {@link findSecrets} of a whole design. A rule and the bundle both ask for them. */
+/** {@link findSecrets} of a whole design, cached because both a rule and the bundle need it. */
 export const secretsOfDesign = memoizeWeak((topology: Topology): readonly FoundSecret[] =>
   findSecrets(topology),
 );
@@ -50,27 +50,27 @@ function entriesOf(value: object): Iterable<[string | number, unknown]> {
  */
 export function withoutSecrets(value: unknown, path: Path): unknown {
   const key = path.findLast((part) => typeof part === 'string') ?? '';
-  return secretUnder(String(key), value) === undefined ? cleaned(value, path) : undefined;
+  return secretUnder(String(key), value) === undefined ? stripSecrets(value, path) : undefined;
 }
 
-function cleaned(value: unknown, path: Path): unknown {
+function stripSecrets(value: unknown, path: Path): unknown {
   if (typeof value === 'string') {
-    const hasSecret = secretsIn(value, () => isName(path)).length > 0;
-    return hasSecret ? withoutSecretsIn(value, isName(path)) : value;
+    const hasSecret = secretsIn(value, () => isNameField(path)).length > 0;
+    return hasSecret ? withoutSecretsIn(value, isNameField(path)) : value;
   }
   if (typeof value !== 'object' || value === null || path.length >= DEEPEST) return value;
   if (Array.isArray(value)) {
     return value.flatMap((item: unknown, at) => {
       const inside = [...path, at];
       if (isOption(item) && findSecrets(item).length > 0) return [];
-      const left = cleaned(item, inside);
+      const left = stripSecrets(item, inside);
       return left === undefined ? [] : [left];
     });
   }
   return Object.fromEntries(
     Object.entries(value).flatMap(([key, child]) => {
       if (secretUnder(keyOf(value, key), child) !== undefined) return [];
-      const left = cleaned(child, [...path, key]);
+      const left = stripSecrets(child, [...path, key]);
       return left === undefined ? [] : [[key, left]];
     }),
   );
@@ -130,7 +130,7 @@ const nameKeys = new Set([
   'zones',
 ]);
 
-function isName(path: Path): boolean {
+function isNameField(path: Path): boolean {
   const key = path.findLast((part) => typeof part === 'string');
   return key !== undefined && nameKeys.has(String(key));
 }

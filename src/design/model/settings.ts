@@ -5,7 +5,7 @@ import type { Topology } from './topology.ts';
 export const settingParts = ['metadata', 'checks', 'cluster', 'network'] as const;
 export type SettingPart = (typeof settingParts)[number];
 
-/** A setting by its place in the design. */
+/** Identifies a setting by section and key, such as `cluster` and `dnsDomain`. */
 export interface SettingField {
   readonly part: SettingPart;
   readonly name: string;
@@ -16,7 +16,7 @@ export interface Setting extends SettingField {
   readonly value: unknown;
 }
 
-/** All settings of a design that have a field. */
+/** All settings of a design that the settings form shows, with their values. */
 export function settingsIn(topology: Topology): readonly Setting[] {
   return settingParts.flatMap((part) => {
     const values: Readonly<Record<string, unknown>> = topology[part];
@@ -25,7 +25,8 @@ export function settingsIn(topology: Topology): readonly Setting[] {
       const value = values[name] ?? properties[part].usual[name];
       const isShown =
         property?.control !== 'none' &&
-        // They can only be removed.
+        // Show preserved kubeadm fields only if there are any, because the form can only remove
+        // them.
         (property?.control !== 'kept-fields' || value !== undefined);
       return property === undefined || !isShown ? [] : [{ part, name, property, value }];
     });

@@ -6,7 +6,10 @@ import type { EtcdCluster, Topology } from './topology.ts';
  * name says otherwise.
  */
 
-/** keepalived, VRRP version 3. `restart`: until systemd starts a killed one again. */
+/**
+ * keepalived's timers for VRRP version 3. `restart` is the delay until systemd restarts a killed
+ * keepalived.
+ */
 export const vrrpTimers = { advertInterval: 1, garpDelay: 5, garpRefresh: 5, restart: 2 } as const;
 
 /** keepalived's health check of the load balancer on the same host. */
@@ -23,7 +26,7 @@ export const haproxyTimers = {
   check: 5,
 } as const;
 
-/** NGINX, which only notices failed connections. */
+/** Timers of NGINX, which has no active checks and only notices failed connections. */
 export const nginxTimers = {
   connect: 2,
   nextTries: 3,
@@ -50,10 +53,13 @@ export function kubeVipLeaseOf(topology: Topology): LeaseTimers {
   return { duration: renewDeadline + 5, renewDeadline, retryPeriod: 2 };
 }
 
-/** No setting of KubeKey changes these. Source: its template kubevip.ARP. */
+/** The fixed kube-vip lease timers of KubeKey. Source: its template kubevip.ARP. */
 export const kubekeyVipLease: LeaseTimers = { duration: 5, renewDeadline: 3, retryPeriod: 1 };
 
-/** The etcd session of the master that holds the VIP of Talos. Source: its network/operator/vip.go. */
+/**
+ * TTL in seconds of the etcd session by which a Talos master holds the VIP. Source: Talos,
+ * network/operator/vip.go.
+ */
 export const talosVipSession = 60;
 
 /** Returns the longest election timeout of a design's etcd clusters, in seconds. */
@@ -100,17 +106,18 @@ export const awsBalancerTimers = {
   recordLife: 60,
 } as const;
 
-/** The health checks in the exported Terraform files of the other providers. */
+/** Health check timers in the exported Terraform files of clouds other than AWS. */
 export const cloudCheckTimers = { checkInterval: 5, unhealthyThreshold: 2 } as const;
 
 /**
- * client-go, and so kubectl and the kubelet. Go divides `dial` (client-go, transport/cache.go) among
- * the addresses of a name (net/dial.go, partialDeadline). An open connection gets a ping after
- * `readIdle` without data, and is closed after `ping` more (apimachinery, pkg/util/net/http.go).
+ * Timeouts of client-go, and so of kubectl and the kubelet. Go divides `dial` (client-go,
+ * transport/cache.go) among the addresses of a name (net/dial.go, partialDeadline). An open
+ * connection gets a ping after `readIdle` without data, and is closed after `ping` more
+ * (apimachinery, pkg/util/net/http.go).
  */
 export const clientTimers = { dial: 30, leastPerAddress: 2, readIdle: 30, ping: 15 } as const;
 
-/** The health checks of a DNS name, as the page for the network team orders them. */
+/** Timers of DNS (GSLB) health checks, as requested in the exported page for the network team. */
 export const dnsCheckTimers = { interval: 10, fall: 3 } as const;
 
 export interface EtcdTimers {

@@ -4,12 +4,12 @@ import { localizedTexts } from './message.ts';
 import { memoizeWeak } from './memoize.ts';
 import type { ElementCollection, Topology } from './topology.ts';
 
-/** Something about a design that no file and no person has said. */
+/** A fact about the cluster that neither an imported file nor the user has given. */
 export interface UnknownFact {
   readonly fact: FactId;
   /** Absent if the fact is about the whole design. */
   readonly element?: string | undefined;
-  /** Only for {@link cellFacts}. */
+  /** The column and cell value in the imported host list. Only for {@link cellFacts}. */
   readonly column?: string | undefined;
   readonly cell?: string | undefined;
 }
@@ -62,14 +62,14 @@ export const factNames = localizedTexts({
 export type FactId = keyof typeof factNames;
 
 /**
- * Facts that the files put in doubt, as a node that is not ready does. That is a problem whatever
- * is true, so rules report it.
+ * Facts that are unknown because the imported files cast doubt on them, such as the state of a node
+ * that is not ready. Rules report these, because they are a problem either way.
  */
 export const contradictions: ReadonlySet<FactId> = new Set<FactId>(['host-state']);
 
 /**
- * Facts about how the hosts were prepared, which no config file shows. Each matters only while the
- * design has the problem that depends on it.
+ * Facts about the hosts' system setup, which no imported config shows. Each matters only while a
+ * reported problem depends on it.
  */
 export const preparations: ReadonlySet<FactId> = new Set<FactId>([
   'check-user',
@@ -78,15 +78,18 @@ export const preparations: ReadonlySet<FactId> = new Set<FactId>([
 ]);
 
 /**
- * Cells of a list whose meaning is open, with one entry for each host. Quorate asks about them only
- * while an answer would change the verdict.
+ * Facts about ambiguous cells in an imported host list, stored once per host. The user is asked
+ * only if the answer would change the verdict.
  */
 export const cellFacts: readonly FactId[] = ['merged-cells', 'in-service', 'column'];
 
 export const isAboutCells = ({ fact }: { readonly fact: string }): boolean =>
   cellFacts.some((each) => each === fact);
 
-/** What a list of hosts can leave open. For all else, Quorate chooses as in any drawing. */
+/**
+ * The facts that can stay unknown after a host list is imported. Everything else gets the defaults
+ * of a new design.
+ */
 export const layerFacts: readonly FactId[] = [
   'etcd-placement',
   'load-balancers',
@@ -97,13 +100,15 @@ export const layerFacts: readonly FactId[] = [
 
 interface Place {
   readonly list: 'cluster' | ElementCollection;
-  /** The properties that say it. One is enough. */
+  /** The properties that store the fact. Setting one of them answers it. */
   readonly properties: readonly string[];
-  /** What the design has instead of an assumed value, for those who may read only facts. */
+  /** The empty value that `withoutAssumedValues` uses instead of the assumed one. */
   readonly absent?: '' | readonly [];
 }
 
-/** The facts that are a property. The others follow from the elements of the design. */
+/**
+ * Maps facts to the properties that store them. The other facts follow from the design's elements.
+ */
 const places: Readonly<Partial<Record<FactId, Place>>> = {
   'kubernetes-version': { list: 'cluster', properties: ['kubernetesVersion'], absent: '' },
   'pod-network': { list: 'cluster', properties: ['podSubnets'], absent: [] },
@@ -123,7 +128,7 @@ const places: Readonly<Partial<Record<FactId, Place>>> = {
   },
 };
 
-/** The property that says a fact, to ask for it. */
+/** Returns the collection and properties that store a fact, if any. */
 export function placeOfFact({ fact }: UnknownFact): Place | undefined {
   return places[fact];
 }
@@ -142,13 +147,13 @@ function ownerOf(topology: Topology, { list }: Place, element: string | undefine
   return (byId(topology[list]).get(element ?? '') ?? {}) as Values;
 }
 
-/** A design can lack the addresses of thousands of hosts. */
+/** A cached look-up by id, because thousands of hosts can each have an unknown fact. */
 const byId = memoizeWeak(
   (elements: readonly { readonly id: string }[]) =>
     new Map(elements.map((each) => [each.id, each])),
 );
 
-/** Facts that follow from the number of these parts. */
+/** Facts that an edit answers by adding elements: a fact is answered once its list here grows. */
 const parts: Readonly<Partial<Record<FactId, (topology: Topology) => readonly unknown[]>>> = {
   zones: ({ hosts }) => hosts.filter(({ failureDomain }) => failureDomain !== undefined),
   masters: ({ components }) => components.filter(({ kind }) => kind === 'control-plane'),
@@ -156,7 +161,8 @@ const parts: Readonly<Partial<Record<FactId, (topology: Topology) => readonly un
     ...components.filter(({ kind }) => kind === 'load-balancer'),
     ...endpoints,
   ],
-  // Moving etcd to its own hosts adds none, but says it, too.
+  // External clusters count twice, so that switching from stacked to external also answers the
+  // fact.
   'etcd-placement': ({ etcdClusters }) => [
     ...etcdClusters,
     ...etcdClusters.filter(({ placement }) => placement === 'external'),
@@ -179,7 +185,10 @@ export function ifUnknown(
   return isListed ? { fact, element } : undefined;
 }
 
-/** Whether a design says something about a fact that it did not say before an edit. */
+/**
+ * Whether the edit from `before` to `after` answers an unknown fact, by adding elements or changing
+ * its property.
+ */
 export function isSaidSince(before: Topology, after: Topology, unknown: UnknownFact): boolean {
   const partsOf = parts[unknown.fact];
   if (partsOf !== undefined) return partsOf(after).length > partsOf(before).length;
@@ -187,13 +196,18 @@ export function isSaidSince(before: Topology, after: Topology, unknown: UnknownF
   return value !== undefined && value !== valueOfFact(before, unknown);
 }
 
-/** The properties that say a fact, as text. Undefined if they are empty. */
+/**
+ * The non-empty properties that store a fact, as JSON for comparison. Undefined if all are empty.
+ */
 export function valueOfFact(topology: Topology, unknown: UnknownFact): string | undefined {
   const said = saidProperties(topology, unknown);
   return said.length === 0 ? undefined : JSON.stringify(said);
 }
 
-/** The properties that have a value, which may be an assumed one. */
+/**
+ * Returns the name and value of each non-empty property that stores a fact. The value may be an
+ * assumed one.
+ */
 export function saidProperties(
   topology: Topology,
   { fact, element }: UnknownFact,
@@ -207,8 +221,8 @@ export function saidProperties(
 }
 
 /**
- * The design with only what somebody has said: without examples and assumed values.
- * Whoever reads it cannot take an assumed value for a fact.
+ * Returns the design without example addresses and assumed values, so that callers cannot mistake
+ * them for facts.
  */
 export function withoutAssumedValues(topology: Topology): Topology {
   let stated = withoutExampleAddresses(topology);
@@ -229,7 +243,7 @@ export function withoutAssumedValues(topology: Topology): Topology {
   return stated;
 }
 
-/** Equal for the same fact about the same element. */
+/** A key that identifies a fact together with its element. */
 export function factKey({ fact, element = '' }: UnknownFact): string {
   return `${fact} ${element}`;
 }
@@ -240,8 +254,8 @@ export function isImportedDesign(topology: Topology): boolean {
 }
 
 /**
- * Whether the installer confirms the etcd that was assumed on the masters. A running k3s can have
- * another datastore, so an imported design keeps the question unless the installer has no other way.
+ * Whether the installer answers the `etcd-placement` fact, because it stacks etcd as assumed. For
+ * an imported design it must support nothing else, since a running k3s can have another datastore.
  */
 export function isDecidedByInstaller(topology: Topology, { fact }: UnknownFact): boolean {
   const { cluster, etcdClusters } = topology;

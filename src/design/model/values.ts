@@ -1,4 +1,4 @@
-/** Values of a document, as JSON and YAML have them. */
+/** A plain object from a JSON or YAML document. */
 
 export type Fields = Readonly<Record<string, unknown>>;
 

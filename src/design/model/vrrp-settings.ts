@@ -61,8 +61,8 @@ export function isPreempting({ preempt, initialState }: VrrpSettings): boolean {
 }
 
 /**
- * Seconds that this host waits before it takes the VIP back. keepalived ignores the delay together
- * with MASTER or nopreempt.
+ * Seconds that a recovered host waits before it takes the VIP back. keepalived ignores the delay
+ * together with MASTER or nopreempt.
  */
 export function preemptDelaySeconds({ preempt, initialState, preemptDelay }: VrrpSettings): number {
   return preempt && initialState === 'backup' ? preemptDelay : 0;

@@ -9,13 +9,13 @@ import { readEncodedTopology } from './read-encoded-topology.ts';
 import { carriedPrefix, encodeTopology } from './encoded-topology.ts';
 import { writeDocument } from './write-document.ts';
 
-function refusal(text: string): string {
+function errorText(text: string): string {
   const result = readEncodedTopology(text, 'The link');
   if (result.ok) throw new Error('should not be read');
   return renderMessage(result.message, 'en');
 }
 
-function carry(text: string): string {
+function encodeText(text: string): string {
   return carriedPrefix + base64urlnopad.encode(deflateSync(strToU8(text)));
 }
 
@@ -47,13 +47,13 @@ describe('readEncodedTopology', () => {
   });
 
   it('explains what is wrong with a text without a design', () => {
-    expect(refusal('flowchart LR')).toMatch(/The link contains no Quorate design/);
-    expect(refusal('quorate2:abcd')).toMatch(/newer version of Quorate \(format 2,/);
-    expect(refusal(carriedPrefix)).toMatch(/damaged/);
-    expect(refusal(`${carriedPrefix}<script>`)).toMatch(/damaged/);
-    expect(refusal(word.slice(0, -9))).toMatch(/damaged/);
-    expect(refusal(carry('{"format":'))).toMatch(/The link ends unexpectedly/);
-    expect(refusal(carry('{}'))).toMatch(/^The link: /);
+    expect(errorText('flowchart LR')).toMatch(/The link contains no Quorate design/);
+    expect(errorText('quorate2:abcd')).toMatch(/newer version of Quorate \(format 2,/);
+    expect(errorText(carriedPrefix)).toMatch(/damaged/);
+    expect(errorText(`${carriedPrefix}<script>`)).toMatch(/damaged/);
+    expect(errorText(word.slice(0, -9))).toMatch(/damaged/);
+    expect(errorText(encodeText('{"format":'))).toMatch(/The link ends unexpectedly/);
+    expect(errorText(encodeText('{}'))).toMatch(/^The link: /);
   });
 
   it('never throws for a damaged text', () => {
@@ -67,6 +67,6 @@ describe('readEncodedTopology', () => {
   });
 
   it('stops unpacking when the text becomes too long', () => {
-    expect(refusal(carry('[' + ' '.repeat(60_000_000)))).toMatch(/larger than 20 MB/);
+    expect(errorText(encodeText('[' + ' '.repeat(60_000_000)))).toMatch(/larger than 20 MB/);
   });
 });

@@ -22,8 +22,8 @@ export function encodeTopology(topology: Topology): string {
 }
 
 /**
- * Decodes the word of an encoded design, without its {@link carriedPrefix}. Stops as soon as the
- * text is longer than `most` bytes, so a decompression bomb costs little. Never throws.
+ * Decodes the output of `encodeTopology`, given without its {@link carriedPrefix}. Stops as soon as
+ * the text is longer than `most` bytes, so a decompression bomb costs little. Never throws.
  */
 export function unpackWord(
   word: string,

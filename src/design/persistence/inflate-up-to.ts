@@ -1,7 +1,8 @@
 import { Inflate, type FlateStreamHandler } from 'fflate';
 
 /**
- * Number of compressed bytes to unpack at a time. DEFLATE expands by about 1,000 at most, so 4 MB.
+ * Number of compressed bytes to unpack at a time. DEFLATE expands about 1,000 times at most, so one
+ * slice gives up to 4 MB.
  */
 export const slice = 4096;
 

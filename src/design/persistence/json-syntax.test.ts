@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { jsonErrorOffset } from './json-syntax.ts';
 
-const accepts = (text: string): boolean => {
+const isValidJson = (text: string): boolean => {
   try {
     JSON.parse(text);
     return true;
@@ -40,7 +40,7 @@ describe('jsonErrorOffset', () => {
           const at = n % (text.length + 1);
           const damaged = cut ? text.slice(0, at) : text.slice(0, at) + damage + text.slice(at);
           expect(jsonErrorOffset(text)).toBeUndefined();
-          expect(jsonErrorOffset(damaged) === undefined).toBe(accepts(damaged));
+          expect(jsonErrorOffset(damaged) === undefined).toBe(isValidJson(damaged));
         },
       ),
       { numRuns: 2000 },

@@ -1,4 +1,4 @@
-// zod/mini consists of functions, so the page loads only those that are called.
+// zod/mini is tree-shakeable, so the page loads only the functions that are called.
 import * as z from 'zod/mini';
 
 /*

@@ -1,7 +1,7 @@
 import { buildTemplate, etcdPart, hostPlan, loadBalancerPart, masterPart } from './design.ts';
 import type { Template } from './template.ts';
 
-/** Fourth diagram of “服务高可用设计”: an etcd cluster on separate hosts, for large clusters. */
+/** An etcd cluster on separate hosts, for large clusters. Source: fourth diagram of “服务高可用设计”. */
 export const externalEtcdTemplate: Template = {
   id: 'external-etcd',
   title: { en: 'Three masters with external etcd' },

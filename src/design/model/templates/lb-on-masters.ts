@@ -15,7 +15,7 @@ export const loadBalancersOnMasters: Template = {
       zones: ['a', 'b', 'c'],
       hosts: ['a', 'b', 'c'].map((zone, at) => {
         const master = stackedMaster(at + 1, zone);
-        // The kube-apiserver of the host uses 6443.
+        // Port 8443, because the kube-apiserver on the same host uses 6443.
         const loadBalancer = loadBalancerPart(`lb-${at + 1}`, 110 - 10 * at, { port: 8443 });
         return { ...master, parts: [loadBalancer, ...master.parts] };
       }),

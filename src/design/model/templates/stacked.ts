@@ -1,7 +1,7 @@
 import { buildTemplate, etcdPart, hostPlan, loadBalancerPart, masterPart } from './design.ts';
 import type { Template } from './template.ts';
 
-/** Third diagram of “服务高可用设计”: etcd on the masters, for small and medium clusters. */
+/** etcd on the masters, for small and medium clusters. Source: third diagram of “服务高可用设计”. */
 export const stackedTemplate: Template = {
   id: 'stacked',
   title: { en: 'Three masters with stacked etcd' },

@@ -6,12 +6,12 @@ export interface Template {
   /** Id for `--template`, and the file name without `.ts`. */
   readonly id: string;
   readonly title: Localized;
-  /** For a tile on the empty page. */
+  /** A shorter title for the template's tile on the start page. */
   readonly shortTitle?: Localized;
   readonly description: Localized;
   /** What a bad example demonstrates. Absent for other templates. */
   readonly teaches?: Localized;
-  /** Complete, and without errors and warnings for its profile. */
+  /** Whether the design is complete and has no errors or warnings for its profile. */
   readonly good: boolean;
   /** Creates a new document each time, always the same. */
   readonly build: () => Topology;

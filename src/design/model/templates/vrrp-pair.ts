@@ -1,7 +1,7 @@
 import { buildTemplate, hostPlan, loadBalancerPart } from './design.ts';
 import type { Template } from './template.ts';
 
-/** First diagram of “服务高可用设计”: only two load balancers with VRRP between them. */
+/** Only two load balancers with VRRP between them. Source: first diagram of “服务高可用设计”. */
 export const vrrpPairTemplate: Template = {
   id: 'vrrp-pair',
   title: { en: 'VRRP pair of load balancers' },
