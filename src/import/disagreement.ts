@@ -13,24 +13,26 @@ export interface Claim {
   readonly place: string;
 }
 
-/** A value that the files give differently. The user says which file is right. */
+/**
+ * A setting with conflicting values in the imported files. The user chooses which file is right.
+ */
 export interface Disagreement {
   /** A setting of the cluster, or the port of the load balancers. */
   readonly about: keyof Cluster | 'port';
   readonly question: Message;
-  /** The design has the first one. */
+  /** The conflicting values. The imported design uses the first. */
   readonly claims: readonly Claim[];
-  /** The notes of the import that say the same. */
+  /** The import notes about this conflict. */
   readonly notes: readonly Message[];
 }
 
 /** Whether the design still has the value that the import chose. */
 export function isUndecided({ about, claims }: Disagreement, topology: Topology): boolean {
-  if (about === 'port') return withClientPort(topology).length > 0;
+  if (about === 'port') return endpointsWithPort(topology).length > 0;
   return JSON.stringify(topology.cluster[about]) === JSON.stringify(claims[0]?.value);
 }
 
-/** Returns the edit that makes the design follow one file. */
+/** Returns the edit that applies the value of `claim` to the design. */
 export function followFile({ about }: Disagreement, claim: Claim, topology: Topology): Command {
   const { value, text, place } = claim;
   const commands: Command[] =
@@ -41,7 +43,7 @@ export function followFile({ about }: Disagreement, claim: Claim, topology: Topo
               ? [{ type: 'update-element', collection: 'components', id, patch: { port: value } }]
               : [],
           ),
-          ...withClientPort(topology).map(({ id }): Command => ({
+          ...endpointsWithPort(topology).map(({ id }): Command => ({
             type: 'update-element',
             collection: 'endpoints',
             id,
@@ -52,8 +54,11 @@ export function followFile({ about }: Disagreement, claim: Claim, topology: Topo
   return { type: 'batch', label: message(texts.step, { value: text, place }), commands };
 }
 
-/** An import stores the port of a VIP or name only if the load balancers have another. */
-function withClientPort({ endpoints }: Topology): readonly Endpoint[] {
+/**
+ * Returns the VIP and DNS endpoints with their own `port`. An import sets it only if it differs
+ * from the load balancers' port.
+ */
+function endpointsWithPort({ endpoints }: Topology): readonly Endpoint[] {
   return endpoints.filter(
     ({ kind, port }) => (kind === 'vip' || kind === 'dns') && port !== undefined,
   );

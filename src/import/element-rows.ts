@@ -1,7 +1,7 @@
 import type { ElementCollection, TopologyInput } from '../design/model/topology.ts';
 import type { ImportedElement } from './importer.ts';
 
-/** The elements of a design in the making, and what the import says about each. */
+/** Collects the elements of an imported design, and how each was recognised. */
 export class ElementRows {
   readonly rows: { readonly [List in ElementCollection]: NonNullable<TopologyInput[List]> } = {
     failureDomains: [],

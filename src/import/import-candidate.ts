@@ -15,11 +15,15 @@ export interface ImportCandidate {
         readonly ok: false;
         readonly failure: ImportFailure;
         /**
-         * The incomplete design from a diagram of something else, in case the user wants it anyway.
+         * A partial design from a diagram that seems to show no control plane, in case the user
+         * wants it anyway.
          */
         readonly design?: ImportedDesign;
       };
-  /** For a published diagram that was edited: its design before, and the edits that do not fit. */
+  /**
+   * For an edited Quorate diagram: its original design, and notes on the edits that could not be
+   * applied.
+   */
   readonly edited?: { readonly from: Topology; readonly notes: readonly Message[] };
   /** The parsed diagram, which can be read again with corrections. */
   readonly drawing?: { readonly flowchart: Flowchart; readonly name: string };

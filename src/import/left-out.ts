@@ -2,7 +2,10 @@ import type { LeftOut } from '../design/model/left-out.ts';
 import { limits } from '../design/model/schema/primitives.ts';
 import type { Topology } from '../design/model/topology.ts';
 
-/** Nobody reads more, and the list is part of each share link. */
+/**
+ * Limits `checks.leftOut`, because the list is part of each share link and a longer one would not
+ * be read.
+ */
 const mostStored = 200;
 
 /** Adds to the list of what an import left out. With an entry, the design is incomplete. */

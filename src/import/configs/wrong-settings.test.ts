@@ -13,7 +13,7 @@ import { sameValue } from '../../design/diff/same-value.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 
 const vip = '10.0.0.100';
-const pair = (first: string, second = first, endpoint = vip) => ({
+const balancerPair = (first: string, second = first, endpoint = vip) => ({
   'kubeadm.yaml': `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncontrolPlaneEndpoint: ${endpoint}:6443\n`,
   'lb1/haproxy.cfg': first,
   'lb1/keepalived.conf': keepalivedFile({ priority: '110', more: 'unicast_src_ip 10.0.0.2' }),
@@ -32,7 +32,7 @@ const rke2 = (more: (n: number) => string) => ({
   ),
 });
 
-async function judged(files: Record<string, string>) {
+async function importWithVerdict(files: Record<string, string>) {
   const read = await importFiles(files);
   const index = indexTopology(read.topology);
   const verdict = sayVerdict(index);
@@ -58,8 +58,8 @@ it('counts each load balancer that cannot serve the VIP, and advises no other de
       const wrong = [first, second].filter((each) => each !== 'right');
       fc.pre(wrong.length > 0);
       reached([first, second]);
-      const { verdict, advice } = await judged(
-        pair(file(first, '10.0.0.2'), file(second, '10.0.0.3')),
+      const { verdict, advice } = await importWithVerdict(
+        balancerPair(file(first, '10.0.0.2'), file(second, '10.0.0.3')),
       );
       expect(verdict.likely).toBe(first === 'right' ? 'fails' : 'down');
       expect(advice()).toEqual(wrong.every((each) => each === 'http') ? ['lb/l7-mode'] : []);
@@ -75,7 +75,7 @@ it.each([
   { bind: `10.0.0.3:6443,${vip}:6443` },
   { check: 'default-server send-proxy', options: 'check no-send-proxy' },
 ])('finds no fault in %j', async (settings) => {
-  const { index } = await judged(pair(haproxyFile(), haproxyFile(settings)));
+  const { index } = await importWithVerdict(balancerPair(haproxyFile(), haproxyFile(settings)));
   expect(index.loadBalancers.flatMap(({ faults = [] }) => faults)).toEqual([]);
 });
 
@@ -87,25 +87,31 @@ it('finds the PROXY protocol in NGINX', async () => {
 });
 
 it('advises to use the VIP that exists', async () => {
-  const { advice } = await judged(pair(haproxyFile(), haproxyFile(), '10.0.0.2'));
+  const { advice } = await importWithVerdict(
+    balancerPair(haproxyFile(), haproxyFile(), '10.0.0.2'),
+  );
   expect(advice()).toEqual(['control-plane/endpoint-unused']);
 });
 
 it('does not count keepalived alone as load balancers', async () => {
-  const { index, said } = await judged(rke2(() => `tls-san: [${vip}]`));
+  const { index, said } = await importWithVerdict(rke2(() => `tls-san: [${vip}]`));
   expect(describeCounts(index, 'en')).toBe('3 masters, 3 etcd members');
   expect(said).not.toMatch(/x509|exec/);
 });
 
 it('says in the verdict that certificates lack the VIP, unless clients use a name', async () => {
-  expect((await judged(rke2((n) => (n === 1 ? `tls-san: [${vip}]` : '')))).said).toContain('x509');
-  const named = await judged(pair(haproxyFile(), haproxyFile(), 'api.example.com'));
+  expect(
+    (await importWithVerdict(rke2((n) => (n === 1 ? `tls-san: [${vip}]` : '')))).said,
+  ).toContain('x509');
+  const named = await importWithVerdict(
+    balancerPair(haproxyFile(), haproxyFile(), 'api.example.com'),
+  );
   expect(named.said).not.toContain('x509');
 });
 
 it('says in the verdict that all masters advertise the VIP', async () => {
   const flag = `tls-san: [${vip}]\nkube-apiserver-arg: [advertise-address=${vip}]`;
-  expect((await judged(rke2(() => flag))).said).toContain('logs and exec fail');
+  expect((await importWithVerdict(rke2(() => flag))).said).toContain('logs and exec fail');
 });
 
 it.each([
@@ -122,5 +128,5 @@ cluster:
   controlPlane:
     endpoint: https://${vip}:6443
 `;
-  expect((await judged(onMasters('config.yaml', config))).verdict.likely).toBe(likely);
+  expect((await importWithVerdict(onMasters('config.yaml', config))).verdict.likely).toBe(likely);
 });

@@ -23,13 +23,13 @@ const model = (cells: string): string =>
   `<mxGraphModel><root><mxCell id="0"/><mxCell id="1" parent="0"/>${cells}</root></mxGraphModel>`;
 const file = (...pages: string[]): string =>
   `<mxfile>${pages.map((page, at) => `<diagram name="Page ${at + 1}">${page}</diagram>`).join('')}</mxfile>`;
-const three = (draw: (n: number, x: number) => string): string =>
+const drawThree = (draw: (n: number, x: number) => string): string =>
   [1, 2, 3].map((n) => draw(n, 300 * n)).join('');
 
 const balancer = shape('lb', 'HAProxy 10.0.0.5', [600, 0]);
 const plain =
   balancer +
-  three((n, x) => shape(`m${n}`, `master-${n} 10.0.0.1${n}`, [x, 200]) + line('lb', `m${n}`));
+  drawThree((n, x) => shape(`m${n}`, `master-${n} 10.0.0.1${n}`, [x, 200]) + line('lb', `m${n}`));
 
 function designsIn(content: string | Uint8Array) {
   const xml = drawioIn(typeof content === 'string' ? strToU8(content) : content);
@@ -115,10 +115,10 @@ describe('as people draw', () => {
       (n, x) =>
         `<object id="m${n}" label="master-${n} %ip%" ip="10.0.0.1${n}">${shape('', '', [x, 200]).replace('id="" ', '')}</object>${line('lb', `m${n}`)}`,
     ],
-  ])('%s', (_, draw) => expect(clusterIn(model(balancer + three(draw)))).toEqual(cluster));
+  ])('%s', (_, draw) => expect(clusterIn(model(balancer + drawThree(draw)))).toEqual(cluster));
 
   it('boxes behind shapes', () => {
-    const zones = three((n, x) => shape(`z${n}`, `Zone ${n}`, [x - 20, 150, 200, 200]));
+    const zones = drawThree((n, x) => shape(`z${n}`, `Zone ${n}`, [x - 20, 150, 200, 200]));
     const [design] = designsIn(model(zones + plain));
     expect(design?.topology.hosts.map(({ failureDomain }) => failureDomain)).toEqual([
       undefined,

@@ -37,7 +37,10 @@ export function drawioIn(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** Reads each page like a flowchart, so that the same corrections apply. At least one result. */
+/**
+ * Imports each page as a flowchart, so that the corrections for Mermaid diagrams apply too. Returns
+ * at least one result.
+ */
 export function importDrawio(
   xml: string,
   file: string,

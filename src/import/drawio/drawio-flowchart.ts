@@ -18,52 +18,63 @@ interface Shape extends Position {
   label: string;
 }
 
-/** A text at most so far from a shape without a label is its caption, in pixels. */
+/**
+ * The maximum distance in pixels between an unlabelled shape and a text that counts as its caption.
+ */
 const captionGap = 30;
-/** A loose end of a line at most so far from a shape means that shape. */
+/** The maximum distance in pixels at which a loose line end attaches to a shape. */
 const lineGap = 12;
-/** Groups and boxes without a label can be around a shape besides those that count. */
+/**
+ * The nesting limit for raw cells. It exceeds the flowchart's, because groups and unlabelled boxes
+ * add levels.
+ */
 const mostAround = 3 * flowchartLimits.depth;
 
 /**
- * Converts a page to what a person sees on it. People draw a box behind shapes instead of a
- * container, put a text next to an icon instead of a label, and let lines end near a shape.
- * Undefined if too many boxes are inside each other.
+ * Converts a draw.io page to a flowchart by its geometry. People draw a box behind shapes instead
+ * of a container, put a text next to an icon instead of a label, and end lines near a shape.
+ * Undefined if boxes are nested too deeply.
  */
 export function drawioFlowchart(cells: readonly Cell[]): Flowchart | undefined {
   const byId = new Map(cells.map((cell) => [cell.id, cell]));
   if (cells.some((cell) => parentsOf(cell, byId).length > mostAround)) return undefined;
   const visible = cells.filter((cell) => ![cell, ...parentsOf(cell, byId)].some(isHidden));
-  const onPage = (cell: Cell, { x, y }: Position): Position =>
+  const toPagePosition = (cell: Cell, { x, y }: Position): Position =>
     parentsOf(cell, byId).reduce((at, each) => ({ x: at.x + each.x, y: at.y + each.y }), { x, y });
   const all = visible
     .filter(({ kind, parent }) => kind === 'shape' && byId.get(parent)?.kind !== 'line')
-    .map((cell): Shape => ({ ...cell, ...onPage(cell, cell), label: labelOf(cell) }));
+    .map((cell): Shape => ({ ...cell, ...toPagePosition(cell, cell), label: labelOf(cell) }));
   const drawn = all.filter(({ style }) => !/^group\b/.test(style));
-  const smallest = drawn.toSorted((a, b) => area(a) - area(b));
-  const isBuried = (shape: Shape) => drawn.filter((box) => holds(box, shape)).length > mostAround;
-  if (smallest.some(isBuried)) return undefined;
-  const owners = captions(drawn);
+  const smallest = drawn.toSorted((a, b) => areaOf(a) - areaOf(b));
+  const isNestedTooDeep = (shape: Shape) =>
+    drawn.filter((box) => isAround(box, shape)).length > mostAround;
+  if (smallest.some(isNestedTooDeep)) return undefined;
+  const owners = attachCaptions(drawn);
   for (const shape of drawn) shape.label ||= iconName(shape.style);
   const shapes = drawn.filter(
     (shape) =>
-      !owners.has(shape) && (shape.label !== '' || drawn.some((each) => holds(shape, each))),
+      !owners.has(shape) && (shape.label !== '' || drawn.some((each) => isAround(shape, each))),
   );
   const boxOf = new Map(
-    shapes.map((each) => [each, least(shapes.filter((box) => holds(box, each)))]),
+    shapes.map((each) => [each, smallestOf(shapes.filter((box) => isAround(box, each)))]),
   );
   const boxes = new Set(boxOf.values());
   const endOf = (line: Cell, end: Cell['source']): string | undefined => {
     if (typeof end !== 'string') {
-      const at = end && { ...onPage(line, end), width: 0, height: 0 };
-      return least(shapes.filter((shape) => at !== undefined && gap(shape, at) <= lineGap))?.id;
+      const at = end && { ...toPagePosition(line, end), width: 0, height: 0 };
+      return smallestOf(
+        shapes.filter((shape) => at !== undefined && gapBetween(shape, at) <= lineGap),
+      )?.id;
     }
     const shape = all.find(({ id }) => id === end);
     if (shape === undefined || shapes.includes(shape)) return shape?.id;
-    // A group stands for its largest shape, and an icon without a name for the box around it.
-    const inside = shapes.filter((each) => gap(shape, each) === 0 && area(each) <= area(shape));
-    const around = least(shapes.filter((box) => holds(box, shape)));
-    return (owners.get(shape) ?? inside.toSorted((a, b) => area(b) - area(a))[0] ?? around)?.id;
+    // A line to a group attaches to its largest shape, and a line to an unnamed icon to the
+    // enclosing box.
+    const inside = shapes.filter(
+      (each) => gapBetween(shape, each) === 0 && areaOf(each) <= areaOf(shape),
+    );
+    const around = smallestOf(shapes.filter((box) => isAround(box, shape)));
+    return (owners.get(shape) ?? inside.toSorted((a, b) => areaOf(b) - areaOf(a))[0] ?? around)?.id;
   };
   return {
     direction: 'TB',
@@ -71,7 +82,7 @@ export function drawioFlowchart(cells: readonly Cell[]): Flowchart | undefined {
       .filter((shape) => !boxes.has(shape))
       .map(({ id, label, style }) => {
         const role = roleInStyle(style);
-        return { id, label, shape: formOf(style), classes: [], ...(role && { role }) };
+        return { id, label, shape: vertexShapeOf(style), classes: [], ...(role && { role }) };
       }),
     subgraphs: shapes
       .filter((shape) => boxes.has(shape))
@@ -107,20 +118,23 @@ function labelOf({ value }: Cell): string {
     .join('\n');
 }
 
-/** Gives free texts to the shapes that they name. Returns the shape of each such text. */
-function captions(shapes: readonly Shape[]): ReadonlyMap<Shape, Shape> {
+/**
+ * Appends each free-standing text to the label of the shape that it names. Returns a map from those
+ * texts to their shapes.
+ */
+function attachCaptions(shapes: readonly Shape[]): ReadonlyMap<Shape, Shape> {
   const isText = ({ style }: Shape): boolean => /^text\b/.test(style);
   const others = shapes.filter((shape) => !isText(shape));
   const bare = new Set(others.filter(({ label }) => label === ''));
-  const icons = others.filter((shape) => !others.some((each) => holds(shape, each)));
+  const icons = others.filter((shape) => !others.some((each) => isAround(shape, each)));
   const owners = new Map<Shape, Shape>();
   for (const text of shapes.filter(isText).toSorted((a, b) => a.y - b.y)) {
-    // Below a shape with a label, only an address belongs to it.
+    // A shape that already has a label takes a nearby text only if it is an address.
     const isAddress = /^[\d.:/]{7,}$/.test(text.label);
     const [near] = icons
-      .filter((icon) => (isAddress || bare.has(icon)) && gap(icon, text) <= captionGap)
-      .toSorted((a, b) => distance(a, text) - distance(b, text));
-    const box = least(others.filter((each) => holds(each, text)));
+      .filter((icon) => (isAddress || bare.has(icon)) && gapBetween(icon, text) <= captionGap)
+      .toSorted((a, b) => centreDistance(a, text) - centreDistance(b, text));
+    const box = smallestOf(others.filter((each) => isAround(each, text)));
     const owner = near ?? (box?.label === '' || isAddress ? box : undefined);
     if (owner === undefined) continue;
     owner.label = `${owner.label}\n${text.label}`.trim();
@@ -129,7 +143,7 @@ function captions(shapes: readonly Shape[]): ReadonlyMap<Shape, Shape> {
   return owners;
 }
 
-/** What the icons of draw.io's Kubernetes library show. */
+/** The labels for the icons of draw.io's Kubernetes library, by `prIcon`. */
 const icons: ReadonlyMap<string, string> = new Map([
   ['master', 'master'],
   ['control_plane', 'control plane'],
@@ -145,7 +159,7 @@ function iconName(style: string): string {
   return icons.get(/\bprIcon=(\w+)/.exec(style)?.[1] ?? '') ?? '';
 }
 
-function formOf(style: string): FlowchartVertex['shape'] {
+function vertexShapeOf(style: string): FlowchartVertex['shape'] {
   if (/cylinder|datastore|database/.test(style)) return 'cylinder';
   return /\brhombus\b|\.decision\b/.test(style) ? 'diamond' : 'rect';
 }
@@ -174,32 +188,32 @@ function edgeOf(
 
 type Area = Pick<Shape, 'x' | 'y' | 'width' | 'height'>;
 
-const area = ({ width, height }: Area): number => width * height;
+const areaOf = ({ width, height }: Area): number => width * height;
 
-function least(shapes: readonly Shape[]): Shape | undefined {
-  return shapes.toSorted((a, b) => area(a) - area(b))[0];
+function smallestOf(shapes: readonly Shape[]): Shape | undefined {
+  return shapes.toSorted((a, b) => areaOf(a) - areaOf(b))[0];
 }
 
 /** The width and height that two shapes share. Negative if they are apart. */
-function overlap(a: Area, b: Area): readonly [number, number] {
+function overlapOf(a: Area, b: Area): readonly [number, number] {
   return [
     Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x),
     Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y),
   ];
 }
 
-function gap(a: Area, b: Area): number {
-  return Math.max(0, -Math.min(...overlap(a, b)));
+function gapBetween(a: Area, b: Area): number {
+  return Math.max(0, -Math.min(...overlapOf(a, b)));
 }
 
-function distance(a: Area, b: Area): number {
+function centreDistance(a: Area, b: Area): number {
   return Math.hypot(a.x - b.x + (a.width - b.width) / 2, a.y - b.y + (a.height - b.height) / 2);
 }
 
 /** Whether a box has a smaller shape in it, which may stick out a little. */
-function holds(box: Shape, shape: Shape): boolean {
-  if (area(box) <= area(shape) || /^text\b/.test(box.style)) return false;
+function isAround(box: Shape, shape: Shape): boolean {
+  if (areaOf(box) <= areaOf(shape) || /^text\b/.test(box.style)) return false;
   if (shape.x > box.x + box.width || shape.y > box.y + box.height) return false;
-  const [width, height] = overlap(box, shape);
-  return width > 0 && width * height > area(shape) * 0.75;
+  const [width, height] = overlapOf(box, shape);
+  return width > 0 && width * height > areaOf(shape) * 0.75;
 }

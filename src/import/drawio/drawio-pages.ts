@@ -60,13 +60,13 @@ export function drawioPages(xml: string, room = { bytes: mostBytes }): DrawioPag
       } else if (isWrapper(tag)) wrapper = attributes;
       else if (tag === 'mxCell') {
         pages.at(-1)?.cells.push(cellOf(attributes, isWrapper(around) ? wrapper : {}));
-      } else if (cell !== undefined) place(cell, tag, attributes);
+      } else if (cell !== undefined) applyGeometry(cell, tag, attributes);
     })
     .parse(xml);
   if (inPicture !== undefined) return drawioPages(inPicture, room);
   const read = pages.map(({ name, cells, packed }) => {
     if (packed === '') return { name, cells };
-    const text = unpacked(packed, room);
+    const text = decompressPage(packed, room);
     const [inner] = (text?.startsWith('<mxGraphModel') === true && drawioPages(text, room)) || [];
     return inner && { name, cells: inner.cells };
   });
@@ -100,7 +100,7 @@ function cellOf(own: Attributes, wrapper: Attributes): Draft {
   };
 }
 
-function place(cell: Draft, tag: string, attributes: Attributes): void {
+function applyGeometry(cell: Draft, tag: string, attributes: Attributes): void {
   const number = (name: string): number => Number(attributes[name]) || 0;
   const point = { x: number('x'), y: number('y') };
   if (tag === 'mxGeometry') {
@@ -109,8 +109,11 @@ function place(cell: Draft, tag: string, attributes: Attributes): void {
   else if (attributes['as'] === 'targetPoint') cell.target ??= point;
 }
 
-/** draw.io can save a page as a URL component that is compressed and then written in Base64. */
-function unpacked(packed: string, room: { bytes: number }): string | undefined {
+/**
+ * Decodes a compressed draw.io page (Base64, deflate, URL encoding). Undefined if it is invalid or
+ * exceeds `room.bytes`.
+ */
+function decompressPage(packed: string, room: { bytes: number }): string | undefined {
   try {
     const bytes = inflateUpTo(base64.decode(packed.replace(/\s/g, '')), room.bytes);
     if (typeof bytes === 'string') return undefined;

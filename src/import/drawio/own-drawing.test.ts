@@ -9,7 +9,7 @@ import { hostileDesign, quickPainter } from '../../testing/doc-job.ts';
 import { readPictureFile } from '../open/picture-file.ts';
 import { importDrawio } from './drawio-file.ts';
 
-const drawn = (design: Topology): string =>
+const drawioXmlOf = (design: Topology): string =>
   writeDrawio(
     drawnJob(indexTopology(design), { language: 'en', theme: 'light', carry: true }, quickPainter),
   );
@@ -21,10 +21,10 @@ function isEdited(xml: string): boolean {
 }
 
 const all = templates.map(({ id, build }) => [id, build()] as const);
-const pair = drawn(all.find(([id]) => id === 'stacked-3-zones')![1]);
+const pair = drawioXmlOf(all.find(([id]) => id === 'stacked-3-zones')![1]);
 
 it.each([...all, ['odd names', hostileDesign] as const])('%s is not edited', (_, design) => {
-  expect(isEdited(drawn(design))).toBe(false);
+  expect(isEdited(drawioXmlOf(design))).toBe(false);
 });
 
 it.each(all)('the shapes of %s have its components, without the legend', (_, design) => {
@@ -32,7 +32,7 @@ it.each(all)('the shapes of %s have its components, without the legend', (_, des
     ['control-plane', 'etcd', 'load-balancer'].map(
       (kind) => components.filter((each) => each.kind === kind).length,
     );
-  expect(count(importDrawio(drawn(design), 'a.drawio')[0]!.result.design!.topology)).toEqual(
+  expect(count(importDrawio(drawioXmlOf(design), 'a.drawio')[0]!.result.design!.topology)).toEqual(
     count(design),
   );
 });

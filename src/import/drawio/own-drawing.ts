@@ -3,10 +3,12 @@ import type { ComponentKind } from '../../design/model/topology.ts';
 import { drawioDigest, legendStyle } from '../../format/drawio.ts';
 import { drawioPages, type Cell } from './drawio-pages.ts';
 
-/** Quorate numbers its cells. draw.io gives new ones random ids. */
+/**
+ * Whether Quorate wrote the cell. Its IDs are numbers, while draw.io gives new cells random IDs.
+ */
 const isNumbered = ({ id }: Cell): boolean => /^\d+$/.test(id);
 
-/** Older files have no style on the layer of the legend. */
+/** Names of the legend layer, to recognise it in older exports that lack `legendStyle`. */
 const legendNames = new Set(['Title and legend', '标题和图例']);
 
 /** Removes the title and the legend that Quorate wrote, whose words would be read as hosts. */
@@ -24,21 +26,21 @@ export function wasEdited(xml: string): boolean {
   return (drawioPages(xml) ?? []).some((page) => {
     const cells = withoutLegend(page.cells).filter(({ kind }) => kind !== 'layer');
     const digest = page.cells.find((cell) => cell.digest !== undefined)?.digest;
-    if (digest !== undefined) return digest !== drawioDigest(cells.map(meaningOf));
-    // In an older file, only new cells show.
+    if (digest !== undefined) return digest !== drawioDigest(cells.map(digestFieldsOf));
+    // Older exports have no digest, so only added cells can be detected.
     return !cells.every(isNumbered);
   });
 }
 
-function meaningOf({ id, kind, value, parent, source, target }: Cell) {
+function digestFieldsOf({ id, kind, value, parent, source, target }: Cell) {
   const ends = [source, target].map((end) => (typeof end === 'string' ? end : ''));
   return { id, value, tiedTo: kind === 'line' ? ends : [parent] };
 }
 
-/** Quorate shows the role of a shape by its colour, and names it in the style. */
+/** Returns the role that Quorate's export stores in a shape's style as `shows=ROLE`. */
 export function roleInStyle(style: string): ComponentKind | undefined {
   return componentKinds.find((kind) => style.includes(`;shows=${kind};`));
 }
 
-/** Whether a shape only says that the design has no endpoint. */
+/** Whether the cell is Quorate's placeholder for a missing API endpoint. */
 export const isGap = ({ style }: Cell): boolean => style.includes(';shows=gap;');

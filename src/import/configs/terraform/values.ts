@@ -1,4 +1,4 @@
-/** A value of Terraform. Undefined if only a running Terraform knows it. */
+/** A Terraform value. Undefined if it cannot be computed from the files. */
 export type Value =
   | string
   | number

@@ -26,8 +26,8 @@ export function isLoopback(host: string): boolean {
 }
 
 /**
- * Returns the clue for a host from its address or name, and further names. Marks that somebody must
- * still replace are left out: five servers at `<IP>` are not one host.
+ * Builds a `HostReference` from an address or name, and further names. Placeholders are dropped, so
+ * that five servers at `<IP>` do not merge into one host.
  */
 export function clueOf(host: string, ...names: readonly string[]): HostReference {
   const address = canonicalIp(host);

@@ -2,7 +2,7 @@ import type { ProgramOption } from '../../../design/model/topology.ts';
 
 export interface CommandWord {
   readonly text: string;
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
 }
 
@@ -31,7 +31,7 @@ export function commandWords(text: string): CommandWord[] {
   let word = '';
   let start = 1;
   let quote = '';
-  const end = (): void => {
+  const endWord = (): void => {
     if (word !== '' && word !== '-') words.push({ text: word, line: start });
     word = '';
   };
@@ -42,8 +42,9 @@ export function commandWords(text: string): CommandWord[] {
     // A backslash at the end of a line continues it on the next one.
     const isJoint = letter === '\\' && /^\r?\n/.test(text.slice(at + 1, at + 3));
     if (isJoint || /\s/.test(letter)) {
-      // The quotes of `sh -c "etcd --name …"` contain a command, so it is split too.
-      end();
+      // Whitespace ends a word even inside quotes, so that the command in `sh -c "etcd --name …"`
+      // is split too.
+      endWord();
       if (letter === '\n' && text[at - 1] !== '\\') quote = '';
     } else if (letter === '"' || letter === "'") {
       if (quote === letter) quote = '';
@@ -51,19 +52,19 @@ export function commandWords(text: string): CommandWord[] {
       else word += letter;
     } else if (letter === '#' && word === '' && quote === '') {
       while (at + 1 < text.length && text[at + 1] !== '\n') at += 1;
-    } else if (/[[\],]/.test(letter) && quote === '' && isBetween(text, at)) {
-      end();
+    } else if (/[[\],]/.test(letter) && quote === '' && isListPunctuation(text, at)) {
+      endWord();
     } else if (/[;|&]/.test(letter) && quote === '') {
-      end();
+      endWord();
     } else {
       word += letter;
     }
   }
-  end();
+  endWord();
   return words;
 }
 
 /** Whether a bracket or comma is next to a quote or space: part of a list, not of a value. */
-function isBetween(text: string, at: number): boolean {
+function isListPunctuation(text: string, at: number): boolean {
   return /["'\s[]/.test(text[at - 1] ?? ' ') || /["'\s]/.test(text[at + 1] ?? ' ');
 }

@@ -10,7 +10,10 @@ export function isOrdinaryFolder(name: string): boolean {
   return ordinary.test(name);
 }
 
-/** Role names. They identify a host only if the folder belongs to a single host. */
+/**
+ * Folder names that are roles. They count as a host name only directly above `etc`, as in
+ * `master/etc/…`.
+ */
 const role = /^(?:master|backup|slave|primary|secondary|lb|load-?balancers?)$/i;
 
 const programs = 'haproxy|keepalived|nginx|etcd|kubeadm|kube-apiserver';

@@ -5,7 +5,10 @@ import { withVariables } from './shell-text.ts';
 import { eitherText, hole, isTemplateFault, templateFault } from './template.ts';
 import { openVariables } from './open-variables.ts';
 
-/** What readers get instead of a {@link hole}. They take it for a placeholder. */
+/**
+ * The text that replaces a {@link hole} before a reader parses the file. Readers treat it as a
+ * placeholder.
+ */
 const placeholder = '<unknown>';
 
 /** Settings whose values decide about hosts, the VIP, the port or the checks. */
@@ -13,8 +16,9 @@ const decisive =
   /^[\s"'-]*(?:ETCD_)?(server|bind|listen|priority|script|weight|controlPlaneEndpoint|endpoints|etcd-servers|initial.cluster)(?![\w-])/i;
 
 /**
- * Reads a file that may be a template. Its literal parts give facts, and the rest is left out. A
- * rendered file lacks only its holes, of which few matter.
+ * Reads a file that may be a template: literal parts give facts, and the template is reported as
+ * left out. For a file that Quorate rendered, only unknown values in `decisive` settings are
+ * reported.
  */
 export function readLiterally(reader: ConfigReader, text: string, file: string): ConfigReading {
   const isRendered = text.includes(hole);
@@ -31,15 +35,16 @@ export function readLiterally(reader: ConfigReader, text: string, file: string):
   const reading = reader.read(plain, file);
   const facts = reading.ok ? reading.facts.filter(isOfKnownHost).map(withoutNameless) : [];
   const open = isRendered
-    ? openSettings(holed).map(({ line, key }) => leftOutNote({ file, line }, 'value', key))
+    ? unresolvedSettings(holed).map(({ line, key }) => leftOutNote({ file, line }, 'value', key))
     : [leftOutNote({ file, line: templateFault(text)?.line ?? 1 }, 'template')];
-  if (!reading.ok || !facts.some((fact) => isRendered || saysSomething(fact))) {
+  if (!reading.ok || !facts.some((fact) => isRendered || isInformative(fact))) {
     const lacksVip = open.some(({ leftOut }) => leftOut?.about === 'virtual_ipaddress');
     return lacksVip
       ? { ok: true, facts, notes: open }
       : (refusal ?? templateFault(text) ?? reading);
   }
-  // A note on a line with a hole, or on the key above a removed line, is about the template.
+  // Drops notes that only the template syntax caused: those on a line with a hole, or on the key
+  // above a removed line.
   const [before, after] = [holed.split('\n'), plain.split('\n')];
   const notes = reading.notes.filter(
     ({ at: { line }, leftOut }) =>
@@ -49,7 +54,7 @@ export function readLiterally(reader: ConfigReader, text: string, file: string):
   return { ok: true, facts, notes: [...open, ...notes] };
 }
 
-function saysSomething(fact: Fact): boolean {
+function isInformative(fact: Fact): boolean {
   if (fact.kind === 'etcd') return fact.members.length > 0;
   if (fact.kind === 'machine') return fact.machine.names.length + fact.machine.addresses.length > 0;
   if (fact.kind !== 'cluster') return true;
@@ -59,25 +64,32 @@ function saysSomething(fact: Fact): boolean {
 
 const statement = /^(?:\{%|%\{|<%(?!=))[-~+\s]*(?:\} ?)?(\w*)/;
 
-/** An inventory names the hosts that it lacks, and a script runs as it is. */
+/**
+ * Whether `text` has template `if` or `for` statements. Inventories report their missing hosts
+ * themselves and check scripts run unchanged, so both are exempt.
+ */
 const isBranched = ({ id }: ConfigReader, text: string): boolean =>
   !['ansible', 'check-script'].includes(id) && /(?:\{%|%\{|<%)[-~+]? ?(?:if|for) /.test(text);
 
 const anyMark = new RegExp(programMarks.source, 'g');
 
-/** Turns marks into holes. The body of a loop stays once. Each line keeps its number. */
+/**
+ * Replaces template expressions with `hole`, merges the branches of an `if` and keeps a loop body
+ * once. Line numbers do not change.
+ */
 function withHoles(text: string): string {
-  // The branches of each open statement. The first entry is the file.
+  // A stack with the branch texts of each unclosed `if` or `for`. The first entry is the file
+  // itself.
   const open: string[][] = [['']];
   const add = (part: string): void => {
     const branches = open.at(-1) ?? [];
     branches.push(`${branches.pop() ?? ''}${part}`);
   };
-  const close = (): void => {
+  const closeBlock = (): void => {
     const [yes = '', no, ...more] = open.pop() ?? [];
     const one = no === undefined ? yes : eitherText(yes, no);
-    const count = (part: string): number => part.split('\n').length;
-    add(one + '\n'.repeat(Math.max(0, count([yes, no, ...more].join('')) - count(one))));
+    const lineCount = (part: string): number => part.split('\n').length;
+    add(one + '\n'.repeat(Math.max(0, lineCount([yes, no, ...more].join('')) - lineCount(one))));
   };
   let end = 0;
   for (const { 0: mark, index } of text.matchAll(anyMark)) {
@@ -87,16 +99,19 @@ function withHoles(text: string): string {
     if (word === undefined) add(hole);
     else if (/^(?:if|for|unless)$/.test(word) && open.length < 20) open.push(['']);
     else if (/^el(?:se|s?if)$/.test(word) && open.length > 1) open.at(-1)?.push('');
-    else if (/^end(?:if|for)?$/.test(word) && open.length > 1) close();
+    else if (/^end(?:if|for)?$/.test(word) && open.length > 1) closeBlock();
   }
   add(text.slice(end));
-  while (open.length > 1) close();
+  while (open.length > 1) closeBlock();
   return open.flat().join('');
 }
 
-const isBare = (line: string): boolean => /^[\s\uFFFC]*$/.test(line);
+const hasOnlyHoles = (line: string): boolean => /^[\s\uFFFC]*$/.test(line);
 
-/** Removes the flags, keys and items whose values are unknown, unless their lack means something. */
+/**
+ * Removes flags, keys and items with an unknown value. Those whose absence would change the result,
+ * such as `decisive` settings, get `placeholder` instead.
+ */
 function withoutHoles(text: string): string {
   const isKeepalived = /^[ \t]*vrrp_instance /m.test(text);
   return text.replace(/.+/g, (line) => {
@@ -105,19 +120,22 @@ function withoutHoles(text: string): string {
     const isSetting = /^\s*(?:- |["']?[\w.\uFFFC-]+["']?(?:: |=))/.test(line);
     const rest = decisive.test(line)
       ? line
-      : line.replace(/(?<!\S)--\S+(?: [^\s-]\S*)?/g, (flag) => (isOpenFlag(flag) ? '' : flag));
+      : line.replace(/(?<!\S)--\S+(?: [^\s-]\S*)?/g, (flag) => (isDroppableFlag(flag) ? '' : flag));
     const isKept = decisive.test(line) || /^\s*- name: |^\s*name: /.test(line);
-    const isDropped = isBare(rest)
+    const isDropped = hasOnlyHoles(rest)
       ? !(isKeepalived && /^\s/.test(line))
       : /^\s*-\s*$/.test(rest) || (isSetting && !isKept && rest.includes(hole));
     return isDropped ? '' : rest.replaceAll(hole, placeholder);
   });
 }
 
-const isOpenFlag = (flag: string): boolean => flag.includes(hole) && !decisive.test(flag);
+const isDroppableFlag = (flag: string): boolean => flag.includes(hole) && !decisive.test(flag);
 
-/** The decisive settings with holes. A server needs only its name or its address. */
-function openSettings(text: string): { line: number; key: string }[] {
+/**
+ * Lists the `decisive` settings with an unknown value. A `server` line is not listed if its name or
+ * its address is known.
+ */
+function unresolvedSettings(text: string): { line: number; key: string }[] {
   let head = '';
   return text.split('\n').flatMap((line, at) => {
     if (!line.includes(hole)) {
@@ -134,7 +152,10 @@ function openSettings(text: string): { line: number; key: string }[] {
   });
 }
 
-/** A loop over unknown hosts leaves one entry without a name, which is no host. */
+/**
+ * Removes members, peers and backends without a known name or address, which a loop over unknown
+ * hosts leaves behind.
+ */
 function withoutNameless(fact: Fact): Fact {
   const isKnown = ({ names, addresses }: HostReference): boolean =>
     addresses.length > 0 || names.some((name) => isName(name));
@@ -150,7 +171,10 @@ function withoutNameless(fact: Fact): Fact {
   return { ...fact, backends, boundTo: fact.boundTo.filter((each) => !hasPlaceholder(each)) };
 }
 
-/** etcd's reader takes the brackets off a placeholder. */
+/**
+ * Whether `name` is not a placeholder. Also rejects a bare `unknown`, because the etcd reader
+ * strips the brackets.
+ */
 const isName = (name: string): boolean =>
   !hasPlaceholder(name) && `<${name.replace('<', '')}>` !== placeholder;
 

@@ -2,26 +2,36 @@ import type { ConfigNote, ConfigReader, ConfigReading } from '../facts.ts';
 import { leftOutNote } from './notes.ts';
 import { withVariables } from './shell-text.ts';
 
-/** A name in lower case needs braces, because NGINX has its own `$host`. */
+/**
+ * Matches `${name}` and `$NAME`. A bare lower-case name is excluded, because NGINX has its own
+ * `$host`.
+ */
 const variable = /(?<![\\$])\$(?:\{([A-Za-z_]\w*)(?:[-:[][^{}\n]{0,200})?\}|([A-Z][A-Z0-9_]*))/g;
 
-/** Comments, and commands, which get their variables when they run. */
+/**
+ * Lines whose variables are ignored: comments, and `script` or `notify` commands, which expand them
+ * at run time.
+ */
 const withoutValue = /^\s*(?:[#!]|script |notify)/;
 
-/** One value of each type that readers take. */
+/** Test values to substitute for a variable, one of each type that readers parse. */
 const probes = ['7', '192.0.2.7', 'v1.7.7', 'http', 'true'];
 
-/** Each probe reads the file again. Further variables count as open without one. */
+/**
+ * Limits the probed variables, because each probe parses the file again. Any further ones are
+ * reported untested.
+ */
 const mostProbed = 20;
 
 const factsIn = (reading: ConfigReading): string => JSON.stringify(reading.ok && reading.facts);
 
 /**
- * Lists the variables in values that a reader takes: those whose value would change its facts. So no
- * reader needs a list of its settings, and a variable in a log format does not count.
+ * Reports unset variables that affect the import. It substitutes each of `probes` and checks
+ * whether the facts change, so a variable in a log format is not reported.
  */
 export function openVariables(reader: ConfigReader, text: string, file: string): ConfigNote[] {
-  // A script has its own variables, and systemd gives a unit those of a file that is read itself.
+  // Skips check scripts, whose variables are normal, and units with an `EnvironmentFile`, which is
+  // imported separately.
   if (reader.id === 'check-script' || /^EnvironmentFile=/m.test(text)) return [];
   const lines = new Map<string, number>();
   for (const [at, line] of text.split('\n').entries()) {
@@ -31,15 +41,15 @@ export function openVariables(reader: ConfigReader, text: string, file: string):
   }
   if (lines.size === 0) return [];
   const facts = factsIn(reader.read(text, file));
-  const matters = (name: string): boolean =>
+  const affectsFacts = (name: string): boolean =>
     probes.some((probe) => {
       const filled = text.replace(variable, (mark, a, b) => ((a ?? b) === name ? probe : mark));
       return factsIn(reader.read(filled, file)) !== facts;
     });
-  // The readers fill in what a script sets itself.
+  // Variables that the file itself assigns do not count, because the readers expand them.
   const unset = new Set(Array.from(withVariables(text).matchAll(variable), ([, a, b]) => a ?? b));
   return [...lines]
     .filter(([name]) => unset.has(name))
-    .filter(([name], at) => at >= mostProbed || matters(name))
+    .filter(([name], at) => at >= mostProbed || affectsFacts(name))
     .map(([name, line]) => leftOutNote({ file, line }, 'variable', name));
 }

@@ -32,7 +32,7 @@ export function roleOfName(name: string): ConfigRole | 'vip' | 'other' | undefin
 /** The role of a host in a list that has only its names. */
 export function hostRoleOfName(...names: readonly string[]): ConfigRole | undefined {
   const role = names.map(roleOfName).find((each) => each !== undefined);
-  // A name such as `k8s-lb` without a number is as often that of the VIP.
+  // A name such as `k8s-lb` without a number gets no role, because it often names the VIP.
   if (role === 'load-balancer' && !/\d$/.test(names[0]?.split('.')[0] ?? '')) return undefined;
   return role === 'vip' || role === 'other' ? undefined : role;
 }

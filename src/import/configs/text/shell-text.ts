@@ -1,13 +1,14 @@
 const hereDocument = /<<-?[ \t]*(["']?)([A-Za-z_]\w*)\1/;
 
-/** Whether a text is a script that contains the files it writes. */
+/** Whether a text has a here-document, as in a script that writes config files. */
 export function writesFiles(text: string): boolean {
   return hereDocument.test(text);
 }
 
 /**
- * Returns only the files of one kind that a script writes, at their original lines. Variables are
- * replaced if the script assigns them a simple value. Any other text is returned unchanged.
+ * Extracts the here-documents that `isWanted` accepts from a shell script, keeping their line
+ * numbers. Simple variables of the script are expanded. A text without here-documents is returned
+ * unchanged.
  */
 export function withoutShell(text: string, isWanted: (body: string) => boolean): string {
   if (!hereDocument.test(text)) return text;
@@ -20,14 +21,14 @@ export function withoutShell(text: string, isWanted: (body: string) => boolean):
     const length =
       end === undefined ? -1 : lines.slice(at + 1).findIndex((each) => each.trim() === end);
     if (length < 0) {
-      assign(line, variables);
+      recordAssignment(line, variables);
       kept.push('');
       continue;
     }
     const body = lines.slice(at + 1, at + 1 + length);
     const isKept = isWanted(body.join('\n'));
     kept.push(isKept ? '---' : '');
-    kept.push(...body.map((each) => (isKept ? filled(each, variables) : '')), '');
+    kept.push(...body.map((each) => (isKept ? expandVariables(each, variables) : '')), '');
     at += length + 1;
   }
   return kept.join('\n');
@@ -39,7 +40,10 @@ export function withoutScript(text: string, isWanted: (body: string) => boolean)
   return own.trim() === '' ? text : own;
 }
 
-/** Whether the shell replaces the variables in a line, from 1, of a file that a script writes. */
+/**
+ * Whether the shell expands variables in `line` (1-based) of a here-document: the delimiter is
+ * unquoted and `$` is not escaped.
+ */
 export function isExpanded(script: string, line: number): boolean {
   const lines = script.split('\n', line);
   const [, quote] =
@@ -53,21 +57,24 @@ export function withVariables(text: string): string {
   return text
     .split('\n')
     .map((line) => {
-      const whole = filled(line, variables);
-      assign(line, variables);
+      const whole = expandVariables(line, variables);
+      recordAssignment(line, variables);
       return whole;
     })
     .join('\n');
 }
 
-/** `NAME=value`, `export NAME="value"` or `NAMES=(one two)`, alone on its line. */
-function assign(line: string, variables: Map<string, string>): void {
+/**
+ * Stores an assignment in `variables` if it is alone on its line: `NAME=value`, `export
+ * NAME="value"` or `NAMES=(one two)`.
+ */
+function recordAssignment(line: string, variables: Map<string, string>): void {
   const [, name, raw = ''] =
     /^\s*(?:export\s+|readonly\s+|local\s+)?([A-Za-z_]\w*)=(\([^()]*\)|"[^"]*"|'[^']*'|[^\s"'()]*)(?:\s+(?:#.*)?)?$/.exec(
       line,
     ) ?? [];
   if (name === undefined) return;
-  const value = filled(raw, variables);
+  const value = expandVariables(raw, variables);
   if (!value.startsWith('('))
     return void variables.set(name, value.replace(/^(["'])(.*)\1$/, '$2'));
   for (const [at, word] of (value.slice(1, -1).match(/"[^"]*"|'[^']*'|\S+/g) ?? []).entries()) {
@@ -78,7 +85,7 @@ function assign(line: string, variables: Map<string, string>): void {
 /** Maximum length of a line. It stops variables that grow with each replacement. */
 const longest = 10_000;
 
-function filled(text: string, variables: ReadonlyMap<string, string>): string {
+function expandVariables(text: string, variables: ReadonlyMap<string, string>): string {
   if (variables.size === 0 || text.length > longest) return text;
   const whole = text.replace(
     /\$(?:\{([A-Za-z_]\w*(?:\[\d+\])?)\}|([A-Za-z_]\w*))/g,

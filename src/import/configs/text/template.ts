@@ -11,7 +11,7 @@ type Refused = ConfigReading & { readonly ok: false };
 
 export const isTemplateFault = ({ message: { text } }: Refused): boolean => text === said;
 
-/** Returns an error if one of the values is a mark, otherwise undefined. */
+/** Returns an “unrendered template” error if one of the values is a placeholder. */
 export function unfilledValue(
   values: readonly { readonly text: string; readonly line: number }[],
 ): Refused | undefined {
@@ -34,12 +34,12 @@ export function templateFault(text: string): Refused | undefined {
   return undefined;
 }
 
-/** Stands for a value of a template that is not known. */
+/** The character that replaces an unknown value in a rendered template. */
 export const hole = '\uFFFC';
 
 /**
- * The text of a condition that cannot be answered. A part that may be missing counts as present, so
- * that its lack is not taken for a fault. Words in which two branches differ are unknown.
+ * Merges the two branches of an `if` whose condition is unknown. Words that differ become `hole`.
+ * Optional lines count as present, so that their absence is not reported as a fault.
  */
 export function eitherText(yes: string, no: string): string {
   if (yes === no) return yes;

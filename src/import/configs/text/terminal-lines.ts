@@ -1,4 +1,4 @@
-/** A warning of kubectl, a line of its log, or the prompt with the command. */
+/** Matches a kubectl warning, a klog line, a shell prompt with its command, or an empty line. */
 const fromTerminal =
   /^(?:Warning: .*|[IWEF]\d{4} \d\d:\d\d:.*|[^\n{]{0,200}[$#%] (?:sudo )?(?:kubectl|k|k3s|oc|talosctl|etcdctl|kubeadm|cat) .*|)$/;
 

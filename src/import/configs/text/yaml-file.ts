@@ -42,7 +42,7 @@ export interface ConfigValue {
    * Returns a string, number or Boolean as written. Undefined if it is empty or of another type.
    */
   readonly text: () => string | undefined;
-  /** Returns the whole value as data. Undefined if it repeats itself too often. */
+  /** Returns the whole value as plain data. Undefined if it has too many YAML aliases. */
   readonly data: () => unknown;
 }
 
@@ -116,7 +116,7 @@ function yamlValue(
   return {
     line,
     entries,
-    at: pathIn(entries),
+    at: pathLookup(entries),
     items: () =>
       isSeq(node) ? node.items.map((item) => yamlValue(item, document, lineOf)) : undefined,
     text: () => {
@@ -143,7 +143,7 @@ function dataOf(node: YAMLMap | YAMLSeq | Scalar, document: Document): unknown {
   }
 }
 
-function pathIn(entries: () => readonly (readonly [string, ConfigValue])[]): ConfigValue['at'] {
+function pathLookup(entries: () => readonly (readonly [string, ConfigValue])[]): ConfigValue['at'] {
   return (first, ...others) => {
     const found = entries().find(([key]) => key === first)?.[1];
     return others.length === 0 ? found : found?.at(...others);
@@ -196,7 +196,7 @@ function jsonValue(
   return {
     line: lineOf(source?.start ?? 0),
     entries,
-    at: pathIn(entries),
+    at: pathLookup(entries),
     items: () =>
       Array.isArray(value)
         ? value.map((item, at) => jsonValue(item, source?.children.get(at), lineOf))
