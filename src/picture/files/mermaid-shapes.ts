@@ -2,7 +2,7 @@ import type { Position } from '../../design/layout/rect.ts';
 import { roundToTenth } from '../../format/svg-element.ts';
 import type { ParsedSvgElement } from '../../format/svg-tree.ts';
 
-/** The numbers of a path or of points, in pairs. */
+/** Reads the numbers in SVG path data or a `points` attribute as x, y pairs. */
 export function pointsOf(text: string): Position[] {
   const numbers = text.match(/-?(?:\d+\.?\d*|\.\d+)(?:e-?\d+)?/gi)?.map(Number) ?? [];
   return Array.from({ length: Math.floor(numbers.length / 2) }, (_, at) => ({
@@ -31,11 +31,11 @@ export function pillOf(path: string): Pill | undefined {
   const [width, height] = [Math.max(...xs) - x, Math.max(...ys) - y];
   const radius = height / 2;
   if (width < height) return undefined;
-  const isOn = (point: Position): boolean => {
+  const isOnOutline = (point: Position): boolean => {
     const nearest = Math.min(Math.max(point.x, x + radius), x + width - radius);
     return Math.abs(Math.hypot(point.x - nearest, point.y - y - radius) - radius) < 1;
   };
-  return points.every(isOn) ? { x, y, width, height } : undefined;
+  return points.every(isOnOutline) ? { x, y, width, height } : undefined;
 }
 
 /** The head of an arrow, as a path in the coordinates of its line. */
@@ -58,7 +58,7 @@ export function headAt(
   const [, , width = 10] = viewBox.split(/\s+/).map(Number);
   const scale = Number(markerWidth ?? width) / width;
   const angle = Math.atan2(end.y - before.y, end.x - before.x);
-  const placed = (x: number, y: number): string => {
+  const transformPoint = (x: number, y: number): string => {
     const [dx, dy] = [scale * (x - Number(refX ?? 0)), scale * (y - Number(refY ?? 0))];
     const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
     return `${roundToTenth(end.x + dx * cos - dy * sin)} ${roundToTenth(end.y + dx * sin + dy * cos)}`;
@@ -71,15 +71,15 @@ export function headAt(
     const [x, y, radius] = [Number(cx), Number(cy), Number(r)];
     const [size, left, right] = [
       roundToTenth(scale * radius),
-      placed(x - radius, y),
-      placed(x + radius, y),
+      transformPoint(x - radius, y),
+      transformPoint(x + radius, y),
     ];
     const path = `M${left}A${size} ${size} 0 1 1 ${right}A${size} ${size} 0 1 1 ${left}Z`;
     return { path, open: false, width: line };
   }
   if (points !== undefined) {
     const path = `M${pointsOf(points)
-      .map(({ x, y }) => placed(x, y))
+      .map(({ x, y }) => transformPoint(x, y))
       .join('L')}Z`;
     return { path, open: false, width: line };
   }
@@ -87,7 +87,7 @@ export function headAt(
   const path = [...d.matchAll(/([MLl])\s*([^MLlz]*)/g)].map(([, command, pair = '']) => {
     const [to = { x: 0, y: 0 }] = pointsOf(pair);
     [x, y] = command === 'l' ? [x + to.x, y + to.y] : [to.x, to.y];
-    return `${command === 'M' ? 'M' : 'L'}${placed(x, y)}`;
+    return `${command === 'M' ? 'M' : 'L'}${transformPoint(x, y)}`;
   });
   const closed = /z\s*$/i.test(d);
   return { path: `${path.join('')}${closed ? 'Z' : ''}`, open: !closed, width: line };

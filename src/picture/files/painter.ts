@@ -24,13 +24,14 @@ export type PictureFonts = Readonly<Record<'regular' | 'bold', Uint8Array>>;
 /** Renders pictures: with the browser in the page, without one on the command line. */
 export interface Painter {
   /**
-   * Mermaid text as an SVG with real text and a `viewBox`, without a ground (see `plainSvg`).
+   * Renders Mermaid text as an SVG with real text and a `viewBox`, without a background (see
+   * `plainSvg`).
    * @throws PictureError
    */
   readonly svg: (text: string, theme: PaintTheme) => Promise<string>;
   /**
-   * An SVG as a PNG on a filled ground.
-   * @param ground CSS colour
+   * Renders an SVG as a PNG.
+   * @param ground CSS colour of the background
    * @param scale pixels for each unit of the SVG
    * @throws PictureError
    */

@@ -4,8 +4,10 @@ import { plainSvg } from './plain-svg.ts';
 const arrow =
   '<marker id="end" viewBox="0 0 10 10" refX="5" refY="5" markerWidth="8" markerHeight="8"><path d="M 0 0 L 10 5 L 0 10 z" style="stroke-width: 1;"></path></marker>';
 
-/** A piece of a picture, as Mermaid draws it, in lines of a plain one. */
-function plain(inside: string): string[] {
+/**
+ * Wraps a fragment in a Mermaid-like SVG, and returns the inner lines that `plainSvg` makes of it.
+ */
+function plainLines(inside: string): string[] {
   const drawn = `<svg id="q" viewBox="0 0 99.4 50"><style>#q{fill:red}</style>${arrow}<g>${inside}</g></svg>`;
   return plainSvg(drawn, 'light', '"DejaVu Sans", serif').trimEnd().split('\n').slice(1, -1);
 }
@@ -24,7 +26,7 @@ const label = (...rows: string[]): string =>
 describe('a plain picture', () => {
   it('has one element for each line of text, and none without size', () => {
     const node = `<g class="node default" transform="translate(10.04, 20)"><rect x="-5" y="-5" width="10" height="10" style="fill:#f96 !important"></rect>${label('api server', 'two')}</g>`;
-    expect(plain(node)).toEqual([
+    expect(plainLines(node)).toEqual([
       '<g transform="translate(10 20)">',
       '<rect x="-5" y="-5" width="10" height="10" fill="#f96" stroke="#6574c4"/>',
       '<text y="6.7" fill="#333">api server</text>',
@@ -36,12 +38,12 @@ describe('a plain picture', () => {
   it('draws the heads of arrows without references', () => {
     const line = (attributes: string): string =>
       `<g class="edgePaths"><path d="M0,0L0,20.123" ${attributes}></path></g>`;
-    expect(plain(line('class="edge-pattern-dotted" marker-end="url(#end)"'))).toEqual([
+    expect(plainLines(line('class="edge-pattern-dotted" marker-end="url(#end)"'))).toEqual([
       '<path d="M0,0L0,20.1" fill="none" stroke="#4d5670" stroke-dasharray="2"/>',
       '<path d="M4 16.1L0 24.1L-4 16.1Z" fill="#4d5670" stroke="#4d5670" stroke-width="0.8"/>',
     ]);
-    expect(plain(line('class="edge-thickness-invisible"'))).toEqual([]);
-    expect(plain(line('style="stroke:none;fill:none"'))).toEqual([]);
+    expect(plainLines(line('class="edge-thickness-invisible"'))).toEqual([]);
+    expect(plainLines(line('style="stroke:none;fill:none"'))).toEqual([]);
   });
 
   it('has a rectangle in place of a pill of many curves', () => {
@@ -52,14 +54,14 @@ describe('a plain picture', () => {
     });
     const d = `M${points.join(' L')}`;
     const pill = `<g class="node"><g class="basic"><path d="${d}" stroke="none" fill="#eee"></path><path d="${d}" stroke="#000" fill="none"></path></g></g>`;
-    expect(plain(pill)).toEqual([
+    expect(plainLines(pill)).toEqual([
       '<rect x="-30" y="-10" width="60" height="20" rx="10" fill="#eef2ff" stroke="#6574c4"/>',
     ]);
   });
 
   it('has the title of a box in its middle', () => {
     const box = `<g class="cluster"><rect x="8" y="8" width="40" height="40"></rect><g class="cluster-label" transform="translate(14, 8)">${label('zone')}</g></g>`;
-    expect(plain(box)).toContain('<text x="28" y="14.7" fill="#333">zone</text>');
+    expect(plainLines(box)).toContain('<text x="28" y="14.7" fill="#333">zone</text>');
   });
 
   it('leaves a picture that it cannot read as it is', () => {

@@ -12,11 +12,11 @@ const fontSize = 16;
 type Part = 'node' | 'box' | 'line' | 'words';
 
 interface Place {
-  /** Distance from the group around it in the new picture. */
+  /** The offset from the enclosing `<g>` in the output. */
   readonly x: number;
   readonly y: number;
   readonly part: Part;
-  /** The middle of the title's box. */
+  /** The centre x of the enclosing subgraph, on which its title is centred. */
   readonly centre?: number;
 }
 
@@ -73,7 +73,7 @@ class PlainPicture {
 
   #inside(element: ParsedSvgElement, place: Place): string[] {
     const children = elementsIn(element);
-    const outline = outlineOf(children);
+    const outline = mergeFillAndOutline(children);
     if (outline !== undefined) return this.#shape(outline, place);
     return children.flatMap((child) => this.#element(child, place));
   }
@@ -136,10 +136,10 @@ class PlainPicture {
       const x = roundToTenth(place.centre ?? place.x);
       const attributes = {
         x: x === 0 ? undefined : x,
-        y: place.y + pixels(y) + pixels(dy),
+        y: place.y + toPixels(y) + toPixels(dy),
         fill: fill === this.#colours.text ? undefined : fill,
         ...style,
-        ...letters(row),
+        ...fontAttributes(row),
       };
       return [svg('text', attributes, svgText(text)).markup];
     });
@@ -178,13 +178,13 @@ class PlainPicture {
           return [svg('rect', { ...box, ...paint }).markup];
         }
         return [
-          svg('path', { d: roundedPath(d), transform: translation(dx, dy), ...paint }).markup,
+          svg('path', { d: roundedPath(d), transform: translateBy(dx, dy), ...paint }).markup,
         ];
       }
       default: {
         const kept = Object.entries(attributes).filter(([key]) => /^(?:[cr]?[xy][12]?)$/.test(key));
         const shape = Object.fromEntries(kept.map(([key, value]) => [key, Number(value)]));
-        return [svg(name, { ...shape, transform: translation(dx, dy), ...paint }).markup];
+        return [svg(name, { ...shape, transform: translateBy(dx, dy), ...paint }).markup];
       }
     }
   }
@@ -196,7 +196,7 @@ class PlainPicture {
     if (classes.includes('edge-thickness-invisible') || own['stroke'] === 'none') return [];
     const stroke = own['stroke'] ?? this.#colours.line;
     const dashes = classes.includes('dotted') ? '2' : classes.includes('dashed') ? '3' : undefined;
-    const transform = translation(place.x, place.y);
+    const transform = translateBy(place.x, place.y);
     const line = svg('path', {
       d: roundedPath(d),
       transform,
@@ -231,7 +231,8 @@ class PlainPicture {
       (point) => end !== undefined && Math.hypot(point.x - end.x, point.y - end.y) > 0.5,
     );
     if (marker === undefined || end === undefined || before === undefined) return undefined;
-    // Markers look along the line, also at its start.
+    // A start marker is also oriented in the line's direction, so mirror `before` through the end
+    // point.
     const along = { x: 2 * end.x - before.x, y: 2 * end.y - before.y };
     return headAt(marker, { end, before: side === 'marker-end' ? before : along });
   }
@@ -252,7 +253,7 @@ function elementsIn(element: ParsedSvgElement): ParsedSvgElement[] {
  * Mermaid draws some shapes twice, first filled and then as an outline. Returns the first with the
  * paint of both.
  */
-function outlineOf(children: readonly ParsedSvgElement[]): ParsedSvgElement | undefined {
+function mergeFillAndOutline(children: readonly ParsedSvgElement[]): ParsedSvgElement | undefined {
   const [filled, outline, ...others] = children;
   if (filled?.name !== 'path' || outline?.name !== 'path' || others.length > 0) return undefined;
   if (filled.attributes['stroke'] !== 'none' || outline.attributes['fill'] !== 'none') {
@@ -267,12 +268,15 @@ function shiftOf({ attributes }: ParsedSvgElement): { readonly x: number; readon
   return { x: Number(found?.[1] ?? 0) || 0, y: Number(found?.[2] ?? 0) || 0 };
 }
 
-function translation(x: number, y: number): string | undefined {
+function translateBy(x: number, y: number): string | undefined {
   const [dx, dy] = [roundToTenth(x), roundToTenth(y)];
   return dx === 0 && dy === 0 ? undefined : `translate(${dx} ${dy})`;
 }
 
-/** The properties of an element's own style that are wanted. The last of a name counts. */
+/**
+ * Reads the `wanted` properties from an element's `style` attribute. If one is repeated, the last
+ * value wins.
+ */
 function styleOf(
   { attributes }: ParsedSvgElement,
   wanted: readonly string[],
@@ -286,17 +290,20 @@ function styleOf(
   return found;
 }
 
-/** Whether a whole line is bold or italic. */
-function letters(row: ParsedSvgElement): SvgAttributes {
+/** The `font-weight` and `font-style` of a line, set only if all its words are bold or italic. */
+function fontAttributes(row: ParsedSvgElement): SvgAttributes {
   const words = elementsIn(row);
-  const all = (name: string, value: string): string | undefined =>
+  const ifAllHave = (name: string, value: string): string | undefined =>
     words.length > 0 && words.every(({ attributes }) => attributes[name] === value)
       ? value
       : undefined;
-  return { 'font-weight': all('font-weight', 'bold'), 'font-style': all('font-style', 'italic') };
+  return {
+    'font-weight': ifAllHave('font-weight', 'bold'),
+    'font-style': ifAllHave('font-style', 'italic'),
+  };
 }
 
-function pixels(length = '0'): number {
+function toPixels(length = '0'): number {
   const value = Number.parseFloat(length) || 0;
   return length.endsWith('em') ? value * fontSize : value;
 }

@@ -19,7 +19,7 @@ export const docFormats: Readonly<Record<FormatId, DocFormat>> = {
   pdf: pdfFormat,
 };
 
-/** A format of diagrams, or one that only the drawn picture has. */
+/** A file format for Mermaid diagrams, or `drawio`, which exists only for Quorate's own picture. */
 export type FileFormat = FormatId | 'drawio';
 
 /** How files of a format are named and served. */

@@ -7,13 +7,19 @@ const texts = localizedTexts({
     'The text is too long to list the workers. An import restores their names and locations only from a file that includes the design.',
 });
 
-/** An import creates at most 500 boxes, and the diagram needs some of them itself. */
+/**
+ * The most comment lines for listing hosts. An import creates at most 500 boxes, and the diagram
+ * itself needs some.
+ */
 const mostLines = 400;
 
-/** By the id of the shape that counts them. */
+/** The hosts behind each summary shape such as `12 workers`, by shape id. */
 export type HostsOfShapes = Map<string, readonly CountedHost[]>;
 
-/** Lists the hosts that shapes only count in comments at the end, so that an import restores them. */
+/**
+ * Appends comments that list the hosts behind summary shapes such as `12 workers`, so that an
+ * import restores them. Adds a note instead if they do not fit.
+ */
 export function withCountedHosts(diagram: Diagram, shapes: HostsOfShapes, limit: number): Diagram {
   const lines = [...shapes].flatMap(([id, hosts]) => printCountedHosts(id, hosts));
   const text = diagram.text + lines.map((line) => `    ${line}\n`).join('');

@@ -100,7 +100,7 @@ const anyTopology: fc.Arbitrary<Topology> = fc
   });
 
 /** The elements of the text, counted from its lines. */
-function declared(text: string): { boxes: number; vertices: number; edges: number } {
+function countDeclared(text: string): { boxes: number; vertices: number; edges: number } {
   const lines = text.split('\n').map((line) => line.trim());
   const isEdge = (line: string): boolean => / (?:<?-[-.]+>?|-{3,})(?:\|[^|]*\|)? /.test(bare(line));
   const bare = (line: string): string => line.replace(/"[^"]*"/g, '');
@@ -149,7 +149,7 @@ it('Mermaid reads the diagram of any design correctly', async () => {
           boxes: boxes.size,
           vertices: [...db.getVertices().keys()].filter((id) => !boxes.has(id)).length,
           edges: db.getEdges().length,
-        }).toEqual(declared(text));
+        }).toEqual(countDeclared(text));
         const spacing = /^ {4}%%\{init: \{"flowchart": \{(?:"\w+":\d+,?){4}\} \} \}%%$/m;
         expect(text.replace(spacing, '')).not.toMatch(/^\s*(?:click|linkStyle|style|%%\{)/m);
         expect(text).not.toMatch(/<(?!br\/>|-)/);
@@ -179,7 +179,7 @@ it('stays within what Mermaid draws for designs of any size', async () => {
       const db = await mermaidDb(text);
       expect(db.getEdges().length).toBeLessThanOrEqual(diagramLimits.edges);
     }
-    // A summary always has a note.
+    // The diagram has a note exactly if the design was so large that it was summarised.
     const [cluster] = drawn;
     const wasTooLarge = design.hosts.size > 100;
     expect((cluster?.notes.length ?? 0) > 0).toBe(wasTooLarge);

@@ -63,7 +63,8 @@ export class HostBoxes {
       const isElsewhere = first === undefined || first.kind === 'worker' || this.#isOutside(first);
       return isElsewhere ? [] : [this.#hostShape(host)];
     });
-    // Mermaid draws the last box first, unless lines end at the boxes themselves.
+    // The boxes are reversed below, because Mermaid draws the last one first unless lines end at
+    // the boxes themselves.
     const ends = new Set(this.#shapes.values());
     const workers = workerShapes(drawing, index, (host) => this.#hostVertex(host));
     drawing.statements.push(
@@ -77,8 +78,8 @@ export class HostBoxes {
   }
 
   /**
-   * Whether a component has lines to the masters of other hosts. It stands in a layer of its own,
-   * even if it shares a host with one of them.
+   * Whether a component is a load balancer or an external etcd member. These link to the masters of
+   * other hosts, so they get their own layer even if they share a host with a master.
    */
   #isOutside({ id, kind }: Component): boolean {
     return (
@@ -86,7 +87,10 @@ export class HostBoxes {
     );
   }
 
-  /** The components in the shape of a host: the one that it stands for, and those without a layer. */
+  /**
+   * The components drawn in a host's shape: its main one, and those that `#isOutside` does not move
+   * to another layer.
+   */
   #drawnOn(host: Host): readonly Component[] {
     return componentsByRank(this.#index, host).filter(
       (component, at) => at === 0 || !this.#isOutside(component),
@@ -125,7 +129,8 @@ export class HostBoxes {
         components.map((each) => this.#inHost(each, host)),
       );
     }
-    // Links end at the host. Two nested boxes with one name would make readers look for a difference.
+    // Put the processes of a host's only component directly in the host's box, where its links end.
+    // Two nested boxes with one name would confuse readers.
     const isPlain = only.kind === 'etcd' || isNamedLike(only, host);
     const inside = isPlain ? this.#parts(only) : [this.#inHost(only, host)];
     this.#shapes.set(only.id, id);
@@ -191,7 +196,10 @@ export class HostBoxes {
     drawing.statements.push(...fanEdges(fans));
   }
 
-  /** A stacked cluster has no shape, so a link to it leads to its members. */
+  /**
+   * Resolves the id of a stacked etcd cluster, which has no shape, to its members. Any other id is
+   * kept.
+   */
   #membersOr(id: string): readonly string[] {
     const cluster = this.#index.clusters.get(id);
     return cluster?.placement === 'stacked' ? cluster.members.map((each) => each.component) : [id];
@@ -209,7 +217,10 @@ export class HostBoxes {
   }
 }
 
-/** Mermaid places unlinked shapes across the direction of their box, so LR stacks them. */
+/**
+ * A box with processes, one below the other. Mermaid places unlinked shapes at right angles to the
+ * box's direction, hence `LR`.
+ */
 function processBox(
   id: string,
   title: string,
@@ -220,7 +231,7 @@ function processBox(
 }
 
 /**
- * Load balancers are one rank further from the masters, as in the original drawing's
- * `LB ---> master1`.
+ * Makes the lines from load balancers to masters one rank longer, as in the original drawing's `LB
+ * ---> master1`.
  */
 const longer: Fan['style'] = { minLength: 2 };

@@ -13,7 +13,7 @@ import { drawView } from './registry.ts';
 import { drawShortView } from './short-view.ts';
 import { viewIds } from './view.ts';
 
-/** Names that become the same id, or that of another shape. */
+/** Designs whose names map to the same Mermaid id, or to the id of another shape. */
 const clashing = fc
   .tuple(
     arbitraryDesign,

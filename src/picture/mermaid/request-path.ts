@@ -8,9 +8,12 @@ import { sortedByLocation, locationLine, shownLocations } from './locations.ts';
 import { layerFrame } from './rows.ts';
 import { layerIds } from './words.ts';
 
-/** From the top, Mermaid draws this many lines between two layers clear of the shapes. */
+/**
+ * In a `TD` diagram, Mermaid can draw up to this many lines between two layers without crossing
+ * shapes.
+ */
 const mostDirectLines = 6;
-/** More masters side by side are too wide for a page. */
+/** The most masters drawn without a frame. More in one row are too wide for a page. */
 const mostLooseMasters = 4;
 
 /**

@@ -11,8 +11,9 @@ import { drawView } from './registry.ts';
 import type { ViewId } from './view.ts';
 
 /**
- * The seed document names one component in two ways and does not name the proxy. It names programs
- * where a view names their hosts, and numbers keepalived.
+ * Normalises a label, so that our diagrams can be compared with the seed document. That document
+ * has two names for the controller manager, leaves the proxy open, names programs instead of hosts,
+ * and numbers keepalived.
  */
 function normalised(label: string): string {
   if (label === 'controller-mgr') return 'controller-manager';
@@ -25,8 +26,8 @@ function normalised(label: string): string {
 }
 
 /**
- * Ours, without the colours of edge and text that the seed document leaves to the theme. Dark shapes get light
- * text. Its pair has no shape for the VIP.
+ * Parses our Mermaid text without the parts that the seed document lacks: stroke and text colours,
+ * and the VIP's shape.
  */
 function ourGraph(text: string): ReturnType<typeof mermaidGraph> {
   return mermaidGraph(

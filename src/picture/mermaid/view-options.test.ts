@@ -11,7 +11,7 @@ function lines(design: Topology, view: ViewId, asked: AskedOptions = {}): string
   return text.split('\n').map((line) => line.trim());
 }
 
-function keeping(design: Topology, view: ViewId, saved: SavedViewOptions): Topology {
+function withSavedOptions(design: Topology, view: ViewId, saved: SavedViewOptions): Topology {
   return { ...design, views: { ...design.views, [view]: saved } };
 }
 
@@ -25,14 +25,14 @@ const external = topology()
 
 describe('view options', () => {
   it('come from the request, or the design, or the view itself', () => {
-    const kept = keeping(external, 'traffic', { direction: 'LR', language: 'zh' });
+    const kept = withSavedOptions(external, 'traffic', { direction: 'LR', language: 'zh' });
     expect(lines(external, 'traffic')[0]).toBe('flowchart TD');
     expect(lines(kept, 'traffic')[0]).toBe('flowchart LR');
     expect(lines(kept, 'traffic', { direction: 'TD' })[0]).toBe('flowchart TD');
     expect(lines(kept, 'cluster')[0]).toBe('flowchart TD');
 
     const workers = topology().stacked(1).workers(30).build();
-    const chinese = keeping(workers, 'cluster', { language: 'zh' });
+    const chinese = withSavedOptions(workers, 'cluster', { language: 'zh' });
     expect(lines(chinese, 'cluster', { reader: 'en' })).toContain(
       'workers(30 个工作节点):::worker',
     );

@@ -31,19 +31,25 @@ export interface SlideOptions {
 /** The proportions of a screen. A slide with very long texts gets higher. */
 const usual = { width: 1600, height: 900 };
 const margin = 48;
-/** A title that leaves less room makes the slide higher. */
+/** The minimum height of the picture. If the texts leave less, the slide grows. */
 const leastPicture = 400;
 const room = usual.width - 2 * margin;
 const gap = 24;
 
 const placeText: Localized = { en: '{number} / {of}' };
 
-/** Widths to choose from. Documents use 700. Of equally legible ones, the widest wraps least. */
+/**
+ * The picture widths to try (documents use 700). The widest comes first, so that it wins a tie,
+ * because it wraps the least text.
+ */
 const widths = [1000, 800, 600];
-/** A larger scale is no easier to read from the last row. */
+/** The scale above which a picture is no easier to read from the back of a room. */
 const enoughScale = 1.6;
 
-/** Draws the design with the failures of a slide, so wide that its text is largest on a screen. */
+/**
+ * Draws the design with the failures of a slide, at whichever of `widths` gives the largest text on
+ * a screen.
+ */
 export function drawSlide(
   index: TopologyIndex,
   told: ToldSlide,
@@ -56,7 +62,7 @@ export function drawSlide(
   return pictures.reduce((best, each) => (scaleOf(each) > scaleOf(best) ? each : best));
 }
 
-/** How much a picture is enlarged below the texts. */
+/** The factor that fits a picture into the space below a slide's texts, at most `enoughScale`. */
 function scaleOf({ attributes: { width, height } }: SvgElement): number {
   return Math.min(enoughScale, room / Number(width), (usual.height - 220) / Number(height));
 }
@@ -82,7 +88,7 @@ export function slidePicture(
 
   const head = [
     ...linesOf(say(told.result), room, { size: 52, bold: true }, inkOf(colours, told.tone)),
-    ...withLead(say(told.lost), say(told.effect), text),
+    ...linesWithBoldLead(say(told.lost), say(told.effect), text),
     ...linesOf(say(told.note), room, { size: 28 }, text),
     ...linesOf(steps, room, { size: 24 }, muted),
   ];
@@ -106,14 +112,14 @@ export function slidePicture(
     svgElement('title', {}, title),
     svgElement('desc', {}, plainText(notes)),
     svgElement('rect', { width: usual.width, height, fill: ground }),
-    ...write(head, margin, margin / 2),
+    ...textElements(head, margin, margin / 2),
     svgElement(
       'svg',
       { ...picture.attributes, ...box, preserveAspectRatio: 'xMidYMin' },
       ...picture.children,
     ),
-    ...write(foot, margin, height - bottom + gap),
-    ...write(numbers, usual.width - margin, height - bottom + gap, 'end'),
+    ...textElements(foot, margin, height - bottom + gap),
+    ...textElements(numbers, usual.width - margin, height - bottom + gap, 'end'),
   );
 }
 
@@ -125,7 +131,7 @@ interface Line extends TextStyle {
   readonly rest?: string;
 }
 
-/** The first line of a text has more space above it. */
+/** Wraps a text into styled lines. The first has more space above it. */
 function linesOf(text: string, width: number, style: TextStyle, fill: string): readonly Line[] {
   const { size } = style;
   return wrapToWidth(plainText(text), width, style).map((each, at) => ({
@@ -137,7 +143,7 @@ function linesOf(text: string, width: number, style: TextStyle, fill: string): r
 }
 
 /** A bold sentence, and the text that follows it on the same line. */
-function withLead(lead: string, text: string, fill: string): readonly Line[] {
+function linesWithBoldLead(lead: string, text: string, fill: string): readonly Line[] {
   let left = plainText(lead);
   return linesOf(`${lead} ${text}`, room, { size: 28, bold: true }, fill).map((line) => {
     const strong = line.text.slice(0, left.length);
@@ -150,7 +156,7 @@ function heightOf(lines: readonly Line[]): number {
   return lines.reduce((sum, { height }) => sum + height, 0);
 }
 
-function write(
+function textElements(
   lines: readonly Line[],
   x: number,
   top: number,

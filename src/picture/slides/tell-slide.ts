@@ -18,15 +18,15 @@ export interface ToldSlide {
   readonly slide: Slide;
   readonly scenario: Scenario;
   readonly report: ScenarioReport;
-  /** Its name in lists and of files. */
+  /** The slide's name in lists and file names. */
   readonly title: Message;
   /** The first line: the result of the failure, or the verdict. */
   readonly result: Message;
-  /** Undefined for a sketch. */
+  /** The colour of `result`. Undefined for a sketch, which has no verdict. */
   readonly tone: VerdictColour | undefined;
-  /** What is lost, which is set in bold. Absent if nothing is. */
+  /** The sentence that names what failed, shown in bold. Undefined if nothing did. */
   readonly lost: Message | undefined;
-  /** For how long, on the same line. */
+  /** The effect of the failure and its duration, shown on the same line as `lost`. */
   readonly effect: Message | undefined;
   /** The next line: what may fail next, or when the API is back. */
   readonly note: Message | undefined;
@@ -59,7 +59,7 @@ export function tellSlide(index: TopologyIndex, slide: Slide): ToldSlide {
     ...words,
     ...(name && { title: name, lost: message(texts.named, { name, details: words.lost ?? '' }) }),
     steps: name === undefined ? [] : steps.map((step) => stepClause(index, step)),
-    times: distinct(reports.flatMap((each) => timesOf(index, each))),
+    times: uniqueMessages(reports.flatMap((each) => describeTimings(index, each))),
   };
 }
 
@@ -77,7 +77,7 @@ function intactWords(index: TopologyIndex): Words {
   return { title: sentence, result: sentence, tone, lost: undefined, effect: undefined, note };
 }
 
-function timesOf(index: TopologyIndex, { sides }: ScenarioReport): Message[] {
+function describeTimings(index: TopologyIndex, { sides }: ScenarioReport): Message[] {
   return sides.flatMap(({ moves, interruptions }) => [
     ...moves.map(({ endpoint, from, to, takes }): Message => {
       const name = spokenName(index, endpoint);
@@ -94,7 +94,7 @@ function timesOf(index: TopologyIndex, { sides }: ScenarioReport): Message[] {
   ]);
 }
 
-/** Both sides of a partition can have the same text. */
-function distinct(messages: readonly Message[]): Message[] {
+/** Removes duplicate messages, which the two sides of a partition can produce. */
+function uniqueMessages(messages: readonly Message[]): Message[] {
   return [...new Map(messages.map((each) => [JSON.stringify(each), each])).values()];
 }

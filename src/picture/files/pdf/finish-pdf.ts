@@ -13,7 +13,7 @@ export interface PdfFacts {
   readonly carried?: Pick<CarriedDesign, 'word' | 'document'> | undefined;
 }
 
-/** Adds title, language and design to a PDF, and returns its bytes, always the same. */
+/** Adds title, language and design to a PDF, and returns its bytes. The output is deterministic. */
 export async function finishPdf(
   pdf: PDFDocument,
   { title, language, carried }: PdfFacts,
@@ -29,6 +29,6 @@ export async function finishPdf(
       description: 'Topology: opens in Quorate',
     });
   }
-  // Plain objects: the design can be found without unpacking anything.
+  // No compressed object streams, so that the design can be found in the raw bytes.
   return Uint8Array.from(await pdf.save({ useObjectStreams: false }));
 }

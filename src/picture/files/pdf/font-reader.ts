@@ -9,8 +9,8 @@ export function readFont(file: Uint8Array): Font {
 }
 
 /**
- * fontkit as pdf-lib calls it. pdf-lib's own copy is old, and damages the glyphs in a subset of this
- * font. The current one returns a subset as bytes, where pdf-lib expects a stream.
+ * Adapts the current fontkit to pdf-lib, whose own old copy damages the glyphs in a subset of
+ * Arimo. The current one returns a subset as bytes, but pdf-lib expects a stream.
  */
 export const fontReader = {
   create(file: Uint8Array): unknown {

@@ -1,13 +1,13 @@
 import type { PDFDocument, PDFOperator, PDFPage, PDFRef } from 'pdf-lib';
 import { widthOf } from '../../../design/layout/text-size.ts';
 
-/** Characters of one font. Code 0 stays free. */
+/** The characters that fit in one Type 3 font: one-byte codes, without 0. */
 const mostCharacters = 255;
 const unitsPerSize = 1_000;
 
 /**
- * Text without shapes, over a picture of it, so that it can be found and copied. For characters that
- * the embedded fonts lack.
+ * Invisible PDF text for characters that the embedded fonts lack. They are shown as an image, and
+ * this text makes them searchable and copyable.
  */
 export class HiddenText {
   readonly #lib: typeof import('pdf-lib');
@@ -34,7 +34,7 @@ export class HiddenText {
       );
       run = [];
     };
-    for (const character of asSeen(text)) {
+    for (const character of inVisualOrder(text)) {
       const at = this.#codeOf(character);
       const own = Math.floor(at / mostCharacters);
       if (own !== font) flush();
@@ -93,10 +93,10 @@ const rightToLeft =
   /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc](?:[^A-Za-z\d]*[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc])*/gu;
 
 /**
- * The characters from left to right. Readers turn words of right-to-left scripts round when they
- * copy or search them.
+ * Reverses runs of right-to-left script into visual order. PDF viewers reverse them back for
+ * copying and search.
  */
-function asSeen(text: string): string {
+function inVisualOrder(text: string): string {
   return text.replace(rightToLeft, (words) => [...words].toReversed().join(''));
 }
 

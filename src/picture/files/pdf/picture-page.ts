@@ -3,10 +3,10 @@ import { svgElement, type SvgElement } from '../../../format/svg-element.ts';
 import { widthOf } from '../../../design/layout/text-size.ts';
 import { HiddenText } from './hidden-text.ts';
 
-/** Points of a pixel. */
+/** PDF points per CSS pixel. */
 export const point = 0.75;
 
-/** How an element and those in it are drawn. */
+/** The accumulated transform and inherited attributes for an SVG element and its children. */
 interface Pen {
   readonly x: number;
   readonly y: number;
@@ -15,9 +15,9 @@ interface Pen {
 }
 
 /**
- * Adds a page with a published picture. Lines are vectors, and text uses the given fonts.
- * Returns the texts that these fonts cannot write. They are on the page as invisible text
- * for search and copying, so the caller must draw them over it as an image.
+ * Draws an SVG picture on a new PDF page, with vector lines and text in `fonts`. `unwritten` has
+ * the texts that these fonts cannot show. They are added only as invisible, searchable text, so the
+ * caller must draw them as an image.
  */
 export function addPicturePage(
   lib: typeof import('pdf-lib'),
@@ -54,7 +54,8 @@ class PagePainter {
     this.#lib = lib;
     this.#page = page;
     this.#fonts = fonts;
-    // pdf-lib cannot mix the directions of a line, so Hebrew counts as missing.
+    // The code points that can be written as text. Hebrew is excluded, because pdf-lib cannot mix
+    // writing directions in a line.
     this.#covered = new Set(
       fonts.regular
         .getCharacterSet()

@@ -6,10 +6,13 @@ import { finishPdf, type PdfFacts } from './finish-pdf.ts';
 import { addPicturePage, point } from './picture-page.ts';
 import { tagAsFigure } from './tag-as-figure.ts';
 
-const nothing = 'rgba(0,0,0,0)';
-/** Sharp on paper. */
+const transparent = 'rgba(0,0,0,0)';
+/** Pixels per unit for text that is drawn as an image, enough to be sharp in print. */
 const usualScale = 4;
-/** Some 30 bytes of memory each while the page is made. */
+/**
+ * The size limit of the text image. Each pixel takes about 30 bytes of memory while the PDF is
+ * built.
+ */
 const mostPixels = 16_000_000;
 
 export interface PdfJob extends PdfFacts {
@@ -22,9 +25,9 @@ export interface PdfJob extends PdfFacts {
 }
 
 /**
- * Writes a PDF with one page of the size of the picture. Text is text and lines are lines. Names
- * that the embedded fonts lack are pixels, and can still be found and copied.
- * @throws PictureError if these cannot be drawn
+ * Writes a one-page vector PDF of the size of the picture. Texts with characters that the embedded
+ * fonts lack become an image, but can still be searched and copied.
+ * @throws PictureError if that image cannot be drawn
  */
 export async function writePdf({ picture, scale, painter, ...facts }: PdfJob): Promise<DocFile> {
   const [lib, { fontReader }, files] = await Promise.all([
@@ -35,7 +38,8 @@ export async function writePdf({ picture, scale, painter, ...facts }: PdfJob): P
   // No dates: the same design gives the same bytes.
   const pdf = await lib.PDFDocument.create({ updateMetadata: false });
   pdf.registerFontkit(fontReader);
-  // Without ligatures, each letter can be searched. Six capitals before a name mark a subset.
+  // Turn ligatures off, so that each letter can be searched. `QUORAT+` is the six-letter prefix by
+  // which PDF marks a font subset.
   const options = { subset: true, features: { liga: false } };
   const fonts = {
     regular: await pdf.embedFont(files.regular, { ...options, customName: 'QUORAT+Arimo-Regular' }),
@@ -48,7 +52,7 @@ export async function writePdf({ picture, scale, painter, ...facts }: PdfJob): P
   };
   if (unwritten.length === 0) return { content: await finish(), notes: [] };
   const { width, height } = page.getSize();
-  // The texts are placed on the page, which begins at 0.
+  // The `unwritten` texts are in page coordinates, so the `viewBox` starts at 0.
   const viewBox = `0 0 ${width / point} ${height / point}`;
   const texts = svgMarkup({
     ...picture,
@@ -56,7 +60,7 @@ export async function writePdf({ picture, scale, painter, ...facts }: PdfJob): P
     children: unwritten,
   });
   const fitting = pixelScale(texts, scale ?? usualScale, mostPixels);
-  const painted = await painter.png(texts, nothing, fitting.scale);
+  const painted = await painter.png(texts, transparent, fitting.scale);
   page.drawImage(await pdf.embedPng(painted.bytes), { x: 0, y: 0, width, height });
   return { content: await finish(), notes: painted.notes };
 }
