@@ -9,7 +9,10 @@ const texts = localizedTexts({
   down: 'The API is unavailable during this step.',
 });
 
-/** A plan without commands: one line for each step, its warnings, and the state where it is worse. */
+/**
+ * Summarises a plan without its commands: one line per step, with its warnings and any worse
+ * cluster state during the step.
+ */
 export function planSummary(plan: CheckedPlan, { say, tell }: Voice): string[] {
   const { obstacles, problems, notes, start, steps } = plan;
   const before = say(texts.state, { label: planTexts.before, state: describeStanding(start) });
@@ -23,7 +26,8 @@ export function planSummary(plan: CheckedPlan, { say, tell }: Voice): string[] {
     ...steps.flatMap((step, at) => [
       `${at + 1}. ${tell(step.title)}`,
       ...[
-        // If the analysis sees the outage, a warning says it.
+        // Mentions the outage only if `step.warnings` does not already, as it does for an
+        // `unavailable` API.
         ...(step.losesApi && step.during.api !== 'unavailable' ? [say(texts.down)] : []),
         ...(hasWorseMoment(step)
           ? [say(texts.state, { label: planTexts.during, state: describeStanding(step.during) })]

@@ -1,6 +1,6 @@
 import type { CliEnvironment } from './command.ts';
 
-/** Runs work that yields its finished share, and shows that share on a terminal. */
+/** Runs a generator to its end, passing each yielded fraction (0 to 1) to `progress`. */
 export function withProgress<Result>(
   steps: Generator<number, Result>,
   { progress }: Pick<CliEnvironment, 'progress'>,
@@ -16,7 +16,7 @@ export function withProgress<Result>(
   }
 }
 
-/** Milliseconds of work after which a bar helps more than it flickers. */
+/** Milliseconds before the progress bar appears, so that short tasks do not flicker. */
 const patience = 500;
 const barLength = 20;
 

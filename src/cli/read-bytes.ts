@@ -30,9 +30,9 @@ export interface ReadDesign {
   readonly topology: Topology;
   /** For a bundle or picture, the text of the topology inside. */
   readonly text: string;
-  /** A `bundle` is a zip or a picture. Only a `file` can take changes. */
+  /** The kind of source. `bundle` means a zip or a picture. Edits can be saved only to a `file`. */
   readonly from: 'file' | 'standard-input' | 'bundle' | 'link' | 'template' | 'import';
-  /** The name of the zip that it is from. The other files in it were not read. */
+  /** The name of the zip, if the design came from one. Its other files were not read. */
   readonly zip?: string;
 }
 

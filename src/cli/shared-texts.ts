@@ -22,18 +22,21 @@ export const sharedTexts = localizedTexts({
   oneInput: 'Only one design can come from standard input.',
 });
 
-/** A name as it is typed in a shell. Each language has the same quotation marks for that. */
+/** Puts a name in ASCII double quotes in every language, as it would be typed in a shell. */
 export const inStraightQuotes = (name: string): string => `"${name}"`;
 
 export const listOrNone = (names: readonly string[]): MessageValue =>
   names.length > 0 ? names : sharedTexts.none;
 
-/** Refuses the value of an option, and names the others: “text, json or csv”. */
+/** The error for an invalid option value, which lists the valid ones: “text, json or csv”. */
 export function chooseAmong(name: string, text: string, values: readonly string[]): Message {
   return message(sharedTexts.choose, { name, text, known: joinWithOr(values) });
 }
 
-/** Keeps values from files on one line, so that they cannot pose as lines of the answer. */
+/**
+ * Flattens a message's values to one line, so that text from a file cannot imitate a line of
+ * Quorate's output.
+ */
 export function plainMessage({ text, data = {} }: Message): Message {
   const entries = Object.entries(data).map(([key, value]) => [key, plainValue(value)] as const);
   return { text, data: Object.fromEntries(entries) };

@@ -9,9 +9,9 @@ const texts = localizedTexts({
 });
 
 /**
- * Throws CliError for the first option that is wrong. Node's own messages are in English, speak of
- * positional arguments, and suggest nothing.
- * @param unknown the message for an option that is not known, by its name and as it was written
+ * Throws CliError for the first invalid option. Node's own errors are untranslated and suggest no
+ * correction.
+ * @param unknown builds the message for an unknown option from its name and its spelling as typed
  */
 export function refuseWrongOptions(
   tokens: NonNullable<ReturnType<typeof parseArgs>['tokens']>,

@@ -5,24 +5,25 @@ import { join } from 'node:path';
 
 /** Opens an address in the default browser, if this computer has a screen. Never fails. */
 export function openInBrowser(url: string): void {
-  const [program, ...args] = opener();
+  const [program, ...args] = browserCommand();
   if (program === undefined) return;
   const child = spawn(program, [...args, url], { detached: true, stdio: 'ignore' });
-  // Without such a program, the user opens the printed address.
+  // Ignores a missing program, because the user can open the printed URL.
   child.once('error', () => undefined);
   child.unref();
 }
 
 /**
- * The same for an address with a secret. On Linux, a browser keeps its arguments for as long as it
- * runs, and all users can list them. So it gets a page that only this user can read, which forwards.
+ * Like `openInBrowser`, for a URL with a secret. On Linux, all users can list a process's
+ * arguments, so the browser gets a private temporary page that redirects to the URL.
  */
 export function openSecretInBrowser(url: string): void {
-  if (opener()[0] !== 'xdg-open') return openInBrowser(url);
+  if (browserCommand()[0] !== 'xdg-open') return openInBrowser(url);
   try {
     const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
     process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-    // Signals end a program without the event above.
+    // Turns signals into a normal exit, because otherwise the `exit` handler would not remove the
+    // folder.
     for (const signal of ['SIGINT', 'SIGTERM'] as const) {
       process.once(signal, () => process.exit(128 + constants.signals[signal]));
     }
@@ -30,11 +31,11 @@ export function openSecretInBrowser(url: string): void {
     writeFileSync(page, `<!doctype html><meta http-equiv="refresh" content="0;url=${url}">\n`);
     openInBrowser(page);
   } catch {
-    // The user opens the printed address.
+    // Ignored, because the user can open the printed URL.
   }
 }
 
-function opener(): readonly string[] {
+function browserCommand(): readonly string[] {
   const { env, platform } = process;
   if (env['CI'] !== undefined) return [];
   if (platform === 'darwin') return ['open'];

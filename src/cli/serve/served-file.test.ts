@@ -39,8 +39,11 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Not `fetch`, which does not let a test choose these headers. */
-async function ask(method: string, more: Record<string, string> = {}, body?: string) {
+/**
+ * Sends a request for the served file. Uses `node:http`, because `fetch` cannot set headers such as
+ * `Host`.
+ */
+async function sendRequest(method: string, more: Record<string, string> = {}, body?: string) {
   const { address, port } = server.address() as AddressInfo;
   const headers = { [fileHeaders.token]: served.link.token, ...more };
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
@@ -53,14 +56,14 @@ async function ask(method: string, more: Record<string, string> = {}, body?: str
 
 it('reads and replaces the file, and says who changed it', async () => {
   chmodSync(file, 0o664);
-  const { body, tag, told } = await ask('GET');
+  const { body, tag, told } = await sendRequest('GET');
   expect([body, decodeURIComponent(String(told[fileHeaders.name]))]).toEqual([
     'one',
     '设计 1.json',
   ]);
-  expect((await ask('GET', { 'if-none-match': tag })).status).toBe(304);
-  const saved = await ask('PUT', { 'if-match': tag }, 'two');
-  expect(await ask('GET', { 'if-none-match': tag })).toMatchObject({
+  expect((await sendRequest('GET', { 'if-none-match': tag })).status).toBe(304);
+  const saved = await sendRequest('PUT', { 'if-match': tag }, 'two');
+  expect(await sendRequest('GET', { 'if-none-match': tag })).toMatchObject({
     body: 'two',
     tag: saved.tag,
     told: { [fileHeaders.byPage]: 'true' },
@@ -68,24 +71,26 @@ it('reads and replaces the file, and says who changed it', async () => {
   expect(statSync(file).mode & 0o777).toBe(0o664);
   expect(readdirSync(folder)).toEqual(['设计 1.json']);
   writeFileSync(file, 'three');
-  expect((await ask('GET')).told[fileHeaders.byPage]).toBe('false');
+  expect((await sendRequest('GET')).told[fileHeaders.byPage]).toBe('false');
 });
 
 it('replaces only the text that the page has seen', async () => {
-  const { tag } = await ask('GET');
+  const { tag } = await sendRequest('GET');
   const texts = ['a', 'b', 'c', 'd'];
-  const saves = await Promise.all(texts.map((each) => ask('PUT', { 'if-match': tag }, each)));
+  const saves = await Promise.all(
+    texts.map((each) => sendRequest('PUT', { 'if-match': tag }, each)),
+  );
   expect(saves.map(({ status }) => status).toSorted()).toEqual([204, 412, 412, 412]);
-  expect((await ask('PUT', {}, 'blind')).status).toBe(412);
+  expect((await sendRequest('PUT', {}, 'blind')).status).toBe(412);
   expect(readFileSync(file, 'utf8')).toBe(texts[saves.findIndex(({ status }) => status === 204)]);
 });
 
 it('brings a deleted file back only if the page knows that it is gone', async () => {
-  const { tag } = await ask('GET');
+  const { tag } = await sendRequest('GET');
   rmSync(file);
-  expect(await ask('GET')).toMatchObject({ status: 204, tag: goneTag });
-  expect((await ask('PUT', { 'if-match': tag }, 'two')).status).toBe(412);
-  expect((await ask('PUT', { 'if-match': goneTag }, 'two')).status).toBe(204);
+  expect(await sendRequest('GET')).toMatchObject({ status: 204, tag: goneTag });
+  expect((await sendRequest('PUT', { 'if-match': tag }, 'two')).status).toBe(412);
+  expect((await sendRequest('PUT', { 'if-match': goneTag }, 'two')).status).toBe(204);
   expect(readFileSync(file, 'utf8')).toBe('two');
 });
 
@@ -95,8 +100,8 @@ it('gives a file the same id in every run and through a link, but a new token', 
   symlinkSync(file, link);
   served = await serveFile(link);
   expect(served.link.id).toBe(first.id);
-  expect((await ask('GET', { [fileHeaders.token]: first.token })).status).toBe(403);
-  await ask('PUT', { 'if-match': (await ask('GET')).tag }, 'two');
+  expect((await sendRequest('GET', { [fileHeaders.token]: first.token })).status).toBe(403);
+  await sendRequest('PUT', { 'if-match': (await sendRequest('GET')).tag }, 'two');
   expect([lstatSync(link).isSymbolicLink(), readFileSync(file, 'utf8')]).toEqual([true, 'two']);
 });
 
@@ -108,8 +113,8 @@ it.each([
   { origin: 'null' },
   { 'sec-fetch-site': 'same-site' },
 ])('refuses a request with %j', async (headers) => {
-  const { tag } = await ask('GET');
-  expect(await ask('GET', headers)).toMatchObject({ status: 403, body: '', tag: '' });
-  expect((await ask('PUT', { ...headers, 'if-match': tag }, 'two')).status).toBe(403);
+  const { tag } = await sendRequest('GET');
+  expect(await sendRequest('GET', headers)).toMatchObject({ status: 403, body: '', tag: '' });
+  expect((await sendRequest('PUT', { ...headers, 'if-match': tag }, 'two')).status).toBe(403);
   expect(readFileSync(file, 'utf8')).toBe('one');
 });

@@ -14,7 +14,10 @@ const texts = localizedTexts({
   port: '--port {text}: use a number up to 65535.',
 });
 
-/** Also the port of `npm start`. Browsers store designs for each port. */
+/**
+ * The default port, the same as that of `npm start`, because browsers store designs separately for
+ * each port.
+ */
 export const usualPort = 4173;
 
 export interface Designer {
@@ -24,7 +27,7 @@ export interface Designer {
 }
 
 export interface DesignerOptions {
-  /** Ports to try after the usual one, unless the user chose a port. */
+  /** How many further ports to try if `usualPort` is in use. Ignored with `--port`. */
   readonly morePorts?: number;
   readonly other?: OtherAnswer;
 }
