@@ -6,7 +6,10 @@ export interface CodeBlock {
   /** The nearest heading above, as plain text. Empty if there is none. */
   readonly heading: string;
   readonly mermaid: boolean;
-  /** The design from the comment after the block. Empty if there is none. */
+  /**
+   * The `<!-- quorate… -->` comment with an embedded design after the block. Empty if there is
+   * none.
+   */
   readonly design: string;
 }
 
@@ -67,13 +70,13 @@ function blockEnd(lines: readonly string[], at: number): BlockEnd | undefined {
   if (!shortcode && mark === '') return undefined;
   // With another backtick in the line, it is a code span.
   if (mark.startsWith('`') && info.includes('`')) return undefined;
-  const closes = (text: string): boolean => {
+  const isClosingFence = (text: string): boolean => {
     if (shortcode) return /^\s*\{\{[<%]\s*\/\s*mermaid\s*[>%]\}\}\s*$/.test(text);
     const inner = withoutQuoteMarks(text).trimEnd();
     return inner.length >= mark.length && inner === (mark[0] ?? '').repeat(inner.length);
   };
   let end = at + 1;
-  while (end < lines.length && !closes(lines[end] ?? '')) end += 1;
+  while (end < lines.length && !isClosingFence(lines[end] ?? '')) end += 1;
   return {
     at: end,
     mermaid: shortcode || /^[ \t]*\{?\.?mermaid\b/i.test(info),
@@ -81,7 +84,10 @@ function blockEnd(lines: readonly string[], at: number): BlockEnd | undefined {
   };
 }
 
-/** The lines of a comment with a design that follows a block, with or without an empty line. */
+/**
+ * Returns the `<!-- quorate… -->` comment that follows the block ending at `end`, after at most one
+ * empty line.
+ */
 function designAfter(lines: readonly string[], end: number): string {
   const first = withoutQuoteMarks(lines[end + 1] ?? '').trim() === '' ? end + 2 : end + 1;
   if (!/^[ \t>]*<!--[ \t]*quorate\d/.test(lines[first]?.slice(0, longestLine) ?? '')) return '';
@@ -90,7 +96,7 @@ function designAfter(lines: readonly string[], end: number): string {
   return `${lines.slice(first, last).join('\n')}\n`;
 }
 
-/** Removes the marks of a block quote or list from the start of a line. */
+/** Removes indentation and block quote markers (`>`) from the start of a line. */
 function withoutQuoteMarks(line: string): string {
   return line.replace(/^[ \t>]+/, '');
 }
@@ -99,14 +105,14 @@ function withoutQuoteMarks(line: string): string {
 function headingOf(line: string, next: string | undefined): string | undefined {
   if (line.length > longestLine) return undefined;
   const marked = /^ {0,3}#{1,6}[ \t](.*)$/.exec(line)?.[1]?.trim();
-  if (marked !== undefined) return plain(marked.replace(/(?<![ \t])[ \t]+#+$/, ''));
+  if (marked !== undefined) return stripMarkdown(marked.replace(/(?<![ \t])[ \t]+#+$/, ''));
   const underlined =
     /^ {0,3}(?:=+|-{2,})[ \t]*$/.test(next?.slice(0, longestLine) ?? '') &&
     /^ {0,3}[^\s#>`~-]/.test(line);
-  return underlined ? plain(line) : undefined;
+  return underlined ? stripMarkdown(line) : undefined;
 }
 
-function plain(text: string): string {
+function stripMarkdown(text: string): string {
   return text
     .replace(/!?\[([^[\]]*)\]\([^()]*\)/g, '$1')
     .replace(/[*_`]+/g, '')

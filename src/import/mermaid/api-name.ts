@@ -22,15 +22,17 @@ function isDnsName(word: string): boolean {
   );
 }
 
-/** The first line is the name of the shape, so a DNS name below it comes first. */
+/**
+ * Finds a DNS name in a label. The first line is searched last, because it is the shape's own name.
+ */
 function dnsNameIn(label: string): string | undefined {
   const [first = '', ...below] = label.toLowerCase().split('\n');
   return [...below, first].flatMap((line) => line.split(/[\s:/,;()[\]（）：，]+/)).find(isDnsName);
 }
 
 /**
- * Finds the name on an endpoint, or on a shape that is nothing else and points to an endpoint or a
- * load balancer. Undefined if there are several names.
+ * Finds the API's DNS name on an endpoint, or on a shape without a role that points to an endpoint
+ * or a load balancer. Undefined if there are several names.
  */
 export function apiNameIn(
   { flowchart, vertices }: Outline,

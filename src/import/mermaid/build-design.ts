@@ -24,7 +24,7 @@ import { isForwarder } from './relations.ts';
 import { reviewOf } from './review.ts';
 import { providerOf } from './roles.ts';
 
-/** Converts the results to a topology, with an element list and notes. */
+/** Builds a topology from the recognised parts of a diagram, with an element list and notes. */
 export function buildDesign(recognised: Recognised): ImportedDesign {
   return new Builder(recognised).build();
 }
@@ -32,8 +32,11 @@ export function buildDesign(recognised: Recognised): ImportedDesign {
 /** Settings that no diagram contains. */
 const neverDrawn = ['kubernetes-version', 'pod-network', 'service-network'] as const;
 
-/** Layers that a diagram leaves out. A layer that it shows counts as complete. */
-function notDrawn(
+/**
+ * Returns the facts that are unknown because the diagram omits a layer, such as etcd or zones. A
+ * layer that it shows counts as complete.
+ */
+function undrawnFacts(
   { hosts, components, endpoints }: Topology,
   parts: readonly DiagramPart[],
   { drawing }: Recognised,
@@ -45,7 +48,7 @@ function notDrawn(
     masters: count('control-plane') === 0 || isSymbol('control-plane'),
     'etcd-placement':
       count('etcd') === 0 || drawing.original.flowchart.subgraphs.some((each) => each.isAssumed),
-    // Several load balancers share something, which many diagrams omit.
+    // Several load balancers need a shared VIP or name, which many diagrams omit.
     'load-balancers':
       endpoints.length === 0 && (count('load-balancer') !== 1 || isSymbol('load-balancer')),
     zones: hosts.every(({ failureDomain }) => failureDomain === undefined),
@@ -118,7 +121,7 @@ class Builder extends ElementRows {
     const unknown = [
       ...neverDrawn,
       ...(endpoint === undefined ? (['endpoint'] as const) : []),
-      ...notDrawn(
+      ...undrawnFacts(
         topology,
         this.#recognised.parts.filter((part) => !this.#statedOf(part)),
         this.#recognised,
@@ -213,7 +216,7 @@ class Builder extends ElementRows {
           name,
           kind: 'load-balancer',
           software,
-          // NGINX has no other check.
+          // NGINX supports only the TCP check.
           ...(software === 'nginx'
             ? { healthCheck: 'tcp' }
             : workingCheck(clusterSchema.parse({ installer }))),
@@ -308,7 +311,10 @@ class Builder extends ElementRows {
     }
   }
 
-  /** A diagram of zones shows devices without their endpoint, which is then added. */
+  /**
+   * Adds appliances to their `external-lb` endpoint. Creates the endpoint if it is missing, as in
+   * the zones view.
+   */
   #addDevices(domainIds: ReadonlyMap<string, string>): void {
     const { endpoints } = this.rows;
     for (const { id: ownShape, name, endpoint: shape = '', box = '' } of this.#recognised.devices) {
@@ -319,7 +325,8 @@ class Builder extends ElementRows {
         endpoint = { kind: 'external-lb', id: this.newId('external-lb'), name: 'api' };
         endpoints.push(endpoint);
       }
-      // A device without a line from the address cannot take over.
+      // If other appliances have a line from the endpoint, one without such a line cannot take
+      // over.
       if (shape === '' && this.#recognised.devices.some((each) => each.endpoint !== undefined))
         endpoint.siteFailover = 'none';
       const failureDomain = domainIds.get(box);

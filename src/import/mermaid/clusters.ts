@@ -20,9 +20,9 @@ const texts = localizedTexts({
 });
 
 /**
- * Returns the etcd clusters of a diagram. Members on the hosts of masters form one stacked cluster,
- * unless a master is linked to a member on another host. The other members are external, with one
- * cluster for each box that contains only etcd. A layer of etcd is one cluster as it is drawn.
+ * Returns the etcd clusters of a diagram. A box with a stated `placement` is one cluster. Other
+ * members on masters form one stacked cluster, unless a master on another host links to them. The
+ * rest are external, with one cluster for each box that contains only etcd.
  */
 export function clustersOf(
   drawing: ReadDiagram,
@@ -97,7 +97,8 @@ function clusterBoxOf(
   member: DiagramPart,
 ): string | undefined {
   const [shape = ''] = member.shapes;
-  // A member that only names its host is drawn apart from it.
+  // Starts from the member's own shape if it is drawn outside its host's box and only names that
+  // host.
   const start =
     machine !== undefined && isInside(drawing.outline.boxOf, shape, machine.id)
       ? machine.id

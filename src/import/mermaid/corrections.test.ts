@@ -15,7 +15,7 @@ async function flowchart(...lines: string[]): Promise<Flowchart> {
   return parsed.flowchart;
 }
 
-function read(chart: Flowchart, corrections: readonly Correction[]): ImportedDesign {
+function readCorrected(chart: Flowchart, corrections: readonly Correction[]): ImportedDesign {
   const reading = readFlowchart(chart, 'corrected', corrections);
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
   return reading.design;
@@ -48,7 +48,7 @@ beforeAll(async () => {
 
 describe('corrections of an import', () => {
   it('turns a note into a component, and a component into a note', () => {
-    const { topology, shapes, kept } = read(chart, [
+    const { topology, shapes, kept } = readCorrected(chart, [
       { node: 'x', as: 'worker' },
       { node: 'e', as: 'note' },
     ]);
@@ -64,7 +64,7 @@ describe('corrections of an import', () => {
   });
 
   it('makes one shape a host with several programs, or several hosts', () => {
-    const { topology } = read(chart, [
+    const { topology } = readCorrected(chart, [
       { node: 'm1', as: 'master+etcd' },
       { node: 'x', as: 'worker', count: 3 },
       { node: 'e', as: 'note' },
@@ -81,32 +81,32 @@ describe('corrections of an import', () => {
   });
 
   it('makes a box a zone or a host, or neither', () => {
-    const zone = read(chart, [{ node: 'b', as: 'zone' }]).topology;
+    const zone = readCorrected(chart, [{ node: 'b', as: 'zone' }]).topology;
     expect(hostsOf(zone)).toContain('master2 [Machine B]: control-plane');
-    const host = read(chart, [{ node: 'b', as: 'host' }]).topology;
+    const host = readCorrected(chart, [{ node: 'b', as: 'host' }]).topology;
     expect(hostsOf(host)).toContain('machine-b []: control-plane etcd');
-    const group = read(chart, [{ node: 'a', as: 'group' }]).topology;
+    const group = readCorrected(chart, [{ node: 'a', as: 'group' }]).topology;
     expect(hostsOf(group)).toContain('master1 []: control-plane');
   });
 
   it('moves a component to another host or zone', () => {
-    const together = read(chart, [{ node: 'e', host: 'm1' }]).topology;
+    const together = readCorrected(chart, [{ node: 'e', host: 'm1' }]).topology;
     expect(hostsOf(together)).toContain('master1 [Zone A]: control-plane etcd');
-    const apart = read(chart, [
+    const apart = readCorrected(chart, [
       { node: 'b', as: 'host' },
       { node: 'e', host: '' },
     ]).topology;
     expect(hostsOf(apart)).toEqual(expect.arrayContaining(['etcd []: etcd']));
-    const moved = read(chart, [{ node: 'm2', zone: 'a' }]).topology;
+    const moved = readCorrected(chart, [{ node: 'm2', zone: 'a' }]).topology;
     expect(hostsOf(moved)).toContain('machine-b [Zone A]: control-plane etcd');
-    const out = read(chart, [{ node: 'm1', zone: '' }]).topology;
+    const out = readCorrected(chart, [{ node: 'm1', zone: '' }]).topology;
     expect(hostsOf(out)).toContain('master1 []: control-plane');
   });
 
   it('reads another kind of drawing if the user says what is what', async () => {
     const plain = await flowchart('flowchart LR', 'a[Alpha] --> b[Beta]');
     expect(readFlowchart(plain, 'plain').ok).toBe(false);
-    const { topology } = read(plain, [
+    const { topology } = readCorrected(plain, [
       { node: 'a', as: 'lb' },
       { node: 'b', as: 'master' },
     ]);

@@ -40,7 +40,7 @@ export const readingNames = [
 ] as const;
 export type ReadingName = (typeof readingNames)[number];
 
-/** Common names for them. */
+/** Aliases that users can type for `readingNames`. */
 const otherNames = new Map<string, ReadingName>([
   ['master', 'control-plane'],
   ['controlplane', 'control-plane'],

@@ -93,7 +93,7 @@ export class DesignNotes {
       ...this.#list(
         noteTexts.plural,
         parts
-          .filter((part) => isPlural(part.label) && isOnlyOne(parts, part))
+          .filter((part) => isPlural(part.label) && isOnlyOfKind(parts, part))
           .map(({ label }) => oneLine(label)),
       ),
       ...this.#list(noteTexts.renamed, renamed),
@@ -176,9 +176,9 @@ export class DesignNotes {
   #unreadLines(): string[] {
     const { drawing, relations } = this.#recognised;
     const outline = drawing.original;
-    const name = (id: string): string =>
+    const labelOf = (id: string): string =>
       oneLine(outline.vertices.get(id)?.label ?? outline.boxes.get(id)?.title ?? id);
-    return relations.unread.map(({ from, to }) => `${name(from)} → ${name(to)}`);
+    return relations.unread.map(({ from, to }) => `${labelOf(from)} → ${labelOf(to)}`);
   }
 
   #unusedLabels(): string[] {
@@ -190,11 +190,11 @@ export class DesignNotes {
   #lineNotes(): Message[] {
     const { drawing, relations } = this.#recognised;
     const outline = drawing.original;
-    const name = (id: string): string =>
+    const labelOf = (id: string): string =>
       oneLine(outline.vertices.get(id)?.label ?? outline.boxes.get(id)?.title ?? id);
-    const read = (id: string): boolean => outline.boxes.has(id) || this.#used.has(id);
-    const unread = relations.unread.filter(({ from, to }) => read(from) && read(to));
-    const lines = unread.map(({ from, to }) => `${name(from)} → ${name(to)}`);
+    const isImported = (id: string): boolean => outline.boxes.has(id) || this.#used.has(id);
+    const unread = relations.unread.filter(({ from, to }) => isImported(from) && isImported(to));
+    const lines = unread.map(({ from, to }) => `${labelOf(from)} → ${labelOf(to)}`);
     const labels = this.#unusedLabels();
     const many = drawing.expansion.notExpanded.map(oneLine);
     return [
@@ -207,11 +207,14 @@ export class DesignNotes {
   }
 }
 
-function isOnlyOne(parts: readonly DiagramPart[], part: DiagramPart): boolean {
+function isOnlyOfKind(parts: readonly DiagramPart[], part: DiagramPart): boolean {
   return parts.every((each) => each === part || each.kind !== part.kind);
 }
 
-/** A kubelet on a known host adds no information. */
+/**
+ * Whether the label is a kubelet, kube-proxy or runtime inside an imported box, which need not be
+ * reported as left out.
+ */
 function isPartOfWorker(label: string, inside: boolean): boolean {
   return inside && / kubelet | kube proxy | container runtime /.test(wordsOf(label));
 }

@@ -7,13 +7,15 @@ import { unread, type ShapeReading } from './reading.ts';
 import { readingsOf } from './readings.ts';
 import type { ShapeRole } from './roles.ts';
 
-/** A parsed flowchart, with the meaning of each shape and with all abbreviations expanded. */
+/**
+ * A parsed flowchart, with the role of each shape, and with shorthand such as `master ×3` expanded.
+ */
 export interface ReadDiagram {
   /** The diagram as in the text. */
   readonly original: Outline;
   /** The expanded diagram, with one shape for each element. */
   readonly outline: Outline;
-  /** By their ids in the text. */
+  /** The interpretation of each shape and subgraph, by its ID in the text. */
   readonly readings: ReadonlyMap<string, ShapeReading>;
   readonly expansion: Expansion;
 }
@@ -42,12 +44,12 @@ export function domainOf(drawing: ReadDiagram, box: string): FailureDomainKind |
   return readingOf(drawing, box).domain;
 }
 
-/** The facts that a diagram by layers states about the shape of a component or endpoint. */
+/** Returns the facts that a layered diagram states explicitly for a component or endpoint. */
 export function statedFactsOf(
   drawing: ReadDiagram,
   { kind, shapes: [shape = ''] }: { readonly kind: string; readonly shapes: readonly string[] },
 ): StatedFacts | undefined {
   const stated = drawing.original.vertices.get(originOf(drawing, shape))?.stated;
-  // The user can correct the kind.
+  // Ignores the stated facts if the user has corrected the shape to another kind.
   return stated?.roles[0] === kind ? stated : undefined;
 }

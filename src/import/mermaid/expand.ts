@@ -51,7 +51,10 @@ class Expander implements Expansion {
   /** VIPs that only appear in labels, by address. */
   readonly #vipAt = new Map<string, string>();
   #room: number;
-  /** Workers that shapes such as `40 workers` have counted so far. The next shape continues. */
+  /**
+   * The running total of workers from shapes such as `40 workers`, so that the next shape continues
+   * the numbering.
+   */
   #counted = 0;
 
   constructor(outline: Outline, readings: ReadonlyMap<string, ShapeReading>) {
@@ -63,10 +66,10 @@ class Expander implements Expansion {
 
   get flowchart(): Flowchart {
     const { direction } = this.#outline.flowchart;
-    const place = ({ id }: { readonly id: string }): number =>
+    const textOrderOf = ({ id }: { readonly id: string }): number =>
       this.#outline.order.get(this.originOf.get(id) ?? id) ?? 0;
     const inOrder = <T extends { readonly id: string }>(list: readonly T[]): T[] =>
-      list.toSorted((a, b) => place(a) - place(b));
+      list.toSorted((a, b) => textOrderOf(a) - textOrderOf(b));
     return {
       direction,
       vertices: inOrder(this.#vertices),
@@ -83,7 +86,9 @@ class Expander implements Expansion {
     return this;
   }
 
-  /** Draws a box with its contents as often as its title says, and adds the ids to its parent. */
+  /**
+   * Adds a box and its contents to the expanded diagram, once for each count in its title (`×3`).
+   */
   #box(id: string, parent: { members: string[]; suffix: string } | undefined): void {
     const box = this.#outline.boxes.get(id);
     if (box === undefined) return;
@@ -92,7 +97,7 @@ class Expander implements Expansion {
     for (let n = 1; n <= count; n += 1) {
       const suffix = n === 1 ? outer : ` #${n}`;
       const own = `${id}${suffix}`;
-      const title = count === 1 ? box.title : numbered(box.title, n);
+      const title = count === 1 ? box.title : numberedLabel(box.title, n);
       const members: string[] = [];
       this.#subgraphs.push({ id: own, title, members });
       parent?.members.push(own);
@@ -203,7 +208,7 @@ class Expander implements Expansion {
       const id = idOfCopy(vertex.id, n);
       const host = vertex.hosts?.[n - 1];
       const unlisted =
-        count === 1 ? vertex.label : numbered(vertex.label, before + n, addresses[n - 1]);
+        count === 1 ? vertex.label : numberedLabel(vertex.label, before + n, addresses[n - 1]);
       const label = host === undefined ? unlisted : `${host.name}\n${host.address ?? ''}`.trim();
       this.#add({ ...vertex, id, label }, role.role, origin, members);
     }
@@ -221,7 +226,7 @@ class Expander implements Expansion {
     const addresses = addressRange(vertex.label, count);
     for (let n = 1; n <= count; n += 1) {
       const id = n === 1 ? own : `${own} #${n}`;
-      const title = count === 1 ? vertex.label : numbered(vertex.label, n, addresses[n - 1]);
+      const title = count === 1 ? vertex.label : numberedLabel(vertex.label, n, addresses[n - 1]);
       const inside: string[] = [];
       this.#subgraphs.push({ id, title, members: inside });
       members.push(id);
@@ -233,7 +238,7 @@ class Expander implements Expansion {
 
   #inside(box: string, role: ShapeRole, origin: string, members: string[], label = ''): void {
     const id = `${box} ${role}`;
-    // Only load balancers are named after their program.
+    // Only a load balancer keeps the label, which can name its software.
     const text = wholeOf(role) === 'load-balancer' ? label : '';
     this.#vertices.push({ id, label: text, shape: 'rect', classes: [] });
     members.push(id);
@@ -306,7 +311,8 @@ class Expander implements Expansion {
       this.#edges.push(edge);
       return;
     }
-    // If a host has several copies, an edge within the host stays in each copy.
+    // An edge inside a copied box is repeated within each copy. Other edges connect all pairs of
+    // copies.
     const inside =
       this.#copied.has(edge.from) && this.#copied.get(edge.from) === this.#copied.get(edge.to);
     const pairs = inside
@@ -321,7 +327,7 @@ class Expander implements Expansion {
 }
 
 /** The n-th of several: `Worker nodes (4)` → `Worker node 2`. */
-function numbered(label: string, n: number, address?: string): string {
+function numberedLabel(label: string, n: number, address?: string): string {
   const name = nameIn(firstLine(singularLabel(label))) || nameIn(singularLabel(label));
   const shown = `${name} ${n}`.trim();
   return address === undefined ? shown : `${shown}\n${address}`;

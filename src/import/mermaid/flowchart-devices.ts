@@ -1,6 +1,6 @@
 import { withoutVertices, type Flowchart } from '../flowchart.ts';
 
-/** A device of the company's own load balancer in a flowchart. */
+/** An appliance of a company's own load balancer, drawn in a flowchart. */
 export interface DrawnDevice {
   /** Id of its shape. */
   readonly id: string;
@@ -15,8 +15,9 @@ export interface DrawnDevice {
 const deviceLine = /\n(?:appliance|专用设备|your device|你的设备)$/i;
 
 /**
- * Takes the devices out of a flowchart. Their lines start at their endpoint instead, which has the
- * links in a design. A shape that forwards beside a device is one too.
+ * Removes load balancer appliances from a flowchart and moves their outgoing edges to their
+ * endpoint, which has the links in a design. Any other forwarding shape behind that endpoint also
+ * counts as an appliance.
  */
 export function splitDevices(flowchart: Flowchart): {
   readonly rest: Flowchart;
@@ -32,7 +33,7 @@ export function splitDevices(flowchart: Flowchart): {
     .filter(
       ({ id }) => named.has(id) || (endpoints.has(sourceOf.get(id) ?? '') && forwarding.has(id)),
     )
-    // The first device of an endpoint is the active one.
+    // Sorts the active appliance first. A standby has only dotted incoming edges.
     .toSorted((a, b) => Number(active.has(b.id)) - Number(active.has(a.id)))
     .map(({ id, label }) => ({
       id,

@@ -4,7 +4,10 @@ import type { Flowchart } from '../flowchart.ts';
 import { firstLine } from './roles.ts';
 import { workersIn } from './view-habits.ts';
 
-/** Adds the facts in the comments of a text: the hosts that a shape counts, and the endings of names. */
+/**
+ * Adds data from the Mermaid comments in `text`: the hosts behind a shape such as `40 workers`, and
+ * the DNS suffixes that labels omit.
+ */
 export function withHostsOfComments(flowchart: Flowchart, text: string): Flowchart {
   const lists = readCountedHosts(text);
   const vertices = flowchart.vertices.map((vertex) => {
@@ -17,12 +20,15 @@ export function withHostsOfComments(flowchart: Flowchart, text: string): Flowcha
   return { ...flowchart, vertices, ...(nameEndings.length > 0 && { nameEndings }) };
 }
 
-/** The id of the n-th of the shapes that one with a count stands for, from 1. */
+/** Returns the ID of copy `n` (1-based) of a shape with a count, such as `master ×3`. */
 export function idOfCopy(id: string, n: number): string {
   return n === 1 ? id : `${id} #${n}`;
 }
 
-/** A listed host with its locations inside the frame of the shape that counts it. */
+/**
+ * One host of a shape such as `40 workers`, with its locations relative to the subgraph around that
+ * shape.
+ */
 export interface CountedPlaces {
   readonly shape: string;
   readonly copy: string;

@@ -6,8 +6,8 @@ import {
 } from '../flowchart.ts';
 
 /**
- * Replaces each dot without a label, as in `a & b --- dot((" ")) --> c & d`, with the lines that it
- * stands for: one from each shape before it to each shape behind it.
+ * Replaces each unlabelled junction, as in `a & b --- dot((" ")) --> c & d`, with direct edges from
+ * each of its sources to each of its targets.
  */
 export function withoutJunctions(flowchart: Flowchart): Flowchart {
   const dots = flowchart.vertices.filter(

@@ -15,11 +15,13 @@ export interface DrawnNote {
   readonly text: string;
   /** Id of the shape that a line joins it to, otherwise of the subgraph around it. */
   readonly on: string | undefined;
-  /** The host that its first line names, or the location with those around it. */
+  /** The host or location that the note's first line names, with the enclosing locations. */
   readonly places?: readonly NamedPlace[];
 }
 
-/** Takes the notes out of a flowchart, so that words such as “etcd” in them mean nothing. */
+/**
+ * Separates the notes from a flowchart, so that words such as “etcd” in them are not read as roles.
+ */
 export function splitNotes(flowchart: Flowchart): {
   readonly rest: Flowchart;
   readonly notes: readonly DrawnNote[];
@@ -44,7 +46,10 @@ export function splitNotes(flowchart: Flowchart): {
   };
 }
 
-/** A flag such as `note2>text]` is a note even without the class. */
+/**
+ * Whether a vertex is a note: it has the note class, or is a flag shape with an ID such as
+ * `note2>text]`.
+ */
 export function isNoteShape({ id, shape, classes }: FlowchartVertex): boolean {
   return classes.includes(diagramClasses.note.name) || (shape === 'other' && /^note\d*$/i.test(id));
 }

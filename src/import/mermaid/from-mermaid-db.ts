@@ -121,7 +121,8 @@ export function plainLabel(html: string): string {
         const name = String(mermaid ?? named);
         return (numeric ? characterOf(name) : namedEntities.get(name)) ?? all;
       })
-      // Spaces without width only keep Mermaid from reading a name as an icon or a formula.
+      // Removes zero-width spaces, which the export inserts so that Mermaid does not read a name as
+      // an icon or a formula.
       .replaceAll('\u200b', '')
       .split('\n')
       .map((line) => line.replace(/\s+/g, ' ').trim())

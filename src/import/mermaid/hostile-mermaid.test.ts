@@ -5,21 +5,21 @@ import { parseTopology } from '../../design/model/parse-topology.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { importMermaidFile } from './mermaid-file.ts';
 
-async function read(...lines: string[]): Promise<ImportCandidate> {
+async function importLines(...lines: string[]): Promise<ImportCandidate> {
   const [only] = await importMermaidFile(lines.join('\n'), 'hostile.mmd', parseFlowchartInNode);
   if (only === undefined) throw new Error('no candidate');
   return only;
 }
 
 async function topologyOf(...lines: string[]) {
-  const { result } = await read(...lines);
+  const { result } = await importLines(...lines);
   if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
   expect(parseTopology(result.design.topology)).toMatchObject({ ok: true });
   return result.design;
 }
 
 async function failureOf(...lines: string[]): Promise<string> {
-  const { result } = await read(...lines);
+  const { result } = await importLines(...lines);
   if (result.ok) throw new Error('was read');
   const { line, column, message } = result.failure;
   return `${line ?? '-'}:${column ?? '-'} ${renderMessage(message, 'en')}`;
@@ -64,7 +64,7 @@ describe('hostile Mermaid', () => {
       'valueOf',
     ]);
     expect(topology.failureDomains).toHaveLength(1);
-    const proto = await read('flowchart LR', '__proto__[LB] --> m[master1]');
+    const proto = await importLines('flowchart LR', '__proto__[LB] --> m[master1]');
     expect(proto.result).toHaveProperty('ok');
   });
 

@@ -1,4 +1,7 @@
-/** What one label says about its shape. `readings.ts` adds what the rest of the diagram says. */
+/**
+ * Interprets a shape from its label alone. `readings.ts` adds evidence from the rest of the
+ * diagram.
+ */
 import { message } from '../../design/model/message.ts';
 import { countIn, wholeOf, type LabelReading, type LabelRole } from './labels.ts';
 import { readingTexts, unread, type ShapeReading } from './reading.ts';

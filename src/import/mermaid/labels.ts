@@ -50,7 +50,10 @@ export function wholeOf(role: ShapeRole): WholeRole {
 /** Separators in a list of programs on one host. */
 const separators =
   /\n|[,;、，；+&|•·→()[\]（）{}]|\s[-–—]\s|\/|: |：|\s(?:and|with|in|on(?!\s(?:each|every|all)\s(?:node|worker)))\s|和|与|及/;
-/** Words of a remark, which says nothing about the shape's own role. */
+/**
+ * Words that mark a part of a label as a remark, such as “stores data in etcd”, which does not name
+ * the shape's own role.
+ */
 const remark =
   / (?:stores?|stored|for|of|to|from|via|using|uses|backed|runs?|connects?|per|managed|calls|talks|no|not|without|never|cannot|state|watches|join|joins|joined|token) |存储|用于|通过|不|无/;
 const roleOfVrrp = /^ (?:master|backup|slave|active|standby|primary|secondary|主|备|主用|备用) $/;
@@ -63,7 +66,7 @@ const roleOfVrrp = /^ (?:master|backup|slave|active|standby|primary|secondary|�
 export function rolesInLabel(label: string): LabelReading {
   const parts = label
     .split(separators)
-    // Programs after the name of a master, as in `master-1 apiserver etcd`.
+    // Also splits a master's name followed by its programs, as in `master-1 apiserver etcd`.
     .flatMap((text) =>
       /^\s*\S*\d(?: +(?:kube-)?(?:api-?server|etcd|scheduler)){2,3}\s*$/i.test(text)
         ? text.split(' ')
@@ -73,7 +76,7 @@ export function rolesInLabel(label: string): LabelReading {
     .filter((text) => /[\p{L}]/u.test(text))
     .slice(0, 24);
   const [first] = parts;
-  if (first === undefined || (otherCategoryOf(first) !== undefined && !isStrong(first)))
+  if (first === undefined || (otherCategoryOf(first) !== undefined && !hasDominantRole(first)))
     return none;
   const vrrp = / keepalived | ha ?proxy | vrrp /.test(wordsOf(label));
   const found: { text: string; word: RoleWord; first: boolean }[] = [];
@@ -83,20 +86,23 @@ export function rolesInLabel(label: string): LabelReading {
     const word = roleWordOf(text);
     if (word === undefined) continue;
     const remarked = remark.test(words) || words.split(' ').length > 8;
-    // kubespray's proxy on each node serves only that node.
+    // A proxy on localhost, as in kubespray, does not make its node a load balancer.
     const local = word.role === 'proxy' && / localhost | 127 0 0 1 /.test(wordsOf(label));
-    if (at > 0 && (remarked || local || (otherCategoryOf(text) !== undefined && !isStrong(text))))
+    if (
+      at > 0 &&
+      (remarked || local || (otherCategoryOf(text) !== undefined && !hasDominantRole(text)))
+    )
       continue;
     found.push({ text, word, first: at === 0 });
   }
-  return combined(label, found);
+  return combineRoles(label, found);
 }
 
 /**
  * Whether a role counts although the text also names something else. `etcd snapshots` are not etcd,
  * but an `HAProxy gateway` is a load balancer.
  */
-function isStrong(text: string): boolean {
+function hasDominantRole(text: string): boolean {
   const role = roleWordOf(text)?.role;
   const other = otherCategoryOf(text);
   if (role === undefined || other === 'pipeline' || other === 'database') return false;
@@ -111,7 +117,7 @@ function isStrong(text: string): boolean {
   return true;
 }
 
-function combined(
+function combineRoles(
   label: string,
   found: readonly { text: string; word: RoleWord; first: boolean }[],
 ): LabelReading {
@@ -124,7 +130,7 @@ function combined(
   >();
   for (const { text, word } of found) {
     const whole = wholeOf(word.role);
-    if (whole !== headIs && !belongsWith(headIs, word.role) && !listsRoles(label)) continue;
+    if (whole !== headIs && !canShareHost(headIs, word.role) && !listsRoles(label)) continue;
     const known = groups.get(whole);
     if (known === undefined) {
       groups.set(whole, {
@@ -162,7 +168,7 @@ function combined(
 }
 
 /** Whether a program can run on the same host as the first role of the label. */
-function belongsWith(head: ShapeRole, role: ShapeRole): boolean {
+function canShareHost(head: ShapeRole, role: ShapeRole): boolean {
   switch (head) {
     case 'control-plane':
       return ['etcd', 'proxy', 'keepalived', 'kube-vip', 'worker', 'worker-part'].includes(role);
@@ -213,22 +219,23 @@ const rangePattern =
  * {@link mostCopies}, except for workers.
  */
 export function countIn(label: string): number {
-  // A view writes many workers as their number, which is exact.
+  // An exact worker count, as in Quorate's own `40 workers`, may exceed `mostCopies`.
   const workers = workersIn(label);
   if (workers !== undefined && workers > 0) return Math.min(workers, mostWorkers);
   const text = label.slice(0, 400).replace(/(?<!\d)\d+(?:[.:]\d+)+(?:\/\d+)?/g, ' ');
   for (const pattern of countPatterns) {
     const found = pattern.exec(text)?.[1];
-    if (found !== undefined) return bounded(numberWords.get(found.toLowerCase()) ?? Number(found));
+    if (found !== undefined)
+      return clampCount(numberWords.get(found.toLowerCase()) ?? Number(found));
   }
   const plain = /\((\d{1,2})\)|（(\d{1,2})）/.exec(text);
-  if (plain !== null && isPlural(label)) return bounded(Number(plain[1] ?? plain[2]));
+  if (plain !== null && isPlural(label)) return clampCount(Number(plain[1] ?? plain[2]));
   const [, from, to] = rangePattern.exec(firstLine(text)) ?? [];
   const length = Number(to) - Number(from) + 1;
   return length > 1 && length <= mostCopies && Number(from) <= 1 ? length : 1;
 }
 
-function bounded(count: number): number {
+function clampCount(count: number): number {
   return Number.isInteger(count) && count >= 1 ? Math.min(count, mostCopies) : 1;
 }
 

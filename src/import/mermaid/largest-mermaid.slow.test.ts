@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
 import { importMermaidFile } from './mermaid-file.ts';
 
-/** The lines of as many subgraphs inside each other, around a part. */
+/** Wraps the lines of `part` in `count` nested subgraphs. */
 const nested = (count: number, part: readonly string[]): string[] => [
   ...Array.from({ length: count }, (_, n) => `subgraph s${n}["Control plane etcd ${n} x3"]`),
   ...part,

@@ -3,7 +3,7 @@ import { firstLine } from '../roles.ts';
 import { LayerHosts } from './shapes.ts';
 import { layerPatterns } from './words.ts';
 
-/** More lines would only make a hostile text slow. */
+/** Limits the expanded edges, so that hostile input cannot slow down the import. */
 export const mostLayerLines = 20_000;
 
 /** The name of the host that a shape is, or runs on. */
@@ -12,10 +12,11 @@ function hostNameOf({ label, stated }: FlowchartVertex): string {
 }
 
 /**
- * Replaces an arrow from or to a frame with the lines that its label describes, such as `to each` or
- * `lb-2 to cp-2, cp-3 (standby)`. Without such words, each source reaches each target.
- * @param isToCluster whether the arrow ends at the frame of etcd, which stays and stands for all members
- * @param onUnknown gets each name that no host has
+ * Expands an arrow from or to a subgraph into the edges that its label describes, such as `to each`
+ * or `lb-2 to cp-2, cp-3 (standby)`. Without such words, each source reaches each target.
+ * @param isToCluster whether the arrow ends at the etcd subgraph, which is kept and represents all
+ * members
+ * @param onUnknown called with each name that matches no host
  */
 export function linesOfArrow(
   { label = '', ...arrow }: FlowchartEdge,
@@ -25,7 +26,10 @@ export function linesOfArrow(
   onUnknown: (name: string) => void,
 ): FlowchartEdge[] {
   const { stacked, external, standby, oneActive, to, each, own } = layerPatterns;
-  const named = (shapes: readonly FlowchartVertex[], list: string): readonly FlowchartVertex[] =>
+  const shapesNamedIn = (
+    shapes: readonly FlowchartVertex[],
+    list: string,
+  ): readonly FlowchartVertex[] =>
     each.test(list)
       ? shapes
       : [...new Set(list.split(/[,，、]/).map((name) => name.trim()))].flatMap((name) => {
@@ -48,8 +52,8 @@ export function linesOfArrow(
     const [from = '', reached = ''] = parts.length === 2 ? parts : [];
     // A master needs no link to the stacked member on its host.
     if (isToCluster && own.test(reached)) continue;
-    const all = own.test(reached) ? targets : named(targets, reached);
-    for (const source of named(sources, from)) {
+    const all = own.test(reached) ? targets : shapesNamedIn(targets, reached);
+    for (const source of shapesNamedIn(sources, from)) {
       const ends = all.filter(
         (target) => !own.test(reached) || hostNameOf(target) === hostNameOf(source),
       );
