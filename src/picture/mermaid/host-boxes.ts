@@ -56,11 +56,12 @@ export class HostBoxes {
     const [drawing, index] = [this.#drawing, this.#index];
     const { hosts, etcdClusters } = index.topology;
     const balancers = sortedByLocation(drawing, index, index.loadBalancers).map((each) =>
-      this.#outside(each),
+      this.#shapeInOwnLayer(each),
     );
     const boxes = hosts.flatMap((host) => {
       const [first] = componentsByRank(index, host);
-      const isElsewhere = first === undefined || first.kind === 'worker' || this.#isOutside(first);
+      const isElsewhere =
+        first === undefined || first.kind === 'worker' || this.#hasOwnLayer(first);
       return isElsewhere ? [] : [this.#hostShape(host)];
     });
     // The boxes are reversed below, because Mermaid draws the last one first unless lines end at
@@ -81,23 +82,23 @@ export class HostBoxes {
    * Whether a component is a load balancer or an external etcd member. These link to the masters of
    * other hosts, so they get their own layer even if they share a host with a master.
    */
-  #isOutside({ id, kind }: Component): boolean {
+  #hasOwnLayer({ id, kind }: Component): boolean {
     return (
       kind === 'load-balancer' || this.#index.clusterOfMember.get(id)?.placement === 'external'
     );
   }
 
   /**
-   * The components drawn in a host's shape: its main one, and those that `#isOutside` does not move
+   * The components drawn in a host's shape: its main one, and those that `#hasOwnLayer` does not move
    * to another layer.
    */
   #drawnOn(host: Host): readonly Component[] {
     return componentsByRank(this.#index, host).filter(
-      (component, at) => at === 0 || !this.#isOutside(component),
+      (component, at) => at === 0 || !this.#hasOwnLayer(component),
     );
   }
 
-  #outside(component: Component): MermaidVertex | MermaidSubgraph {
+  #shapeInOwnLayer(component: Component): MermaidVertex | MermaidSubgraph {
     const [drawing, index] = [this.#drawing, this.#index];
     const host = hostOf(index, component);
     if (host === undefined || this.#drawnOn(host)[0] !== component) {
@@ -132,7 +133,7 @@ export class HostBoxes {
     // Put the processes of a host's only component directly in the host's box, where its links end.
     // Two nested boxes with one name would confuse readers.
     const isPlain = only.kind === 'etcd' || isNamedLike(only, host);
-    const inside = isPlain ? this.#parts(only) : [this.#inHost(only, host)];
+    const inside = isPlain ? this.#processes(only) : [this.#inHost(only, host)];
     this.#shapes.set(only.id, id);
     return processBox(id, title, inside);
   }
@@ -146,10 +147,10 @@ export class HostBoxes {
     this.#shapes.set(component.id, id);
     return component.kind === 'worker'
       ? mermaidVertex(id, name, 'round')
-      : processBox(id, name, this.#parts(component));
+      : processBox(id, name, this.#processes(component));
   }
 
-  #parts(component: Component): MermaidStatement[] {
+  #processes(component: Component): MermaidStatement[] {
     const n = this.#numbers.get(component.id) ?? 0;
     const id = (letter: string): string => this.#drawing.id(`${letter}${n}`, partOf(component));
     if (component.kind === 'etcd') return [databaseVertex(id('d'), processNames.etcd)];
@@ -168,7 +169,9 @@ export class HostBoxes {
     const name = drawing.name(cluster);
     const id = drawing.id(name, meaningOfElements(cluster));
     this.#shapes.set(cluster.id, id);
-    const inside = sortedByLocation(drawing, index, members).map((member) => this.#outside(member));
+    const inside = sortedByLocation(drawing, index, members).map((member) =>
+      this.#shapeInOwnLayer(member),
+    );
     return [inside.length === 0 ? databaseVertex(id, name) : mermaidBox(id, name, inOrder(inside))];
   }
 
@@ -187,7 +190,7 @@ export class HostBoxes {
       const access = etcdAccessOf(index, master);
       const stores = [
         ...(access?.placement === 'stacked' ? access.members.map(({ id }) => id) : []),
-        ...storesInLinks(index, master.id).flatMap(({ to }) => this.#membersOr(to)),
+        ...storesInLinks(index, master.id).flatMap(({ to }) => this.#linkTargets(to)),
       ];
       const to = new Set(stores.flatMap((id) => shapes.get(id) ?? []));
       to.delete(from);
@@ -200,7 +203,7 @@ export class HostBoxes {
    * Resolves the id of a stacked etcd cluster, which has no shape, to its members. Any other id is
    * kept.
    */
-  #membersOr(id: string): readonly string[] {
+  #linkTargets(id: string): readonly string[] {
     const cluster = this.#index.clusters.get(id);
     return cluster?.placement === 'stacked' ? cluster.members.map((each) => each.component) : [id];
   }

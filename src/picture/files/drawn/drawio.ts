@@ -66,7 +66,7 @@ class Converter {
     for (const row of rows) this.#joins(row);
     for (const note of this.#drawn.notes) this.#note(note);
     this.#page.beginLegend(layer);
-    this.#rest();
+    this.#titleAndLegend();
   }
 
   #places(): void {
@@ -138,13 +138,13 @@ class Converter {
     });
   }
 
-  #look({ fill, edge }: CardColours, fontColor: string, dashed: boolean): DrawioStyle {
+  #cardStyle({ fill, edge }: CardColours, fontColor: string, dashed: boolean): DrawioStyle {
     return { fillColor: fill, strokeColor: edge, fontColor, dashed: dashed ? 1 : undefined };
   }
 
   #bar(bar: Bar): void {
     const { cards, text } = this.#colours;
-    const look = this.#look(
+    const look = this.#cardStyle(
       cards[bar.state === 'up' ? 'endpoint' : bar.state],
       text,
       bar.state === 'missing',
@@ -164,7 +164,7 @@ class Converter {
     const style = {
       ...roundedStyle(5),
       ...(parts.length > 0 && containerStyle),
-      ...this.#look(own, own === cards.etcd ? own.ink : text, dashed || unusable),
+      ...this.#cardStyle(own, own === cards.etcd ? own.ink : text, dashed || unusable),
       align: 'left',
       verticalAlign: 'top',
       spacingLeft: 4,
@@ -186,7 +186,7 @@ class Converter {
       const colours = cards[down || part.down ? 'down' : part.unusable ? 'missing' : part.kind];
       const look = {
         ...roundedStyle(4),
-        ...this.#look(colours, colours.ink, part.learner || part.unusable),
+        ...this.#cardStyle(colours, colours.ink, part.learner || part.unusable),
         align: 'left',
         spacingLeft: 3,
         shows: part.kind,
@@ -208,7 +208,7 @@ class Converter {
     const { cards, line } = this.#colours;
     const style = {
       ...roundedStyle(3),
-      ...this.#look(cards.note, cards.note.ink, false),
+      ...this.#cardStyle(cards.note, cards.note.ink, false),
       align: 'left',
       spacingLeft: 4,
     };
@@ -294,7 +294,7 @@ class Converter {
   }
 
   /** Copies the title, badges, margin labels and legend from the SVG picture. */
-  #rest(): void {
+  #titleAndLegend(): void {
     const { picture, table } = this.#drawn;
     const margin = layerOf(picture, 'labels').filter(
       (each) => each.name === 'text' && boxOf(each).x < left,
