@@ -50,7 +50,7 @@ export function printAnsibleIni(inventory: AnsibleIni): string {
     lines.push(`[${group}:vars]`);
     for (const variable of section.variables) {
       lines.push(...commentBlock(variable.comment === undefined ? [] : [variable.comment], '#'));
-      lines.push(assignment(variable, '"'));
+      lines.push(printAssignment(variable, '"'));
     }
   }
   return fileText(lines);
@@ -58,10 +58,10 @@ export function printAnsibleIni(inventory: AnsibleIni): string {
 
 function hostLine({ name, variables = [] }: AnsibleHost): string {
   const host = requireMatch(FORMAT, name, HOST, 'host name');
-  return [host, ...variables.map((variable) => assignment(variable, "'"))].join(' ');
+  return [host, ...variables.map((variable) => printAssignment(variable, "'"))].join(' ');
 }
 
-function assignment({ name, value }: AnsibleVariable, quote: string): string {
+function printAssignment({ name, value }: AnsibleVariable, quote: string): string {
   const text =
     typeof value === 'number'
       ? formatDecimal(FORMAT, value)

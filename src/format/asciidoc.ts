@@ -4,37 +4,41 @@ import { plainText, plainPart } from './text.ts';
 /** ASCII punctuation that AsciiDoc could read as syntax or turn into typographic characters. */
 const syntax = /[!-+/;-@[-`{-~]|-(?![A-Za-z\d])|(?<![A-Za-z\d])-|\.(?=\.)/g;
 
-/** A block with a picture, and the text for people who cannot see it. */
+/** An image block with its alt text. */
 export function asciidocImage(file: string, alternative: string): string {
-  // The target is the name of a file, not a URL: converters to PDF do not decode it.
+  // Encodes only the characters that are syntax, because PDF converters read the target as a file
+  // name and do not decode it.
   const target = plainText(file).replace(/[[\]{}:#?%]/g, encodeURIComponent);
-  return `image::${target}["${escaped(alternative)}"]`;
+  return `image::${target}["${escapeText(alternative)}"]`;
 }
 
 /** Like {@link asciidocImage}, for a `data:` address in base64. */
 export function asciidocEmbeddedImage(address: string, alternative: string): string {
-  return `image::${address.replace(/[^\w+/=:;,]/g, '')}["${escaped(alternative)}"]`;
+  return `image::${address.replace(/[^\w+/=:;,]/g, '')}["${escapeText(alternative)}"]`;
 }
 
 /** A heading. Level 1 is the title of the page. */
 export function asciidocHeading(level: number, text: string): string {
-  return `${'='.repeat(level)} ${escaped(text)}`;
+  return `${'='.repeat(level)} ${escapeText(text)}`;
 }
 
 /** Free text with strong parts and links, for a paragraph or a list item. */
 export function asciidocLine(spans: readonly TextSpan[]): string {
   const printed = spans.map(({ text, strong, target = '' }) => {
     if (/^https?:/i.test(target)) return asciidocLink(text, target);
-    // Two colons would make a description list of the line.
+    // Also escapes `::`, which would turn the line into a description list.
     const words = plainPart(text)
-      .replace(syntax, entity)
-      .replace(/:(?=:)/g, entity);
+      .replace(syntax, toEntity)
+      .replace(/:(?=:)/g, toEntity);
     return strong === true ? `**${words}**` : words;
   });
   return printed.join('').trim();
 }
 
-/** A paragraph. Its first word starts no list, admonition or attribute. */
+/**
+ * Prints a paragraph, prefixed with `{empty}` if its start would be read as a list, admonition or
+ * attribute.
+ */
 export function asciidocParagraph(spans: readonly TextSpan[]): string {
   const line = asciidocLine(spans);
   return /^(?:[:.•]|\w+[.:])/.test(line) ? `{empty}${line}` : line;
@@ -47,7 +51,7 @@ export function asciidocTitle(title: string): string {
 
 /** A link to an `http` or `https` address. */
 export function asciidocLink(label: string, target: string): string {
-  return `link:++${target.replaceAll('+', '%2B')}++[${escaped(label)}]`;
+  return `link:++${target.replaceAll('+', '%2B')}++[${escapeText(label)}]`;
 }
 
 /** A table of free text, with a header. */
@@ -55,15 +59,15 @@ export function asciidocTable(
   head: readonly string[],
   rows: readonly (readonly string[])[],
 ): string {
-  const line = (cells: readonly string[]): string =>
-    cells.map((cell) => `|${escaped(cell)}`).join(' ');
-  return ['[%header]', '|===', line(head), '', ...rows.map(line), '|==='].join('\n');
+  const printRow = (cells: readonly string[]): string =>
+    cells.map((cell) => `|${escapeText(cell)}`).join(' ');
+  return ['[%header]', '|===', printRow(head), '', ...rows.map(printRow), '|==='].join('\n');
 }
 
-function escaped(text: string): string {
-  return plainText(text).replace(syntax, entity);
+function escapeText(text: string): string {
+  return plainText(text).replace(syntax, toEntity);
 }
 
-function entity(character: string): string {
+function toEntity(character: string): string {
   return `&#${character.charCodeAt(0)};`;
 }

@@ -3,7 +3,10 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { svgElement, svgMarkup, type SvgElement } from './svg-element.ts';
 import { xmlText } from './xml.ts';
 
-/** Keys and values are the program's own, never free text. An empty value names a style. */
+/**
+ * The style of a cell. It is not escaped, so it must not contain user text. An empty value prints
+ * only the key, as a named style.
+ */
 export type DrawioStyle = Readonly<Record<string, string | number | undefined>>;
 
 export interface DrawioArea {
@@ -28,19 +31,22 @@ export interface DrawioShape {
 
 type LineEnd = DrawioShape | { readonly x: number; readonly y: number };
 
-/** What a cell says. Its position and its colours say nothing. */
+/** The parts of a cell that `drawioDigest` hashes. Position and colours are excluded. */
 export interface CellMeaning {
   readonly id: string;
-  /** HTML. */
+  /** The label, as HTML. */
   readonly value: string;
-  /** The box of a shape, or the shapes at the ends of a line. */
+  /** The id of a shape's parent, or the ids of a line's source and target. */
   readonly tiedTo: readonly string[];
 }
 
-/** The style of the layer whose cells only explain the others. */
+/** The style that marks the legend's layer. */
 export const legendStyle = 'legend=1;';
 
-/** Stays the same if draw.io saves the cells in its own way, or somebody only moves them. */
+/**
+ * A hash of the cells' labels and connections, to detect edits. Saving in draw.io or moving shapes
+ * does not change it.
+ */
 export function drawioDigest(cells: readonly CellMeaning[]): string {
   const lines = cells.map(({ id, value, tiedTo }) =>
     JSON.stringify([id, value.replace(/<[^<>]*>|&nbsp;|\s/g, ''), tiedTo]),
@@ -48,7 +54,7 @@ export function drawioDigest(cells: readonly CellMeaning[]): string {
   return bytesToHex(sha256(utf8ToBytes(lines.toSorted().join()))).slice(0, 12);
 }
 
-/** Collects the cells of one page of a draw.io file, from the bottom to the top. */
+/** Collects the cells of one draw.io page. Later cells are drawn on top. */
 export class DrawioPageWriter {
   readonly #cells: SvgElement[] = [];
   readonly #meanings: CellMeaning[] = [];
@@ -62,7 +68,10 @@ export class DrawioPageWriter {
     );
   }
 
-  /** @param area on the page, also for a shape inside another one */
+  /**
+   * Adds a shape.
+   * @param area in page coordinates, even if the shape has a `parent`
+   */
   shape(
     area: DrawioArea,
     label: readonly LabelLine[],
@@ -78,14 +87,14 @@ export class DrawioPageWriter {
     };
   }
 
-  /** A line stays attached to the shapes at its ends when they move. */
+  /** Adds a line. An end that is a shape stays attached when the shape moves. */
   line(from: LineEnd, to: LineEnd, label: readonly LabelLine[], style: DrawioStyle): void {
     const ends = { sourcePoint: from, targetPoint: to };
     const points = Object.entries(ends).flatMap(([as, end]) =>
       'id' in end ? [] : [svgElement('mxPoint', { ...end, as })],
     );
     const [source, target] = [from, to].map((end) => ('id' in end ? end.id : undefined));
-    // The label is at the end of the line, where it says what arrives.
+    // Places the label at the target end of the line.
     const offset = svgElement('mxPoint', { x: 20, y: -9, as: 'offset' });
     const geometry = svgElement(
       'mxGeometry',
@@ -97,8 +106,9 @@ export class DrawioPageWriter {
   }
 
   /**
-   * The file, not compressed, so that it can be compared.
-   * @param data properties of the page, which draw.io keeps when it saves the file. `cells` is added
+   * Prints the file uncompressed, so that it can be diffed.
+   * @param data custom page properties, which draw.io keeps when it saves. The digest is added as
+   * `cells`.
    */
   print(
     name: string,
@@ -146,7 +156,7 @@ export class DrawioPageWriter {
   }
 }
 
-/** A label is HTML inside an attribute, so its text is quoted twice: here, and with the attribute. */
+/** One label line as HTML. The text is escaped here, and again when it becomes an XML attribute. */
 function htmlOf({ text, bold = false, size }: LabelLine): string {
   const quoted = bold ? `<b>${xmlText(text)}</b>` : xmlText(text);
   return size === undefined ? quoted : `<span style="font-size:${size}px">${quoted}</span>`;

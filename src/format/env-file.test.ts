@@ -12,7 +12,7 @@ import { isPrintable, UnprintableError } from './text.ts';
  * Reads the file like systemd, as far as the printer uses the syntax: comments, bare and
  * double-quoted values.
  */
-function systemdReads(text: string): [string, string][] {
+function parseLikeSystemd(text: string): [string, string][] {
   return text
     .split('\n')
     .filter((line) => line !== '' && !/^[#;]/.test(line))
@@ -59,7 +59,9 @@ describe('printEnvFile', () => {
             const values = texts.filter(isPrintable);
             const variables = values.map((value, index) => ({ name: `V${index}`, value, comment }));
             const text = printEnvFile({ heading: [comment], variables });
-            expect(systemdReads(text)).toEqual(values.map((value, index) => [`V${index}`, value]));
+            expect(parseLikeSystemd(text)).toEqual(
+              values.map((value, index) => [`V${index}`, value]),
+            );
             writeFileSync(file, text);
             const names = values.map((_, index) => `"$V${index}"`);
             const out = execFileSync('sh', [

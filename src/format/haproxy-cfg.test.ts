@@ -10,7 +10,7 @@ import { isPrintable, UnprintableError } from './text.ts';
  * outside and inside double quotes, strong single quotes, `#` starts a comment, `$` expands in
  * double quotes. The printer never uses the last one, so it is a failure here.
  */
-function words(line: string): string[] {
+function splitLikeHaproxy(line: string): string[] {
   const found: string[] = [];
   let word: string | undefined;
   for (let at = 0; at < line.length; at += 1) {
@@ -89,7 +89,7 @@ describe('printHaproxyCfg', () => {
         const lines = resultOrRefusal(() =>
           print()
             .split('\n')
-            .map(words)
+            .map(splitLikeHaproxy)
             .filter((line) => line.length > 0),
         );
         expect(lines).toEqual(

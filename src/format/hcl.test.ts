@@ -4,11 +4,11 @@ import { awkwardText } from '../testing/awkward-text.ts';
 import { HclExpression, printHcl, type HclValue } from './hcl.ts';
 import { isPrintable, UnprintableError } from './text.ts';
 
-const value = (of: HclValue): string =>
+const printValue = (of: HclValue): string =>
   printHcl([], [{ type: 'b', body: [{ name: 'x', value: of }] }]);
 
 /** Reads a quoted HCL string without templates. Throws if a template starts. */
-function hclReads(quoted: string): string {
+function parseHclString(quoted: string): string {
   const inner = /^"((?:[^"\\]|\\["\\])*)"$/u.exec(quoted)?.[1];
   if (inner === undefined) throw new Error(`no string: ${quoted}`);
   const text = inner.replaceAll('$${', '\u0000').replaceAll('%%{', '\u0001');
@@ -79,16 +79,16 @@ describe('printHcl', () => {
     ['a\\"b', '"a\\\\\\"b"'],
     ['$5 {', '"$5 {"'],
   ])('prints %s as a string', (text, printed) => {
-    expect(value(text)).toContain(`  x = ${printed}\n`);
+    expect(printValue(text)).toContain(`  x = ${printed}\n`);
   });
 
   it.each(['a\nb', 'a\u0000', '\u202e'])('refuses %j in a string', (text) => {
-    expect(() => value(text)).toThrow(UnprintableError);
+    expect(() => printValue(text)).toThrow(UnprintableError);
   });
 
   it.each(['', 'a b', '1a', 'a"', '${x}'])('refuses %j as a name', (name) => {
     expect(() => printHcl([], [{ type: name, body: [] }])).toThrow(UnprintableError);
-    expect(() => value(new Map([[name, 1]]))).toThrow(UnprintableError);
+    expect(() => printValue(new Map([[name, 1]]))).toThrow(UnprintableError);
   });
 
   it('keeps any text as text, and comments as comments', () => {
@@ -100,8 +100,8 @@ describe('printHcl', () => {
         );
         const lines = printed.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line));
         expect(lines).toHaveLength(3);
-        expect(hclReads((lines[0] ?? '').slice(2, -2))).toBe(text);
-        expect(hclReads((lines[1] ?? '').slice(6))).toBe(text);
+        expect(parseHclString((lines[0] ?? '').slice(2, -2))).toBe(text);
+        expect(parseHclString((lines[1] ?? '').slice(6))).toBe(text);
       }),
     );
   });

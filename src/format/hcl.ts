@@ -52,7 +52,7 @@ export function printHcl(heading: readonly string[], blocks: readonly HclBlock[]
 }
 
 function printBlock({ type, labels = [], body, comment }: HclBlock, indent: string): string[] {
-  const head = [name(type), ...labels.map(quoted), '{'].join(' ');
+  const head = [validName(type), ...labels.map(quoteString), '{'].join(' ');
   const inner = `${indent}  `;
   const lines: Line[] = [];
   let previous: HclAttribute | HclBlock | undefined;
@@ -60,30 +60,35 @@ function printBlock({ type, labels = [], body, comment }: HclBlock, indent: stri
     const isBlock = 'type' in item;
     if (previous !== undefined && (isBlock || 'type' in previous)) lines.push('');
     if (isBlock) lines.push(...printBlock(item, inner));
-    else lines.push(...above(item.comment, inner), ...attribute(item.name, item.value, inner));
+    else
+      lines.push(
+        ...commentAbove(item.comment, inner),
+        ...attributeLines(item.name, item.value, inner),
+      );
     previous = item;
   }
   return [
-    ...above(comment, indent),
+    ...commentAbove(comment, indent),
     ...(body.length === 0
       ? [`${indent}${head}}`]
-      : [`${indent}${head}`, ...aligned(lines, inner), `${indent}}`]),
+      : [`${indent}${head}`, ...alignEquals(lines, inner), `${indent}}`]),
   ];
 }
 
-function above(comment: string | undefined, indent: string): string[] {
+function commentAbove(comment: string | undefined, indent: string): string[] {
   return comment === undefined ? [] : commentBlock([comment], `${indent}#`);
 }
 
-function attribute(key: string, value: HclValue, indent: string): Line[] {
-  if (!isMap(value) || value.size === 0) return [{ name: name(key), value: inline(value) }];
+function attributeLines(key: string, value: HclValue, indent: string): Line[] {
+  if (!isMap(value) || value.size === 0)
+    return [{ name: validName(key), value: inlineValue(value) }];
   const inner = `${indent}  `;
-  const entries = [...value].flatMap(([entry, of]) => attribute(entry, of, inner));
-  return [`${indent}${name(key)} = {`, ...aligned(entries, inner), `${indent}}`];
+  const entries = [...value].flatMap(([entry, of]) => attributeLines(entry, of, inner));
+  return [`${indent}${validName(key)} = {`, ...alignEquals(entries, inner), `${indent}}`];
 }
 
 /** Aligns the `=` of neighbouring lines, like `terraform fmt`. */
-function aligned(lines: readonly Line[], indent: string): string[] {
+function alignEquals(lines: readonly Line[], indent: string): string[] {
   const printed: string[] = [];
   let group: Exclude<Line, string>[] = [];
   const flush = (): void => {
@@ -107,29 +112,29 @@ function isMap(value: HclValue): value is ReadonlyMap<string, HclValue> {
   return value instanceof Map;
 }
 
-function inline(value: HclValue): string {
-  if (typeof value === 'string') return quoted(value);
+function inlineValue(value: HclValue): string {
+  if (typeof value === 'string') return quoteString(value);
   if (typeof value === 'number') return formatDecimal(FORMAT, value);
   if (typeof value === 'boolean') return String(value);
   if (value instanceof HclExpression) return requirePrintable(FORMAT, value.code);
   if (isMap(value)) {
-    const entries = [...value].map(([key, of]) => `${name(key)} = ${inline(of)}`);
+    const entries = [...value].map(([key, of]) => `${validName(key)} = ${inlineValue(of)}`);
     return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
   }
-  return `[${(value as readonly HclValue[]).map(inline).join(', ')}]`;
+  return `[${(value as readonly HclValue[]).map(inlineValue).join(', ')}]`;
 }
 
 /** Quotes a string and doubles `${` and `%{`, so that no part of it is read as a template. */
-function quoted(text: string): string {
+function quoteString(text: string): string {
   const escaped = requirePrintable(FORMAT, text)
     .replaceAll('\\', '\\\\')
     .replaceAll('"', '\\"')
-    // Functions, because a dollar sign has a meaning in a replacement string.
+    // Uses replacer functions, because `$$` is special in a replacement string.
     .replaceAll('${', () => '$${')
     .replaceAll('%{', () => '%%{');
   return `"${escaped}"`;
 }
 
-function name(text: string): string {
+function validName(text: string): string {
   return requireMatch(FORMAT, text, NAME, 'name');
 }

@@ -1,6 +1,9 @@
 import { shellComments } from './shell.ts';
 
-/** Whether containerd must be told not to add /v2 at the end of a mirror. */
+/**
+ * Whether a mirror's URL already contains `/v2/`, so that containerd must not append it
+ * (`override_path`).
+ */
 export const hasRegistryApiPath = (url: string): boolean => url.includes('/v2/');
 
 /** Writes containerd's `hosts.toml`: the mirrors of one registry, in order. */

@@ -1,14 +1,17 @@
 import { relativeUrl } from './relative-url.ts';
 import { plainText } from './text.ts';
 
-/** The start of a page. Without it, Hugo reads a shortcode in the first line as JSON. */
+/**
+ * Front matter with the title. Without it, Hugo would read a shortcode in the first line as JSON
+ * front matter.
+ */
 export function hugoFrontMatter(title: string): string {
   return `---\ntitle: ${JSON.stringify(plainText(title))}\n---\n`;
 }
 
 /**
- * Hugo's own shortcode for a picture. Only a backtick can end a value in backticks, and nothing in
- * it is replaced.
+ * Hugo's built-in `figure` shortcode. The alt text is a raw string in backticks, so only backticks
+ * need replacing.
  */
 export function hugoFigure(file: string, alternative: string): string {
   const text = plainText(alternative).replaceAll('`', "'");

@@ -2,9 +2,9 @@ const DOMAIN = /^(?:[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?|\[[0-9a-f:]+\])(?::\d{1,5})
 const FOLDER = /^[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*$/;
 
 /**
- * Returns the start of image names, such as `registry.example.com:5000/k8s`: a registry, and a
- * folder in it if there is one. Undefined for other text. Programs take a first part without a dot
- * or port for a folder of Docker Hub, so a registry needs one.
+ * Normalises a registry with an optional path, such as `registry.example.com:5000/k8s`. Undefined
+ * if it is invalid. The host needs a dot or port, or container runtimes take it for a Docker Hub
+ * namespace.
  */
 export function imagePrefix(text: string): string | undefined {
   const [domain = '', ...folders] = text

@@ -10,7 +10,7 @@ import { isPrintable, UnprintableError, utf8Length } from './text.ts';
  * quotes, quotes without escapes, `\` at the end as continuation, `$` as a definition, `@`, `~` and
  * `include` at the start as conditions. The last four must never occur.
  */
-function lines(text: string): string[][] {
+function splitLikeKeepalived(text: string): string[][] {
   return text
     .split('\n')
     .map((raw) => {
@@ -88,7 +88,7 @@ describe('printKeepalivedConf', () => {
           });
         const can = argument !== '' && !/["\\${}]/.test(argument) && isPrintable(argument);
         if (can) held += 1;
-        expect(resultOrRefusal(() => lines(print()))).toEqual(
+        expect(resultOrRefusal(() => splitLikeKeepalived(print()))).toEqual(
           can ? [['global_defs', '{'], ['router_id', argument], ['}']] : 'refused',
         );
       }),

@@ -19,7 +19,7 @@ function lex(text: string): Token[] {
 }
 
 /** Returns the visible text of inline tokens. Anything except text and escapes fails. */
-function shown(tokens: Token[] | undefined): string {
+function visibleText(tokens: Token[] | undefined): string {
   return (tokens ?? [])
     .map((token) => {
       if (token.type !== 'text' && token.type !== 'escape') throw new Error(`a ${token.type}`);
@@ -37,7 +37,7 @@ function shown(tokens: Token[] | undefined): string {
     .join('');
 }
 
-const squeeze = (text: string): string => text.replace(/ +/g, ' ');
+const collapseSpaces = (text: string): string => text.replace(/ +/g, ' ');
 
 describe('markdownText', () => {
   it('leaves names and addresses readable', () => {
@@ -54,17 +54,17 @@ describe('markdownText', () => {
         fc.pre(plain !== '');
         const paragraphs = lex(markdownText(text));
         expect(paragraphs.map((token) => token.type)).toEqual(['paragraph']);
-        expect(shown((paragraphs[0] as Tokens.Paragraph).tokens)).toBe(plain);
+        expect(visibleText((paragraphs[0] as Tokens.Paragraph).tokens)).toBe(plain);
 
         const headings = lex(markdownHeading(2, text)) as Tokens.Heading[];
         expect(headings.map((token) => [token.type, token.depth])).toEqual([['heading', 2]]);
-        expect(shown(headings[0]?.tokens)).toBe(plain);
+        expect(visibleText(headings[0]?.tokens)).toBe(plain);
 
         const lists = lex(markdownList(['first', text])) as Tokens.List[];
         expect(lists.map((token) => token.type)).toEqual(['list']);
         const inner = lists[0]?.items[1]?.tokens.filter((token) => token.type !== 'space');
         expect(inner?.map((token) => token.type)).toEqual(['text']);
-        expect(shown((inner?.[0] as Tokens.Text | undefined)?.tokens)).toBe(plain);
+        expect(visibleText((inner?.[0] as Tokens.Text | undefined)?.tokens)).toBe(plain);
 
         const tables = lex(
           markdownTable(
@@ -76,7 +76,7 @@ describe('markdownText', () => {
           ),
         ) as Tokens.Table[];
         expect(tables.map((token) => token.type)).toEqual(['table']);
-        expect(tables[0]?.rows.map((row) => row.map((cell) => shown(cell.tokens)))).toEqual([
+        expect(tables[0]?.rows.map((row) => row.map((cell) => visibleText(cell.tokens)))).toEqual([
           [plain, 'x'],
           ['y', plain],
         ]);
@@ -102,14 +102,14 @@ describe('markdownCode', () => {
         const cell = table?.rows[0]?.[0]?.tokens ?? [];
         const [first, ...rest] = cell;
         const held = text.includes('|')
-          ? [first?.raw, shown(rest.slice(0, -1)), rest.at(-1)?.raw]
+          ? [first?.raw, visibleText(rest.slice(0, -1)), rest.at(-1)?.raw]
           : [first?.type, (first as Tokens.Codespan).text, rest];
         expect(
-          held.map((part) => (typeof part === 'string' ? squeeze(part.trim()) : part)),
+          held.map((part) => (typeof part === 'string' ? collapseSpaces(part.trim()) : part)),
         ).toEqual(
           text.includes('|')
-            ? ['<code>', squeeze(plain.trim()), '</code>']
-            : ['codespan', squeeze(plain.trim()), []],
+            ? ['<code>', collapseSpaces(plain.trim()), '</code>']
+            : ['codespan', collapseSpaces(plain.trim()), []],
         );
         expect(table?.rows[0]).toHaveLength(2);
       }),
@@ -161,7 +161,7 @@ describe('markdownLink', () => {
         expect(tokens.length).toBeLessThanOrEqual(1);
         for (const token of tokens as Tokens.Link[]) {
           expect(token.type).toBe('link');
-          expect(shown(token.tokens)).toBe(plainText(label));
+          expect(visibleText(token.tokens)).toBe(plainText(label));
           expect(token.href).not.toMatch(/^\s*(?:javascript|data|vbscript):/i);
           expect(isPrintable(token.href)).toBe(true);
         }

@@ -8,25 +8,25 @@ import { fileText, isPrintable, plainText, UnprintableError, plainPart } from '.
  * overrides become visible (see `plainText`).
  */
 export function markdownText(text: string): string {
-  return atLineStart(escaped(plainText(text)));
+  return escapeLineStart(escapeText(plainText(text)));
 }
 
-function escaped(plain: string): string {
+function escapeText(plain: string): string {
   return (
     plain
       .replaceAll('&', '&amp;')
       .replaceAll('<', '&lt;')
       .replaceAll('>', '&gt;')
       .replace(/[\\`*_[\]~|$^#]/g, '\\$&')
-      // GFM turns bare addresses into links automatically.
+      // Escapes URLs and email addresses, which GFM would otherwise turn into links.
       .replaceAll('://', '\\://')
       .replace(/(www)\./gi, '$1\\.')
       .replaceAll('@', '\\@')
   );
 }
 
-/** Keeps a line from starting a list, or from underlining a heading. */
-function atLineStart(line: string): string {
+/** Escapes the start of a line that would be read as a list item or a heading's underline. */
+function escapeLineStart(line: string): string {
   return line.replace(/^([+=-])/, '\\$1').replace(/^(\d+)([.)])(?=\s|$)/, '$1\\$2');
 }
 
@@ -35,11 +35,11 @@ export type MarkdownLine = string | readonly TextSpan[];
 
 /** Prints a paragraph. */
 export function markdownLine(line: MarkdownLine): string {
-  return atLineStart(inline(line));
+  return escapeLineStart(printInline(line));
 }
 
-function inline(line: MarkdownLine, code = markdownCode): string {
-  if (typeof line === 'string') return escaped(plainText(line));
+function printInline(line: MarkdownLine, code = markdownCode): string {
+  if (typeof line === 'string') return escapeText(plainText(line));
   const printed = line.map((span, at) => {
     const next = line[at + 1];
     const [opens, closes] = [line[at - 1], next].map((other) =>
@@ -48,14 +48,17 @@ function inline(line: MarkdownLine, code = markdownCode): string {
     if (span.target !== undefined)
       return `${opens}${markdownLink(span.text, span.target)}${closes}`;
     if (span.code === true) return `${opens}${code(span.text)}${closes}`;
-    const text = escaped(plainPart(span.text));
-    // Before a link, it would make a picture of it.
+    const text = escapeText(plainPart(span.text));
+    // Escapes a `!` directly before a link, which would turn the link into an image.
     return `${opens}${next?.target === undefined ? text : text.replace(/!$/, '\\!')}${closes}`;
   });
   return printed.join('').trim();
 }
 
-/** Makes printed Markdown without code safe for MDX and Hugo, which run what is in braces. */
+/**
+ * Replaces braces with entities, because MDX and Hugo evaluate them. Only for Markdown without code
+ * spans or blocks.
+ */
 export function withoutBraces(markdown: string): string {
   return markdown.replaceAll('{', '&#123;').replaceAll('}', '&#125;');
 }
@@ -67,7 +70,7 @@ export function withoutBraces(markdown: string): string {
 export function markdownCode(text: string): string {
   const plain = plainText(text);
   if (plain === '') return '` `';
-  const fence = '`'.repeat(longestRun(plain) + 1);
+  const fence = '`'.repeat(longestBacktickRun(plain) + 1);
   const pad = plain.startsWith('`') || plain.endsWith('`') ? ' ' : '';
   return `${fence}${pad}${plain}${pad}${fence}`;
 }
@@ -86,18 +89,18 @@ export function markdownFence(content: string, language = ''): string {
   if (!/^[A-Za-z0-9-]*$/.test(language)) {
     throw new UnprintableError('markdown', language, 'not a language');
   }
-  const fence = '`'.repeat(Math.max(3, longestRun(content) + 1));
+  const fence = '`'.repeat(Math.max(3, longestBacktickRun(content) + 1));
   const body = content === '' || content.endsWith('\n') ? content : `${content}\n`;
   return `${fence}${language}\n${body}${fence}`;
 }
 
-function longestRun(text: string): number {
+function longestBacktickRun(text: string): number {
   return Math.max(0, ...(text.match(/`+/g) ?? []).map((run) => run.length));
 }
 
 /** A heading of level 1 to 6 from free text. */
 export function markdownHeading(level: 1 | 2 | 3 | 4 | 5 | 6, text: MarkdownLine): string {
-  return `${'#'.repeat(level)} ${inline(text)}`;
+  return `${'#'.repeat(level)} ${printInline(text)}`;
 }
 
 /**
@@ -109,12 +112,14 @@ export function markdownLink(label: string, target: string): string {
   const scheme = /^([A-Za-z][A-Za-z0-9+.-]*):/.exec(url)?.[1]?.toLowerCase();
   const allowed = scheme === undefined ? !url.startsWith('//') : /^(?:https?|mailto)$/.test(scheme);
   if (url === '' || !allowed) return markdownText(label);
-  // Anchors have letters of every language, which stay readable.
+  // The characters to percent-encode. A `#fragment` keeps non-ASCII letters, so that it stays
+  // readable.
   const others = url.startsWith('#')
     ? /[^\p{L}\p{M}\p{Nd}\p{Pc}#%-]/gu
     : /[^A-Za-z0-9._~:/?#@!$&'*+,;=%-]/gu;
   if (label === url && /^https?:\/\/[\w./-]+$/.test(url)) return `<${url}>`;
-  // Some renderers (marked) unescape a backslash before a bracket and read the label again.
+  // Writes brackets as entities, because some renderers (marked) unescape `\[` and parse the label
+  // again.
   const safe = markdownText(label).replaceAll('\\[', '&#91;').replaceAll('\\]', '&#93;');
   return `[${safe}](${url.replace(others, percentEncoded)})`;
 }
@@ -133,7 +138,7 @@ export function headingTarget(text: string): string {
 }
 
 /**
- * A picture, with the text for people who cannot see it.
+ * An image with its alt text.
  * @param file relative path, see `relativeUrl`
  */
 export function markdownImage(file: string, alternative: string): string {
@@ -159,13 +164,14 @@ export function markdownTable(
       throw new RangeError(`a row of ${row.length} cells in a table of ${head.length}`);
     }
   }
-  const line = (cells: readonly MarkdownLine[]): string =>
-    `| ${cells.map((cell) => atLineStart(inline(cell, codeInCell))).join(' | ')} |`;
-  return [line(head), `|${' --- |'.repeat(head.length)}`, ...rows.map(line)].join('\n');
+  const printRow = (cells: readonly MarkdownLine[]): string =>
+    `| ${cells.map((cell) => escapeLineStart(printInline(cell, codeInCell))).join(' | ')} |`;
+  return [printRow(head), `|${' --- |'.repeat(head.length)}`, ...rows.map(printRow)].join('\n');
 }
 
 function codeInCell(code: string): string {
-  // GFM splits a row at `|` before it parses code spans, and readers treat `\|` there differently.
+  // Code with a `|` becomes HTML, because GFM splits a row at `|` even in a code span, and
+  // renderers disagree about `\|`.
   if (!code.includes('|')) return markdownCode(code);
   const text = markdownText(code).replaceAll('\\\\', '&#92;').replaceAll('\\|', '&#124;');
   return `<code>${text}</code>`;

@@ -1,69 +1,77 @@
 /**
- * Comments that list the hosts which one shape counts. Mermaid draws nothing for them:
- * `%% hosts of workers-2 in rack R1 hypervisor kvm3: w[01-30] gpu=10.0.0.9`
+ * If one shape represents many hosts, a Mermaid comment lists them: `%% hosts of workers-2 in rack
+ * R1 hypervisor kvm3: w[01-30] gpu=10.0.0.9`
  */
 
 export interface CountedHost {
   readonly name: string;
   readonly address?: string | undefined;
-  /** Its locations inside the frame of the shape, the outermost first. */
+  /** The host's locations within the subgraph that contains the shape, the outermost first. */
   readonly places: readonly { readonly kind: string; readonly name: string }[];
 }
 
 const start = '%% hosts of ';
 const lineWidth = 80;
-/** A hostile range must not fill the memory. */
+/** Limits the hosts that are read, so that a huge range cannot exhaust the memory. */
 const mostHosts = 3_000;
 
-/** Other characters could end a word, or begin a directive or a tag. They become Mermaid's entities. */
-function escaped(text: string): string {
+/**
+ * Writes all but letters, digits and `._-` as Mermaid entities, because they could end a word or
+ * begin a directive or tag.
+ */
+function escapeWord(text: string): string {
   return text.replace(/[^\p{L}\p{N}._-]/gu, (each) => `#${each.codePointAt(0) ?? 0};`);
 }
 
-function unescaped(word: string): string {
+function unescapeWord(word: string): string {
   return word.replace(/#(\d{1,7});/g, (all, code: string) =>
     Number(code) > 0x10_ff_ff ? all : String.fromCodePoint(Number(code)),
   );
 }
 
-const counted = (first: string, by: number): string =>
+const addPadded = (first: string, by: number): string =>
   String(Number(first) + by).padStart(first.length, '0');
 
-/** Three or more names that count up are one word. */
-function wordsOf(hosts: readonly CountedHost[]): string[] {
+/**
+ * One word per host, with three or more consecutive names compressed to a range such as `w[01-30]`.
+ */
+function compressNames(hosts: readonly CountedHost[]): string[] {
   const words: string[] = [];
   for (let at = 0; at < hosts.length;) {
     const { name, address } = hosts[at]!;
     const runs = Array.from(name.matchAll(/\d{1,9}/g), ({ 0: first, index }) => {
       const [head, tail] = [name.slice(0, index), name.slice(index + first.length)];
-      const fits = (n: number, host = hosts[at + n]): boolean =>
-        host?.name === head + counted(first, n) + tail && host.address === undefined;
+      const continuesRange = (n: number, host = hosts[at + n]): boolean =>
+        host?.name === head + addPadded(first, n) + tail && host.address === undefined;
       let length = 0;
-      while (fits(length)) length += 1;
+      while (continuesRange(length)) length += 1;
       return {
         length,
-        word: `${escaped(head)}[${first}-${counted(first, length - 1)}]${escaped(tail)}`,
+        word: `${escapeWord(head)}[${first}-${addPadded(first, length - 1)}]${escapeWord(tail)}`,
       };
     });
     const run = runs.find(({ length }) => length > 2);
-    const end = address === undefined ? '' : `=${address.split(':').map(escaped).join(':')}`;
-    words.push(run?.word ?? escaped(name) + end);
+    const end = address === undefined ? '' : `=${address.split(':').map(escapeWord).join(':')}`;
+    words.push(run?.word ?? escapeWord(name) + end);
     at += run?.length ?? 1;
   }
   return words;
 }
 
-/** @param id the printed id of the shape */
+/**
+ * Prints the `%% hosts of` comments for one shape.
+ * @param id the shape's id as printed
+ */
 export function printCountedHosts(id: string, hosts: readonly CountedHost[]): string[] {
   const groups = new Map<string, CountedHost[]>();
   for (const host of hosts) {
-    const places = host.places.flatMap(({ kind, name }) => [kind, name]).map(escaped);
+    const places = host.places.flatMap(({ kind, name }) => [kind, name]).map(escapeWord);
     const head = `${start}${id}${places.length > 0 ? ' in ' : ''}${places.join(' ')}:`;
     if (groups.get(head)?.push(host) === undefined) groups.set(head, [host]);
   }
   return [...groups].flatMap(([head, own]) => {
     const lines: string[] = [];
-    for (const word of wordsOf(own)) {
+    for (const word of compressNames(own)) {
       const hasRoom = (lines.at(-1)?.length ?? lineWidth) + word.length < lineWidth;
       lines.push(`${hasRoom ? lines.pop() : ''} ${word}`);
     }
@@ -71,12 +79,12 @@ export function printCountedHosts(id: string, hosts: readonly CountedHost[]): st
   });
 }
 
-const isList = (line: string): boolean => line.trimStart().startsWith(start);
+const isHostsComment = (line: string): boolean => line.trimStart().startsWith(start);
 
 export function withoutCountedHosts(text: string): string {
   return text
     .split('\n')
-    .filter((line) => !isList(line))
+    .filter((line) => !isHostsComment(line))
     .join('\n');
 }
 
@@ -84,9 +92,9 @@ export function withoutCountedHosts(text: string): string {
 export function readCountedHosts(text: string): ReadonlyMap<string, readonly CountedHost[]> {
   const found = new Map<string, CountedHost[]>();
   let room = mostHosts;
-  for (const line of text.split('\n').filter(isList)) {
+  for (const line of text.split('\n').filter(isHostsComment)) {
     const [head = '', ...rest] = line.trim().slice(start.length).split(':');
-    const [id = '', , ...words] = head.split(/\s+/, 26).map(unescaped);
+    const [id = '', , ...words] = head.split(/\s+/, 26).map(unescapeWord);
     const places = words.flatMap((name, at) =>
       at % 2 === 1 ? { kind: words[at - 1]!, name } : [],
     );
@@ -95,8 +103,8 @@ export function readCountedHosts(text: string): ReadonlyMap<string, readonly Cou
       const [names = '', address] = word.slice(0, 2_000).split('=');
       const [range, first = '', last = ''] = /\[(\d{1,10})-(\d{1,10})\]/.exec(names) ?? [];
       for (let n = 0; n <= Number(last) - Number(first) && room > 0; n += 1) {
-        const name = range === undefined ? names : names.replace(range, counted(first, n));
-        hosts.push({ name: unescaped(name), address: address && unescaped(address), places });
+        const name = range === undefined ? names : names.replace(range, addPadded(first, n));
+        hosts.push({ name: unescapeWord(name), address: address && unescapeWord(address), places });
         found.set(id, hosts);
         room -= 1;
       }
@@ -107,12 +115,12 @@ export function readCountedHosts(text: string): ReadonlyMap<string, readonly Cou
 
 const endingsStart = 'Host names end with ';
 
-/** The text of a comment with the domains that labels leave out, such as `.corp.example`. */
+/** The comment text that records the DNS suffixes omitted from labels, such as `.corp.example`. */
 export function printNameEndings(endings: readonly string[]): string {
   return endings.map((ending) => endingsStart + ending).join('\n');
 }
 
-/** The domains in the comments of {@link printNameEndings}. */
+/** Reads the DNS suffixes back from the comments of {@link printNameEndings}. */
 export function readNameEndings(text: string): string[] {
   return text.split('\n').flatMap((line) => {
     const [before, ending = ''] = line.trim().split(endingsStart);

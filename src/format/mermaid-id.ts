@@ -37,7 +37,10 @@ export function printedIds(names: Iterable<string>): Map<string, string> {
   return new Map(list.map((name, index) => [name, printed[index] ?? name]));
 }
 
-/** Whether the id of a name has all of its letters, so that other names cannot get the same. */
+/**
+ * Whether all letters and digits of `name` survive in a Mermaid id. Non-Latin ones are dropped, so
+ * such names could collide.
+ */
 export function fitsInId(name: string): boolean {
   return !/(?![A-Za-z0-9])[\p{L}\p{N}]/u.test(name.normalize('NFKD').replace(/\p{M}+/gu, ''));
 }

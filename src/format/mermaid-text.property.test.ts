@@ -18,17 +18,17 @@ const NAMED: Record<string, string> = { quot: '"', lt: '<', gt: '>', amp: '&' };
  * Returns the drawn text: Mermaid's placeholders for entities are resolved, and `<br/>` is a line
  * end.
  */
-function drawn(text: string): string {
+function visibleText(text: string): string {
   expect(text.replaceAll('<br/>', '').replaceAll('<br>', '')).not.toMatch(/[<>]/);
   const plain = text.replace(/<br\/?>|ﬂ°(°?)(\w+)¶ß/g, (mark, numeric?: string, name?: string) => {
     if (name === undefined) return '\n';
     return numeric === '°' ? String.fromCodePoint(Number(name)) : (NAMED[name] ?? mark);
   });
-  // A space without width is not seen.
+  // Removes zero-width spaces, which are invisible.
   return plain.replaceAll('\u200b', '');
 }
 
-function expected(label: string): string {
+function expectedText(label: string): string {
   return label
     .split(/\r\n|\n/)
     .map(plainText)
@@ -67,13 +67,13 @@ async function expectFaithful(
   ];
   expect(vertices.map((vertex) => vertex.id)).toEqual([ids.get(id), ids.get(other)]);
   expect(vertices.some((vertex) => vertex.link !== undefined)).toBe(false);
-  expect(drawn(vertices[0]?.text ?? '').trim()).toBe(expected(label));
+  expect(visibleText(vertices[0]?.text ?? '').trim()).toBe(expectedText(label));
   expect(edges.map(({ start, end }) => [start, end])).toEqual([[ids.get(id), ids.get(other)]]);
-  expect(drawn(edges[0]?.text ?? '').trim()).toBe(expected(label));
+  expect(visibleText(edges[0]?.text ?? '').trim()).toBe(expectedText(label));
   expect(subgraphs.map((subgraph) => [subgraph.id, subgraph.nodes])).toEqual([
     [ids.get(group), [ids.get(id)]],
   ]);
-  expect(drawn(subgraphs[0]?.title ?? '').trim()).toBe(expected(label));
+  expect(visibleText(subgraphs[0]?.title ?? '').trim()).toBe(expectedText(label));
 }
 
 it('keeps any label as a label, whatever ids and comments contain', async () => {

@@ -37,7 +37,7 @@ interface Parsed {
 }
 
 /** Returns the chart as Mermaid itself reads it. */
-async function read(text: string): Promise<Parsed> {
+async function parseWithMermaid(text: string): Promise<Parsed> {
   const diagram = await mermaid.mermaidAPI.getDiagramFromText(text);
   expect(diagram.type).toBe('flowchart-v2');
   const db = diagram.db as unknown as {
@@ -122,7 +122,7 @@ describe('printMermaidFlowchart', () => {
   });
 
   it('gives Mermaid the intended diagram', async () => {
-    const { vertices, edges, subgraphs } = await read(printMermaidFlowchart(seedLike));
+    const { vertices, edges, subgraphs } = await parseWithMermaid(printMermaidFlowchart(seedLike));
     expect(vertices.map(({ id, text, type }) => [id, text, type])).toEqual(
       expect.arrayContaining([
         ['a1', 'api server', 'stadium'],
@@ -156,7 +156,7 @@ describe('printMermaidFlowchart', () => {
         for (const minLength of [1, 3]) {
           const edge = { kind: 'edge', from: ['o'], to: ['x'], line, head, minLength } as const;
           const [found, ...rest] = (
-            await read(printMermaidFlowchart({ direction: 'TD', statements: [edge] }))
+            await parseWithMermaid(printMermaidFlowchart({ direction: 'TD', statements: [edge] }))
           ).edges;
           expect(rest).toEqual([]);
           expect(found).toMatchObject({
@@ -182,7 +182,7 @@ describe('printMermaidFlowchart', () => {
         ];
         const chart: MermaidFlowchart = { direction: 'LR', statements };
         const printed = mermaidIds(chart).get(id);
-        const { vertices, edges } = await read(printMermaidFlowchart(chart));
+        const { vertices, edges } = await parseWithMermaid(printMermaidFlowchart(chart));
         expect(vertices.map((vertex) => vertex.id).toSorted()).toEqual(['LB', printed].toSorted());
         expect(edges).toHaveLength(4);
       }

@@ -20,7 +20,7 @@ export interface MermaidVertex {
   readonly kind: 'vertex';
   /** Any text that is unique in the diagram. `mermaidIds` returns its printed form. */
   readonly id: string;
-  /** The id if absent. LF breaks the line. */
+  /** Defaults to `id`. LF breaks the line. */
   readonly label?: string;
   /** `rect` if absent. */
   readonly shape?: MermaidShape;
@@ -44,7 +44,7 @@ export interface MermaidEdge {
 export interface MermaidSubgraph {
   readonly kind: 'subgraph';
   readonly id: string;
-  /** The id if absent. */
+  /** Defaults to `id`. */
   readonly title?: string;
   readonly direction?: MermaidDirection;
   readonly className?: string;
@@ -52,8 +52,8 @@ export interface MermaidSubgraph {
 }
 
 /**
- * Orders the shapes of a box with invisible links. Without them, Mermaid draws the boxes in a box
- * backwards.
+ * Orders the shapes in a subgraph with invisible links (`~~~`). Without them, Mermaid draws nested
+ * subgraphs in reverse order.
  */
 export interface MermaidSequence {
   readonly kind: 'sequence';
@@ -66,7 +66,7 @@ export interface MermaidRemark {
   readonly text: string;
 }
 
-/** A text in the shape of a flag. */
+/** A note, drawn with Mermaid's flag shape `>text]`. */
 export interface MermaidNote {
   readonly kind: 'note';
   readonly id: string;
@@ -139,7 +139,8 @@ export function printMermaidFlowchart(chart: MermaidFlowchart): string {
     const list = styles.map(([property, value]) => styleText(property, value)).join(',');
     lines.push(`    classDef ${mermaidClassName(name)} ${list};`);
   }
-  // Mermaid forgets the class of a subgraph at a later edge to it, so these lines come last.
+  // Prints the subgraphs' classes last, because a later edge to a subgraph makes Mermaid forget its
+  // class.
   const subgraphs = subgraphsIn(chart.statements);
   for (const className of new Set(subgraphs.flatMap((each) => each.className ?? []))) {
     const list = subgraphs
@@ -152,9 +153,12 @@ export function printMermaidFlowchart(chart: MermaidFlowchart): string {
   return fileText(lines);
 }
 
-/** The line that sets the spacing. Front matter would need Mermaid 10.5, and the first lines. */
+/**
+ * The `%%{init}%%` line that sets the spacing. Front matter would need Mermaid 10.5, and would have
+ * to come first.
+ */
 function spacingDirective(spacing: MermaidSpacing): string {
-  // Two braces in a row would mean something to the templates of a site.
+  // The spaces avoid `}}`, which site generators read as template syntax.
   return `%%{init: {"flowchart": ${JSON.stringify(spacing)} } }%%`;
 }
 
@@ -256,11 +260,11 @@ function edgeText(edge: MermaidEdge, ids: ReadonlyMap<string, string>): string {
   if (edge.from.length === 0 || edge.to.length === 0) {
     throw new UnprintableError(FORMAT, edge.label ?? '', 'an edge without ends');
   }
-  const ends = (names: readonly string[]): string =>
+  const joinIds = (names: readonly string[]): string =>
     names.map((name) => idOf(name, ids)).join(' & ');
   const label =
     edge.label === undefined || edge.label === '' ? '' : `|${mermaidLabel(edge.label)}|`;
-  return `${ends(edge.from)} ${arrowText(edge)}${label} ${ends(edge.to)}`;
+  return `${joinIds(edge.from)} ${arrowText(edge)}${label} ${joinIds(edge.to)}`;
 }
 
 function arrowText(edge: MermaidEdge): string {
@@ -284,7 +288,8 @@ function arrowText(edge: MermaidEdge): string {
 function styleText(property: string, value: string): string {
   requireMatch(FORMAT, property, /^[a-z]+(?:-[a-z]+)*$/, 'style property');
   requireMatch(FORMAT, value, /^[#A-Za-z0-9. %-]+$/, 'style value');
-  // MkDocs Material sets `color` inside each label, which gives light text on a light fill.
+  // Also sets `-webkit-text-fill-color`, because MkDocs Material overrides `color` in labels, which
+  // gives light text on a light fill.
   if (property === 'color') return `color:${value},-webkit-text-fill-color:${value}`;
   return `${property}:${value}`;
 }

@@ -70,7 +70,7 @@ export function nftComment(text: string): string {
  */
 export function printNftables(file: NftFile): string {
   const { table } = file;
-  const title = `table ${table.family} ${name(table.name)}`;
+  const title = `table ${table.family} ${validName(table.name)}`;
   const lines = ['#!/usr/sbin/nft -f', ...commentBlock(file.heading ?? [], '#')];
   lines.push(title, `delete ${title}`, `${title} {`);
   for (const set of table.sets) printSet(set, lines);
@@ -81,15 +81,15 @@ export function printNftables(file: NftFile): string {
 
 function printSet(set: NftSet, lines: string[]): void {
   if (set.comment !== undefined) lines.push(...commentBlock([set.comment], '  #'));
-  lines.push(`  set ${name(set.name)} {`, `    type ${set.type}`);
+  lines.push(`  set ${validName(set.name)} {`, `    type ${set.type}`);
   if (set.interval === true) lines.push('    flags interval');
-  if (set.elements.length > 0) lines.push(`    elements = ${elements(set.elements)}`);
+  if (set.elements.length > 0) lines.push(`    elements = ${printElements(set.elements)}`);
   lines.push('  }');
 }
 
 function printChain(chain: NftChain, lines: string[]): void {
   if (chain.comment !== undefined) lines.push(...commentBlock([chain.comment], '  #'));
-  lines.push(`  chain ${name(chain.name)} {`);
+  lines.push(`  chain ${validName(chain.name)} {`);
   if (chain.base !== undefined) {
     const { hook, priority, policy } = chain.base;
     const level = formatDecimal(FORMAT, priority);
@@ -97,7 +97,7 @@ function printChain(chain: NftChain, lines: string[]): void {
   }
   for (const rule of chain.rules) {
     const words = rule.words.map((word) =>
-      typeof word === 'object' ? elements(word) : plainWord(word, WORD),
+      typeof word === 'object' ? printElements(word) : plainWord(word, WORD),
     );
     if (rule.comment !== undefined) words.push('comment', nftComment(rule.comment));
     lines.push(`    ${words.join(' ')}`);
@@ -105,7 +105,7 @@ function printChain(chain: NftChain, lines: string[]): void {
   lines.push('  }');
 }
 
-function elements(values: readonly (string | number)[]): string {
+function printElements(values: readonly (string | number)[]): string {
   return `{ ${values.map((value) => plainWord(value, ELEMENT)).join(', ')} }`;
 }
 
@@ -114,6 +114,6 @@ function plainWord(value: string | number, pattern: RegExp): string {
   return requireMatch(FORMAT, value, pattern, 'plain word');
 }
 
-function name(text: string): string {
+function validName(text: string): string {
   return requireMatch(FORMAT, text, NAME, 'name');
 }

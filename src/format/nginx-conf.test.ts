@@ -9,7 +9,7 @@ import { isPrintable, UnprintableError, utf8Length } from './text.ts';
  * Splits text into tokens like nginx's ngx_conf_read_token: words, and the marks `;`, `{`, `}`.
  * Words are returned as `w:` + text, so that a quoted brace differs from a real one.
  */
-function tokens(text: string): string[] {
+function splitLikeNginx(text: string): string[] {
   const found: string[] = [];
   let at = 0;
   while (at < text.length) {
@@ -104,7 +104,7 @@ describe('printNginxConf', () => {
           });
         const held =
           !argument.includes('$') && isPrintable(argument) && utf8Length(argument) <= 2000;
-        expect(resultOrRefusal(() => tokens(print()))).toEqual(
+        expect(resultOrRefusal(() => splitLikeNginx(print()))).toEqual(
           held ? ['w:server', '{', 'w:return', 'w:200', `w:${argument}`, ';', '}'] : 'refused',
         );
       }),

@@ -44,15 +44,15 @@ export function nginxArgument(value: string | number): string {
   if (typeof value === 'number') return formatDecimal(FORMAT, value);
   if (value.includes('$')) throw new UnprintableError(FORMAT, value, 'a dollar cannot be escaped');
   if (BARE.test(value) && value.length <= MAX_WORD_BYTES) return value;
-  return quoted(requirePrintable(FORMAT, value));
+  return quoteWord(requirePrintable(FORMAT, value));
 }
 
 function codeArgument(code: string): string {
   requirePrintable(FORMAT, code.replace(/[\n\t]/g, ''));
-  return quoted(code);
+  return quoteWord(code);
 }
 
-function quoted(text: string): string {
+function quoteWord(text: string): string {
   if (utf8Length(text) > MAX_WORD_BYTES) {
     throw new UnprintableError(FORMAT, text, `more than ${MAX_WORD_BYTES} bytes in one word`);
   }

@@ -27,7 +27,7 @@ it('writes the chunk that the standard describes, after the header', () => {
   const chunk = Buffer.from(png.subarray(33, 33 + 12 + 13));
   expect(chunk.readUInt32BE(0)).toBe(13);
   expect(chunk.subarray(4, 21).toString('latin1')).toBe('iTXtQuorate\0\0\0\0\0x');
-  // The encoder's checksum of the header equals that of our function.
+  // The sample's IHDR chunk has its known CRC.
   expect(Buffer.from(pixel).readUInt32BE(29)).toBe(0x1f_15_c4_89);
   const zlib = Buffer.from(withPngText(pixel, 'IHDR', '')).subarray(33);
   expect(zlib.readUInt32BE(0)).toBe(9);
@@ -38,7 +38,7 @@ it('writes once how large the picture is to be shown', () => {
   const twice = withPngDensity(once, 2);
   const chunk = Buffer.from(twice.subarray(33, 33 + 12 + 9));
   expect(chunk.subarray(4, 8).toString('latin1')).toBe('pHYs');
-  // 192 dots an inch.
+  // 7559 pixels per metre are 192 dpi.
   expect([chunk.readUInt32BE(8), chunk.readUInt32BE(12), chunk[16]]).toEqual([7559, 7559, 1]);
   expect(twice.length).toBe(once.length);
   expect(twice.subarray(54)).toEqual(pixel.subarray(33));

@@ -19,11 +19,12 @@ export function withPngText(
   keyword: string,
   text: string,
 ): Uint8Array<ArrayBuffer> {
-  // No compression, its method, no language, no translated keyword: four zeros and the keyword's.
+  // The five zeros: end of the keyword, compression flag, compression method, empty language, empty
+  // translated keyword.
   return withChunk(png, 'iTXt', [...strToU8(keyword), 0, 0, 0, 0, 0, ...strToU8(text)]);
 }
 
-/** Pixels of a metre at 96 an inch, the size of a CSS pixel. */
+/** CSS pixels per metre, at 96 dpi. */
 const pixelsOfMetre = 96 / 0.0254;
 
 /**
@@ -41,7 +42,9 @@ export function withPngDensity(png: Uint8Array, scale: number): Uint8Array<Array
   return withChunk(withoutChunk(png, 'pHYs'), 'pHYs', data);
 }
 
-/** Safari writes its own density, and a PNG can have only one. */
+/**
+ * Removes the first chunk of this type. Safari writes its own `pHYs`, and a PNG may have only one.
+ */
 function withoutChunk(png: Uint8Array, type: string): Uint8Array {
   if (!isPng(png)) return png;
   const view = new DataView(png.buffer, png.byteOffset, png.byteLength);

@@ -7,7 +7,7 @@ import { plainText } from './text.ts';
 /**
  * Reads Go's text/template as far as the printer uses it: text, and actions that print a string.
  */
-function rendered(template: string): string {
+function renderGoTemplate(template: string): string {
   const actions = template.replaceAll('{{"{"}}', '\u0000');
   if (actions.includes('{{')) throw new Error('an action');
   return actions.replaceAll('\u0000', '{');
@@ -17,7 +17,7 @@ describe('text in alert rules', () => {
   it('renders unchanged, whatever it contains', () => {
     fc.assert(
       fc.property(awkwardText(), (text) => {
-        expect(rendered(templateText(text))).toBe(plainText(text));
+        expect(renderGoTemplate(templateText(text))).toBe(plainText(text));
         expect(templateText(text).endsWith('{')).toBe(false);
       }),
     );

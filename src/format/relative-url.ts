@@ -1,6 +1,6 @@
 import { plainText } from './text.ts';
 
-/** A relative path as a URL that no reader takes for an address with a scheme. */
+/** Percent-encodes each segment of a relative path, so that a colon is not read as a URL scheme. */
 export function relativeUrl(path: string): string {
   return plainText(path)
     .split('/')

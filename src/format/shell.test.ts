@@ -5,7 +5,7 @@ import { awkwardText } from '../testing/awkward-text.ts';
 import { assignment, command, shellComments, hereDocument, script, sh } from './shell.ts';
 import { isPrintable, UnprintableError } from './text.ts';
 
-function run(text: string): string {
+function runInShell(text: string): string {
   return execFileSync('sh', { input: text, env: { PATH: '/usr/bin:/bin' } }).toString();
 }
 
@@ -31,7 +31,11 @@ describe('sh', () => {
           assignment('V', words[0] ?? ''),
           command('printf', '%s\\0', ...words, { code: '"$V"' }),
         ];
-        expect(run(script([comment], lines)).split('\0')).toEqual([...words, words[0] ?? '', '']);
+        expect(runInShell(script([comment], lines)).split('\0')).toEqual([
+          ...words,
+          words[0] ?? '',
+          '',
+        ]);
       }),
       { numRuns: 60 },
     );
@@ -53,7 +57,7 @@ describe('hereDocument', () => {
       fc.property(fc.array(line, { maxLength: 6 }), (list) => {
         const content = list.map((text) => `${text}\n`).join('');
         const text = script([], [hereDocument('cat', content), command('printf', 'after')]);
-        expect(run(text)).toBe(`${content}after`);
+        expect(runInShell(text)).toBe(`${content}after`);
       }),
       { numRuns: 60 },
     );

@@ -1,7 +1,7 @@
 import { truncateUtf8 } from './text.ts';
 
 /** Removes accents, so that `Zürich` becomes `Zurich` and not `Z-rich`. */
-function withoutMarks(text: string): string {
+function withoutAccents(text: string): string {
   return text.normalize('NFKD').replace(/\p{M}+/gu, '');
 }
 
@@ -14,7 +14,7 @@ const HOST_NAME_LENGTH = 253;
  * @param fallback a valid host name, for text without a usable character
  */
 export function hostnameSlug(text: string, fallback: string): string {
-  const labels = withoutMarks(text)
+  const labels = withoutAccents(text)
     .toLowerCase()
     .split('.')
     .map((label) =>
@@ -29,7 +29,10 @@ export function hostnameSlug(text: string, fallback: string): string {
   return labels.length === 0 ? fallback : labels.join('.');
 }
 
-/** Puts the role before a name of which a host name would keep only the number, such as `节点1`. */
+/**
+ * Prefixes the role if only digits would remain in the host name: a worker `节点1` becomes
+ * `worker-1`.
+ */
 export function withRoleIfNumber(text: string, role: string): string {
   const slug = hostnameSlug(text, role);
   return /\p{L}/u.test(text) && !/[a-z]/.test(slug) ? `${role}-${slug}` : text;
@@ -45,7 +48,7 @@ const IDENTIFIER_LENGTH = 63;
  *   that starts with a digit
  */
 export function identifierSlug(text: string, fallback: string): string {
-  const slug = trimIdentifier(withoutMarks(text).replace(/[^A-Za-z0-9_]+/g, '-'));
+  const slug = trimIdentifier(withoutAccents(text).replace(/[^A-Za-z0-9_]+/g, '-'));
   if (slug === '') return fallback;
   return /^[0-9]/.test(slug) ? trimIdentifier(`${fallback}-${slug}`) : slug;
 }
@@ -103,7 +106,7 @@ export function uniqueNames(
     let candidate: string;
     do {
       count += 1;
-      candidate = numbered(name, count, maxLabelLength);
+      candidate = withNumberSuffix(name, count, maxLabelLength);
     } while (claimed.has(candidate.toLowerCase()) || used.has(candidate.toLowerCase()));
     counters.set(key, count);
     used.add(candidate.toLowerCase());
@@ -111,7 +114,7 @@ export function uniqueNames(
   });
 }
 
-function numbered(name: string, count: number, maxLabelLength: number): string {
+function withNumberSuffix(name: string, count: number, maxLabelLength: number): string {
   const dot = name.indexOf('.');
   const head = dot < 0 ? name : name.slice(0, dot);
   const tail = dot < 0 ? '' : name.slice(dot);

@@ -1,4 +1,4 @@
-/** A part of a line of free text that has one look. */
+/** A run of text with uniform formatting. */
 export interface TextSpan {
   readonly text: string;
   readonly code?: boolean;

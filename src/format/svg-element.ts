@@ -1,13 +1,13 @@
 import { xmlContent, xmlText } from './xml.ts';
 
-/** An SVG element as data, for markup as well as for React. Texts are its only other children. */
+/** An SVG element as data, which can be printed as markup or rendered by React. */
 export interface SvgElement {
   readonly name: string;
   readonly attributes: Readonly<Record<string, string | number>>;
   readonly children: readonly (SvgElement | string)[];
 }
 
-/** Attributes that are undefined are left out. Numbers are rounded to a tenth. */
+/** Creates an element, omitting undefined attributes and rounding numbers to a tenth. */
 export function svgElement(
   name: string,
   attributes: Readonly<Record<string, string | number | undefined>>,
@@ -22,21 +22,21 @@ export function svgElement(
 }
 
 export function roundToTenth(value: number): number {
-  // Without a negative zero, which would be a difference.
+  // `|| 0` turns -0 into 0, because they differ in deep comparisons.
   return Math.round(value * 10) / 10 || 0;
 }
 
 /**
- * The markup of an element, with each element on its own line, so that files can be compared and
- * merged. Names are the program's own. Values and texts may be anybody's.
+ * Prints an element tree with one element per line, so that files can be diffed and merged. Values
+ * and texts are escaped, but element and attribute names are not.
  */
 export function svgMarkup(element: SvgElement): string {
   const lines: string[] = [];
-  write(element, lines);
+  appendMarkup(element, lines);
   return `${lines.join('\n')}\n`;
 }
 
-function write({ name, attributes, children }: SvgElement, lines: string[]): void {
+function appendMarkup({ name, attributes, children }: SvgElement, lines: string[]): void {
   const told = Object.entries(attributes).map(([key, value]) => ` ${key}="${xmlText(`${value}`)}"`);
   const start = `<${name}${told.join('')}`;
   if (children.length === 0) {
@@ -51,7 +51,7 @@ function write({ name, attributes, children }: SvgElement, lines: string[]): voi
   lines.push(`${start}>`);
   for (const child of children) {
     if (typeof child === 'string') lines.push(xmlContent(child));
-    else write(child, lines);
+    else appendMarkup(child, lines);
   }
   lines.push(`</${name}>`);
 }

@@ -1,4 +1,4 @@
-/** An element of an SVG that a program has written. */
+/** An element in the result of `parseSvg`. */
 export interface ParsedSvgElement {
   readonly name: string;
   readonly attributes: Readonly<Record<string, string>>;
@@ -34,7 +34,7 @@ export function parseSvg(markup: string): ParsedSvgElement | undefined {
     end = pieces.lastIndex;
     const [, closed, name, attributes = '', empty, text] = found;
     const inside = open.at(-1) ?? root;
-    if (text !== undefined) inside.children.push(plainXml(text));
+    if (text !== undefined) inside.children.push(decodeEntities(text));
     else if (closed !== undefined) {
       if (open.length === 1 || inside.name !== closed) return undefined;
       open.pop();
@@ -43,7 +43,7 @@ export function parseSvg(markup: string): ParsedSvgElement | undefined {
       for (const [, key = '', value = ''] of attributes.matchAll(
         /(?<![\w:.-])([\w:.-]+)="([^"]*)"/g,
       )) {
-        element.attributes[key] = plainXml(value);
+        element.attributes[key] = decodeEntities(value);
       }
       inside.children.push(element);
       if (empty === '') open.push(element);
@@ -60,7 +60,7 @@ export function svgTextOf(element: ParsedSvgElement): string {
     .join('');
 }
 
-function plainXml(text: string): string {
+function decodeEntities(text: string): string {
   return text.replace(/&(?:#x([\da-f]{1,6})|#(\d{1,7})|(\w+));/gi, (all, hex, decimal, name) => {
     const code = hex === undefined ? Number(decimal) : Number.parseInt(String(hex), 16);
     if (name !== undefined) return named[String(name)] ?? all;

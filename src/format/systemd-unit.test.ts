@@ -5,7 +5,7 @@ import { resultOrRefusal } from '../testing/refusal.ts';
 import { printSystemdUnit } from './systemd-unit.ts';
 import { isPrintable, UnprintableError } from './text.ts';
 
-/** Resolves specifiers. A single percent sign would start one. */
+/** Unescapes `%%`. Throws for a single `%`, which systemd would read as a specifier. */
 function withoutSpecifiers(text: string): string {
   if (text.replaceAll('%%', '').includes('%')) throw new Error('a specifier');
   return text.replaceAll('%%', '%');
@@ -23,7 +23,7 @@ function commandWords(line: string): string[] {
   );
 }
 
-function entries(text: string): string[] {
+function nonCommentLines(text: string): string[] {
   return text.split('\n').filter((line) => line !== '' && !/^[#;]/.test(line));
 }
 
@@ -73,7 +73,9 @@ describe('printSystemdUnit', () => {
             sections: [{ name: 'Service', comment, entries: [{ key: 'X', value, comment }] }],
           });
         const command = resultOrRefusal(() => {
-          const [section, line, ...rest] = entries(print({ command: ['/bin/true', text, 'end'] }));
+          const [section, line, ...rest] = nonCommentLines(
+            print({ command: ['/bin/true', text, 'end'] }),
+          );
           return [section, commandWords(line?.slice(2) ?? ''), rest];
         });
         const printed = isPrintable(text);
@@ -81,7 +83,7 @@ describe('printSystemdUnit', () => {
           printed ? ['[Service]', ['/bin/true', text, 'end'], []] : 'refused',
         );
         const plain = resultOrRefusal(() => {
-          const [, line, ...rest] = entries(print(text));
+          const [, line, ...rest] = nonCommentLines(print(text));
           return [withoutSpecifiers(line?.slice(2) ?? ''), rest];
         });
         const whole = printed && text === text.trim() && !text.endsWith('\\');

@@ -67,7 +67,8 @@ describe('commentLines', () => {
           expect(line).toMatch(/^ {4}! [^\n\r]*[^\\\s]$/u);
           expect(utf8Length(line)).toBeLessThan(500);
         }
-        // A dot after a backslash at the end of a line may come from the printer.
+        // Ignores dots and backslashes too, because the printer adds a dot after a backslash that
+        // ends a line.
         const squeeze = (part: string): string => part.replace(/[\\.\s]/gu, '');
         const body = lines.map((line) => squeeze(line.slice(6))).join('');
         expect(body).toBe(squeeze(plainText(text)));

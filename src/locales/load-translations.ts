@@ -15,7 +15,7 @@ const files: Readonly<Partial<Record<Language, TranslationFile>>> = {
 const loading = new Map<Language, Promise<void>>();
 const loaded = new Set<Language>(['en']);
 
-/** Whether all texts of a language are there. */
+/** Whether the translations of a language are loaded. */
 export function hasTranslations(language: Language): boolean {
   return loaded.has(language);
 }
@@ -39,7 +39,10 @@ export function loadTranslations(language: Language): Promise<void> {
   return started;
 }
 
-/** The languages that a design asks for, or a question about one: those of its diagrams too. */
+/**
+ * The values of all `language` properties nested in `asked`, such as the diagram languages of a
+ * design.
+ */
 export function languagesIn(asked: unknown): readonly Language[] {
   const text = JSON.stringify(asked) ?? '';
   return languages.filter((language) => text.includes(`"language":"${language}"`));

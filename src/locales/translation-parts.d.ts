@@ -1,4 +1,7 @@
-/** The texts that a page needs at its start. The build takes them from the whole file. */
+/**
+ * `?for=ENTRY` imports only the translations that this entry point needs at startup. The build
+ * extracts them.
+ */
 declare module '*.json?for=app/main.tsx' {
   const texts: Readonly<Record<string, string>>;
   export default texts;

@@ -34,10 +34,12 @@ const texts = localizedTexts({
 
 export interface AddressOptions {
   readonly language: Language;
-  /** Each one is listed unless it is false. */
+  /** Whether to show the address column. This and `workers` default to true. */
   readonly addresses?: boolean;
   readonly workers?: boolean;
-  /** More hosts outside the control plane are only counted. */
+  /**
+   * If there are more workers and empty hosts than this, one row with their count replaces them.
+   */
   readonly mostOthers?: number;
 }
 
@@ -46,7 +48,7 @@ export function addressTable(
   index: TopologyIndex,
   { language, addresses = true, workers = true, mostOthers = Infinity }: AddressOptions,
 ): TableBlock<string> {
-  const say = (text: Localized): string => inLanguage(text, language);
+  const localize = (text: Localized): string => inLanguage(text, language);
   const kindsOn = ({ id }: Host) =>
     componentKinds.filter((kind) =>
       index.componentsOnHost.get(id)?.some((each) => each.kind === kind),
@@ -56,13 +58,13 @@ export function addressTable(
     const main = kinds.includes('control-plane') ? 'control-plane' : kinds[0];
     return main === undefined ? componentKinds.length : componentKinds.indexOf(main);
   };
-  const isOther = (host: Host): boolean => kindsOn(host).every((kind) => kind === 'worker');
+  const isWorkerOrEmpty = (host: Host): boolean => kindsOn(host).every((kind) => kind === 'worker');
   const hosts = index.topology.hosts
     .filter((host) => workers || kindsOn(host).join() !== 'worker')
     .toSorted((a, b) => layerOf(a) - layerOf(b));
-  const others = hosts.filter(isOther).length;
-  const listed = others > mostOthers ? hosts.filter((host) => !isOther(host)) : hosts;
-  const front = frontRows(index, language);
+  const others = hosts.filter(isWorkerOrEmpty).length;
+  const listed = others > mostOthers ? hosts.filter((host) => !isWorkerOrEmpty(host)) : hosts;
+  const front = endpointRows(index, language);
   const rows = [
     ...front,
     ...listed.map((host) => [
@@ -70,24 +72,27 @@ export function addressTable(
       host.addresses.join(', '),
       locationOf(index, host),
       kindsOn(host)
-        .map((kind) => say(kindNames[kind]))
-        .join(say(comma)),
+        .map((kind) => localize(kindNames[kind]))
+        .join(localize(comma)),
     ]),
     ...(listed === hosts
       ? []
       : [[renderMessage(message(texts.others, { count: others }), language), '', '', '']]),
   ];
-  const shown = (cells: readonly string[]): readonly string[] =>
+  const visibleCells = (cells: readonly string[]): readonly string[] =>
     addresses ? cells : cells.toSpliced(1, 1);
   return {
     kind: 'table',
-    head: shown([texts.name, texts.address, texts.location, texts.role].map(say)),
-    rows: rows.map(shown),
+    head: visibleCells([texts.name, texts.address, texts.location, texts.role].map(localize)),
+    rows: rows.map(visibleCells),
     strong: Math.min(1, front.length),
   };
 }
 
-/** From the innermost failure domain outwards, without a region that holds everything. */
+/**
+ * A host's failure domains as text, the innermost first. A design's only region is omitted, unless
+ * the host has no other location.
+ */
 function locationOf(index: TopologyIndex, host: Host): string {
   const regions = index.topology.failureDomains.filter(({ kind }) => kind === 'region').length;
   const chain = domainChain(index, host.failureDomain);
@@ -97,7 +102,7 @@ function locationOf(index: TopologyIndex, host: Host): string {
     .join(', ');
 }
 
-function frontRows(index: TopologyIndex, language: Language): string[][] {
+function endpointRows(index: TopologyIndex, language: Language): string[][] {
   const { endpoints, cluster } = index.topology;
   const endpointTarget = endpointTargetOf(index);
   const api = inLanguage(texts.api, language);
@@ -117,7 +122,8 @@ function frontRows(index: TopologyIndex, language: Language): string[][] {
   const rows = endpoints
     .toSorted((a, b) => Number(b === endpointTarget) - Number(a === endpointTarget))
     .map(rowOf);
-  // Clients may know a DNS name, or the address of a host, that no endpoint has.
+  // Adds a first row for the name or address that clients use, unless an endpoint's row already has
+  // it.
   const known = apiNameOf(index);
   if (
     known === '' ||

@@ -6,7 +6,10 @@ import { pictureName } from '../picture/drawn/names.ts';
 
 const texts = localizedTexts({ subnet: 'Assumes that {zones} share a subnet.' });
 
-/** What a reader must know to believe that a VIP moves between zones. */
+/**
+ * A note for each VIP whose hosts span zones, saying that these zones are assumed to share a
+ * subnet.
+ */
 export function assumedSubnets(index: TopologyIndex): readonly Message[] {
   return virtualIps(index).flatMap((vip) => {
     const zones = new Set(

@@ -30,7 +30,7 @@ export type Block =
       readonly alternative: Inline;
       readonly size?: { readonly width: number; readonly height: number };
     }
-  /** For those who open the file, such as the version that wrote it. */
+  /** A hidden comment in the file's source, such as the version that wrote it. */
   | { readonly kind: 'comment'; readonly text: string }
   /** Blocks that belong together. The terminal indents them below the title, without empty lines. */
   | {
@@ -40,10 +40,10 @@ export type Block =
       readonly blocks: readonly Block[];
     };
 
-/** A message is short for a paragraph with that message. */
+/** Input for `blocksOf`. A message becomes a paragraph, and `false` and `undefined` are skipped. */
 export type BlockPart = Block | Message | Localized | false | undefined | readonly BlockPart[];
 
-/** Makes one list of parts, without those that are absent or empty. */
+/** Flattens `parts` into a list of blocks, dropping absent parts and empty lists. */
 export function blocksOf(...parts: readonly BlockPart[]): readonly Block[] {
   return parts.flatMap((part): readonly Block[] => {
     if (part === undefined || part === false) return [];
@@ -70,7 +70,7 @@ export function tableBlock<Cell extends Inline = Inline>(
   return { kind: 'table', head, rows };
 }
 
-/** Shell commands, which a writer of `format/` has quoted. */
+/** A code block of shell commands. The caller must already have quoted them with `format/`. */
 export function shellBlock(lines: readonly string[]): Block {
   return { kind: 'code', syntax: 'sh', text: `${lines.join('\n')}\n` };
 }
