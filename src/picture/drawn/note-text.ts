@@ -5,7 +5,9 @@ import { evenLines } from './even-lines.ts';
 
 export const noteMetrics = { size: 12, line: 16, side: 10, top: 7, widest: 420 } as const;
 
-/** Only a description can be longer. Its last lines are left out whole. */
+/**
+ * A longer note, such as the design's description, is cut to this many lines, the last being `…`.
+ */
 const mostLines = 20;
 
 /** The wrapped text of a note, and the size of its box. */
