@@ -47,8 +47,9 @@ function diffLines(before: string, after: string): DiffLine[] {
     lines.push(...added.splice(0));
   };
   for (const [at, text] of linesOf(after).entries()) {
-    // Unchanged lines have the same order in both texts, so the next equal line is the right one.
-    // Only if the comparison was limited can the line have moved upwards.
+    // Finds an unchanged line in `old`. Such lines keep their order, so the next match is the right
+    // one. After the fallback for large texts in `changedLines`, a moved line may have no match,
+    // and counts as added.
     const place = changed.has(at + 1) ? -1 : old.indexOf(text, from);
     if (place === -1) {
       added.push({ kind: 'added', text });

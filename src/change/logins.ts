@@ -2,8 +2,8 @@ import type { SiteHost } from '../design/site/site-host.ts';
 import type { Site } from '../design/site/site.ts';
 
 /**
- * A name in the commands of a plan means the host that has it in the target design. A host that gives
- * up its name to one with another address is called by its address.
+ * Makes commands reach an old host by its address if a new host in `target` takes its name. In a
+ * plan, a name always means the host of the target design.
  */
 export function withLogins(site: Site, target: readonly SiteHost[]): Site {
   const owners = new Map(target.map((at) => [at.name, at]));
@@ -17,17 +17,17 @@ export function withLogins(site: Site, target: readonly SiteHost[]): Site {
     ),
   );
   if (replaced.size === 0) return site;
-  const named = (at: SiteHost): SiteHost => replaced.get(at) ?? at;
+  const withLogin = (at: SiteHost): SiteHost => replaced.get(at) ?? at;
   return {
     ...site,
-    hosts: site.hosts.map(named),
-    hostById: new Map(Array.from(site.hostById, ([id, at]) => [id, named(at)])),
-    controlPlanes: site.controlPlanes.map(named),
-    loadBalancers: site.loadBalancers.map(named),
-    workers: site.workers.map(named),
+    hosts: site.hosts.map(withLogin),
+    hostById: new Map(Array.from(site.hostById, ([id, at]) => [id, withLogin(at)])),
+    controlPlanes: site.controlPlanes.map(withLogin),
+    loadBalancers: site.loadBalancers.map(withLogin),
+    workers: site.workers.map(withLogin),
     externalClusters: site.externalClusters.map(({ cluster, members }) => ({
       cluster,
-      members: members.map((member) => ({ ...member, at: named(member.at) })),
+      members: members.map((member) => ({ ...member, at: withLogin(member.at) })),
     })),
   };
 }

@@ -14,10 +14,10 @@ import { createCertificates } from './steps/certificates.ts';
 import { kubeadmSettings, askInstaller } from './steps/install-files.ts';
 
 /**
- * Adds a check to the first step that shows where the existing hosts differ from the design. The
- * design may have been imported or drawn by hand, so it can be incomplete.
+ * Extends the first step with commands that show where the real hosts differ from the design, which
+ * can be incomplete if it was imported or drawn by hand.
  * @param draft the finished plan for a running cluster
- * @param start the same before its first step
+ * @param start a draft in the state before the first step
  */
 export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
   const master = livingMaster(start);
@@ -31,7 +31,7 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
   );
   const site = draft.siteOf(files.topology);
   const folder = `${files.folder}/`;
-  // A host that gets a new address cannot be reached there yet.
+  // Skips hosts whose address changes, because they cannot be reached at the new one yet.
   const hosts = site.hosts.filter(({ host, address }) => {
     const today = start.at(host.id);
     return touched.has(host.id) && today !== undefined && today.address === address;
@@ -52,7 +52,8 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
     ...[...podSubnets, ...serviceSubnets].flatMap((subnet) => parseCidr(subnet)?.text ?? []),
     `dnsDomain: ${dnsName(dnsDomain) ?? 'cluster.local'}`,
   ];
-  // While the endpoint is down, the master asks its own API server.
+  // If the API endpoint is down at the start, kubectl on the master uses that master's own API
+  // server.
   const own = serverOf({
     host: master.address ?? master.name,
     port: start.now.cluster.apiServerPort,
@@ -75,7 +76,7 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
           domain: dnsDomain,
         },
       ),
-      stepCommands(`settings=$(${readSettings})`, ...stated.map(has)),
+      stepCommands(`settings=$(${readSettings})`, ...stated.map(expectInSettings)),
     ],
     run: [
       ...first.run,
@@ -96,7 +97,7 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
   };
 }
 
-/** Fails, and says what it expected, unless `$settings` has a text. */
-function has(text: string): string {
+/** Returns a command that fails with “expected …” unless `$settings` contains `text`. */
+function expectInSettings(text: string): string {
   return `{ echo "$settings" | ${command('grep', '-F', '-e', text)} || { ${command('echo', `expected ${text}`)}; false; }; }`;
 }

@@ -18,7 +18,7 @@ const anyDesign = fc.oneof(
 );
 
 /** The last design of a plan. Undefined if it has no steps. */
-const end = ({ steps }: ChangePlan): Topology | undefined => steps.at(-1)?.topology;
+const finalDesign = ({ steps }: ChangePlan): Topology | undefined => steps.at(-1)?.topology;
 
 describe('planChange', () => {
   it('reaches the target design through valid designs', () => {
@@ -27,7 +27,7 @@ describe('planChange', () => {
       fc.property(anyDesign, anyDesign, (from, to) => {
         const plan = planChange(from, to);
         planned += plan.steps.length > 0 ? 1 : 0;
-        const last = end(plan) ?? plan.goal;
+        const last = finalDesign(plan) ?? plan.goal;
         const asWanted =
           plan.obstacles.length + plan.notes.length > 0 || !designsDiffer(plan.goal, to);
         expect([designsDiffer(last, plan.goal), asWanted]).toEqual([false, true]);
@@ -46,7 +46,8 @@ describe('planChange', () => {
         for (const { during, after, losesApi, warnings } of steps) {
           reached(from);
           expect(after.etcd?.quorum).toBe(true);
-          // One of two members that moves or restarts takes the quorum with it for that time.
+          // With at most two voters, the quorum is unavoidably lost while one member moves or
+          // restarts.
           const isAlone = losesApi && (during.etcd?.voters ?? 0) <= 2;
           expect(during.etcd?.quorum === true || isAlone).toBe(true);
           const spares = Math.min(during.spareMembers, after.spareMembers);

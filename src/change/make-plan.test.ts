@@ -3,7 +3,7 @@ import { externalDesign, planWithTexts, stackedDesign } from '../testing/planned
 import { topology } from '../testing/topology-builder.ts';
 import type { Topology } from '../design/model/topology.ts';
 
-/** Voters and how many of them may fail, after each step. */
+/** Returns `voters:tolerance` of etcd after each step, such as `3:1`. */
 const etcdAfter = ({ plan }: ReturnType<typeof planWithTexts>): string[] =>
   plan.steps.map(({ after }) => `${after.etcd?.voters}:${after.spareMembers}`);
 

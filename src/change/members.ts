@@ -30,7 +30,7 @@ export function runningMember(
 ): (RunningMember & { readonly name: string }) | undefined {
   const at = site.hostById.get(member.host);
   if (at === undefined) return undefined;
-  // kubeadm calls its members after their nodes.
+  // kubeadm names a stacked member after its node.
   return draft.pods.has(member.id)
     ? { at, name: at.name, runs: 'pod' }
     : { at, name: site.memberNames.get(member.id) ?? at.name, runs: 'service' };

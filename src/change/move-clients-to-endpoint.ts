@@ -19,10 +19,12 @@ import { withoutElements, withArrivals, predecessorOf, withLinks } from './evolv
 import { filesDesign } from './files-design.ts';
 import { withRunningVersions } from './versions.ts';
 
-/** Takes the clients of a plan from the endpoint that they use to that of the target design. */
+/**
+ * Plans the steps that move API clients from their current endpoint to that of the target design.
+ */
 export class Clients {
   readonly #draft: PlanDraft;
-  /** The endpoint that they use. */
+  /** The endpoint that clients use at this point of the plan. */
   #today: ApiEndpoint;
   /** Names in the masters' certificates before the first step. */
   readonly #certified: readonly string[];
@@ -34,18 +36,21 @@ export class Clients {
   }
 
   /**
-   * Moves them while the old endpoint still works. First the new name is added to the certificates,
-   * then the hosts of the cluster switch, then all other clients.
+   * Moves the clients while the old endpoint still works. First the new name is added to the
+   * certificates, then the cluster's hosts switch, then all other clients.
    */
   move(): void {
     this.#handOver(() => true);
     const front = buildSite(indexTopology(this.#draft.goal)).endpoint;
-    if (!mustMove(this.#today, front)) return;
+    if (!clientsMustMove(this.#today, front)) return;
     this.#certify();
     moveToOtherAddress(this.#draft, this.#today, front);
   }
 
-  /** Hands an address over before its old holders leave, if new ones are there. */
+  /**
+   * Hands a VIP over to its new endpoint before the old holders are removed, if the API then stays
+   * available.
+   */
   handOverEarly(): void {
     this.#handOver((after) => this.#draft.wouldServe(after));
   }
@@ -57,7 +62,7 @@ export class Clients {
       const old = predecessorOf(now, goal, next);
       if (old === undefined || !hasAddress(next)) continue;
       const swapped = withArrivals(withoutElements(now, goal, [old.id]), goal, [next.id]);
-      const after = withNewFront(swapped, goal);
+      const after = withTargetEndpoints(swapped, goal);
       if (!isPossible(after)) continue;
       this.#certify();
       handOverVip(draft, { old, next }, this.#today, after);
@@ -70,16 +75,19 @@ export class Clients {
     const wanted = { index, site: buildSite(index) };
     const front = wanted.site.endpoint;
     const sans = apiServerSans(wanted);
-    // Behind the same name, some clients use the address.
-    const isNew = (address: string): boolean =>
+    // Even if the DNS name stays, the certificates need a new address, because some clients connect
+    // by address.
+    const isNewAddress = (address: string): boolean =>
       sans.includes(address) && ![...this.#certified, ...this.#today.addresses].includes(address);
     const keepsName = front.host === this.#today.host;
-    const host = keepsName ? front.addresses.find(isNew) : front.host;
-    // If the name led to a master, nobody used a VIP, and the restart would take the API away.
+    const host = keepsName ? front.addresses.find(isNewAddress) : front.host;
+    // If the name stays, the renewal is skipped unless a new address replaces an old one. If the
+    // name pointed to a master, no client used a VIP, and the restart would take the API down.
     const { endpoint } = this.#today;
     const hadAddress = endpoint !== undefined && hasAddress(endpoint);
     if (keepsName && (host === undefined || !hadAddress)) return;
-    // No design says for certain which names a certificate has, so the step asks each master.
+    // The step checks each master's certificate for these names, because no design shows for
+    // certain which ones it has.
     const names = new Set([this.#certified, apiServerSans(this.#draft), sans].flat());
     renewNames(this.#draft, { ...front, host }, [...names], this.#certified.includes(host ?? ''));
   }
@@ -88,7 +96,7 @@ export class Clients {
 function moveToOtherAddress(draft: PlanDraft, today: ApiEndpoint, front: ApiEndpoint): void {
   const old = nodeProxyOf(draft.now.endpoints);
   const proxy = nodeProxyOf(draft.goal.endpoints);
-  const after = withNewFront(draft.now, draft.goal);
+  const after = withTargetEndpoints(draft.now, draft.goal);
   const oldName = oldNameLine(draft, today, front);
   installFiles(
     draft,
@@ -102,27 +110,30 @@ function moveToOtherAddress(draft: PlanDraft, today: ApiEndpoint, front: ApiEndp
   if (old !== undefined && proxy === undefined) stopNodeProxies(draft, old);
 }
 
-function mustMove(today: ApiEndpoint, front: ApiEndpoint): boolean {
-  // The files of the nodes tell their proxies which masters there are.
+function clientsMustMove(today: ApiEndpoint, front: ApiEndpoint): boolean {
+  // With node-local proxies before and after, different master addresses need no move, because the
+  // proxies' config files list them.
   const hasProxies = [today, front].every(({ endpoint }) => endpoint?.kind === 'node-proxy');
   if (hasProxies && today.host === front.host && today.port === front.port) return false;
   const same =
     today.host === front.host &&
     today.port === front.port &&
-    // Clients that dial the only address of the new endpoint are there already.
+    // No move is needed if the addresses stay, or if clients already connect to the new endpoint's
+    // only address.
     [today.addresses, [today.host]].some((each) => sameValue(each, front.addresses));
   return !same && today.host !== undefined && front.host !== undefined;
 }
 
 /**
- * In a design without an endpoint, clients use the first load balancer or master. Adds an endpoint
- * for it, because otherwise new hosts would join through an endpoint that does not work yet.
+ * If the running design has no endpoint, adds one for its first load balancer or master, which
+ * clients use now. Otherwise new hosts would join through the target's endpoint before it works.
  */
 export function keepWayIn(draft: PlanDraft): void {
   const { now, goal, index, site } = draft;
   const [first] = [...index.loadBalancers, ...index.controlPlanes];
   const front = buildSite(indexTopology(goal)).endpoint;
-  if (now.endpoints.length > 0 || first === undefined || !mustMove(site.endpoint, front)) return;
+  if (now.endpoints.length > 0 || first === undefined || !clientsMustMove(site.endpoint, front))
+    return;
   const id = freeId('endpoint-of-today', new Set([...usedIds(now), ...usedIds(goal)]));
   const kind = first.kind === 'load-balancer' ? 'dns' : 'direct';
   draft.adoptUnplannedChanges({
@@ -139,21 +150,22 @@ export function keepWayIn(draft: PlanDraft): void {
  * Returns the running design with the endpoints of the target design first, because the first
  * endpoint is the one that clients use.
  */
-function withNewFront(running: Topology, goal: Topology): Topology {
+function withTargetEndpoints(running: Topology, goal: Topology): Topology {
   const proxy = nodeProxyOf(goal.endpoints);
   const now = proxy === undefined ? running : withArrivals(running, goal, [proxy.id]);
   const components = new Set(goal.components.map(({ id }) => id));
   const places = new Map(goal.endpoints.map(({ id }, at) => [id, at]));
   const rank = (id: string): number => places.get(id) ?? places.size;
-  // DNS and direct endpoints are not programs, so the old ones do not continue to work. Old proxies
-  // on the nodes do, but no node uses them any longer.
-  const isOver = (each: Endpoint): boolean => !places.has(each.id) && !hasAddress(each);
-  const over = now.endpoints.filter(isOver);
+  // Old endpoints without their own address are dropped now. DNS and direct endpoints have no
+  // process that keeps running, and no node uses the old node-local proxies any longer.
+  const isObsolete = (each: Endpoint): boolean => !places.has(each.id) && !hasAddress(each);
+  const over = now.endpoints.filter(isObsolete);
   const nothingGoes =
     now.components.length === components.size &&
     now.components.every(({ id }) => components.has(id)) &&
-    now.endpoints.every((endpoint) => places.has(endpoint.id) || isOver(endpoint));
-  // Other settings come with the final files, after which the programs restart.
+    now.endpoints.every((endpoint) => places.has(endpoint.id) || isObsolete(endpoint));
+  // Takes only `endpoint` from the target's cluster settings. `installFinalFiles` applies the
+  // others later, with restarts.
   const cluster = { ...now.cluster, endpoint: goal.cluster.endpoint };
   if (nothingGoes)
     return { ...withRunningVersions(goal, now), cluster, etcdClusters: now.etcdClusters };
@@ -162,13 +174,15 @@ function withNewFront(running: Topology, goal: Topology): Topology {
     goal,
     over.map(({ id }) => id),
   );
-  // A name leads where its record says, also while the old load balancers are still there.
+  // DNS and direct endpoints get only the target's links, because the new record applies even while
+  // the old load balancers still run.
   const names = new Set(goal.endpoints.filter(isOnlyAName).map(({ id }) => id));
   const others = rest.links.filter(({ from }) => !names.has(from));
   return {
     ...withLinks({ ...rest, links: others }, goal, ({ from }) => names.has(from)),
     cluster,
-    // Its health checks decide whether the nodes get the new addresses in /etc/hosts.
+    // Takes DNS endpoints from the target, because their `healthChecks` decides whether nodes get
+    // the new addresses in /etc/hosts.
     endpoints: rest.endpoints
       .map((each) =>
         each.kind === 'dns' && names.has(each.id) ? goal.endpoints[rank(each.id)]! : each,

@@ -10,7 +10,9 @@ import { topology } from '../testing/topology-builder.ts';
 import { planChange } from './make-plan.ts';
 import { hostsOfPlan } from './plan-bundle.ts';
 
-/** Few addresses, so that two designs often give one to different owners. */
+/**
+ * A small pool, so that two designs often assign the same address to different hosts or endpoints.
+ */
 const pool = Array.from({ length: 6 }, (_, at) => `10.0.0.${100 + at}`);
 
 const designs = fc
@@ -69,16 +71,17 @@ const pairs = fc.oneof(
   repairs,
 );
 
-const ofEndpoints = ({ endpoints }: Topology): string[] =>
+const endpointAddresses = ({ endpoints }: Topology): string[] =>
   endpoints.filter(hasAddress).map(({ address }) => address);
-const ofHosts = ({ hosts }: Topology): string[] => hosts.flatMap(({ addresses }) => addresses);
+const hostAddresses = ({ hosts }: Topology): string[] =>
+  hosts.flatMap(({ addresses }) => addresses);
 
 it('logs in at no address that can move', () => {
   const reached = countCases();
   fc.assert(
     fc.property(pairs, ({ from, to }) => {
       const plan = planChange(from, to);
-      const moving = [from, to].flatMap(ofEndpoints);
+      const moving = [from, to].flatMap(endpointAddresses);
       const addresses = addressesByName(hostsOfPlan(plan));
       const script = plan.steps
         .flatMap(({ run, check, undo }) => [...run, ...check, ...undo])
@@ -100,19 +103,20 @@ it('starts no address that a host still has, and refuses nothing else', () => {
     fc.property(pairs, ({ from, to }) => {
       const { steps, obstacles } = planChange(from, to);
       // A host that a step removes from the cluster still has its addresses.
-      const held = new Set([from, to].flatMap(ofHosts));
+      const held = new Set([from, to].flatMap(hostAddresses));
       for (const { kind, hosts, topology: after } of steps) {
-        // Only a pure load balancer gives up an address. The next property checks when it does.
+        // Only a host with nothing but a load balancer releases an address. The next test checks
+        // when it may do so.
         const roles = after.components.filter(({ host }) => hosts.includes(host));
         if (kind === 'keep-address' && roles.every((each) => each.kind === 'load-balancer')) {
-          const stay = [after, to].flatMap(ofHosts);
+          const stay = [after, to].flatMap(hostAddresses);
           for (const address of held) if (!stay.includes(address)) held.delete(address);
         }
-        expect(ofEndpoints(after).filter((address) => held.has(address))).toEqual([]);
+        expect(endpointAddresses(after).filter((address) => held.has(address))).toEqual([]);
       }
       (obstacles.length > 0 ? refused : planned)(from);
       expect(obstacles.length > 0).toBe(
-        [from, to].flatMap(ofEndpoints).some((each) => held.has(each)),
+        [from, to].flatMap(endpointAddresses).some((each) => held.has(each)),
       );
     }),
     { numRuns: 50 },

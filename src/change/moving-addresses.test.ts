@@ -5,9 +5,9 @@ import { planWithTexts, withAddressesByName } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 
 /** lb-1 has 10.0.0.11. */
-const single = () => withAddressesByName(topology().stacked(3).loadBalancers(1).build());
+const oneBalancer = () => withAddressesByName(topology().stacked(3).loadBalancers(1).build());
 
-function pair(vip: string, addresses = ['10.0.0.4']) {
+function balancerPair(vip: string, addresses = ['10.0.0.4']) {
   const design = withAddressesByName(topology().stacked(3).loadBalancers(2).vip(vip).build());
   design.hosts.find(({ name }) => name === 'lb-1')!.addresses = addresses;
   return design;
@@ -24,27 +24,37 @@ function withWorker(design: Topology) {
 }
 
 it.each([
-  ['a master to a VIP', single(), withNewMasterAddress(pair('10.0.0.21')), /^master-1 still has/],
+  [
+    'a master to a VIP',
+    oneBalancer(),
+    withNewMasterAddress(balancerPair('10.0.0.21')),
+    /^master-1 still has/,
+  ],
   [
     'a load balancer that is a worker too',
-    withWorker(single()),
-    withWorker(pair('10.0.0.11')),
+    withWorker(oneBalancer()),
+    withWorker(balancerPair('10.0.0.11')),
     /^lb-1 still has 10\.0\.0\.11/,
   ],
   [
     'a load balancer that takes a master’s address',
-    single(),
-    withNewMasterAddress(pair('10.0.0.11', ['10.0.0.21'])),
+    oneBalancer(),
+    withNewMasterAddress(balancerPair('10.0.0.11', ['10.0.0.21'])),
     /^lb-1 still has/,
   ],
-  ['a VIP to a host', pair('10.0.0.11'), single(), /still has 10\.0\.0\.11.* lb-1/],
+  ['a VIP to a host', balancerPair('10.0.0.11'), oneBalancer(), /still has 10\.0\.0\.11.* lb-1/],
   [
     'a host to a VIP in another spelling',
-    pair('10.0.0.9', ['10.0.0.4', 'FD00:0::5']),
-    pair('fd00::5'),
+    balancerPair('10.0.0.9', ['10.0.0.4', 'FD00:0::5']),
+    balancerPair('fd00::5'),
     /^lb-1 still has fd00::5/,
   ],
-  ['a VIP that is also a login', pair('10.0.0.4'), pair('10.0.0.9'), /both have 10\.0\.0\.4/],
+  [
+    'a VIP that is also a login',
+    balancerPair('10.0.0.4'),
+    balancerPair('10.0.0.9'),
+    /both have 10\.0\.0\.4/,
+  ],
 ])('has no steps if an address goes from %s', (_, from, to, reason) => {
   const { plan, obstacles } = planWithTexts(from, to);
   expect([plan.steps.length, plan.files.length]).toEqual([0, 0]);
@@ -52,13 +62,13 @@ it.each([
 });
 
 it.each([
-  ['the first of the two plans that it advises', single(), pair('10.0.0.9'), []],
-  ['the second of them', pair('10.0.0.9'), pair('10.0.0.11'), []],
-  ['a VIP with the address of a lost host', single(), pair('10.0.0.11'), ['host-lb1']],
+  ['the first of the two plans that it advises', oneBalancer(), balancerPair('10.0.0.9'), []],
+  ['the second of them', balancerPair('10.0.0.9'), balancerPair('10.0.0.11'), []],
+  ['a VIP with the address of a lost host', oneBalancer(), balancerPair('10.0.0.11'), ['host-lb1']],
   [
     'a host that only lists the VIP that it holds',
-    pair('10.0.0.9', ['10.0.0.5', '10.0.0.9']),
-    pair('10.0.0.9'),
+    balancerPair('10.0.0.9', ['10.0.0.5', '10.0.0.9']),
+    balancerPair('10.0.0.9'),
     [],
   ],
 ])('has steps for %s', (_, from, to, dead) => {
@@ -68,7 +78,7 @@ it.each([
 });
 
 it('warns if a VIP takes the address of a lost host, and asks whether that is free', () => {
-  const { plan, steps } = planWithTexts(single(), pair('10.0.0.11'), ['host-lb1']);
+  const { plan, steps } = planWithTexts(oneBalancer(), balancerPair('10.0.0.11'), ['host-lb1']);
   expect(plan.notes.map((note) => renderMessage(note, 'en')).join()).toContain(
     '10.0.0.11, the address of the lost host lb-1',
   );

@@ -18,9 +18,9 @@ const texts = localizedTexts({
 });
 
 /**
- * Returns a reason for each address that both a host and an endpoint have at some time of a change.
- * No order of steps is safe then: both would answer, and `on` reaches whichever host holds the
- * endpoint.
+ * Returns an obstacle for each address that both a host and an endpoint have at some point of a
+ * change. No order of steps is safe then: both would respond, and ssh could reach the VIP's holder
+ * instead of the host.
  *
  * @param now the running design, in which the host of `findKeptAddress` has its new address
  * @param dead ids of lost hosts in `now`. Their addresses are free.
@@ -33,12 +33,14 @@ export function movingAddressObstacles(
   const living = now.hosts.filter(({ id }) => !dead.has(id));
   const [running, wanted] = [endpointsByAddress(now), endpointsByAddress(goal)];
   return [...new Map([...wanted, ...running])].flatMap(([address, endpoint]) => {
-    const isMeant = (text = ''): boolean => canonicalIp(text) === address;
-    const lists = (host: Host): boolean => host.addresses.some((each) => isMeant(each));
+    const isThisAddress = (text = ''): boolean => canonicalIp(text) === address;
+    const listsAddress = (host: Host): boolean =>
+      host.addresses.some((each) => isThisAddress(each));
     const runs = running.has(address);
-    // The holder of a running VIP may list it as a further address, at which nothing logs in.
-    const isListed = runs && living.some(lists);
-    const has = isListed ? (host: Host) => isMeant(nodeAddress(host)) : lists;
+    // A running VIP among a host's secondary addresses is no conflict, because ssh uses only the
+    // first address.
+    const isListed = runs && living.some(listsAddress);
+    const has = isListed ? (host: Host) => isThisAddress(nodeAddress(host)) : listsAddress;
     const [old, next] = [living.find(has), goal.hosts.find(has)];
     const data = { address, endpoint };
     if (old) return message(runs ? texts.running : texts.ofHost, { ...data, host: old.name });

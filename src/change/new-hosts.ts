@@ -31,8 +31,8 @@ export function addNewHosts(draft: PlanDraft, clients: Clients): void {
     removeAll(draft, (host) => olds.has(host));
     addAll(draft, (host) => news.has(host));
   }
-  // The masters need all external members, and clients the new load balancers, before they can
-  // switch to them.
+  // Changes hosts into external etcd members and load balancers now, because these must exist
+  // before the masters and clients switch to them.
   changeRoles(draft, ({ id, kind }) =>
     kind === 'etcd' ? !draft.pods.has(id) : kind === 'load-balancer',
   );

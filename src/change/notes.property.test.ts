@@ -10,7 +10,9 @@ import { printedVerdict } from '../testing/printed-verdict.ts';
 import { planChange } from './make-plan.ts';
 
 const notes = arbitraryNotes(awkwardText());
-/** The files that repeat the notes for readers, and the list of their checksums. */
+/**
+ * The files that may change with the design's notes: documents, `topology.json` and the checksums.
+ */
 const forReaders = /^(?:README\.md|topology\.json|SHA256SUMS|docs\/.*)$/;
 
 it('gives the same verdict and config files with notes', () => {
@@ -27,7 +29,7 @@ it('gives the same verdict and config files with notes', () => {
 
 it('gives the same plan with notes', () => {
   const [three, five] = [stackedDesign(3), stackedDesign(5)];
-  // Each step also has the design after it.
+  // Ignores each step's `topology`, which contains the notes.
   const stepsOf = (from: Topology, to: Topology) =>
     planChange(from, to).steps.map((step) => ({ ...step, topology: undefined }));
   const [growing, shrinking] = [stepsOf(three, five), stepsOf(five, three)];

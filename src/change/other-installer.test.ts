@@ -6,10 +6,10 @@ import { topology } from '../testing/topology-builder.ts';
 import { checkedPlan } from './checked-plan.ts';
 import { planBundle } from './plan-bundle.ts';
 
-const rke2 = (masters: number) => installedBy('rke2', withTcpChecks(stackedDesign(masters)));
+const rke2Design = (masters: number) => installedBy('rke2', withTcpChecks(stackedDesign(masters)));
 
 it('keeps the order of the steps, and says why they have no commands', () => {
-  const { plan, titles, steps } = planWithTexts(rke2(3), rke2(5));
+  const { plan, titles, steps } = planWithTexts(rke2Design(3), rke2Design(5));
   expect(titles).toEqual(planWithTexts(stackedDesign(3), stackedDesign(5)).titles);
   expect(renderMessage(plan.notes[0]!, 'en')).toContain('Installer: RKE2.');
   expect(steps('add-master')[0]?.run).toContain('with the installer, for master-4');
@@ -17,7 +17,7 @@ it('keeps the order of the steps, and says why they have no commands', () => {
 });
 
 it('comes with the files of the load balancers, but with no script', () => {
-  const files = planBundle(checkedPlan(rke2(3), rke2(5)), { from: 'a', to: 'b' }, 'en');
+  const files = planBundle(checkedPlan(rke2Design(3), rke2Design(5)), { from: 'a', to: 'b' }, 'en');
   const paths = files.map(({ path }) => path);
   expect(paths).toContain('files-1/hosts/lb-1/etc/haproxy/haproxy.cfg');
   expect(paths.filter((path) => !path.includes('/'))).toEqual(['PLAN.md']);
@@ -25,7 +25,7 @@ it('comes with the files of the load balancers, but with no script', () => {
 });
 
 it('has no steps from one installer to another', () => {
-  const { plan, obstacles } = planWithTexts(stackedDesign(3), rke2(5));
+  const { plan, obstacles } = planWithTexts(stackedDesign(3), rke2Design(5));
   expect(plan.steps).toEqual([]);
   expect(obstacles).toEqual([expect.stringContaining('kubeadm, and the target design RKE2')]);
   expect(

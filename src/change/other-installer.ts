@@ -42,8 +42,8 @@ export function installerObstacle(from: Topology, to: Topology): Message | undef
 }
 
 /**
- * Keeps the order of a plan and the state of the cluster at each step, which are the same for every
- * installer, and says in words what kubeadm's commands would do.
+ * Adapts a plan for an installer other than kubeadm: replaces the commands with written
+ * instructions. The order of the steps and the cluster's health stay the same.
  */
 export function withoutCommands(plan: ChangePlan, from: Topology): ChangePlan {
   if (plan.steps.length === 0) return plan;
@@ -57,7 +57,7 @@ export function withoutCommands(plan: ChangePlan, from: Topology): ChangePlan {
     return {
       ...step,
       title: titleOf(step, from, plan.goal),
-      run: instructions(step, before, folders),
+      run: manualInstructions(step, before, folders),
       check: [stepText(texts.check)],
       undo: [stepText(undo)],
     };
@@ -71,7 +71,10 @@ export function withoutCommands(plan: ChangePlan, from: Topology): ChangePlan {
   };
 }
 
-/** The installer chooses the address of its proxy, so a title names the proxy itself. */
+/**
+ * If clients move to or from a node-local proxy, the title names the proxy instead of its address,
+ * which the installer chooses.
+ */
 function titleOf({ kind, title }: ChangeStep, from: Topology, to: Topology): Message {
   const [had, has] = [from, to].map(({ endpoints }) => nodeProxyOf(endpoints) !== undefined);
   if (kind !== 'move-clients' || had === has) return title;
@@ -99,7 +102,11 @@ function balancerFolders({ files }: ChangePlan, { kind, run }: ChangeStep): stri
   return [...new Set(lines.split(/[\s'"]+/))].filter((word) => found.includes(word));
 }
 
-function instructions(step: ChangeStep, before: Topology, folders: readonly string[]): PlanItem[] {
+function manualInstructions(
+  step: ChangeStep,
+  before: Topology,
+  folders: readonly string[],
+): PlanItem[] {
   const known = new Map(
     [...before.hosts, ...step.topology.hosts].map(({ id, name }) => [id, name]),
   );
@@ -139,9 +146,12 @@ function instructions(step: ChangeStep, before: Topology, folders: readonly stri
     case 'remove-dead-host':
     case 'remove-master':
     case 'remove-etcd-member': {
-      const members = (design: Topology): number =>
+      const countMembers = (design: Topology): number =>
         design.components.filter(({ kind }) => kind === 'etcd').length;
-      return [usual, ...(members(step.topology) < members(before) ? [stepText(texts.member)] : [])];
+      return [
+        usual,
+        ...(countMembers(step.topology) < countMembers(before) ? [stepText(texts.member)] : []),
+      ];
     }
     default:
       return balancers.length > 0 ? balancers : [usual];

@@ -2,29 +2,30 @@ import { message } from '../design/model/message.ts';
 import type { ClusterHealth, ChangeStep } from './change-plan.ts';
 
 /**
- * Joins each step that ends without the API with the following ones, up to the step that brings the
- * API back. Nobody may stop between them, and a script asks only once.
+ * Merges each step that leaves the API down with the following ones, up to the step that brings it
+ * back. So the operator does not pause during the outage, and the script asks only once.
  */
 export function withShortOutages(
   start: ClusterHealth,
   steps: readonly ChangeStep[],
 ): readonly ChangeStep[] {
-  // Nothing is taken away from a cluster whose API is down already.
+  // Merges nothing if the API is already down before the plan.
   if (start.api === 'unavailable') return steps;
   const result: ChangeStep[] = [];
   let down: ChangeStep[] = [];
   for (const step of steps) {
     if (step.after.api === 'unavailable') down.push(step);
     else {
-      result.push(joined(down, step));
+      result.push(mergeSteps(down, step));
       down = [];
     }
   }
-  // The target design itself has no API, and the plan lists its errors.
+  // Steps remain in `down` only if the API is down in the target design itself. The plan lists that
+  // design's errors.
   return [...result, ...down];
 }
 
-function joined(earlier: readonly ChangeStep[], last: ChangeStep): ChangeStep {
+function mergeSteps(earlier: readonly ChangeStep[], last: ChangeStep): ChangeStep {
   const [first] = earlier;
   if (first === undefined) return last;
   const all = [...earlier, last];

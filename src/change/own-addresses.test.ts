@@ -3,7 +3,7 @@ import { planWithTexts, stackedDesign } from '../testing/planned.ts';
 import { renderMessage } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 
-function bound(masters: number): Topology {
+function withAddressFlags(masters: number): Topology {
   const design = stackedDesign(masters);
   const value = '10.0.0.21';
   design.cluster.apiServerOptions = [{ name: 'advertise-address', value }];
@@ -19,7 +19,7 @@ function bound(masters: number): Topology {
 }
 
 it('does not give the first master’s address to the others', () => {
-  const { plan, titles } = planWithTexts(bound(1), bound(3));
+  const { plan, titles } = planWithTexts(withAddressFlags(1), withAddressFlags(3));
   expect(titles).toContain('Add master master-3');
   for (const { topology } of plan.files) {
     const { apiServerOptions, controllerManagerOptions, schedulerOptions } = topology.cluster;
@@ -36,7 +36,7 @@ it('does not give the first master’s address to the others', () => {
 });
 
 it('keeps the address of the only master', () => {
-  const to = bound(1);
+  const to = withAddressFlags(1);
   to.cluster.kubernetesVersion = '1.35.1';
-  expect(planWithTexts(bound(1), to).plan.goal.cluster.schedulerOptions).toHaveLength(1);
+  expect(planWithTexts(withAddressFlags(1), to).plan.goal.cluster.schedulerOptions).toHaveLength(1);
 });

@@ -7,12 +7,15 @@ const left: Localized = {
   en: 'The plan leaves out {options}, because all masters get these flags, and only one of them has the address. That master keeps its flags until its next upgrade.',
 };
 
-/** The API server’s bind-address is reported without its name. */
+/**
+ * Defaults for a problem's `data`, which omits the program and flag for kube-apiserver's
+ * `bind-address`.
+ */
 const usual = { program: 'kube-apiserver', option: 'bind-address', address: '' };
 
 /**
- * Removes flags with the address of one master from designs with several ones. Otherwise, the masters
- * that join would get the address of the first one.
+ * Removes flags that contain one master's address, such as `bind-address`, if the target has
+ * several masters. Otherwise joining masters would get the address of the first one.
  * @param now the running design. Its first master has the flags, but new ones must not get them
  */
 export function withoutOwnAddresses(
@@ -28,27 +31,31 @@ export function withoutOwnAddresses(
     return [{ program, option, address: String(address) }];
   });
   if (found.length === 0) return { now, goal, notes: [] };
-  const rest = (program: string, options: readonly ProgramOption[]): ProgramOption[] =>
+  const remainingFlags = (program: string, options: readonly ProgramOption[]): ProgramOption[] =>
     options.filter(
       ({ name }) => !found.some((each) => each.program === program && each.option === name),
     );
-  const clean = (design: Topology): Topology => ({
+  const withoutAddressFlags = (design: Topology): Topology => ({
     ...design,
     cluster: {
       ...design.cluster,
-      apiServerOptions: rest('kube-apiserver', design.cluster.apiServerOptions),
-      controllerManagerOptions: rest(
+      apiServerOptions: remainingFlags('kube-apiserver', design.cluster.apiServerOptions),
+      controllerManagerOptions: remainingFlags(
         'kube-controller-manager',
         design.cluster.controllerManagerOptions,
       ),
-      schedulerOptions: rest('kube-scheduler', design.cluster.schedulerOptions),
+      schedulerOptions: remainingFlags('kube-scheduler', design.cluster.schedulerOptions),
     },
     etcdClusters: design.etcdClusters.map((cluster) =>
       cluster.placement === 'stacked'
-        ? { ...cluster, options: rest('etcd', cluster.options) }
+        ? { ...cluster, options: remainingFlags('etcd', cluster.options) }
         : cluster,
     ),
   });
   const options = found.map(({ program, option, address }) => `${program} ${option}=${address}`);
-  return { now: clean(now), goal: clean(goal), notes: [message(left, { options })] };
+  return {
+    now: withoutAddressFlags(now),
+    goal: withoutAddressFlags(goal),
+    notes: [message(left, { options })],
+  };
 }

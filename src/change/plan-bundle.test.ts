@@ -29,15 +29,17 @@ const scriptOf = (from: Topology, to: Topology, path = 'change.sh'): string | un
     ?.content;
 
 it('has a script that asks only before an outage or a step without a way back', () => {
-  const asked = (from: Topology, to: Topology): string[] =>
+  const confirmedSteps = (from: Topology, to: Topology): string[] =>
     Array.from(
       (scriptOf(from, to) ?? '').matchAll(/^step \d+ '(.*)'\n.*\nconfirm ask /gm),
       ([, title = '']) => title,
     );
-  expect(asked(stackedDesign(1), stackedDesign(3))).toEqual([]);
-  expect(asked(stackedDesign(3), externalDesign(3))).toEqual(['Remove etcd member master-1']);
+  expect(confirmedSteps(stackedDesign(1), stackedDesign(3))).toEqual([]);
+  expect(confirmedSteps(stackedDesign(3), externalDesign(3))).toEqual([
+    'Remove etcd member master-1',
+  ]);
   const kubeVip = withAddressesByName(topology().stacked(3).kubeVip('10.0.0.100').build());
-  expect(asked(stackedDesign(3), kubeVip)).toEqual([
+  expect(confirmedSteps(stackedDesign(3), kubeVip)).toEqual([
     'Hand 10.0.0.100 over to the endpoint “kube-vip”',
   ]);
   expect(scriptOf(stackedDesign(3), stackedDesign(3))).toBeUndefined();

@@ -74,10 +74,10 @@ export function planBlocks(plan: CheckedPlan, names: PlanNames): BlockPart {
         isPlainKubeadm(plan.goal.cluster) &&
         message(planTexts.files, { folders }),
     ],
-    startOf(plan),
+    describeStart(plan),
     steps.map((step, at) => [
       heading(2, message(planTexts.step, { number: at + 1, what: step.title })),
-      effectsOf(step),
+      describeEffects(step),
       stepBlocks(step, (name, content) => [heading(3, name), content]),
     ]),
   ];
@@ -91,20 +91,20 @@ export function planText(plan: CheckedPlan, language: Language): string {
       warningBlock(joinWithSpaces(problemText(problem), `(${problem.rule})`)),
     ),
     plan.notes,
-    startOf(plan),
+    describeStart(plan),
   ];
   const steps = plan.steps.map((step, at) =>
-    numberedGroup(at + 1, step.title, effectsOf(step), stepBlocks(step, groupBlock)),
+    numberedGroup(at + 1, step.title, describeEffects(step), stepBlocks(step, groupBlock)),
   );
   return printTerminal([closeTogether(head), steps], language);
 }
 
-function startOf({ steps, obstacles, notes, start }: CheckedPlan): BlockPart {
+function describeStart({ steps, obstacles, notes, start }: CheckedPlan): BlockPart {
   if (steps.length > 0) return withLabel(planTexts.before, describeStanding(start));
   return obstacles.length === 0 && (notes.length === 0 ? planTexts.none : planTexts.noSteps);
 }
 
-function effectsOf(step: ChangeStep): BlockPart {
+function describeEffects(step: ChangeStep): BlockPart {
   const { during, after, warnings, noReturn } = step;
   return [
     [...warnings, ...(noReturn ? [planTexts.noReturn] : [])].map(warningBlock),

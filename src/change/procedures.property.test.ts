@@ -21,7 +21,10 @@ const kubeVipDesigns = fc
     return withAddressesByName(nodes.workers(workers).kubeVip('10.0.0.100').build());
   });
 
-/** A command of a procedure, and the commands that its run and its check then need. */
+/**
+ * Rules for procedures: if one contains `command`, its “Run” part must match `run`, and its
+ * “Verify” part `check`.
+ */
 const duties: readonly (readonly [command: RegExp, run: RegExp, check: RegExp])[] = [
   [/mkdir -p \S+\/stopped/, /mv \S+kube-vip.* mv \S+kube-apiserver/, /--raw \/readyz/],
   [/upgrade apply/, /upgrade apply.*kube-vip.*spread-dns\.sh/s, /--raw \/readyz/],
@@ -39,7 +42,8 @@ it('includes kube-vip, the endpoint, the labels and CoreDNS in every procedure t
     fc.property(kubeVipDesigns, kubeVipDesigns, (from, to) => {
       const { files } = buildDesignBundle(from, 'en');
       const runbook = files.find(({ path }) => path === 'RUNBOOK.md')?.content ?? '';
-      // The installation has one closing step for all its joins.
+      // Skips the installation's join steps, because one later step labels the nodes and spreads
+      // CoreDNS for all of them.
       const chapters = runbook
         .split(/^## /m)
         .filter((chapter) => !/^Step \d+: (?:Add master|Workers)/.test(chapter))
@@ -55,7 +59,8 @@ it('includes kube-vip, the endpoint, the labels and CoreDNS in every procedure t
         const failing = concerned.filter((each) => !run.test(each.run) || !check.test(each.check));
         expect(failing.map(({ title }) => title)).toEqual([]);
       }
-      // So a new run of setup.sh activates no new manifest on a running master.
+      // install.sh must not touch the active kube-vip manifest, or a new run of setup.sh could
+      // restart kube-vip on a running master.
       const installers = files.filter(({ path }) => /\/install(?:-functions)?\.sh$/.test(path));
       expect(installers.filter(({ content }) => content.includes(kubeVipManifest))).toEqual([]);
     }),

@@ -12,20 +12,23 @@ interface PodSettings {
   readonly extraArgs?: readonly ProgramOption[];
 }
 
-/** kubeadm's ClusterConfiguration, as far as kubeadm writes it into static pods. */
+/** The fields of kubeadm's ClusterConfiguration that end up in static pod manifests. */
 export interface ControlPlaneSettings {
   readonly imageRepository?: string;
   readonly featureGates: object;
   readonly apiServer: PodSettings;
   readonly controllerManager?: PodSettings;
   readonly scheduler?: PodSettings;
-  /** The stacked member. */
+  /** The settings of the stacked etcd member (`etcd.local`). */
   readonly etcd: PodSettings;
 }
 
-/** Fields that a restart does not apply. A field that is not named here restarts the masters. */
+/**
+ * Fields of ClusterConfiguration that a restart does not apply. A change of any other field
+ * restarts the masters.
+ */
 const notInPods: ReadonlySet<string> = new Set([
-  // They count when kubeadm creates the cluster, a certificate or an add-on.
+  // kubeadm uses these only when it creates the cluster, a certificate or an add-on.
   'clusterName',
   'certSANs',
   'serverCertSANs',
@@ -35,9 +38,9 @@ const notInPods: ReadonlySet<string> = new Set([
   'caCertificateValidityPeriod',
   'dns',
   'proxy',
-  // This feature gate counts when a master joins.
+  // kubeadm uses this feature gate only when a master joins.
   'ControlPlaneKubeletLocalMode',
-  // The plan has steps of their own for them.
+  // The plan has separate steps for these.
   'kubernetesVersion',
   'controlPlaneEndpoint',
 ]);
@@ -46,14 +49,19 @@ function omitUnapplied(fields: object = {}): Record<string, object | undefined> 
   return Object.fromEntries(Object.entries(fields).filter(([key]) => !notInPods.has(key)));
 }
 
-/** Undefined for a host that is no master. */
+/**
+ * Parses the ClusterConfiguration in a host's `init.yaml`. Undefined if the host is not a master.
+ */
 export const clusterConfigurationIn = memoizeWeak((files: FileTexts): object | undefined =>
   parseAllDocuments(files[initPath] ?? '')
     .find((each) => each.get('kind') === 'ClusterConfiguration')
     ?.toJS(),
 );
 
-/** Undefined for a host that is no master. */
+/**
+ * Returns the settings in a host's `init.yaml` whose change needs a restart of the control plane.
+ * Undefined if the host is not a master.
+ */
 export const controlPlaneSettings = memoizeWeak(
   (files: FileTexts): ControlPlaneSettings | undefined => {
     const configuration = clusterConfigurationIn(files);
@@ -63,13 +71,13 @@ export const controlPlaneSettings = memoizeWeak(
       ...fields,
       featureGates: omitUnapplied(fields['featureGates']),
       apiServer: omitUnapplied(fields['apiServer']),
-      // `switchEtcd` gives the API servers the members of an external etcd.
+      // Ignores `etcd.external`, because `switchEtcd` applies its changes.
       etcd: omitUnapplied(omitUnapplied(fields['etcd'])['local']),
     };
   },
 );
 
-/** etcd takes these from its data once it has started for the first time. */
+/** Variables that etcd uses only at its first start. After that, it reads them from its data. */
 const onlyAtFirstStart = /^ETCD_(?:INITIAL_(?:CLUSTER|ADVERTISE_)\w*|NAME)=/;
 
 export function externalEtcdSettings(files: FileTexts): string[] {

@@ -66,13 +66,17 @@ export function reachableGoal(
 ): { readonly goal: Topology; readonly obstacles: readonly Obstacle[] } {
   const obstacles: Obstacle[] = [];
   const refuse = (text: Localized, was: unknown, wanted: unknown, host = ''): void => {
-    const list = (value: unknown): string =>
+    const formatValue = (value: unknown): string =>
       Array.isArray(value) ? value.join(', ') : String(value);
-    obstacles.push({ message: message(text, { from: list(was), to: list(wanted), host }) });
+    obstacles.push({
+      message: message(text, { from: formatValue(was), to: formatValue(wanted), host }),
+    });
   };
   const cluster: Cluster = { ...to.cluster };
   const { usesKubeadm } = installerOf(cluster);
-  const keep = <K extends SettingWith<'lasting'> | 'kubernetesVersion'>(key: K): void => {
+  const keepRunningValue = <K extends SettingWith<'lasting'> | 'kubernetesVersion'>(
+    key: K,
+  ): void => {
     if (from.cluster[key] === undefined) delete cluster[key];
     else cluster[key] = from.cluster[key];
   };
@@ -80,12 +84,12 @@ export function reachableGoal(
     if (!hasChanged(key, from.cluster, to.cluster)) continue;
     const text = key === 'apiServerPort' && !usesKubeadm ? texts.portElsewhere : texts[key];
     refuse(text, from.cluster[key], to.cluster[key]);
-    keep(key);
+    keepRunningValue(key);
   }
   const [running, next] = [from.cluster.kubernetesVersion, to.cluster.kubernetesVersion];
   if (isOlder(next, running)) {
     refuse(texts.kubernetes, running, next);
-    keep('kubernetesVersion');
+    keepRunningValue('kubernetesVersion');
   }
   let goal: Topology = { ...to, cluster };
   const [old, wanted] = [mainCluster(from), mainCluster(to)];
@@ -115,7 +119,7 @@ export function reachableGoal(
     obstacles.push({ message: refused });
     goal = { ...goal, cluster: { ...goal.cluster, kubernetesVersion: running } };
   }
-  for (const [host, was] of stuckHosts(indexTopology(from), indexTopology(goal), dead)) {
+  for (const [host, was] of irreplaceableHosts(indexTopology(from), indexTopology(goal), dead)) {
     const stuck = goal.hosts.find(({ id }) => id === host);
     if (stuck === undefined) continue;
     refuse(texts.onlyMaster, was.join(', '), stuck.addresses.join(', '), stuck.name);
@@ -184,22 +188,22 @@ export function withExternalEtcd(
 }
 
 /**
- * Returns hosts of the target design with the name, but not the address, of the only master or
- * voter.
+ * Finds target hosts that would replace the only master or voter under the same name but at a new
+ * address, which is impossible. Maps their ids to the old addresses.
  */
-function stuckHosts(
+function irreplaceableHosts(
   from: TopologyIndex,
   goal: TopologyIndex,
   dead: ReadonlySet<string>,
 ): ReadonlyMap<string, string[]> {
   const stuck = new Map<string, string[]>();
-  const carriers = (index: TopologyIndex): readonly (readonly string[])[] => {
+  const masterAndVoterHosts = (index: TopologyIndex): readonly (readonly string[])[] => {
     const cluster = mainCluster(index.topology);
     return [index.controlPlanes, cluster === undefined ? [] : votersOf(index, cluster)].map(
       (components) => [...new Set(components.map(({ host }) => host))],
     );
   };
-  const [then, now] = [carriers(from), carriers(goal)];
+  const [then, now] = [masterAndVoterHosts(from), masterAndVoterHosts(goal)];
   then.forEach((hosts, kind) => {
     const [only, ...others] = hosts.filter((id) => !dead.has(id) && from.hosts.has(id));
     const old = from.hosts.get(only ?? '');

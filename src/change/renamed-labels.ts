@@ -4,7 +4,7 @@ import type { Topology } from '../design/model/topology.ts';
 import { locationLabels } from '../design/site/node-description.ts';
 
 /**
- * Says that no step writes the new name of a zone or region into the labels of its nodes.
+ * Returns a note that the plan does not relabel the nodes of a renamed zone or region.
  * @param renamed `running` with the names of the target design, before any host has moved
  */
 export function renamedLabelNotes(running: Topology, renamed: Topology): Message[] {

@@ -29,10 +29,10 @@ function inIpv6(design: Topology): Topology {
 }
 
 /** Carries out the plan between two designs, and returns its number of steps. */
-function carryOut(from: Topology, to: Topology): number {
+function planAndReplay(from: Topology, to: Topology): number {
   const plan = planChange(from, to);
   const [first, last] = [plan.start, plan.steps.at(-1)?.after];
-  // If the API is away for a while anyway, commands may have to wait for it.
+  // Skips plans with an API outage, in which commands that need the API may have to wait.
   if (first.api === 'unavailable' || last?.api === 'unavailable') return 0;
   const outages = plan.steps.filter(({ losesApi }) => losesApi);
   if (outages.some(({ kind }) => kind !== 'hand-over-vip')) return 0;
@@ -45,7 +45,7 @@ it('every command of a plan finds what it needs, and every check decides', () =>
   fc.assert(
     fc.property(running, running, fc.boolean(), (one, other, ipv6) => {
       const [from, to] = ipv6 ? [inIpv6(one), inIpv6(other)] : [one, other];
-      carriedOut += carryOut(from, to);
+      carriedOut += planAndReplay(from, to);
     }),
     { numRuns: 200 },
   );
@@ -64,7 +64,7 @@ it('every host can get every other role', () => {
           port,
         ),
       ) as [Topology, Topology];
-      carriedOut += carryOut(from, to);
+      carriedOut += planAndReplay(from, to);
     }),
     { numRuns: 200 },
   );
@@ -83,7 +83,8 @@ it('has no step that ends without the API, if the API works before and after the
       const { steps, goal } = planChange(from, to);
       fc.pre(works(goal));
       expect(steps.filter(({ after }) => after.api === 'unavailable')).toEqual([]);
-      // What is joined into one outage could not run if it needed the API.
+      // Steps that are merged into one outage must not need the API, so they cannot use kubectl or
+      // join.sh.
       const joined = steps.filter(({ title }) => title.data?.['steps'] !== undefined);
       expect(JSON.stringify(joined.map(({ run }) => run))).not.toMatch(/kubectl|join\.sh/);
       handedOver += steps.filter(({ kind }) => kind === 'hand-over-vip').length;

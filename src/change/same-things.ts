@@ -18,14 +18,15 @@ import {
 import type { Component, Endpoint, EtcdCluster, Host, Topology } from '../design/model/topology.ts';
 
 /**
- * Gives the elements of the first design the ids of the same elements in the second one, and all
- * other elements different ids. Designs that were drawn or imported separately have unrelated ids.
- * Hosts are the same if their first address is equal, or if one has none, their name. A lost host
- * has no counterpart. Components of the same kind on the same host are the same.
+ * Returns `from` with the ids of the matching elements in `to`, and with non-clashing ids for all
+ * others. Designs that were drawn or imported separately have unrelated ids.
+ *
+ * Hosts match by first address, or by name if one has no address. A lost host matches none.
+ * Components match if they have the same kind and host.
  */
 export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string>): Topology {
   const names = new Map<string, string>();
-  const nameOf = (id: string): string => names.get(id) ?? id;
+  const newIdOf = (id: string): string => names.get(id) ?? id;
   const match = <T extends { readonly id: string }>(
     olds: readonly T[],
     news: readonly T[],
@@ -56,10 +57,10 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
   match(
     from.hosts,
     to.hosts,
-    [byId, ({ name }) => lower(name), addressOf],
+    [byId, ({ name }) => normaliseName(name), addressOf],
     (old, now) => !dead.has(old.id) && isSameHost(old, now),
   );
-  const hostId = (id: string, isOld: boolean): string => (isOld ? nameOf(id) : id);
+  const hostId = (id: string, isOld: boolean): string => (isOld ? newIdOf(id) : id);
   const [oldMain, newMain] = [mainCluster(from), mainCluster(to)];
   match(from.etcdClusters, to.etcdClusters, [
     (cluster) =>
@@ -70,16 +71,16 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
     from.components,
     to.components,
     [byId, ({ kind, host }, isOld) => `${kind} ${hostId(host, isOld)}`],
-    // An unrelated host can have the same id in both designs, so hosts are compared too. What must
-    // start anew counts as another component: a member that moves to another etcd cluster, and
-    // whatever runs in another way.
+    // Also compares the hosts, because equal ids can be a coincidence. A component that must be
+    // recreated does not match: a member of another etcd cluster, or one whose `runModeOf` differs.
     (old, now) =>
       old.kind === now.kind &&
       names.get(old.host) === now.host &&
-      nameOf(clusterOf(from, old.id)) === clusterOf(to, now.id) &&
-      runsAs(from, old) === runsAs(to, now),
+      newIdOf(clusterOf(from, old.id)) === clusterOf(to, now.id) &&
+      runModeOf(from, old) === runModeOf(to, now),
   );
-  // The holder of a VIP listens on only one port, so a VIP with another port replaces the old one.
+  // A VIP with another port counts as a new endpoint, because its load balancer listens on only one
+  // port.
   const keepsPort = (old: Endpoint, now: Endpoint): boolean =>
     old.kind !== 'vip' ||
     virtualAddress(old) === undefined ||
@@ -91,12 +92,12 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
     (old, now) => isSameEndpoint(old, now) && keepsPort(old, now),
   );
   const linkKey = ({ kind, from: a, to: b }: Topology['links'][number], isOld: boolean): string =>
-    isOld ? `${kind} ${nameOf(a)} ${nameOf(b)}` : `${kind} ${a} ${b}`;
-  // Links need the new ids of all other elements, including those that are not in the second
-  // design.
+    isOld ? `${kind} ${newIdOf(a)} ${newIdOf(b)}` : `${kind} ${a} ${b}`;
+  // Gives unmatched elements ids that `to` does not use. This must precede the matching of links,
+  // which compares the ids of their ends.
   const used = new Set([...usedIds(to), ...usedIds(from)]);
   const wanted = usedIds(to);
-  const apart = (id: string): void => {
+  const avoidIdClash = (id: string): void => {
     if (names.has(id) || !wanted.has(id)) return;
     const free = freeId(`${id}-old`, used);
     used.add(free);
@@ -109,11 +110,11 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
     from.etcdClusters,
     from.endpoints,
   ]) {
-    for (const { id } of list) apart(id);
+    for (const { id } of list) avoidIdClash(id);
   }
   match(from.links, to.links, [linkKey]);
-  for (const { id } of from.links) apart(id);
-  return renamed(from, nameOf);
+  for (const { id } of from.links) avoidIdClash(id);
+  return withMappedIds(from, newIdOf);
 }
 
 /** Id of the etcd cluster that a component is a member of. Empty if there is none. */
@@ -124,10 +125,10 @@ function clusterOf({ etcdClusters }: Topology, component: string): string {
 }
 
 /**
- * Tells apart what cannot change while it runs: the node of a worker that becomes a master must leave
- * the cluster, and an etcd member cannot move between a pod of kubeadm and a service.
+ * Returns how a component runs, in the respects that cannot change in place: whether a worker's
+ * node is also a master, and whether an etcd member is a kubeadm pod.
  */
-function runsAs({ components, etcdClusters }: Topology, { id, kind, host }: Component): string {
+function runModeOf({ components, etcdClusters }: Topology, { id, kind, host }: Component): string {
   const isMaster = components.some((each) => each.kind === 'control-plane' && each.host === host);
   if (kind === 'worker') return isMaster ? 'master' : 'worker';
   if (kind !== 'etcd' || !isMaster) return '';
@@ -136,7 +137,7 @@ function runsAs({ components, etcdClusters }: Topology, { id, kind, host }: Comp
   return etcdClusters.find(isMember)?.placement === 'stacked' ? 'pod' : '';
 }
 
-function lower(name: string): string {
+function normaliseName(name: string): string {
   return name.trim().toLowerCase();
 }
 
@@ -147,7 +148,8 @@ function addressOf(host: Host): string | undefined {
 
 export function isSameHost(a: Host, b: Host): boolean {
   const [one, other] = [addressOf(a), addressOf(b)];
-  if (one === undefined || other === undefined) return lower(a.name) === lower(b.name);
+  if (one === undefined || other === undefined)
+    return normaliseName(a.name) === normaliseName(b.name);
   return one === other;
 }
 
@@ -155,7 +157,7 @@ export function isSameHost(a: Host, b: Host): boolean {
  * Returns the Kubernetes node name of a host. A cluster cannot have two nodes with the same name.
  */
 export function nodeName({ name }: Host): string {
-  return lower(name);
+  return normaliseName(name);
 }
 
 function isSameEndpoint(a: Endpoint, b: Endpoint): boolean {
@@ -175,8 +177,8 @@ export function mainCluster(topology: Topology): EtcdCluster | undefined {
   return topology.etcdClusters.find((cluster) => votersOf(index, cluster).length > 0);
 }
 
-function renamed(topology: Topology, nameOf: (id: string) => string): Topology {
-  const place = <T extends string>(
+function withMappedIds(topology: Topology, nameOf: (id: string) => string): Topology {
+  const mapReference = <T extends string>(
     element: object,
     field: T,
     value: string | undefined,
@@ -184,28 +186,36 @@ function renamed(topology: Topology, nameOf: (id: string) => string): Topology {
     field in element && value !== undefined
       ? ({ [field]: nameOf(value) } as Partial<Record<T, string>>)
       : {};
-  const at = <T extends { id: string }>(element: T): T => ({ ...element, id: nameOf(element.id) });
+  const withNewId = <T extends { id: string }>(element: T): T => ({
+    ...element,
+    id: nameOf(element.id),
+  });
   return {
     ...topology,
     failureDomains: topology.failureDomains.map((each) => ({
-      ...at(each),
-      ...place(each, 'parent', each.parent),
+      ...withNewId(each),
+      ...mapReference(each, 'parent', each.parent),
     })),
     hosts: topology.hosts.map((each) => ({
-      ...at(each),
-      ...place(each, 'failureDomain', each.failureDomain),
+      ...withNewId(each),
+      ...mapReference(each, 'failureDomain', each.failureDomain),
     })),
-    components: topology.components.map((each) => ({ ...at(each), host: nameOf(each.host) })),
+    components: topology.components.map((each) => ({
+      ...withNewId(each),
+      host: nameOf(each.host),
+    })),
     etcdClusters: topology.etcdClusters.map((each) => ({
-      ...at(each),
+      ...withNewId(each),
       members: each.members.map((member) => ({ ...member, component: nameOf(member.component) })),
     })),
     endpoints: topology.endpoints.map((each) => {
-      if (isOutsideBalancer(each)) return withLocations(at(each), nameOf);
-      return hasHolders(each) ? { ...at(each), members: each.members.map(nameOf) } : at(each);
+      if (isOutsideBalancer(each)) return withLocations(withNewId(each), nameOf);
+      return hasHolders(each)
+        ? { ...withNewId(each), members: each.members.map(nameOf) }
+        : withNewId(each);
     }),
     links: topology.links.map((each) => ({
-      ...at(each),
+      ...withNewId(each),
       from: nameOf(each.from),
       to: nameOf(each.to),
     })),

@@ -6,7 +6,7 @@ import { treatments, type SettingWith } from './settings.ts';
 
 const flag = [{ name: 'v', value: '4' }];
 
-/** Another value for each setting that a host has. */
+/** A changed value for each cluster setting that affects hosts. */
 const others: Required<Pick<Cluster, Exclude<keyof typeof treatments, SettingWith<'describes'>>>> =
   {
     kubernetesVersion: '1.35.2',
@@ -38,7 +38,7 @@ const others: Required<Pick<Cluster, Exclude<keyof typeof treatments, SettingWit
     sshJumpHost: 'bastion',
   };
 
-function design(cluster: Partial<Cluster> = {}, network: Partial<Topology['network']> = {}) {
+function designWith(cluster: Partial<Cluster> = {}, network: Partial<Topology['network']> = {}) {
   const base = stackedDesign(3);
   return {
     ...base,
@@ -49,7 +49,7 @@ function design(cluster: Partial<Cluster> = {}, network: Partial<Topology['netwo
 
 it.each(Object.entries(others))('never ignores a change of %s', (key, value) => {
   const base = key === 'noProxy' ? { httpProxy: others.httpProxy } : {};
-  const [usual, other] = [design(base), design({ ...base, [key]: value })];
+  const [usual, other] = [designWith(base), designWith({ ...base, [key]: value })];
   for (const { plan } of [planWithTexts(usual, other), planWithTexts(other, usual)]) {
     const steps = plan.steps.filter(({ kind }) => kind !== 'prepare');
     expect([...steps, ...plan.obstacles, ...plan.notes]).not.toEqual([]);
@@ -57,15 +57,18 @@ it.each(Object.entries(others))('never ignores a change of %s', (key, value) => 
 });
 
 it('keeps the authorities, and takes “off” for the same as nothing', () => {
-  const { plan, obstacles } = planWithTexts(design(), design({ companyCa: true }));
+  const { plan, obstacles } = planWithTexts(designWith(), designWith({ companyCa: true }));
   expect(obstacles).toEqual([expect.stringContaining('The certificate authorities stay')]);
   expect(plan.goal.cluster).not.toHaveProperty('companyCa');
-  expect(planWithTexts(design(), design({ companyCa: false })).obstacles).toEqual([]);
+  expect(planWithTexts(designWith(), designWith({ companyCa: false })).obstacles).toEqual([]);
 });
 
 it('changes the package source before an upgrade', () => {
   const { packageSource, kubernetesVersion } = others;
-  const { plan, steps } = planWithTexts(design(), design({ packageSource, kubernetesVersion }));
+  const { plan, steps } = planWithTexts(
+    designWith(),
+    designWith({ packageSource, kubernetesVersion }),
+  );
   expect(plan.steps[1]?.kind).toBe('change-package-source');
   expect(steps('change-package-source')[0]).toMatchObject({
     run: expect.stringContaining(`#${packageSource}/core:/stable:/`),
@@ -90,17 +93,17 @@ it('gives workers their mirrors, and removes old ones', () => {
 it('loads and unloads firewall rules, and installs those of other subnets', () => {
   const kinds = (from: Topology, to: Topology) =>
     planWithTexts(from, to).plan.steps.map(({ kind }) => kind);
-  const open = design({}, { hostFirewall: false });
-  expect(kinds(open, design())).toEqual(['prepare', 'install-files']);
-  expect(kinds(design(), open)).toEqual(['prepare', 'remove-firewall', 'install-files']);
-  const wider = design({}, { hostSubnets: [{ cidr: '10.0.0.0/16', stretched: true }] });
-  expect(kinds(design(), wider)).toEqual(['prepare', 'install-files']);
+  const open = designWith({}, { hostFirewall: false });
+  expect(kinds(open, designWith())).toEqual(['prepare', 'install-files']);
+  expect(kinds(designWith(), open)).toEqual(['prepare', 'remove-firewall', 'install-files']);
+  const wider = designWith({}, { hostSubnets: [{ cidr: '10.0.0.0/16', stretched: true }] });
+  expect(kinds(designWith(), wider)).toEqual(['prepare', 'install-files']);
 });
 
 it('installs the files of hosts whose imported faults are gone, although the export is the same', () => {
-  const from = design();
+  const from = designWith();
   for (const each of from.components) if (each.kind === 'load-balancer') each.mode = 'http';
-  expect(planWithTexts(from, design()).plan.steps.slice(1)).toMatchObject([
+  expect(planWithTexts(from, designWith()).plan.steps.slice(1)).toMatchObject([
     { kind: 'install-files', hosts: ['host-lb1', 'host-lb2'] },
   ]);
 });

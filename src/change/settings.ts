@@ -8,15 +8,15 @@ import { sourceIn } from '../design/site/package-source.ts';
 import { networkPluginOf } from '../design/site/network-plugin.ts';
 
 /**
- * What a plan does if a cluster setting changes. A new setting does not compile without its row, so
- * that no plan ignores one.
+ * What a plan does if a cluster setting changes. `satisfies` forces an entry for every new setting,
+ * so that no plan ignores one.
  *
  * - `running`: steps install files and restart programs.
- * - `own-step`: a step applies it that needs no files.
- * - `lasting`: a running cluster keeps it, and an obstacle says why.
+ * - `own-step`: a separate step applies it, without files.
+ * - `lasting`: it cannot change on a running cluster, and an obstacle says why.
  * - `refused`: there is no plan, and an obstacle says why.
  * - `noted`: no step can apply it, and a note says what to do.
- * - `describes`: no host has it.
+ * - `describes`: it only describes the site, and changes no host.
  */
 export const treatments = {
   kubernetesVersion: 'running',
@@ -69,7 +69,8 @@ export function settingsWith<T extends Treatments[Setting]>(treatment: T): Setti
 export function hasChanged(key: Setting, from: Cluster, to: Cluster): boolean {
   if (key === 'podSubnets' || key === 'serviceSubnets')
     return networkList(from[key]) !== networkList(to[key]);
-  // Another installer is a change of its own.
+  // Compares both plugins for the target's installer, so that a new installer alone does not count
+  // as a new pod network.
   if (key === 'podNetwork')
     return !sameValue(networkPluginOf({ ...from, installer: to.installer }), networkPluginOf(to));
   return !sameValue(from[key] || undefined, to[key] || undefined);
@@ -96,9 +97,9 @@ const notes = {
   sshJumpHost: texts.login,
 } satisfies Record<SettingWith<'noted'>, unknown>;
 
-/** Says which changed settings the reader must apply. */
+/** Returns notes on the changed cluster settings that no step applies. */
 export function settingNotes(from: Cluster, to: Cluster): Message[] {
-  const written = (cluster: Cluster): Cluster => ({
+  const withDefaults = (cluster: Cluster): Cluster => ({
     ...cluster,
     containerdSource: sourceIn(cluster, 'containerdSource'),
     etcdSource: sourceIn(cluster, 'etcdSource'),
@@ -106,7 +107,7 @@ export function settingNotes(from: Cluster, to: Cluster): Message[] {
     sshPort: cluster.sshPort ?? usualAccess.sshPort,
   });
   const changed = settingsWith('noted').filter((key) =>
-    hasChanged(key, written(from), written(to)),
+    hasChanged(key, withDefaults(from), withDefaults(to)),
   );
   return Array.from(new Set(changed.map((key) => notes[key])), (text) =>
     message(text, { from: from.clusterName }),

@@ -39,7 +39,7 @@ export function planAddEndpoint(
   const host = dnsNameOrIp(endpoint.address);
   const port = endpointPort(indexTopology(after), endpoint);
   const address = canonicalIp(endpoint.address);
-  // join.sh has started kube-vip there.
+  // On a master that this plan has added, join.sh has already started kube-vip.
   const hasJoined = (at: SiteHost): boolean =>
     draft.steps.some(({ kind, hosts }) => kind === 'add-master' && hosts.includes(at.host.id));
   draft.installed.start(

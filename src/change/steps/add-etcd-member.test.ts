@@ -12,9 +12,11 @@ it('joins the existing cluster as a learner that is promoted later', () => {
   expect(order.map((word) => run.indexOf(word)).toSorted((a, b) => a - b)).toEqual(
     order.map((word) => run.indexOf(word)),
   );
-  // The member list of that moment: etcd compares it with its own.
+  // The new member must start with the current member list, because etcd compares it with the
+  // cluster's.
   expect(run).toMatch(/member list[^]*name=etcd-4 && peers=.*\$name=https:\/\/10\.0\.0\.34:2380"/);
-  // A restore builds the new cluster from this file, so it must have all members again.
+  // At the end, `etcd.env` must list all members again, because a restore builds the new cluster
+  // from it.
   expect(run).toMatch(/member promote[^]*mv \S+etcd\.env\.final[^]*cat >\/etc\/etcd\/etcd\.env/);
 });
 
@@ -32,7 +34,7 @@ it('adds the member only after its host has all programs and files', () => {
   const order = ['install.sh', 'member add', 'start --no-block etcd', 'member promote'];
   const found = order.map((words) => step?.run.indexOf(words) ?? -1);
   expect(found).toEqual(found.toSorted((a, b) => a - b));
-  // Pasted again, the block goes on with the member that is there.
+  // If the block is run again, it skips `member add` for a member that is already listed.
   expect(step?.run).toContain('{ [ -n "$id" ] || retry etcd_ctl member add');
   expect(step?.undo).toContain('{ [ -z "$id" ] || retry etcd_ctl member remove');
 });

@@ -47,7 +47,7 @@ export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: T
     through,
     isLearner,
     folder: draft.folderOf(files),
-    whenInstalled: [...openTo(draft, at), ...openFrom(draft, at)],
+    whenInstalled: [...allowMemberOnMasters(draft, at), ...allowMastersOnMember(draft, at)],
   });
   draft.installed.install(files, [member.host]);
   draft.installed.start('etcd', [member.host]);
@@ -71,20 +71,21 @@ export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: T
 }
 
 /**
- * Returns commands that allow traffic between members on masters and members on separate hosts,
- * which the firewall rules of the bundle block. The change lasts until the host restarts. By then,
- * all members are of one kind.
+ * Returns commands that allow the new external member `at` in the firewalls of masters with stacked
+ * etcd. The change lasts only until a reboot, which is enough for the migration.
  */
-function openTo(draft: PlanDraft, at: SiteHost): PlanItem[] {
+function allowMemberOnMasters(draft: PlanDraft, at: SiteHost): PlanItem[] {
   if (!hasHostFirewall(draft)) return [];
-  const lines = podHosts(draft).map((master) => allowEtcdAccess(master, 'master', 'masters', [at]));
+  const lines = stackedMemberHosts(draft).map((master) =>
+    allowEtcdAccess(master, 'master', 'masters', [at]),
+  );
   return lines.length === 0
     ? []
     : [stepText({ en: 'Allow it in the masters’ firewall rules:' }), stepCommands(...lines)];
 }
 
-function openFrom(draft: PlanDraft, at: SiteHost): PlanItem[] {
-  const masters = podHosts(draft);
+function allowMastersOnMember(draft: PlanDraft, at: SiteHost): PlanItem[] {
+  const masters = stackedMemberHosts(draft);
   if (!hasHostFirewall(draft) || masters.length === 0) return [];
   return [
     stepText({ en: 'Allow the masters in its own rules:' }),
@@ -92,7 +93,7 @@ function openFrom(draft: PlanDraft, at: SiteHost): PlanItem[] {
   ];
 }
 
-function podHosts(draft: PlanDraft): SiteHost[] {
+function stackedMemberHosts(draft: PlanDraft): SiteHost[] {
   const hosts = draft.index.etcdMembers.filter(({ id }) => draft.pods.has(id));
   return hosts.flatMap(({ host }) => (draft.isDead(host) ? [] : (draft.at(host) ?? [])));
 }
