@@ -56,7 +56,7 @@ export function jsonErrorOffset(text: string): number | undefined {
   }
 }
 
-/** A number or a word, from `lastIndex`. */
+/** Matches a JSON number, `true`, `false` or `null` at `lastIndex`. */
 export const jsonScalar = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[Ee][+-]?\d+)?|true|false|null/y;
 
 /** Position of the first character that is not white space. */

@@ -11,8 +11,8 @@ export function writeOwnText(topology: Topology): string {
 }
 
 /**
- * Reads a design from a text that Quorate wrote as JSON. Returns undefined for any other text.
- * `readDocument` also reads YAML and explains errors, but is many times as large.
+ * Reads a design from JSON that Quorate wrote, or returns undefined. `readDocument` also reads YAML
+ * and explains errors, but loads far more code.
  */
 export function readOwnText(text: string): Topology | undefined {
   try {

@@ -8,7 +8,7 @@ const texts = localizedTexts({
   tooLarge: '{file} is larger than 20 MB and was not pasted.',
 });
 
-/** Whether a text is, or is meant to be, a part that `writePart` wrote. */
+/** Whether a text starts like a copied selection from `writePart`. It may still be invalid. */
 export function looksLikePart(text: string): boolean {
   const start = text.slice(0, 2000);
   return /^\s*\{/.test(start) && /"kind":\s*"Topology"/.test(start) && /"part":\s*\{/.test(start);

@@ -1,6 +1,6 @@
 export type PlainProblem =
   | { readonly kind: 'too-deep' }
-  /** `path` as `hosts[2].weight`. */
+  /** NaN or infinity at `path`, such as `hosts[2].weight`. */
   | { readonly kind: 'not-a-number'; readonly path: string };
 
 /**

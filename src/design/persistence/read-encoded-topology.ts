@@ -22,22 +22,22 @@ const texts = localizedTexts({
 });
 
 /**
- * Decodes a design that {@link carryTopology} encoded. White space is ignored, because mail and
- * comments break lines. Never throws.
+ * Decodes a design that `encodeTopology` encoded. White space is ignored, because mail and comments
+ * break lines. Never throws.
  * @param file source of the text, for the error message
  */
 export function readEncodedTopology(text: string, file: MessageValue): ReadResult {
-  const no = (reason: Localized, data: Message['data'] = {}): ReadResult => ({
+  const failWith = (reason: Localized, data: Message['data'] = {}): ReadResult => ({
     ok: false,
     message: message(reason, { file, ...data }),
     issues: [],
   });
   const word = text.replace(/\s+/g, '');
   const version = anyVersion.exec(word)?.[1];
-  if (version === undefined) return no(texts.none);
-  if (!word.startsWith(carriedPrefix)) return no(texts.newer, { version });
+  if (version === undefined) return failWith(texts.none);
+  if (!word.startsWith(carriedPrefix)) return failWith(texts.newer, { version });
   const unpacked = unpackWord(word.slice(carriedPrefix.length), maxDocumentLength);
-  if (unpacked === 'damaged') return no(texts.damaged);
-  if (unpacked === 'too-large') return no(texts.tooLarge);
+  if (unpacked === 'damaged') return failWith(texts.damaged);
+  if (unpacked === 'too-large') return failWith(texts.tooLarge);
   return readDocument(unpacked.text, file);
 }

@@ -9,12 +9,12 @@ import { readText } from './read-text.ts';
 export const readDecoded = (value: unknown): ReturnType<typeof parseTopology> =>
   parseTopology(isRecord(value) ? migrate(value) : value);
 
-/** Longer files take the way that checks all limits. */
+/** Larger files are left to `readDocument`, which checks all limits. */
 const mostBytes = 5_000_000;
 
 /**
- * Reads a correct JSON document in UTF-8, without loading a parser. Undefined for all other files,
- * of which `readDocument` says what is wrong.
+ * Fast path for a valid UTF-8 JSON design, without loading the YAML parser. Undefined for any other
+ * file, which `readDocument` then reads or explains.
  */
 export function readJsonDocument(
   bytes: Uint8Array,

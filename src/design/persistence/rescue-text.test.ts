@@ -5,7 +5,7 @@ import { writeOwnText } from './own-text.ts';
 import { rescueText } from './rescue-text.ts';
 
 const design = topology('mine').zones(3).stacked(3).workers(4).build();
-const damaged = (change: (copy: Topology) => void): string => {
+const damagedText = (change: (copy: Topology) => void): string => {
   const copy = structuredClone(design);
   change(copy);
   return writeOwnText(copy);
@@ -18,7 +18,7 @@ describe('rescueText', () => {
 
   it('removes damaged elements, and those that depend on them', () => {
     const rescued = rescueText(
-      damaged((copy) => {
+      damagedText((copy) => {
         copy.hosts.splice(0, 1);
         copy.hosts[1]!.name = 7 as never;
         copy.cluster.apiServerPort = 'many' as never;

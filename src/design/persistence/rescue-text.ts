@@ -15,7 +15,8 @@ export interface Rescued {
 type Container = Record<string, unknown>;
 
 /**
- * Maximum number of passes: removing a part can invalidate another. More than the kinds of parts.
+ * Maximum number of passes, because removing a part can invalidate another. It exceeds the number
+ * of kinds of parts.
  */
 const mostRounds = 20;
 
@@ -25,7 +26,7 @@ const mostRounds = 20;
  * nothing useful is left. Never throws.
  */
 export function rescueText(text: string): Rescued | undefined {
-  const value = parseJson(text) ?? parseJson(closedAfterLastPart(text));
+  const value = parseJson(text) ?? parseJson(closeTruncatedJson(text));
   if (!isRecord(value)) return undefined;
   const document = migrate(value);
   let leftOut = parseJson(text) === undefined ? 1 : 0;
@@ -75,7 +76,7 @@ function removePart(document: Container, path: string, lists: Set<unknown[]>): s
  * Truncates a JSON text after the last complete object or list, and closes the containers that are
  * still open there.
  */
-function closedAfterLastPart(text: string): string {
+function closeTruncatedJson(text: string): string {
   const open: string[] = [];
   let whole = '';
   let inString = false;

@@ -76,7 +76,8 @@ describe('sourceTree', () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.constantFrom(0, 2, '\t'), (value, space) => {
         const text = JSON.stringify({ value }, null, space);
-        // Because JSON has no -0.
+        // Compare with the parsed text and not with `value`, because `JSON.stringify` turns -0 into
+        // 0.
         holds(text, sourceTree(text), JSON.parse(text));
       }),
     );

@@ -23,35 +23,35 @@ export interface SourcePlaces {
 export function sourcePlaces(text: string): SourcePlaces {
   const decoded = decodeText(text, '');
   const root = decoded.ok ? sourceTree(text) : undefined;
-  const regionOf = regionsIn(text);
-  const region = (node: SourceNode | undefined): SourceRegion | undefined =>
+  const regionOf = createRegionFinder(text);
+  const optionalRegion = (node: SourceNode | undefined): SourceRegion | undefined =>
     node === undefined ? undefined : regionOf(node);
   const byId = new Map<string, SourceNode>();
-  for (const [section, value] of entries(decoded.ok ? decoded.value : undefined)) {
+  for (const [section, value] of entriesOf(decoded.ok ? decoded.value : undefined)) {
     for (const [position, item] of Array.isArray(value) ? value.entries() : []) {
-      const id = new Map(entries(item)).get('id');
+      const id = new Map(entriesOf(item)).get('id');
       const node = root?.children.get(section)?.children.get(position);
       if (typeof id === 'string' && node !== undefined && !byId.has(id)) byId.set(id, node);
     }
   }
   return {
-    element: (id) => region(byId.get(id) ?? settings(root, id)),
+    element: (id) => optionalRegion(byId.get(id) ?? settingsNode(root, id)),
   };
 }
 
-function settings(root: SourceNode | undefined, id: string): SourceNode | undefined {
+function settingsNode(root: SourceNode | undefined, id: string): SourceNode | undefined {
   return id === 'cluster' || id === 'network' ? root?.children.get(id) : undefined;
 }
 
-function entries(value: unknown): [string, unknown][] {
+function entriesOf(value: unknown): [string, unknown][] {
   return typeof value === 'object' && value !== null ? Object.entries(value) : [];
 }
 
-function regionsIn(text: string): (node: SourceNode) => SourceRegion {
+function createRegionFinder(text: string): (node: SourceNode) => SourceRegion {
   /** Offsets of the line starts. A byte order mark does not count as a column. */
   const lines = [text.startsWith('\uFEFF') ? 1 : 0];
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) lines.push(at + 1);
-  const place = (offset: number): { line: number; column: number } => {
+  const lineAndColumnAt = (offset: number): { line: number; column: number } => {
     let low = 0;
     let high = lines.length - 1;
     while (low < high) {
@@ -62,8 +62,8 @@ function regionsIn(text: string): (node: SourceNode) => SourceRegion {
     return { line: low + 1, column: offset - (lines[low] ?? 0) + 1 };
   };
   return ({ start, end }) => {
-    const from = place(start);
-    const to = place(end);
+    const from = lineAndColumnAt(start);
+    const to = lineAndColumnAt(end);
     return {
       startLine: from.line,
       startColumn: from.column,

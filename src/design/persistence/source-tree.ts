@@ -35,7 +35,7 @@ function yamlTree(text: string, node: Node | null): SourceNode | undefined {
     node.items.forEach((item, position) => add(position, item));
   }
   const [start, end] = node.range;
-  // The text between a block and the next one does not belong to it.
+  // Exclude the trailing white space from the node's range.
   return { start, end: start + text.slice(start, end).trimEnd().length, children };
 }
 
@@ -48,7 +48,7 @@ function jsonTree(text: string): SourceNode | undefined {
   /** Open containers, innermost last. `key` is the key or index of the next value. */
   const open: { readonly node: Growing; key: string | number | undefined }[] = [];
   let root: Growing | undefined;
-  const place = (start: number, end: number): Growing => {
+  const addNode = (start: number, end: number): Growing => {
     const node: Growing = { start, end, children: new Map() };
     const parent = open.at(-1);
     root ??= node;
@@ -61,8 +61,8 @@ function jsonTree(text: string): SourceNode | undefined {
     const char = text[at];
     const top = open.at(-1);
     at += 1;
-    if (char === '{') open.push({ node: place(start, at), key: undefined });
-    else if (char === '[') open.push({ node: place(start, at), key: 0 });
+    if (char === '{') open.push({ node: addNode(start, at), key: undefined });
+    else if (char === '[') open.push({ node: addNode(start, at), key: 0 });
     else if (char === '}' || char === ']') {
       if (top !== undefined) top.node.end = at;
       open.pop();
@@ -72,11 +72,11 @@ function jsonTree(text: string): SourceNode | undefined {
       at = scanJsonString(text, at).end;
       if (top !== undefined && top.key === undefined) {
         top.key = JSON.parse(text.slice(start, at)) as string;
-      } else place(start, at);
+      } else addNode(start, at);
     } else if (char !== ':') {
       jsonScalar.lastIndex = start;
       at = start + (jsonScalar.exec(text)?.[0].length ?? 1);
-      place(start, at);
+      addNode(start, at);
     }
   }
   return root;

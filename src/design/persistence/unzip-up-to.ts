@@ -36,8 +36,8 @@ export function unzipUpTo(
   });
   unzip.register(UnzipInflate);
   try {
-    // Unpacks nothing, and throws if the end is missing, because whole files may be missing from a
-    // truncated zip.
+    // Only validates the zip's directory, without unpacking. It throws for a truncated zip, which
+    // could lack whole files.
     unzipSync(bytes, { filter: () => false });
     for (let at = 0; at < bytes.length; at += slice) {
       unzip.push(bytes.subarray(at, at + slice), at + slice >= bytes.length);

@@ -7,32 +7,36 @@ import { topologySchema, type Topology } from '../model/topology.ts';
  * bytes. Reading the text gives an equal document.
  */
 export function writeDocument(topology: Topology): string {
-  return `${JSON.stringify(canonical(topology, topologySchema), null, 2)}\n`;
+  return `${JSON.stringify(withCanonicalOrder(topology, topologySchema), null, 2)}\n`;
 }
 
-/** The definition of a schema. Undefined below unknown keys. */
+/**
+ * The zod definition that applies to a value. Undefined for values under keys that the schema
+ * lacks.
+ */
 type Known = z.core.$ZodTypes['_zod']['def'] | undefined;
 
-function canonical(value: unknown, schema: z.core.$ZodType | undefined): unknown {
+function withCanonicalOrder(value: unknown, schema: z.core.$ZodType | undefined): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  const known = resolve(schema, value);
+  const known = unwrapSchema(schema, value);
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value;
     const element = known?.type === 'array' ? known.element : undefined;
-    return items.map((item) => canonical(item, element));
+    return items.map((item) => withCanonicalOrder(item, element));
   }
   const object = value as Readonly<Record<string, unknown>>;
   const shape: z.core.$ZodShape = known?.type === 'object' ? known.shape : {};
   const each = known?.type === 'record' ? known.valueType : undefined;
   const entries: [string, unknown][] = [];
   for (const key in shape) {
-    if (Object.hasOwn(object, key)) entries.push([key, canonical(object[key], shape[key])]);
+    if (Object.hasOwn(object, key))
+      entries.push([key, withCanonicalOrder(object[key], shape[key])]);
   }
   const keys = Object.keys(object);
   if (keys.length > entries.length) {
     // By code unit, so that the order is the same in every locale.
     for (const key of keys.toSorted((a, b) => (a < b ? -1 : 1))) {
-      if (!Object.hasOwn(shape, key)) entries.push([key, canonical(object[key], each)]);
+      if (!Object.hasOwn(shape, key)) entries.push([key, withCanonicalOrder(object[key], each)]);
     }
   }
   return Object.fromEntries(entries);
@@ -43,7 +47,7 @@ function zodDefinition(schema: z.core.$ZodType | undefined): Known {
 }
 
 /** Unwraps defaults and optionals, and selects the option of a union by the value's `kind`. */
-function resolve(schema: z.core.$ZodType | undefined, value: object): Known {
+function unwrapSchema(schema: z.core.$ZodType | undefined, value: object): Known {
   let known = zodDefinition(schema);
   while (known?.type === 'optional' || known?.type === 'default' || known?.type === 'prefault') {
     known = zodDefinition(known.innerType);

@@ -1,7 +1,7 @@
 import type { CopiedPart } from '../model/part.ts';
 import { elementCollections } from '../model/topology.ts';
 
-/** The key of a document that marks it as a part of a design. */
+/** The key that marks a document as a copied selection instead of a whole design. */
 export const partMark = 'part';
 
 /**

@@ -8,7 +8,7 @@ export function yamlDeeperThan(text: string, limit: number): boolean {
   return blockDeeperThan(text, limit) || flowDeeperThan(text, limit);
 }
 
-/** Indentation, and the `- - -` and `? ? ?` that nest on one line. */
+/** Whether block nesting exceeds `limit`: by indentation, or by `- - -` and `? ? ?` on one line. */
 function blockDeeperThan(text: string, limit: number): boolean {
   const columns: number[] = [];
   for (const line of text.split('\n')) {
@@ -25,7 +25,10 @@ function blockDeeperThan(text: string, limit: number): boolean {
   return false;
 }
 
-/** Brackets as the lexer sees them. Those in quotes and plain text do not count. */
+/**
+ * Whether `[` and `{` nest deeper than `limit`. It uses the lexer, so brackets inside strings do
+ * not count.
+ */
 function flowDeeperThan(text: string, limit: number): boolean {
   let depth = 0;
   for (const token of new Lexer().lex(text)) {

@@ -1,7 +1,7 @@
 export interface Embedded {
-  /** Address of the folder that Quorate is served from, with its `/`. */
+  /** URL of the folder that Quorate is served from, with a trailing `/`. */
   readonly base: string;
-  /** The encoded design from `carryTopology`. */
+  /** The encoded design from `encodeTopology`. */
   readonly word: string;
   /** Name of the design. */
   readonly name: string;
@@ -9,12 +9,15 @@ export interface Embedded {
 
 /** The HTML that shows a design in another page, read-only, in the reader's theme and language. */
 export function embedCode({ base, word, name }: Embedded): string {
-  const src = escaped(`${base}embed.html#${word}`);
-  return `<iframe src="${src}" title="${escaped(name)}" width="100%" height="500" loading="lazy" frameborder="0"></iframe>`;
+  const src = escapeAttribute(`${base}embed.html#${word}`);
+  return `<iframe src="${src}" title="${escapeAttribute(name)}" width="100%" height="500" loading="lazy" frameborder="0"></iframe>`;
 }
 
-/** For an attribute in double quotes. One line, because some wikis end an element with its line. */
-function escaped(text: string): string {
+/**
+ * Escapes text for a double-quoted HTML attribute. Line breaks become spaces, because some wikis
+ * end an element at a line break.
+ */
+function escapeAttribute(text: string): string {
   return text
     .replaceAll(/\s+/g, ' ')
     .replaceAll('&', '&amp;')

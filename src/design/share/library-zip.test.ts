@@ -17,7 +17,7 @@ const design = (n: number, name = `design ${n}`) => ({
   versions: [] as LibraryVersion[],
 });
 
-function refusal(bytes: Uint8Array): string {
+function errorText(bytes: Uint8Array): string {
   const result = readLibraryZip(bytes, 'a.zip');
   return result.ok ? '' : result.message.text.en;
 }
@@ -109,10 +109,10 @@ describe('a zip from another source', () => {
   });
 
   it('is refused if it is not a zip, truncated, or without a design', () => {
-    expect(refusal(strToU8('hello'))).toContain('not a valid zip');
+    expect(errorText(strToU8('hello'))).toContain('not a valid zip');
     const whole = writeLibraryZip([design(1), design(2)]);
-    expect(refusal(whole.slice(0, whole.length - 30))).toContain('not a valid zip');
-    expect(refusal(zipSync({ 'a.txt': strToU8('a') }))).toContain('contains no designs');
+    expect(errorText(whole.slice(0, whole.length - 30))).toContain('not a valid zip');
+    expect(errorText(zipSync({ 'a.txt': strToU8('a') }))).toContain('contains no designs');
   });
 
   it('is refused before unpacking if it is too large', () => {
@@ -122,14 +122,14 @@ describe('a zip from another source', () => {
         new Uint8Array(),
       ]),
     );
-    expect(refusal(zipSync(many))).toContain('more than {designs} designs');
+    expect(errorText(zipSync(many))).toContain('more than {designs} designs');
     const large = new Uint8Array(libraryLimits.designBytes + 1);
-    expect(refusal(zipSync({ 'topology.json': large }, { level: 1 }))).toContain('{one} MB');
+    expect(errorText(zipSync({ 'topology.json': large }, { level: 1 }))).toContain('{one} MB');
   });
 
   it('is unpacked only up to the limit, even if it claims a small size', () => {
     const large = new Uint8Array(libraryLimits.designBytes + 1);
-    expect(refusal(zipWithFalseSize({ 'topology.json': large }))).toContain('{one} MB');
+    expect(errorText(zipWithFalseSize({ 'topology.json': large }))).toContain('{one} MB');
   });
 
   it('never throws, for any bytes', () => {

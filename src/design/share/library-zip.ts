@@ -56,7 +56,10 @@ export const libraryLimits = {
 
 const manifestName = 'quorate-library.json';
 const versionFolder = 'versions/';
-/** Differs from the extension of designs, because a version is not a separate design. */
+/**
+ * The file extension of saved versions. It is not `.topology.json`, so that they are not read as
+ * separate designs.
+ */
 const versionEnding = '.version.json';
 /** Earliest time that a zip can store, so that the same designs give the same bytes. */
 const entryTime = new Date(1980, 0, 1);
@@ -99,11 +102,11 @@ export function writeLibraryZip(designs: readonly LibraryDesign[]): Uint8Array<A
 }
 
 /**
- * Reads the designs in a zip, which are recognised by the ends of their names. A bundle contains
- * its topology. Nothing else is unpacked, and nothing beyond {@link libraryLimits}.
+ * Reads the `*.topology.json` files of a zip with their saved versions, or the `topology.json` of
+ * an exported bundle. Nothing else is unpacked, and nothing beyond {@link libraryLimits}.
  */
 export function readLibraryZip(bytes: Uint8Array, file: string): LibraryZipResult {
-  const no = (text: Localized, data: MessageData = {}): LibraryZipResult => ({
+  const failWith = (text: Localized, data: MessageData = {}): LibraryZipResult => ({
     ok: false,
     message: message(text, { file, ...data }),
   });
@@ -114,11 +117,11 @@ export function readLibraryZip(bytes: Uint8Array, file: string): LibraryZipResul
     (path) => isTopologyFile(path) || path === manifestName || isVersionFile(path),
     { each: designBytes, all: totalBytes },
   );
-  if (unpacked === 'damaged') return no(texts.broken);
-  if (unpacked === 'too-large') return no(texts.tooMuch, tooMuch);
+  if (unpacked === 'damaged') return failWith(texts.broken);
+  if (unpacked === 'too-large') return failWith(texts.tooMuch, tooMuch);
   const contents = new Map(Array.from(unpacked, ([path, content]) => [path, strFromU8(content)]));
   const designs = [...contents].filter(([path]) => isTopologyFile(path));
-  if (designs.length > most) return no(texts.tooMany, { designs: most });
+  if (designs.length > most) return failWith(texts.tooMany, { designs: most });
   const known = readManifest(contents.get(manifestName));
   const entries = designs.map(([name, text]): LibraryEntry => {
     const { id, savedAt, versions = [] } = known.get(name) ?? {};
@@ -133,12 +136,12 @@ export function readLibraryZip(bytes: Uint8Array, file: string): LibraryZipResul
       }),
     };
   });
-  return entries.length === 0 ? no(texts.none) : { ok: true, entries };
+  return entries.length === 0 ? failWith(texts.none) : { ok: true, entries };
 }
 
 function isTopologyFile(path: string): boolean {
   const name = path.slice(path.lastIndexOf('/') + 1);
-  // macOS adds a hidden file for each file.
+  // Skip hidden files, because macOS adds a `._` twin of each file to a zip.
   return !name.startsWith('.') && (name === 'topology.json' || name.endsWith('.topology.json'));
 }
 

@@ -1,4 +1,7 @@
-/** Whether an address leads every reader to their own computer, so that a link to it is dead. */
+/**
+ * Whether a URL is local (loopback, or not HTTP), so that a link to it would not work for other
+ * people.
+ */
 export function isOwnComputer(address: string): boolean {
   const host = /^https?:\/\/(\[[^\]]*\]|[^:/?#]*)/i
     .exec(address)?.[1]

@@ -22,7 +22,7 @@ function refusalOf(topology: Topology): string {
 }
 
 /** Text that does not compress: a 32 bit linear congruential sequence in base 36. */
-function noise(characters: number): string {
+function incompressibleText(characters: number): string {
   let text = '';
   for (let seed = 1; text.length < characters;) {
     seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0;
@@ -31,7 +31,7 @@ function noise(characters: number): string {
   return text.slice(0, characters);
 }
 
-const described = (description: string): Topology => {
+const withDescription = (description: string): Topology => {
   const topology = emptyTopology('x');
   return { ...topology, metadata: { ...topology.metadata, description } };
 };
@@ -52,12 +52,12 @@ describe('share link', () => {
   it('says when it is long', () => {
     const short = shareLink(emptyTopology('x'), page);
     expect(short).toMatchObject({ ok: true, long: false });
-    const long = shareLink(described(noise(longLink)), page);
+    const long = shareLink(withDescription(incompressibleText(longLink)), page);
     expect(long).toMatchObject({ ok: true, long: true });
   });
 
   it('is refused if it could not be opened, with its length', () => {
-    expect(refusalOf(described(noise(90_000)))).toMatch(
+    expect(refusalOf(withDescription(incompressibleText(90_000)))).toMatch(
       new RegExp(`^too-long: .* would be \\d{5} characters long\\. .* ${longestLink}\\. .*file`),
     );
   });
@@ -76,7 +76,7 @@ describe('share link', () => {
       'sftp://backup:hunter2@10.0.0.9/etcd',
     ],
   ])('is refused for a design with a secret: %s', (words, description) => {
-    expect(refusalOf(described(description))).toContain(words);
+    expect(refusalOf(withDescription(description))).toContain(words);
   });
 
   it('is refused for a secret under an unknown key', () => {

@@ -17,7 +17,7 @@ export type ShareLink =
   | {
       readonly ok: true;
       readonly url: string;
-      /** Characters at {@link longLink} or more. */ readonly long: boolean;
+      /** Whether the URL has at least {@link longLink} characters. */ readonly long: boolean;
     }
   | {
       readonly ok: false;

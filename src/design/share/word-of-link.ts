@@ -1,4 +1,7 @@
-/** Prefix of an encoded design of any version. Not imported, because the decoder is large. */
+/**
+ * Matches the prefix of an encoded design of any version. Duplicated here to avoid importing the
+ * large decoder.
+ */
 const carried = /^quorate\d+:/;
 
 /**

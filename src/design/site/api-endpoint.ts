@@ -11,12 +11,13 @@ export interface ApiEndpoint {
   readonly host: string | undefined;
   readonly port: number;
   /**
-   * Its addresses in the design: that of the VIP, otherwise those of the load balancers or masters.
+   * The IP addresses behind the endpoint: that of the VIP, otherwise those of the load balancers or
+   * masters.
    */
   readonly addresses: readonly string[];
   /**
-   * The name or address that its endpoint, load balancer or master has. Used if the settings name
-   * none.
+   * The name or address of the design's endpoint, load balancer or master. The fallback for `host`
+   * if `cluster.endpoint` is empty.
    */
   readonly drawn: string | undefined;
   /** The endpoint in the design, or undefined if it has only load balancers or masters. */
@@ -38,10 +39,10 @@ export function dnsNameOrIp(text: string): string | undefined {
 }
 
 /**
- * Returns the API endpoint: the endpoint that clients use, otherwise the load balancers,
- * otherwise the masters. With a proxy on each node, it is always a name: each worker resolves it to
- * its proxy, and each master to itself. Other installers than kubeadm need no such name, so
- * theirs is the endpoint for clients outside.
+ * Returns the API endpoint: the endpoint that clients use, otherwise the load balancers, otherwise
+ * the masters. With kubeadm and a proxy on each node, it is always a name, which workers resolve to
+ * their proxy and masters to themselves. Other installers need no such name and get the endpoint of
+ * outside clients.
  */
 export function resolveApiEndpoint(
   index: TopologyIndex,
@@ -52,7 +53,7 @@ export function resolveApiEndpoint(
   const hasOwnProxy = used?.kind === 'node-proxy' && !isPlainKubeadm(cluster);
   const endpoint =
     (hasOwnProxy ? endpoints.find((each) => each.kind !== 'node-proxy') : undefined) ?? used;
-  const front = frontOf(index, endpoint, hostById);
+  const front = addressesAndNameOf(index, endpoint, hostById);
   const drawn = front.name ?? front.addresses[0];
   const read = endpoint?.kind === 'node-proxy' && isPlainKubeadm(cluster) ? dnsName : dnsNameOrIp;
   return {
@@ -64,7 +65,10 @@ export function resolveApiEndpoint(
   };
 }
 
-/** The addresses that nodes have for the name in `/etc/hosts`, which would hide health checks. */
+/**
+ * The addresses to write for the API's name into `/etc/hosts`. None for a DNS name with health
+ * checks, which such entries would bypass.
+ */
 export function pinnedAddresses({ endpoint, addresses }: ApiEndpoint): readonly string[] {
   if (endpoint?.kind !== 'dns') return addresses.slice(0, 1);
   return endpoint.healthChecks === true ? [] : addresses;
@@ -73,7 +77,8 @@ export function pinnedAddresses({ endpoint, addresses }: ApiEndpoint): readonly 
 function portOf(index: TopologyIndex, endpoint: Endpoint | undefined): number {
   const { apiServerPort } = index.topology.cluster;
   if (endpoint === undefined) return index.loadBalancers[0]?.port ?? apiServerPort;
-  // The name leads each master to its own API server.
+  // With node proxies, use the API server port, because each master resolves the API's name to
+  // itself.
   return endpoint.kind === 'node-proxy' ? apiServerPort : endpointPort(index, endpoint);
 }
 
@@ -82,14 +87,14 @@ interface Front {
   readonly name?: string | undefined;
 }
 
-function frontOf(
+function addressesAndNameOf(
   index: TopologyIndex,
   endpoint: Endpoint | undefined,
   hostById: ReadonlyMap<string, SiteHost>,
 ): Front {
   const { cluster } = index.topology;
   const addressOf = (hostId: string): readonly string[] => asList(hostById.get(hostId)?.address);
-  const masters = (id: string): readonly string[] =>
+  const masterAddresses = (id: string): readonly string[] =>
     controlPlaneBackendsOf(index, id).flatMap(({ component }) => addressOf(component.host));
   const firstMasters = index.controlPlanes.slice(0, 1).flatMap(({ host }) => addressOf(host));
   switch (endpoint?.kind) {
@@ -103,18 +108,19 @@ function frontOf(
     }
     case 'node-proxy': {
       const name = dnsName(`api.${cluster.clusterName}.internal`) ?? 'api.kubernetes.internal';
-      const addresses = [...new Set(masters(endpoint.id))];
+      const addresses = [...new Set(masterAddresses(endpoint.id))];
       return isPlainKubeadm(cluster) ? { addresses, name } : { addresses };
     }
     case 'dns': {
       const targets = backendsOf(index, endpoint.id).map(({ component }) => component);
       const addresses = targets.flatMap((target) => addressOf(target.host));
-      // Without a dot, the name only describes the shape.
+      // The endpoint's name counts as a DNS name only if it has a dot. Otherwise it is just a
+      // label.
       const name = endpoint.name.includes('.') ? dnsName(endpoint.name) : undefined;
       return { addresses: [...new Set(addresses)], name };
     }
     case 'direct': {
-      const named = masters(endpoint.id);
+      const named = masterAddresses(endpoint.id);
       return {
         addresses: named.length > 0 ? [...new Set(named)] : firstMasters,
       };

@@ -1,6 +1,9 @@
 import type { EtcdCluster } from '../model/topology.ts';
 
-/** A backup target that a script can use. No part has a character that a program would interpret. */
+/**
+ * A parsed backup target for scripts. Its fields contain no characters that a shell or program
+ * would interpret.
+ */
 export type BackupTarget = { readonly path: string } & (
   | { readonly kind: 'folder' }
   | { readonly kind: 'ssh'; readonly login: string }

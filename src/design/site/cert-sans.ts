@@ -12,15 +12,15 @@ interface Indexed {
 }
 
 /**
- * Every name and address a client may dial a kube-apiserver by, without repetition. Those that an
- * import kept are last.
+ * The SANs of the kube-apiserver certificate: every name and address that clients may use, without
+ * duplicates. Imported `certSANs` come last.
  */
 export function apiServerSans({ index, site }: Indexed): string[] {
-  return [...new Set([...drawnSans({ index, site }), ...keptSans(index.topology.cluster)])];
+  return [...new Set([...drawnSans({ index, site }), ...importedSans(index.topology.cluster)])];
 }
 
 /** Returns the valid names in `certSANs` that an import kept. They can begin with `*.`. */
-function keptSans({ kubeadm }: Cluster): string[] {
+function importedSans({ kubeadm }: Cluster): string[] {
   const server = kubeadm?.['ClusterConfiguration']?.['apiServer'];
   const names = isRecord(server) ? server['certSANs'] : undefined;
   return (Array.isArray(names) ? names : []).flatMap((name: unknown) => {
@@ -30,7 +30,7 @@ function keptSans({ kubeadm }: Cluster): string[] {
   });
 }
 
-/** The names and addresses that the elements of the design have. */
+/** The certificate SANs that follow from the design's endpoints, load balancers and masters. */
 export function drawnSans({ index, site }: Indexed): string[] {
   const inFront = index.topology.endpoints.flatMap((endpoint) => {
     if (hasHolders(endpoint)) {

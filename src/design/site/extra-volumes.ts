@@ -2,7 +2,10 @@ import { type FieldTree } from '../model/kubeadm-fields.ts';
 import type { Cluster } from '../model/topology.ts';
 import { isRecord } from '../model/values.ts';
 
-/** The programs of a master: where the design has their flags, and their part of kubeadm's file. */
+/**
+ * For each control plane program: the `cluster` property with its flags, and its section in
+ * kubeadm's ClusterConfiguration.
+ */
 export const controlPlanePrograms = {
   'kube-apiserver': { options: 'apiServerOptions', part: 'apiServer' },
   'kube-controller-manager': { options: 'controllerManagerOptions', part: 'controllerManager' },
@@ -33,13 +36,19 @@ export const fileOptions = new Set([
   'tracing-config-file',
 ]);
 
-/** A log that rotates needs its whole folder; `-` is standard output. */
+/**
+ * The flag whose whole folder must be mounted, because the log rotates. Its value `-` means
+ * standard output.
+ */
 export const logOption = 'audit-log-path';
 
 /** An absolute path of ordinary characters, without `.` or `..`. */
 export const plainPath = /^(?:\/(?!\.{1,2}(?:\/|$))[A-Za-z0-9._-]+)+$/;
 
-/** kubeadm mounts its folder of certificates into two of the three pods. */
+/**
+ * kubeadm already mounts this folder into kube-apiserver and kube-controller-manager, but not
+ * kube-scheduler.
+ */
 const certificates = '/etc/kubernetes/pki/';
 
 /** An entry of kubeadm's `extraVolumes`. */
@@ -52,12 +61,12 @@ export interface ExtraVolume {
 }
 
 /**
- * Returns the files in flags that a program must see, because it runs in a static pod. Those in a
- * volume that an import kept are left out.
+ * Returns the `extraVolumes` that a program's static pod needs for the files named in its flags.
+ * Paths that an imported volume already mounts are skipped.
  */
 export function extraVolumes(cluster: Cluster, program: ControlPlaneProgram): ExtraVolume[] {
   const { options, part } = controlPlanePrograms[program];
-  const mounted = keptVolumes(cluster, part).flatMap(({ mountPath }) =>
+  const mounted = importedVolumes(cluster, part).flatMap(({ mountPath }) =>
     typeof mountPath === 'string' ? [`${mountPath.replace(/\/$/, '')}/`] : [],
   );
   const byPath = new Map<string, ExtraVolume>();
@@ -82,7 +91,7 @@ export function extraVolumes(cluster: Cluster, program: ControlPlaneProgram): Ex
   return [...byPath.values()];
 }
 
-function keptVolumes({ kubeadm }: Cluster, part: string): readonly FieldTree[] {
+function importedVolumes({ kubeadm }: Cluster, part: string): readonly FieldTree[] {
   const component = kubeadm?.['ClusterConfiguration']?.[part];
   const volumes = isRecord(component) ? component['extraVolumes'] : undefined;
   return Array.isArray(volumes) ? volumes.filter(isRecord) : [];

@@ -39,7 +39,7 @@ export function endpointImages(endpoints: readonly Endpoint[]): readonly string[
 /** Where the images of Kubernetes come from if the design does not say otherwise. */
 export const usualRegistry = 'registry.k8s.io';
 
-/** Public mirrors in folders of this name have only the images of Kubernetes itself. */
+/** Matches public `google_containers` mirrors, which have only the images of Kubernetes itself. */
 const kubernetesOnly = /\/google_containers$/;
 
 /** The registry of the design. Undefined if there is none, or no valid one. */
@@ -48,19 +48,21 @@ export function imageRegistry({ imageRegistry: text = '' }: Registry): string | 
   return registry === usualRegistry ? undefined : registry;
 }
 
-/** The registry, if it has the images of other programs, too. */
+/** The design's image registry, unless it mirrors only the images of Kubernetes itself. */
 export function fullRegistry(cluster: Registry): string | undefined {
   const registry = imageRegistry(cluster);
   return registry === undefined || kubernetesOnly.test(registry) ? undefined : registry;
 }
 
-/** The name under which the hosts get an image: in the registry of the design, or its own. */
+/**
+ * Rewrites an image reference to the design's registry. Unchanged if `fullRegistry` returns none.
+ */
 export function imageName(cluster: Registry, image: string): string {
   const registry = fullRegistry(cluster);
   return registry === undefined ? image : `${registry}/${image.slice(image.lastIndexOf('/') + 1)}`;
 }
 
-/** A URL at which every registry answers. */
+/** The `/v2/` API URL of a registry, which every registry answers. */
 export function registryUrl(registry: string): string {
   const [host] = registry.split('/', 1);
   return `https://${host === 'docker.io' ? 'registry-1.docker.io' : host}/v2/`;

@@ -8,7 +8,7 @@ export interface Migration {
   readonly up: (document: Readonly<Record<string, unknown>>) => Record<string, unknown>;
 }
 
-/** In order and without gaps, up to the version that the schema reads. Version 1 is the first. */
+/** The format migrations, in order and without gaps. Empty while version 1 is the only one. */
 export const migrations: readonly Migration[] = [];
 
 /**
