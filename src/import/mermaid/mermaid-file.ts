@@ -82,7 +82,7 @@ export function readDrawing(
       };
 }
 
-/** `docs/ha.zh.md` → `ha.zh`. */
+/** Returns the file name without folders and extension: `docs/ha.zh.md` → `ha.zh`. */
 export function fileStem(file: string): string {
   const last = file.split(/[/\\]/).at(-1) ?? file;
   return last.replace(/\.[^.]+$/, '') || last;

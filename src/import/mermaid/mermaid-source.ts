@@ -1,4 +1,4 @@
-/** Removes everything from a Mermaid text that could change how it is read or shown. */
+/** A sanitised Mermaid text, as `bareMermaid` returns it. */
 export interface MermaidSource {
   readonly text: string;
   /** The original line number, from 1, of each line in {@link MermaidSource.text}. */
@@ -15,7 +15,7 @@ export function bareMermaid(original: string): MermaidSource {
   const all = withoutDirectives(original.replace(/\r\n?/g, '\n')).split('\n');
   const start = endOfFrontMatter(all);
   const kept = all
-    // At the end of some lines, Mermaid does not accept a space.
+    // Trims line ends, because Mermaid rejects a trailing space on some lines.
     .map((text, index) => ({ text: text.trimEnd(), line: index + 1 }))
     .filter(({ text, line }) => line > start && text !== '' && !/^\s*%%/.test(text));
   return {
@@ -32,7 +32,10 @@ function withoutAttributes(text: string): string {
   });
 }
 
-/** Replaces directives by their line ends. An unclosed directive becomes a comment. */
+/**
+ * Removes `%%{…}%%` directives but keeps their line breaks. An unclosed directive becomes a
+ * comment.
+ */
 function withoutDirectives(text: string): string {
   let result = '';
   let at = 0;

@@ -25,7 +25,7 @@ export function namesOfParts(
   const key = (part: DiagramPart): string => `${part.kind} ${nameIn(part.label).toLowerCase()}`;
   for (const part of parts) uses.set(key(part), (uses.get(key(part)) ?? 0) + 1);
   const counters = new Map<string, number>();
-  const numbered = (part: DiagramPart): string => {
+  const nextNumberedName = (part: DiagramPart): string => {
     const prefix = prefixOf(part.kind);
     const n = (counters.get(prefix) ?? 0) + 1;
     counters.set(prefix, n);
@@ -41,12 +41,13 @@ export function namesOfParts(
     const inside = box !== undefined && host?.box !== undefined && box.id !== host.box.id;
     const title = inside ? nameIn(box.title) || box.title : '';
     if (inside && title.toLowerCase() !== prefixOf(part.kind)) return title;
-    if (host?.box === undefined) return numbered(part);
+    if (host?.box === undefined) return nextNumberedName(part);
     // A load balancer is named like its host in the diagram. A master or member gets the exact host
     // name.
     return part.kind === 'load-balancer' ? host.drawnName : host.name;
   });
-  // A master and its etcd member may both have the name of their host, as with kubeadm.
+  // Names are made unique per kind, so a master and its etcd member can both have their host's
+  // name, as with kubeadm.
   const names = new Map<DiagramPart, string>();
   for (const kind of new Set(parts.map((part) => part.kind))) {
     const alike = [...parts.entries()].filter(([, part]) => part.kind === kind);

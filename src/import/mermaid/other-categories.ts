@@ -4,7 +4,8 @@ import { wordsOf } from './roles.ts';
 export type OtherThing = 'application' | 'database' | 'pipeline' | 'person' | 'tool';
 
 /**
- * Words for such things. Their labels can also contain control plane terms, as in `nginx ingress`.
+ * Keywords for each category outside the control plane. Such labels can also contain control plane
+ * terms, as in `nginx ingress`.
  */
 const otherWords: readonly (readonly [OtherThing, RegExp])[] = [
   [
@@ -29,11 +30,13 @@ const otherWords: readonly (readonly [OtherThing, RegExp])[] = [
   ],
 ];
 
-/** Returns which other thing a text names, or undefined. */
+/**
+ * Returns the category, such as `database`, if `text` names something outside the control plane.
+ */
 export function otherCategoryOf(text: string): OtherThing | undefined {
   const words = wordsOf(text);
-  // "storage" can end words of several kinds. The anchors in the patterns need the text without the
-  // surrounding spaces.
+  // Also tests the trimmed text, because patterns that end in `$` do not match with the padding
+  // from `wordsOf`.
   const bare = words.trim();
   return otherWords.find(([, pattern]) => pattern.test(words) || pattern.test(bare))?.[0];
 }

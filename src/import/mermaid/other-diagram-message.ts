@@ -41,7 +41,7 @@ export function otherDiagramMessage(
   });
   const taken = new Set(parts.flatMap(({ shapes }) => shapes.map((id) => originOf(drawing, id))));
   const others = flowchart.vertices.filter(({ id }) => !taken.has(id));
-  const named = (thing: OtherThing): string[] =>
+  const labelsOfCategory = (thing: OtherThing): string[] =>
     others.flatMap(({ label }) => (otherCategoryOf(label) === thing ? [label] : []));
 
   const toMasters = forwards.some(({ to }) => to.kind === 'control-plane');
@@ -53,14 +53,20 @@ export function otherDiagramMessage(
       wordsOf(label ?? ''),
     ),
   );
-  if (!toMasters && decisions.length > 0 && answers.length > 1 && named('pipeline').length < 2) {
+  if (
+    !toMasters &&
+    decisions.length > 0 &&
+    answers.length > 1 &&
+    labelsOfCategory('pipeline').length < 2
+  ) {
     return message(texts.procedure, examples(decisions.map(({ label }) => label)));
   }
   const core = parts.filter((part) => isComponent(part) && part.kind !== 'worker');
   const masters = core.filter(({ kind }) => kind === 'control-plane');
   const members = core.filter(({ kind }) => kind === 'etcd');
-  const pipeline = named('pipeline');
-  // A cluster is often drawn beside the tools that install it.
+  const pipeline = labelsOfCategory('pipeline');
+  // A clear cluster is not rejected as a pipeline, because it is often drawn next to the tools that
+  // install it.
   const isCluster = toMasters || masters.length > 2;
   if (!isCluster && pipeline.length > 1 && pipeline.length >= masters.length + members.length) {
     return message(texts.pipeline, examples(pipeline));
@@ -77,15 +83,15 @@ export function otherDiagramMessage(
     / (?:one|single) (?:binary|process|executable) /.test(wordsOf(title)),
   );
   if (program.length > 0 && masters.length < 2) return message(texts.program, examples(program));
-  const database = named('database');
-  // A pair of databases also has a "master".
+  const database = labelsOfCategory('database');
+  // A “master” alone does not prove Kubernetes, because a database pair has one too.
   const foreign = masters.length === 0 || (!toMasters && !all.some(namesKubernetes));
   if (foreign && database.length > 0) {
-    const many = database.length >= named('application').length;
-    const list = many ? database : named('application');
+    const many = database.length >= labelsOfCategory('application').length;
+    const list = many ? database : labelsOfCategory('application');
     return message(many ? texts.database : texts.application, examples(list));
   }
-  const application = named('application');
+  const application = labelsOfCategory('application');
   if (foreign && members.length === 0 && application.length > 0) {
     return message(texts.application, examples(application));
   }

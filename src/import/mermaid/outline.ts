@@ -32,9 +32,9 @@ export function outlineOf(flowchart: Flowchart): Outline {
       if (!boxOf.has(member) && !isInside(boxOf, id, member)) boxOf.set(member, id);
     }
   }
-  const inside = (box: string | undefined): FlowchartVertex[] =>
+  const childVertices = (box: string | undefined): FlowchartVertex[] =>
     vertices.filter(({ id }) => boxOf.get(id) === box);
-  const verticesIn = new Map([...known].map((id) => [id, inside(id)]));
+  const verticesIn = new Map([...known].map((id) => [id, childVertices(id)]));
   const boxes = new Map<string, SubgraphBox>();
   const add = (id: string): void => {
     const parent = boxOf.get(id);
@@ -62,7 +62,7 @@ export function outlineOf(flowchart: Flowchart): Outline {
     flowchart,
     vertices: new Map(vertices.map((vertex) => [vertex.id, vertex])),
     boxes,
-    free: inside(undefined),
+    free: childVertices(undefined),
     boxOf,
     order: new Map(ids.map((id, position) => [id, position])),
   };

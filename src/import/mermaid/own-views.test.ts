@@ -8,15 +8,15 @@ import { drawView } from '../../picture/mermaid/registry.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { readFlowchart } from './read-flowchart.ts';
 
-async function read(text: string): Promise<Topology> {
+async function importText(text: string): Promise<Topology> {
   const parsed = await parseFlowchartInNode(text);
   const reading = parsed.ok && readFlowchart(parsed.flowchart, 'sketch');
   if (!reading || !reading.ok) throw new Error('not read');
   return reading.design.topology;
 }
 
-const again = (design: Topology, view: 'etcd' | 'traffic' | 'failure-domains') =>
-  read(drawView(indexTopology(design), view, { language: 'en' }).text);
+const roundTrip = (design: Topology, view: 'etcd' | 'traffic' | 'failure-domains') =>
+  importText(drawView(indexTopology(design), view, { language: 'en' }).text);
 const all = templates.map(({ id, build }) => [id, build()] as const);
 const masters = 'm1[master 1] & m2[master 2] & m3[master 3]';
 
@@ -25,7 +25,7 @@ describe('a view without its design', () => {
     'tells where the etcd of %s runs',
     async (_, design) => {
       const placements = ({ etcdClusters }: Topology) => etcdClusters.map((each) => each.placement);
-      expect(placements(await again(design, 'etcd'))).toEqual(placements(design));
+      expect(placements(await roundTrip(design, 'etcd'))).toEqual(placements(design));
     },
   );
 
@@ -42,19 +42,19 @@ describe('a view without its design', () => {
       .build();
     const kinds = ({ failureDomains }: Topology) =>
       failureDomains.map(({ kind, name }) => `${kind} ${name}`).toSorted();
-    expect(kinds(await again(design, 'failure-domains'))).toEqual(kinds(design));
+    expect(kinds(await roundTrip(design, 'failure-domains'))).toEqual(kinds(design));
   });
 
   it('keeps a master that is named like another program', async () => {
     const design = topology().zones(3).stacked(3).build();
     design.hosts[0]!.name = 'loki';
-    expect((await again(design, 'failure-domains')).components).toHaveLength(6);
+    expect((await roundTrip(design, 'failure-domains')).components).toHaveLength(6);
   });
 
   it('has the DNS name of the API', async () => {
     const built = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
     const design = { ...built, cluster: { ...built.cluster, endpoint: 'k8s.corp.example' } };
-    const found = await again(design, 'traffic');
+    const found = await roundTrip(design, 'traffic');
     expect([found.cluster.endpoint, isUnknown(found, 'endpoint')]).toEqual([
       'k8s.corp.example',
       false,
@@ -68,20 +68,22 @@ describe('a drawing by hand', () => {
     ['v["VIP 10.0.0.9 (see keepalived.conf)"]', ''],
     ['a[a.corp.example] & b[b.corp.example] --> v[VIP]', ''],
   ])('%s names the API “%s”', async (front, name) => {
-    const { cluster } = await read(`flowchart LR\n ${front}\n v --> lb[HAProxy] --> ${masters}`);
+    const { cluster } = await importText(
+      `flowchart LR\n ${front}\n v --> lb[HAProxy] --> ${masters}`,
+    );
     expect(cluster.endpoint).toBe(name);
   });
 
   it('keeps etcd external if it says so', async () => {
     const members = 'subgraph x[External etcd]\n e1[etcd 1]\n e2[etcd 2]\n end';
-    const design = await read(
+    const design = await importText(
       `flowchart LR\n ${members}\n a[master 1] --> e1\n b[master 2] --> e2`,
     );
     expect(design.etcdClusters).toMatchObject([{ placement: 'external' }]);
   });
 
   it('can show the tools beside the cluster, and things that are no hosts', async () => {
-    const { components } = await read(`flowchart LR
+    const { components } = await importText(`flowchart LR
       GitHub --> ci[CI pipeline] --> a[Ansible deploy] --> Flux[Flux CD]
       a --> c1[Control Plane 1] & c2[Control Plane 2] & c3[Control Plane 3]
       n["Node CIDR 10.0.0.0/24"]

@@ -50,20 +50,20 @@ export function diagramParts(drawing: ReadDiagram): DiagramPart[] {
       (vertex) => [vertex, roleOf(drawing, vertex.id)] as const,
     );
     parts.push(
-      ...assembled('control-plane', box, vertices, controlPlaneParts),
-      ...assembled('load-balancer', box, vertices, proxyParts),
+      ...groupProcesses('control-plane', box, vertices, controlPlaneParts),
+      ...groupProcesses('load-balancer', box, vertices, proxyParts),
     );
     const apart = mergedMaster(box, vertices, parts);
     for (const [vertex, role] of vertices) {
       const kind = role === undefined || vertex === apart ? undefined : kindOf(role);
       if (kind !== undefined) parts.push(singlePart(drawing, kind, vertex, box));
     }
-    parts.push(...workerOfParts(box, vertices));
+    parts.push(...workerFromProcesses(box, vertices));
   }
   parts.push(...boxesAsParts(drawing, parts));
-  const place = (part: DiagramPart): number =>
+  const textOrderOf = (part: DiagramPart): number =>
     Math.min(...part.shapes.map((id) => outline.order.get(id) ?? Number.MAX_SAFE_INTEGER));
-  return parts.toSorted((a, b) => place(a) - place(b));
+  return parts.toSorted((a, b) => textOrderOf(a) - textOrderOf(b));
 }
 
 type Candidate = readonly [vertex: FlowchartVertex, role: ShapeRole | undefined];
@@ -89,12 +89,12 @@ function singlePart(
     label: vertex.label,
     evidence: readingOf(drawing, vertex.id).evidence,
     software: softwareOf(whole),
-    keepalived: kind === 'load-balancer' && saysKeepalived(whole),
+    keepalived: kind === 'load-balancer' && mentionsKeepalived(whole),
     addresses: addressesInLabel(vertex.label),
   };
 }
 
-function saysKeepalived(label: string): boolean {
+function mentionsKeepalived(label: string): boolean {
   return / keepalived /.test(wordsOf(label));
 }
 
@@ -103,7 +103,7 @@ function saysKeepalived(label: string): boolean {
  * a component. If there are several of a kind, the first ones belong together, then the second
  * ones, and so on.
  */
-function assembled(
+function groupProcesses(
   kind: 'control-plane' | 'load-balancer',
   box: SubgraphBox | undefined,
   candidates: readonly Candidate[],
@@ -130,7 +130,7 @@ function assembled(
         groups.length === 1 && box !== undefined ? '' : others.length === 0 ? (only ?? '') : '',
       evidence: message(box === undefined ? texts.loose : texts.parts, data),
       software,
-      keepalived: labels.some(saysKeepalived),
+      keepalived: labels.some(mentionsKeepalived),
       addresses: labels.flatMap(addressesInLabel),
     };
   });
@@ -161,7 +161,7 @@ function mergedMaster(
 }
 
 /** A box with a kubelet but no master is a worker. Masters have a kubelet too. */
-function workerOfParts(
+function workerFromProcesses(
   box: SubgraphBox | undefined,
   candidates: readonly Candidate[],
 ): DiagramPart[] {
@@ -218,7 +218,7 @@ function boxesAsParts(drawing: ReadDiagram, parts: readonly DiagramPart[]): Diag
       label: box.title,
       evidence,
       software: softwareOf(box.title),
-      keepalived: saysKeepalived(box.title),
+      keepalived: mentionsKeepalived(box.title),
       addresses: addressesInLabel(box.title),
     });
   }
@@ -247,7 +247,10 @@ export function partsByBox(
   return inside;
 }
 
-/** Whether one shape without a number or address, such as “Control plane”, stands for a whole layer. */
+/**
+ * Whether the only shape of `kind` has no number or address, such as “Control plane”, and so
+ * represents any number of hosts.
+ */
 export function isLayerSymbol(parts: readonly DiagramPart[], kind: PartKind): boolean {
   const [only, second] = parts.filter((part) => part.kind === kind);
   if (only === undefined || second !== undefined || only.software !== undefined) return false;

@@ -78,7 +78,7 @@ export function diagramHosts(
   const canBeHost = new Map(
     [...outline.boxes.values()].map((box) => [
       box.id,
-      isMachine(drawing, box, inBoxes.get(box.id) ?? [], forwardsOutside),
+      isHostBox(drawing, box, inBoxes.get(box.id) ?? [], forwardsOutside),
     ]),
   );
   const placed = new Map<DiagramPart, Place>();
@@ -89,20 +89,21 @@ export function diagramHosts(
       box === undefined ? { key: `#${part.shapes[0] ?? ''}`, box } : { key: box.id, box },
     );
   }
-  const isLoose = ([member, master]: readonly [DiagramPart, DiagramPart]): boolean =>
+  const canJoinMaster = ([member, master]: readonly [DiagramPart, DiagramPart]): boolean =>
     placed.get(member)?.box === undefined &&
     new Set([member, master].map((each) => domainAround(drawing, [], undefined, [each]))).size ===
       1;
-  for (const [member, master] of [...pairs].every(isLoose) ? pairs : []) {
+  for (const [member, master] of [...pairs].every(canJoinMaster) ? pairs : []) {
     const place = placed.get(master);
-    // The master comes first, and gives the host its name.
+    // Reinserts the etcd member after its master, because the first component gives the host its
+    // name.
     placed.delete(member);
     if (place !== undefined) placed.set(member, place);
   }
   // A component that was moved to a host comes after the one that gives the host its name.
   const places = [...placed]
-    .map(([part, place]) => [part, corrected(part, place), place] as const)
-    .toSorted((a, b) => Number(isGuest(a)) - Number(isGuest(b)));
+    .map(([part, place]) => [part, correctedPlace(part, place), place] as const)
+    .toSorted((a, b) => Number(isMovedToOtherHost(a)) - Number(isMovedToOtherHost(b)));
   const groups = new Map<string, { box: SubgraphBox | undefined; parts: DiagramPart[] }>();
   for (const [part, { key, box }] of places) {
     const known = groups.get(key);
@@ -142,7 +143,7 @@ export function diagramHosts(
     };
   });
 
-  function corrected(part: DiagramPart, place: Place): Place {
+  function correctedPlace(part: DiagramPart, place: Place): Place {
     const origin = originOf(drawing, part.shapes[0] ?? '');
     const said = corrections.find(({ node, host }) => node === origin && host !== undefined)?.host;
     if (said === undefined) return place;
@@ -154,7 +155,7 @@ export function diagramHosts(
   }
 }
 
-function isGuest([part, { key }, drawn]: readonly [DiagramPart, Place, Place]): boolean {
+function isMovedToOtherHost([part, { key }, drawn]: readonly [DiagramPart, Place, Place]): boolean {
   return key !== drawn.key && key !== `#${part.shapes[0] ?? ''}`;
 }
 
@@ -187,7 +188,7 @@ function kindsIn(parts: readonly DiagramPart[]): readonly Localized[] {
   );
 }
 
-function isMachine(
+function isHostBox(
   drawing: ReadDiagram,
   box: SubgraphBox,
   contents: readonly DiagramPart[],
@@ -202,7 +203,8 @@ function isMachine(
   const named = groupNamedBy(box.title);
   if (named === 'several' && !isItself) return false;
   if (named === 'open' && !isItself) {
-    // `Control plane` around the processes of one master is a host. Around a host, it is a group.
+    // A box titled `Control plane` is a host only if it directly contains several processes.
+    // Otherwise it is a group.
     const shapes = contents.flatMap((part) => part.shapes);
     const direct = shapes.every((id) => drawing.outline.boxOf.get(id) === box.id);
     if (!direct || shapes.length < 2) return false;
@@ -247,7 +249,7 @@ function hostName(drawn: string, part: DiagramPart | undefined, position: number
   const prefix = part === undefined ? 'host' : prefixOf(part.kind);
   const fallback = `${prefix}-${position}`;
   const slug = hostnameSlug(drawn, fallback);
-  // After other scripts are removed, only a number may be left of a name.
+  // Adds the role as a prefix if removing non-Latin letters left only a number.
   return /^[\d.-]+$/.test(slug) ? hostnameSlug(`${prefix}-${slug}`, fallback) : slug;
 }
 

@@ -16,7 +16,10 @@ export function providerOfDrawing({
   return undefined;
 }
 
-/** Returns the known provider of all endpoints. A VIP beside them leaves open where the hosts are. */
+/**
+ * Returns the cloud provider that all endpoints except DNS names share. Undefined if one has none,
+ * such as a VIP.
+ */
 export function commonProviderOf(
   endpoints: readonly Readonly<Record<string, unknown>>[],
 ): string | undefined {

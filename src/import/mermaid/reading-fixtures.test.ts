@@ -5,7 +5,7 @@ import { languages, renderMessage } from '../../design/model/message.ts';
 import type { ImportedShape } from '../importer.ts';
 import { readFlowchart, type FlowchartReading } from './read-flowchart.ts';
 
-async function read(fixture: ReadingFixture): Promise<FlowchartReading> {
+async function readFixture(fixture: ReadingFixture): Promise<FlowchartReading> {
   const parsed = await parseFlowchartInNode(fixture.text);
   if (!parsed.ok) throw new Error(renderMessage(parsed.message, 'en'));
   return readFlowchart(parsed.flowchart, fixture.name);
@@ -27,13 +27,14 @@ beforeAll(async () => {
   await parseFlowchartInNode('flowchart LR\n a');
 });
 
-// The held-out diagrams were written before the reader's word lists, and first read afterwards.
+// The `held-out` diagrams were written before the reader's word lists, and first tested after those
+// were finished.
 describe.each(['tuned', 'held-out'] as const)('the %s drawings', (set) => {
   const fixtures = readingFixtures(set);
   const drawn = fixtures.filter(({ refused }) => refused === undefined);
 
   it.each(drawn)('reads each shape of $name like a person', async (fixture) => {
-    const reading = await read(fixture);
+    const reading = await readFixture(fixture);
     if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
     const { shapes, topology } = reading.design;
     const got = new Map([
@@ -51,7 +52,7 @@ describe.each(['tuned', 'held-out'] as const)('the %s drawings', (set) => {
   it.each(fixtures.filter(({ refused }) => refused !== undefined))(
     'says why $name is not a cluster',
     async (fixture) => {
-      const reading = await read(fixture);
+      const reading = await readFixture(fixture);
       if (reading.ok) throw new Error('was read');
       expect(renderMessage(reading.message, 'en')).toMatch(
         reasons[fixture.refused ?? ''] ?? 'none',

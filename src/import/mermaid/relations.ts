@@ -31,7 +31,10 @@ const entries: readonly PartKind[] = endpointKindsWith('holders');
 const toBalancers = endpointKindsWith('leadsToBalancers');
 const forwarders = [...new Set([...endpointKindsWith('balances'), ...toBalancers])];
 
-/** Whether a part is an endpoint that forwards to what its edges lead to. */
+/**
+ * Whether `kind` is an endpoint that forwards traffic along its edges, such as a cloud load
+ * balancer.
+ */
 export function isForwarder(kind: PartKind): kind is (typeof forwarders)[number] {
   return (forwarders as readonly PartKind[]).includes(kind);
 }
@@ -91,7 +94,7 @@ class RelationReader implements Relations {
     right: readonly DiagramPart[],
   ): boolean {
     const mode = edge.stroke === 'dotted' ? 'standby' : 'active';
-    const holds = (vip: DiagramPart, member: DiagramPart): void => {
+    const addHolder = (vip: DiagramPart, member: DiagramPart): void => {
       addTo(this.holders, vip, member);
       if (mode === 'standby') this.waiting.add(member);
     };
@@ -105,18 +108,21 @@ class RelationReader implements Relations {
       this.#pairs(left, right, forwarders, ['control-plane'], (from, to) =>
         this.#forward(from, to, mode),
       ) ||
-      this.#pairs(left, right, entries, ['load-balancer'], holds) ||
-      this.#pairs(left, right, entries, ['control-plane'], holds) ||
+      this.#pairs(left, right, entries, ['load-balancer'], addHolder) ||
+      this.#pairs(left, right, entries, ['control-plane'], addHolder) ||
       this.#readStores(left, right) ||
       this.#readVrrp(edge, left, right)
     );
   }
 
-  /** An edge between two hosts that each have a master and an etcd member connects peers. */
+  /**
+   * Records an edge between masters and etcd members. Skips it if both ends have both, because it
+   * then only connects peers.
+   */
   #readStores(left: readonly DiagramPart[], right: readonly DiagramPart[]): boolean {
-    const both = (side: readonly DiagramPart[]): boolean =>
+    const hasMasterAndEtcd = (side: readonly DiagramPart[]): boolean =>
       side.some(({ kind }) => kind === 'control-plane') && side.some(({ kind }) => kind === 'etcd');
-    if (both(left) && both(right)) return false;
+    if (hasMasterAndEtcd(left) && hasMasterAndEtcd(right)) return false;
     return this.#pairs(left, right, ['control-plane'], ['etcd'], (from, to) =>
       addTo(this.stores, from, to),
     );
@@ -189,7 +195,9 @@ function isImpliedEdge(left: readonly DiagramPart[], right: readonly DiagramPart
   const b = kindsOf(right);
   if (left.every((part) => right.includes(part))) return true;
   const inner: ReadonlySet<PartKind> = new Set<PartKind>(['control-plane', 'etcd', 'worker']);
-  const only = (kinds: Set<PartKind>): boolean => [...kinds].every((kind) => inner.has(kind));
-  const workers = (kinds: Set<PartKind>): boolean => [...kinds].every((kind) => kind === 'worker');
-  return (only(a) && only(b)) || workers(a) || workers(b);
+  const areNodeKinds = (kinds: Set<PartKind>): boolean =>
+    [...kinds].every((kind) => inner.has(kind));
+  const areWorkers = (kinds: Set<PartKind>): boolean =>
+    [...kinds].every((kind) => kind === 'worker');
+  return (areNodeKinds(a) && areNodeKinds(b)) || areWorkers(a) || areWorkers(b);
 }

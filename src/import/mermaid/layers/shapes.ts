@@ -15,7 +15,9 @@ import { firstLine } from '../roles.ts';
 import { workersIn } from '../view-habits.ts';
 import { endpointOfWords, layerPatterns, softwareSetting } from './words.ts';
 
-/** A frame of a diagram by layers, with its shapes in the order of the text. */
+/**
+ * One layer of a layered diagram, such as the masters: its subgraph, and its shapes in text order.
+ */
 export interface TextLayer {
   readonly frame: FlowchartSubgraph;
   readonly kind: ComponentKind | 'device';
@@ -24,24 +26,28 @@ export interface TextLayer {
 
 export type StatedVertex = FlowchartVertex & { readonly stated: StatedFacts };
 
-/** The hosts of a text, by the names that labels and arrows use. */
+/** Resolves the host names that labels and arrows use in a layered diagram. */
 export class LayerHosts {
   readonly #byName = new Map<string, FlowchartVertex>();
   readonly #endings: readonly string[];
 
-  /** @param earlier the layers before an edit. Other labels can still have the names from then */
+  /**
+   * @param earlier the layers before an edit, because other labels may still use a host's old name
+   */
   constructor(
     layers: readonly TextLayer[],
     endings: readonly string[],
     earlier: readonly TextLayer[],
   ) {
     this.#endings = endings;
-    // A guest with its own name never hides a host, because masters and etcd come first.
+    // Indexes masters and etcd first, so that a co-located component with the same name does not
+    // shadow its host.
     const shapes = layers
       .toSorted((a, b) => rankOf(a) - rankOf(b))
       .flatMap((layer) => layer.shapes);
     const named = shapes.filter(({ label }) => !layerPatterns.on.test(label));
-    // After a label was renamed, other labels still have the old name, which is the shape's id.
+    // Indexes by label, then by shape ID. After a label is renamed, other labels still use the old
+    // name, which is the ID.
     for (const keyOf of [
       ({ label }: FlowchartVertex) => firstLine(label),
       ({ id }: FlowchartVertex) => id,
@@ -56,29 +62,39 @@ export class LayerHosts {
     }
   }
 
-  /** The whole name of the host that a text calls `name`. Undefined if it has no shape. */
+  /**
+   * Returns the full name, with its DNS suffix, of the host called `name`. Undefined if it has no
+   * shape.
+   */
   find(name: string): string | undefined {
     const keys = [name, ...this.#endings.map((ending) => mermaidId(name + ending))];
     const [shape] = keys.flatMap((key) => this.#byName.get(key) ?? []);
     return shape && this.nameOf(shape);
   }
 
-  /** The name in a label, with the domain that the shape's id has: `cp-1.corp` for `cp-1-corp[cp-1]`. */
+  /**
+   * Returns the label's name with the DNS suffix found in the shape's ID: `cp-1.corp` for
+   * `cp-1-corp[cp-1]`.
+   */
   nameOf({ id, label }: FlowchartVertex): string {
     const name = firstLine(label);
     if (name.includes('.')) return name;
-    const fits = (ending: string): boolean =>
+    const matchesId = (ending: string): boolean =>
       id.endsWith(mermaidId(`a${ending}`).slice(1)) ||
-      // A long id is cut.
+      // A long ID is truncated, so a prefix also matches.
       (id.length > mermaidId(name).length && mermaidId(name + ending).startsWith(id));
-    return name + (this.#endings.filter(fits).toSorted((a, b) => b.length - a.length)[0] ?? '');
+    return (
+      name + (this.#endings.filter(matchesId).toSorted((a, b) => b.length - a.length)[0] ?? '')
+    );
   }
 }
 
 const rankOf = ({ kind }: TextLayer): number =>
   kind === 'control-plane' ? 0 : kind === 'etcd' ? 1 : 2;
 
-/** Reads `in rack R1` as all views write it, and `in Frankfurt` as a zone. */
+/**
+ * Parses a location line such as `in rack R1`. Without a kind, as in `in Frankfurt`, it is a zone.
+ */
 export function placeInShortLine(line: string): NamedPlace | undefined {
   const name = line.replace(layerPatterns.in, '').slice(0, 512);
   return placeInLine(line) ?? (layerPatterns.in.test(line) ? { kind: 'zone', name } : undefined);
@@ -115,14 +131,15 @@ export function readLayerShape(
   );
   const role = kind === 'device' ? 'load-balancer' : kind;
   const isAlsoWorker = kind !== 'worker' && lines.some((line) => alsoWorker.test(line));
-  // A line such as `13 racks` only sums up the workers of a shape.
+  // A shape such as `40 workers` keeps no further lines, because those such as `13 racks` are only
+  // summaries.
   const kept = kind === 'device' ? ['appliance'] : workersIn(name) === undefined ? others : [];
   return {
     ...vertex,
     label: [name, ...kept].join('\n'),
     stated: {
       roles: isAlsoWorker ? [role, 'worker'] : [role],
-      // The location of a guest only repeats that of its host.
+      // A component on another shape's host keeps only that host, which already has the location.
       places: host === undefined ? places : [host],
       settings:
         kind === 'load-balancer'
@@ -134,7 +151,10 @@ export function readLayerShape(
   };
 }
 
-/** Reads a stadium such as `api (VIP)` above `10.0.0.10:6443`. Undefined for any other shape. */
+/**
+ * Reads an endpoint from a stadium shape with lines such as `api (VIP)` and `10.0.0.10:6443`.
+ * Undefined for any other shape.
+ */
 export function readLayerEndpoint(vertex: FlowchartVertex): StatedVertex | undefined {
   const [first = '', ...below] = vertex.label.split('\n');
   const at = first.lastIndexOf(' (');

@@ -28,8 +28,9 @@ const texts = localizedTexts({
 });
 
 /**
- * Rewrites a diagram by layers: its shapes state their facts, each connection has its own line, and
- * only etcd keeps its frame. Any other flowchart is returned as it is.
+ * Converts Quorate's layered diagram to a plain flowchart: labels become `stated` facts, each
+ * connection gets its own edge, and only etcd keeps its subgraph. Any other flowchart is returned
+ * unchanged.
  * @param earlier the same diagram before an edit
  */
 export function withoutLayers(
@@ -40,9 +41,10 @@ export function withoutLayers(
   readonly remarks: readonly Message[];
 } {
   const before = layersIn(earlier);
-  const layers = withKeptLines(layersIn(flowchart), before);
+  const layers = withRestoredLabels(layersIn(flowchart), before);
   if (layers.length === 0) return { rest: flowchart, remarks: [] };
-  // Deleting the comment with the endings renames no host.
+  // Uses the DNS suffixes from before the edit, so that deleting their Mermaid comment renames no
+  // host.
   const hosts = new LayerHosts(layers, earlier.nameEndings ?? [], before);
   const shapes = readShapes(flowchart, layers, hosts);
   const byId = new Map(layers.map((layer) => [layer.frame.id, layer]));
@@ -57,7 +59,7 @@ export function withoutLayers(
   const edges: FlowchartEdge[] = [];
   for (const edge of flowchart.edges) {
     const [from, to] = [byId.get(edge.from), byId.get(edge.to)];
-    // The ways of clients and workers follow from the endpoints.
+    // Skips edges from clients and workers, because the design derives them from the endpoints.
     if (from?.kind === 'worker' || clients.has(edge.from)) continue;
     if (from === undefined && to === undefined) edges.push(edge);
     else if (edges.length <= mostLayerLines)
@@ -82,11 +84,11 @@ export function withoutLayers(
   const installer = installerInTitle(
     layers.find(({ kind }) => kind === 'control-plane')?.frame.title ?? '',
   );
-  // The invisible link of a deleted note still has its id.
+  // Removes bare `noteN` vertices, which the invisible link of a deleted note leaves behind.
   const leftOver = flowchart.vertices.flatMap(({ id, label }) =>
     label === id && /^note\d+$/.test(id) ? id : [],
   );
-  // A design lists its workers last.
+  // Sorts workers last, as in a design.
   const isWorker = ({ stated }: FlowchartVertex): number => Number(stated?.roles[0] === 'worker');
   const vertices = [...shapes.values()].toSorted((a, b) => isWorker(a) - isWorker(b));
   return {
@@ -98,12 +100,18 @@ export function withoutLayers(
   };
 }
 
-/** A new name that was typed over a whole label changes only the name, so the other lines return. */
-function withKeptLines(layers: readonly TextLayer[], before: readonly TextLayer[]): TextLayer[] {
+/**
+ * Restores the lower lines of a label that the user replaced with only a new name, so that the edit
+ * is just a rename.
+ */
+function withRestoredLabels(
+  layers: readonly TextLayer[],
+  before: readonly TextLayer[],
+): TextLayer[] {
   const labels = new Map(
     before.flatMap(({ shapes }) => shapes.map(({ id, label }) => [id, label])),
   );
-  const complete = (shape: FlowchartVertex): FlowchartVertex => {
+  const restoreLines = (shape: FlowchartVertex): FlowchartVertex => {
     const { id, label } = shape;
     const [first = '', ...lines] = (labels.get(id) ?? label).split('\n');
     if (label.includes('\n') || [id, first, ''].includes(label) || layerPatterns.on.test(label))
@@ -113,14 +121,14 @@ function withKeptLines(layers: readonly TextLayer[], before: readonly TextLayer[
       label: [label, ...(layerPatterns.on.test(first) ? [first] : []), ...lines].join('\n'),
     };
   };
-  return layers.map((layer) => ({ ...layer, shapes: layer.shapes.map(complete) }));
+  return layers.map((layer) => ({ ...layer, shapes: layer.shapes.map(restoreLines) }));
 }
 
 function isClients({ id, label, shape }: FlowchartVertex): boolean {
   return layerPatterns.clients.test(label) || (id === 'clients' && shape === 'stadium');
 }
 
-/** Finds the layers by the ids of their frames, and those of etcd by their cylinders. */
+/** Finds the layers by the IDs of their subgraphs, and the etcd layers by their cylinder shapes. */
 function layersIn({ vertices, subgraphs, edges }: Flowchart): TextLayer[] {
   const byId = new Map(vertices.map((vertex) => [vertex.id, vertex]));
   const kinds = Object.keys(layerIds) as (keyof typeof layerIds)[];
@@ -141,7 +149,7 @@ function layersIn({ vertices, subgraphs, edges }: Flowchart): TextLayer[] {
   });
 }
 
-/** All shapes by their ids, with the facts of those that the layers explain. */
+/** Returns all shapes by ID, with `stated` facts for layer members, endpoints and notes. */
 function readShapes(
   { vertices }: Flowchart,
   layers: readonly TextLayer[],
@@ -151,7 +159,9 @@ function readShapes(
     layer.shapes.map((each) => readLayerShape(each, layer, hosts)),
   );
   const chains = framed.map(({ stated }) => stated.places).toSorted((a, b) => b.length - a.length);
-  /** `place` with the locations around it, as the longest label has them. */
+  /**
+   * Returns `place` with its enclosing locations, taken from the most detailed label that has it.
+   */
   const chainTo = (
     place: NamedPlace | undefined,
     among = chains,
@@ -178,7 +188,7 @@ function readShapes(
       isNoteShape(each) ? readNote(each) : (readLayerEndpoint(each) ?? each),
     ]),
   );
-  // Only masters name the region of their zone.
+  // Adds the region to shapes that name only a zone, because only the labels of masters include it.
   const inRegions = chains
     .filter(([first]) => first?.kind === 'region')
     .map((each) => each.slice(0, 2));
@@ -195,7 +205,10 @@ function readShapes(
   return shapes;
 }
 
-/** The port at a VIP or DNS name is that of the load balancers behind it, so they get that setting. */
+/**
+ * Moves the port in the label of a VIP or DNS name to the load balancers behind it, which store
+ * that setting.
+ */
 function movePortsToBalancers(
   shapes: Map<string, FlowchartVertex>,
   edges: readonly FlowchartEdge[],

@@ -3,7 +3,10 @@ import { softwareNames } from '../../../design/model/load-balancer-settings.ts';
 import type { StatedFacts } from '../../flowchart.ts';
 import { providerOf } from '../roles.ts';
 
-/** The words of a diagram by layers in both languages, whether the Chinese texts are loaded or not. */
+/**
+ * Patterns for the wording of a layered diagram. Chinese is hard-coded, so that it is recognised
+ * even if that locale is not loaded.
+ */
 export const layerPatterns = {
   needs: /: needs \d+ of \d+$|：\d+ 个中需 \d+ 个$/,
   clients: /^(?:Clients|客户端)$/,
@@ -37,7 +40,8 @@ export function endpointOfWords(words: string): StatedEndpoint | undefined {
   if (/^(?:DNS name|DNS 域名)$/.test(words)) return ['dns', { healthChecks: false }];
   if (/^(?:DNS with health checks|带健康检查的域名)$/.test(words))
     return ['dns', { healthChecks: true }];
-  // A direct endpoint has lines like a DNS name.
+  // A direct endpoint gets the role `dns`, because its edges are read alike. The setting restores
+  // its real `kind`.
   return /^(?:direct endpoint|直连入口)$/.test(words) ? ['dns', { kind: 'direct' }] : undefined;
 }
 
