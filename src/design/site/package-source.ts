@@ -4,7 +4,7 @@ import { dnsNameOrIp } from './api-endpoint.ts';
 
 export const publicSource = 'https://pkgs.k8s.io';
 
-/** The settings that name the mirror of a web server, and the server that each replaces. */
+/** For each mirror setting, the public download URL that it replaces. */
 export const publicSources = {
   packageSource: publicSource,
   containerdSource: 'https://download.docker.com/linux',
@@ -36,7 +36,10 @@ export function mirrorUrl(text: string): string | undefined {
     : `${scheme.toLowerCase()}://${urlHost(host)}${port}${path}`;
 }
 
-/** Some mirrors have other names for the folders, so a source can already contain them: `…/core/stable`. */
+/**
+ * Returns the URL of the stable Kubernetes packages: the source plus `/core:/stable:`. Some mirrors
+ * name these folders differently, so a URL such as `…/core/stable` is kept.
+ */
 export function stableFolder(mirror: string | undefined): string {
   const source = mirror ?? publicSource;
   return /\/stable:?$/.test(source) ? source : `${source}/core:/stable:`;

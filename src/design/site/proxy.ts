@@ -20,7 +20,10 @@ export function proxyUrl(text: string): string | undefined {
   return `${scheme.toLowerCase()}://${urlHost(host)}${port === undefined ? '' : `:${port}`}`;
 }
 
-/** Returns an exception as programs read it: a domain with its subdomains, an address or a network. */
+/**
+ * Normalises a `no_proxy` entry: a domain (`*.x` becomes `.x`), an address or a CIDR. Undefined if
+ * invalid.
+ */
 export function proxyException(text: string): string | undefined {
   const [, dot = '', name = ''] = /^(\*?\.)?(.*)$/s.exec(text.trim()) ?? [];
   const domain = dnsName(name);

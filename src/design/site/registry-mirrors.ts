@@ -3,10 +3,12 @@ import { groupBy } from '../model/group-by.ts';
 import type { Cluster } from '../model/topology.ts';
 import { mirrorUrl } from './package-source.ts';
 
-/** containerd reads the mirrors of each registry from a folder in this one, at every pull. */
+/**
+ * containerd's folder of mirror configs, with one subfolder per registry. It is read at every pull.
+ */
 export const mirrorsFolder = '/etc/containerd/certs.d';
 
-/** Stands for every registry without mirrors of its own. */
+/** containerd's name for all registries that have no mirror config of their own. */
 export const anyRegistry = '_default';
 
 export interface RegistryMirror {
@@ -35,7 +37,10 @@ export function mirrorsOf({
   );
 }
 
-/** A port is written as `_5000_`, because Windows cannot unpack a name with a colon. */
+/**
+ * The path of a registry's `hosts.toml`. A port is written as `_5000_`, because Windows cannot
+ * unpack a name with a colon.
+ */
 export function mirrorsFile(registry: string): `/${string}` {
   return `${mirrorsFolder}/${registry.replace(/:(\d+)$/, '_$1_')}/hosts.toml`;
 }

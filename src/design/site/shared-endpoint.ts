@@ -3,9 +3,9 @@ import { canonicalIp } from '../model/ip.ts';
 import { buildSite } from './site.ts';
 
 /**
- * The name or address that the config files would use for the API anyway. Only the user knows other
- * names. Undefined if clients would then depend on a single master, or on one of several load
- * balancers.
+ * Returns the API name or address that follows from the design's elements, without
+ * `cluster.endpoint`. Undefined if clients would then depend on a single master, or on one of
+ * several load balancers.
  */
 export function sharedEndpoint(index: TopologyIndex): string | undefined {
   const { drawn: endpoint, endpoint: shape } = buildSite(index).endpoint;

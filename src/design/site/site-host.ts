@@ -7,15 +7,18 @@ export interface SiteHost {
   readonly access: Access;
   /** RFC 1123 host name, unique in the design. */
   readonly name: string;
-  /** What commands call it instead, if a plan has another host with its name. */
+  /** Replaces `name` in commands if a change plan has two hosts with the same name. */
   readonly login?: string;
   /** Folder in the bundle: `hosts/<name>`. */
   readonly folder: string;
   /** Node address in canonical spelling. Undefined if the design has none, or an invalid one. */
   readonly address: string | undefined;
-  /** All of its addresses that are addresses, canonical, without repetition. */
+  /** All valid IP addresses of the host, in canonical form and without duplicates. */
   readonly addresses: readonly string[];
-  /** Of several components of one kind on a host the first in the document counts. */
+  /**
+   * The host's components by kind. If it has several of one kind, the first in the document is
+   * used.
+   */
   readonly loadBalancer: LoadBalancer | undefined;
   readonly controlPlane: ControlPlane | undefined;
   readonly worker: Worker | undefined;

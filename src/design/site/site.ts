@@ -27,7 +27,7 @@ export interface Site {
   readonly endpoint: ApiEndpoint;
 }
 
-/** An etcd cluster that systemd runs, with those members that files are written for. */
+/** An external etcd cluster, run by systemd, with the members that get config files. */
 export interface ExternalCluster {
   readonly cluster: EtcdCluster;
   readonly members: readonly ExternalMember[];
@@ -43,7 +43,7 @@ export interface ExternalMember {
 // Names that Windows opens as a device, whatever follows the first dot.
 const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/;
 
-function hostName(text: string): string {
+function safeHostName(text: string): string {
   const slug = hostnameSlug(text, 'host');
   return DEVICE.test(slug) ? `host-${slug}` : slug;
 }
@@ -58,12 +58,12 @@ export const buildSite = memoizeWeak((index: TopologyIndex): Site => {
   const drawn = [...index.hosts.values()];
   const names = uniqueNames(
     drawn.map(({ id, name }) => withRoleIfNumber(name, roleOf(index, id))),
-    hostName,
+    safeHostName,
   );
   const access = accessOf(index.topology.cluster);
   const hasKubeVip = index.topology.endpoints.some(({ kind }) => kind === 'kube-vip');
   const hosts = drawn.map((host, at): SiteHost => {
-    const name = names[at] ?? hostName(host.name);
+    const name = names[at] ?? safeHostName(host.name);
     const components = index.componentsOnHost.get(host.id) ?? [];
     const first = nodeAddress(host);
     return {
@@ -172,7 +172,7 @@ export function usesIpv6(addresses: Iterable<string>): boolean {
   return [...addresses].some((address) => ipFamily(address) === 'IPv6');
 }
 
-/** An address as part of a URL or of `host:port`. */
+/** Puts an IPv6 address in brackets, for a URL or `host:port`. */
 export function urlHost(address: string): string {
   return address.includes(':') ? `[${address}]` : address;
 }
@@ -180,8 +180,8 @@ export function urlHost(address: string): string {
 const mostListedHosts = 200;
 
 /**
- * The hosts that a file on every host may list. A large design leaves out the hosts that are only
- * workers, or its bundle would grow with the square of its hosts.
+ * The hosts to list in files that every host gets. A large design leaves out pure workers, because
+ * its bundle would otherwise grow quadratically.
  */
 export function hostsListedEverywhere({ hosts }: Site): readonly SiteHost[] {
   if (hosts.length <= mostListedHosts) return hosts;

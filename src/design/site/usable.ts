@@ -3,11 +3,12 @@ import { etcdOptionsWithProperty } from '../model/etcd-settings.ts';
 import { ipFamily } from '../model/ip.ts';
 import type { EtcdCluster, ProgramOption } from '../model/topology.ts';
 
-// Which values a config file can hold. Exporters skip the others, and one rule reports them.
+// This file checks which values can be written to a config file. Exporters skip the others, and one
+// rule reports them.
 
 /**
- * Linux allows up to 15 characters. None of these needs quoting. `10.0.0.6` would fit, but is an
- * address in the wrong field.
+ * Whether a text is a Linux interface name: up to 15 characters that need no quoting. An IP address
+ * such as `10.0.0.6` is rejected as entered in the wrong field.
  */
 export function isInterfaceName(name: string): boolean {
   return (
@@ -28,7 +29,7 @@ export function hasUsableQuota({ quotaBackendBytes }: EtcdCluster): boolean {
   return quotaBackendBytes >= 0 && Number.isSafeInteger(quotaBackendBytes);
 }
 
-/** Why a flag of etcd is not written. Undefined if it is. */
+/** Why a user's etcd flag is left out of the exported files. Undefined if it is exported. */
 export function whyEtcdFlagIsSkipped({
   name,
   value,

@@ -4,15 +4,16 @@ import { writeDocument } from '../persistence/write-document.ts';
 const most = 20;
 
 /**
- * The last texts of a file, by their design. An undo can then write the old text again, with the
- * comments of the elements that it brings back, so that git sees no change.
+ * Remembers the recent texts of a file, keyed by the design in them. An undo can then restore the
+ * exact old text with its comments, so that git sees no change.
  */
 export class EarlierTexts {
   readonly #texts = new Map<string, string>();
 
   add(topology: Topology, text: string): void {
     const design = writeDocument(topology);
-    // Somebody has formatted the file or written comments. Older texts would undo that, too.
+    // The same design with another text means that the user reformatted or commented the file.
+    // Forget the older texts, which would revert that.
     if ((this.#texts.get(design) ?? text) !== text) this.#texts.clear();
     this.#texts.delete(design);
     this.#texts.set(design, text);
@@ -20,7 +21,10 @@ export class EarlierTexts {
     if (this.#texts.size > most) this.#texts.delete(oldest);
   }
 
-  /** The text for a design: the earlier one, unless it lacks a comment of the rewritten one. */
+  /**
+   * Returns the remembered text of `topology`, or `rewritten` if there is none or it lacks a
+   * comment of `rewritten`.
+   */
   textFor(topology: Topology, rewritten: string): string {
     const earlier = this.#texts.get(writeDocument(topology));
     if (earlier === undefined) return rewritten;

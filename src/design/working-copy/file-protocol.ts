@@ -1,24 +1,28 @@
 /**
- * How the page reads and writes a file of `quorate open`. Each request carries the token.
- * - `GET` returns the bytes and their tag: 204 if the file is gone, 304 if the tag is still the same.
- * - `PUT` replaces the file only if it still has the tag in `If-Match`. Otherwise it returns 412.
+ * The id and token with which the page reads and writes a file of `quorate open`. Each request
+ * carries the token.
+ * - `GET` returns the bytes and their ETag: 204 if the file is deleted, 304 if the ETag is
+ *   unchanged.
+ * - `PUT` replaces the file only if it still has the ETag in `If-Match`. Otherwise it returns 412.
  */
 export interface FileLink {
-  /** The same for one file in every run, so that the browser finds its design again. */
+  /**
+   * Identifies the file across runs of `quorate open`, so that the browser finds its design again.
+   */
   readonly id: string;
-  /** A secret of this run. */
+  /** The secret that authorises requests during this run of `quorate open`. */
   readonly token: string;
 }
 
 export const fileHeaders = {
   token: 'x-quorate-token',
-  /** In every answer to a request with the right token. */
+  /** The header with the file name, in every response to a request with the right token. */
   name: 'x-quorate-name',
-  /** Whether a page wrote the current content. */
+  /** The header that shows whether the web page wrote the file's current content. */
   byPage: 'x-quorate-by-page',
 } as const;
 
-/** The tag of a file that does not exist. */
+/** The ETag of a file that does not exist. */
 export const goneTag = '"gone"';
 
 export const mostFileBytes = 64_000_000;
@@ -27,7 +31,7 @@ export function filePath(id: string): string {
   return `/file/${id}`;
 }
 
-/** The link as the fragment of an address, which browsers send to nobody. */
+/** Encodes a `FileLink` as a URL fragment, which browsers never send to a server. */
 export function fileFragment({ id, token }: FileLink): string {
   return `#file=${id}.${token}`;
 }

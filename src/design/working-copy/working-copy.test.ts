@@ -10,7 +10,7 @@ import { mergeDesigns } from './merge-designs.ts';
 const base = templates.find(({ id }) => id === 'stacked-3-zones')!.build();
 const [first = '', second = '', third = ''] = base.hosts.map(({ id }) => id);
 
-function after(...commands: Command[]): Topology {
+function designAfter(...commands: Command[]): Topology {
   return commands.reduce((design, command) => {
     const result = applyCommand(design, command);
     if (!result.ok) throw new Error(result.reason.text.en);
@@ -20,24 +20,24 @@ function after(...commands: Command[]): Topology {
 
 const rename = (id: string, name: string): Command => ({ type: 'rename', id, name });
 const remove = (id: string): Command => ({ type: 'remove', ids: [id] });
-const address = (id: string): Command => ({
+const setAddress = (id: string): Command => ({
   type: 'update-element',
   collection: 'hosts',
   id,
   patch: { addresses: ['10.9.9.9'] },
 });
-const before = (id: string, next: string): Command => ({
+const moveBefore = (id: string, next: string): Command => ({
   type: 'reorder',
   id,
   next,
   side: 'before',
 });
-const worker = (host: string): Command => ({
+const addWorker = (host: string): Command => ({
   type: 'add-component',
   kind: 'worker',
   target: { host },
 });
-const setting = (patch: Record<string, unknown>): Command => ({
+const patchCluster = (patch: Record<string, unknown>): Command => ({
   type: 'update-settings',
   part: 'cluster',
   patch,
@@ -46,26 +46,30 @@ const setting = (patch: Record<string, unknown>): Command => ({
 describe('mergeDesigns', () => {
   it.each([
     ['two hosts', rename(first, 'a'), rename(second, 'b')],
-    ['two properties of one host', rename(first, 'a'), address(first)],
-    ['two settings', setting({ clusterName: 'a' }), setting({ plannedNodes: 7 })],
+    ['two properties of one host', rename(first, 'a'), setAddress(first)],
+    ['two settings', patchCluster({ clusterName: 'a' }), patchCluster({ plannedNodes: 7 })],
     ['a removed and a changed host', remove(first), rename(second, 'b')],
-    ['a new and a removed element', worker(second), remove(first)],
-    ['an order and a name', before(third, first), rename(first, 'a')],
+    ['a new and a removed element', addWorker(second), remove(first)],
+    ['an order and a name', moveBefore(third, first), rename(first, 'a')],
     ['the same change twice', rename(first, 'a'), rename(first, 'a')],
   ])('keeps both changes of %s', (_name, one, other) => {
-    expect(mergeDesigns(base, after(one), after(other))).toEqual(after(one, other));
-    expect(mergeDesigns(base, after(other), after(one))).toEqual(after(one, other));
+    expect(mergeDesigns(base, designAfter(one), designAfter(other))).toEqual(
+      designAfter(one, other),
+    );
+    expect(mergeDesigns(base, designAfter(other), designAfter(one))).toEqual(
+      designAfter(one, other),
+    );
   });
 
   it.each([
     ['one property', rename(first, 'a'), rename(first, 'b')],
-    ['a host that is removed and changed', remove(first), address(first)],
-    ['a host that is removed and used', remove(first), worker(first)],
-    ['two new elements with one id', worker(first), worker(second)],
-    ['two orders', before(third, first), before(second, first)],
+    ['a host that is removed and changed', remove(first), setAddress(first)],
+    ['a host that is removed and used', remove(first), addWorker(first)],
+    ['two new elements with one id', addWorker(first), addWorker(second)],
+    ['two orders', moveBefore(third, first), moveBefore(second, first)],
   ])('leaves %s to a person', (_name, one, other) => {
-    expect(mergeDesigns(base, after(one), after(other))).toBeUndefined();
-    expect(mergeDesigns(base, after(other), after(one))).toBeUndefined();
+    expect(mergeDesigns(base, designAfter(one), designAfter(other))).toBeUndefined();
+    expect(mergeDesigns(base, designAfter(other), designAfter(one))).toBeUndefined();
   });
 });
 
