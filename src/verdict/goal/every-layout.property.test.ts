@@ -14,14 +14,14 @@ import { hostTotal, sizeOf, sum, type GoalFront, type GoalLayout } from './layou
 const mostHosts = 5;
 
 /** All ways to put hosts into zones. */
-function spreads(count: number, zones: number): readonly (readonly number[])[] {
+function allDistributions(count: number, zones: number): readonly (readonly number[])[] {
   if (zones === 1) return [[count]];
   return Array.from({ length: count + 1 }, (_, n) =>
-    spreads(count - n, zones - 1).map((rest) => [n, ...rest]),
+    allDistributions(count - n, zones - 1).map((rest) => [n, ...rest]),
   ).flat();
 }
 
-function* layouts(zones: number): Generator<GoalLayout> {
+function* allLayouts(zones: number): Generator<GoalLayout> {
   const none = Array.from({ length: zones }, () => 0);
   for (const masters of [1, 3, 5]) {
     const fronts: readonly GoalFront[] =
@@ -29,8 +29,8 @@ function* layouts(zones: number): Generator<GoalLayout> {
     for (const front of fronts) {
       const balancers = front === 'own-hosts' ? [2, 3, 4] : [0];
       for (const count of balancers.filter((n) => masters + n <= mostHosts)) {
-        for (const each of spreads(masters, zones)) {
-          for (const other of count === 0 ? [none] : spreads(count, zones)) {
+        for (const each of allDistributions(masters, zones)) {
+          for (const other of count === 0 ? [none] : allDistributions(count, zones)) {
             yield { front, masters: each, etcd: none, balancers: other };
           }
         }
@@ -45,8 +45,11 @@ const goalWith = (zones: number): Goal => ({
   mostHosts,
 });
 
-/** What the exact analysis says, which knows nothing of layouts. */
-function analysed(layout: GoalLayout): Survival {
+/**
+ * Returns what a layout survives according to the exact analysis, as an independent check of
+ * `survivalOf`.
+ */
+function exactSurvivalOf(layout: GoalLayout): Survival {
   const index = indexTopology(buildGoalDesign(goalWith(layout.masters.length), layout));
   const { host, zone } = computeTolerances(index);
   const plan = failureModelOf(index);
@@ -61,7 +64,7 @@ function analysed(layout: GoalLayout): Survival {
 }
 
 const known = [1, 2, 3].map((zones) =>
-  [...layouts(zones)].map((layout) => ({ layout, survives: analysed(layout) })),
+  [...allLayouts(zones)].map((layout) => ({ layout, survives: exactSurvivalOf(layout) })),
 );
 
 const isEnough = (has: Survival, needs: Survival): boolean =>
@@ -101,7 +104,7 @@ it('finds a design whenever there is one, and the smallest', () => {
       const fewest = Math.min(...fitting.map(({ layout }) => hostTotal(sizeOf(layout))));
       expect(choices[0]!.hosts).toBe(fewest);
       for (const { layout, survives } of choices) {
-        expect(analysed(layout)).toEqual(survives);
+        expect(exactSurvivalOf(layout)).toEqual(survives);
         expect(sum(layout.masters) + sum(layout.balancers)).toBeLessThanOrEqual(most);
       }
     }),

@@ -27,7 +27,7 @@ export interface HostCounts {
   readonly balancers: number;
 }
 
-/** The same, by zone. */
+/** Number of hosts by role, with one entry for each zone. */
 export interface GoalLayout {
   readonly front: GoalFront;
   readonly masters: readonly number[];

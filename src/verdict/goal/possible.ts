@@ -5,23 +5,23 @@ import { mostGoalHosts, type Goal } from './goal.ts';
 import type { GoalLayout } from './layout.ts';
 import { survivingLayouts } from './survivors.ts';
 
-/** The demands that can be given up, first those that are easiest to change. */
+/** The constraints of a goal that can be relaxed, the easiest to change first. */
 export const goalParts = ['minutes', 'mostHosts', 'room', 'hosts', 'hostToo', 'zones'] as const;
 export type GoalPart = (typeof goalParts)[number];
 
-/** The goal without some of its demands. */
+/** Returns the goal without the constraints in `given`. */
 export function relaxedGoal(goal: Goal, given: readonly GoalPart[]): Goal {
   const { survive, zones } = goal;
-  const has = (demand: GoalPart): boolean => given.includes(demand);
+  const isDropped = (demand: GoalPart): boolean => given.includes(demand);
   return {
     ...goal,
-    mostMinutes: has('minutes') ? Infinity : goal.mostMinutes,
-    mostHosts: has('mostHosts') ? mostGoalHosts : goal.mostHosts,
-    zones: has('room') ? zones.map((zone) => ({ ...zone, room: mostGoalHosts })) : zones,
+    mostMinutes: isDropped('minutes') ? Infinity : goal.mostMinutes,
+    mostHosts: isDropped('mostHosts') ? mostGoalHosts : goal.mostHosts,
+    zones: isDropped('room') ? zones.map((zone) => ({ ...zone, room: mostGoalHosts })) : zones,
     survive: {
-      hosts: has('hosts') ? 0 : survive.hosts,
-      zones: has('zones') ? 0 : survive.zones,
-      hostToo: !has('hostToo') && !has('zones') && survive.hostToo,
+      hosts: isDropped('hosts') ? 0 : survive.hosts,
+      zones: isDropped('zones') ? 0 : survive.zones,
+      hostToo: !isDropped('hostToo') && !isDropped('zones') && survive.hostToo,
     },
   };
 }

@@ -5,10 +5,10 @@ import { downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './poss
 import { survivingLayouts } from './survivors.ts';
 import { smallNumberWord, zoneNoun } from '../analysis/words.ts';
 
-/** A change of the goal with which there is a design. */
+/** A change that makes an impossible goal reachable. */
 export interface Remedy {
   readonly label: Message;
-  /** Absent for advice that no goal expresses, such as two clusters. */
+  /** The changed goal. Absent for advice that a `Goal` cannot express, such as two clusters. */
   readonly goal?: Goal;
 }
 
@@ -30,33 +30,39 @@ const texts = localizedTexts({
     'Keep most etcd members in one {zone}, and snapshots in the other (without the first, the API stops until you rebuild etcd by hand)',
 });
 
-/** The smallest change of each demand that is enough on its own. */
+/**
+ * Returns the ways to make an impossible goal reachable, each by relaxing one constraint. `core`
+ * lists the conflicting constraints.
+ */
 export function remediesFor(goal: Goal, core: readonly GoalPart[]): readonly Remedy[] {
   const isPair = goal.zones.length === 2 && goal.survive.zones === 1;
   const clusters = message(texts.clusters, { zone: zoneNoun(goal.kind) });
   const remedies: readonly (Remedy | undefined)[] = [
-    // Nobody builds a zone to save minutes.
-    core.includes('minutes') ? undefined : oneZoneMore(goal),
+    // Do not suggest another zone just to meet the downtime limit.
+    core.includes('minutes') ? undefined : addZoneRemedy(goal),
     isPair ? { label: clusters } : undefined,
-    moreHosts(goal),
-    moreMinutes(goal),
-    ...fewerFailures(goal),
-    ...bestWithTwo(goal, isPair).map((label) => ({ label })),
+    moreHostsRemedy(goal),
+    moreDowntimeRemedy(goal),
+    ...lowerToleranceRemedies(goal),
+    ...adviceForTwo(goal, isPair).map((label) => ({ label })),
   ];
   return remedies
     .filter((remedy) => remedy !== undefined)
     .filter(({ goal: changed }) => changed === undefined || isPossible(changed));
 }
 
-/** Says what is best with only two hosts or two zones, and what that costs. */
-function bestWithTwo({ zones, kind, mostHosts, survive }: Goal, hasTwoZones: boolean): Message[] {
+/**
+ * Returns advice for users with only two hosts or two zones: the best possible setup, and its
+ * drawback.
+ */
+function adviceForTwo({ zones, kind, mostHosts, survive }: Goal, hasTwoZones: boolean): Message[] {
   const hosts = Math.min(mostHosts, sum(zones.map(({ room }) => room)));
   if (hosts === 2 && survive.hosts <= 1)
     return [message(texts.smallVoter), message(texts.oneMaster)];
   return hasTwoZones && hosts > 2 ? [message(texts.mainZone, { zone: zoneNoun(kind) })] : [];
 }
 
-function oneZoneMore(goal: Goal): Remedy | undefined {
+function addZoneRemedy(goal: Goal): Remedy | undefined {
   const { kind, zones } = goal;
   if (zones.length >= mostGoalZones) return undefined;
   const names = new Set(zones.map(({ name }) => name));
@@ -68,7 +74,7 @@ function oneZoneMore(goal: Goal): Remedy | undefined {
   };
 }
 
-function moreHosts(goal: Goal): Remedy | undefined {
+function moreHostsRemedy(goal: Goal): Remedy | undefined {
   const wide = relaxedGoal(goal, ['minutes', 'mostHosts', 'room']);
   const [smallest] = survivingLayouts(wide);
   if (smallest === undefined) return undefined;
@@ -80,7 +86,7 @@ function moreHosts(goal: Goal): Remedy | undefined {
   return { label: message(text, data), goal: { ...allowed, zones: wide.zones } };
 }
 
-function moreMinutes(goal: Goal): Remedy | undefined {
+function moreDowntimeRemedy(goal: Goal): Remedy | undefined {
   const [smallest] = survivingLayouts(relaxedGoal(goal, ['minutes']));
   if (goal.mostMinutes === Infinity || smallest === undefined) return undefined;
   const count = Math.ceil(downtimeOfLayout(goal, smallest.layout)?.minutesPerYear ?? Infinity);
@@ -90,20 +96,20 @@ function moreMinutes(goal: Goal): Remedy | undefined {
   };
 }
 
-function* fewerFailures(goal: Goal): Generator<Remedy> {
+function* lowerToleranceRemedies(goal: Goal): Generator<Remedy> {
   const { survive, kind } = goal;
   const zone = zoneNoun(kind);
-  const survives = (changed: Partial<Goal['survive']>): Goal => ({
+  const goalSurviving = (changed: Partial<Goal['survive']>): Goal => ({
     ...goal,
     survive: { ...survive, ...changed },
   });
   if (survive.hostToo) {
-    yield { label: message(texts.noHostToo, { zone }), goal: survives({ hostToo: false }) };
+    yield { label: message(texts.noHostToo, { zone }), goal: goalSurviving({ hostToo: false }) };
   }
   if (survive.hosts > 1) {
     const count = survive.hosts - 1;
     const data = { number: smallNumberWord(count), count, before: smallNumberWord(survive.hosts) };
-    yield { label: message(texts.hosts, data), goal: survives({ hosts: count }) };
+    yield { label: message(texts.hosts, data), goal: goalSurviving({ hosts: count }) };
   }
   if (survive.zones === 0) return;
   const count = survive.zones - 1;
@@ -114,6 +120,6 @@ function* fewerFailures(goal: Goal): Generator<Remedy> {
   };
   yield {
     label: count === 0 ? message(texts.noZone, { zone }) : message(texts.zones, data),
-    goal: survives({ zones: count, hostToo: count > 0 && survive.hostToo }),
+    goal: goalSurviving({ zones: count, hostToo: count > 0 && survive.hostToo }),
   };
 }

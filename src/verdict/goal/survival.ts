@@ -13,7 +13,10 @@ export function enoughHostsRemain(
   return sum(counts) - hosts >= needs && elsewhere - (hostToo ? 1 : 0) >= needs;
 }
 
-/** Whether a layout survives failures. Counts only, and so agrees with the exact analysis. */
+/**
+ * Whether a layout survives the failures in `survive`. It only counts hosts, which gives the same
+ * result as the exact analysis.
+ */
 export function isSurvivor(
   { masters, etcd, balancers, front }: GoalLayout,
   survive: Survival,
@@ -26,16 +29,16 @@ export function isSurvivor(
   );
 }
 
-/** All that a layout survives. */
+/** Returns the largest numbers of host and zone failures that a layout survives. */
 export function survivalOf(layout: GoalLayout): Survival {
-  const most = (of: 'hosts' | 'zones'): number => {
+  const maxFailures = (of: 'hosts' | 'zones'): number => {
     let n = 0;
     while (isSurvivor(layout, { hosts: 0, zones: 0, hostToo: false, [of]: n + 1 })) n += 1;
     return n;
   };
-  const zones = layout.masters.length === 1 ? 0 : most('zones');
+  const zones = layout.masters.length === 1 ? 0 : maxFailures('zones');
   return {
-    hosts: most('hosts'),
+    hosts: maxFailures('hosts'),
     zones,
     hostToo: zones > 0 && isSurvivor(layout, { hosts: 0, zones: 1, hostToo: true }),
   };

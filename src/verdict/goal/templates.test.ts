@@ -9,7 +9,10 @@ import { hostTotal, type GoalFront, type HostCounts } from './layout.ts';
 import { survivingLayouts } from './survivors.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 
-/** Templates for which the search knows the same parts. Five masters share the load of many nodes. */
+/**
+ * The templates whose layout the goal search can also produce. It tries external etcd only for many
+ * `nodes`.
+ */
 const cases: readonly (readonly [id: string, front: GoalFront, masters: number, nodes: number])[] =
   [
     ['stacked-3-zones', 'own-hosts', 3, 100],

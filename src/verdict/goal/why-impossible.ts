@@ -16,7 +16,7 @@ import { firstWord, smallNumberWord, zoneNoun } from '../analysis/words.ts';
 
 /** Why no design reaches a goal, and the smallest changes of the goal that help. */
 export interface Impossible {
-  /** The demands that contradict each other. Without any of them, there is a design. */
+  /** A minimal set of constraints that conflict with each other. */
   readonly demands: readonly GoalPart[];
   readonly heading: Message;
   readonly reason: Message;
@@ -52,7 +52,10 @@ const texts = localizedTexts({
   another: 'another host at the same time',
 });
 
-/** Gives up one demand after the other. Those without which nothing changes are not the reason. */
+/**
+ * Explains why no design meets the goal, or returns undefined if one does. It drops each constraint
+ * without which the goal is still impossible. The rest are the conflict.
+ */
 export function whyImpossible(goal: Goal): Impossible | undefined {
   if (isPossible(goal)) return undefined;
   const given: GoalPart[] = [];
@@ -70,23 +73,24 @@ export function whyImpossible(goal: Goal): Impossible | undefined {
 
 function headingFor({ zones, kind, mostHosts }: Goal, core: readonly GoalPart[]): Message {
   const isLimited = core.includes('minutes') || core.includes('room');
-  const data = (count: number): MessageData => ({
+  const countData = (count: number): MessageData => ({
     Number: firstWord(count),
     count,
     zones: zoneNoun(kind, count),
   });
-  if (core.join() === 'zones') return message(texts.fewZones, data(zones.length));
+  if (core.join() === 'zones') return message(texts.fewZones, countData(zones.length));
   return core.includes('mostHosts')
-    ? message(texts.fewHosts, data(mostHosts))
+    ? message(texts.fewHosts, countData(mostHosts))
     : message(isLimited ? texts.none : texts.upToSeven);
 }
 
 function reasonFor(goal: Goal, core: readonly GoalPart[]): Message {
   const { survive, zones, kind } = goal;
-  if (core.includes('minutes')) return minutesReason(goal, core);
+  if (core.includes('minutes')) return downtimeReason(goal, core);
   const open = zones.filter(({ room }) => room > 0).length;
-  if (core.includes('zones') && open <= 2 * survive.zones) return splitReason(open, survive, kind);
-  // The fewest etcd members that can survive the failures, if there is room for them anywhere.
+  if (core.includes('zones') && open <= 2 * survive.zones)
+    return tooFewZonesReason(open, survive, kind);
+  // Find the smallest design that survives the failures if hosts and downtime are unlimited.
   const [smallest] = survivingLayouts(relaxedGoal(goal, ['minutes', 'mostHosts', 'room']));
   if (smallest === undefined) {
     if (!survive.hostToo) return message(texts.voters);
@@ -101,14 +105,14 @@ function reasonFor(goal: Goal, core: readonly GoalPart[]): Message {
   }
   const voters = smallest.size.masters;
   return message(texts.need, {
-    losses: lossesIn(survive, kind, core),
+    losses: describeLosses(survive, kind, core),
     voters: smallNumberWord(voters),
     rest: smallNumberWord((voters + 1) / 2),
-    limit: limitReason(goal, core, voters),
+    limit: hostLimitReason(goal, core, voters),
   });
 }
 
-function limitReason(
+function hostLimitReason(
   { survive, zones, kind, mostHosts }: Goal,
   core: readonly GoalPart[],
   voters: number,
@@ -129,7 +133,11 @@ function limitReason(
   return message(texts.share, data);
 }
 
-function lossesIn({ hosts, zones }: Survival, kind: ZoneKind, core: readonly GoalPart[]): Message {
+function describeLosses(
+  { hosts, zones }: Survival,
+  kind: ZoneKind,
+  core: readonly GoalPart[],
+): Message {
   const losses: Message[] = [];
   if (hosts > 0 && core.includes('hosts')) {
     losses.push(message(texts.hosts, { number: smallNumberWord(hosts), count: hosts }));
@@ -143,13 +151,14 @@ function lossesIn({ hosts, zones }: Survival, kind: ZoneKind, core: readonly Goa
   return inTurn(texts.and, losses);
 }
 
-function minutesReason(goal: Goal, core: readonly GoalPart[]): Message {
+function downtimeReason(goal: Goal, core: readonly GoalPart[]): Message {
   const least = Math.min(
     ...[...survivingLayouts(goal)].map(
       ({ layout }) => downtimeOfLayout(goal, layout)?.minutesPerYear ?? Infinity,
     ),
   );
-  // 1.3 minutes are “about 1 minute” elsewhere, so they must not become two here.
+  // Round up to a tenth below 10 minutes. Otherwise 1.3 would be “two minutes” here, but “about 1
+  // minute” elsewhere.
   const count = least < 10 ? Math.ceil(least * 10) / 10 : Math.ceil(least);
   const minutes: MessageValue = smallNumberWord(count);
   if (!core.includes('mostHosts')) return message(texts.minutes, { minutes, count });
@@ -157,7 +166,7 @@ function minutesReason(goal: Goal, core: readonly GoalPart[]): Message {
   return message(texts.minutesWithin, { hosts: smallNumberWord(most), most, minutes, count });
 }
 
-function splitReason(zones: number, survive: Survival, kind: ZoneKind): Message {
+function tooFewZonesReason(zones: number, survive: Survival, kind: ZoneKind): Message {
   if (zones <= 1) return message(texts.oneZone, { zone: zoneNoun(kind) });
   if (zones === 2) return message(texts.twoZones, { zones: zoneNoun(kind, 2) });
   return message(texts.split, {

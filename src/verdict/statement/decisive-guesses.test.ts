@@ -12,7 +12,7 @@ import { sayVerdict } from './say-verdict.ts';
 
 const en = (text: Message): string => renderMessage(text, 'en');
 
-function lose(index: TopologyIndex, ...names: readonly string[]) {
+function simulateLossOf(index: TopologyIndex, ...names: readonly string[]) {
   const { hosts, failureDomains } = index.topology;
   const failed = [...hosts, ...failureDomains].filter(({ name }) => names.includes(name));
   const scenario = { failed: failed.map(({ id }) => id) };
@@ -53,13 +53,13 @@ it.each([
   ],
 ])('says “%s” for %s, but not for %s', (condition, doubtful, safe, design) => {
   const index = indexTopology(design.build());
-  const played = lose(index, doubtful);
+  const played = simulateLossOf(index, doubtful);
   const { colour, result } = sayFailure(index, played)!;
   expect(`${colour} ${en(result)}`).toMatch(/^amber The API keeps working, if /);
   expect(en(result)).toContain(condition);
   const { outcome } = resultOf(index, { name: result, ids: played.scenario.failed });
   expect(en(outcome as Message)).toContain(condition);
-  expect(sayFailure(index, lose(index, safe))!.colour).toBe('green');
+  expect(sayFailure(index, simulateLossOf(index, safe))!.colour).toBe('green');
 });
 
 async function routedSites(vip = '10.1.0.100') {
@@ -92,7 +92,7 @@ it.each([[['fra']], [['fra', 'ber']]])('blames no lost holder for the VIP: %s', 
   const { index, answers } = await routedSites();
   const draft = new DesignDraft(index);
   for (const command of answers[1]!.commands) draft.run(command);
-  const { scenario, report } = lose(draft.index, ...sites);
+  const { scenario, report } = simulateLossOf(draft.index, ...sites);
   expect(timelineOf(draft.index, scenario, report.sides[0]!).map(({ what }) => en(what))).toEqual([
     expect.stringContaining('The API stops: f5-b cannot take over'),
     'Pods on other hosts keep running',

@@ -8,7 +8,7 @@ import { questionOf } from '../unknown/questions.ts';
 import { namesakesOf } from '../unknown/same-location-question.ts';
 import { allGuesses } from './place-facts.ts';
 
-/** Each guess, with the design that each of its answers gives. */
+/** For each guessed fact, the designs that result from each possible answer to its question. */
 const answeredGuesses = memoizeWeak((index: TopologyIndex) =>
   allGuesses(index).map((fact) => ({
     fact,
@@ -20,7 +20,10 @@ const answeredGuesses = memoizeWeak((index: TopologyIndex) =>
   })),
 );
 
-/** The guesses with an answer that makes a scenario worse, alone or together with open locations. */
+/**
+ * Returns the guessed facts for which another answer makes the scenario worse, alone or if the
+ * hosts with an uncertain location fail too.
+ */
 export function decisiveGuesses(
   index: TopologyIndex,
   scenario: Scenario,
@@ -28,22 +31,27 @@ export function decisiveGuesses(
 ): readonly UnknownFact[] {
   const guesses = answeredGuesses(index).map((guess) => ({
     ...guess,
-    lost: alsoLost(index, guess.fact, scenario.failed),
+    lost: possiblyAlsoFailed(index, guess.fact, scenario.failed),
   }));
-  const decides = ({ designs, lost }: (typeof guesses)[number], more: readonly string[]) => {
+  const canWorsen = ({ designs, lost }: (typeof guesses)[number], more: readonly string[]) => {
     const wider = { ...scenario, failed: [...scenario.failed, ...lost, ...more] };
     return designs.some((design) => isWorse(design, wider));
   };
-  const rest = guesses.filter((guess) => !decides(guess, []));
+  const rest = guesses.filter((guess) => !canWorsen(guess, []));
   const lost = rest.flatMap((guess) => guess.lost);
-  const together = lost.length === 0 ? [] : rest.filter((guess) => decides(guess, lost));
-  // The others need no mention, because they are harmless once the locations are as drawn.
+  const together = lost.length === 0 ? [] : rest.filter((guess) => canWorsen(guess, lost));
+  // If guesses matter only in combination, report just those about locations. The others are
+  // harmless if the locations are as drawn.
   const harmless = together.length === 0 ? rest : rest.filter((guess) => guess.lost.length === 0);
   return guesses.flatMap((guess) => (harmless.includes(guess) ? [] : [guess.fact]));
 }
 
-/** What can be in the failed locations. One answer places only one host, or merges only two names. */
-function alsoLost(
+/**
+ * Returns the hosts or locations that may also be down with `failed`, given an uncertain location.
+ * Trying each answer is not enough, because one answer places only one host or merges only two
+ * names.
+ */
+function possiblyAlsoFailed(
   index: TopologyIndex,
   unknown: UnknownFact,
   failed: readonly string[],

@@ -146,7 +146,7 @@ describe('parts that no file names', () => {
     const before = checkDesign(indexTopology(design)).diagnostics.map(({ rule }) => rule);
     expect(before).not.toContain('failure-domain/host-not-survived');
     const good = afterAnswer(design, yes);
-    // Nobody knows the addresses of the new parts.
+    // The answer adds elements, whose addresses and settings are still unknown.
     const ofNewParts = /address$|^etcd-|^certificate/;
     expect(good.unknown.filter((fact) => !ofNewParts.test(fact))).toEqual([]);
     expect(good.unknown).not.toEqual([]);

@@ -11,13 +11,16 @@ import { inTurn, localizedTexts, type Message } from '../../design/model/message
 import { memoizeWeak } from '../../design/model/memoize.ts';
 import { factKey, isAboutCells, type UnknownFact } from '../../design/model/unknown.ts';
 
-/** A result that depends on unknown facts. The design as it is has the worse one. */
+/**
+ * How a result improves if some unknown facts have their favourable answers. The design as drawn
+ * gives the worse result.
+ */
 export interface Dependence {
-  /** All of them must be as good as possible for the better result. */
+  /** The facts that must all have their favourable answer for the better result. */
   readonly facts: readonly UnknownFact[];
-  /** “FRA-1 and MUC-2 share a subnet” */
+  /** The favourable answers as a clause: “FRA-1 and MUC-2 share a subnet”. */
   readonly condition: Message;
-  /** The design as if the facts were so. Its elements have the same ids. */
+  /** The design with the favourable answers applied. Its elements keep their IDs. */
   readonly index: TopologyIndex;
 }
 
@@ -40,7 +43,7 @@ export function dependenceOf(
   return { facts, condition: allConditions(conditions), index: ifGood(index, facts) };
 }
 
-/** Leaves out each fact without which the others are enough. */
+/** Returns a minimal subset of `all` for which `areEnough` is still true. */
 export function neededFacts(
   all: readonly UnknownFact[],
   areEnough: (facts: readonly UnknownFact[]) => boolean,
@@ -52,14 +55,18 @@ export function neededFacts(
   }, all);
 }
 
-/** The good answer to each fact, then the drawn one to each guess. Several can have one condition. */
+/**
+ * Returns the clauses for “if …”, without duplicates: the favourable answer to each of `facts`, and
+ * the assumed answer to each of `guesses`.
+ */
 export function conditionsOf(
   index: TopologyIndex,
   facts: readonly UnknownFact[],
   guesses: readonly UnknownFact[] = [],
 ): readonly Message[] {
   const conditions = [
-    // The verdict names the first condition, and asks about a list first.
+    // Guesses about cells of an imported host list come first, so that the first condition matches
+    // the first question that the user is asked.
     ...[...guesses.filter(isAboutCells), ...facts].flatMap(
       (fact) => conditionOf(index, fact) ?? [],
     ),
@@ -89,7 +96,8 @@ export function ifGood(index: TopologyIndex, facts: readonly UnknownFact[]): Top
   let found = cases.get(keys.join());
   if (found === undefined) {
     const isGood = (fact: UnknownFact | undefined): boolean =>
-      // A VIP that the good answer adds works, or the answer would not be a good one.
+      // Also assume the best for elements that a favourable answer adds, such as a new VIP.
+      // Otherwise that answer would not help.
       fact !== undefined &&
       (keys.includes(factKey(fact)) || !index.elements.has(fact.element ?? ''));
     found = withoutStops(bestCase(index, facts), ({ assumes }) => isGood(assumes));
@@ -98,7 +106,7 @@ export function ifGood(index: TopologyIndex, facts: readonly UnknownFact[]): Top
   return found;
 }
 
-/** What a design survives, to compare two of them. */
+/** Returns a string that is equal for two designs if they have the same failure tolerances. */
 export function survivalKey(index: TopologyIndex): string {
   if (isSketch(index)) return 'sketch';
   const { intact, tolerates, single } = computeVerdict(index);
@@ -110,12 +118,18 @@ export function survivalKey(index: TopologyIndex): string {
   return [intact.api === 'unavailable' || intact.api === 'partial', ...tolerated].join();
 }
 
-/** The better answer, as plain data for a worker. */
+/**
+ * The verdict if the open questions have their favourable answers. Plain data, so that a Web Worker
+ * can send it.
+ */
 export interface BetterCase extends Omit<Dependence, 'index'> {
   readonly verdict: Verdict;
 }
 
-/** Null if what the design survives depends on no unknown fact. */
+/**
+ * Returns the best-case verdict with its conditions. Null if the verdict depends on no unknown
+ * fact.
+ */
 export function betterCaseOf(index: TopologyIndex): BetterCase | null {
   const { facts = [], index: better = index } = dependenceOf(index) ?? {};
   const verdict = verdictIfApart(better);

@@ -10,7 +10,10 @@ const texts = localizedTexts({
     'kubectl waits up to {wait} s for each lost address, and {open} s on open connections. Other clients can differ',
 });
 
-/** A DNS name survives a loss because its clients try the next address, which takes time. */
+/**
+ * Returns a note on how long clients wait before they try the next address, if the API endpoint is
+ * a DNS name with several addresses.
+ */
 export function dnsWaitNotes(index: TopologyIndex): Message[] {
   const endpoint = apiEndpointOf(index);
   const addresses = endpoint?.kind === 'dns' ? backendsOf(index, endpoint.id).length : 0;

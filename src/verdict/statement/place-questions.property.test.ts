@@ -59,7 +59,7 @@ const placed = fc
       .build();
   });
 
-function edited(index: TopologyIndex, command: Command): TopologyIndex {
+function afterCommand(index: TopologyIndex, command: Command): TopologyIndex {
   const result = applyCommand(index.topology, command);
   if (!result.ok) throw new Error('refused');
   return indexTopology(result.topology);
@@ -67,13 +67,19 @@ function edited(index: TopologyIndex, command: Command): TopologyIndex {
 
 const numRuns = Math.max(120, fc.readConfigureGlobal().numRuns ?? 0);
 
-/** Which host leaves its location, and how many further locations around it. */
+/**
+ * Pairs of a host index and the number of further enclosing failure domains that this host is moved
+ * out of.
+ */
 const exits = fc.array(fc.tuple(fc.nat(20), fc.nat(2)), { minLength: 1, maxLength: 4 });
 
-function takenOut(index: TopologyIndex, [at, levels]: readonly [number, number]): TopologyIndex {
+function withHostMovedOut(
+  index: TopologyIndex,
+  [at, levels]: readonly [number, number],
+): TopologyIndex {
   const { id, failureDomain } = index.topology.hosts[at % index.hosts.size]!;
   const outer = domainChain(index, failureDomain)[levels + 1];
-  return edited(index, { type: 'move-host', host: id, failureDomain: outer?.id ?? null });
+  return afterCommand(index, { type: 'move-host', host: id, failureDomain: outer?.id ?? null });
 }
 
 it('taking a host out of its location never gives a better verdict without a condition', () => {
@@ -83,7 +89,7 @@ it('taking a host out of its location never gives a better verdict without a con
       let index = indexTopology(design);
       for (const move of moves) {
         const before = sayVerdict(index);
-        index = takenOut(index, move);
+        index = withHostMovedOut(index, move);
         const after = sayVerdict(index);
         const isBetter = after.likely === 'survives' && before.state !== 'survives';
         if (isBetter && before.likely !== 'survives') looksBetter(design);
@@ -100,11 +106,11 @@ it('any answers end the questions, and each keeps the stated locations', () => {
   const asked = countCases(20);
   fc.assert(
     fc.property(placed, exits, fc.nat(20), (design, moves, choice) => {
-      let index = moves.reduce(takenOut, indexTopology(design));
+      let index = moves.reduce(withHostMovedOut, indexTopology(design));
       for (let [fact] = placeFacts(index); fact !== undefined; [fact] = placeFacts(index)) {
         const { answers } = questionOf(index, fact)!;
         const { label, commands } = answers[choice % answers.length]!;
-        const after = edited(index, { type: 'batch', label, commands });
+        const after = afterCommand(index, { type: 'batch', label, commands });
         asked(design);
         expect(unplacedHosts(after).length).toBeLessThan(unplacedHosts(index).length);
         expect(locationsIn(after)).toEqual(expect.arrayContaining(locationsIn(index)));
@@ -121,12 +127,12 @@ it('a failure that answers make fatal is amber and has a condition', () => {
     evaluateScenario(index, { failed: [id] })[0]!.api === 'unavailable';
   fc.assert(
     fc.property(placed, exits, fc.nat(20), (design, moves, choice) => {
-      const index = moves.reduce(takenOut, indexTopology(design));
+      const index = moves.reduce(withHostMovedOut, indexTopology(design));
       const after = allGuesses(index).reduce((now, fact) => {
         const answers = questionOf(now, fact)?.answers ?? [];
         const answer = answers[choice % answers.length];
         return answer
-          ? edited(now, { type: 'batch', label: answer.label, commands: answer.commands })
+          ? afterCommand(now, { type: 'batch', label: answer.label, commands: answer.commands })
           : now;
       }, index);
       for (const id of [...index.domains.keys(), ...index.hosts.keys()]) {
@@ -153,12 +159,12 @@ it('the good answers give what the verdict promised', () => {
   const promised = countCases(10);
   fc.assert(
     fc.property(placed, exits, (design, moves) => {
-      let index = moves.reduce(takenOut, indexTopology(design));
+      let index = moves.reduce(withHostMovedOut, indexTopology(design));
       const before = sayVerdict(index);
       fc.pre(before.likely === 'survives' && before.facts.length > 0);
       for (let [fact] = placeFacts(index); fact !== undefined; [fact] = placeFacts(index)) {
         const { label, commands } = questionOf(index, fact)!.answers[0]!;
-        index = edited(index, { type: 'batch', label, commands });
+        index = afterCommand(index, { type: 'batch', label, commands });
       }
       promised(design);
       const counts = ({ signs }: typeof before) => signs.map(({ kind, count }) => [kind, count]);

@@ -9,8 +9,8 @@ import { failureModelOf } from '../analysis/structure/failure-model.ts';
 import type { Verdict } from '../analysis/verdict.ts';
 
 /**
- * The verdict if each host without a zone or rack has a separate one. As drawn, such a host outlasts
- * the loss of all zones, which is more than any answer gives.
+ * Returns the verdict as if each host without a zone or rack had its own. As drawn, such a host
+ * never fails with a zone, which is better than any real placement.
  */
 export const verdictIfApart = memoizeWeak((index: TopologyIndex): Verdict => {
   const verdict = computeVerdict(index);

@@ -5,7 +5,7 @@ import { topology, type TopologyBuilder } from '../../testing/topology-builder.t
 import { explainScenario } from '../analysis/scenario/explain-scenario.ts';
 import { sayFailure } from './say-failure.ts';
 
-function without(design: TopologyBuilder, id: string) {
+function resultOfLosing(design: TopologyBuilder, id: string) {
   const [index, scenario] = [indexTopology(design.vip('10.0.0.100').build()), { failed: [id] }];
   const { colour, result, effect } = sayFailure(index, {
     scenario,
@@ -16,7 +16,7 @@ function without(design: TopologyBuilder, id: string) {
 
 it('is amber, and names the link, if some requests fail', () => {
   expect(
-    without(topology().stacked(3).loadBalancers(2, { healthCheck: 'tcp' }), 'e2'),
+    resultOfLosing(topology().stacked(3).loadBalancers(2, { healthCheck: 'tcp' }), 'e2'),
   ).toMatchInlineSnapshot(
     `"amber | 33% of API requests fail | lb-1 still sends requests to master-2."`,
   );
@@ -24,7 +24,7 @@ it('is amber, and names the link, if some requests fail', () => {
 
 it('is red only if the API stops with every answer to the open questions', () => {
   const design = () => topology().stacked(3).loadBalancers(1);
-  expect(without(design(), 'host-lb1')).toMatch(/^red \| The API stops \|/);
+  expect(resultOfLosing(design(), 'host-lb1')).toMatch(/^red \| The API stops \|/);
   const open = design().with(({ checks }) => void (checks.unknown = [{ fact: 'load-balancers' }]));
-  expect(without(open, 'host-lb1')).toMatch(/^amber \| The API stops, unless /);
+  expect(resultOfLosing(open, 'host-lb1')).toMatch(/^amber \| The API stops, unless /);
 });

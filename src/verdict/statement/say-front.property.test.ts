@@ -13,7 +13,8 @@ it('marks each front like its verdict, if another front shows that the rest is s
       const choices = frontChoices(indexTopology(design));
       fc.pre(choices.some(({ verdict }) => verdictColour(verdict) === 'green'));
       count(design);
-      // The green verdict of a proxy on each node holds only for the nodes.
+      // Skip `nodeProxy`. Its verdict is green for the nodes, while its mark also rates clients
+      // outside the cluster.
       for (const { front, mark, verdict } of choices.filter((each) => each.front !== 'nodeProxy'))
         expect([front, mark.colour]).toEqual([front, verdictColour(verdict)]);
     }),

@@ -21,7 +21,7 @@ const texts = localizedTexts({
   unjudged: 'Not checked, because no master works yet',
 });
 
-/** The part of the verdict that the way from clients to masters decides. */
+/** The verdict on the load balancing alone: the API endpoint and its load balancers. */
 export interface FrontMark {
   /** Undefined while no master works. */
   readonly colour: VerdictColour | undefined;
@@ -39,7 +39,7 @@ export function sayFront(index: TopologyIndex): FrontMark {
   const verdict = computeVerdict(best);
   const { intact, refusal } = verdict;
   if (refusal !== undefined) {
-    const colour = isInFront(index, refusal.about) ? 'red' : undefined;
+    const colour = isPartOfBalancing(index, refusal.about) ? 'red' : undefined;
     return { colour, sentence: sayVerdict(index).sentence };
   }
   if (intact.usableControlPlanes.length === 0) return unjudged;
@@ -48,19 +48,19 @@ export function sayFront(index: TopologyIndex): FrontMark {
     return { colour, sentence: sayVerdict(index).sentence };
   }
   const losses = fatalLosses(best, verdict).filter(
-    ({ id, state }) => index.elements.has(id) && isCausedByFront(best, state),
+    ({ id, state }) => index.elements.has(id) && isBalancingAtFault(best, state),
   );
   const fatal = describeFatal(
     best,
     losses.filter(({ state }) => state.api === 'unavailable'),
   ).short;
   if (fatal !== undefined) return { colour: 'red', sentence: fatal };
-  const isAboutFront = ({ fact, element = '' }: UnknownFact): boolean =>
-    fact === 'movable-address' || isInFront(index, element);
+  const isAboutBalancing = ({ fact, element = '' }: UnknownFact): boolean =>
+    fact === 'movable-address' || isPartOfBalancing(index, element);
   const conditions = conditionsOf(
     index,
-    open.filter(isAboutFront),
-    allGuesses(index).filter(isAboutFront),
+    open.filter(isAboutBalancing),
+    allGuesses(index).filter(isAboutBalancing),
   );
   const weakness =
     conditions.length > 0
@@ -72,14 +72,17 @@ export function sayFront(index: TopologyIndex): FrontMark {
 }
 
 /** Whether an element is an endpoint, a load balancer or the host of one. */
-function isInFront({ endpoints, loadBalancers }: TopologyIndex, element: string): boolean {
+function isPartOfBalancing({ endpoints, loadBalancers }: TopologyIndex, element: string): boolean {
   return (
     endpoints.has(element) || loadBalancers.some(({ id, host }) => [id, host].includes(element))
   );
 }
 
-/** Whether clients miss a working master, or lose all load balancers while a master still runs. */
-function isCausedByFront(
+/**
+ * Whether the load balancing is to blame for an outage: a master is still usable, or one still runs
+ * while all load balancers are down.
+ */
+function isBalancingAtFault(
   index: TopologyIndex,
   { usableControlPlanes, causes, up }: ClusterState,
 ): boolean {

@@ -10,16 +10,16 @@ import { recommendedChanges } from '../advice/next-changes.ts';
 import { sayVerdict } from './say-verdict.ts';
 import { renderMessage } from '../../design/model/message.ts';
 
-// Clusters from public reports, as their files show them.
+// Returns a kubeadm config. The clusters in these tests come from public reports.
 
-const kubeadm = (endpoint: string): string => `apiVersion: kubeadm.k8s.io/v1beta4
+const kubeadmConfig = (endpoint: string): string => `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: v1.36.1
 controlPlaneEndpoint: "${endpoint}"
 networking: { podSubnet: 10.244.0.0/16, serviceSubnet: 10.96.0.0/12 }
 etcd: { local: { dataDir: /var/lib/etcd } }
 `;
-const masters = (count: number): string =>
+const mastersCsv = (count: number): string =>
   ['name,role,address', ...[1, 2, 3].slice(0, count).map((n) => `m${n},master,10.0.0.1${n}`)].join(
     '\n',
   );
@@ -36,7 +36,7 @@ spec:
 `;
 const withoutCheck = keepalivedFile().replace(/track_script \{[^}]*\}/, '');
 
-async function judged(files: Readonly<Record<string, string>>) {
+async function verdictOfFiles(files: Readonly<Record<string, string>>) {
   const { topology: design, alarms } = await importFiles(files);
   const index = indexTopology(design);
   const { conditional } = checkDesign(index);
@@ -49,8 +49,8 @@ async function judged(files: Readonly<Record<string, string>>) {
 }
 
 it('says first that two masters most likely survive nothing, and keeps their problem', async () => {
-  const { text, alarms, conditional } = await judged({
-    'hosts.csv': masters(2),
+  const { text, alarms, conditional } = await verdictOfFiles({
+    'hosts.csv': mastersCsv(2),
     'kube-vip.yaml': kubeVip,
   });
   expect(text).toBe(
@@ -61,7 +61,7 @@ it('says first that two masters most likely survive nothing, and keeps their pro
 });
 
 it('takes the unseen partner of a broken load balancer to be broken, too', async () => {
-  const { state } = await judged({
+  const { state } = await verdictOfFiles({
     'haproxy.cfg': haproxyFile({ options: 'check' }),
     'keepalived.conf': keepalivedFile(),
   });
@@ -78,32 +78,32 @@ it('names the program whose end keepalived does not notice', async () => {
       ],
     ]),
   );
-  expect((await judged(files)).text).toMatch(/^Fails if HAProxy on lb1 stops\./);
+  expect((await verdictOfFiles(files)).text).toMatch(/^Fails if HAProxy on lb1 stops\./);
 });
 
 it('stores a port on which nothing listens', async () => {
-  const { text, alarms } = await judged({
-    'hosts.csv': masters(3),
+  const { text, alarms } = await verdictOfFiles({
+    'hosts.csv': mastersCsv(3),
     'kube-vip.yaml': kubeVip,
-    'kubeadm.yaml': kubeadm('10.0.0.100:8443'),
+    'kubeadm.yaml': kubeadmConfig('10.0.0.100:8443'),
   });
   expect(text).toBe('No request reaches a working API: nothing listens on port 8443 of api-vip.');
   expect(alarms).toEqual(['control-plane/endpoint-port']);
 });
 
 it('does not take a load balancer that nobody has seen to be redundant', async () => {
-  const { text } = await judged({
-    'hosts.csv': masters(3),
-    'kubeadm.yaml': kubeadm('10.0.0.100:6443'),
+  const { text } = await verdictOfFiles({
+    'hosts.csv': mastersCsv(3),
+    'kubeadm.yaml': kubeadmConfig('10.0.0.100:6443'),
   });
   expect(text).toBe('Survives any one host, if a redundant load balancer answers at 10.0.0.100.');
 });
 
 it('does not call a host fatal that it invented', async () => {
-  const { text } = await judged({
-    'hosts.csv': masters(3),
+  const { text } = await verdictOfFiles({
+    'hosts.csv': mastersCsv(3),
     'keepalived.conf': withoutCheck,
-    'kubeadm.yaml': kubeadm('10.0.0.100:8443'),
+    'kubeadm.yaml': kubeadmConfig('10.0.0.100:8443'),
   });
   expect(text).toBe('What the API survives depends on parts that Quorate did not find.');
 });

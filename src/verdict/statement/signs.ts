@@ -6,7 +6,10 @@ import type { Sign, SaidVerdict } from './statement.ts';
 import { colourOfStates } from '../analysis/colour.ts';
 import { onlyServingDevice, fatalLosses } from './fatal-losses.ts';
 
-/** One sign for hosts, and one for each kind of location that is survived or fatal. */
+/**
+ * Returns the badges that summarise the verdict in pictures: one for hosts, and one for each kind
+ * of failure domain whose loss is survived or fatal.
+ */
 export function survivalSigns(
   index: TopologyIndex,
   likely: TopologyIndex,
@@ -28,7 +31,8 @@ export function survivalSigns(
     const known = colour === 'amber' ? 'partly' : 'bad';
     return [{ kind, count: 1, state: isKnown && exhaustive ? known : 'open' }];
   });
-  // Programs get a sign only if the other signs would be better than the sentence.
+  // Add a badge for programs only if no other badge shows the failure that the verdict's sentence
+  // reports.
   const own = losesRequests ? 'partly' : 'bad';
   const isProgram =
     state !== 'depends' &&

@@ -11,10 +11,13 @@ const texts = localizedTexts({
   worse: 'The figures below are those of the worse answer.',
 });
 
-/** “About 1 minute down a year”, in the likely case. Undefined if the API does not work. */
+/**
+ * Describes the downtime with the likely answers: “About 1 minute down a year”. Undefined if the
+ * API does not work.
+ */
 export function sayDowntime(index: TopologyIndex): Message | undefined {
   const said = sayVerdict(index);
-  // If only guessed parts are fatal, the downtime would be theirs.
+  // Show no downtime if only assumed elements are fatal, because they would dominate the figure.
   const isGuess = said.state === 'depends' && said.condition === undefined;
   const own = apiLikelyWorks(said) && !isGuess ? availabilityOf(likelyCase(index))?.own : undefined;
   return own && describeOwnDowntime(index.topology, own);
@@ -28,7 +31,10 @@ export function verdictWithDowntime(index: TopologyIndex): Message {
     : message(texts.sentences, { one, next: asSentences([downtime]) });
 }
 
-/** Tables count a part that may not work as failed. Undefined if the verdict does so, too. */
+/**
+ * Returns a warning for tables, whose figures count uncertain parts as failed. Undefined if the
+ * likely answers give the same tolerances.
+ */
 export function figuresCaveat(index: TopologyIndex): Message | undefined {
   return survivalKey(index) === survivalKey(likelyCase(index)) ? undefined : message(texts.worse);
 }
