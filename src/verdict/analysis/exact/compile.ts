@@ -48,11 +48,11 @@ export class Compiler {
   failureOf(service: ClusterService): Bdd {
     switch (service) {
       case 'api-readable':
-        return this.#unlessQuorum(this.#noEndpointTargetServes());
+        return this.#orQuorumLost(this.#noEndpointTargetServes());
       case 'api-writable':
         return this.#bdds.or(this.failureOf('api-readable'), this.#outOfSpace());
       case 'controllers':
-        return this.#unlessQuorum(this.#noController());
+        return this.#orQuorumLost(this.#noController());
     }
   }
 
@@ -60,7 +60,7 @@ export class Compiler {
    * Returns “`failure`, or etcd has lost its quorum” if all masters use one etcd cluster. The other
    * methods can then assume quorum.
    */
-  #unlessQuorum(failure: Bdd): Bdd {
+  #orQuorumLost(failure: Bdd): Bdd {
     if (this.#onlyCluster < 0) return failure;
     return this.#bdds.or(failure, this.#quorumLost(this.#onlyCluster));
   }
@@ -245,7 +245,7 @@ export class Compiler {
       case 'node-proxy':
       case 'dns':
       case 'direct':
-        return this.#nameFails(endpointTarget);
+        return this.#addressesFail(endpointTarget);
     }
   }
 
@@ -329,7 +329,7 @@ export class Compiler {
    * Returns the BDD for the failure of a DNS, direct or node proxy endpoint: clients skip all
    * targets, or one that they use fails some requests.
    */
-  #nameFails({ targets, checksReadyz = false }: EndpointPlan): Bdd {
+  #addressesFail({ targets, checksReadyz = false }: EndpointPlan): Bdd {
     const isSkipped = (target: TargetPlan): Bdd =>
       checksReadyz ? this.#targetServesNothing(target) : this.#targetRefuses(target);
     let failure = this.#every(targets, isSkipped);

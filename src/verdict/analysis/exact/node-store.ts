@@ -70,7 +70,7 @@ export class NodeStore {
     this.low[node] = low;
     this.high[node] = high;
     if (this.#table === table) table[at] = node;
-    else this.#enter(node);
+    else this.#addToTable(node);
     return node;
   }
 
@@ -80,10 +80,10 @@ export class NodeStore {
     this.low = growArray(this.low, capacity);
     this.high = growArray(this.high, capacity);
     this.#table = new Int32Array(capacity * 2);
-    for (let node = 2; node < this.#size - 1; node += 1) this.#enter(node);
+    for (let node = 2; node < this.#size - 1; node += 1) this.#addToTable(node);
   }
 
-  #enter(node: number): void {
+  #addToTable(node: number): void {
     const mask = this.#table.length - 1;
     let at = hashTriple(this.event[node]!, this.low[node]!, this.high[node]!) & mask;
     while (this.#table[at] !== 0) at = (at + 1) & mask;

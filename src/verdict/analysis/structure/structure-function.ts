@@ -103,13 +103,13 @@ export class StructureFunction {
     for (let i = 0; i < clusters.length; i += 1) this.#countVoters(clusters[i]!, i);
     this.controllerManager = false;
     this.scheduler = false;
-    for (let i = 0; i < masters.length; i += 1) this.#judgeMaster(masters[i]!, i);
-    for (let i = 0; i < balancers.length; i += 1) this.#balance(balancers[i]!, i);
+    for (let i = 0; i < masters.length; i += 1) this.#evaluateMaster(masters[i]!, i);
+    for (let i = 0; i < balancers.length; i += 1) this.#evaluateBalancer(balancers[i]!, i);
     this.serves = false;
     this.share = 0;
     this.stale = false;
     for (let i = 0; i < endpointTargets.length; i += 1) {
-      this.#enter(endpointTargets[i]!, i);
+      this.#evaluateEndpoint(endpointTargets[i]!, i);
       if (!this.counts(endpointTargets[i]!)) continue;
       if (this.endpointTargetServes[i] === 1) {
         const share = this.endpointTargetShare[i]!;
@@ -148,7 +148,7 @@ export class StructureFunction {
     if (inUse && this.dead[space] !== 0) this.outOfSpace = true;
   }
 
-  #judgeMaster(plan: MasterPlan, at: number): void {
+  #evaluateMaster(plan: MasterPlan, at: number): void {
     this.usable[at] = this.#isUsable(plan);
     if (this.usable[at] === 0 || !this.#takesWrites(plan)) return;
     if (this.dead[plan.controllerManager] === 0) this.controllerManager = true;
@@ -173,20 +173,20 @@ export class StructureFunction {
     return 0;
   }
 
-  #balance(plan: BalancerPlan, at: number): void {
+  #evaluateBalancer(plan: BalancerPlan, at: number): void {
     this.balancerServes[at] = 0;
     this.balancerReady[at] = 0;
     this.balancerShare[at] = 0;
     this.balancerStale[at] = 0;
     if (this.dead[plan.proxy] !== 0) return;
     const finds =
-      this.#rotate(plan, at, 0, plan.actives) ||
-      this.#rotate(plan, at, plan.actives, plan.masters.length);
+      this.#spreadRequests(plan, at, 0, plan.actives) ||
+      this.#spreadRequests(plan, at, plan.actives, plan.masters.length);
     this.balancerReady[at] = finds ? 1 : 0;
   }
 
   /** Spreads requests over backends from..to. False if the health check finds none of them up. */
-  #rotate(plan: BalancerPlan, at: number, from: number, to: number): boolean {
+  #spreadRequests(plan: BalancerPlan, at: number, from: number, to: number): boolean {
     let size = 0;
     let good = 0;
     let stale: 0 | 1 = 0;
@@ -211,7 +211,7 @@ export class StructureFunction {
     return size > 0;
   }
 
-  #enter(plan: EndpointPlan, at: number): void {
+  #evaluateEndpoint(plan: EndpointPlan, at: number): void {
     this.endpointTargetUp[at] = 0;
     this.endpointTargetServes[at] = 0;
     this.endpointTargetShare[at] = 0;
@@ -220,19 +220,19 @@ export class StructureFunction {
     if (this.dead[plan.unit] !== 0) return;
     switch (plan.kind) {
       case 'vip':
-        return this.#enterVip(plan, at);
+        return this.#evaluateVip(plan, at);
       case 'kube-vip':
-        return this.#enterKubeVip(plan, at);
+        return this.#evaluateKubeVip(plan, at);
       case 'cloud-lb':
-        return this.#enterCloud(plan, at);
+        return this.#evaluateCloud(plan, at);
       case 'node-proxy':
       case 'dns':
       case 'direct':
-        return this.#enterNamed(plan, at);
+        return this.#evaluateAddresses(plan, at);
     }
   }
 
-  #enterVip(plan: EndpointPlan, at: number): void {
+  #evaluateVip(plan: EndpointPlan, at: number): void {
     const { targets } = plan;
     const first = this.#nextHolder(plan, 0);
     if (first === targets.length) return;
@@ -289,7 +289,7 @@ export class StructureFunction {
     return this.dead[proxy] === 0;
   }
 
-  #enterKubeVip({ targets, staysAfterFailure = false }: EndpointPlan, at: number): void {
+  #evaluateKubeVip({ targets, staysAfterFailure = false }: EndpointPlan, at: number): void {
     const stays = staysAfterFailure && this.#takesAnyWrites();
     for (let i = 0; i < targets.length; i += 1) {
       const target = targets[i]!;
@@ -313,7 +313,7 @@ export class StructureFunction {
    * Evaluates a cloud or external load balancer. With a `/readyz` check only serving targets get
    * requests, with `checksPort` also masters that have lost etcd.
    */
-  #enterCloud({ homes, targets, checksPort = false }: EndpointPlan, at: number): void {
+  #evaluateCloud({ homes, targets, checksPort = false }: EndpointPlan, at: number): void {
     let up = homes.length === 0;
     for (let i = 0; i < homes.length; i += 1) if (this.dead[homes[i]!] === 0) up = true;
     if (!up) return;
@@ -340,7 +340,7 @@ export class StructureFunction {
    * Evaluates a DNS, direct or node proxy endpoint. Clients try the addresses in turn, and keep the
    * first that accepts the connection.
    */
-  #enterNamed({ targets, checksReadyz = false }: EndpointPlan, at: number): void {
+  #evaluateAddresses({ targets, checksReadyz = false }: EndpointPlan, at: number): void {
     let serving = 0;
     let failing = 0;
     let unready = 0;
