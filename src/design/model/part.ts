@@ -2,10 +2,7 @@ import { emptyTopology, type Topology } from './topology.ts';
 
 /** A copied part of a design, to be pasted into the same design or another one. */
 export interface CopiedPart {
-  /**
-   * The copied elements as a document without references to anything outside it. Placements of
-   * top-level shapes are relative to the upper left corner of them all.
-   */
+  /** The copied elements as a document without references to anything outside it. */
   readonly topology: Topology;
   /** Ids of hosts that were copied only because a copied component needs a host. */
   readonly carriers: readonly string[];
