@@ -4,16 +4,19 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import { compareDesigns } from '../verdict/advice/compare.ts';
 import { compareReport } from './compare-report.ts';
 
-const build = (name: string, in_: readonly string[]) =>
+const withBalancersIn = (name: string, in_: readonly string[]) =>
   indexTopology(
     topology(name).zones(3).stacked(3).loadBalancers(2, { in: in_ }).vip('10.0.0.9').build(),
   );
-const crowded = (name: string) => build(name, ['zone-a']);
-const apart = (name: string) => build(name, ['zone-a', 'zone-b']);
+const balancersInOneZone = (name: string) => withBalancersIn(name, ['zone-a']);
+const balancersInTwoZones = (name: string) => withBalancersIn(name, ['zone-a', 'zone-b']);
 
 describe('the comparison as Markdown', () => {
   it('lists what got worse first, then every measure', () => {
-    const report = compareReport(compareDesigns(apart('old'), crowded('new')), 'en');
+    const report = compareReport(
+      compareDesigns(balancersInTwoZones('old'), balancersInOneZone('new')),
+      'en',
+    );
     expect(report).toContain('# old compared with new');
     expect(report).toMatch(
       /“new” is worse in: Survives zones; API available for reads and writes; .+\./,
@@ -27,13 +30,16 @@ describe('the comparison as Markdown', () => {
   });
 
   it('distinguishes designs with the same name, and supports Chinese', () => {
-    const report = compareReport(compareDesigns(crowded('x'), apart('x')), 'zh');
+    const report = compareReport(
+      compareDesigns(balancersInOneZone('x'), balancersInTwoZones('x')),
+      'zh',
+    );
     expect(report).toContain('| 指标 | x (A) | x (B) | 变化 |');
     expect(report).not.toMatch(/\{\w+\}/);
   });
 
   it('prints names unchanged, whatever they contain', () => {
-    const nasty = compareDesigns(crowded('a|b <img> {list}'), apart('c'));
+    const nasty = compareDesigns(balancersInOneZone('a|b <img> {list}'), balancersInTwoZones('c'));
     const report = compareReport(nasty, 'en');
     expect(report).toContain('a\\|b &lt;img&gt; {list}');
   });

@@ -24,7 +24,7 @@ export interface DeclaredFact {
 }
 
 export interface DeclaredFacts {
-  /** Equal values together, in the order of the table of properties. */
+  /** One entry for each property and distinct value, in the order of `properties`. */
   readonly stated: readonly DeclaredFact[];
   /** Names of facts that rules need, but that no element has. */
   readonly open: readonly string[];
@@ -46,17 +46,17 @@ export function declaredFacts(topology: Topology, language: Language): DeclaredF
   const ofKind = (...kinds: readonly PropertyOwner[]) =>
     [...components, ...endpoints].filter(({ kind }) => kinds.includes(kind));
   const tables = [
-    gather('host', hosts, language),
-    gather('load-balancer', ofKind('load-balancer'), language),
-    // Workers have the same properties.
-    gather('control-plane', ofKind('control-plane', 'worker'), language),
-    gather('etcd-cluster', etcdClusters, language),
-    gather('vip', ofKind('vip'), language),
-    gather('cloud-lb', ofKind('cloud-lb'), language),
-    gather('external-lb', ofKind('external-lb'), language),
-    gather('node-proxy', ofKind('node-proxy'), language),
-    gather('cluster', [cluster], language),
-    gather('network', [network], language),
+    collectFacts('host', hosts, language),
+    collectFacts('load-balancer', ofKind('load-balancer'), language),
+    // Workers are included, because they have the same properties as masters.
+    collectFacts('control-plane', ofKind('control-plane', 'worker'), language),
+    collectFacts('etcd-cluster', etcdClusters, language),
+    collectFacts('vip', ofKind('vip'), language),
+    collectFacts('cloud-lb', ofKind('cloud-lb'), language),
+    collectFacts('external-lb', ofKind('external-lb'), language),
+    collectFacts('node-proxy', ofKind('node-proxy'), language),
+    collectFacts('cluster', [cluster], language),
+    collectFacts('network', [network], language),
   ];
   const trips = network.roundTripTimes.map(({ from, to, milliseconds }) => ({
     name: inLanguage(roundTrip, language),
@@ -78,7 +78,7 @@ export function declaredFacts(topology: Topology, language: Language): DeclaredF
   };
 }
 
-function gather(
+function collectFacts(
   owner: PropertyOwner,
   elements: readonly Readonly<Record<string, unknown>>[],
   language: Language,

@@ -11,9 +11,9 @@ import { designPage } from './design-page.ts';
 import { formattedPage } from './formatted-page.ts';
 import { whatIfTable } from './what-if-table.ts';
 
-const template = (id: string): Topology => templateById(id)!.build();
+const buildTemplate = (id: string): Topology => templateById(id)!.build();
 
-function pasted(design: Topology): HTMLElement {
+function clipboardHtmlOf(design: Topology): HTMLElement {
   const page = designPage(indexTopology(design), 'en');
   const { html } = formattedPage(page, 'data:image/png;base64,AA==', { date: 'today' });
   return new DOMParser().parseFromString(html, 'text/html').body;
@@ -23,7 +23,7 @@ const textsOf = (page: HTMLElement, selector: string) =>
 
 describe('the page', () => {
   it('has verdict, picture, what if, addresses, connections and problems', () => {
-    const page = pasted(template('stacked-3-zones'));
+    const page = clipboardHtmlOf(buildTemplate('stacked-3-zones'));
     expect(textsOf(page, 'h1, h2')).toEqual([
       'Three masters in three zones',
       'What if',
@@ -39,11 +39,11 @@ describe('the page', () => {
   });
 
   it('says what an open question changes', () => {
-    const design = template('stacked-3-zones');
+    const design = buildTemplate('stacked-3-zones');
     design.network.hostSubnets = [];
     delete design.checks.examples;
     design.hosts.find(({ name }) => name === 'lb-2')!.addresses = ['10.0.7.12'];
-    const { textContent } = pasted(design);
+    const { textContent } = clipboardHtmlOf(design);
     expect(textContent).toMatch(
       /if zone-a and zone-b share a subnet\. Otherwise: Fails if lb-1 is lost/,
     );
@@ -51,11 +51,13 @@ describe('the page', () => {
   });
 
   it('has no failures to tell of if the API never works', () => {
-    expect(textsOf(pasted(template('load-balanced-masters')), 'h2')).not.toContain('What if');
+    expect(textsOf(clipboardHtmlOf(buildTemplate('load-balanced-masters')), 'h2')).not.toContain(
+      'What if',
+    );
   });
 
   it('shows names as text', () => {
-    const page = pasted(hostileDesign);
+    const page = clipboardHtmlOf(hostileDesign);
     expect(page.querySelectorAll('script, a, [onerror], [onload]')).toHaveLength(0);
     expect(page.querySelectorAll('img')).toHaveLength(1);
     expect(page.textContent).toContain('<script>');
@@ -64,7 +66,7 @@ describe('the page', () => {
 
 it('says for each failure how long it takes, and what may fail then', () => {
   const rows = (id: string) =>
-    whatIfTable(indexTopology(template(id))).rows.map((row) =>
+    whatIfTable(indexTopology(buildTemplate(id))).rows.map((row) =>
       row.map((cell) => renderMessage(verbatim(cell), 'en')).join(' | '),
     );
   expect(rows('stacked-3-zones')).toEqual(
@@ -81,7 +83,7 @@ describe('the table of addresses', () => {
     addressTable(indexTopology(design), { language: 'en', ...options });
 
   it('begins with the name and the address of the API', () => {
-    expect(table(template('stacked-3-zones')).rows.slice(0, 3)).toEqual([
+    expect(table(buildTemplate('stacked-3-zones')).rows.slice(0, 3)).toEqual([
       ['API endpoint', 'k8s-api.example.internal:6443', '', 'DNS name'],
       ['api-vip', '10.0.0.10:6443', 'zone-a or zone-b', 'API endpoint, VIP'],
       ['lb-1', '10.0.0.11', 'zone-a', 'load balancer'],
@@ -89,7 +91,7 @@ describe('the table of addresses', () => {
   });
 
   it('has the VIP once if clients use its address', () => {
-    const design = template('stacked-3-zones');
+    const design = buildTemplate('stacked-3-zones');
     design.cluster.endpoint = '10.0.0.10';
     expect(table(design).rows[0]?.[0]).toBe('api-vip');
   });

@@ -49,10 +49,13 @@ const texts = localizedTexts({
   waived: '{count} {count|problem is|problems are} waived. The design review has the reasons.',
 });
 
-/** Longer lists would bury the control plane under its workers. */
+/**
+ * The most workers or names that the page's tables list, so that the control plane stays easy to
+ * find.
+ */
 const mostWorkers = 24;
 
-/** A design as one page for people who decide about it. Plain data, in the order of the page. */
+/** The content of a design's one-page summary for decision makers, in page order. */
 export interface DesignPage {
   readonly language: Language;
   readonly title: string;
@@ -67,7 +70,10 @@ export interface DesignPage {
   };
   /** A Mermaid text, for readers of Markdown. */
   readonly diagram: string;
-  /** Other notes, what if, addresses and connections. */
+  /**
+   * The sections after the picture: notes on hosts, “What if”, addresses, connections and software
+   * sources.
+   */
   readonly tables: readonly Block[];
   readonly problems: readonly Block[];
 }

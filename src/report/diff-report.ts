@@ -28,13 +28,13 @@ export interface ComparedDesigns {
   readonly before: Topology;
   readonly after: Topology;
   readonly diff: TopologyDiff;
-  /** If the second design is read from running hosts. */
+  /** The results for the hosts. Present only if `after` was read from running hosts. */
   readonly hosts?: {
     readonly differences: readonly Message[];
     readonly comparedNothing: boolean;
     readonly notCompared: readonly Message[];
   };
-  /** What this kind of comparison does not see. */
+  /** Notes on what the comparison did not cover. */
   readonly limits?: readonly Message[];
 }
 
@@ -54,15 +54,15 @@ export function diffReport(
   language: Language,
 ): string {
   const told = describeDiff(compared.diff, compared.before, compared.after);
-  const part = (title: Localized, lines: readonly Message[]) => [
+  const listSection = (title: Localized, lines: readonly Message[]) => [
     heading(2, title),
     listBlock(lines),
   ];
   const report = [
     heading(1, message(texts.title, { ...names })),
     summaryOf(told, compared),
-    byKind(told, (kind, lines) => part(changeNames[kind], lines)),
-    ofHosts(compared, part),
+    sectionsByKind(told, (kind, lines) => listSection(changeNames[kind], lines)),
+    hostSections(compared, listSection),
   ];
   return printMarkdown(report, language);
 }
@@ -74,19 +74,19 @@ const signs = { added: '+', removed: '-', moved: '>', changed: '~' } as const;
 export function diffText(compared: ComparedDesigns, language: Language): string {
   const told = describeDiff(compared.diff, compared.before, compared.after);
   const report = [
-    byKind(told, (kind, lines) =>
+    sectionsByKind(told, (kind, lines) =>
       groupBlock(
         changeNames[kind],
         listBlock(lines.map((line) => joinWithSpaces(signs[kind], line))),
       ),
     ),
-    ofHosts(compared, (title, lines) => groupBlock(title, listBlock(lines))),
+    hostSections(compared, (title, lines) => groupBlock(title, listBlock(lines))),
     summaryOf(told, compared),
   ];
   return printTerminal(closeTogether(report), language);
 }
 
-function ofHosts(
+function hostSections(
   { hosts, limits = [] }: ComparedDesigns,
   part: (title: Localized, lines: readonly Message[]) => BlockPart,
 ): BlockPart {
@@ -98,7 +98,7 @@ function ofHosts(
   ];
 }
 
-/** “No differences” is true only if every host was compared. */
+/** The summary line of a diff. It says “No differences” only if every host was compared. */
 function summaryOf(
   told: readonly ChangeDescription[],
   { diff, hosts }: ComparedDesigns,
@@ -110,7 +110,7 @@ function summaryOf(
   return isOpen ? texts.partly : diffSummary(told, diff.drawnElsewhere.length);
 }
 
-function byKind(
+function sectionsByKind(
   told: readonly ChangeDescription[],
   part: (kind: DiffKind, lines: readonly Message[]) => BlockPart,
 ): BlockPart {

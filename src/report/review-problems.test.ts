@@ -6,7 +6,7 @@ import type { Waiver } from '../design/model/topology.ts';
 import { printMarkdown } from './blocks/print-markdown.ts';
 import { waiversSection } from './review-problems.ts';
 
-function section(language: Language, ...waivers: Waiver[]): string {
+function waiversMarkdown(language: Language, ...waivers: Waiver[]): string {
   const design = topology()
     .stacked(1)
     .with((document) => document.checks.waivers.push(...waivers))
@@ -18,7 +18,7 @@ const single: Waiver = { rule: 'etcd/single-member', severity: 'off', reason: 'A
 
 describe('waiversSection', () => {
   it('is empty without waivers', () => {
-    expect(section('en')).toBe('');
+    expect(waiversMarkdown('en')).toBe('');
   });
 
   it('lists rule, element, severity and reason in both languages', () => {
@@ -28,7 +28,7 @@ describe('waiversSection', () => {
       { rule: 'network/dhcp', element: 'network', severity: 'warning', reason: 'Reserved' },
       { rule: 'lb/gone', element: 'gone', severity: 'error', reason: 'Was here' },
     ];
-    expect(section('en', ...waivers)).toBe(
+    expect(waiversMarkdown('en', ...waivers)).toBe(
       [
         '## Waivers',
         'The design deviates from these rules on purpose.',
@@ -42,14 +42,14 @@ describe('waiversSection', () => {
         ].join('\n'),
       ].join('\n\n'),
     );
-    expect(section('zh', single)).toContain(
+    expect(waiversMarkdown('zh', single)).toContain(
       '| `etcd/single-member` | 其发现的全部问题 | 关闭 | A lab |',
     );
   });
 
   it('does not let user text become markup', () => {
     const reason = '<img src=x onerror=alert(1)> | [x](javascript:alert(1))\n# no heading';
-    const text = section('en', { rule: '`x` | y', severity: 'off', reason });
+    const text = waiversMarkdown('en', { rule: '`x` | y', severity: 'off', reason });
     expect(text).not.toMatch(/<img|(?<!\\)\]\(javascript|^#\s*no heading/m);
     expect(
       text

@@ -11,13 +11,13 @@ import { templates } from '../design/model/templates/registry.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { reviewReport } from './review-report.ts';
 
-const report = (document: Topology, language: Language = 'en'): string =>
+const reviewOf = (document: Topology, language: Language = 'en'): string =>
   reviewReport(indexTopology(document), language);
 
-const starter = (id: string): Topology => templates.find((each) => each.id === id)!.build();
+const buildTemplate = (id: string): Topology => templates.find((each) => each.id === id)!.build();
 
 /** Texts of the headings of a level, in order. */
-function headings(text: string, level: number): string[] {
+function headingsIn(text: string, level: number): string[] {
   return marked
     .lexer(text)
     .flatMap((token) => (token.type === 'heading' && token['depth'] === level ? [token] : []))
@@ -26,16 +26,16 @@ function headings(text: string, level: number): string[] {
 
 describe('reviewReport', () => {
   it('has its sections in the order of a review', () => {
-    const document = starter('bad-two-zones-2-1');
+    const document = buildTemplate('bad-two-zones-2-1');
     document.checks.waivers.push({ rule: 'etcd/two-zones', severity: 'off', reason: 'x' });
     document.scenarios.push({
       id: 's',
       name: 'Zone lost',
       steps: [{ action: 'fail', targets: [document.failureDomains[1]!.id] }],
     });
-    const text = report(document);
-    expect(headings(text, 1)).toEqual(['Design review: bad-two-zones-2-1']);
-    expect(headings(text, 2)).toEqual([
+    const text = reviewOf(document);
+    expect(headingsIn(text, 1)).toEqual(['Design review: bad-two-zones-2-1']);
+    expect(headingsIn(text, 2)).toEqual([
       'What if',
       'Addresses',
       'Connections',
@@ -55,23 +55,23 @@ describe('reviewReport', () => {
   });
 
   it('lists each problem with location, reason and remedy, worst first', () => {
-    const text = report(starter('bad-two-zones-2-1'));
-    expect(headings(text, 3).slice(0, 3)).toEqual(['Errors (1)', 'Warnings (1)', 'Notes (3)']);
+    const text = reviewOf(buildTemplate('bad-two-zones-2-1'));
+    expect(headingsIn(text, 3).slice(0, 3)).toEqual(['Errors (1)', 'Warnings (1)', 'Notes (3)']);
     expect(text).toMatch(
       /#### If “zone-a” is lost, the API stops, .*\n\n- Where: zone-a\n- Why: \S.*\n- What to do: \S.*\n- Rule: `failure-domain\/zone-not-survived`\n/,
     );
-    expect(report(starter('stacked-3-zones'))).not.toMatch(/### (Errors|Warnings)/);
+    expect(reviewOf(buildTemplate('stacked-3-zones'))).not.toMatch(/### (Errors|Warnings)/);
   });
 
   it('lists waivers with reason and effect', () => {
-    const document = starter('bad-two-zones-2-1');
+    const document = buildTemplate('bad-two-zones-2-1');
     const about = document.failureDomains.find(({ name }) => name === 'zone-a')!.id;
     document.checks.waivers.push(
       { rule: 'etcd/two-zones', severity: 'off', reason: 'The third zone comes in May' },
       { rule: 'failure-domain/zone-not-survived', element: about, severity: 'info', reason: 'ok' },
       { rule: 'etcd/no-members', severity: 'off', reason: 'Long gone' },
     );
-    const text = report(document);
+    const text = reviewOf(document);
     expect(text).toContain(
       '| `etcd/two-zones` | all problems from this rule | off | The third zone comes in May | 1 |',
     );
@@ -82,14 +82,19 @@ describe('reviewReport', () => {
   });
 
   it('includes every view', () => {
-    const text = report(starter('stacked-3-zones'));
+    const text = reviewOf(buildTemplate('stacked-3-zones'));
     const fences = marked.lexer(text).filter((token) => token.type === 'code');
     expect(fences).toHaveLength(views.length);
     for (const fence of fences) expect(fence).toMatchObject({ lang: 'mermaid' });
   });
 
   it('includes the drawn picture if it is asked to', () => {
-    const text = reviewReport(indexTopology(starter('stacked-3-zones')), 'en', undefined, true);
+    const text = reviewReport(
+      indexTopology(buildTemplate('stacked-3-zones')),
+      'en',
+      undefined,
+      true,
+    );
     const html = marked.parse(text, { async: false });
     const [, picture = ''] = /<img src="data:image\/svg\+xml;base64,([^"]+)"/.exec(html) ?? [];
     expect(Buffer.from(picture, 'base64').toString()).toMatch(/^<svg [^]*>master-3</);
@@ -105,7 +110,7 @@ describe('reviewReport', () => {
       failureDomain: document.failureDomains[0]!.id,
       allow: ['tcp/6443', 'vrrp'],
     });
-    const text = report(document);
+    const text = reviewOf(document);
     const [one, two] = document.hosts;
     expect(text).toContain(`| CPUs | 4 | ${one!.name}, ${two!.name} |`);
     expect(text).toContain('| Clock sync | none | ');
@@ -117,15 +122,15 @@ describe('reviewReport', () => {
 
   it.each(languages)('gives the same bytes for the same topology, in %s', (language) => {
     for (const template of templates) {
-      const text = report(template.build(), language);
-      expect(report(template.build(), language)).toBe(text);
+      const text = reviewOf(template.build(), language);
+      expect(reviewOf(template.build(), language)).toBe(text);
       expect(text).not.toMatch(/(?<!\{)\{[a-z]\w*\}/);
     }
   });
 
   it('can be written in Chinese', () => {
-    const text = report(starter('bad-two-zones-2-1'), 'zh');
-    expect(headings(text, 2).slice(0, 4)).toEqual(['故障影响', '地址', '网络连接', '问题']);
+    const text = reviewOf(buildTemplate('bad-two-zones-2-1'), 'zh');
+    expect(headingsIn(text, 2).slice(0, 4)).toEqual(['故障影响', '地址', '网络连接', '问题']);
     expect(text).toContain('- 处理办法：');
   });
 
@@ -133,11 +138,11 @@ describe('reviewReport', () => {
     fc.assert(
       fc.property(arbitraryBrokenTopology(), (document) => {
         document.metadata.name = '<img src=x> [a](javascript:1)\n# x';
-        const text = report(document);
+        const text = reviewOf(document);
         expect(isPrintable(text.replaceAll('\n', '').replaceAll('\t', ''))).toBe(true);
         const html = marked.parse(text, { async: false });
         expect(html).not.toMatch(/<img|href="javascript/);
-        expect(headings(text, 1)).toHaveLength(1);
+        expect(headingsIn(text, 1)).toHaveLength(1);
       }),
     );
   });
@@ -152,6 +157,6 @@ describe('reviewReport', () => {
         }
       })
       .build();
-    expect(report(document)).toMatch(/\| CPUs \| 8 \| w-0, .* and 988 more \|/);
+    expect(reviewOf(document)).toMatch(/\| CPUs \| 8 \| w-0, .* and 988 more \|/);
   });
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { topologySchema, type Topology } from '../design/model/topology.ts';
 import { arbitraryTopology, pick } from './arbitrary-topology.ts';
 
-const place = () => fc.nat(30);
+const anyIndex = () => fc.nat(30);
 
 /**
  * Topologies that match the schema but cannot be opened: duplicate ids, references to missing or
@@ -10,7 +10,7 @@ const place = () => fc.nat(30);
  */
 export function arbitraryBrokenTopology(): fc.Arbitrary<Topology> {
   const ids = fc.constantFrom('d0', 'd1', 'h0', 'h1', 'c0', 'c1', 'k0', 'p0', 'l0', 'nowhere');
-  const damage = fc.record({ what: fc.nat(7), at: place(), id: ids });
+  const damage = fc.record({ what: fc.nat(7), at: anyIndex(), id: ids });
   return fc
     .tuple(arbitraryTopology(), fc.array(damage, { minLength: 1, maxLength: 8 }))
     .map(([topology, damages]) => {

@@ -4,20 +4,20 @@ import { installerIds } from '../design/model/schema/cluster.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { arbitraryDesign, arbitrarySoundDesign } from './arbitrary-design.ts';
 
-/** Every installer whose nodes Quorate does not set up. */
+/** All installers except kubeadm. */
 export const otherInstallers = installerIds.filter((id) => id !== 'kubeadm');
 
 export const arbitraryInstaller = fc.constantFrom(...otherInstallers);
 
-/** Mostly designs that work. */
+/** Arbitrary designs, three quarters of them from `arbitrarySoundDesign`. */
 export const arbitraryLikelyDesign = fc.oneof(
   { weight: 3, arbitrary: arbitrarySoundDesign },
   { weight: 1, arbitrary: arbitraryDesign },
 );
 
 /**
- * Designs as an import finds them: of any installer, and also with LVS or keepalived alone. The
- * bundle of such a design is another cluster, so tests that read exported files back cannot use it.
+ * Varies `designs` like imported clusters: any installer, and also LVS or keepalived alone. Not for
+ * round-trip tests, because the export of such a design builds a different cluster.
  */
 export function asRunning(designs: fc.Arbitrary<Topology>): fc.Arbitrary<Topology> {
   const software = fc.constantFrom(undefined, undefined, undefined, 'lvs', 'none');
@@ -39,14 +39,14 @@ export function installedBy(installer: InstallerId, design: Topology): Topology 
 
 /** The design with health checks that work with every installer. */
 export function withTcpChecks(design: Topology): Topology {
-  const checked = <Each extends { readonly kind: string }>(each: Each): Each =>
+  const withTcpCheck = <Each extends { readonly kind: string }>(each: Each): Each =>
     each.kind === 'load-balancer' || each.kind === 'node-proxy'
       ? { ...each, healthCheck: 'tcp' }
       : each;
   return {
     ...design,
-    components: design.components.map(checked),
-    endpoints: design.endpoints.map(checked),
+    components: design.components.map(withTcpCheck),
+    endpoints: design.endpoints.map(withTcpCheck),
   };
 }
 

@@ -3,7 +3,10 @@ import { withDesignNotes } from '../design/model/notes.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { pick } from './arbitrary-topology.ts';
 
-/** Functions that give any design some notes: on its hosts, on its domains and on itself. */
+/**
+ * Generates functions that add notes to a design: on hosts, on failure domains and on the whole
+ * design.
+ */
 export function arbitraryNotes(
   text: fc.Arbitrary<string>,
 ): fc.Arbitrary<(design: Topology) => Topology> {

@@ -1,14 +1,16 @@
 import type { Topology, Cluster } from '../design/model/topology.ts';
 import { topology } from './topology-builder.ts';
 
-/** With the first three numbers of the addresses there. */
+/** The bank's sites, each with the first three octets of its subnet. */
 const sites = [
   { name: 'dc-north', network: '10.10.1' },
   { name: 'dc-south', network: '10.20.1' },
   { name: 'office', network: '10.30.1' },
 ] as const;
 
-/** How the bank’s hosts download, log and are reached. The lab has servers with these names. */
+/**
+ * The bank's settings for downloads, auditing and SSH. The test lab has servers with these names.
+ */
 export const bankSettings = {
   clusterName: 'core-banking',
   endpoint: 'k8s.bank.example',

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { topologySchema, type Topology, type TopologyInput } from '../design/model/topology.ts';
 
-/** What a host of the cast can be. */
+/** The role of a host in `castDesign`. A “balancing” host also runs a load balancer. */
 export type CastRole =
   | 'master'
   | 'worker'
@@ -11,8 +11,8 @@ export type CastRole =
   | 'balancing master';
 
 /**
- * A design in which every host of a fixed cast has a role or none. Two of these designs share hosts,
- * so a plan between them changes roles. With a host of role `etcd`, etcd is external.
+ * Builds a design in which `host-N` has the N-th of `roles`, or is absent for undefined. Two such
+ * designs share hosts, so a plan between them changes roles. Any `etcd` role makes etcd external.
  */
 export function castDesign(roles: readonly (CastRole | undefined)[], port = 6443): Topology {
   const withRole = (...wanted: readonly CastRole[]): number[] =>
@@ -23,7 +23,7 @@ export function castDesign(roles: readonly (CastRole | undefined)[], port = 6443
   const isExternal = separate.length > 0;
   const members = isExternal ? separate : masters;
   const endpoint = balancers.length > 0 ? 'vip' : 'api';
-  const behind = (from: string): TopologyInput['links'] =>
+  const linksToMasters = (from: string): TopologyInput['links'] =>
     masters.map((n) => ({
       kind: 'forwards',
       id: `${from}-m${n}`,
@@ -87,8 +87,8 @@ export function castDesign(roles: readonly (CastRole | undefined)[], port = 6443
           ]
         : [{ kind: 'dns', id: 'api', name: 'api.example' }],
     links: [
-      ...balancers.flatMap((n) => behind(`lb${n}`) ?? []),
-      ...(endpoint === 'vip' ? [] : (behind('api') ?? [])),
+      ...balancers.flatMap((n) => linksToMasters(`lb${n}`) ?? []),
+      ...(endpoint === 'vip' ? [] : (linksToMasters('api') ?? [])),
       ...(isExternal
         ? masters.map((n) => ({ kind: 'stores-in', id: `m${n}-etcd`, from: `m${n}`, to: 'etcd' }))
         : []),

@@ -1,14 +1,14 @@
 import { expect, onTestFinished } from 'vitest';
 
 /**
- * For a property whose assertions are in a loop or a branch, which would pass if no case got there.
- * Call the result next to the assertion, with the generated case. The test fails if fewer than
- * `least` different cases did.
+ * Guards a property test against passing without reaching its assertion. Call the returned function
+ * with the generated case next to the assertion. The test fails if fewer than `least` distinct
+ * cases get there.
  */
 export function countCases(least = 5): (generated: unknown) => void {
   const cases = new Set<unknown>();
   onTestFinished(({ task }) => {
-    // A property that fails stops early, so its count says nothing.
+    // Skips the check if the test already failed, because it then stopped early.
     if (task.result?.state === 'fail') return;
     expect(cases.size, 'cases that reached the assertion').toBeGreaterThanOrEqual(least);
   });

@@ -6,7 +6,7 @@ import { topology } from './topology-builder.ts';
 
 const ids = ['k3s', 'rke2', 'talos', 'k0s'] as const;
 
-/** Chooses an installer as a user does. */
+/** Sets the installer through the `update-settings` command, as the page does. */
 export function chooseInstaller(installer: InstallerId, design: Topology): Topology {
   const result = applyCommand(design, {
     type: 'update-settings',
@@ -50,7 +50,7 @@ export interface DistributionShape {
   readonly workers?: number;
   readonly hasZones?: boolean;
   readonly hasEtcdHosts?: boolean;
-  /** Names that give no role away. */
+  /** Whether hosts get names such as `srv900`, from which no role can be guessed. */
   readonly hasOwnNames?: boolean;
 }
 
@@ -108,7 +108,10 @@ export const arbitraryDistributionShape = (
     })
     .filter(isBuildable);
 
-/** Designs that together use every key that Quorate writes. */
+/**
+ * Sample designs that together cover every config key that Quorate writes for k3s, RKE2, Talos and
+ * k0s.
+ */
 export function distributionSamples() {
   return ids
     .flatMap((installer): DistributionShape[] => [

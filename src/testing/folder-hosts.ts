@@ -1,4 +1,4 @@
-/** Folders that stand for running hosts, with the programs that `collect.sh` calls. */
+/** Simulates running hosts as folders, with stubs of the programs that `collect.sh` calls. */
 import { kubeadmCommands, type ClusterConfiguration } from '../import/running/kubeadm-flags.ts';
 import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
@@ -13,7 +13,7 @@ import type { Topology } from '../design/model/topology.ts';
 import { buildSite, urlHost, type Site, type SiteHost } from '../design/site/site.ts';
 import type { GivenConfig } from '../import/configs/facts.ts';
 
-/** Each reads only the folder of its host. A user other than root has to use sudo. */
+/** Shell stubs that read only their host's folder. A user other than root has to use sudo. */
 const programs = {
   ssh: `echo "$*" >>"$HOSTS/../logins"
 while [ $# -gt 2 ]; do shift; done
@@ -34,7 +34,7 @@ export interface Collected {
   readonly files: readonly GivenConfig[];
 }
 
-/** Hosts by their addresses. Call `remove` at the end. */
+/** Fake hosts in a temporary folder, one subfolder per address. Call `remove` at the end. */
 export class FolderHosts {
   readonly folder = fs.mkdtempSync(path.join(tmpdir(), 'quorate-hosts-'));
   #processes = 0;
@@ -82,7 +82,10 @@ export class FolderHosts {
     if (file !== undefined) fs.rmSync(root + file, { recursive: true });
   }
 
-  /** Runs a script that writes to the folder `running`. */
+  /**
+   * Runs `sh` with `words`, and returns its status, its output and the files that it wrote to
+   * `running/`.
+   */
   collect(...words: string[]): Collected {
     const { folder } = this;
     const env = { PATH: `${folder}/bin:${process.env['PATH']}`, HOSTS: `${folder}/hosts` };
@@ -97,7 +100,10 @@ export class FolderHosts {
     return { status, output: stdout + stderr, files };
   }
 
-  /** Unpacks the bundle of a design, and leaves the hosts as its installation would. */
+  /**
+   * Creates fake hosts with the files and processes that installing the design's bundle would give
+   * them.
+   */
   install(design: Topology): Site {
     const complete = completeDesign(design);
     const site = buildSite(complete.index);
@@ -148,21 +154,24 @@ export class FolderHosts {
       const containers = [{ command, image: `registry.k8s.io/${program}:${tag}`, name: program }];
       const metadata = { labels: { component: program, tier: 'control-plane' }, name: program };
       const pod = { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } };
-      this.add(address, { [`/etc/kubernetes/manifests/${program}.yaml`]: yaml(pod) }, program);
+      this.add(address, { [`/etc/kubernetes/manifests/${program}.yaml`]: toYaml(pod) }, program);
     }
-    const data = { ClusterConfiguration: yaml({ ...config, dns: {}, proxy: {} }) };
+    const data = { ClusterConfiguration: toYaml({ ...config, dns: {}, proxy: {} }) };
     const metadata = { name: 'kubeadm-config' };
     this.add(address, {
       '/etc/kubernetes/admin.conf': 'users:\n- user:\n    client-key-data: a2V5\n',
-      '/answers/kubeadm-config': yaml({ apiVersion: 'v1', data, kind: 'ConfigMap', metadata }),
+      '/answers/kubeadm-config': toYaml({ apiVersion: 'v1', data, kind: 'ConfigMap', metadata }),
       '/answers/nodes': nodeList(design, site),
     });
   }
 }
 
-const yaml = (value: unknown): string => stringify(value, { indentSeq: false, lineWidth: 0 });
+const toYaml = (value: unknown): string => stringify(value, { indentSeq: false, lineWidth: 0 });
 
-/** Adds flags that no design decides, as kubeadm 1.33 writes them. */
+/**
+ * The static pod commands of a master, plus the etcd flags that kubeadm 1.33 adds regardless of the
+ * design.
+ */
 function commandsOf(at: SiteHost, config: ClusterConfiguration, { cluster }: Topology): string[][] {
   const { name, address } = at;
   const ofEtcd = [
@@ -192,7 +201,7 @@ function nodeList({ cluster }: Topology, { controlPlanes, workers }: Site): stri
       nodeInfo: { kubeletVersion: nodeTag(cluster, undefined) },
     },
   }));
-  return yaml({ apiVersion: 'v1', items, kind: 'List' });
+  return toYaml({ apiVersion: 'v1', items, kind: 'List' });
 }
 
 function memberList({ etcd }: SiteHost, { etcdClusters }: Topology, { hosts }: Site): string {

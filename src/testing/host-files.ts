@@ -14,7 +14,7 @@ export function hostFilesOf(design: Topology): GivenConfig[] {
     .filter((file) => isConfig(file));
 }
 
-/** Undefined if the files do not make one design. */
+/** Imports config files. Undefined if they do not give one design. */
 export async function importedDesign(files: readonly GivenConfig[]): Promise<Topology | undefined> {
   if (files.length === 0) return undefined;
   const { result } = await importConfigs(files);

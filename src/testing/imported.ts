@@ -8,8 +8,8 @@ import { renderMessage } from '../design/model/message.ts';
 import type { ComponentKind } from '../design/model/topology.ts';
 
 /**
- * What a user sees of an imported design. Each host is its name with its addresses.
- * @throws the message of a refusal
+ * Summarises an import for assertions. Each host is a string with its name and addresses.
+ * @throws if the import failed
  */
 export function summarizeImport({ result }: ImportCandidate) {
   if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
@@ -34,7 +34,7 @@ export function summarizeImport({ result }: ImportCandidate) {
       ({ kind, about, place }) => `${kind} ${about ?? place}`,
     ),
     notes: notes.map((note) => renderMessage(note, 'en')).join('\n'),
-    /** Errors and warnings: the rule, or the kind of a problem in the files. */
+    /** The rule id of each error and warning, or its message id for `lb/imported-fault`. */
     alarms: problems
       .filter(({ severity }) => severity !== 'info')
       .map(({ rule, messageId }) => (rule === 'lb/imported-fault' ? messageId : rule)),

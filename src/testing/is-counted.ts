@@ -9,8 +9,8 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import type { Topology } from '../design/model/topology.ts';
 
 /**
- * Whether the verdict agrees with an error: it counts what the error stops, the cluster cannot be
- * installed, it is about a missing value, or the rule says why the API works.
+ * Whether the verdict reflects an error that a rule found, as an outage, a refused installation or
+ * a lower tolerance. Missing values, and errors for which `apiWorks` gives a reason, are exempt.
  */
 export function isCounted(
   { id, apiWorks, lastResort }: Rule,
@@ -19,7 +19,7 @@ export function isCounted(
 ): boolean {
   const reason = typeof apiWorks === 'object' ? apiWorks[found.messageId] : apiWorks;
   if (found.severity !== 'error' || reason !== undefined || found.isGap) return true;
-  // These repeat the verdict.
+  // `lastResort` rules only restate the verdict, so they always agree with it.
   if (lastResort !== undefined) return true;
   const index = indexTopology(design);
   if (stopsOf(index).some(({ rule }) => rule === id)) return true;
@@ -32,7 +32,7 @@ export function isCounted(
     : Object.values(verdict.tolerates).some((each) => each?.tolerated === 0);
 }
 
-/** What the design survives, and what is left after each failure. */
+/** A string for comparing verdicts: the tolerances, and the state after each single failure. */
 function outcomeOf({ intact, tolerates, single }: Verdict): string {
   const tolerated = Object.values(tolerates).map((each) => each?.tolerated);
   const left = [intact, ...single.map(({ state }) => state)].map(

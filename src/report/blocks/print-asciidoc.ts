@@ -9,28 +9,31 @@ import {
 import { blocksOf, type Block, type BlockPart } from './block.ts';
 import { spansOf, type Inline } from './inline.ts';
 
-/** Prints the blocks that the page of a design has as AsciiDoc. Its picture is a `data:` address. */
+/**
+ * Prints a report as AsciiDoc. Supports only the blocks of a `DesignPage`, with the picture as a
+ * `data:` URL.
+ */
 export function printAsciidoc(report: BlockPart, language: Language): string {
   const spans = (text: Inline) => spansOf(text, language);
-  const plain = (text: Inline): string =>
+  const toPlainText = (text: Inline): string =>
     spans(text)
       .map((span) => span.text)
       .join('');
   const print = (block: Block): string | readonly string[] => {
     switch (block.kind) {
       case 'heading':
-        return asciidocHeading(block.level, plain(block.text));
+        return asciidocHeading(block.level, toPlainText(block.text));
       case 'paragraph':
         return asciidocParagraph(spans(block.text));
       case 'list':
         return block.items.map((item) => `* ${asciidocLine(spans(item))}`).join('\n');
       case 'table':
         return asciidocTable(
-          block.head.map(plain),
-          block.rows.map((row) => row.map(plain)),
+          block.head.map(toPlainText),
+          block.rows.map((row) => row.map(toPlainText)),
         );
       case 'picture':
-        return asciidocEmbeddedImage(block.source, plain(block.alternative));
+        return asciidocEmbeddedImage(block.source, toPlainText(block.alternative));
       default:
         return [];
     }

@@ -16,22 +16,25 @@ import { spansOf, strongText, type Inline } from './inline.ts';
 
 /** Prints a report as Markdown. */
 export function printMarkdown(report: BlockPart, language: Language): string {
-  const line = (text: Inline) => spansOf(text, language);
-  /** Pictures in the file come at its end, out of the way of people who read the text. */
+  const toSpans = (text: Inline) => spansOf(text, language);
+  /**
+   * Collects `data:` images as link definitions for the end of the file, to keep the text readable.
+   */
   const embedded: string[] = [];
   const print = (block: Block): readonly string[] => {
     switch (block.kind) {
       case 'heading':
-        return [markdownHeading(block.level, line(block.text))];
+        return [markdownHeading(block.level, toSpans(block.text))];
       case 'paragraph':
-        return [markdownLine(line(block.text))];
+        return [markdownLine(toSpans(block.text))];
       case 'warning':
-        return [`> ${markdownLine(line(strongText(block.text)))}`];
+        return [`> ${markdownLine(toSpans(strongText(block.text)))}`];
       case 'list':
-        return [markdownList(block.items.map(line), block.numbered)];
+        return [markdownList(block.items.map(toSpans), block.numbered)];
       case 'table': {
-        const rows = block.rows.map((row) => row.map(line));
-        const head = block.head.length > 0 ? block.head.map(line) : (rows[0] ?? []).map(() => '');
+        const rows = block.rows.map((row) => row.map(toSpans));
+        const head =
+          block.head.length > 0 ? block.head.map(toSpans) : (rows[0] ?? []).map(() => '');
         return [markdownTable(head, rows)];
       }
       case 'code':
@@ -48,19 +51,25 @@ export function printMarkdown(report: BlockPart, language: Language): string {
       case 'group': {
         if (block.title === undefined) return block.blocks.flatMap(print);
         const number = block.number === undefined ? '' : `${block.number}. `;
-        return [`${number}${markdownLine(line(block.title))}`, ...block.blocks.flatMap(print)];
+        return [`${number}${markdownLine(toSpans(block.title))}`, ...block.blocks.flatMap(print)];
       }
     }
   };
   return markdownDocument([...blocksOf(report).flatMap(print), ...embedded]);
 }
 
-/** Like {@link printMarkdown}, for a report without code. Hugo would run what is in braces. */
+/**
+ * Like {@link printMarkdown}, but escapes braces, which Hugo would evaluate. The report must have
+ * no code.
+ */
 export function printForHugo(report: BlockPart, language: Language): string {
   return withoutBraces(printMarkdown(report, language));
 }
 
-/** A table for a page of a site. MDX and Hugo would run what is in braces. */
+/**
+ * Prints a table for a documentation site. In Markdown, braces are escaped, because MDX and Hugo
+ * evaluate them.
+ */
 export function tableForPage(
   format: 'markdown' | 'hugo' | 'asciidoc',
   { head, rows }: TableBlock<string>,

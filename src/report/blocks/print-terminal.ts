@@ -5,16 +5,16 @@ import { spansOf, type Inline } from './inline.ts';
 import { textTable } from './text-table.ts';
 
 /**
- * Prints a report for the terminal, with an empty line between its blocks. No name can move the
- * cursor or pose as a line.
- * @param shorten changes each line first
+ * Prints a report for the terminal, with an empty line between blocks. Control characters and line
+ * breaks in names are neutralised.
+ * @param shorten applied to each line before it is rendered
  */
 export function printTerminal(
   report: BlockPart,
   language: Language,
   shorten: (line: Inline) => Inline = (line) => line,
 ): string {
-  const line = (text: Inline): string =>
+  const printLine = (text: Inline): string =>
     plainText(
       spansOf(shorten(text), language)
         .map((span) => (span.code === true ? `\`${span.text}\`` : span.text))
@@ -24,16 +24,16 @@ export function printTerminal(
     switch (block.kind) {
       case 'heading':
       case 'paragraph':
-        return [line(block.text)];
+        return [printLine(block.text)];
       case 'warning':
-        return [`! ${line(block.text)}`];
+        return [`! ${printLine(block.text)}`];
       case 'list':
         return block.items.map(
-          (item, at) => `${block.numbered === true ? `${at + 1}. ` : ''}${line(item)}`,
+          (item, at) => `${block.numbered === true ? `${at + 1}. ` : ''}${printLine(item)}`,
         );
       case 'table': {
         const rows = block.head.length === 0 ? block.rows : [block.head, ...block.rows];
-        return textTable(rows.map((row) => row.map(line))).split('\n');
+        return textTable(rows.map((row) => row.map(printLine))).split('\n');
       }
       case 'code': {
         const prompt = block.syntax === 'sh' ? '$ ' : '';
@@ -45,13 +45,13 @@ export function printTerminal(
       case 'comment':
         return [];
       case 'picture':
-        return [line(block.alternative)];
+        return [printLine(block.alternative)];
       case 'group': {
         if (block.title === undefined) return block.blocks.flatMap(print);
         const [number, indent] =
           block.number === undefined ? ['', '  '] : [`${block.number}. `, '   '];
         const inner = block.blocks.flatMap(print).map((each) => `${indent}${each}`);
-        return [`${number}${line(block.title)}`, ...inner];
+        return [`${number}${printLine(block.title)}`, ...inner];
       }
     }
   };

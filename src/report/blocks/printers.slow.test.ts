@@ -22,7 +22,7 @@ import { printHtml } from './print-html.ts';
 import { printMarkdown } from './print-markdown.ts';
 import { printTerminal } from './print-terminal.ts';
 
-/** One line with every kind of markup, in every block that has lines. */
+/** A report that has `name`, with every kind of markup, in every kind of text block. */
 function reportOf(name: string): BlockPart {
   const line = message(
     { en: '**Look** at {name}{link} and `{file}` or {nested} now' },
@@ -37,18 +37,19 @@ function reportOf(name: string): BlockPart {
 }
 
 const names = fc.oneof(awkwardText(), fc.constantFrom('`', '**', '!', '\ufdd1x\ufdd4y\ufdd5'));
-const parsed = (html: string): HTMLElement =>
+const parseHtml = (html: string): HTMLElement =>
   new DOMParser().parseFromString(html, 'text/html').body;
 const tagsIn = (page: HTMLElement): string[] =>
   Array.from(page.querySelectorAll('*'), ({ tagName }) => tagName);
-const squeezed = (page: HTMLElement): string => (page.textContent ?? '').replace(/\s+/g, '');
+const textWithoutSpaces = (page: HTMLElement): string =>
+  (page.textContent ?? '').replace(/\s+/g, '');
 
 describe.each([
   [
     'Markdown',
-    (report: BlockPart) => parsed(marked.parse(printMarkdown(report, 'en'), { async: false })),
+    (report: BlockPart) => parseHtml(marked.parse(printMarkdown(report, 'en'), { async: false })),
   ],
-  ['HTML', (report: BlockPart) => parsed(printHtml(report, 'en'))],
+  ['HTML', (report: BlockPart) => parseHtml(printHtml(report, 'en'))],
 ])('%s', (_, shown) => {
   it('shows data as it is, and makes no markup of it', () => {
     const plain = shown(reportOf('NAME'));
@@ -57,8 +58,8 @@ describe.each([
       fc.property(names, (name) => {
         const page = shown(reportOf(name));
         expect(tagsIn(page)).toEqual(tagsIn(plain));
-        expect(squeezed(page)).toBe(
-          squeezed(plain).replaceAll('NAME', () => plainPart(name).replace(/\s+/g, '')),
+        expect(textWithoutSpaces(page)).toBe(
+          textWithoutSpaces(plain).replaceAll('NAME', () => plainPart(name).replace(/\s+/g, '')),
         );
       }),
       { numRuns: 100, examples: [['`'], ['!'], ['\ufdd1x\ufdd4y\ufdd5']] },
