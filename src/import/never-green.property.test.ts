@@ -23,7 +23,10 @@ const rejected = collectedTables(rules).flatMap(({ rule, invalid }) =>
   }),
 );
 
-/** Undefined if all files together look sound: they show no zones, and exporters correct some faults. */
+/**
+ * Returns the exported files of a faulty design. Undefined if importing them shows no fault,
+ * because files have no zones and exporters correct some faults.
+ */
 const filesWithFault = memoizeWeak(async (design: Topology) => {
   const files = hostFilesOf(design);
   return isGreen(await importedDesign(files)) ? undefined : files;
@@ -39,7 +42,8 @@ it('never calls a design that fails green, from whichever of its files it is imp
         const files = await filesWithFault(topology);
         fc.pre(files !== undefined);
         const some = files.filter((_, at) => keeps[at % keeps.length]);
-        // No other file mentions kube-vip, so the rest can be a whole and sound cluster.
+        // Skips subsets without the kube-vip manifest. No other file mentions kube-vip, so the rest
+        // can look like a complete, healthy cluster.
         const hasKubeVip = (list: typeof files) => list.some(({ file }) => /kube-vip/.test(file));
         fc.pre(rule !== 'lb/vip-duplicate' || !hasKubeVip(files) || hasKubeVip(some));
         const green = isGreen(await importedDesign(some)) ? some.map(({ file }) => file) : [];

@@ -155,7 +155,8 @@ export function domainOfTitle(title: string): FailureDomainKind | undefined {
 }
 
 /**
- * `several`: the title of a group. `one`: of a host. `open`: of either, depending on the contents.
+ * Classifies a box title: `several` names a group of hosts, `one` a single host, and `open` either,
+ * depending on the contents.
  */
 export function groupNamedBy(title: string): 'several' | 'open' | 'one' {
   const words = wordsOf(firstLine(title));
@@ -189,7 +190,7 @@ export function namesClusterTerms(label: string): boolean {
   return / keepalived | vrrp /.test(wordsOf(label)) || namesKubernetes(label);
 }
 
-/** Words that only Kubernetes uses. */
+/** Whether a label has a term specific to Kubernetes. */
 export function namesKubernetes(label: string): boolean {
   return / etcd | kube\w* | kubernetes | control planes? | controller manager | controller mgr | rke (?:2 )?| k [03] s | talos |控制平面|控制面/.test(
     wordsOf(label),

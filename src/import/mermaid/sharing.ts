@@ -31,7 +31,7 @@ export function diagramVips(
   nameOf: (part: DiagramPart) => string,
 ): readonly DrawnVip[] {
   const loadBalancers = parts.filter(({ kind }) => kind === 'load-balancer');
-  const groups = joined(loadBalancers, relations.vrrp);
+  const groups = connectedGroups(loadBalancers, relations.vrrp);
   const shared = new Set<DiagramPart>();
   const vips: DrawnVip[] = [];
   const add = (vip: Omit<DrawnVip, 'members'>, members: readonly DiagramPart[]): void => {
@@ -87,7 +87,10 @@ export function diagramVips(
   return vips;
 }
 
-/** `standby` if all its edges to masters are. Undefined if it has none. */
+/**
+ * Returns `standby` if all forwarding edges from `part` are standby, otherwise `active`. Undefined
+ * if it has none.
+ */
 export function modeOf(
   part: DiagramPart,
   { forwards }: Relations,
@@ -101,13 +104,13 @@ function activeFirst(
   members: readonly DiagramPart[],
   relations: Relations,
 ): readonly DiagramPart[] {
-  const standby = (part: DiagramPart): number =>
+  const standbyRank = (part: DiagramPart): number =>
     relations.waiting.has(part) || modeOf(part, relations) === 'standby' ? 1 : 0;
-  return members.toSorted((a, b) => standby(a) - standby(b));
+  return members.toSorted((a, b) => standbyRank(a) - standbyRank(b));
 }
 
 /** Groups parts that are connected directly or through others. Each group has the given order. */
-function joined(
+function connectedGroups(
   parts: readonly DiagramPart[],
   pairs: readonly (readonly [DiagramPart, DiagramPart])[],
 ): ReadonlyMap<DiagramPart, readonly DiagramPart[]> {

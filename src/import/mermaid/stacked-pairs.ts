@@ -21,18 +21,19 @@ export function stackedPairs(
   );
   const titles = flowchart.subgraphs.map(({ title }) => title);
   const words = [...titles, ...[...pairs.keys()].map(({ label }) => label)].map(wordsOf).join('');
-  const isApart = ([member, master]: readonly [DiagramPart, DiagramPart]): boolean =>
-    // A shape with a name such as “vm4” is a host.
+  const isOnOwnHost = ([member, master]: readonly [DiagramPart, DiagramPart]): boolean =>
+    // A member whose label does not say etcd, such as “vm4”, is a separate host.
     roleOfLabel(member.label) !== 'etcd' ||
     member.addresses.some((address) => !master.addresses.includes(address));
   const isStacked =
-    // A diagram by layers names the host of each member.
+    // Layered diagrams need no guess, because they name the host of each member.
     flowchart.vertices.every(({ stated }) => stated === undefined) &&
     pairs.size === masters.length &&
     pairs.size === parts.filter(({ kind }) => kind === 'etcd').length &&
-    // One line between two layers says nothing, unless the members are counted.
+    // A single pair may only symbolise two layers, so it counts only if a label mentions the
+    // quorum.
     (pairs.size > 1 || / quorum /.test(words)) &&
     !/ external | dedicated | separate |外部|外置|独立/.test(words) &&
-    ![...pairs].some(isApart);
+    ![...pairs].some(isOnOwnHost);
   return isStacked ? pairs : new Map();
 }

@@ -10,7 +10,7 @@ beforeAll(async () => {
   await parseFlowchartInNode('flowchart LR\n a');
 });
 
-async function checked(text: string) {
+async function importAndCheck(text: string) {
   const parsed = await parseFlowchartInNode(text);
   const reading = parsed.ok && readFlowchart(parsed.flowchart, 'sketch');
   if (!reading || !reading.ok) throw new Error('not read');
@@ -46,21 +46,21 @@ describe('what a diagram does not show is unknown', () => {
       /^Fails if \S+ is lost, unless there is a load balancer in front of the masters\./,
     ],
   ])('%s', async (_, text, expected) => {
-    const { rules, verdict } = await checked(text);
+    const { rules, verdict } = await importAndCheck(text);
     expect(rules).toEqual([]);
     expect(verdict).toMatch(expected);
   });
 
   it('also the address of a VIP', async () => {
     const text = `flowchart LR\n v[VIP] --> a[HAProxy 1] & b[HAProxy 2] --> ${masters}`;
-    const { rules, unknown } = await checked(text);
+    const { rules, unknown } = await importAndCheck(text);
     expect([rules, unknown]).toEqual([[], expect.arrayContaining(['vip-address'])]);
   });
 
   it('but what it shows can be wrong', async () => {
-    const one = await checked(`flowchart LR\n lb[HAProxy] --> ${masters}`);
+    const one = await importAndCheck(`flowchart LR\n lb[HAProxy] --> ${masters}`);
     expect(one.rules).toEqual(['lb/single-host']);
-    const member = await checked(`flowchart LR\n lb[HAProxy] --> ${masters} --> e[(etcd)]`);
+    const member = await importAndCheck(`flowchart LR\n lb[HAProxy] --> ${masters} --> e[(etcd)]`);
     expect(member.rules).toContain('etcd/single-member');
   });
 });

@@ -9,7 +9,10 @@ import { kindWords } from '../../picture/mermaid/words.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { isInside, outlineOf } from './outline.ts';
 
-/** The roles in the label of a host in a view, which has them between its name and its address. */
+/**
+ * Returns the roles from a host label in Quorate's own format: the name, a line of roles, then
+ * addresses. Empty for other labels.
+ */
 export function rolesOfHost(label: string): readonly ComponentKind[] {
   const [, line = '', ...more] = label.split('\n');
   const words = line.split(', ');
@@ -19,7 +22,10 @@ export function rolesOfHost(label: string): readonly ComponentKind[] {
   return isHost ? kinds : [];
 }
 
-/** Whether a label says that a host such as `ingress-2` is only a worker. `master-1` may be both. */
+/**
+ * Whether the label has a host name such as `ingress-2` with the only role worker. Names such as
+ * `master-1` are excluded, because they may have both roles.
+ */
 export function isNamedWorker(label: string): boolean {
   const [name = ''] = label.split('\n');
   const isHostName =
@@ -38,15 +44,16 @@ export function domainOfId(id: string): FailureDomainKind | undefined {
 }
 
 /**
- * Turns boxes around that count down, as `master-3`, `master-2`, `master-1`. They are written so
- * because Mermaid draws the last one first.
+ * Reverses sibling boxes that are in descending order, as in `master-3`, `master-2`, `master-1`.
+ * They are written that way because Mermaid draws the last one first.
  */
 export function countingUp(flowchart: Flowchart): Flowchart {
   const { boxOf, boxes } = outlineOf(flowchart);
   let { vertices, subgraphs } = flowchart;
   for (const parent of [undefined, ...boxes.keys()]) {
     const all = flowchart.subgraphs.map(({ id }) => id).filter((id) => boxOf.get(id) === parent);
-    // The hosts of a view are declared in order, before their frames. The box of etcd follows.
+    // Quorate's views declare the hosts in their real order before the subgraphs, so descending
+    // positions show reversed boxes. The etcd box comes after those.
     const firsts = all.map((box) =>
       flowchart.vertices.findIndex(({ id }) => isInside(boxOf, id, box)),
     );
@@ -56,14 +63,19 @@ export function countingUp(flowchart: Flowchart): Flowchart {
     const row = isDeclared ? frames : all;
     if (row.length < 2) continue;
     if (!isDeclared && !row.slice(1).every((id, at) => isBefore(id, row[at] ?? ''))) continue;
-    const turned = <Shape extends { readonly id: string }>(shapes: readonly Shape[]): Shape[] => {
+    const reverseBoxes = <Shape extends { readonly id: string }>(
+      shapes: readonly Shape[],
+    ): Shape[] => {
       const next = row
         .toReversed()
         .flatMap((box) => shapes.filter(({ id }) => isInside(boxOf, id, box)));
       const moved = new Set(next);
       return shapes.map((shape) => (moved.has(shape) ? (next.shift() ?? shape) : shape));
     };
-    [vertices, subgraphs] = [isDeclared ? vertices : turned(vertices), turned(subgraphs)];
+    [vertices, subgraphs] = [
+      isDeclared ? vertices : reverseBoxes(vertices),
+      reverseBoxes(subgraphs),
+    ];
   }
   return { ...flowchart, vertices, subgraphs };
 }
@@ -75,7 +87,7 @@ function isBefore(one: string, other: string): boolean {
   return a[0].padStart(9, '0') < b[0].padStart(9, '0');
 }
 
-/** The number of workers in a label, in any language, whether its texts are loaded or not. */
+/** Parses a label such as `40 workers`, in English or Chinese. Undefined for any other label. */
 export function workersIn(label: string): number | undefined {
   const [, count] = /^\s*(\d+)\s*(?:workers?|个工作节点)\s*$/.exec(label) ?? [];
   return count === undefined ? undefined : Number(count);

@@ -36,13 +36,13 @@ function plainBalancer(number: number, password: string): void {
 
 const pair = ['root@10.0.0.11', 'ops@10.0.0.12'];
 
-async function imported(files: readonly GivenConfig[]) {
+async function importDesign(files: readonly GivenConfig[]) {
   const { design } = (await importConfigs(files)).result;
   const notes = design?.notes.map((note) => renderMessage(note, 'en')).join('\n');
   return { design: design?.topology as Topology, notes };
 }
 
-async function compared(design: Topology, files: readonly GivenConfig[]) {
+async function compareWithDesign(design: Topology, files: readonly GivenConfig[]) {
   const result = await compareRunning(design, files);
   if (!result.ok) throw new Error(renderMessage(result.message, 'en'));
   const [differences, open] = [result.differences, result.notCompared].map((all) =>
@@ -66,7 +66,7 @@ describe('collect.sh without a design', () => {
     );
     expect(hosts.read('logins')).toContain('-p 2222 -J me@gate ops@10.0.0.12');
     expect(JSON.stringify(got.files)).not.toMatch(/opensesa|payroll/);
-    const { design, notes } = await imported(got.files);
+    const { design, notes } = await importDesign(got.files);
     expect(design.hosts.map(({ name, addresses }) => [name, ...addresses].join(' '))).toEqual([
       'edge-1 10.0.0.11',
       'edge-2 10.0.0.12',
@@ -82,9 +82,9 @@ describe('collect.sh without a design', () => {
   it('keeps different passwords different', async () => {
     plainBalancer(1, 'one');
     plainBalancer(2, '"two"');
-    expect((await imported(hosts.collect('collect.sh', 'running', ...pair).files)).notes).toMatch(
-      /auth_pass/,
-    );
+    expect(
+      (await importDesign(hosts.collect('collect.sh', 'running', ...pair).files)).notes,
+    ).toMatch(/auth_pass/);
   });
 
   it('replaces whole values at known keys, and copies no key', () => {
@@ -128,7 +128,7 @@ http-check send hdr Authorization "Bearer ${secret}"`,
     );
     const { files } = hosts.collect('collect.sh', 'running', pair[0]!);
     expect(JSON.stringify(files)).not.toContain('hunter2');
-    expect((await imported(files)).design.checks.leftOut).toMatchObject([{ about: '/off.sh' }]);
+    expect((await importDesign(files)).design.checks.leftOut).toMatchObject([{ about: '/off.sh' }]);
   });
 
   it('fails instead of leaving empty files', () => {
@@ -165,7 +165,7 @@ http-check send hdr Authorization "Bearer ${secret}"`,
     hosts.add('10.0.0.12', { ...files, '/proc/sys/kernel/hostname': 'two' }, 'kube-vip');
     const got = hosts.collect('collect.sh', 'running', ...pair);
     expect(JSON.stringify(got.files)).not.toContain('hunter2');
-    const { design } = await imported(got.files);
+    const { design } = await importDesign(got.files);
     expect(design).toMatchObject({
       checks: { datastore: 'mysql' },
       cluster: { endpoint: '10.0.0.10' },
@@ -179,7 +179,7 @@ http-check send hdr Authorization "Bearer ${secret}"`,
     plainBalancer(2, 'one');
     const got = hosts.collect('collect.sh', 'running', pair[0]!, 'guest@10.0.0.12');
     expect(got).toMatchObject({ status: 1, output: expect.stringMatching(/12: not collected/) });
-    const { design } = await imported(got.files);
+    const { design } = await importDesign(got.files);
     expect(design.checks.leftOut).toContainEqual(expect.objectContaining({ about: '10.0.0.12' }));
     hosts.put('running/edge-2/mine', 'kept');
     expect(hosts.collect('collect.sh', 'running', ...pair).status).toBe(2);
@@ -198,15 +198,19 @@ describe('collect.sh of a bundle, and the comparison', () => {
     const bank = bankDesign();
     const [, second = '', third = ''] = hosts.install(bank).controlPlanes.map((at) => at.address);
     const got = collect();
-    expect(await compared(bank, got.files)).toEqual({ differences: [], open: [], removed: 0 });
+    expect(await compareWithDesign(bank, got.files)).toEqual({
+      differences: [],
+      open: [],
+      removed: 0,
+    });
     expect(JSON.stringify(got.files)).not.toMatch(/hunter2|a2V5|pause/);
-    const again = (await imported(got.files)).design;
-    expect((await compared(again, got.files)).differences).toEqual([]);
+    const again = (await importDesign(got.files)).design;
+    expect((await compareWithDesign(again, got.files)).differences).toEqual([]);
     const server = '/etc/kubernetes/manifests/kube-apiserver.yaml';
     hosts.edit(second, server, (text) => text.replace(/.*encryption-provider.*\n/, ''));
     hosts.drop(third, server, 'kube-apiserver');
     hosts.drop(third, undefined, 'kube-scheduler');
-    expect((await compared(bank, collect().files)).differences).toEqual([
+    expect((await compareWithDesign(bank, collect().files)).differences).toEqual([
       expect.stringMatching(/^kube-apiserver on \S+2: --encryption-provider-config is missing/),
       expect.stringMatching(/^kube-apiserver on \S+3: The host does not have it/),
       expect.stringMatching(/^kube-scheduler on \S+3: It does not run/),
@@ -222,7 +226,7 @@ describe('collect.sh of a bundle, and the comparison', () => {
     edit('etcd', /\/var\/lib\/etcd/, '/tmp/etcd');
     const { files } = collect();
     expect(await compareRunning(design, files)).toMatchObject({ diff: { elements: [] } });
-    expect((await compared(design, files)).differences).toEqual([
+    expect((await compareWithDesign(design, files)).differences).toEqual([
       expect.stringContaining('--authorization-mode is AlwaysAllow. The design has Node,RBAC.'),
       expect.stringContaining('--controllers is missing'),
       expect.stringContaining('--data-dir is /tmp/etcd'),
@@ -240,7 +244,7 @@ describe('collect.sh of a bundle, and the comparison', () => {
     }
     const { status, files } = collect();
     expect(status).toBe(1);
-    expect(await compared(design, files)).toEqual({
+    expect(await compareWithDesign(design, files)).toEqual({
       differences: ['lb-1', 'lb-2'].map(
         (name) => `haproxy on ${name}: Backend master-3 is missing. The design has port 6443.`,
       ),
@@ -263,10 +267,10 @@ describe('collect.sh of a bundle, and the comparison', () => {
       const block = '$&\nauthentication {\nauth_type PASS\nauth_pass same\n}';
       hosts.edit(address, keepalived, (text) => text.replace(/^vrrp_instance.*/m, block));
     }
-    expect((await compared(guarded, collect().files)).differences).toEqual([]);
+    expect((await compareWithDesign(guarded, collect().files)).differences).toEqual([]);
     hosts.edit(balancers[1]!, keepalived, (text) => text.replace('pass same', 'pass other'));
     hosts.edit(balancers[0]!, '/etc/keepalived/chk_lb.sh', () => '#!/bin/sh\nexit 0\n');
-    expect((await compared(guarded, collect().files)).differences).toEqual([
+    expect((await compareWithDesign(guarded, collect().files)).differences).toEqual([
       expect.stringMatching(/^keepalived on lb-1: .*[Cc]heck/),
       'keepalived on lb-2: The VRRP password differs from that on lb-1.',
     ]);
@@ -278,8 +282,12 @@ describe('collect.sh of a bundle, and the comparison', () => {
     );
     const site = hosts.install(proxies);
     const { files } = collect();
-    expect(await compared(proxies, files)).toEqual({ differences: [], open: [], removed: 0 });
-    expect((await imported(files)).design.hosts).toHaveLength(4);
+    expect(await compareWithDesign(proxies, files)).toEqual({
+      differences: [],
+      open: [],
+      removed: 0,
+    });
+    expect((await importDesign(files)).design.hosts).toHaveLength(4);
     const { address } = site.hosts.find(({ etcd }) => etcd)!;
     expect(hosts.read(`hosts/${address}/asked`)).toBe(
       `--endpoints=https://${address}:2379 --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/server.crt --key=/etc/etcd/pki/server.key member list\n`,

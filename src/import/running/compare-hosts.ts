@@ -36,7 +36,7 @@ export interface ComparedProgram {
   readonly host: string | undefined;
   readonly designed: HostProgram | undefined;
   readonly running: HostProgram | undefined;
-  /** The files of its host's scripts on both sides. */
+  /** The check and notify scripts of its host, as `[designed, running]`. */
   readonly scripts: readonly (readonly GivenConfig[])[];
   readonly differences: readonly HostDifference[];
 }
@@ -50,18 +50,22 @@ export interface NotCompared {
 export interface ComparedHosts {
   readonly programs: readonly ComparedProgram[];
   readonly notCompared: readonly NotCompared[];
-  /** Limits of the comparison that leave no host of the design open. */
+  /** Remarks on the limits of the comparison, which do not count as `notCompared`. */
   readonly notes: readonly Message[];
   /** Whether a host of the design has a known kind of file that could not be read. */
   readonly hasRefusedFiles: boolean;
 }
 
-const isList = ({ kind }: HostProgram): boolean => (listKinds as readonly string[]).includes(kind);
-const isInput = ({ kind }: HostProgram): boolean => kind === 'kubeadm';
-/** The programs that kubeadm makes from its input. */
+const isClusterList = ({ kind }: HostProgram): boolean =>
+  (listKinds as readonly string[]).includes(kind);
+const isKubeadmInput = ({ kind }: HostProgram): boolean => kind === 'kubeadm';
+/** Whether the program is a static pod. */
 const isPod = ({ source }: HostProgram): boolean => source.file.includes('/manifests/');
 
-/** Compares each program on each host with the design. What was not read is never a difference. */
+/**
+ * Compares each program on each host with the design. A file that could not be read counts as not
+ * compared, never as a difference.
+ */
 export async function compareHosts(
   design: Topology,
   given: readonly GivenConfig[],
@@ -103,7 +107,7 @@ class Comparison {
   result(): ComparedHosts {
     const hosts = this.#onlyInputs;
     return {
-      programs: withPasswords(this.#programs),
+      programs: withPasswordMismatches(this.#programs),
       notCompared: this.#notCompared,
       hasRefusedFiles: this.#running.some(
         ({ host, refused }) => host !== undefined && refused.length > 0,
@@ -112,10 +116,13 @@ class Comparison {
     };
   }
 
-  /** Each master gives the same lists, so an answer that is missing on one of them does no harm. */
+  /**
+   * Compares the cluster-wide lists (nodes, etcd members, kubeadm-config). Every master returns the
+   * same ones, so one answer is enough.
+   */
   compareLists(): void {
-    const designed = this.#designed.flatMap(({ programs }) => programs.filter(isList));
-    const given = this.#running.flatMap(({ programs }) => programs.filter(isList));
+    const designed = this.#designed.flatMap(({ programs }) => programs.filter(isClusterList));
+    const given = this.#running.flatMap(({ programs }) => programs.filter(isClusterList));
     const seen = new Set<string>();
     for (const running of given) {
       const key = JSON.stringify([running.kind, [...running.values].map(([a, b]) => a + b.raw)]);
@@ -132,14 +139,17 @@ class Comparison {
     }
   }
 
-  /** A file that does not show its host is that of the free host whose design is most like it. */
+  /**
+   * Assigns each file with an unknown host to the most similar designed host that still lacks that
+   * program.
+   */
   placeOthers(): void {
     for (const files of this.#running.filter(({ host }) => host === undefined)) {
       const { stranger, record } = files;
       this.#notes.push(...files.refused.map((each) => withLabel(each.file, each.message)));
       const lost = record?.gaps.find(({ kind }) => kind === 'unreached');
       if (lost) this.#notCompared.push({ host: record?.name ?? '', message: lost.message });
-      for (const running of files.programs.filter((each) => !isList(each))) {
+      for (const running of files.programs.filter((each) => !isClusterList(each))) {
         if (stranger !== undefined) {
           this.#extra(stranger, running, files, texts.stranger);
           continue;
@@ -158,13 +168,14 @@ class Comparison {
     const own = this.#designed.find((each) => each.host === host);
     const given = this.#running.filter((each) => each.host === host);
     const record = given.map((each) => each.record).find(Boolean);
-    const open = (said: Message): void => void this.#notCompared.push({ host, message: said });
+    const addNotCompared = (said: Message): void =>
+      void this.#notCompared.push({ host, message: said });
     const gaps = given.flatMap((each) => each.record?.gaps ?? []);
     const lost = gaps.find(({ kind }) => kind === 'unreached');
-    if (lost !== undefined) return open(lost.message);
+    if (lost !== undefined) return addNotCompared(lost.message);
     const scripts = [own?.scripts ?? [], given.flatMap((each) => each.scripts)];
     const left = this.#on(host);
-    const hasInput = left.some(isInput);
+    const hasInput = left.some(isKubeadmInput);
     const isRead = left.length > 0 || record !== undefined;
     const unread: HostProgram[] = [];
     for (const designed of own?.programs ?? []) {
@@ -173,8 +184,8 @@ class Comparison {
         const isStopped = record?.programs.get(running.name) === 'stopped';
         const stopped = createDifference(host, running, 'process', message(texts.stopped));
         this.#pair(host, designed, running, scripts, isStopped ? [stopped] : []);
-        if (isCheckUnknown(running)) open(message(texts.noScript, { host }));
-      } else if (isInput(designed)) continue;
+        if (isCheckUnknown(running)) addNotCompared(message(texts.noScript, { host }));
+      } else if (isKubeadmInput(designed)) continue;
       else if (record !== undefined && isAbsent(designed, given)) {
         const differences = [createDifference(host, designed, 'program', message(texts.absent))];
         this.#programs.push({ host, designed, running, scripts, differences });
@@ -185,19 +196,20 @@ class Comparison {
     const programs = unread.filter((each) => !replaced.includes(each)).map(({ name }) => name);
     const isListed = this.#programs.some(({ running }) => running?.kind === 'nodes');
     if (!isRead && (programs.length > 0 || !isListed || isMaster)) {
-      open(message(texts.noFiles, { host }));
-    } else if (programs.length > 0) open(message(texts.noProgram, { host, programs }));
+      addNotCompared(message(texts.noFiles, { host }));
+    } else if (programs.length > 0) addNotCompared(message(texts.noProgram, { host, programs }));
     if (programs.length > 0) {
-      for (const { kind, message: said } of gaps) if (kind !== 'unanswered') open(said);
+      for (const { kind, message: said } of gaps) if (kind !== 'unanswered') addNotCompared(said);
       for (const each of given.flatMap(({ refused }) => refused)) {
-        open(withLabel(each.file, each.message));
+        addNotCompared(withLabel(each.file, each.message));
       }
     }
-    // The bundle for another installer than kubeadm has only the files of the front.
+    // With an installer other than kubeadm, the bundle has no static pods, so the master's control
+    // plane programs cannot be compared.
     const isForeign = isMaster && !(own?.programs ?? []).some(isPod);
     const foreign = isForeign ? left.filter(({ kind }) => /^(?:kube-|etcd)/.test(kind)) : [];
     if (isForeign && isRead) {
-      open(message(texts.noCounterpart, { host, programs: ['kube-apiserver'] }));
+      addNotCompared(message(texts.noCounterpart, { host, programs: ['kube-apiserver'] }));
     }
     for (const running of left.filter((each) => !foreign.includes(each))) {
       this.#extra(host, running, { record, scripts: scripts[1] ?? [] }, texts.unplanned);
@@ -207,10 +219,13 @@ class Comparison {
   #on(host: string | undefined): HostProgram[] {
     return this.#running
       .flatMap((each) => (each.host === host ? each.programs : []))
-      .filter((each) => !isList(each));
+      .filter((each) => !isClusterList(each));
   }
 
-  /** Removes the counterpart from the list. A VIP with an unknown address has replaced a known one. */
+  /**
+   * Finds the running counterpart of `designed` and removes it from `left`. A VIP whose address is
+   * not in the design counts as a changed designed VIP.
+   */
   #take(left: HostProgram[], designed: HostProgram): HostProgram | undefined {
     const isNewVip = (each: HostProgram): boolean =>
       each.kind === designed.kind && isVip(each) && !this.#vips.has(each.key);
@@ -223,7 +238,9 @@ class Comparison {
   #byLikeness(all: readonly HostProgram[], wanted: HostProgram): HostProgram[] {
     const distance = (each: HostProgram) => differencesOf('', each, wanted, this.#faults).length;
     return all
-      .filter((each) => each.kind === wanted.kind && (!isInput(each) || each.key === wanted.key))
+      .filter(
+        (each) => each.kind === wanted.kind && (!isKubeadmInput(each) || each.key === wanted.key),
+      )
       .toSorted((a, b) => distance(a) - distance(b));
   }
 
@@ -244,11 +261,11 @@ class Comparison {
     { record, scripts }: Pick<HostFiles, 'record' | 'scripts'>,
     text: (typeof texts)[keyof typeof texts],
   ): void {
-    // A config that no process reads is a leftover.
+    // Ignores an extra program that is stopped, because its config is only a leftover.
     if (record?.programs.get(running.name) === 'stopped') return;
     if (isVip(running) && !this.#vips.has(running.key)) {
       this.#notes.push(message(texts.otherVip, { address: running.key, host }));
-    } else if (isInput(running) && text !== texts.stranger) {
+    } else if (isKubeadmInput(running) && text !== texts.stranger) {
       this.#notes.push(message(texts.unplaced, { file: running.source.file }));
     } else {
       const differences = [createDifference(host, running, 'program', message(text))];
@@ -279,8 +296,11 @@ function isAbsent({ name }: HostProgram, given: readonly HostFiles[]): boolean {
   });
 }
 
-/** No design has the password of VRRP, so the hosts of a VIP are compared with each other. */
-function withPasswords(all: readonly ComparedProgram[]): ComparedProgram[] {
+/**
+ * Adds a difference for each host whose VRRP password differs from the first host of its VIP. The
+ * design has no password to compare with.
+ */
+function withPasswordMismatches(all: readonly ComparedProgram[]): ComparedProgram[] {
   const guarded = all.filter(({ running }) => running?.password);
   return all.map((each) => {
     const { host, running } = each;

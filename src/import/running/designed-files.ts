@@ -14,13 +14,13 @@ import { vrrpPasswordFile } from '../../bundle/shell/remote.ts';
 export interface DesignedFiles {
   readonly topology: Topology;
   readonly site: Site;
-  /** The lists of the whole cluster have no host. */
+  /** Cluster-wide lists, such as the nodes, have no `host`. */
   readonly files: readonly GivenConfig[];
 }
 
 /**
- * The files of the bundle, and what kubeadm and the cluster make of them: static pods, the
- * ConfigMap, and the lists of nodes and members.
+ * Returns the files expected after installing `design`: those of the bundle, and simulated static
+ * pods, the kubeadm ConfigMap and the lists of nodes and members.
  */
 export function designedFiles(design: Topology): DesignedFiles {
   const complete = completeDesign(design);
@@ -74,7 +74,10 @@ export function withInstalledPasswords(
   });
 }
 
-/** install.sh adds the password of VRRP, which no bundle has. */
+/**
+ * Inserts a dummy VRRP password into keepalived.conf where install.sh adds the real one, which no
+ * bundle contains.
+ */
 function withPassword(text: string, { endpoints }: Topology, { vrrpNames }: Site): string {
   return text.replaceAll(/^vrrp_instance (\S+) \{$/gm, (line, name) => {
     const vip = endpoints.find(({ id }) => vrrpNames.get(id) === name);

@@ -50,9 +50,9 @@ export function differencesOf(
   known: ReadonlySet<string>,
 ): HostDifference[] {
   const keys = new Set([...designed.values.keys(), ...running.values.keys()]);
-  // Without its script, nobody knows what a health check notices.
+  // Skips the health check if its script was not read.
   if (isCheckUnknown(running)) keys.delete('check');
-  // If the design names no interface, install.sh has found the one of the host.
+  // Skips the interface if the design names none, because install.sh then detects it on the host.
   if (!designed.values.has('interface')) keys.delete('interface');
   const values = [...keys].flatMap((key): HostDifference[] => {
     const [wanted, found] = [designed.values.get(key), running.values.get(key)];

@@ -15,7 +15,7 @@ interface Change {
   readonly said: RegExp;
 }
 
-const pod = (name: string): string => `/etc/kubernetes/manifests/${name}.yaml`;
+const manifestPath = (name: string): string => `/etc/kubernetes/manifests/${name}.yaml`;
 const keepalived = '/etc/keepalived/keepalived.conf';
 const haproxy = '/etc/haproxy/haproxy.cfg';
 
@@ -35,17 +35,29 @@ const changes: readonly Change[] = [
     edit: [/INTERVAL=100/, 'INTERVAL=250'],
     said: /^etcd on HOST: .* is 250 ms/,
   },
-  { file: pod('etcd'), edit: [/timeout=1000/, 'timeout=3000'], said: /^etcd on HOST: .* is 3000/ },
-  { file: pod('etcd'), process: 'etcd', said: /^etcd on HOST: The host does not/ },
-  { file: pod('kube-vip'), process: 'kube-vip', said: /^kube-vip on HOST: The host does not/ },
-  { file: pod('kube-apiserver'), process: 'kube-apiserver', said: /^kube-apiserver on HOST: The/ },
   {
-    file: pod('kube-apiserver'),
+    file: manifestPath('etcd'),
+    edit: [/timeout=1000/, 'timeout=3000'],
+    said: /^etcd on HOST: .* is 3000/,
+  },
+  { file: manifestPath('etcd'), process: 'etcd', said: /^etcd on HOST: The host does not/ },
+  {
+    file: manifestPath('kube-vip'),
+    process: 'kube-vip',
+    said: /^kube-vip on HOST: The host does not/,
+  },
+  {
+    file: manifestPath('kube-apiserver'),
+    process: 'kube-apiserver',
+    said: /^kube-apiserver on HOST: The/,
+  },
+  {
+    file: manifestPath('kube-apiserver'),
     edit: [/.*allow-privileged=true/, '$&\n    - --anonymous-auth=false'],
     said: /^kube-apiserver on HOST: --anonymous-auth is false/,
   },
   {
-    file: pod('kube-scheduler'),
+    file: manifestPath('kube-scheduler'),
     edit: [/leader-elect=true/, 'leader-elect=false'],
     said: /^kube-scheduler on HOST: --leader-elect is false/,
   },
@@ -75,7 +87,11 @@ async function linesOf(hosts: FolderHosts, design: Topology, ...only: string[]):
   return said.map(({ message }) => renderMessage(message, 'en'));
 }
 
-function fits(hosts: FolderHosts, { address, etcd }: SiteHost, { file, edit }: Change): boolean {
+function canApplyChange(
+  hosts: FolderHosts,
+  { address, etcd }: SiteHost,
+  { file, edit }: Change,
+): boolean {
   try {
     const text = hosts.read(`hosts/${address}${file}`);
     return (edit?.[0].test(text) ?? true) && (etcd !== undefined || !file.endsWith('members'));
@@ -93,7 +109,9 @@ it('is silent after an installation, and names each change by hand', async () =>
         const site = hosts.install(design);
         expect(await linesOf(hosts, design)).toEqual([]);
         const possible = changes.flatMap((change) =>
-          site.hosts.filter((at) => fits(hosts, at, change)).map((at) => ({ at, ...change })),
+          site.hosts
+            .filter((at) => canApplyChange(hosts, at, change))
+            .map((at) => ({ at, ...change })),
         );
         for (const pick of picked) {
           const { at, file, edit, process, said } = possible[pick % possible.length]!;

@@ -39,17 +39,18 @@ export function kubeadmCommands(config: ClusterConfiguration, master: Master): s
   const pki = config.certificatesDir ?? '/etc/kubernetes/pki';
   const { etcd } = config;
   return [
-    command('kube-apiserver', apiServerFlags(config, master, pki), config.apiServer),
-    command('kube-controller-manager', managerFlags(config, pki), config.controllerManager),
-    command('kube-scheduler', clientFlags('scheduler'), config.scheduler),
-    ...(etcd?.external ? [] : [command('etcd', etcdFlags(config, master, pki), etcd?.local)]),
+    buildCommand('kube-apiserver', apiServerFlags(config, master, pki), config.apiServer),
+    buildCommand('kube-controller-manager', managerFlags(config, pki), config.controllerManager),
+    buildCommand('kube-scheduler', clientFlags('scheduler'), config.scheduler),
+    ...(etcd?.external ? [] : [buildCommand('etcd', etcdFlags(config, master, pki), etcd?.local)]),
   ];
 }
 
-function command(program: string, own: Flags, component: Component): string[] {
+function buildCommand(program: string, own: Flags, component: Component): string[] {
   const extra = component?.extraArgs ?? [];
   const given = new Set(extra.map(({ name }) => name));
-  // The API server refuses both flags together, so kubeadm leaves its own out.
+  // kubeadm omits `--authorization-mode` if `--authorization-config` is set, because the API server
+  // rejects the two together.
   if (given.has('authorization-config')) given.add('authorization-mode');
   const flags = Object.entries(own).flatMap(([name, value]) =>
     value === undefined || given.has(name) ? [] : { name, value },

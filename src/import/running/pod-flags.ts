@@ -5,18 +5,24 @@ import { flagsOf } from '../configs/text/command-words.ts';
 import { FileNotes } from '../configs/text/notes.ts';
 import { readYamlFile } from '../configs/text/yaml-file.ts';
 
-/** These are compared as settings, addresses and members. */
+/** Flags that are skipped here, because they are compared as settings, addresses and members. */
 const asFacts =
   /^(?:advertise-address|secure-port|etcd-servers|service-cluster-ip-range|cluster-(?:cidr|name)|heartbeat-interval|election-timeout|quota-backend-bytes)$/;
 
-/** etcd reads these only at its first start. */
+/** Flags that are skipped, because etcd reads them only at its first start. */
 const atFirstStart = /^(?:name|initial-(?:cluster.*|advertise-peer-urls))$/;
 
-/** Only some versions of kubeadm set these. The readers keep them if they have another value. */
+/**
+ * Flags that are skipped, because only some kubeadm versions set them. The readers keep them if
+ * they have an unusual value.
+ */
 const ofSomeVersions =
   /^(?:insecure-port|snapshot-count|feature-gates|(?:experimental-)?(?:initial-corrupt-check|watch-progress-notify-interval))$/;
 
-/** No design says where the certificates for an external etcd are. */
+/**
+ * Flags that are skipped for an external etcd, because a design does not store its certificate
+ * paths.
+ */
 const forEtcd = /^etcd-(?:ca|cert|key)file$/;
 
 /**

@@ -35,22 +35,22 @@ const texts = localizedTexts({
   no: 'no',
 });
 
-/** One fact that a design can hold. */
+/** One setting of a program that is compared with the design. */
 export interface StatedValue {
   readonly label: MessageValue;
-  /** For comparing, and for programs that read the result. */
+  /** The untranslated value, for comparing and for machine-readable output. */
   readonly raw: string;
   readonly shown: MessageValue;
-  /** Whether a file that lacks it only does not tell it. Otherwise, lacking it is a difference. */
+  /** Whether a missing value only means unknown. Otherwise, a missing value is a difference. */
   readonly isOptional?: true;
 }
 
-/** The lists of the whole cluster, which any master or member can give. */
+/** The cluster-wide lists, which can be collected on any master or etcd member. */
 export const listKinds = ['nodes', 'members', 'kubeadm-config'] as const;
 
-/** What one file says about one program, or one list of the cluster. */
+/** The settings of one program from one file, or the contents of one cluster-wide list. */
 export interface HostProgram {
-  /** `kubeadm` is an input of kubeadm, which no running program reads. */
+  /** `kubeadm` is a config file for `kubeadm init` or `join`, which no running program reads. */
   readonly kind:
     | (typeof listKinds)[number]
     | 'load-balancer'
@@ -62,7 +62,7 @@ export interface HostProgram {
     | 'kube-scheduler'
     | 'etcd'
     | 'kubeadm';
-  /** As the record of a host has it. */
+  /** The program's name in `HostRecord.programs`, such as `haproxy`. */
   readonly name: string;
   /** Tells programs of one kind on one host apart: the VIP, or the name of a file. */
   readonly key: string;
@@ -79,7 +79,10 @@ export interface ReadFile {
   readonly facts: readonly Fact[];
 }
 
-/** Gives a host the name that it has in the design, so that a name and an address are equal. */
+/**
+ * Maps a host reference to its name in the design, so that a name and an address of one host
+ * compare equal.
+ */
 export type HostNaming = (host: HostReference) => string;
 
 type Entry = readonly [string, StatedValue];
@@ -92,16 +95,16 @@ export async function hostProgramsIn(
   const judged = await judgeFacts(files.flatMap(({ facts }) => facts));
   return files.flatMap((file) => [
     ...file.facts.flatMap((fact) => {
-      if (fact.kind === 'proxy') return proxy(fact, file.source, nameOf);
+      if (fact.kind === 'proxy') return proxyProgram(fact, file.source, nameOf);
       return fact.kind === 'virtual-address' && /^(?:keepalived|kube-vip)/.test(file.reader)
-        ? vip(fact, judged.get(fact), file.source, nameOf)
+        ? vipProgram(fact, judged.get(fact), file.source, nameOf)
         : [];
     }),
-    ...ofWholeFile(file, nameOf),
+    ...programOfFile(file, nameOf),
   ]);
 }
 
-function proxy(fact: ProxyFact, source: GivenConfig, nameOf: HostNaming): HostProgram {
+function proxyProgram(fact: ProxyFact, source: GivenConfig, nameOf: HostNaming): HostProgram {
   const backends = fact.backends.map(({ machine, port = '?', standby }): Entry => {
     const host = nameOf(machine);
     const shown = message(standby ? texts.standby : texts.port, { port });
@@ -115,14 +118,14 @@ function proxy(fact: ProxyFact, source: GivenConfig, nameOf: HostNaming): HostPr
     source,
     values: new Map([
       ...settingsOf('load-balancer', fact.settings),
-      ...listed('boundTo', texts.listens, fact.boundTo),
+      ...listEntry('boundTo', texts.listens, fact.boundTo),
       ...backends,
     ]),
     faults: fact.settings.faults ?? [],
   };
 }
 
-function vip(
+function vipProgram(
   fact: VirtualAddressFact,
   judged: JudgedCommands | undefined,
   source: GivenConfig,
@@ -140,7 +143,7 @@ function vip(
       ...settingsOf(by === 'keepalived' ? 'vip' : 'kube-vip', { ...settings, ...check }),
       ...settingsOf('load-balancer', { priority }),
       ...settingsOf('host', { interface: fact.interface }),
-      ...listed('peers', texts.peers, peers.map(nameOf)),
+      ...listEntry('peers', texts.peers, peers.map(nameOf)),
     ]),
     faults,
     password,
@@ -169,33 +172,35 @@ function kindOf({ reader, source, facts }: ReadFile): HostProgram['kind'] | unde
   }
 }
 
-function ofWholeFile(file: ReadFile, nameOf: HostNaming): HostProgram[] {
+function programOfFile(file: ReadFile, nameOf: HostNaming): HostProgram[] {
   const kind = kindOf(file);
   if (kind === undefined) return [];
   const { source, facts } = file;
   const values = facts.flatMap((fact): readonly Entry[] => {
-    if (kind === 'nodes') return fact.kind === 'machine' ? node(fact, nameOf) : [];
-    if (kind === 'members') return fact.kind === 'etcd' ? members(fact, nameOf) : [];
+    if (kind === 'nodes') return fact.kind === 'machine' ? nodeEntries(fact, nameOf) : [];
+    if (kind === 'members') return fact.kind === 'etcd' ? memberEntries(fact, nameOf) : [];
     switch (fact.kind) {
       case 'machine':
         return fact.isOnlyOwn === true || kind === 'etcd'
-          ? optional(listed('address', texts.address, fact.machine.addresses.slice(0, 1)))
+          ? asOptional(listEntry('address', texts.address, fact.machine.addresses.slice(0, 1)))
           : [];
       case 'cluster':
         return [
-          // The address of the host is compared already.
+          // Drops `--advertise-address`, which is already compared as the host's address.
           ...withOptionalScalars(settingsOf('cluster', fact.settings), kind).filter(
             ([key]) => !key.endsWith(' --advertise-address'),
           ),
-          ...optional(listed('endpointPort', texts.endpointPort, [fact.endpointPort ?? []].flat())),
+          ...asOptional(
+            listEntry('endpointPort', texts.endpointPort, [fact.endpointPort ?? []].flat()),
+          ),
         ];
       case 'etcd': {
-        // A member reads initial-cluster only at its first start, so that list says nothing.
+        // Ignores etcd's `initial-cluster`, which it reads only at its first start.
         const servers = kind === 'etcd' ? [] : fact.members.map(nameOf);
         const settings = settingsOf('etcd-cluster', fact.settings);
         return [
-          ...settings.flatMap((each) => (each[0] === 'version' ? optional([each]) : [each])),
-          ...(fact.placement === 'external' ? listed('etcdServers', texts.etcd, servers) : []),
+          ...settings.flatMap((each) => (each[0] === 'version' ? asOptional([each]) : [each])),
+          ...(fact.placement === 'external' ? listEntry('etcdServers', texts.etcd, servers) : []),
         ];
       }
       default:
@@ -208,7 +213,8 @@ function ofWholeFile(file: ReadFile, nameOf: HostNaming): HostProgram[] {
     const label = `--${name}`;
     return [label, { label, raw, shown: raw }];
   });
-  // A pod starts one program, so its flags need no owner.
+  // Strips the settings key from flags (`apiServerOptions --x` becomes `--x`), so that they merge
+  // with the pod's `flags`.
   const own =
     flags.length === 0
       ? values
@@ -216,7 +222,7 @@ function ofWholeFile(file: ReadFile, nameOf: HostNaming): HostProgram[] {
   return [{ kind, name: kind, key, source, values: new Map([...own, ...flags]), faults: [] }];
 }
 
-function node(fact: Extract<Fact, { kind: 'machine' }>, nameOf: HostNaming): Entry[] {
+function nodeEntries(fact: Extract<Fact, { kind: 'machine' }>, nameOf: HostNaming): Entry[] {
   const host = nameOf(fact.machine);
   const isMaster = fact.roles.includes('control-plane');
   const raw = isMaster ? (fact.roles.includes('worker') ? 'both' : 'master') : 'worker';
@@ -224,12 +230,12 @@ function node(fact: Extract<Fact, { kind: 'machine' }>, nameOf: HostNaming): Ent
   const version = [fact.version ?? []].flat();
   return [
     [`node ${host}`, { label: message(texts.node, { host }), raw, shown: texts[raw] }],
-    ...optional(listed(`address ${host}`, message(texts.nodeAddress, { host }), address)),
-    ...optional(listed(`version ${host}`, message(texts.nodeVersion, { host }), version)),
+    ...asOptional(listEntry(`address ${host}`, message(texts.nodeAddress, { host }), address)),
+    ...asOptional(listEntry(`version ${host}`, message(texts.nodeVersion, { host }), version)),
   ];
 }
 
-function members(fact: Extract<Fact, { kind: 'etcd' }>, nameOf: HostNaming): Entry[] {
+function memberEntries(fact: Extract<Fact, { kind: 'etcd' }>, nameOf: HostNaming): Entry[] {
   return fact.members.map((member) => {
     const host = nameOf(member);
     const raw = member.learner === true ? 'learner' : 'voter';
@@ -237,30 +243,33 @@ function members(fact: Extract<Fact, { kind: 'etcd' }>, nameOf: HostNaming): Ent
   });
 }
 
-/** A set of values, whose order means nothing. */
-function listed(key: string, label: MessageValue, items: readonly (string | number)[]): Entry[] {
+/** Returns one entry with `items` sorted, so that their order is not a difference. */
+function listEntry(key: string, label: MessageValue, items: readonly (string | number)[]): Entry[] {
   const raw = items.map(String).toSorted().join(', ');
   return items.length === 0 ? [] : [[key, { label, raw, shown: raw }]];
 }
 
-function optional(entries: readonly Entry[]): Entry[] {
+function asOptional(entries: readonly Entry[]): Entry[] {
   return entries.map(([key, value]) => [key, { ...value, isOptional: true }]);
 }
 
 /**
- * Each file of Kubernetes has only some of the settings of the cluster, but all of its flags.
- * Without a registry, kubeadm takes the public one.
+ * Marks cluster settings as optional, because each file has only some of them. Flags stay required,
+ * as does kubeadm's `imageRegistry`, whose absence means the public registry.
  */
 function withOptionalScalars(entries: readonly Entry[], kind: HostProgram['kind']): Entry[] {
-  const isTold = (key: string): boolean =>
+  const isRequired = (key: string): boolean =>
     key.includes('--') || (key === 'imageRegistry' && kind.startsWith('kubeadm'));
-  return entries.flatMap((each) => (isTold(each[0]) ? [each] : optional([each])));
+  return entries.flatMap((each) => (isRequired(each[0]) ? [each] : asOptional([each])));
 }
 
 const isFlag = (item: unknown): item is { name: string; value: string } =>
   typeof item === 'object' && item !== null && 'name' in item && 'value' in item;
 
-/** The settings that are properties of a design. Each flag is a value of its own. */
+/**
+ * Converts the settings that are design properties to comparable entries, with a separate entry for
+ * each flag.
+ */
 function settingsOf(owner: PropertyOwner, settings: object): Entry[] {
   return Object.entries(settings).flatMap(([key, value]: [string, unknown]): Entry[] => {
     const property = propertyOf(owner, key);
@@ -274,7 +283,7 @@ function settingsOf(owner: PropertyOwner, settings: object): Entry[] {
     }
     if (typeof value === 'object' && value !== null) {
       const items = Array.isArray(value) ? value : Object.entries(value).map((at) => at.join('='));
-      return listed(key, label, items);
+      return listEntry(key, label, items);
     }
     const raw = String(value);
     const plain = typeof value === 'boolean' ? texts[value ? 'yes' : 'no'] : raw;

@@ -19,7 +19,7 @@ export interface HostFiles {
   readonly refused: readonly { readonly file: string; readonly message: Message }[];
 }
 
-/** Finds the hosts of a design by what files call them. */
+/** Looks up the hosts of a design by a name or address from a file. */
 export class DesignHosts {
   readonly #names = new Map<string, string>();
 
@@ -29,21 +29,26 @@ export class DesignHosts {
     }
   }
 
-  /** A name counts with or without its domain. */
+  /**
+   * Returns the design's name for a host name or address. Also tries the name without its domain.
+   */
   named(text: string): string | undefined {
     const name = text.toLowerCase();
     const [short = ''] = name.split('.');
     return this.#names.get(name) ?? (/[a-z]/.test(short) ? this.#names.get(short) : undefined);
   }
 
-  /** The address comes first, because files give a host any name that they like. */
+  /**
+   * Returns the design's name for a host reference. Addresses are preferred, because a config can
+   * use any label as a name.
+   */
   readonly nameOf = ({ names, addresses }: HostReference): string => {
     const all = addresses.length > 0 ? addresses : names;
     return all.map((each) => this.named(each)).find(Boolean) ?? all[0] ?? '';
   };
 }
 
-/** Sorts files by their hosts, and reads them. */
+/** Groups files by host, and reads them. */
 export async function hostFilesIn(
   given: readonly GivenConfig[],
   hosts: DesignHosts,
@@ -107,7 +112,8 @@ function readFiles(files: readonly GivenConfig[]) {
     for (const { text, reader } of piecesOf(source.text, source.file)) {
       if (!('read' in reader)) continue;
       const reading = reader.read(text, source.file);
-      // A value that is not known would look like a difference, and a check that fails like none.
+      // Rejects a file with an unset variable, which would show as a false difference, or with a
+      // doubtful `http-check expect`, which could hide a real one.
       const [problem] = reading.ok
         ? [
             ...openVariables(reader, text, source.file),

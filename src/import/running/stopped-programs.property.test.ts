@@ -28,7 +28,7 @@ const programs = [
 ];
 
 /** The state of the API after the loss of any one or two hosts. */
-function outcomes(index: TopologyIndex, ...parts: string[]) {
+function apiStatesAfterLoss(index: TopologyIndex, ...parts: string[]) {
   const { hosts } = index.topology;
   const pairs = hosts.flatMap((a) =>
     hosts.flatMap((b) => (a.name <= b.name ? [[a, b] as const] : [])),
@@ -36,7 +36,8 @@ function outcomes(index: TopologyIndex, ...parts: string[]) {
   return Object.fromEntries(
     pairs.map(([a, b]) => [
       `${a.name} ${b.name}`,
-      // “Degraded” compares with the design at rest, in which only the import has the failure.
+      // Treats `degraded` as `available`. It is relative to the intact design, and only the
+      // imported one already includes the failure.
       explainScenario(index, { failed: [...parts, a.id, b.id] }).api.replace(
         'degraded',
         'available',
@@ -92,7 +93,8 @@ it.each([
     fc.asyncProperty(fc.constantFrom(...cases), fc.boolean(), async (each, isRemoved) => {
       const folder = `running/${each.name}`;
       const line = isRemoved ? '' : `stopped ${each.process}\n`;
-      // As collect.sh writes it. Running the script for each case would take minutes.
+      // Edits the record in collect.sh's format, because running the script for each case would
+      // take minutes.
       const after = await imported(
         sound.flatMap(({ file, text }) => {
           if (!file.startsWith(`${folder}/`)) return { file, text };
@@ -101,8 +103,8 @@ it.each([
           return isGone ? [] : { file, text: text.replace(`runs ${each.process}\n`, line) };
         }),
       );
-      const [found, wanted] = [indexTopology(after.topology), outcomes(index, each.id)];
-      expect(outcomes(likelyCase(found))).toEqual(wanted);
+      const [found, wanted] = [indexTopology(after.topology), apiStatesAfterLoss(index, each.id)];
+      expect(apiStatesAfterLoss(likelyCase(found))).toEqual(wanted);
       const isFatal = index.topology.hosts.some(
         ({ name }) => wanted[`${name} ${name}`] === 'unavailable',
       );

@@ -18,7 +18,10 @@ import { uncomparedSettings } from './uncompared-settings.ts';
 const flag = [{ name: 'log-level', value: 'warn' }];
 const url = 'https://mirror.example.com/a';
 
-/** Values that a type does not suggest. A new setting of such a type fails without one. */
+/**
+ * Test values for settings whose type is not enough to generate one. The test fails if a new such
+ * setting has none.
+ */
 const samples: Readonly<Record<string, unknown>> = {
   name: 'other',
   clusterName: 'other',
@@ -60,7 +63,7 @@ const samples: Readonly<Record<string, unknown>> = {
   fileLimit: 100_000,
 };
 
-/** Settings that count only together with others. */
+/** The other settings that a setting needs to have an effect. */
 const needs: Readonly<Record<string, object>> = {
   noProxy: { httpProxy: samples['httpProxy'] },
   authentication: { vrrpVersion: 2 },
@@ -68,7 +71,7 @@ const needs: Readonly<Record<string, object>> = {
   nonlocalBind: { bindTo: 'vip' },
 };
 
-/** The structure of a design, what only describes it, and what only an import finds. */
+/** Properties that are not tested: structure, descriptions, and results of an import. */
 const noSettings =
   /^(?:host|members|placement|failureDomain|zones|devices|faults|mode|availability|installer|runningVersion|firewalls|roundTripTimes)$/;
 

@@ -30,7 +30,8 @@ export function chartOf(flowchart: Flowchart): Chart {
     shapes.set(id, { id, box: true, label: title, parent, form: 'box', classes: [] });
   }
   for (const { id, label, shape, classes, stated } of flowchart.vertices) {
-    // A component without its own name is not renamed with its host.
+    // An unnamed component (`on cp-1`) uses its ID as the label, so that renaming its host is not
+    // seen as renaming it.
     const own = stated?.isUnnamed === true ? id : label;
     shapes.set(id, {
       id,
@@ -44,17 +45,17 @@ export function chartOf(flowchart: Flowchart): Chart {
   }
   const children = new Map<string, TextShape[]>();
   for (const shape of shapes.values()) {
-    if (shape.parent !== undefined) push(children, shape.parent, shape);
+    if (shape.parent !== undefined) appendTo(children, shape.parent, shape);
   }
   const edgesOf = new Map<string, FlowchartEdge[]>();
   for (const edge of flowchart.edges) {
-    push(edgesOf, edge.from, edge);
-    if (edge.to !== edge.from) push(edgesOf, edge.to, edge);
+    appendTo(edgesOf, edge.from, edge);
+    if (edge.to !== edge.from) appendTo(edgesOf, edge.to, edge);
   }
   return { flowchart, shapes, children, edgesOf };
 }
 
-function push<T>(map: Map<string, T[]>, key: string, value: T): void {
+function appendTo<T>(map: Map<string, T[]>, key: string, value: T): void {
   const list = map.get(key);
   if (list === undefined) map.set(key, [value]);
   else list.push(value);
@@ -80,10 +81,13 @@ export function compareCharts(old: Chart, edited: Chart): ShapeDifferences {
     if (known.box && !shape.box && shape.label === shape.id) strays.add(shape.id);
     else before.set(shape.id, shape.id);
   }
-  const gone = (shape: TextShape): boolean => !before.has(shape.id);
-  let removed = [...old.shapes.values()].filter(gone);
-  let added = [...edited.shapes.values()].filter((shape) => gone(shape) && !strays.has(shape.id));
-  // “Replace all” changes ids and names together, and keeps the order of a layer.
+  const isUnmatched = (shape: TextShape): boolean => !before.has(shape.id);
+  let removed = [...old.shapes.values()].filter(isUnmatched);
+  let added = [...edited.shapes.values()].filter(
+    (shape) => isUnmatched(shape) && !strays.has(shape.id),
+  );
+  // If a role has equally many removed and added shapes, pairs them in order. A “Replace all”
+  // changes IDs and names together, but keeps the order.
   const roleOf = ({ stated, label }: TextShape): string =>
     stated && workersIn(label) === undefined ? `${stated.roles[0]} ${stated.isUnnamed}` : '';
   for (const [role, shapes] of groupBy(added, roleOf)) {
@@ -92,11 +96,12 @@ export function compareCharts(old: Chart, edited: Chart): ShapeDifferences {
     for (const [at, { id }] of shapes.entries()) before.set(id, olds[at]!.id);
     removed = removed.filter((each) => !olds.includes(each));
   }
-  added = added.filter(gone);
+  added = added.filter(isUnmatched);
   // Outer subgraphs first, because their contents can be matched by location afterwards.
   for (const shape of added) {
-    const alike = (candidate: TextShape): boolean => isAlike(old, edited, before, candidate, shape);
-    const candidates = removed.filter(alike);
+    const isCandidate = (candidate: TextShape): boolean =>
+      isAlike(old, edited, before, candidate, shape);
+    const candidates = removed.filter(isCandidate);
     const [match] = candidates;
     const rivals = added.filter(
       (rival) => match !== undefined && isAlike(old, edited, before, match, rival),
@@ -127,11 +132,12 @@ function isAlike(
     return kept.length > 0;
   }
   return (
-    neighbours(old, a.id, (id) => id) === neighbours(edited, b.id, (id) => before.get(id) ?? '')
+    neighboursKey(old, a.id, (id) => id) ===
+    neighboursKey(edited, b.id, (id) => before.get(id) ?? '')
   );
 }
 
-function neighbours(chart: Chart, id: string, nameOf: (id: string) => string): string {
+function neighboursKey(chart: Chart, id: string, nameOf: (id: string) => string): string {
   return (chart.edgesOf.get(id) ?? [])
     .map(({ from, to }) => (from === id ? `>${nameOf(to)}` : `<${nameOf(from)}`))
     .toSorted()

@@ -50,7 +50,10 @@ export function planCount(
   return true;
 }
 
-/** Returns the location with the fewest workers. Undefined for the open canvas. */
+/**
+ * Returns the location with the fewest workers, among those that have any. Undefined means outside
+ * all failure domains.
+ */
 function emptiestPlace({ index }: TextEdits): string | undefined {
   const counts = new Map<string | undefined, number>();
   for (const { host } of index.workers) {

@@ -28,7 +28,7 @@ const texts = localizedTexts({
   other: 'changes the settings',
 });
 
-/** More changes would not fit into one line. */
+/** The number of changes that the summary names, so that it fits on one line. */
 const mostNamed = 2;
 
 /**
@@ -43,20 +43,21 @@ export function describeTextEdits(before: Topology, after: Topology): Message {
   const comesOrGoes = new Set(
     elements.flatMap(({ id, before: was, after: is }) => (was && is ? [] : [id])),
   );
-  const isNamed = elements.filter((each) => !follows(each, elements, comesOrGoes));
+  const isNamed = elements.filter((each) => !isSideEffect(each, elements, comesOrGoes));
   const parts = [
-    // Removals come first, because they lose data. A master and its member are renamed in the same words.
+    // Lists removals first, because they lose data. The `Map` drops duplicates, as when a master
+    // and its etcd member get the same new name.
     ...new Map(
       isNamed
         .toSorted((a, b) => Number(b.change === 'removed') - Number(a.change === 'removed'))
         .flatMap(describeElement)
         .map((each) => [JSON.stringify(each), each]),
     ).values(),
-    ...counted(
+    ...describeCounts(
       'Links',
       isNamed.flatMap((each) => (each.collection === 'links' ? [each.change] : [])),
     ),
-    ...counted('Notes', noteChanges(before, after)),
+    ...describeCounts('Notes', noteChanges(before, after)),
   ];
   const changes = inTurn(texts.pair, parts.slice(0, mostNamed));
   if (parts.length <= mostNamed) {
@@ -66,7 +67,7 @@ export function describeTextEdits(before: Topology, after: Topology): Message {
 }
 
 /** Whether a change is only the consequence of another one. */
-function follows(
+function isSideEffect(
   { id, change, before, after, fields }: ElementChange,
   all: readonly ElementChange[],
   comesOrGoes: ReadonlySet<string>,
@@ -78,7 +79,7 @@ function follows(
   const changesOnly = (name: string): boolean =>
     change === 'changed' && fields.every(({ field }) => field === name);
   if (changesOnly('devices') || (changesOnly('members') && comesOrGoes.size > 0)) return true;
-  // A host comes, goes and is renamed with its component.
+  // A host's change is implied if its component was added, removed or renamed along with it.
   return all.some((other) => {
     const component = other.after ?? other.before;
     const isOnHost = component !== null && 'host' in component && component.host === id;
@@ -121,7 +122,7 @@ function noteChanges(before: Topology, after: Topology): DiffKind[] {
   return [...changes, ...[...old.keys()].map(() => 'removed' as const)];
 }
 
-function counted(what: 'Links' | 'Notes', changes: readonly DiffKind[]): Message[] {
+function describeCounts(what: 'Links' | 'Notes', changes: readonly DiffKind[]): Message[] {
   return (['added', 'removed', 'changed'] as const).flatMap((change) => {
     const count = changes.filter((each) => each === change).length;
     return count === 0 ? [] : [message(texts[`${change}${what}`], { count })];
