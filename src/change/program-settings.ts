@@ -6,7 +6,10 @@ import { memoizeWeak } from '../design/model/memoize.ts';
 import type { ProgramOption } from '../design/model/topology.ts';
 import { withoutComments, type FileTexts } from './host-files.ts';
 
-/** What the programs of a host read from its files when they start. A difference needs a restart. */
+/**
+ * This file extracts the settings that programs read from a host's files when they start. If these
+ * change, the program needs a restart.
+ */
 
 interface PodSettings {
   readonly extraArgs?: readonly ProgramOption[];

@@ -9,12 +9,12 @@ import { topology } from '../testing/topology-builder.ts';
 import { newestEtcd } from '../design/model/releases/etcd.ts';
 import type { Cluster, EtcdCluster, Topology } from '../design/model/topology.ts';
 
-const stacked = (cluster: Partial<Cluster>, etcd: Partial<EtcdCluster> = {}): Topology =>
-  changed(stackedDesign(3), cluster, etcd);
-const external = (version: string, cluster: Partial<Cluster> = {}): Topology =>
-  changed(externalDesign(3), cluster, { version });
+const stackedWith = (cluster: Partial<Cluster>, etcd: Partial<EtcdCluster> = {}): Topology =>
+  withSettings(stackedDesign(3), cluster, etcd);
+const externalWith = (version: string, cluster: Partial<Cluster> = {}): Topology =>
+  withSettings(externalDesign(3), cluster, { version });
 
-function changed(design: Topology, cluster: Partial<Cluster>, etcd: Partial<EtcdCluster>) {
+function withSettings(design: Topology, cluster: Partial<Cluster>, etcd: Partial<EtcdCluster>) {
   const [first] = design.etcdClusters;
   return {
     ...design,
@@ -25,9 +25,9 @@ function changed(design: Topology, cluster: Partial<Cluster>, etcd: Partial<Etcd
 
 describe('an upgrade with etcd on the masters', () => {
   it('first passes the newest patch, whose etcd can be upgraded to the next line', () => {
-    // The etcd versions in these designs mean nothing, because kubeadm chooses them.
-    const from = stacked({ kubernetesVersion: '1.33.1' }, { version: '3.5.21' });
-    const to = stacked({ kubernetesVersion: '1.34.1' }, { version: '3.6.4' });
+    // The plan ignores these etcd versions, because kubeadm chooses the version of stacked etcd.
+    const from = stackedWith({ kubernetesVersion: '1.33.1' }, { version: '3.5.21' });
+    const to = stackedWith({ kubernetesVersion: '1.34.1' }, { version: '3.6.4' });
     const { titles, steps } = planWithTexts(from, to);
     expect(titles.slice(1)).toEqual([
       'Upgrade the masters to Kubernetes 1.33.13',
@@ -42,8 +42,8 @@ describe('an upgrade with etcd on the masters', () => {
   });
 
   it.each(['1.38.0', '1.73.4'])('warns before %s, which Quorate does not know', (version) => {
-    const from = stacked({ kubernetesVersion: '1.37.4' });
-    const { steps } = planWithTexts(from, stacked({ kubernetesVersion: version }));
+    const from = stackedWith({ kubernetesVersion: '1.37.4' });
+    const { steps } = planWithTexts(from, stackedWith({ kubernetesVersion: version }));
     const warnings = steps('upgrade-kubernetes').flatMap((step) => step.warnings);
     expect(warnings).toContainEqual(
       expect.stringContaining('Quorate knows Kubernetes up to 1.37.'),
@@ -51,23 +51,23 @@ describe('an upgrade with etcd on the masters', () => {
   });
 
   it('checks for cgroup v2 before the first version whose kubelet needs it', () => {
-    const from = stacked({ kubernetesVersion: '1.34.13' });
-    const { steps } = planWithTexts(from, stacked({ kubernetesVersion: '1.36.8' }));
+    const from = stackedWith({ kubernetesVersion: '1.34.13' });
+    const { steps } = planWithTexts(from, stackedWith({ kubernetesVersion: '1.36.8' }));
     const checks = steps('upgrade-kubernetes').map(({ run }) => run.includes('cgroup.controllers'));
     expect(checks).toEqual([true, false, false, false]);
     expect(steps('upgrade-kubernetes').at(-2)?.run).toContain('containerd 2.2.0 or later');
   });
 
   it('writes kubeadm’s settings anew, which then lack the gates that it no longer has', () => {
-    const from = stacked({ kubernetesVersion: '1.35.12' });
-    const { steps } = planWithTexts(from, stacked({ kubernetesVersion: '1.36.8' }));
+    const from = stackedWith({ kubernetesVersion: '1.35.12' });
+    const { steps } = planWithTexts(from, stackedWith({ kubernetesVersion: '1.36.8' }));
     expect(steps('install-files').at(-1)?.run).toContain('upload-config kubeadm');
   });
 });
 
 describe('an upgrade with external etcd', () => {
   it('passes a patch that the next line needs, and gives etcd its new flags', () => {
-    const { titles } = planWithTexts(external('3.5.21'), external('3.7.1'));
+    const { titles } = planWithTexts(externalWith('3.5.21'), externalWith('3.7.1'));
     expect(titles.slice(1)).toEqual([
       `Upgrade etcd to ${newestEtcd(5)}`,
       `Upgrade etcd to ${newestEtcd(6)}`,
@@ -75,13 +75,13 @@ describe('an upgrade with external etcd', () => {
       'Install the files of the target design',
       'Restart etcd with its new settings',
     ]);
-    const [, first] = planWithTexts(external('3.6.8'), external('3.7.1')).titles;
+    const [, first] = planWithTexts(externalWith('3.6.8'), externalWith('3.7.1')).titles;
     expect(first).toBe(`Upgrade etcd to ${newestEtcd(6)}`);
   });
 
   it('does not touch the masters for it', () => {
-    const from = external('3.6.14', { kubernetesVersion: '1.33.1' });
-    const { titles } = planWithTexts(from, external('3.6.14', { kubernetesVersion: '1.34.1' }));
+    const from = externalWith('3.6.14', { kubernetesVersion: '1.33.1' });
+    const { titles } = planWithTexts(from, externalWith('3.6.14', { kubernetesVersion: '1.34.1' }));
     expect(titles[1]).toBe('Upgrade the masters to Kubernetes 1.34.1');
   });
 });
@@ -92,20 +92,20 @@ describe('an upgrade that a rule forbids', () => {
   it.each([
     [
       'an external etcd that kubeadm rejects',
-      external('3.5.21', { kubernetesVersion: '1.34.1' }),
-      external('3.5.21', { kubernetesVersion: '1.35.1' }),
+      externalWith('3.5.21', { kubernetesVersion: '1.34.1' }),
+      externalWith('3.5.21', { kubernetesVersion: '1.35.1' }),
       'requires etcd 3.5.24',
     ],
     [
       'a flag that the new etcd no longer has',
-      stacked({ kubernetesVersion: '1.36.8' }, { options: flags }),
-      stacked({ kubernetesVersion: '1.37.1' }, { options: flags }),
+      stackedWith({ kubernetesVersion: '1.36.8' }, { options: flags }),
+      stackedWith({ kubernetesVersion: '1.37.1' }, { options: flags }),
       'experimental-max-learners',
     ],
     [
       'a feature gate that the new kubeadm no longer has',
-      stacked({ kubernetesVersion: '1.35.12', featureGates: gates }),
-      stacked({ kubernetesVersion: '1.36.8', featureGates: gates }),
+      stackedWith({ kubernetesVersion: '1.35.12', featureGates: gates }),
+      stackedWith({ kubernetesVersion: '1.36.8', featureGates: gates }),
       'ControlPlaneKubeletLocalMode',
     ],
   ])('is not planned: %s', (_, from, to, reason) => {
@@ -126,7 +126,7 @@ describe('a node with its own version', () => {
         ? { ...each, version }
         : each,
     );
-    return changed({ ...base, components }, { kubernetesVersion }, {});
+    return withSettings({ ...base, components }, { kubernetesVersion }, {});
   };
   const upgraded = (from: Topology, to: Topology) =>
     planWithTexts(from, to)

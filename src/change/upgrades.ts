@@ -31,7 +31,10 @@ function versionsIn({ components, cluster }: Topology): Map<string, string> {
   );
 }
 
-/** First the cluster, then the nodes that are still behind their version in the target design. */
+/**
+ * Plans the Kubernetes upgrades: first the cluster's version, then single nodes that are still
+ * older than in the target design.
+ */
 function upgradeNodes(draft: PlanDraft, stacked: boolean): void {
   const [from, to] = [draft.now.cluster.kubernetesVersion, draft.goal.cluster.kubernetesVersion];
   const [running, target] = [versionsIn(draft.now), versionsIn(draft.goal)];
@@ -40,19 +43,20 @@ function upgradeNodes(draft: PlanDraft, stacked: boolean): void {
     const isStated = draft.now.components.some(
       (each) => each.host === at.host.id && each['version'],
     );
-    // No step and no note may start from a version that was only assumed.
+    // If a node's running version is only a guess, it gets no separate upgrade and no note.
     if (!isStated && !draft.knowsVersion) return { at, has, wanted: has };
-    // A node that leaves only follows the cluster.
+    // A node that the target design lacks is upgraded only if the cluster's version changes.
     return { at, has, wanted: target.get(at.host.id) ?? (from === to ? has : to) };
   });
-  const raise = (release: string, some: typeof nodes) => {
+  const markUpgraded = (release: string, some: typeof nodes) => {
     const behind = some.filter(({ has }) => isOlder(has, release));
     for (const node of behind) node.has = release;
     return behind.map(({ at }) => at);
   };
   for (const release of kubernetesPath(from, to, stacked)) {
     const after = { ...draft.now, cluster: { ...draft.now.cluster, kubernetesVersion: release } };
-    // A patch on the way to the next minor version is for etcd. Kubelets can wait for the next one.
+    // An intermediate patch release is installed only to update stacked etcd, so the kubelets skip
+    // it.
     const passing = release !== to && parseRelease(release)?.minor === parseRelease(from)?.minor;
     const following = nodes.filter(
       ({ at, wanted }) => at.controlPlane || !isOlder(wanted, release),
@@ -62,13 +66,13 @@ function upgradeNodes(draft: PlanDraft, stacked: boolean): void {
       release,
       after,
       livingMasters(draft),
-      passing ? [] : raise(release, following),
+      passing ? [] : markUpgraded(release, following),
     );
   }
   const releases = [...new Set(nodes.map(({ wanted }) => wanted))];
   // The newest first, because masters must not be older than workers.
   for (const release of releases.toSorted((a, b) => (isOlder(a, b) ? 1 : -1))) {
-    const behind = raise(
+    const behind = markUpgraded(
       release,
       nodes.filter(({ wanted }) => wanted === release),
     );

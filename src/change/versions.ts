@@ -4,7 +4,7 @@ import { kubernetesRelease } from '../bundle/kubernetes/versions.ts';
 import { message, type Message } from '../design/model/message.ts';
 import { parseRelease } from '../design/model/releases/release.ts';
 
-/** Returns a later design with the versions that run now. */
+/** Returns `later` with the Kubernetes, etcd and node versions of `now`. */
 export function withRunningVersions(later: Topology, now: Topology): Topology {
   const main = mainCluster(now);
   const { kubernetesVersion } = now.cluster;
@@ -36,7 +36,10 @@ export function withVersions(components: readonly Component[], other: Topology):
   });
 }
 
-/** A version without a patch number is neither older nor newer than its patches, so no step changes it. */
+/**
+ * Returns a note if one design has `1.34` and the other a patch release such as `1.34.2`. Neither
+ * counts as newer, so the plan has no upgrade.
+ */
 export function patchNotes(from: Cluster, to: Cluster): Message[] {
   const [old, wanted] = [kubernetesRelease(from), kubernetesRelease(to)];
   const isOpen = [from, to].some(

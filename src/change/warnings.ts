@@ -20,7 +20,7 @@ const texts = {
 } satisfies Record<string, Localized>;
 
 export interface Moments {
-  /** Before the first step, and when all is done. */
+  /** The cluster's health before the plan's first step (`start`) and after its last (`end`). */
   readonly start: ClusterHealth;
   readonly end: ClusterHealth;
   readonly during: ClusterHealth;

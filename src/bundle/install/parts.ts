@@ -1,7 +1,7 @@
 import { defineFunction, shellComments } from '../../format/shell.ts';
 import { hostNeeds } from '../host-needs.ts';
 
-/** The functions that the `install.sh` of every host calls, each a list of lines of POSIX sh. */
+/** This file has the shell functions that every host's `install.sh` calls, as lines of POSIX sh. */
 
 const scriptStart: readonly string[] = [
   'dry_run=no only_check=no differs=no',

@@ -2,7 +2,9 @@ import { defineFunction, shellComments } from '../../format/shell.ts';
 import { etcdInstallScript } from '../etcd/programs.ts';
 import { activeNodeProxyManifest, nodeProxyManifest } from '../shell/remote.ts';
 
-/** The functions that `install.sh` calls for the programs of a host: their checks and start. */
+/**
+ * This file has the shell functions with which `install.sh` checks and starts a host's programs.
+ */
 
 const installEtcd = defineFunction('install_missing_etcd PROGRAM...', [
   'if systemctl is-active --quiet etcd 2>/dev/null && [ ! -d /var/lib/etcd/member ]; then',

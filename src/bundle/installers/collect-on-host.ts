@@ -1,4 +1,7 @@
-/** The part of `collect.sh` that runs on a host. In these texts, `@{` stands for `${`. */
+/**
+ * This file has the part of `collect.sh` that runs on a host. Its templates write `@{` for the
+ * shell's `${`.
+ */
 import { installerPaths, pathsOnHosts } from '../../design/model/installer-paths.ts';
 import { command } from '../../format/shell.ts';
 

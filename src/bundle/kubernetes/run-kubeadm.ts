@@ -1,6 +1,9 @@
 import { assignment, command, shellComments } from '../../format/shell.ts';
 
-/** The lines that init.sh and join.sh share: kubeadm runs once, and outlives the connection. */
+/**
+ * This file has the shell lines that init.sh and join.sh share. They run kubeadm only once, and
+ * keep it running if the ssh connection breaks.
+ */
 
 type Action = 'init' | 'join';
 

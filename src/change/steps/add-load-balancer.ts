@@ -8,7 +8,10 @@ import { withArrivals } from '../evolve.ts';
 import { forgetKeyItems } from './forget-key.ts';
 import { withPreparation } from './install-files.ts';
 
-/** Adds a load balancer. The files of the existing ones already contain it. */
+/**
+ * Plans the step that adds a load balancer. An earlier step has added it to the configs of its
+ * peers.
+ */
 export function planAddLoadBalancer(
   draft: PlanDraft,
   balancer: LoadBalancer,
@@ -56,7 +59,9 @@ const texts = {
   on: { en: '{verb} load balancer {name} on {host}' },
 } satisfies Record<string, Localized>;
 
-/** `Add load balancer lb-1`, and if its host has another name, also the name of the host. */
+/**
+ * Returns a title such as “Add load balancer lb-1”, with “on HOST” if the host has another name.
+ */
 export function balancerTitle(verb: Localized, { name }: LoadBalancer, at: SiteHost): Message {
   return name === at.name
     ? message(texts.own, { verb, name })

@@ -20,7 +20,8 @@ export function apiStillResponds(draft: PlanDraft): PlanItem[] {
 }
 
 /**
- * Asks from a master, because the machine of the operator may not know the name of the API endpoint.
+ * Returns a command that waits until `/readyz` succeeds at `server`. It runs on a master, because
+ * the operator's computer may not resolve the API's name.
  * @param server `host:port`
  */
 export function untilResponds(master: SiteHost, server: string): string {

@@ -1,4 +1,7 @@
-/** What install.sh does not do on a host that already runs, and what it does that clients notice. */
+/**
+ * This file has the extra commands that a running host needs before and after install.sh, and
+ * detects the restarts that clients notice.
+ */
 
 import { haproxyConfPath } from '../../bundle/load-balancer/haproxy.ts';
 import { keepalivedConfPath } from '../../bundle/load-balancer/keepalived.ts';
@@ -20,7 +23,7 @@ import type { PlanDraft } from '../draft.ts';
 import { fileDiffers, withoutComments, type FileTexts } from '../host-files.ts';
 import { createVrrpPassword, sendVrrpPassword } from '../../bundle/procedures/balancers.ts';
 
-/** A host of a step, with the files that it has and those that it gets. */
+/** A host that a step updates, with its current (`old`) and new (`wanted`) files. */
 export interface HostUpdate {
   readonly at: SiteHost;
   readonly old: FileTexts;
@@ -34,7 +37,10 @@ function proxyIn(files: FileTexts): ProxyProgram | undefined {
   return (['haproxy', 'nginx'] as const).find((program) => proxyConfigs[program] in files);
 }
 
-/** The former software of a load balancer, which would keep the ports. */
+/**
+ * Returns the old program if a load balancer switches between HAProxy and NGINX. It must be stopped
+ * first, because it holds the ports.
+ */
 function replacedProxy({ at, old, wanted }: HostUpdate): ProxyProgram | undefined {
   const former = proxyIn(old);
   return at.loadBalancer && former !== proxyIn(wanted) ? former : undefined;
@@ -48,7 +54,8 @@ export function installCommands(updates: readonly HostUpdate[], folder: string):
     const former = replacedProxy(update);
     return [
       ...installOn(at, folder, former && `systemctl disable --now ${former}`),
-      // Not earlier, so that they serve if the first one fails. install.sh starts keepalived again.
+      // Stops keepalived on the other hosts only once the first has its files, so that they keep
+      // serving if that fails. Their install.sh starts it again.
       ...(at === first && others.length > 0 ? [onAll(others, 'systemctl stop keepalived')] : []),
     ];
   });
@@ -69,7 +76,10 @@ export function undoStops(updates: readonly HostUpdate[]): PlanItem[] {
   return commands.length === 0 ? [] : [stepCommands(...commands)];
 }
 
-/** Whether a load balancer closes its connections. A reload keeps them, but cannot change a unit. */
+/**
+ * Whether the update restarts the load balancer, which closes its connections. A reload is not
+ * enough if the program or its systemd drop-in changes.
+ */
 export function restartsProxy(update: HostUpdate): boolean {
   const { at, old, wanted } = update;
   const program = proxyIn(old);
@@ -78,7 +88,10 @@ export function restartsProxy(update: HostUpdate): boolean {
   return program !== proxyIn(wanted) || !sameValue(was, becomes);
 }
 
-/** install.sh adds the password, so keepalived.conf does not show it. */
+/**
+ * Whether a host uses a VRRP password. Looks in install.sh, which inserts the password, because the
+ * exported keepalived.conf has none.
+ */
 function usesPassword(files: FileTexts): boolean {
   return files['install.sh']?.includes(vrrpPasswordFile) === true;
 }
@@ -94,43 +107,63 @@ export function providePassword(draft: PlanDraft, updates: readonly HostUpdate[]
   return partner ? hosts.map((at) => sendVrrpPassword(partner, at)) : createVrrpPassword(hosts);
 }
 
-/** Routers that differ in one of these ignore each other, and each takes the VIP. */
-const agreed = /^\s*(virtual_router_id \S+|advert_int \S+|version \S+|unicast_peer)/;
+/**
+ * The keepalived settings that VRRP peers must share. If one differs, they ignore each other, and
+ * each takes the VIP.
+ */
+const sharedSettingPattern = /^\s*(virtual_router_id \S+|advert_int \S+|version \S+|unicast_peer)/;
 
-/** What the routers of each VIP must agree on, by its address. */
-function vrrpTerms(files: FileTexts): ReadonlyMap<string, string> {
+/**
+ * Maps each VIP address in a host's keepalived.conf to the settings that must be the same on all
+ * its peers.
+ */
+function sharedVrrpSettings(files: FileTexts): ReadonlyMap<string, string> {
   const [globals = '', ...instances] = (files[keepalivedConfPath] ?? '').split(/^vrrp_instance /m);
   const version = /vrrp_version \d/.exec(globals)?.[0];
   return new Map(
     instances.map((text) => {
       const address = /virtual_ipaddress \{\s*([^\s/]+)/.exec(text)?.[1] ?? '';
-      const terms = withoutComments(text).flatMap((line) => agreed.exec(line)?.[1] ?? []);
+      const terms = withoutComments(text).flatMap(
+        (line) => sharedSettingPattern.exec(line)?.[1] ?? [],
+      );
       return [address, [version, usesPassword(files), ...terms].join()];
     }),
   );
 }
 
-/** The hosts whose keepalived must not keep running beside one with the new settings. */
+/**
+ * Returns the hosts whose VRRP settings change incompatibly, so that their old keepalived must not
+ * run alongside an updated one.
+ */
 export function changedRouters(updates: readonly HostUpdate[]): SiteHost[] {
   const changed = updates.filter(({ old, wanted }) => {
-    const next = vrrpTerms(wanted);
-    return [...vrrpTerms(old)].some(([address, terms]) => (next.get(address) ?? terms) !== terms);
+    const next = sharedVrrpSettings(wanted);
+    return [...sharedVrrpSettings(old)].some(
+      ([address, terms]) => (next.get(address) ?? terms) !== terms,
+    );
   });
   return changed.map(({ at }) => at);
 }
 
-/** Files that keep working although the design no longer has them. */
+/**
+ * Whether a leftover file would stay in effect, and so must be removed: the settings for the HTTP
+ * proxy and registry mirrors.
+ */
 function staysInEffect(path: string): boolean {
   return path === proxyFile || path === proxyDropIn || path.startsWith(`${mirrorsFolder}/`);
 }
 
 export function removeOldFiles(updates: readonly HostUpdate[]): PlanItem[] {
-  // As install.sh does with a file that it replaces, so that one roll back fits both.
+  // Renames the file to `NAME.bak-TIME`, like the backups of install.sh, so that the same rollback
+  // works for both.
   const putAside = '[ ! -e "$file" ] || mv "$file" "$file.bak-$(date +%Y%m%d%H%M%S)" || exit';
   return removeFiles(updates, (paths) => `for file in ${paths}; do ${putAside}; done`);
 }
 
-/** For a roll back, because a new file has no older copy to put back. */
+/**
+ * Returns rollback commands that delete the proxy and mirror files that the step added. These have
+ * no backup to restore.
+ */
 export function removeNewFiles(updates: readonly HostUpdate[]): PlanItem[] {
   const back = updates.map(({ at, old, wanted }) => ({ at, old: wanted, wanted: old }));
   return removeFiles(back, (paths) => `rm -f ${paths}`);
@@ -162,7 +195,10 @@ export function restartsContainerd({ old, wanted }: HostUpdate): boolean {
   return (proxyDropIn in old || proxyDropIn in wanted) && fileDiffers(old, wanted, proxyFile);
 }
 
-/** install.sh leaves the config of containerd alone on a node that has joined. */
+/**
+ * Returns instructions to edit containerd's config for new mirrors or a new registry, because
+ * install.sh does not change it on a node that has joined.
+ */
 export function containerdAdvice(old: Cluster, wanted: Cluster): PlanItem[] {
   const advice: PlanItem[] = [];
   if (mirrorsOf(old).size === 0 && mirrorsOf(wanted).size > 0) {

@@ -36,11 +36,13 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
   const isNode = components.some(({ kind }) => kind === 'control-plane' || kind === 'worker');
   const node = isNode ? livingMaster(draft, ids) : undefined;
   const member = livingMember(draft, ids);
-  // The only master labels itself after it is back.
+  // The master that runs kubectl to update the zone labels. If the moved host is the only master,
+  // it does that itself once it is back.
   const through = isNode ? (node ?? livingMaster(draft)) : undefined;
   const nodes = machines.filter((at) => (at.controlPlane ?? at.worker) !== undefined);
   const closing = through && closingSteps(kubeadmAccess(through), { nodes });
-  // Before a load balancer goes off, the others must work. Afterwards, it must work too.
+  // If a load balancer moves, all load balancers are checked before it is turned off, and again
+  // afterwards.
   const balancers = machines.some((at) => at.loadBalancer)
     ? draft.site.loadBalancers.filter(({ host }) => !draft.isDead(host.id))
     : [];
@@ -72,7 +74,7 @@ export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
         stepCommands(
           ...balancersRun,
           ...(node === undefined ? [] : [onHost(node, drainNode(at.name))]),
-          // With a delay, so that the connection ends in order.
+          // Powers off after three seconds, so that the ssh connection closes cleanly.
           onHost(
             at,
             `cat ${bootId} >${bootBefore} && systemd-run --on-active=3 systemctl poweroff`,

@@ -4,7 +4,7 @@ import type { Cluster, Topology } from '../../design/model/topology.ts';
 
 const own = { name: 'encryption-provider-config', value: '/etc/own/keys.yaml' };
 
-function design(cluster: Partial<Cluster> = {}): Topology {
+function designWith(cluster: Partial<Cluster> = {}): Topology {
   const stacked = stackedDesign(3);
   return { ...stacked, cluster: { ...stacked.cluster, ...cluster } };
 }
@@ -13,7 +13,7 @@ const install = 'Install the files of the target design';
 const restart = 'Restart the control plane with its new settings';
 
 it('gives every API server the key before one encrypts with it', () => {
-  const { titles, steps } = planWithTexts(design(), design({ encryptSecrets: true }));
+  const { titles, steps } = planWithTexts(designWith(), designWith({ encryptSecrets: true }));
   expect(titles.slice(1)).toEqual([
     install,
     'Make the key for Secrets',
@@ -30,7 +30,7 @@ it('gives every API server the key before one encrypts with it', () => {
 });
 
 it('writes Secrets in plain text before the API servers lose the key', () => {
-  const { titles, steps } = planWithTexts(design({ encryptSecrets: true }), design());
+  const { titles, steps } = planWithTexts(designWith({ encryptSecrets: true }), designWith());
   expect(titles.slice(1)).toEqual(['Store Secrets without encryption', install, restart]);
   const run = steps('decrypt-secrets')[0]?.run ?? '';
   expect(run.indexOf('encryption.sh decrypt')).toBeLessThan(run.indexOf('kubectl replace'));
@@ -39,8 +39,8 @@ it('writes Secrets in plain text before the API servers lose the key', () => {
 
 it('keeps Secrets readable when the key moves to another file', () => {
   const { titles, steps } = planWithTexts(
-    design({ apiServerOptions: [own] }),
-    design({ encryptSecrets: true }),
+    designWith({ apiServerOptions: [own] }),
+    designWith({ encryptSecrets: true }),
   );
   expect(titles.slice(1)).toEqual([
     'Store Secrets without encryption',

@@ -18,7 +18,10 @@ import type { PlanDraft } from '../draft.ts';
 import { livingMasters } from '../hosts.ts';
 import { livingMember } from '../members.ts';
 
-/** The file with the keys before and after a change. Undefined if Secrets are not encrypted. */
+/**
+ * The path of the encryption config before and after a change. Each is undefined if Secrets are not
+ * encrypted then.
+ */
 export interface KeyChange {
   readonly from: string | undefined;
   readonly to: string | undefined;
@@ -40,7 +43,7 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
     kind: 'decrypt-secrets',
     title: message({ en: 'Store Secrets without encryption' }),
     hosts: masters.map(({ host }) => host.id),
-    away: oneApiServerAfterTheOther(masters),
+    away: rollingRestartFailures(masters),
     run: [
       stepText({
         en: 'The next steps take the keys away. Secrets that are still encrypted then would be lost. So all of them are written again in plain text first.',
@@ -63,7 +66,7 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
     ],
     check: [
       stepText({ en: 'No Secret is encrypted. Otherwise do not go on, but run the step again.' }),
-      ...asked(draft, noneEncrypted),
+      ...secretStorageChecks(draft, noneEncrypted),
     ],
     undo: [
       stepText({
@@ -111,7 +114,7 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
     kind: 'encrypt-secrets',
     title: message({ en: 'Encrypt all Secrets' }),
     hosts: masters.map(({ host }) => host.id),
-    ...(isOwn && { away: oneApiServerAfterTheOther(masters) }),
+    ...(isOwn && { away: rollingRestartFailures(masters) }),
     run: [
       stepText({
         en: 'The API servers encrypt only what they write. So every Secret is written again.',
@@ -129,7 +132,7 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
     ],
     check: [
       stepText({ en: 'Every Secret is listed as `k8s:enc`.' }),
-      ...asked(draft, allEncrypted),
+      ...secretStorageChecks(draft, allEncrypted),
     ],
     undo: [
       stepText({ en: 'Write all Secrets in plain text again.' }),
@@ -141,8 +144,11 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
   });
 }
 
-/** Asks etcd how it stores Secrets. */
-function asked(draft: PlanDraft, words: string): PlanItem[] {
+/**
+ * Returns commands that check in etcd whether Secrets are encrypted. `words` is `allEncrypted` or
+ * `noneEncrypted`.
+ */
+function secretStorageChecks(draft: PlanDraft, words: string): PlanItem[] {
   const member = livingMember(draft);
   if (member === undefined) return [];
   return [
@@ -154,7 +160,7 @@ function asked(draft: PlanDraft, words: string): PlanItem[] {
   ];
 }
 
-function oneApiServerAfterTheOther(masters: readonly SiteHost[]): string[][] {
+function rollingRestartFailures(masters: readonly SiteHost[]): string[][] {
   return masters.flatMap(({ controlPlane }) =>
     controlPlane === undefined ? [] : [[controlPlane.id]],
   );

@@ -18,8 +18,8 @@ export function holderHosts(draft: PlanDraft, design: Topology, endpoint: string
 }
 
 /**
- * Makes an endpoint of a design take its address.
- * @param folder with the files of the design, which its hosts have already
+ * Returns the commands or manual tasks that start `endpoint` at its address.
+ * @param folder has the files of `design`, which are already installed on the hosts
  */
 export function startEndpoint(
   draft: PlanDraft,
@@ -62,8 +62,8 @@ export function startEndpoint(
 }
 
 /**
- * Makes an endpoint of a design give up its address.
- * @param except hosts that keep their program
+ * Returns the commands or manual tasks that stop `endpoint` and release its address.
+ * @param except hosts on which keepalived or kube-vip keeps running
  */
 export function stopEndpoint(
   draft: PlanDraft,

@@ -4,14 +4,17 @@ import type { SiteHost } from '../../design/site/site.ts';
 import { onAll, onHost } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
 
-/** The roles whose rules the bundle loads, each in a table of its own. */
+/** Roles whose firewall rules protect etcd. Each has its own nftables table. */
 type GuardedRole = 'master' | 'etcd';
 
 const tableOf = (role: GuardedRole | 'lb'): string => `k8s_ha_${role}`;
 
 const unit = 'k8s-ha-firewall.service';
 
-/** Adding the table first makes this work without it, too. */
+/**
+ * Adds the nftables table before deleting it, so that the command also succeeds if it does not
+ * exist.
+ */
 const deleteTable = (role: GuardedRole | 'lb'): string =>
   `add table inet ${tableOf(role)}; delete table inet ${tableOf(role)}`;
 
@@ -19,7 +22,10 @@ export function hasHostFirewall({ goal }: PlanDraft): boolean {
   return goal.network.hostFirewall !== false;
 }
 
-/** Lets other hosts reach etcd on a host until its rules are loaded again. */
+/**
+ * Returns a command that adds `others` to an nftables set on `at`, so that they reach its etcd. It
+ * lasts until the rules are reloaded.
+ */
 export function allowEtcdAccess(
   at: SiteHost,
   role: GuardedRole,
@@ -32,8 +38,9 @@ export function allowEtcdAccess(
 }
 
 /**
- * Returns the command that removes the rules of a role that a host gives up for another one. They
- * would still block etcd for everybody who is not in them. The next files load those of its new role.
+ * Returns the command that removes the firewall rules of a host's old role, if the host stays in
+ * another role. They would keep blocking etcd for unlisted hosts. The next install.sh loads the new
+ * rules.
  */
 export function dropRules(draft: PlanDraft, at: SiteHost, role: GuardedRole): string[] {
   const stays = draft.goal.components.some(({ host }) => host === at.host.id);
@@ -42,8 +49,8 @@ export function dropRules(draft: PlanDraft, at: SiteHost, role: GuardedRole): st
 }
 
 /**
- * Unloads the rules of hosts that have them, if the target design has none. install.sh removes
- * nothing, and the old rules would block new hosts.
+ * Plans a step that unloads the firewall rules if the target design turns them off. install.sh
+ * would not remove them, and they would block new hosts.
  */
 export function removeFirewall(draft: PlanDraft): void {
   const hosts = draft.site.hosts.filter(
@@ -52,7 +59,7 @@ export function removeFirewall(draft: PlanDraft): void {
   );
   if (hasHostFirewall(draft) || hosts.length === 0) return;
   const tables = (['lb', 'master', 'etcd'] as const).map(deleteTable).join('; ');
-  const withRules = (remote: string) =>
+  const runIfRulesExist = (remote: string) =>
     stepCommands(onAll(hosts, `if [ -e /etc/systemd/system/${unit} ]; then ${remote}; fi`));
   draft.add({
     kind: 'remove-firewall',
@@ -60,12 +67,12 @@ export function removeFirewall(draft: PlanDraft): void {
     hosts: hosts.map(({ host }) => host.id),
     run: [
       byHand({ en: 'Protect etcd (ports 2379 and 2380) in another way first.' }),
-      withRules(`systemctl disable --now ${unit} && nft "${tables}"`),
+      runIfRulesExist(`systemctl disable --now ${unit} && nft "${tables}"`),
     ],
     check: [
       stepText({ en: 'No host has a table of these rules.' }),
-      withRules('tables=$(nft list tables) && ! echo "$tables" | grep k8s_ha_'),
+      runIfRulesExist('tables=$(nft list tables) && ! echo "$tables" | grep k8s_ha_'),
     ],
-    undo: [withRules(`systemctl enable --now ${unit}`)],
+    undo: [runIfRulesExist(`systemctl enable --now ${unit}`)],
   });
 }

@@ -5,23 +5,23 @@ import { withAddressesByName, planWithTexts, stackedDesign } from '../../testing
 import { replayPlan } from '../../testing/replay-plan.ts';
 
 const vip = '10.0.0.100';
-const kubeVip = (masters: number, address = vip): Topology =>
+const kubeVipDesign = (masters: number, address = vip): Topology =>
   withAddressesByName(topology().stacked(masters).kubeVip(address).build());
-const onMasters = (): Topology =>
+const balancersOnMasters = (): Topology =>
   withAddressesByName(topology().stacked(3).loadBalancersOnMasters().vip(vip).build());
-const onPort = (port: number): Topology => {
+const balancersOnPort = (port: number): Topology => {
   const design = stackedDesign(3);
   for (const each of design.components) if (each.kind === 'load-balancer') each.port = port;
   return design;
 };
 
 it.each([
-  ['a pair to kube-vip, with more masters', stackedDesign(3), kubeVip(5)],
-  ['kube-vip to a pair', kubeVip(3), stackedDesign(5)],
-  ['a pair to load balancers on the masters', stackedDesign(3), onMasters()],
-  ['load balancers on the masters to a pair', onMasters(), stackedDesign(3)],
-  ['one port to another', stackedDesign(3), onPort(8443)],
-  ['kube-vip to kube-vip with another address', kubeVip(3), kubeVip(3, '10.0.0.101')],
+  ['a pair to kube-vip, with more masters', stackedDesign(3), kubeVipDesign(5)],
+  ['kube-vip to a pair', kubeVipDesign(3), stackedDesign(5)],
+  ['a pair to load balancers on the masters', stackedDesign(3), balancersOnMasters()],
+  ['load balancers on the masters to a pair', balancersOnMasters(), stackedDesign(3)],
+  ['one port to another', stackedDesign(3), balancersOnPort(8443)],
+  ['kube-vip to kube-vip with another address', kubeVipDesign(3), kubeVipDesign(3, '10.0.0.101')],
 ])('loses the API in only one step from %s', (_, from, to) => {
   const { plan } = planWithTexts(from, to);
   expect(plan.steps.filter(({ losesApi }) => losesApi)).toMatchObject([{ kind: 'hand-over-vip' }]);
@@ -30,7 +30,7 @@ it.each([
 });
 
 it('moves the clients to the new port before kubeadm needs the API', () => {
-  const [step] = planWithTexts(stackedDesign(3), onMasters()).steps('hand-over-vip');
+  const [step] = planWithTexts(stackedDesign(3), balancersOnMasters()).steps('hand-over-vip');
   expect(step?.run).toMatch(
     /install\.sh[^]*lb-1,lb-2 'systemctl disable --now keepalived'[^]*admin\.conf[^]*upload-config/,
   );
@@ -43,7 +43,7 @@ it('does not count a working VIP as lost because the target design is in a cloud
 });
 
 it('takes kubeconfigs and ConfigMaps back to the old port, after the old endpoint has started', () => {
-  const [step] = planWithTexts(onPort(6443), onPort(8443)).steps('hand-over-vip');
+  const [step] = planWithTexts(balancersOnPort(6443), balancersOnPort(8443)).steps('hand-over-vip');
   const lines = step?.undo.split('enable --now keepalived')[1]?.split('\n') ?? [];
   const back = lines.filter((line) => /:8443#\S+:6443#/.test(line)).join('\n');
   for (const name of ['*admin.conf', '/*.conf', 'cluster-info', 'kube-proxy', 'kubeadm-config'])

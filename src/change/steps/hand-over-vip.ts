@@ -27,8 +27,8 @@ export interface Handover {
 }
 
 /**
- * Gives an address to other hosts, another program or another port. The old and the new endpoint
- * cannot run next to each other, so everything else is done before or after this step.
+ * Plans the step that hands a VIP over to other hosts, another program or another port. The old and
+ * new endpoint cannot run at the same time, so all other work is in earlier or later steps.
  * @param after the design in which the new endpoint has replaced the old one
  */
 export function handOverVip(
@@ -102,15 +102,18 @@ export function handOverVip(
       }),
       ...installation.remove,
       ...stopEndpoint(draft, after, next),
-      ...(old.kind === 'kube-vip' && next.kind === 'kube-vip' ? formerManifest(before) : []),
+      ...(old.kind === 'kube-vip' && next.kind === 'kube-vip' ? restoreOldManifest(before) : []),
       ...(isOutsideBalancer(old) ? [] : startEndpoint(draft, now, old, '')),
       ...undoClientChange(draft, from, to),
     ],
   });
 }
 
-/** The file that kube-vip starts from has the new address by now. */
-function formerManifest(masters: readonly SiteHost[]): PlanItem[] {
+/**
+ * Returns rollback commands that restore `kubeVipFile` from its newest backup, because the step has
+ * written the new address into it.
+ */
+function restoreOldManifest(masters: readonly SiteHost[]): PlanItem[] {
   const restore = `for file in ${kubeVipFile}.bak-*; do last=$file; done; cp "$last" ${kubeVipFile}`;
   return masters.length === 0 ? [] : [stepCommands(onAll(masters, restore))];
 }

@@ -59,7 +59,8 @@ export function installFiles(
   const held = heldAddresses(index, draft.siteOf(after)).filter(({ holders }) =>
     holders.some(({ host }) => hosts.some((at) => at.host.id === host.id)),
   );
-  // Without the API, kubeadm cannot store anything. Only load balancers are added at that time.
+  // Updating kubeadm's ConfigMap (`record`) needs the API, so it is skipped while the plan has
+  // taken the API down. Only load balancers are added then.
   const hasApi = draft.wouldServe(after) || draft.start.api === 'unavailable';
   draft.add({
     kind: 'install-files',
@@ -94,24 +95,30 @@ export function installFiles(
 }
 
 interface HostSelection {
-  /** Selects among the hosts whose files differ. By default all but the workers that can wait. */
+  /**
+   * Selects among the hosts whose files differ. By default all except the workers for which
+   * `canInstallLater` is true.
+   */
   readonly isMeant?: (at: SiteHost) => boolean;
-  /** Whether hosts join next. Masters that were installed by hand lack the scripts for that. */
+  /**
+   * Whether nodes join next. All masters are then installed, because those set up by hand lack the
+   * join scripts.
+   */
   readonly beforeJoins?: boolean;
 }
 
 interface InstallOptions extends HostSelection {
-  /** What comes before the installation. */
+  /** Items to run in the same step, before the files are installed. */
   readonly first?: readonly PlanItem[];
 }
 
 interface Installation {
   readonly hosts: readonly SiteHost[];
   readonly run: readonly PlanItem[];
-  /** Stores the settings in the cluster, so it needs the API. */
+  /** Follow-up commands that need the API, such as uploading kubeadm's settings. */
   readonly record: readonly PlanItem[];
   readonly check: readonly PlanItem[];
-  /** The start of a roll back, before the old files return. */
+  /** The first part of the rollback: deletes new files, before the old ones are restored. */
   readonly remove: readonly PlanItem[];
   readonly undo: readonly PlanItem[];
   /** The load balancers that are down for a moment. */
@@ -122,17 +129,17 @@ interface Installation {
 export function hostsToInstall(
   draft: PlanDraft,
   files: Topology,
-  { isMeant = (at) => !canWait(draft, files, at), beforeJoins = false }: HostSelection = {},
+  { isMeant = (at) => !canInstallLater(draft, files, at), beforeJoins = false }: HostSelection = {},
 ): SiteHost[] {
   const site = draft.siteOf(files);
-  // The firewalls of these members were opened by hand for members on masters, and no file contains
-  // that.
+  // While stacked members exist, hosts with only an external member are skipped. install.sh would
+  // reload their firewall, and drop the temporary rules for the stacked members.
   const mixed = draft.index.etcdMembers.some(({ id }) => draft.pods.has(id));
   return site.hosts.filter(
     (at) =>
       draft.index.hosts.has(at.host.id) &&
       !draft.isDead(at.host.id) &&
-      !startsProgram(draft, at) &&
+      !wouldStartNewService(draft, at) &&
       ((at.loadBalancer ?? at.controlPlane ?? at.worker) !== undefined ||
         (isExternalMember(site, at) && !mixed)) &&
       isMeant(at) &&
@@ -141,7 +148,10 @@ export function hostsToInstall(
   );
 }
 
-/** The parts of {@link installFiles}. From here on, the hosts count as having the files. */
+/**
+ * Returns the commands, checks and warnings that install `files` on `hosts`, and records in
+ * `draft.installed` that the hosts have them.
+ */
 export function planInstallation(
   draft: PlanDraft,
   files: Topology,
@@ -160,13 +170,15 @@ export function planInstallation(
   const advice = node
     ? containerdAdvice(draft.installed.designOn(node.host.id).cluster, files.cluster)
     : [];
-  // The upload loses flags that were set by hand, so it needs a reason.
+  // Uploads kubeadm's settings only if ClusterConfiguration changes, because the upload overwrites
+  // flags that were set by hand.
   const master = hosts.find(
     ({ host }) =>
       draft.at(host.id)?.controlPlane !== undefined &&
       draft.installed.changesClusterConfiguration(files, host.id),
   );
-  // These nodes lose their line for the API in /etc/hosts, so the DNS must have the name first.
+  // `unpinned` are the nodes that switch to a DNS name with health checks. They lose the API's line
+  // in /etc/hosts, so the name must be in DNS first.
   const name = checkedNameOf(site);
   const unpinned = hosts.filter(
     (at) =>
@@ -220,7 +232,7 @@ export function planInstallation(
       }),
     ],
     record: [
-      ...(master === undefined ? [] : recordSettings(master, folder)),
+      ...(master === undefined ? [] : uploadSettingsItems(master, folder)),
       ...(living === undefined ? [] : renewKubeProxyNames(living)),
     ],
     check: [
@@ -240,14 +252,23 @@ function warningAbout(hosts: readonly SiteHost[], text: Localized): Message[] {
   return hosts.length === 0 ? [] : [message(text, { hosts: hosts.map(({ host }) => host.name) })];
 }
 
-/** Whether install.sh would start a load balancer or etcd there, which has a step of its own. */
-function startsProgram({ index, pods }: PlanDraft, { loadBalancer, etcd }: SiteHost): boolean {
+/**
+ * Whether install.sh would start a new load balancer or external etcd member on the host. These
+ * have their own steps.
+ */
+function wouldStartNewService(
+  { index, pods }: PlanDraft,
+  { loadBalancer, etcd }: SiteHost,
+): boolean {
   return [loadBalancer, etcd].some(
     (each) => each !== undefined && !index.components.has(each.id) && !pods.has(each.id),
   );
 }
 
-/** Adds what {@link installFiles} does to the step that starts a program on an existing host. */
+/**
+ * If the host already exists, wraps `run` in what {@link installFiles} would have done for it: etcd
+ * certificates before, and kubeadm's settings afterwards.
+ */
 export function withPreparation(
   draft: PlanDraft,
   { host }: SiteHost,
@@ -261,12 +282,12 @@ export function withPreparation(
     ...createCertificates(draft, draft.siteOf(files), folder),
     ...run,
     ...(existing.controlPlane && draft.wouldServe(draft.now)
-      ? recordSettings(existing, folder)
+      ? uploadSettingsItems(existing, folder)
       : []),
   ];
 }
 
-function recordSettings(master: SiteHost, folder: string): PlanItem[] {
+function uploadSettingsItems(master: SiteHost, folder: string): PlanItem[] {
   const before = `/root/kubeadm-config.before-${folder.slice(0, -1)}`;
   return [
     stepText(
@@ -276,7 +297,7 @@ function recordSettings(master: SiteHost, folder: string): PlanItem[] {
       { before },
     ),
     stepCommands(
-      // Not over the copy of an earlier attempt, which alone has the old settings.
+      // Appends, because on a second attempt only the earlier copy has the old settings.
       retryCommand(onHost(master, `old=$(${kubeadmSettings}) && echo "$old" >>${before}`)),
       onHost(master, uploadSettings),
     ),
@@ -286,7 +307,10 @@ function recordSettings(master: SiteHost, folder: string): PlanItem[] {
 /** Prints the settings that kubeadm keeps in the cluster. */
 export const kubeadmSettings = `${kubectl} -n kube-system get configmap kubeadm-config -o jsonpath={.data.ClusterConfiguration}`;
 
-/** Compares the files of a host with those in a folder, and changes none of them. */
+/**
+ * Returns commands that upload a host's folder and run install.sh with `flag`, which only compares
+ * the files.
+ */
 export function askInstaller(
   at: SiteHost,
   folder: string,
@@ -296,10 +320,10 @@ export function askInstaller(
 }
 
 /**
- * A worker needs its files at once only if they change its way to the API. Otherwise it gets them at
- * the end, so that a worker that is down does not hold up the control plane.
+ * Whether `at` is a plain worker whose API endpoint and proxy stay the same. It gets its files at
+ * the end, so that a worker that is down does not block changes of the control plane.
  */
-function canWait(draft: PlanDraft, files: Topology, at: SiteHost): boolean {
+function canInstallLater(draft: PlanDraft, files: Topology, at: SiteHost): boolean {
   if ((at.loadBalancer ?? at.controlPlane ?? at.etcd) !== undefined) return false;
   const installed = draft.installed.designOn(at.host.id);
   const [old, wanted] = [installed, files].map((design) => {

@@ -5,7 +5,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { buildSite } from '../../design/site/site.ts';
 
-const called = (endpoint: string, address = '10.0.0.100'): Topology => {
+const withApiName = (endpoint: string, address = '10.0.0.100'): Topology => {
   const design = stackedDesign(3);
   design.cluster.endpoint = endpoint;
   Object.assign(design.endpoints[0]!, { address });
@@ -13,7 +13,7 @@ const called = (endpoint: string, address = '10.0.0.100'): Topology => {
 };
 
 it('moves clients to a new name while the old one still works', () => {
-  const { titles, steps } = planWithTexts(called('old.example'), called('new.example'));
+  const { titles, steps } = planWithTexts(withApiName('old.example'), withApiName('new.example'));
   expect(titles.slice(1)).toEqual([
     'Add new.example to the API server certificates',
     'Point the cluster’s hosts to the new endpoint',
@@ -24,7 +24,10 @@ it('moves clients to a new name while the old one still works', () => {
 });
 
 it('adds a new address to the certificates before it is used', () => {
-  const { titles, steps } = planWithTexts(called('10.0.0.100'), called('10.0.0.101', '10.0.0.101'));
+  const { titles, steps } = planWithTexts(
+    withApiName('10.0.0.100'),
+    withApiName('10.0.0.101', '10.0.0.101'),
+  );
   expect(titles.slice(2, 5)).toEqual([
     'Add 10.0.0.101 to the API server certificates',
     'Point the cluster’s hosts to the new endpoint',
@@ -35,8 +38,8 @@ it('adds a new address to the certificates before it is used', () => {
 
 it('keeps the name, changes its target, then removes the old VIP', () => {
   const { titles, plan } = planWithTexts(
-    called('api.example'),
-    called('api.example', '10.0.0.101'),
+    withApiName('api.example'),
+    withApiName('api.example', '10.0.0.101'),
   );
   expect(titles.slice(1)).toEqual([
     'Prepare the existing hosts for the new ones',
@@ -49,7 +52,10 @@ it('keeps the name, changes its target, then removes the old VIP', () => {
 });
 
 it('gives the old and the new VIP different ids', () => {
-  const { plan } = planWithTexts(called('api.example'), called('api.example', '10.0.0.101'));
+  const { plan } = planWithTexts(
+    withApiName('api.example'),
+    withApiName('api.example', '10.0.0.101'),
+  );
   const ids = plan.steps.map(({ topology }) =>
     topology.endpoints.map((each) => each.kind === 'vip' && each.virtualRouterId),
   );
@@ -87,7 +93,10 @@ it('lets masters join through the only one until clients move, and keeps its own
 });
 
 it('also moves workers that are not in the design, and continues only when all have moved', () => {
-  const { steps } = planWithTexts(called('10.0.0.100'), called('10.0.0.101', '10.0.0.101'));
+  const { steps } = planWithTexts(
+    withApiName('10.0.0.100'),
+    withApiName('10.0.0.101', '10.0.0.101'),
+  );
   const [step] = steps('move-clients');
   const change = step?.run.split('\n').find((line) => line.includes('--each "$workers"'));
   expect(change).toMatch(
@@ -97,16 +106,17 @@ it('also moves workers that are not in the design, and continues only when all h
   expect(step?.check).toMatch(
     /--each "\$workers" .*grep -F .*server: https:\/\/10\.0\.0\.101:6443.* \/etc\/kubernetes\/kubelet\.conf/,
   );
-  const [named] = planWithTexts(called('api.example'), called('api.example', '10.0.0.101')).steps(
-    'move-clients',
-  );
+  const [named] = planWithTexts(
+    withApiName('api.example'),
+    withApiName('api.example', '10.0.0.101'),
+  ).steps('move-clients');
   expect(named?.check).toMatch(
     /getent -s dns ahosts api\.example.* -e 10\.0\.0\.100[^]*--each "\$workers"/,
   );
 });
 
 it('replaces an IPv6 address, whose brackets mean something else to sed', () => {
-  const [from, to] = [called('fd00::100', 'fd00::100'), called('fd00::101', 'fd00::101')];
+  const [from, to] = [withApiName('fd00::100', 'fd00::100'), withApiName('fd00::101', 'fd00::101')];
   expect(planWithTexts(from, to).steps('move-clients')[0]?.run).toContain(
     String.raw`s#https://\[fd00::100]:6443#https://[fd00::101]:6443#`,
   );
@@ -120,7 +130,7 @@ it('has the port of a load balancer outside the hosts changed before clients use
 });
 
 it('keeps the old name in /etc/hosts until the nodes use the new one', () => {
-  const { steps } = planWithTexts(called('old.example'), called('new.example'));
+  const { steps } = planWithTexts(withApiName('old.example'), withApiName('new.example'));
   expect(steps('install-files')[0]?.run).toMatch(
     /10\.0\.0\.100 old\.example # old API name[^]*install\.sh/,
   );
@@ -128,7 +138,7 @@ it('keeps the old name in /etc/hosts until the nodes use the new one', () => {
 });
 
 it('installs nothing on hosts whose files stay the same', () => {
-  const { steps } = planWithTexts(called('old.example'), called('new.example'));
+  const { steps } = planWithTexts(withApiName('old.example'), withApiName('new.example'));
   const run = steps('install-files').map((step) => step.run);
   expect(run.join()).toContain('master-1/install.sh');
   expect(run.join()).not.toContain('lb-1/install.sh');

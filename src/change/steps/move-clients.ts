@@ -22,11 +22,14 @@ const texts = {
   },
 } satisfies Record<string, Localized>;
 
-/** Some network plugins replace kube-proxy. */
+/** Restarts kube-proxy if its DaemonSet exists. Some network plugins replace it. */
 const restartKubeProxy = `proxy=$(${kubectl} -n kube-system get daemonset --ignore-not-found -o name kube-proxy) && { [ -z "$proxy" ] || ${kubectl} -n kube-system rollout restart "$proxy"; }`;
 
-/** Asks the API at an endpoint, and fails if its certificate does not have the name. */
-function asks(front: ApiEndpoint): string {
+/**
+ * Returns a command for a node that requests `/readyz` at `front`. It also fails if the API's
+ * certificate lacks that name.
+ */
+function readyzCheck(front: ApiEndpoint): string {
   const server = command('--server', `https://${serverOf(front)}`);
   return `kubectl --kubeconfig=/etc/kubernetes/kubelet.conf ${server} get --raw /readyz && echo`;
 }
@@ -39,7 +42,10 @@ function isPortChange(from: ApiEndpoint, to: ApiEndpoint): boolean {
   return from.port !== to.port && to.addresses.some((each) => from.addresses.includes(each));
 }
 
-/** No file of the hosts changes the port of a load balancer that is none of them. */
+/**
+ * Returns the manual task that changes the port of a cloud or external load balancer, which no file
+ * on the hosts controls.
+ */
 function changePortOutside({ endpoint, port }: ApiEndpoint): PlanItem[] {
   if (endpoint === undefined || !isOutsideBalancer(endpoint)) return [];
   return [
@@ -63,10 +69,10 @@ export function moveClients(
   if (master === undefined || to.host === undefined) return;
   if (serverOf(from) === serverOf(to)) {
     const known = from.addresses.join(', ');
-    const { run, others, check } = newRecord(master, from, to);
+    const { run, others, check } = dnsRecordChange(master, from, to);
     draft.add({
       kind: 'move-clients',
-      title: message({ en: 'Point {name} to {addresses}' }, recordOf(to)),
+      title: message({ en: 'Point {name} to {addresses}' }, dnsRecordOf(to)),
       hosts: [],
       looks: true,
       run: [...others, ...run],
@@ -80,7 +86,7 @@ export function moveClients(
     return;
   }
   const portChanges = isPortChange(from, to);
-  const { hosts, run, others, check } = newKubeconfigs(draft, from, to);
+  const { hosts, run, others, check } = kubeconfigChange(draft, from, to);
   draft.add({
     kind: 'move-clients',
     title: message(
@@ -101,7 +107,7 @@ export function moveClients(
   });
 }
 
-function recordOf({ host = '', addresses, endpoint }: ApiEndpoint) {
+function dnsRecordOf({ host = '', addresses, endpoint }: ApiEndpoint) {
   const unstated = message({ en: 'the address of “{name}”' }, { name: endpoint?.name ?? host });
   return { name: host, addresses: addresses.join(', ') || unstated };
 }
@@ -115,8 +121,11 @@ export function renewKubeProxyNames(master: SiteHost): PlanItem[] {
   ];
 }
 
-/** Points the name of the API to other addresses. Hosts that pin the name have them already. */
-function newRecord(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): ClientChange {
+/**
+ * Returns the steps that point the API's DNS record to new addresses. The cluster's hosts already
+ * have them in `/etc/hosts`.
+ */
+function dnsRecordChange(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): ClientChange {
   const gone = from.addresses.filter((each) => !to.addresses.includes(each));
   return {
     hosts: [],
@@ -129,7 +138,7 @@ function newRecord(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): Client
           : {
               en: 'In the DNS that hosts and users use, change the record of `{name}` to {addresses}. The cluster’s hosts are already updated.',
             },
-        recordOf(to),
+        dnsRecordOf(to),
       ),
     ],
     run: isCheckedName(to.endpoint) ? [] : renewKubeProxyNames(master),
@@ -141,23 +150,26 @@ function newRecord(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): Client
         ...(gone.length === 0
           ? []
           : [retryCommand(onHost(master, isNotInDns(to.host ?? '', gone)))]),
-        onHost(master, asks(to)),
-        onEveryWorker(master, asks(to)),
+        onHost(master, readyzCheck(to)),
+        onEveryWorker(master, readyzCheck(to)),
       ),
     ],
   };
 }
 
-/** What clients need in order to use another endpoint. Undefined if they notice no difference. */
+/**
+ * Returns the steps that move clients: new kubeconfigs if the name or port changes, or a new DNS
+ * record if only the addresses do. Otherwise undefined.
+ */
 export function clientChange(
   draft: PlanDraft,
   from: ApiEndpoint,
   to: ApiEndpoint,
 ): ClientChange | undefined {
-  if (serverOf(from) !== serverOf(to)) return newKubeconfigs(draft, from, to);
+  if (serverOf(from) !== serverOf(to)) return kubeconfigChange(draft, from, to);
   const master = livingMaster(draft);
   return master && !sameValue(from.addresses, to.addresses)
-    ? newRecord(master, from, to)
+    ? dnsRecordChange(master, from, to)
     : undefined;
 }
 
@@ -165,28 +177,35 @@ export function clientChange(
 export function undoClientChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): PlanItem[] {
   const master = livingMaster(draft);
   if (master === undefined || serverOf(from) === serverOf(to)) return [];
-  // A master that was installed by hand has no old init.yaml to upload.
-  const swap = sh(`/controlPlaneEndpoint/${substitution(serverOf(to), serverOf(from))}`);
+  // Edits `controlPlaneEndpoint` in the ConfigMap directly, because a master that was installed by
+  // hand has no old init.yaml to upload.
+  const swap = sh(`/controlPlaneEndpoint/${sedReplace(serverOf(to), serverOf(from))}`);
   return [
-    ...newKubeconfigs(draft, to, from).run,
-    stepCommands(editMap(master, 'kube-system', 'kubeadm-config', swap)),
+    ...kubeconfigChange(draft, to, from).run,
+    stepCommands(editConfigMap(master, 'kube-system', 'kubeadm-config', swap)),
     stepText({ en: 'Change `server` back in every kubeconfig of users and pipelines.' }),
   ];
 }
 
-/** An IPv6 address has brackets, which sed would read as a set of characters. */
-function substitution(old: string, wanted: string): string {
+/**
+ * Returns a sed expression that replaces `old` with `wanted`. It escapes dots, and the bracket of
+ * an IPv6 address.
+ */
+function sedReplace(old: string, wanted: string): string {
   return `s#${old.replaceAll(/[.[]/g, '\\$&')}#${wanted}#`;
 }
 
-function editMap(master: SiteHost, namespace: string, name: string, swap: string): string {
+function editConfigMap(master: SiteHost, namespace: string, name: string, swap: string): string {
   return onHost(
     master,
     `map=$(${kubectl} -n ${namespace} get configmap --ignore-not-found ${name} -o yaml) && { [ -z "$map" ] || printf "%s\\n" "$map" | sed ${swap} | ${kubectl} replace -f -; }`,
   );
 }
 
-/** Asks past `/etc/hosts`. A name that the DNS does not know at all has no old address either. */
+/**
+ * Returns a command that fails while DNS resolves `name` to one of `addresses`. `-s dns` skips the
+ * lookup in `/etc/hosts`. An unknown name (status 2) passes.
+ */
 function isNotInDns(name: string, addresses: readonly string[]): string {
   const patterns = addresses.flatMap((address) => ['-e', address]);
   const found = `found=$(${command('getent', '-s', 'dns', 'ahosts', name)} || [ $? -eq 2 ])`;
@@ -196,32 +215,36 @@ function isNotInDns(name: string, addresses: readonly string[]): string {
 interface ClientChange {
   readonly hosts: readonly string[];
   readonly run: readonly PlanItem[];
-  /** For the clients outside the cluster. */
+  /** Manual tasks for the clients outside the cluster. */
   readonly others: readonly PlanItem[];
   readonly check: readonly PlanItem[];
 }
 
-/** Changes the API server in all kubeconfigs. It needs only the new endpoint. */
-function newKubeconfigs(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): ClientChange {
+/**
+ * Returns the steps that change `server` in all kubeconfigs. They work even if the old endpoint is
+ * down.
+ */
+function kubeconfigChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): ClientChange {
   const master = livingMaster(draft);
   const masters = livingMasters(draft);
   if (master === undefined) return { hosts: [], run: [], others: [], check: [] };
   const workers = draft.site.workers.filter(({ host }) => !draft.isDead(host.id));
   const [old, wanted] = [serverOf(from), serverOf(to)];
-  const swap = sh(substitution(`https://${old}`, `https://${wanted}`));
+  const swap = sh(sedReplace(`https://${old}`, `https://${wanted}`));
   // A node changes its files only if the new address works there.
-  const change = (files: string): string =>
-    `${asks(to)} && sed -i ${swap} ${files} && systemctl restart kubelet`;
-  // The controller manager and scheduler of a master use its own API server, and so does its
-  // kubelet since Kubernetes 1.33. If clients used this master directly, that is the old address.
+  const switchServer = (files: string): string =>
+    `${readyzCheck(to)} && sed -i ${swap} ${files} && systemctl restart kubelet`;
+  // Leaves `kubelet.conf` unchanged if the old endpoint is this master's own address. A master's
+  // controller manager and scheduler use its own API server, and so does its kubelet since
+  // Kubernetes 1.33.
   const onMaster = (at: SiteHost): string => {
     const own = `${urlHost(at.address ?? at.name)}:${draft.now.cluster.apiServerPort}`;
     const files = ['*admin.conf', ...(old === own ? [] : ['kubelet.conf'])];
     return retryCommand(
-      onHost(at, change(files.map((file) => `/etc/kubernetes/${file}`).join(' '))),
+      onHost(at, switchServer(files.map((file) => `/etc/kubernetes/${file}`).join(' '))),
     );
   };
-  const uses = (file: string): string =>
+  const usesNewServer = (file: string): string =>
     command('grep', '-F', `server: https://${wanted}`, `/etc/kubernetes/${file}`);
   return {
     hosts: [...masters, ...workers].map(({ host }) => host.id),
@@ -231,10 +254,10 @@ function newKubeconfigs(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): C
       }),
       stepCommands(
         ...masters.map(onMaster),
-        editMap(master, 'kube-public', 'cluster-info', swap),
-        editMap(master, 'kube-system', 'kube-proxy', swap),
+        editConfigMap(master, 'kube-public', 'cluster-info', swap),
+        editConfigMap(master, 'kube-system', 'kube-proxy', swap),
         onHost(master, restartKubeProxy),
-        onEveryWorker(master, change('/etc/kubernetes/*.conf')),
+        onEveryWorker(master, switchServer('/etc/kubernetes/*.conf')),
       ),
     ],
     others: [
@@ -245,7 +268,7 @@ function newKubeconfigs(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): C
         ? [
             byHand(
               { en: 'In the DNS that users and pipelines use, point `{name}` to {addresses}.' },
-              recordOf(to),
+              dnsRecordOf(to),
             ),
           ]
         : []),
@@ -261,8 +284,8 @@ function newKubeconfigs(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): C
         { old },
       ),
       stepCommands(
-        onAll(masters, uses('admin.conf')),
-        onEveryWorker(master, uses('kubelet.conf')),
+        onAll(masters, usesNewServer('admin.conf')),
+        onEveryWorker(master, usesNewServer('kubelet.conf')),
         untilAllReady(master),
       ),
     ],

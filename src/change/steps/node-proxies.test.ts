@@ -3,7 +3,7 @@ import { planWithTexts } from '../../testing/planned.ts';
 import { replayPlan } from '../../testing/replay-plan.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 
-const cluster = (masters = 3): TopologyBuilder => topology().workers(2).stacked(masters);
+const baseDesign = (masters = 3): TopologyBuilder => topology().workers(2).stacked(masters);
 const ways: Readonly<Record<string, (design: TopologyBuilder) => TopologyBuilder>> = {
   proxies: (design) => design.nodeProxy(),
   'a VIP': (design) => design.loadBalancers(2).vip('10.0.0.100'),
@@ -12,7 +12,7 @@ const ways: Readonly<Record<string, (design: TopologyBuilder) => TopologyBuilder
 };
 
 it('tells every proxy about new masters, and about those that go', () => {
-  const [three, five] = [3, 5].map((masters) => cluster(masters).nodeProxy().build());
+  const [three, five] = [3, 5].map((masters) => baseDesign(masters).nodeProxy().build());
   for (const [from, to] of [
     [three!, five!],
     [five!, three!],
@@ -33,7 +33,7 @@ it.each(
     .filter(({ from, to }) => from !== to && [from, to].includes('proxies')),
 )('moves from $from to $to with the endpoint “$endpoint”', ({ from, to, endpoint }) => {
   const [before, after] = [from, to].map((way) =>
-    ways[way]!(cluster()).cluster({ endpoint }).build(),
+    ways[way]!(baseDesign()).cluster({ endpoint }).build(),
   );
   const { plan, titles } = planWithTexts(before!, after!);
   expect(replayPlan(before!, plan)).toEqual([]);

@@ -15,7 +15,10 @@ import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
 import { serverOf } from './api-responds.ts';
 
-/** Starts the proxies whose files the workers already have, and lets their nodes use them. */
+/**
+ * Plans the step that starts the node-local proxies and points each worker to its own. Their files
+ * are already installed.
+ */
 export function startNodeProxies(draft: PlanDraft): void {
   const workers = draft.site.workers.filter(
     ({ worker, host }) =>
@@ -23,7 +26,7 @@ export function startNodeProxies(draft: PlanDraft): void {
   );
   if (workers.length === 0) return;
   const ready = `https://${nodeProxyAddress}:${draft.now.cluster.apiServerPort}/readyz`;
-  const again = (at: SiteHost): string => onHost(at, `./${at.name}/install.sh`);
+  const rerunInstall = (at: SiteHost): string => onHost(at, `./${at.name}/install.sh`);
   draft.add({
     kind: 'add-endpoint',
     title: message({ en: 'Start a proxy on each node' }),
@@ -36,7 +39,7 @@ export function startNodeProxies(draft: PlanDraft): void {
         ...workers.flatMap((at) => [
           onHost(at, `cp ${nodeProxyManifest} ${activeNodeProxyManifest}`),
           retryCommand(onHost(at, askOnce(ready))),
-          again(at),
+          rerunInstall(at),
         ]),
       ),
     ],
@@ -46,7 +49,7 @@ export function startNodeProxies(draft: PlanDraft): void {
     ],
     undo: [
       stepCommands(
-        ...workers.flatMap((at) => [onHost(at, `rm ${activeNodeProxyManifest}`), again(at)]),
+        ...workers.flatMap((at) => [onHost(at, `rm ${activeNodeProxyManifest}`), rerunInstall(at)]),
       ),
     ],
   });

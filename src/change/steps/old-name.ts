@@ -7,8 +7,8 @@ import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 
 /**
- * The new files take the old name of the API out of `/etc/hosts` one step before the nodes stop
- * using it. An extra line bridges that time, because the DNS may not know the name.
+ * Commands that add and remove a temporary `/etc/hosts` line for the API's old name. The new files
+ * drop that name one step before the nodes stop using it, and DNS may not have it.
  */
 export interface OldNameLine {
   readonly add: readonly PlanItem[];
@@ -38,7 +38,8 @@ export function oldNameLine(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint
         onAll(nodes, `kept=$(${others}) && printf "%s\\n" "$kept" ${lines} >/etc/hosts`),
       ),
     ],
-    // In a container, /etc/hosts is a mount, which `sed -i` cannot replace.
+    // Overwrites /etc/hosts instead of using `sed -i`, which fails in a container, where the file
+    // is a mount.
     remove: [stepCommands(onAll(nodes, `kept=$(${others}) && echo "$kept" >/etc/hosts`))],
   };
 }

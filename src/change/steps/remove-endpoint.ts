@@ -10,7 +10,8 @@ import { apiStillResponds } from './api-responds.ts';
 import { holderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
 
 /**
- * Removes an API endpoint that is no longer used. VIPs of keepalived disappear with the next files.
+ * Plans the step that removes an unused kube-vip, cloud or external endpoint. A keepalived VIP
+ * needs no step, because the next keepalived.conf drops it.
  */
 export function removeEndpoint(
   draft: PlanDraft,

@@ -9,7 +9,8 @@ it('removes member and node through running hosts', () => {
   expect(step?.run).toContain('grep -F "https://10.0.0.21:2380"');
   expect(step?.run).toContain('kubectl delete node --ignore-not-found master-1');
   expect(step?.run).not.toContain('./on master-1');
-  // A restore on the remaining masters has removed the member already.
+  // The removal is skipped if etcd no longer lists the member, as after a restore on the remaining
+  // masters.
   expect(step?.run).toContain('{ [ -z "$id" ] || retry etcd_ctl member remove');
 });
 

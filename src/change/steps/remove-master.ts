@@ -31,7 +31,7 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
   const through = livingMaster(draft, ids);
   const leaving = member && runningMember(draft, member);
   const other = livingMember(draft, ids);
-  // The only master cannot go, and the plan says so.
+  // The last master cannot be removed. It gets no step, and the plan reports an obstacle.
   if (at === undefined || through === undefined || through === at) return;
   draft.add({
     kind: 'remove-master',
@@ -53,7 +53,8 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
       ...(leaving && other ? leaveEtcd(leaving, other) : []),
       stepCommands(
         resetNode(at, hasEtcdService(draft, at)),
-        // A later restore on this host would start it again.
+        // Deletes the stopped manifests, because a later restore on this host would start the old
+        // API server from them.
         onHost(at, `rm -rf ${stoppedManifests}`),
         ...dropRules(draft, at, 'master'),
       ),

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { withAddressesByName, planWithTexts } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
-const design = (workers: number) =>
+const withWorkers = (workers: number) =>
   withAddressesByName(topology().stacked(3).workers(workers).build());
 
 it('resets a worker only after its pods run elsewhere', () => {
-  const { titles, steps } = planWithTexts(design(2), design(1));
+  const { titles, steps } = planWithTexts(withWorkers(2), withWorkers(1));
   expect(titles.slice(1)).toEqual(['Remove 1 worker', 'Install the files of the target design']);
   expect(steps('remove-workers')[0]?.run).toMatch(
     /drain .*worker-2; .* && .*delete node .*worker-2' && .*kubeadm reset/,

@@ -6,7 +6,10 @@ import type { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
 
-/** @param isChange whether the hosts join again in another role */
+/**
+ * Plans one step that drains, deletes and resets `workers`.
+ * @param isChange whether the hosts join again in another role
+ */
 export function removeWorkers(
   draft: PlanDraft,
   workers: readonly Worker[],

@@ -12,12 +12,12 @@ import { serverOf } from './api-responds.ts';
 const pki = '/etc/kubernetes/pki';
 
 /** Prints the names in the previous certificate, separated by commas. */
-const namesOfToday =
+const printOldNames =
   'openssl x509 -noout -ext subjectAltName -in /root/pki.before/apiserver.crt | tail -n 1 | sed "s/ *DNS://g; s/ *IP Address://g"';
 
 /**
- * Renews the certificates of the API servers before a new name is used. They contain the new name
- * and all old ones.
+ * Plans the step that reissues the API server certificates with the new endpoint name and all old
+ * ones, before clients use that name.
  * @param names all names that clients may use, old and new
  * @param isLikelyThere whether the running design has the new name already
  */
@@ -49,8 +49,9 @@ export function renewNames(
     '--service-dns-domain',
     dnsName(cluster.dnsDomain) ?? 'cluster.local',
     '--apiserver-cert-extra-sans',
-    // Names that were added by hand are in no design.
-    { code: `"$(${namesOfToday}),"${sh(names.join(','))}` },
+    // Also keeps the names of the current certificate, because those added by hand are not in the
+    // design.
+    { code: `"$(${printOldNames}),"${sh(names.join(','))}` },
   );
   const { host = '' } = front;
   const isIp = canonicalIp(host) !== undefined;

@@ -36,7 +36,8 @@ export function restartKubeVip(draft: PlanDraft): void {
             onHost(at, `rm -f ${kubeVipManifest} && ids=$(${runningIds}) && [ -z "$ids" ]`),
           ),
           onHost(at, `cp ${kubeVipFile} ${kubeVipManifest}`),
-          // Without its image, one master after the other would lose kube-vip.
+          // Waits until kube-vip runs again. Otherwise a missing image would stop it on one master
+          // after the other.
           retryCommand(onHost(at, `${runningIds} | grep .`)),
           ...isHeld,
         ]),

@@ -37,7 +37,7 @@ it('gives masters the kubeadm settings that an import kept, if they differ', () 
   );
   expect(titles).toEqual([
     'Save a snapshot and check the cluster',
-    // The algorithm counts when kubeadm makes a key, so nothing restarts.
+    // kubeadm uses `encryptionAlgorithm` only when it creates a key, so no restart follows.
     'Install the files of the target design',
   ]);
   expect(plan.files[0]?.topology.cluster.kubeadm).toEqual({

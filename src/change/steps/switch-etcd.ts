@@ -35,7 +35,7 @@ export function switchEtcd(draft: PlanDraft, after: Topology): void {
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const set = (list: string): string =>
+  const setEtcdServers = (list: string): string =>
     command(
       'sed',
       '-i',
@@ -57,7 +57,7 @@ export function switchEtcd(draft: PlanDraft, after: Topology): void {
       stepText({
         en: 'Each API server stops, gets the new list, and is ready again before the next one stops:',
       }),
-      stepCommands(restartApiServers(masters, port, set(servers))),
+      stepCommands(restartApiServers(masters, port, setEtcdServers(servers))),
     ],
     check: [
       stepText({ en: 'Every API server lists the new members and is ready.' }),
@@ -72,7 +72,9 @@ export function switchEtcd(draft: PlanDraft, after: Topology): void {
             en: 'While the stacked members still exist, run this on one master at a time:',
           }),
           stepCommands(
-            ...masters.map((at) => onHost(at, restartApiServer(at, port, set(ownEtcdUrl(at))))),
+            ...masters.map((at) =>
+              onHost(at, restartApiServer(at, port, setEtcdServers(ownEtcdUrl(at)))),
+            ),
           ),
         ]
       : [

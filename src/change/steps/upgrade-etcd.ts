@@ -23,13 +23,14 @@ export function upgradeEtcd(draft: PlanDraft, release: string, after: Topology):
   const hosts = members.map(({ at }) => at);
   const healthy = untilHealthyIn(draft);
   const version = etcdPatch(release) ?? release;
-  // From the folder, because the hosts may be older than this script.
+  // Takes etcd-install.sh from the plan's folder, because hosts from an older installation may not
+  // have it.
   const folder = draft.folderOf(filesDesign(draft, after));
-  const put = (at: SiteHost): string[] => [
+  const installAndRestart = (at: SiteHost): string[] => [
     `${onHost(at, command('sh', '-s', version))} <${sh(`${folder}${at.folder}${etcdInstallScript}`)}`,
     onHost(at, 'systemctl restart etcd'),
   ];
-  const hasIt = (member: RunningMember): string =>
+  const checkVersion = (member: RunningMember): string =>
     onHost(
       member.at,
       `${etcdctlOf(member)} endpoint status | ${command('grep', '-F', `, ${version},`)}`,
@@ -45,11 +46,11 @@ export function upgradeEtcd(draft: PlanDraft, release: string, after: Topology):
       stepText({
         en: 'Upgrade one member at a time, and wait each time until all are healthy again:',
       }),
-      withEtcd(through, ...hosts.flatMap((at) => [healthy, ...put(at)])),
+      withEtcd(through, ...hosts.flatMap((at) => [healthy, ...installAndRestart(at)])),
     ],
     check: [
       stepText({ en: 'All members show the new version, and etcd is healthy.' }),
-      withEtcd(through, ...members.map(hasIt), healthy),
+      withEtcd(through, ...members.map(checkVersion), healthy),
     ],
     undo: [
       stepText({

@@ -2,14 +2,17 @@ import { expect, it } from 'vitest';
 import { planWithTexts, stackedDesign } from '../../testing/planned.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
-const running = (kubernetesVersion: string): Topology => {
+const designAtVersion = (kubernetesVersion: string): Topology => {
   const design = stackedDesign(3);
   design.cluster.kubernetesVersion = kubernetesVersion;
   return design;
 };
 
 it('upgrades one minor version at a time, masters before kubelets', () => {
-  const { titles, steps, plan } = planWithTexts(running('1.32.13'), running('1.34.9'));
+  const { titles, steps, plan } = planWithTexts(
+    designAtVersion('1.32.13'),
+    designAtVersion('1.34.9'),
+  );
   expect(titles.slice(1)).toEqual([
     'Upgrade the masters to Kubernetes 1.33.13',
     'Upgrade the kubelets to 1.33.13',
@@ -28,7 +31,7 @@ it('upgrades one minor version at a time, masters before kubelets', () => {
 });
 
 it('does not downgrade', () => {
-  const { titles, obstacles } = planWithTexts(running('1.34.9'), running('1.33.1'));
+  const { titles, obstacles } = planWithTexts(designAtVersion('1.34.9'), designAtVersion('1.33.1'));
   expect([titles, obstacles]).toEqual([
     [],
     [expect.stringContaining('Kubernetes stays at 1.34.9')],
@@ -36,7 +39,7 @@ it('does not downgrade', () => {
 });
 
 it('upgrades while there are the most masters', () => {
-  const small = running('1.34.9');
+  const small = designAtVersion('1.34.9');
   const large = stackedDesign(5);
   large.cluster.kubernetesVersion = '1.34.1';
   const order = planWithTexts(large, small).titles.map((title) => title.split(' ')[0]);
@@ -56,7 +59,7 @@ it.each([
 ])(
   'says from %s to %s which containerd is needed, before anything is upgraded',
   (from, to, text) => {
-    const run = planWithTexts(running(from), running(to))
+    const run = planWithTexts(designAtVersion(from), designAtVersion(to))
       .steps('upgrade-kubernetes')
       .map((step) => step.run);
     const found = run.findLast((each) => each.includes('containerd')) ?? '';
@@ -67,6 +70,8 @@ it.each([
 );
 
 it('is silent about containerd between patches', () => {
-  const [step] = planWithTexts(running('1.37.1'), running('1.37.4')).steps('upgrade-kubernetes');
+  const [step] = planWithTexts(designAtVersion('1.37.1'), designAtVersion('1.37.4')).steps(
+    'upgrade-kubernetes',
+  );
   expect(step?.run).not.toContain('containerd');
 });
