@@ -13,7 +13,10 @@ export interface Made {
   readonly after: TopologyIndex;
 }
 
-/** Applies each offer of a family that advice would try. Fails if one is refused. */
+/**
+ * Applies each offer of a family to the design, except those marked `onRequest`. Throws if one is
+ * refused.
+ */
 export function offersOf(family: OfferFamily, topology: Topology): Made[] {
   const index = indexTopology(topology);
   const isWanted = ({ onRequest }: Offer): boolean => onRequest !== true;

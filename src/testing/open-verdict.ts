@@ -12,7 +12,10 @@ export const openSentence = (design: Topology): string | undefined => {
   return state === 'depends' ? `${inEnglish(text)}.` : undefined;
 };
 
-/** The problems and the remaining assumption after an answer, by its label. */
+/**
+ * Answers the verdict's first open question with `label`. Returns the new design, its problems and
+ * its remaining unknown facts.
+ */
 export function afterAnswer(design: Topology, label: string) {
   const index = indexTopology(design);
   const [fact] = sayVerdict(index).facts;

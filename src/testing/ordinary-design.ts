@@ -12,7 +12,7 @@ const sites = [
   ['zone fra', 'zone ber', 'hypervisor titan fra', 'hypervisor atlas fra', 'hypervisor rhea ber'],
 ].map((site) => site.map((line) => line.split(' ')));
 
-/** Designs as architects have them: complete, with real names, in any of the usual shapes. */
+/** Generates realistic, complete designs in all common layouts. */
 export const ordinaryDesign: fc.Arbitrary<Topology> = fc
   .record({
     site: fc.constantFrom(...sites),
@@ -39,7 +39,7 @@ export const ordinaryDesign: fc.Arbitrary<Topology> = fc
     else if (front === 'devices') design.externalLoadBalancer(leaves.slice(0, 2));
     else design.vip('10.0.0.100');
     const built = design.build();
-    // Such names say no role, and do not sort in the order of the document.
+    // Renames the hosts so that the names reveal no role and sort against the document order.
     for (const [at, host] of hasOwnNames ? built.hosts.entries() : []) {
       host.name = `srv${900 - at}.corp`;
       for (const each of built.components) if (each.host === host.id) each.name = host.name;

@@ -22,7 +22,7 @@ export function planRows(design: Topology, text: string): TablePlan {
   return planTable(design, mergedRows(design, text));
 }
 
-/** Adds a list as the paste dialog does, with what it leaves open. */
+/** Pastes a host list as the paste dialog does, including the open questions that it records. */
 export function addList(design: Topology, text: string, choices: ListChoices = {}): Topology {
   const list = readList(tableOf(text), choices, design);
   return runCommands(design, ...editsOfList(design, list, planTable(design, list.rows)));
@@ -36,7 +36,7 @@ export function pasteRows(design: Topology, text: string): Topology {
   return result.topology;
 }
 
-/** What the paste dialog reads in a list, if the user changes nothing there. */
+/** The design that the paste dialog makes from a list if the user accepts its defaults. */
 export async function listedDesign(text: string): Promise<Topology> {
   const listed = await designOfList(text, { confirmed: true });
   if (!listed) throw new Error('no cluster');

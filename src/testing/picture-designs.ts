@@ -4,19 +4,19 @@ import type { Component, Topology } from '../design/model/topology.ts';
 import { AWKWARD_PIECES } from './awkward-text.ts';
 import { topology, type TopologyBuilder } from './topology-builder.ts';
 
-/** A design that is hard to draw, with what has failed. */
+/** A design that is hard to draw, with an optional failure scenario. */
 export interface PictureDesign {
   readonly design: Topology;
   readonly scenario?: Scenario;
 }
 
-const stacked = (): TopologyBuilder =>
+const stackedBuilder = (): TopologyBuilder =>
   topology().zones(3).loadBalancers(2).stacked(3).workers(3).vip('10.0.0.100');
-const external = (): TopologyBuilder =>
+const externalBuilder = (): TopologyBuilder =>
   topology().zones(3).loadBalancers(2).controlPlanes(3).externalEtcd(3).vip('10.0.0.100');
 
 /** Sets what each load balancer forwards to, by the numbers of the masters. */
-const forwarding = (builder: TopologyBuilder, ...targets: readonly number[][]): Topology =>
+const withBalancerTargets = (builder: TopologyBuilder, ...targets: readonly number[][]): Topology =>
   builder
     .with((design) => {
       design.links = design.links.filter(({ kind }) => kind !== 'forwards');
@@ -29,13 +29,13 @@ const forwarding = (builder: TopologyBuilder, ...targets: readonly number[][]): 
     })
     .build();
 
-const part = (design: Topology, id: string): Component => {
+const componentById = (design: Topology, id: string): Component => {
   const found = design.components.find((component) => component.id === id);
   if (found === undefined) throw new Error(`No component ${id}.`);
   return found;
 };
 
-const named = (builder: TopologyBuilder, names: readonly string[]): Topology =>
+const withNames = (builder: TopologyBuilder, names: readonly string[]): Topology =>
   builder
     .with((design) => {
       const all = [
@@ -65,10 +65,10 @@ const long = ['a', 'b', 'c', 'd'].map(
 );
 
 const cases: Readonly<Record<string, () => Topology>> = {
-  'stacked masters': () => stacked().build(),
-  'external etcd': () => external().build(),
+  'stacked masters': () => stackedBuilder().build(),
+  'external etcd': () => externalBuilder().build(),
   'two zones swapped on the canvas': () =>
-    stacked()
+    stackedBuilder()
       .with((design) => {
         design.layout = {
           'zone-a': { x: 900, y: 0 },
@@ -96,7 +96,7 @@ const cases: Readonly<Record<string, () => Topology>> = {
       .vip('10.0.0.100')
       .with((design) => {
         design.components.push({
-          ...part(design, 'lb1'),
+          ...componentById(design, 'lb1'),
           id: 'lb2',
           name: 'lb-2',
           host: 'host-m1',
@@ -108,21 +108,21 @@ const cases: Readonly<Record<string, () => Topology>> = {
       .build(),
   'load balancers on the masters': () =>
     topology().zones(3).stacked(3).loadBalancersOnMasters().vip('10.0.0.100').build(),
-  'two sets of targets': () => forwarding(stacked(), [1, 2], [2, 3]),
+  'two sets of targets': () => withBalancerTargets(stackedBuilder(), [1, 2], [2, 3]),
   'three sets of targets': () =>
-    forwarding(
+    withBalancerTargets(
       topology().zones(3).loadBalancers(3).stacked(5).vip('10.0.0.100'),
       [1, 2, 3],
       [2, 3, 4],
       [3, 4, 5],
     ),
   'eight sets of targets': () =>
-    forwarding(
+    withBalancerTargets(
       topology().loadBalancers(8).stacked(8).vip('10.0.0.100'),
       ...[1, 2, 3, 4, 5, 6, 7, 8].map((n) => [n, (n % 8) + 1]),
     ),
   'masters without requests': () =>
-    forwarding(
+    withBalancerTargets(
       topology().zones(3).loadBalancers(2).stacked(5).vip('10.0.0.100'),
       [1, 2, 3],
       [1, 2, 3],
@@ -182,7 +182,7 @@ const cases: Readonly<Record<string, () => Topology>> = {
     topology().zones(10).loadBalancers(2).stacked(7).workers(10).vip('10.0.0.100').build(),
   'one zone': () => topology().zones(1).loadBalancers(2).stacked(3).vip('10.0.0.100').build(),
   'a DNS name beside an address': () =>
-    stacked()
+    stackedBuilder()
       .with((design) => {
         design.endpoints.push({ kind: 'dns', id: 'dns', name: 'admin-api' });
         for (const to of ['m1', 'm2', 'm3']) {
@@ -191,7 +191,7 @@ const cases: Readonly<Record<string, () => Topology>> = {
       })
       .build(),
   'a DNS name before the load balancers': () =>
-    stacked()
+    stackedBuilder()
       .with((design) => {
         design.endpoints.push({ kind: 'dns', id: 'dns', name: 'api' });
         for (const to of ['lb1', 'lb2']) {
@@ -200,7 +200,7 @@ const cases: Readonly<Record<string, () => Topology>> = {
       })
       .build(),
   'two clusters of etcd': () =>
-    external()
+    externalBuilder()
       .with((design) => {
         const [first] = design.etcdClusters;
         if (first === undefined) return;
@@ -253,7 +253,7 @@ const cases: Readonly<Record<string, () => Topology>> = {
   'etcd on some masters': () =>
     topology().zones(3).stacked(3).controlPlanes(2).loadBalancers(2).vip('10.0.0.100').build(),
   'each master uses one member': () =>
-    external()
+    externalBuilder()
       .with((design) => {
         design.links = design.links.map((link) =>
           link.kind === 'stores-in' ? { ...link, to: link.from.replace('m', 'e') } : link,
@@ -294,30 +294,33 @@ const cases: Readonly<Record<string, () => Topology>> = {
       .workers(80)
       .vip('10.0.0.100')
       .build(),
-  'Chinese names': () => named(stacked(), chinese),
-  'long names': () => named(external(), long),
-  'awkward names': () => named(stacked(), AWKWARD_PIECES),
+  'Chinese names': () => withNames(stackedBuilder(), chinese),
+  'long names': () => withNames(externalBuilder(), long),
+  'awkward names': () => withNames(stackedBuilder(), AWKWARD_PIECES),
 };
 
 const failures: Readonly<Record<string, PictureDesign>> = {
-  'a failed zone': { design: external().build(), scenario: { failed: ['zone-a'] } },
-  'a failed master': { design: stacked().build(), scenario: { failed: ['host-m2'] } },
+  'a failed zone': { design: externalBuilder().build(), scenario: { failed: ['zone-a'] } },
+  'a failed master': { design: stackedBuilder().build(), scenario: { failed: ['host-m2'] } },
   'failed processes and an endpoint': {
-    design: stacked().build(),
+    design: stackedBuilder().build(),
     scenario: { failed: ['m1:kube-apiserver', 'e3', 'lb2', 'vip'] },
   },
-  'a VIP that has moved': { design: stacked().build(), scenario: { failed: ['host-lb1'] } },
-  'two failed zones': { design: stacked().build(), scenario: { failed: ['zone-a', 'zone-b'] } },
+  'a VIP that has moved': { design: stackedBuilder().build(), scenario: { failed: ['host-lb1'] } },
+  'two failed zones': {
+    design: stackedBuilder().build(),
+    scenario: { failed: ['zone-a', 'zone-b'] },
+  },
   'an isolated zone': {
-    design: stacked().build(),
+    design: stackedBuilder().build(),
     scenario: { failed: [], cuts: [['zone-b']] },
   },
   'an isolated host': {
-    design: external().build(),
+    design: externalBuilder().build(),
     scenario: { failed: [], cuts: [['host-e1']] },
   },
   'two zones without a connection': {
-    design: external().build(),
+    design: externalBuilder().build(),
     scenario: { failed: [], cuts: [['zone-a', 'zone-c']] },
   },
 };

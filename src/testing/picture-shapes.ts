@@ -4,7 +4,7 @@ import { widthOf } from '../design/layout/text-size.ts';
 /** Left, top, right and bottom. */
 export type Area = readonly [x1: number, y1: number, x2: number, y2: number];
 
-/** The shapes of a published picture, as areas. Those of lines have no width or no height. */
+/** The bounding boxes of a picture's shapes. A line's box has zero width or height. */
 export interface PictureShapes {
   readonly lines: readonly Area[];
   readonly cards: readonly Area[];
@@ -22,12 +22,12 @@ export function shapesOf(picture: SvgElement): PictureShapes {
   return {
     lines: (layers.get('links') ?? []).flatMap(linesOf),
     cards: (layers.get('cards') ?? []).flatMap((each) =>
-      each.name === 'rect' ? [rectOf(each)] : [],
+      each.name === 'rect' ? [rectArea(each)] : [],
     ),
     texts: [...layers].flatMap(([layer, elements]) =>
       elements.flatMap((element) =>
         element.name === 'text'
-          ? [{ text: String(element.children[0]), area: textOf(element), layer }]
+          ? [{ text: String(element.children[0]), area: textArea(element), layer }]
           : [],
       ),
     ),
@@ -43,12 +43,12 @@ function everyElement(element: SvgElement): readonly SvgElement[] {
 const numberOf = ({ attributes }: SvgElement, name: string): number =>
   Number(attributes[name] ?? 0);
 
-function rectOf(rect: SvgElement): Area {
+function rectArea(rect: SvgElement): Area {
   const [x, y] = [numberOf(rect, 'x'), numberOf(rect, 'y')];
   return [x, y, x + numberOf(rect, 'width'), y + numberOf(rect, 'height')];
 }
 
-function textOf(text: SvgElement): Area {
+function textArea(text: SvgElement): Area {
   const size = numberOf(text, 'font-size') || 12;
   const bold = text.attributes['font-weight'] === 'bold';
   const width = widthOf(String(text.children[0]), { size, bold });
@@ -77,7 +77,7 @@ function linesOf({ name, attributes }: SvgElement): Area[] {
 
 /** Whether two areas overlap by more than `slack` pixels in both directions. */
 export function areasOverlap(a: Area, b: Area, slack = 1): boolean {
-  return alongX(a, b) > slack && alongY(a, b) > slack;
+  return overlapX(a, b) > slack && overlapY(a, b) > slack;
 }
 
 /** Whether a line runs through an area, more than two pixels inside its edge. */
@@ -89,9 +89,9 @@ export function lineCrossesArea([x1, y1, x2, y2]: Area, area: Area): boolean {
 export function linesCoincide(a: Area, b: Area): boolean {
   const level = a[1] === a[3];
   if (level !== (b[1] === b[3])) return false;
-  const [along, aside] = level ? [alongX(a, b), a[1] - b[1]] : [alongY(a, b), a[0] - b[0]];
+  const [along, aside] = level ? [overlapX(a, b), a[1] - b[1]] : [overlapY(a, b), a[0] - b[0]];
   return along > 1 && Math.abs(aside) < 3;
 }
 
-const alongX = (a: Area, b: Area): number => Math.min(a[2], b[2]) - Math.max(a[0], b[0]);
-const alongY = (a: Area, b: Area): number => Math.min(a[3], b[3]) - Math.max(a[1], b[1]);
+const overlapX = (a: Area, b: Area): number => Math.min(a[2], b[2]) - Math.max(a[0], b[0]);
+const overlapY = (a: Area, b: Area): number => Math.min(a[3], b[3]) - Math.max(a[1], b[1]);

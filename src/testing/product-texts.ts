@@ -5,9 +5,12 @@ import { translationKey, type Language, type Translations } from '../design/mode
 
 /** A text that users see, in one language. */
 export interface ProductText {
-  /** Relative to the repository, for code with the line. */
+  /** The path relative to the repository. For source code, it ends in `:line`. */
   readonly file: string;
-  /** The names on the way to the text, such as `rule.title`, or the name of the translation. */
+  /**
+   * The property path of the text in the code, such as `rule.title`, or its key in the translation
+   * file.
+   */
   readonly key: string;
   readonly language: Language;
   readonly text: string;
@@ -15,14 +18,16 @@ export interface ProductText {
 
 /** An English text in the code. */
 export interface TextInCode extends ProductText {
-  /** Its name in the files with translations. */
+  /** The text's key in the translation files. */
   readonly name: string;
 }
 
 const root = path.resolve(import.meta.dirname, '../..');
 export const chineseFile = 'src/locales/zh.json';
 
-/** Translations of an earlier wording, which somebody has to review. The build leaves them out. */
+/**
+ * Translations whose English text has changed and that need a review. The build leaves them out.
+ */
 export const reviewFile = 'src/locales/zh.review.json';
 
 function translationsIn(file: string): Translations {
@@ -48,7 +53,7 @@ export function productTexts(): readonly ProductText[] {
   return [...englishTexts(), ...translated];
 }
 
-/** Properties that are texts or tables of texts, by folder. */
+/** For each folder, the property names whose plain strings are user-visible texts. */
 const textProperties: Readonly<Record<string, readonly string[]>> = {
   'src/verdict/diagnostics/': ['title', 'says', 'why', 'remedy', 'remedies', 'safe', 'suggestion'],
   'src/bundle/explanations/': ['about', 'reason'],
@@ -69,8 +74,8 @@ export function englishTexts(): readonly TextInCode[] {
 }
 
 /**
- * Returns the names that a file with translations must have: of the texts with words, or with
- * punctuation that differs between languages.
+ * The keys that a translation file must have: all texts with letters or language-dependent
+ * punctuation.
  */
 export function namesToTranslate(): ReadonlySet<string> {
   const worded = englishTexts().filter(({ text }) =>
@@ -79,7 +84,10 @@ export function namesToTranslate(): ReadonlySet<string> {
   return new Set(worded.map(({ name }) => name));
 }
 
-/** @param file decides which properties are texts */
+/**
+ * Extracts the user-visible English texts from TypeScript source.
+ * @param file selects the `textProperties` that apply
+ */
 export function textsInCode(file: string, code: string): TextInCode[] {
   const [, names] =
     Object.entries(textProperties).find(([folder]) => file.startsWith(folder)) ?? [];
@@ -111,7 +119,7 @@ export function textsInCode(file: string, code: string): TextInCode[] {
       const name = ts.isStringLiteralLike(node.name) ? node.name.text : node.name.getText(source);
       const value = node.initializer;
       if (value === undefined) return;
-      // A problem names one of the texts: `says: 'missing'`.
+      // A string such as `says: 'missing'` is a message id and not a text.
       const isName = name === 'says' && !ts.isObjectLiteralExpression(value);
       const isText = inTable || (names?.includes(name) === true && !isName);
       visit(value, [key, name].filter(Boolean).join('.'), isText);
@@ -131,7 +139,7 @@ function valueOf(node: ts.ObjectLiteralExpression, name: string): ts.Expression 
   return undefined;
 }
 
-/** The strings in an expression, which may choose between several. */
+/** All string literals in an expression, such as both branches of a conditional. */
 function stringsIn(node: ts.Node): string[] {
   if (ts.isStringLiteralLike(node)) return [node.text];
   const inner: string[] = [];

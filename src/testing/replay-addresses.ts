@@ -2,7 +2,9 @@ import type { StepText } from '../bundle/shell/step.ts';
 import { renderMessage } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 
-/** The addresses in the network settings of the hosts, which only a person changes. */
+/**
+ * Tracks the hosts' static IP addresses while a plan is replayed. Only manual tasks change them.
+ */
 export class OwnAddresses {
   readonly #present: Set<string>;
 
@@ -14,7 +16,10 @@ export class OwnAddresses {
     return this.#present.has(address);
   }
 
-  /** Carries out a task. If it gives a host a second address, returns the first and the second. */
+  /**
+   * Applies a manual task that adds or removes a host address. If it adds one, returns the old and
+   * the new address.
+   */
   followTask({ text }: StepText): readonly [first: string, second: string] | undefined {
     const said = renderMessage(text, 'en');
     this.#present.delete(/^Remove (\S+) from the network settings/.exec(said)?.[1] ?? '');

@@ -1,7 +1,7 @@
 import type { OwnAddresses } from './replay-addresses.ts';
 import { RunningHosts } from './replay-hosts.ts';
 
-/** What the commands of a plan have made of a master or worker so far. */
+/** The simulated state of a master or worker while a plan is replayed. */
 export interface ReplayNode {
   readonly name: string;
   /** The API server on this host, as `host:port`. Undefined on a worker. */
@@ -15,7 +15,9 @@ export interface ReplayNode {
   isListed: boolean;
 }
 
-/** The model of the cluster, as checks see it. Hosts are named by their address. */
+/**
+ * The simulated cluster against which a step's checks are evaluated. Hosts are keyed by address.
+ */
 export interface ReplayState {
   readonly address: (name: string) => string;
   readonly own: OwnAddresses;
@@ -27,7 +29,7 @@ export interface ReplayState {
 
 export const everyWorker = '"$workers"';
 
-/** The commands that a line runs on hosts, one for each host. */
+/** Extracts the `./on HOSTS COMMAND` calls from a shell line, one entry per host. */
 export function remoteCommands(line: string): { name: string; command: string }[] {
   const calls = line.matchAll(
     /\.\/on (?:--\w+ )*([^\s-]\S*) (?:[a-z]+="\$[a-z]+" )*('(?:[^']|'\\'')*'|\S+)/g,
@@ -37,7 +39,10 @@ export function remoteCommands(line: string): { name: string; command: string }[
   );
 }
 
-/** Values on a host that one command sets, and that a check asks for. */
+/**
+ * Pairs of patterns: `sets` matches a command that sets a value on a host, and `asks` the check
+ * that verifies it.
+ */
 const values: readonly { readonly sets: RegExp; readonly asks: RegExp }[] = [
   { sets: /#--etcd-servers=(https[^#\s]+)#/, asks: /--etcd-servers=\/\/p.* -xF "(\S+)"/ },
   { sets: /"kubeadm=(\d+\.\d+)/, asks: /gitVersion\.\*v(\d+\.\d+)/ },
@@ -52,7 +57,7 @@ const values: readonly { readonly sets: RegExp; readonly asks: RegExp }[] = [
   { sets: /systemctl (poweroff)/, asks: /ls \S+boot-before-move/ },
 ];
 
-/** The {@link values} of all hosts. */
+/** Records which {@link values} the commands have set on each host. */
 export class Settings {
   readonly #known = new Map<string, string>();
 
@@ -79,8 +84,8 @@ export class Settings {
 }
 
 /**
- * Returns the lines of a check that fail on the model. A command without a rule passes, so a step
- * whose check has only such commands is reported until it has one.
+ * Returns the lines of a check that fail on the simulated cluster. Unrecognised commands pass, so
+ * `replayPlan` reports a check with only those as passing too early.
  */
 export function failingLines(lines: readonly string[], state: ReplayState): string[] {
   let sent = '';
@@ -94,14 +99,17 @@ export function failingLines(lines: readonly string[], state: ReplayState): stri
     const onHosts = remote.every(({ host, command }) =>
       command.includes('install.sh --check')
         ? state.hasFiles(host, sent)
-        : passesOn(host, command, state),
+        : passesOnHost(host, command, state),
     );
-    return !onHosts || !passesHere(line, hosts, state);
+    return !onHosts || !passesLocally(line, hosts, state);
   });
 }
 
-/** What the operator’s machine concludes from the answers of etcd and of hosts. */
-function passesHere(line: string, hosts: readonly string[], { programs }: ReplayState): boolean {
+/**
+ * Evaluates the part of a check that runs on the operator's computer: whether etcd lists a member,
+ * or a host holds the VIP.
+ */
+function passesLocally(line: string, hosts: readonly string[], { programs }: ReplayState): boolean {
   const [, not, member] = /(! )?echo "\$members" \| grep -F "(\S+)"/.exec(line) ?? [];
   if (member !== undefined) return programs.hasMember(member) === (not === undefined);
   const [, vip, count] = /address show to ([^']+)'.* -eq (\d) /.exec(line) ?? [];
@@ -113,7 +121,7 @@ function passesHere(line: string, hosts: readonly string[], { programs }: Replay
   return isHeld === (count === '1');
 }
 
-function passesOn(host: string, command: string, state: ReplayState): boolean {
+function passesOnHost(host: string, command: string, state: ReplayState): boolean {
   const { nodes, programs, settings } = state;
   const listed = [...nodes].filter(([, { isListed }]) => isListed);
   const hostOfNode = (name: string): string | undefined =>

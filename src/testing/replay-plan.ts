@@ -23,10 +23,9 @@ import {
 } from './replay-hosts.ts';
 
 /**
- * Carries out the commands of a plan on a model of the cluster, one after the other. Each kind of
- * command has a rule with what it needs and what it brings about. Returns the needs not met, also
- * those of the target design: the plan may not say that it is done while a host lacks something. The
- * check of each step must fail before it, and pass after it.
+ * Simulates a plan's commands in order on a model of the cluster, and returns the unmet
+ * requirements: each command's preconditions, each step's check failing before and passing after
+ * it, and the final state matching the target design.
  */
 export function replayPlan(from: Topology, plan: ChangePlan): string[] {
   const { steps, files, goal } = plan;
@@ -45,7 +44,7 @@ export function replayPlan(from: Topology, plan: ChangePlan): string[] {
 
 const serverOf = ({ endpoint }: Site): string => `${urlHost(endpoint.host ?? '')}:${endpoint.port}`;
 
-/** What a command can ask about the moment in which it runs. */
+/** The context of the step in which a command runs. */
 interface Moment {
   readonly need: ReplayNeed;
   /** Whether the API answers at `host:port`. */
@@ -64,17 +63,19 @@ class Replay {
   readonly #copied = new Map<string, Installed>();
   /** The files that each host has installed. */
   readonly #files = new Map<string, Installed>();
-  /** What hosts have that get no files. */
+  /** The running design's files, for hosts that the plan gives no new ones. */
   readonly #start: Installed;
-  /** What masters that join take over from the cluster. */
+  /**
+   * The design in the cluster's `kubeadm-config`, from which joining masters take their settings.
+   */
   #kubeadm: Installed;
   /** Peer URL of the etcd member that was last looked up. */
   #member = '';
 
-  /** Where the names of both API endpoints lead. */
+  /** The API endpoints of the running and the target design, used to resolve their DNS names. */
   readonly #dns: readonly Site['endpoint'][];
 
-  /** As in the script `on` of the plan. */
+  /** Host addresses by name, as in the plan's script `on`. */
   readonly #addresses: ReadonlyMap<string, string>;
 
   constructor(from: Topology, goal: Topology, addresses: ReadonlyMap<string, string>) {
@@ -96,12 +97,12 @@ class Replay {
       if (!isMet) unmet.push(what);
     };
     const { topology } = step;
-    // The commands of a handover first start the new endpoint.
+    // A VIP handover starts the new endpoint first, so its commands see the design after the step.
     const answering = this.#answers(step.kind === 'hand-over-vip' ? topology : before);
     const moment: Moment = { need, answering, folders, topology };
-    const failing = (): string[] => failingLines(linesOf(step.check), this.#state(folders));
+    const failingChecks = (): string[] => failingLines(linesOf(step.check), this.#state(folders));
     need(linesOf(step.check).length > 0, 'its check has commands');
-    need(step.looks === true || failing().length > 0, 'its check fails before it');
+    need(step.looks === true || failingChecks().length > 0, 'its check fails before it');
     for (const item of step.run) {
       const renumbered = 'byHand' in item && this.#own.followTask(item);
       if (renumbered) this.#programs.renumber(...renumbered);
@@ -110,7 +111,7 @@ class Replay {
         need(!this.#own.has(vip), `no host has ${vip} as its own address`);
       }
     }
-    for (const line of failing()) need(false, `its check passes: ${line}`);
+    for (const line of failingChecks()) need(false, `its check passes: ${line}`);
     this.#programs.checkVips(need);
     const after = this.#answers(step.topology);
     for (const { name, own, servers, isListed } of this.#nodes.values()) {
@@ -122,7 +123,7 @@ class Replay {
     return unmet;
   }
 
-  /** The needs of a design that the commands have not met. */
+  /** Returns the ways in which the final state differs from the design `goal`. */
   end(goal: Installed): string[] {
     const unmet: string[] = [];
     const need: ReplayNeed = (isMet, what) => {
@@ -165,7 +166,7 @@ class Replay {
 
   /** Whether the API of a design answers at `host:port`. */
   #answers(topology: Topology): (server: string) => boolean {
-    const open = answeringAt(topology);
+    const open = apiAddressesOf(topology);
     return (server) => {
       const [, host, port] = /^(.*):(\d+)$/.exec(server) ?? [];
       const led = this.#dns
@@ -225,7 +226,7 @@ class Replay {
     }
   }
 
-  /** A command on one host, or on all workers. */
+  /** Simulates a command on one host, or on all workers. */
   #run(host: string, command: string, moment: Moment): void {
     const { need } = moment;
     const node = this.#nodes.get(host);
@@ -246,14 +247,14 @@ class Replay {
     }
     this.#changeServers(host, command, moment);
     this.#settings.run(host, command);
-    const named = (name: string | undefined): ReplayNode | undefined =>
+    const nodeNamed = (name: string | undefined): ReplayNode | undefined =>
       [...this.#nodes.values()].find((each) => each.name === name);
-    const drained = named(/ drain .*=10m ([^\s';]+)/.exec(command)?.[1]);
+    const drained = nodeNamed(/ drain .*=10m ([^\s';]+)/.exec(command)?.[1]);
     if (drained !== undefined) {
       need(drained.own === undefined || drained.runsApiServer, `${drained.name} follows its drain`);
       drained.isDrained = true;
     }
-    const deleted = named(/ delete node (?:--ignore-not-found )?([^\s']+)/.exec(command)?.[1]);
+    const deleted = nodeNamed(/ delete node (?:--ignore-not-found )?([^\s']+)/.exec(command)?.[1]);
     if (deleted !== undefined) deleted.isListed = false;
     if (
       node !== undefined &&
@@ -278,7 +279,7 @@ class Replay {
     if (line.includes(' member remove "$id"')) this.#programs.removeMember(this.#member);
   }
 
-  /** Changes the API server in kubeconfigs. */
+  /** Simulates a `sed` command that changes the server URL in kubeconfigs. */
   #changeServers(host: string, command: string, { need, answering }: Moment): void {
     const [, old = '', wanted = '', confs = ''] =
       /sed -i \S*s#https:\/\/(\S+?)#https:\/\/(\S+?)#\S* (.+?) &&/.exec(command) ?? [];
@@ -298,7 +299,7 @@ class Replay {
     }
   }
 
-  /** A node as kubeadm makes it. */
+  /** Adds a node with the kubeconfigs and certificate names that kubeadm would give it. */
   #join({ cluster }: Topology, at: SiteHost, sans: readonly string[], isMaster: boolean): void {
     const front = serverOf(this.#kubeadm.site);
     const own = `${urlHost(at.address ?? at.name)}:${cluster.apiServerPort}`;
@@ -321,8 +322,8 @@ class Replay {
   }
 }
 
-/** Every `address:port` at which a design has the API. */
-function answeringAt(topology: Topology): ReadonlySet<string> {
+/** Every `address:port` at which the design's API can be reached. */
+function apiAddressesOf(topology: Topology): ReadonlySet<string> {
   const { site } = installedState(topology);
   const fronts = topology.endpoints.map(
     (each) => installedState({ ...topology, endpoints: [each] }).site,

@@ -7,7 +7,10 @@ import { saidWith, shopDesign, type SimulatedHosts } from './simulated-cluster.t
 
 /** A state of the hosts and of the bundle, in which `stops.slow.test.ts` starts a script. */
 export interface RunnerSituation {
-  /** The hosts before `arrange`. By default, two masters with stacked etcd and a worker run. */
+  /**
+   * The initial cluster, before `arrange`: uninstalled hosts, or external etcd. The default is two
+   * stacked masters and a worker.
+   */
   readonly start?: 'bare' | 'external';
   readonly arrange?: (hosts: SimulatedHosts) => unknown;
   /** Words from the title of the step that `--from`, `--check` and `--undo` get. */
@@ -100,7 +103,7 @@ export const setupSituations: Readonly<Record<string, RunnerSituation>> = {
       hosts.exportDesign(shopDesign(3, 1));
       hosts.forget('master-2/node');
     },
-    // The step of the third master has this number now.
+    // In the new export, the third master's step has the number that “Workers” had before.
     step: 'Workers',
   },
   'failed init': {

@@ -16,7 +16,10 @@ export function shopDesign(masters: number, workers: number, external = false): 
   );
 }
 
-/** Bare hosts for one test, which fails if a script has done them harm. */
+/**
+ * Creates uninstalled simulated hosts for one test. The test fails if a script records a harmful
+ * action in `harm`.
+ */
 export function watchedHosts(design: Topology): SimulatedHosts {
   const hosts = simulatedHosts(design);
   onTestFinished(() => {
@@ -27,7 +30,7 @@ export function watchedHosts(design: Topology): SimulatedHosts {
   return hosts;
 }
 
-/** Returns what a script has said, and shows it if the status is another one. */
+/** Returns a script's output. Throws with that output if the exit status is not `status`. */
 export function saidWith(status: number, ran: ReturnType<SimulatedHosts['setup']>): string {
   if (ran.status !== status) throw new Error(`Status ${ran.status}, not ${status}:\n${ran.said}`);
   return ran.said;

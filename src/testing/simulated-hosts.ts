@@ -22,17 +22,17 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { buildSite, urlHost, type SiteHost } from '../design/site/site.ts';
 
-/** The programs that `simulated-hosts.sh` plays. */
-const played = `ssh scp sudo sleep timeout bash script install.sh containerd kubelet init.sh join-values.sh
+/** The programs that `simulated-hosts.sh` fakes. */
+const fakedPrograms = `ssh scp sudo sleep timeout bash script install.sh containerd kubelet init.sh join-values.sh
 join.sh encryption.sh kubeadm kubectl crictl etcdctl systemctl ip ss getent curl gen-certs.sh openssl terraform
 nft uname flock cmp`;
 
 /** The only real programs. None of them reaches a network. */
-const real = `sh sed grep cat cut tr head tail ls mkdir mv rm mktemp date dirname basename cksum xargs
+const realPrograms = `sh sed grep cat cut tr head tail ls mkdir mv rm mktemp date dirname basename cksum xargs
 base64 ps sort paste wc awk find uniq cp`;
 
 export interface Circumstances {
-  /** A host, and the action that does nothing there although it reports success. */
+  /** A host and an action that is skipped there but still reports success. */
   readonly lazy?: readonly [string, string];
   /** What the operator types. */
   readonly input?: string;
@@ -56,7 +56,7 @@ export function simulatedHosts(design: Topology, exported?: string) {
     for (const file of files) write(`${to}/${file.path}`, file.content, file.mode);
   };
   const known = new Map<string, SiteHost>();
-  /** Installs the system of a host again. */
+  /** Resets a host to a freshly installed operating system. */
   const wipe = (name: string): void => {
     const address = known.get(name)?.address ?? name;
     rmSync(path.join(root, 'hosts', name), { recursive: true, force: true });
@@ -64,7 +64,7 @@ export function simulatedHosts(design: Topology, exported?: string) {
     write(`hosts/${name}/url`, `https://${urlHost(address)}\n`);
     for (const each of ['var/backups/etcd', 'root']) write(`hosts/${name}/${each}/.keep`);
   };
-  /** Exports a design into the same folder, and starts its new hosts. */
+  /** Exports a design into the `bundle` folder, and creates the simulated hosts that are new. */
   const exportDesign = (next: Topology, from?: string): void => {
     if (from === undefined) unpack('bundle', buildBundle(next, { language: 'en' }).files);
     else cpSync(from, folder, { recursive: true });
@@ -83,13 +83,13 @@ export function simulatedHosts(design: Topology, exported?: string) {
   const program = path.join(root, 'program');
   copyFileSync(path.join(import.meta.dirname, 'simulated-hosts.sh'), program);
   chmodSync(program, 0o755);
-  for (const name of played.split(/\s/)) symlinkSync(program, path.join(root, 'bin', name));
-  for (const name of real.split(/\s/)) {
+  for (const name of fakedPrograms.split(/\s/)) symlinkSync(program, path.join(root, 'bin', name));
+  for (const name of realPrograms.split(/\s/)) {
     const found = [`/usr/bin/${name}`, `/bin/${name}`].find((file) => existsSync(file));
     if (found !== undefined) symlinkSync(found, path.join(root, 'bin', name));
   }
 
-  const shell = (
+  const runShell = (
     words: readonly string[],
     { lazy = ['none', 'none'], input = '', calls }: Circumstances = {},
   ) => {
@@ -129,11 +129,11 @@ export function simulatedHosts(design: Topology, exported?: string) {
         looks: looks !== undefined,
       }),
     ),
-    /** Notes a fact of `simulated-hosts.sh`, such as `cluster/dns`. */
+    /** Creates a state file that `simulated-hosts.sh` reads, such as `cluster/dns`. */
     happen: (fact: string, content?: string): void => write(`hosts/${fact}`, content),
     forget: (fact: string): void =>
       rmSync(path.join(root, 'hosts', fact), { recursive: true, force: true }),
-    /** The content of a fact, or of a file of a host. Undefined if it does not exist. */
+    /** The content of a state file or a host's file. Undefined if it does not exist. */
     read,
     /** All files of a host with their content. */
     filesOn: (name: string): string[] =>
@@ -145,9 +145,10 @@ export function simulatedHosts(design: Topology, exported?: string) {
     exportDesign,
     unpack,
     setup: (words: readonly string[] = [], circumstances?: Circumstances) =>
-      shell(['bundle/setup.sh', ...words], circumstances),
-    /** Runs a command of the operator, next to the folder `bundle`. */
-    run: (command: string, circumstances?: Circumstances) => shell(['-c', command], circumstances),
+      runShell(['bundle/setup.sh', ...words], circumstances),
+    /** Runs a shell command as the operator, in the folder that contains `bundle`. */
+    run: (command: string, circumstances?: Circumstances) =>
+      runShell(['-c', command], circumstances),
     remove: (): void => rmSync(root, { recursive: true, force: true }),
   };
 }

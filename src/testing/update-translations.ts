@@ -1,7 +1,10 @@
 import type { Translations } from '../design/model/message.ts';
 import type { TextInCode } from './product-texts.ts';
 
-/** A file with translations, and the one with those that belong to an earlier wording. */
+/**
+ * The content of the translation file, and of the review file with translations whose English text
+ * has changed.
+ */
 export interface TranslationFiles {
   readonly texts: Translations;
   readonly review: Translations;
@@ -52,19 +55,22 @@ function earlierName(
   const place = placeOf(text);
   const rated = removed.map((name) => {
     const isThere = place !== undefined && places.get(name) === place;
-    return { name, score: similarity(name, text.name) + (isThere ? 0.5 : 0) };
+    return { name, score: trigramSimilarity(name, text.name) + (isThere ? 0.5 : 0) };
   });
   const [best] = rated.toSorted((a, b) => b.score - a.score);
   return best !== undefined && best.score >= 0.5 ? best.name : undefined;
 }
 
-/** Undefined for a text without a name in the code, such as an argument of a function. */
+/**
+ * The file and property path of a text, without the line. Undefined if it has no path, as for a
+ * function argument.
+ */
 function placeOf({ file, key }: TextInCode): string | undefined {
   return key === '' ? undefined : `${file.replace(/:\d+$/, '')} ${key}`;
 }
 
-/** From 0 to 1: how many groups of three letters two texts share. */
-function similarity(one: string, other: string): number {
+/** The similarity of two texts from 0 to 1, as the Dice coefficient of their trigrams. */
+function trigramSimilarity(one: string, other: string): number {
   const [first, second] = [one, other].map(
     (text) => new Set(Array.from(text, (_, at) => text.slice(at, at + 3).toLowerCase())),
   ) as [Set<string>, Set<string>];
@@ -72,17 +78,19 @@ function similarity(one: string, other: string): number {
   return (2 * shared) / (first.size + second.size);
 }
 
-/** Whether a translation can be filled with the values of its text. */
+/**
+ * Whether a translation uses all required placeholders of the English text, and no unknown ones.
+ */
 export function hasPlaceholdersOf(text: string, translation: string): boolean {
-  const places = (pattern: RegExp, from: string): Set<string | undefined> =>
+  const placeholdersIn = (pattern: RegExp, from: string): Set<string | undefined> =>
     new Set(Array.from(from.matchAll(pattern), ([, place]) => place));
   // A placeholder that only chooses a plural form is not needed in every language.
-  const [needed, known] = [places(/\{(\w+)\}/g, text), places(/\{(\w+)/g, text)];
-  const used = places(/\{(\w+)/g, translation);
+  const [needed, known] = [placeholdersIn(/\{(\w+)\}/g, text), placeholdersIn(/\{(\w+)/g, text)];
+  const used = placeholdersIn(/\{(\w+)/g, translation);
   return [...needed].every((place) => used.has(place)) && [...used].every((p) => known.has(p));
 }
 
-/** Says what is left to do before a release, one thing on each line. */
+/** Lists the texts that must be translated, reviewed or removed before a release, one per line. */
 export function openTranslations(
   { texts, review }: TranslationFiles,
   { texts: now, needed }: Code,

@@ -4,28 +4,28 @@ import { lengths, wordings, type Wording } from './wording.ts';
 
 const texts = productTexts();
 
-/** A rule returns the part of a text that breaks it. */
+/** A wording rule. It returns the offending part of a text, or undefined. */
 type Rule = (text: string) => string | undefined;
 
-const find =
+const ruleFromPattern =
   (pattern: RegExp): Rule =>
   (text) =>
     pattern.exec(text)?.[0];
 
 /** Lists the texts that break a rule, with their files. */
-function breaking(rule: Rule, among: readonly ProductText[]): string[] {
+function violationsOf(rule: Rule, among: readonly ProductText[]): string[] {
   return among.flatMap(({ file, key, text }) => {
     const part = rule(withoutCode(text));
     return part === undefined ? [] : [`${file} ${key}: “${part}” in “${text}”`];
   });
 }
 
-/** Code in a text is written as its program wants it. */
+/** Removes code spans, to which the wording rules do not apply. */
 function withoutCode(text: string): string {
   return text.replace(/`[^`]*`/g, '`');
 }
 
-function ruledOut({ not, except = [] }: Wording, isWord: boolean): Rule {
+function bannedWordsRule({ not, except = [] }: Wording, isWord: boolean): Rule {
   const edge = isWord ? '\\b' : '';
   const pattern = new RegExp(`${edge}(?:${not.join('|')})${edge}`, 'i');
   return (text) => {
@@ -38,25 +38,27 @@ describe('English texts', () => {
   const english = texts.filter(({ language }) => language === 'en');
 
   it.each(wordings.en.map((each) => [each.say, each] as const))('say: %s', (_, wording) => {
-    expect(breaking(ruledOut(wording, true), english)).toEqual([]);
+    expect(violationsOf(bannedWordsRule(wording, true), english)).toEqual([]);
   });
 
   it.each(lengths.map((each) => [each.what, each] as const))('are short: %s', (_, limit) => {
     const { file, key, most } = limit;
     const those = english.filter((each) => file.test(each.file) && key.test(each.key));
     expect(those).not.toEqual([]);
-    expect(breaking((text) => (text.length > most ? `${text.length}` : undefined), those)).toEqual(
-      [],
-    );
+    expect(
+      violationsOf((text) => (text.length > most ? `${text.length}` : undefined), those),
+    ).toEqual([]);
   });
 
   it('have curly quotes', () => {
     const plain = 'only the plain characters " , and : here';
-    expect(breaking((text) => find(/["']/)(text.replace(plain, '')), english)).toEqual([]);
+    expect(
+      violationsOf((text) => ruleFromPattern(/["']/)(text.replace(plain, '')), english),
+    ).toEqual([]);
   });
 
   it('have no space before a percent sign', () => {
-    expect(breaking(find(/[\d}] %/), english)).toEqual([]);
+    expect(violationsOf(ruleFromPattern(/[\d}] %/), english)).toEqual([]);
   });
 });
 
@@ -64,23 +66,24 @@ describe('Chinese texts', () => {
   const chinese = texts.filter(({ language }) => language === 'zh');
 
   it.each(wordings.zh.map((each) => [each.say, each] as const))('say: %s', (_, wording) => {
-    expect(breaking(ruledOut(wording, false), chinese)).toEqual([]);
+    expect(violationsOf(bannedWordsRule(wording, false), chinese)).toEqual([]);
   });
 
   it('have a space between Chinese and Latin letters, digits or placeholders', () => {
-    // The program drops the space around a value that is Chinese. `refusal` starts with a comma.
+    // Placeholders need spaces too, which rendering drops around Chinese values. `{refusal}` is
+    // exempt, because it starts with a comma.
     const missing =
       /[\u4e00-\u9fff](?:[A-Za-z0-9]|\{+(?!refusal)\w)|(?:[A-Za-z0-9%]|\w\}+)[\u4e00-\u9fff]/;
-    expect(breaking(find(missing), chinese)).toEqual([]);
+    expect(violationsOf(ruleFromPattern(missing), chinese)).toEqual([]);
   });
 
   it('have no space between two Chinese characters or next to punctuation', () => {
     const needless = /[\u4e00-\u9fff] [\u4e00-\u9fff]|[，。：；、（）？！] | [，。：；、（）？！]/;
-    expect(breaking(find(needless), chinese)).toEqual([]);
+    expect(violationsOf(ruleFromPattern(needless), chinese)).toEqual([]);
   });
 
   it('have Chinese punctuation and quotes', () => {
     const latin = /[\u4e00-\u9fff][,.;:!?()]|[,;:!?()][\u4e00-\u9fff]|["']/;
-    expect(breaking(find(latin), chinese)).toEqual([]);
+    expect(violationsOf(ruleFromPattern(latin), chinese)).toEqual([]);
   });
 });

@@ -72,7 +72,7 @@ export const wordings: Readonly<Record<Language, readonly Wording[]>> = {
   ],
 };
 
-/** The most characters of an English text, by its file and its key there. */
+/** The maximum length of English texts whose file and key match the patterns. */
 export const lengths: readonly {
   readonly what: string;
   readonly file: RegExp;

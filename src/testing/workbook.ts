@@ -4,7 +4,7 @@ const main = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main';
 const relations = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
 
 /**
- * An Excel workbook with rows by the name of their sheet. Texts are shared, as Excel saves them.
+ * Builds an .xlsx file from rows by sheet name, with shared strings as Excel writes them.
  * @param merged ranges such as `A2:A4`
  */
 export function buildWorkbook(
