@@ -106,7 +106,7 @@ class Replay {
     for (const item of step.run) {
       const renumbered = 'byHand' in item && this.#own.followTask(item);
       if (renumbered) this.#programs.renumber(...renumbered);
-      for (const line of linesOf([item])) this.#type(line, moment);
+      for (const line of linesOf([item])) this.#runLine(line, moment);
       for (const vip of this.#programs.startedVips()) {
         need(!this.#own.has(vip), `no host has ${vip} as its own address`);
       }
@@ -176,7 +176,7 @@ class Replay {
     };
   }
 
-  #type(line: string, moment: Moment): void {
+  #runLine(line: string, moment: Moment): void {
     const { need, folders } = moment;
     const address = (name: string): string => {
       need(
@@ -195,13 +195,13 @@ class Replay {
         line,
       ) ?? [];
     for (const name of next === '' ? [] : next.split(',')) {
-      this.#letJoin(address(through), address(name), role === undefined, moment);
+      this.#joinThrough(address(through), address(name), role === undefined, moment);
     }
     this.#changeMembers(line, need);
     for (const { name, command } of remoteCommands(line)) this.#run(address(name), command, moment);
   }
 
-  #letJoin(through: string, next: string, isMaster: boolean, moment: Moment): void {
+  #joinThrough(through: string, next: string, isMaster: boolean, moment: Moment): void {
     const { need, answering, topology } = moment;
     const files = this.#files.get(next);
     need(this.#nodes.get(through)?.runsApiServer === true, `${through} can let others join`);
@@ -211,7 +211,7 @@ class Replay {
     need((own?.controlPlane !== undefined) === isMaster, `${next} has the files of its role`);
     for (const { site } of [files ?? this.#kubeadm, this.#kubeadm]) {
       need(answering(serverOf(site)), `the API answers at ${serverOf(site)}`);
-      this.#certified(serverOf(site), need);
+      this.#requireInCertificates(serverOf(site), need);
     }
     const at = installedState(topology).site.hosts.find((each) => addressOf(each) === next);
     if (at !== undefined) this.#join(topology, at, this.#kubeadm.sans, isMaster);
@@ -219,7 +219,7 @@ class Replay {
     if (isMaster) this.#programs.startKubeVip(next);
   }
 
-  #certified(server: string, need: ReplayNeed): void {
+  #requireInCertificates(server: string, need: ReplayNeed): void {
     const host = server.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
     for (const { name, names, runsApiServer } of this.#nodes.values()) {
       need(!runsApiServer || names.has(host), `the certificate of ${name} has ${host}`);
@@ -285,7 +285,7 @@ class Replay {
       /sed -i \S*s#https:\/\/(\S+?)#https:\/\/(\S+?)#\S* (.+?) &&/.exec(command) ?? [];
     if (wanted === '') return;
     need(answering(wanted), `the API answers at ${wanted}`);
-    this.#certified(wanted, need);
+    this.#requireInCertificates(wanted, need);
     const workers = [...this.#nodes.values()].filter(({ own }) => own === undefined);
     const node = this.#nodes.get(host);
     const changed = host === everyWorker ? workers : node === undefined ? [] : [node];
