@@ -25,7 +25,10 @@ interface UndirectedEdge {
 }
 
 /** Groups the edges of a chart by their two ends. `nameOf` returns the name of an end. */
-function jointsOf(chart: Chart, nameOf: (id: string) => string): Map<string, UndirectedEdge> {
+function undirectedEdgesOf(
+  chart: Chart,
+  nameOf: (id: string) => string,
+): Map<string, UndirectedEdge> {
   const joints = new Map<string, UndirectedEdge>();
   for (const edge of chart.flowchart.edges) {
     const a = nameOf(edge.from);
@@ -52,10 +55,11 @@ export interface EdgeEdit extends KnownShapes {
 /** Adds, removes and restyles links according to the edges of the edited text. */
 export function planEdges(edit: EdgeEdit): void {
   const { plan, old, edited, before, shapes, oldShapes } = edit;
-  const was = jointsOf(old, (id) => id);
-  // A new shape can have an id that another shape had before.
+  const was = undirectedEdgesOf(old, (id) => id);
+  // Identifies a shape by its previous ID. New shapes get a prefix, because they can reuse the ID
+  // of an old one.
   const nameOf = (id: string): string => before.get(id) ?? `new ${id}`;
-  const is = jointsOf(edited, nameOf);
+  const is = undirectedEdgesOf(edited, nameOf);
   const byName = new Map([...edited.shapes.keys()].map((id) => [nameOf(id), id]));
   const meaningOf = (name: string): ShapeMeaning | undefined =>
     shapes.get(byName.get(name) ?? '') ?? oldShapes.get(name);
@@ -63,26 +67,27 @@ export function planEdges(edit: EdgeEdit): void {
     const shape = edited.shapes.get(byName.get(name) ?? '') ?? old.shapes.get(name);
     return oneLine(shape?.label ?? name);
   };
-  const ends = ({ a, b }: UndirectedEdge): { from: string; to: string } => ({
+  const endLabels = ({ a, b }: UndirectedEdge): { from: string; to: string } => ({
     from: labelOf(a),
     to: labelOf(b),
   });
 
   for (const [key, joint] of was) {
-    if (is.has(key) || gone(edit, joint)) continue;
-    erase(plan, meaningOf(joint.a), meaningOf(joint.b), ends(joint));
+    if (is.has(key) || hasRemovedEnd(edit, joint)) continue;
+    planEdgeRemoval(plan, meaningOf(joint.a), meaningOf(joint.b), endLabels(joint));
   }
   for (const [key, joint] of is) {
     const previous = was.get(key);
     if (previous?.dotted === joint.dotted) continue;
     const a = meaningOf(joint.a);
     const b = meaningOf(joint.b);
-    // A guest stays in the text when its host is deleted, but it has gone with the host.
+    // Skips edges to elements that no longer exist. Deleting a host removes its components,
+    // although their shapes may remain in the text.
     if ([a, b].some((each) => each?.elements.every((id) => !plan.index.elements.has(id)))) continue;
-    if (previous !== undefined) restyle(plan, a, b, joint.dotted, ends(joint));
-    else draw(plan, a, b, joint.dotted, ends(joint));
+    if (previous !== undefined) planLinkMode(plan, a, b, joint.dotted, endLabels(joint));
+    else planNewEdge(plan, a, b, joint.dotted, endLabels(joint));
   }
-  keepToWhatIsDrawn(edit, is, byName);
+  removeUndrawnLinks(edit, is, byName);
 }
 
 function keyOf(a: string, b: string): string {
@@ -90,7 +95,7 @@ function keyOf(a: string, b: string): string {
 }
 
 /** Whether an end of a line was removed from the text with its shape. */
-function gone({ edited, before }: EdgeEdit, { a, b }: UndirectedEdge): boolean {
+function hasRemovedEnd({ edited, before }: EdgeEdit, { a, b }: UndirectedEdge): boolean {
   const kept = new Set([...edited.shapes.keys()].map((id) => before.get(id)));
   return !kept.has(a) || !kept.has(b);
 }
@@ -117,7 +122,10 @@ function linksBetween(
   );
 }
 
-/** Returns the memberships that an edge shows: of one end in the other, or of both in one VIP. */
+/**
+ * Returns the VIP memberships that an edge represents. An edge between two holders of a VIP
+ * represents the membership of the standby.
+ */
 function membershipsBetween(
   index: TopologyIndex,
   a: ShapeMeaning | undefined,
@@ -144,11 +152,11 @@ function membershipsBetween(
 
 type Names = { readonly from: string; readonly to: string };
 
-function what({ from, to }: Names): string {
+function edgeName({ from, to }: Names): string {
   return `${from} – ${to}`;
 }
 
-function erase(
+function planEdgeRemoval(
   plan: TextEdits,
   a: ShapeMeaning | undefined,
   b: ShapeMeaning | undefined,
@@ -156,14 +164,15 @@ function erase(
 ): void {
   const links = linksBetween(plan.index, a, b);
   const memberships = membershipsBetween(plan.index, a, b);
-  if (links.length > 0) plan.run({ type: 'remove', ids: links.map(({ id }) => id) }, what(names));
+  if (links.length > 0)
+    plan.run({ type: 'remove', ids: links.map(({ id }) => id) }, edgeName(names));
   for (const membership of memberships) {
-    plan.run({ type: 'leave-endpoint', ...membership }, what(names));
+    plan.run({ type: 'leave-endpoint', ...membership }, edgeName(names));
   }
   if (links.length + memberships.length === 0) plan.note(texts.implied, names);
 }
 
-function draw(
+function planNewEdge(
   plan: TextEdits,
   a: ShapeMeaning | undefined,
   b: ShapeMeaning | undefined,
@@ -181,13 +190,18 @@ function draw(
     if (membershipsBetween(plan.index, a, b).length > 0 || isImplied(plan.index, from, to)) {
       return;
     }
-    // If a shape has several components, use the host: it finds the matching pair.
-    const end = (meaning: ShapeMeaning | undefined, ids: readonly string[]): string =>
+    // For a shape with several components, passes its host to `connect`, which picks the matching
+    // component.
+    const connectableId = (meaning: ShapeMeaning | undefined, ids: readonly string[]): string =>
       ids.length === 1 ? (ids[0] ?? '') : (meaning?.elements.at(-1) ?? '');
-    const command = { type: 'connect', from: end(a, from), to: end(b, to) } as const;
-    if (plan.run(command, what(names)) === undefined) return;
+    const command = {
+      type: 'connect',
+      from: connectableId(a, from),
+      to: connectableId(b, to),
+    } as const;
+    if (plan.run(command, edgeName(names)) === undefined) return;
   }
-  if (dotted || known.length > 0) restyle(plan, a, b, dotted, names);
+  if (dotted || known.length > 0) planLinkMode(plan, a, b, dotted, names);
 }
 
 /**
@@ -208,7 +222,7 @@ function isImplied(index: TopologyIndex, from: readonly string[], to: readonly s
   );
 }
 
-function restyle(
+function planLinkMode(
   plan: TextEdits,
   a: ShapeMeaning | undefined,
   b: ShapeMeaning | undefined,
@@ -220,7 +234,7 @@ function restyle(
   for (const link of links) {
     if (link.kind !== 'forwards' || link.mode === mode) continue;
     const patch = { mode };
-    plan.run({ type: 'update-element', collection: 'links', id: link.id, patch }, what(names));
+    plan.run({ type: 'update-element', collection: 'links', id: link.id, patch }, edgeName(names));
   }
   if (links.length === 0 && membershipsBetween(plan.index, a, b).length > 0) {
     plan.noteIfUnchanged(texts.holder, names);
@@ -231,7 +245,7 @@ function restyle(
  * Removes default links of new components that the text does not show. This only applies if the
  * text shows links of that kind.
  */
-function keepToWhatIsDrawn(
+function removeUndrawnLinks(
   { plan, made, shapes }: EdgeEdit,
   joints: ReadonlyMap<string, UndirectedEdge>,
   byName: ReadonlyMap<string, string>,

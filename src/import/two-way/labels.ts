@@ -33,15 +33,15 @@ export function planLabel(
 ): void {
   const { index } = plan;
   const element = index.elements.get(meaning?.elements[0] ?? '');
-  const no = (text: Localized, data: MessageData): void => plan.note(text, data);
+  const refuse = (text: Localized, data: MessageData): void => plan.note(text, data);
   if (meaning === undefined || element === undefined || meaning.part) {
-    if (!planSoftware(plan, element, is)) no(texts.notAName, { label: oneLine(was.label) });
+    if (!planSoftware(plan, element, is)) refuse(texts.notAName, { label: oneLine(was.label) });
     return;
   }
-  if (is.label.trim() === '') return no(texts.noName, { shape: is.id });
+  if (is.label.trim() === '') return refuse(texts.noName, { shape: is.id });
   // A shape that appears only in an edge has its id as label, which is not a new name.
   if (!is.box && is.label === is.id && is.form === 'rect')
-    return no(texts.noLabel, { shape: is.id });
+    return refuse(texts.noLabel, { shape: is.id });
   const name = 'name' in element && typeof element.name === 'string' ? element.name : '';
   const address = addressOf(index, meaning);
   const read = readChangedLabel(
@@ -50,7 +50,7 @@ export function planLabel(
     name === '' ? element.id : name,
     address?.value,
   );
-  if (read === undefined) return no(texts.notAName, { label: oneLine(was.label) });
+  if (read === undefined) return refuse(texts.notAName, { label: oneLine(was.label) });
   if (read.name !== undefined && read.name !== name) {
     for (const id of meaning.names) {
       if (id !== element.id && relabelled.has(id)) continue;
@@ -87,7 +87,7 @@ export function readChangedLabel(
   const between = was.slice(at + name.length, addressAt < 0 ? undefined : addressAt);
   const tail = addressAt < 0 || address === undefined ? '' : was.slice(addressAt + address.length);
   const match = new RegExp(
-    `^${literal(head)}([^\\n]+?)${literal(between)}${addressAt < 0 ? '' : `([^\\n]+?)${literal(tail)}`}$`,
+    `^${patternOf(head)}([^\\n]+?)${patternOf(between)}${addressAt < 0 ? '' : `([^\\n]+?)${patternOf(tail)}`}$`,
     'u',
   ).exec(is);
   if (match !== null) {
@@ -97,7 +97,7 @@ export function readChangedLabel(
       ...(newAddress === undefined ? {} : { address: newAddress.trim() }),
     };
   }
-  // The name without the additions of the view.
+  // The label no longer has the view's extra text, so a single line is taken as the new name.
   return is.includes('\n') ? undefined : { name: is.trim() };
 }
 
@@ -105,7 +105,7 @@ export function readChangedLabel(
  * Returns a pattern for the text that the view adds around a name. Numbers may differ, because they
  * follow from the design.
  */
-function literal(text: string): string {
+function patternOf(text: string): string {
   return text
     .replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')
     .replace(/(?<!\d)\d+( [a-z]+?)s?\b/g, '\\d+$1s?')

@@ -20,7 +20,7 @@ export function planNotes(
   const ownerOf = ({ on = '', places = [] }: DrawnNote): string | undefined =>
     findNamedPlace(withDeviceCards(plan.index), places)?.id ??
     ownerAmong(plan.index, (shapes.get(on) ?? oldShapes.get(on))?.elements ?? []);
-  const startOf = ({ text }: DrawnNote): string => [...oneLine(text)].slice(0, 30).join('');
+  const excerptOf = ({ text }: DrawnNote): string => [...oneLine(text)].slice(0, 30).join('');
   const left = new Map(edited.filter(({ text }) => text !== '').map((note) => [note.id, note]));
   for (const was of old) {
     const is = left.get(was.id);
@@ -29,21 +29,21 @@ export function planNotes(
     if (note === undefined) continue;
     const { id } = note;
     if (is === undefined) {
-      plan.run({ type: 'remove-note', id }, startOf(was));
+      plan.run({ type: 'remove-note', id }, excerptOf(was));
       continue;
     }
     if (is.text !== was.text) {
       const isShortened = was.text.endsWith('…') && !note.text.trim().endsWith('…');
-      if (isShortened) plan.note(texts.shortened, { start: startOf(was) });
-      else plan.run({ type: 'update-note', id, text: is.text }, startOf(is));
+      if (isShortened) plan.note(texts.shortened, { start: excerptOf(was) });
+      else plan.run({ type: 'update-note', id, text: is.text }, excerptOf(is));
     }
     const place = is.on === undefined ? undefined : (before.get(is.on) ?? null);
     if ((place !== was.on || !sameValue(was.places, is.places)) && ownerOf(is) !== note.on) {
-      plan.run({ type: 'update-note', id, on: ownerOf(is) ?? null }, startOf(is));
+      plan.run({ type: 'update-note', id, on: ownerOf(is) ?? null }, excerptOf(is));
     }
   }
   for (const is of left.values()) {
     const on = ownerOf(is);
-    plan.run({ type: 'add-note', text: is.text, ...(on !== undefined && { on }) }, startOf(is));
+    plan.run({ type: 'add-note', text: is.text, ...(on !== undefined && { on }) }, excerptOf(is));
   }
 }

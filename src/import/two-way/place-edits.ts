@@ -59,13 +59,14 @@ export function findNamedPlace(
         index.topology.hosts.find(({ name }) => shortHostName(index, name) === last.name))
       : undefined;
   const isVague = last?.kind === 'zone' || last?.kind === 'host';
-  // Of two racks with one name, the one in the named zone.
-  const matches = ({ id }: FailureDomain): number =>
+  // Scores a domain by how many of `places` enclose it, so that of two racks with one name, the one
+  // in the named zone wins.
+  const matchCount = ({ id }: FailureDomain): number =>
     places.filter(({ kind, name }) =>
       domainChain(index, id).some((each) => each.kind === kind && each.name.trim() === name),
     ).length;
   const domains = index.topology.failureDomains.filter(
     (each) => hasName(each) && (isVague || each.kind === last?.kind),
   );
-  return host ?? domains.toSorted((a, b) => matches(b) - matches(a))[0];
+  return host ?? domains.toSorted((a, b) => matchCount(b) - matchCount(a))[0];
 }

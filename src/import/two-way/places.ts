@@ -32,7 +32,7 @@ export function planMoves(edit: PlaceEdit): void {
     const was = old.shapes.get(comparison.before.get(shape.id) ?? '');
     // Edges that still use the old id of a renamed box look like a shape outside all boxes.
     if (was?.box === true && !shape.box) continue;
-    // The frame of a layer is no location.
+    // Entering or leaving a layer's subgraph is not a move, because a layer is not a location.
     if (was?.stated !== undefined && (shape.parent === undefined || was.parent === undefined))
       continue;
     if (was === undefined || !isMoved(edit, was, shape)) continue;
@@ -72,7 +72,7 @@ function planMove(
     const owner = index.elements.get(meaning.elements[0] ?? '');
     const stays = shape.parent === undefined ? undefined : shapes.get(shape.parent);
     // The user may add or remove a box around the processes of a component.
-    if (owner === undefined || isIn(plan, owner.id, stays)) return;
+    if (owner === undefined || isShapeOrHostOf(plan, owner.id, stays)) return;
     plan.note(texts.part, { shape: label });
     return;
   }
@@ -107,7 +107,7 @@ function planMove(
 }
 
 /** Whether a shape represents an element or its host. */
-function isIn(plan: TextEdits, id: string, shape: ShapeMeaning | undefined): boolean {
+function isShapeOrHostOf(plan: TextEdits, id: string, shape: ShapeMeaning | undefined): boolean {
   const host = plan.index.components.get(id)?.host;
   return shape?.elements.some((each) => each === id || each === host) ?? false;
 }
@@ -157,7 +157,7 @@ export function planRemovals({ plan, comparison, old, oldShapes, edited }: Place
     const label = oneLine(shape.label);
     if (meaning === undefined) plan.note(texts.summary, { shape: label });
     else if (!meaning.part && !meaning.elements.some((id) => partsOf.has(id))) {
-      if (mayGo(plan, meaning, comparison, oldShapes))
+      if (canRemove(plan, meaning, comparison, oldShapes))
         for (const id of meaning.elements) ids.add(id);
       else plan.note(texts.clusterStays, { shape: label });
     }
@@ -168,7 +168,7 @@ export function planRemovals({ plan, comparison, old, oldShapes, edited }: Place
     const component = plan.index.components.get(owner);
     if (meaning?.part !== true || component === undefined) continue;
     if (ids.has(owner) || ids.has(component.host)) continue;
-    // If the surrounding box was replaced, missing processes mean nothing.
+    // Reports a deleted process only if its enclosing box still exists.
     const outer = shape.parent === undefined || kept.has(shape.parent);
     if (outer && edited.shapes.size > 0) {
       plan.note(texts.partGone, { shape: oneLine(shape.label), owner: component.name });
@@ -183,7 +183,7 @@ export function planRemovals({ plan, comparison, old, oldShapes, edited }: Place
 /**
  * Removing a cluster also removes its members, so this is allowed only if they were deleted too.
  */
-function mayGo(
+function canRemove(
   plan: TextEdits,
   meaning: ShapeMeaning,
   { before }: ShapeDifferences,

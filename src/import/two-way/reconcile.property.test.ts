@@ -18,7 +18,7 @@ import { reconcileTextEdits, type KnownText } from './reconcile.ts';
 
 const design = fc.oneof(arbitraryDesign, arbitrarySoundDesign);
 
-async function known(topology: Topology, view: ViewId): Promise<KnownText> {
+async function knownTextOf(topology: Topology, view: ViewId): Promise<KnownText> {
   const drawn = drawView(indexTopology(topology), view, {
     language: 'en',
     ...(view !== 'cluster' && { detail: 'components' }),
@@ -60,14 +60,14 @@ function textOf(flowchart: Flowchart): string {
 }
 
 /** The content of a text, whatever its ids are: names, locations, lines. */
-function saidBy({ flowchart, shapes }: KnownText): readonly string[] {
+function contentOf({ flowchart, shapes }: KnownText): readonly string[] {
   const chart = chartOf(flowchart);
   const key = (id: string | undefined): string =>
     id === undefined ? '' : (shapes.get(id)?.elements.toSorted().join('+') ?? '?');
   const said = [...chart.shapes.values()]
     .filter(({ id }) => shapes.get(id)?.part === false)
     .map(({ id, label, parent }) => `${key(id)} “${label}” in ${key(parent)}`);
-  // Lines to a frame say the same as direct ones.
+  // Flattens the layers, because an edge to a subgraph equals direct edges to its shapes.
   const lines = withoutLayers(flowchart)
     .rest.edges.filter(
       ({ from, to }) => shapes.get(from)?.part === false && shapes.get(to)?.part === false,
@@ -76,15 +76,15 @@ function saidBy({ flowchart, shapes }: KnownText): readonly string[] {
   return [...new Set([...said, ...lines])].toSorted();
 }
 
-/** Everything inside and connected to a shape. */
-function below(flowchart: Flowchart, id: string): ReadonlySet<string> {
+/** Returns `id` and the IDs of all shapes nested in it. */
+function subtreeIds(flowchart: Flowchart, id: string): ReadonlySet<string> {
   const { children } = chartOf(flowchart);
   const found = new Set([id]);
   for (const each of found) for (const child of children.get(each) ?? []) found.add(child.id);
   return found;
 }
 
-function without(flowchart: Flowchart, gone: ReadonlySet<string>): Flowchart {
+function withoutShapes(flowchart: Flowchart, gone: ReadonlySet<string>): Flowchart {
   return {
     ...flowchart,
     vertices: flowchart.vertices.filter(({ id }) => !gone.has(id)),
@@ -95,14 +95,17 @@ function without(flowchart: Flowchart, gone: ReadonlySet<string>): Flowchart {
   };
 }
 
-function editable({ flowchart, shapes }: KnownText): (TextShape & { meaning: ShapeMeaning })[] {
+function editableShapes({
+  flowchart,
+  shapes,
+}: KnownText): (TextShape & { meaning: ShapeMeaning })[] {
   return [...chartOf(flowchart).shapes.values()].flatMap((shape) => {
     const meaning = shapes.get(shape.id);
     return meaning === undefined || meaning.part ? [] : [{ ...shape, meaning }];
   });
 }
 
-function made(topology: Topology, commands: readonly Command[]): Topology {
+function applyCommands(topology: Topology, commands: readonly Command[]): Topology {
   const result = applyCommand(topology, { type: 'batch', label: verbatim('all'), commands });
   if (!result.ok) throw new Error(result.reason.text.en);
   return result.topology;
@@ -113,7 +116,7 @@ const anyView = fc.constantFrom(...viewIds);
 it('gives no commands for an unchanged text', async () => {
   await fc.assert(
     fc.asyncProperty(design, anyView, async (topology, view) => {
-      const text = await known(topology, view);
+      const text = await knownTextOf(topology, view);
       const again = reconcileTextEdits(
         topology,
         view,
@@ -129,8 +132,8 @@ it('gives no commands for an unchanged text', async () => {
 it('renames the element of a label, and nothing else', async () => {
   await fc.assert(
     fc.asyncProperty(design, anyView, fc.nat(), async (topology, view, pick) => {
-      const text = await known(topology, view);
-      const shapes = editable(text).filter(({ meaning }) => meaning.names.length > 0);
+      const text = await knownTextOf(topology, view);
+      const shapes = editableShapes(text).filter(({ meaning }) => meaning.names.length > 0);
       const shape = shapes[pick % Math.max(1, shapes.length)];
       fc.pre(shape !== undefined);
       const relabel = <T extends { id: string }>(each: T, change: Partial<T>): T =>
@@ -142,11 +145,11 @@ it('renames the element of a label, and nothing else', async () => {
       };
       const result = reconcileTextEdits(topology, view, text, await flowchartOf(textOf(edited)));
       expect(result.notes).toEqual([]);
-      const expected = made(
+      const expected = applyCommands(
         topology,
         shape.meaning.names.map((id) => ({ type: 'rename', id, name: 'Ünï "x"' })),
       );
-      expect(made(topology, result.commands)).toEqual(expected);
+      expect(applyCommands(topology, result.commands)).toEqual(expected);
     }),
   );
 });
@@ -154,12 +157,12 @@ it('renames the element of a label, and nothing else', async () => {
 it('removes elements that are missing in the text, with their contents', async () => {
   await fc.assert(
     fc.asyncProperty(design, anyView, fc.nat(), async (topology, view, pick) => {
-      const text = await known(topology, view);
-      const shapes = editable(text);
+      const text = await knownTextOf(topology, view);
+      const shapes = editableShapes(text);
       const shape = shapes[pick % Math.max(1, shapes.length)];
       fc.pre(shape !== undefined);
-      const gone = below(text.flowchart, shape.id);
-      const edited = without(text.flowchart, gone);
+      const gone = subtreeIds(text.flowchart, shape.id);
+      const edited = withoutShapes(text.flowchart, gone);
       const result = reconcileTextEdits(topology, view, text, await flowchartOf(textOf(edited)));
       const ids = [...gone].flatMap((id) => {
         const meaning = text.shapes.get(id);
@@ -168,8 +171,11 @@ it('removes elements that are missing in the text, with their contents', async (
       // A cluster is kept if its members are also drawn elsewhere, and the text gets a note.
       const isCluster = topology.etcdClusters.some(({ id }) => shape.meaning.elements.includes(id));
       const refused = isCluster && result.notes.length > 0;
-      const expected = made(topology, refused ? [] : [{ type: 'remove', ids: [...new Set(ids)] }]);
-      expect(made(topology, result.commands)).toEqual(expected);
+      const expected = applyCommands(
+        topology,
+        refused ? [] : [{ type: 'remove', ids: [...new Set(ids)] }],
+      );
+      expect(applyCommands(topology, result.commands)).toEqual(expected);
       expect(result.notes.length > 0).toBe(refused);
     }),
   );
@@ -179,12 +185,12 @@ it('moves hosts and domains to their location in the text', async () => {
   await fc.assert(
     fc.asyncProperty(design, fc.nat(), fc.nat(), async (topology, pick, place) => {
       const view = 'failure-domains';
-      const text = await known(topology, view);
+      const text = await knownTextOf(topology, view);
       const index = indexTopology(topology);
-      const hosts = editable(text).filter(({ meaning }) =>
+      const hosts = editableShapes(text).filter(({ meaning }) =>
         index.hosts.has(meaning.elements[0] ?? ''),
       );
-      const zones = editable(text).filter(
+      const zones = editableShapes(text).filter(
         ({ box, meaning }) => box && index.domains.has(meaning.elements[0] ?? ''),
       );
       const host = hosts[pick % Math.max(1, hosts.length)];
@@ -209,8 +215,8 @@ it('moves hosts and domains to their location in the text', async () => {
       expect(result.notes).toEqual([]);
       const failureDomain = zone?.meaning.elements[0] ?? null;
       const id = host.meaning.elements[0] ?? '';
-      expect(made(topology, result.commands)).toEqual(
-        made(topology, [{ type: 'move-host', host: id, failureDomain }]),
+      expect(applyCommands(topology, result.commands)).toEqual(
+        applyCommands(topology, [{ type: 'move-host', host: id, failureDomain }]),
       );
     }),
   );
@@ -224,8 +230,8 @@ it('adds and removes links to match the text, or says why not', async () => {
       fc.array(fc.record({ a: fc.nat(), b: fc.nat(), dotted: fc.boolean() }), { maxLength: 2 }),
       fc.array(fc.nat(), { maxLength: 2 }),
       async (topology, view, drawn, erased) => {
-        const text = await known(topology, view);
-        const shapes = editable(text);
+        const text = await knownTextOf(topology, view);
+        const shapes = editableShapes(text);
         const { edges } = text.flowchart;
         const gone = new Set(erased.map((n) => n % Math.max(1, edges.length)));
         const more = drawn.flatMap(({ a, b, dotted }): Flowchart['edges'][number][] => {
@@ -241,10 +247,10 @@ it('adds and removes links to match the text, or says why not', async () => {
         };
         const flowchart = await flowchartOf(textOf(edited));
         const result = reconcileTextEdits(topology, view, text, flowchart);
-        expect(made(topology, result.commands)).toEqual(result.topology);
+        expect(applyCommands(topology, result.commands)).toEqual(result.topology);
         fc.pre(result.notes.length === 0);
-        const after = await known(result.topology, view);
-        const unsaid = saidBy(after).filter((said) => !saidBy(text).includes(said));
+        const after = await knownTextOf(result.topology, view);
+        const unsaid = contentOf(after).filter((said) => !contentOf(text).includes(said));
         expect(more.length > 0 || unsaid.length === 0).toBe(true);
       },
     ),
@@ -268,11 +274,11 @@ it('reverts an edit of the design if the text is reverted', async () => {
       fc.pre(command !== undefined);
       const applied = applyCommand(topology, command);
       fc.pre(applied.ok);
-      const before = await known(topology, view);
-      const wanted = await known(applied.topology, view);
+      const before = await knownTextOf(topology, view);
+      const wanted = await knownTextOf(applied.topology, view);
       const result = reconcileTextEdits(topology, view, before, wanted.flowchart);
       fc.pre(result.notes.length === 0);
-      expect(saidBy(await known(result.topology, view))).toEqual(saidBy(wanted));
+      expect(contentOf(await knownTextOf(result.topology, view))).toEqual(contentOf(wanted));
     }),
   );
 });

@@ -28,7 +28,7 @@ import { planMoves, planRemovals } from './places.ts';
 import { TextEdits } from './text-edits.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 
-/** A Mermaid text from the time when it matched the canvas. */
+/** The parsed Mermaid text of a view before the user's edits. */
 export interface KnownText {
   readonly flowchart: Flowchart;
   /** The elements of its shapes, by shape id. */
@@ -60,7 +60,7 @@ export function reconcileTextEdits(
   const { rest: oldPlain, remarks: oldRemarks } = withoutLayers(known.flowchart);
   const { remarks } = withoutLayers(text, known.flowchart);
   const editedPlain = withoutRefusedEdits(plan, known.flowchart, text);
-  const [oldParts, editedParts] = [takenApart(oldPlain), takenApart(editedPlain)];
+  const [oldParts, editedParts] = [splitAnnotations(oldPlain), splitAnnotations(editedPlain)];
   const old = chartOf(oldParts.rest);
   const edited = chartOf(editedParts.rest);
   const comparison = compareCharts(old, edited);
@@ -100,7 +100,8 @@ export function reconcileTextEdits(
     const around = shapes.get(box?.id ?? '')?.elements ?? [];
     return around.some((each) => plan.index.domains.has(each) || plan.index.hosts.has(each));
   };
-  // Whoever types a new name over a whole label says nothing about the place.
+  // A renamed shape keeps its location even if the label lost it, because users often overwrite the
+  // whole label with a new name.
   const isRenamed = (id: string): boolean =>
     changed.some(({ was, is }) => is.id === id && firstLine(was.label) !== firstLine(is.label));
   planNamedPlaces(
@@ -152,8 +153,11 @@ function labelsIn({
   ];
 }
 
-/** Notes, devices and the places in labels are no shapes of elements, so they are compared on their own. */
-function takenApart(flowchart: Flowchart) {
+/**
+ * Splits off notes, appliances and the location lines of labels, which are compared separately from
+ * the other shapes.
+ */
+function splitAnnotations(flowchart: Flowchart) {
   const { rest, notes } = splitNotes(withoutJunctions(flowchart));
   const { rest: plain, places } = splitPlaces(rest);
   return { ...splitDevices(plain), notes, places };

@@ -74,7 +74,7 @@ export class TextEdits {
   }
 }
 
-/** What the shapes of a text stand for, before and after its edits. */
+/** The design elements that the shapes of a Mermaid text represent, before and after its edits. */
 export interface KnownShapes {
   readonly plan: TextEdits;
   /** Maps ids in the edited text to ids in the previous text. */

@@ -5,20 +5,26 @@ import { groupBy } from '../../../design/model/group-by.ts';
 import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type { FailureDomain, Host } from '../../../design/model/topology.ts';
 
-/** So many workers fit into any column. More become a stack, unless other rows are wider anyway. */
+/**
+ * The number of workers that any column shows separately. More collapse into one stack, unless
+ * other rows are wider anyway.
+ */
 const fewWorkers = 2;
-/** A table of so many cards still shows addresses on a laptop. */
+/** The widest grid, in host cards, that still shows addresses on a laptop. */
 const mostCardsAcross = 8;
-/** A wider table has no room for two workers side by side. */
+/** The widest grid, in host cards, that has room for two workers side by side. */
 const roomyCardsAcross = 6;
-/** A table of so many cards still shows names. */
+/** The widest grid, in host cards, that still shows names. */
 const mostZonesAcross = 12;
 
-/** The table of the canvas of 0.4, whose frames decided which workers one Mermaid shape counted. */
+/**
+ * Rebuilds the canvas grid of release 0.4. Its frames decided which workers were merged into one
+ * Mermaid shape.
+ */
 export const earlierGridOf = memoizeWeak((index: TopologyIndex): Grid => {
   const domains = outermostFirst(index);
-  const used = withParents(index, () => true);
-  const isEmpty = (each: FailureDomain): boolean => !used.has(each.id) && !isLarge(each);
+  const used = domainIdsOfHosts(index, () => true);
+  const isEmpty = (each: FailureDomain): boolean => !used.has(each.id) && !isZoneOrRegion(each);
   const filled = domains.filter((each) => !isEmpty(each));
   const grid = narrowGrid(index, filled, used);
   if (filled.length === domains.length) return grid;
@@ -31,8 +37,9 @@ export const earlierGridOf = memoizeWeak((index: TopologyIndex): Grid => {
 });
 
 /**
- * If hypervisors and racks make the table too wide, those with only workers lose their frames, and
- * then all inside zones, and at last the zones with only workers. Their hosts share the column of the frame around them.
+ * Drops location frames until the grid is narrow enough: first racks and hypervisors with only
+ * workers, then all frames inside zones, then zones with only workers. Their hosts move to the
+ * enclosing frame.
  */
 function narrowGrid(
   index: TopologyIndex,
@@ -42,8 +49,8 @@ function narrowGrid(
   const whole = gridWith(index, domains);
   if (cardsAcross(whole) <= mostCardsAcross) return whole;
 
-  const needed = withParents(index, (host) => !canStack(index, host));
-  const large = domains.filter(isLarge);
+  const needed = domainIdsOfHosts(index, (host) => !canStack(index, host));
+  const large = domains.filter(isZoneOrRegion);
   const aroundLarge = new Set(large.flatMap(({ id }) => idsUpFrom(index, id)));
   const isNeeded = ({ id }: FailureDomain): boolean => needed.has(id) || !used.has(id);
   const kept = domains.filter((each) => aroundLarge.has(each.id) || isNeeded(each));
@@ -57,7 +64,7 @@ function narrowGrid(
     : gridWith(index, outer.filter(isNeeded));
 }
 
-function isLarge({ kind }: FailureDomain): boolean {
+function isZoneOrRegion({ kind }: FailureDomain): boolean {
   return kind === 'zone' || kind === 'region';
 }
 
@@ -74,8 +81,11 @@ function idsUpFrom(index: TopologyIndex, id: string | undefined): string[] {
   return domainChain(index, id).map((domain) => domain.id);
 }
 
-/** The locations of some hosts, with all locations around them. */
-function withParents(index: TopologyIndex, isMeant: (host: Host) => boolean): Set<string> {
+/**
+ * Returns the IDs of the failure domains of the hosts that match `isMeant`, with all their
+ * ancestors.
+ */
+function domainIdsOfHosts(index: TopologyIndex, isMeant: (host: Host) => boolean): Set<string> {
   const places = new Set(index.topology.hosts.filter(isMeant).map((host) => host.failureDomain));
   return new Set([...places].flatMap((id) => idsUpFrom(index, id)));
 }
@@ -109,20 +119,23 @@ function gridWith(index: TopologyIndex, candidates: readonly FailureDomain[]): G
     return cards.length === 0 ? [] : [{ layer, isAbove, cards }];
   });
   const room = widestCells(rows.filter((row) => !isOfWorkers(row)));
-  const stackedAbove = (few: number): Grid => ({
+  const gridStackingAbove = (few: number): Grid => ({
     frames,
-    rows: rows.map((row) => (isOfWorkers(row) ? stacked(index, row, room, few) : row)),
+    rows: rows.map((row) => (isOfWorkers(row) ? stackWorkers(index, row, room, few) : row)),
   });
-  const roomy = stackedAbove(fewWorkers);
-  return cardsAcross(roomy) <= roomyCardsAcross ? roomy : stackedAbove(1);
+  const roomy = gridStackingAbove(fewWorkers);
+  return cardsAcross(roomy) <= roomyCardsAcross ? roomy : gridStackingAbove(1);
 }
 
 function isOfWorkers({ layer }: GridRow): boolean {
   return layer === 'worker' || layer === 'empty';
 }
 
-/** If one column has too many workers, every column gets a stack, so that the row looks even. */
-function stacked(index: TopologyIndex, row: GridRow, room: CardCounts, few: number): GridRow {
+/**
+ * Collapses the workers of each column into one card if any column has too many, so that the row
+ * looks even.
+ */
+function stackWorkers(index: TopologyIndex, row: GridRow, room: CardCounts, few: number): GridRow {
   const cells = groupBy(
     row.cards.filter(({ hosts }) => hosts.every((host) => canStack(index, host))),
     ({ frame }) => frame,
@@ -152,7 +165,7 @@ function widestCells(rows: readonly GridRow[]): CardCounts {
   return most;
 }
 
-/** An empty frame is as wide as a card. */
+/** Returns the width of the grid in cards. An empty frame counts as one card. */
 function cardsAcross({ frames, rows }: Grid): number {
   const cells = widestCells(rows);
   const parents = new Set(frames.map(({ parent }) => parent));

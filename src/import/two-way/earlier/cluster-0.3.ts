@@ -39,7 +39,7 @@ export class ClusterOfVersion3 {
   readonly #numbers = new Map<string, number>();
   readonly #workerShapes: string[] = [];
   readonly #workersAsOne: boolean;
-  /** A component is one shape, without its parts. */
+  /** Whether each component is drawn as one shape, without its processes. */
   readonly #rolesOnly: boolean;
 
   constructor(drawing: EarlierWriter, index: TopologyIndex, rolesOnly: boolean) {
@@ -154,7 +154,8 @@ export class ClusterOfVersion3 {
     if (component.kind === 'load-balancer' || component.kind === 'worker') {
       return this.#leaf(component);
     }
-    // Two nested boxes with the same name would make the reader look for a difference.
+    // A component named like its host is labelled with its role, to avoid two nested boxes with the
+    // same name.
     const alike = isNamedLike(component, host);
     const role = kindWords[component.kind];
     const name = alike ? role : this.#drawing.name(component);
@@ -253,8 +254,8 @@ export class ClusterOfVersion3 {
   }
 
   /**
-   * Draws lines from the workers to what they connect to. Stored texts by host have none, and an
-   * edit of such a text is found by drawing it again.
+   * Draws edges from the workers to the API endpoint. Texts grouped by host were stored without
+   * them, and must be reproduced exactly to detect edits.
    */
   #joinWorkers(): void {
     const { grouping, workersApart } = this.#drawing.options;

@@ -60,7 +60,7 @@ export class ClusterOfVersion4 {
   /** The shape where the links of a component or of an external etcd cluster end. */
   readonly #shapes = new Map<string, string>();
   readonly #numbers: ReadonlyMap<string, number>;
-  /** A host is one shape, without its processes. */
+  /** Whether each host is drawn as one shape, without its processes. */
   readonly #rolesOnly: boolean;
 
   constructor(drawing: EarlierWriter, index: TopologyIndex, rolesOnly: boolean) {
@@ -93,14 +93,15 @@ export class ClusterOfVersion4 {
       ...etcdClusters.flatMap((cluster) => this.#externalCluster(cluster)),
     );
     this.#drawEdges();
-    // A line from only some of the workers would say that the others have none.
+    // Draws worker edges only if no worker is inside a location frame. Edges from only some would
+    // suggest that the others are not connected.
     if (workers.every(({ host }) => earlierShownLocations(drawing, index, host).length === 0))
       this.#joinWorkers(workers);
   }
 
   /**
-   * Whether a component has lines to the masters of other hosts. It stands in a layer of its own,
-   * even if it shares a host with one of them.
+   * Whether a component is a load balancer or external etcd member. These are drawn in their own
+   * layer, even if they share a host with a master.
    */
   #isOutside({ id, kind }: Component): boolean {
     return (
@@ -108,7 +109,10 @@ export class ClusterOfVersion4 {
     );
   }
 
-  /** The components in the shape of a host: the one that it stands for, and those without a layer. */
+  /**
+   * Returns the components drawn in a host's shape: its main one, and those that have no layer of
+   * their own.
+   */
   #drawnOn(host: Host): readonly Component[] {
     return componentsByRank(this.#index, host).filter(
       (component, at) => at === 0 || !this.#isOutside(component),
@@ -123,7 +127,7 @@ export class ClusterOfVersion4 {
       this.#shapes.set(component.id, guest.id);
       return guest;
     }
-    // The title of a box has no room for a location.
+    // Uses a plain shape if a location must be shown, because a box title has no room for it.
     return component.kind === 'etcd' && earlierShownLocations(drawing, index, host).length === 0
       ? this.#hostShape(host)
       : withEarlierLocationLines(drawing, index, host, this.#earlierHostVertex(host));
@@ -151,7 +155,8 @@ export class ClusterOfVersion4 {
         components.map((each) => this.#inHost(each, host)),
       );
     }
-    // Links end at the host. Two nested boxes with one name would make readers look for a difference.
+    // Omits the inner box for etcd and for a component named like its host, to avoid a repeated
+    // name. Links end at the host's box.
     const isPlain = only.kind === 'etcd' || isNamedLike(only, host);
     const inside = isPlain ? this.#parts(only) : [this.#inHost(only, host)];
     this.#shapes.set(only.id, id);
@@ -181,7 +186,10 @@ export class ClusterOfVersion4 {
     ];
   }
 
-  /** The hosts with only workers. Many are one shape in each location. */
+  /**
+   * Returns the shapes of hosts with only workers. If there are many, each location gets one shape
+   * with their count.
+   */
   #workers(): HostShape[] {
     const [drawing, index] = [this.#drawing, this.#index];
     const all = index.topology.hosts.filter((each) => carriesOnlyWorkers(index, each));

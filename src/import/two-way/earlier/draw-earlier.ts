@@ -14,7 +14,10 @@ import { EarlierWriter } from './writer.ts';
 
 type EarlierDetail = (drawing: EarlierWriter) => void;
 
-/** Draws a view as the release that `options` names did, with the most detail that fitted. */
+/**
+ * Reproduces a view as an earlier release drew it, selected by `options`. It uses the most detailed
+ * variant that fits the size limits.
+ */
 export function drawEarlierView(
   design: TopologyIndex,
   view: ViewId,

@@ -49,7 +49,7 @@ export function drawEarlierEtcd(
     const label = drawing.labelAt(drawing.name(component), hostOf(index, component));
     return isMember ? databaseVertex(id, label) : mermaidVertex(id, label, 'stadium');
   };
-  // A master with its own member is one shape, in the box of the cluster.
+  // A master and its stacked etcd member are one shape, inside the box of the etcd cluster.
   const stacked = new Map<string, MermaidVertex>();
   const masters = inEarlierOrder(drawing, index, index.controlPlanes).map((controlPlane) => {
     const access =

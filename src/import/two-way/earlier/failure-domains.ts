@@ -61,7 +61,8 @@ export function drawEarlierDomains(drawing: EarlierWriter, index: TopologyIndex)
   const domainShape = (domain: FailureDomain, depth: number): Shape => {
     if (depth === deepestNesting) return collapsedDomain(drawing, index, domain);
     const name = drawing.name(domain);
-    // A box around hosts that list their roles is a zone without saying so.
+    // Up to 0.3, such a zone's ID did not state its kind, because a box around hosts that list
+    // their roles is read as a zone.
     const isPlain =
       isEarlier &&
       domain.kind === 'zone' &&

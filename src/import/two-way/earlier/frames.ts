@@ -35,10 +35,16 @@ export function earlierShownLocations(
   return domainChain(index, host?.failureDomain).toReversed().slice(0, deepestNesting);
 }
 
-/** With workers in more frames than these and those of the canvas, a diagram is higher than a page. */
+/**
+ * How many frames a diagram may have beyond those of the canvas. With more, it is taller than a
+ * page.
+ */
 const mostFurtherFrames = 5;
 
-/** The locations that have a frame on the canvas or, if they are few, hold a master. */
+/**
+ * The locations that get a frame: those framed on the canvas, and those of the masters if that adds
+ * only a few.
+ */
 const framedLocations = memoizeWeak((index: TopologyIndex): ReadonlySet<FailureDomain> => {
   const ofMasters = index.controlPlanes.flatMap((each) =>
     domainChain(index, hostOf(index, each)?.failureDomain),
@@ -49,15 +55,15 @@ const framedLocations = memoizeWeak((index: TopologyIndex): ReadonlySet<FailureD
 });
 
 /**
- * The id of the frame that counts a worker, or '' outside all frames. As on the canvas, twenty racks
- * with only workers are no twenty frames.
+ * Returns the ID of the innermost framed location of a worker, or '' if there is none. As on the
+ * canvas, racks with only workers may have no frame.
  */
 export function frameOfWorker(drawing: EarlierWriter, index: TopologyIndex, host: Host): string {
   const framed = framedLocations(index);
   return earlierShownLocations(drawing, index, host).findLast((each) => framed.has(each))?.id ?? '';
 }
 
-/** The locations that a host has inside its frame, the outermost first. */
+/** Returns the locations of a host that are nested inside `frame`, the outermost first. */
 export function unframedLocations(
   drawing: EarlierWriter,
   index: TopologyIndex,
@@ -68,7 +74,7 @@ export function unframedLocations(
   return all.slice(all.findIndex(({ id }) => id === frame) + 1);
 }
 
-/** Adds the locations that workers have inside their frame to their label: `13 racks`. */
+/** Appends a summary of the workers' locations inside `frame` to the label, such as `13 racks`. */
 export function withUnframedLocations(
   drawing: EarlierWriter,
   index: TopologyIndex,

@@ -38,9 +38,9 @@ export function inEarlierOrder<Kind extends Component>(
 }
 
 /**
- * A host as one shape, the same in all views: its name, and below it the roles that the name does
- * not say, as in `cp-1` and `master, etcd`.
- * @param components those that the shape stands for. Its lines are those of the first one
+ * Draws a host as one shape: its name, and below it the roles unless the name has them, as in
+ * `cp-1` above `master, etcd`.
+ * @param components those that the shape represents. Its edges belong to the first one
  */
 export function earlierHostVertex(
   drawing: EarlierWriter,
@@ -61,8 +61,8 @@ export function earlierHostVertex(
 }
 
 /**
- * A component in a view that has one shape for each. It is drawn as its host, unless another one in
- * the view is. Then it names the host, as in `lb-1` and `on host master-1`.
+ * Draws one component as a shape. The main component of a host is drawn as that host. Any other
+ * names its host, as in `lb-1` above `on host master-1`.
  * @param shown the kinds of components that the view has
  */
 export function earlierComponentVertex(
@@ -83,7 +83,7 @@ export function earlierComponentVertex(
   return roleVertex(id, [isAlike ? role : name, ...below].join('\n'), component.kind);
 }
 
-/** Whether the workers of a location are one shape. */
+/** Whether release 0.4 merged the workers of each location into one shape. */
 export function hadManyWorkers(index: TopologyIndex): boolean {
   return index.workers.length > 6;
 }

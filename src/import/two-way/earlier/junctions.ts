@@ -1,13 +1,16 @@
 import { type Fan, mermaidVertex } from '../../../picture/mermaid/drawing.ts';
 import type { EarlierWriter } from './writer.ts';
 
-/** From the top, Mermaid draws this many lines between two layers clear of the shapes. */
+/**
+ * In a top-down diagram, Mermaid can route this many edges between two layers without crossing a
+ * shape.
+ */
 const mostDirectLines = 6;
 
 /**
- * Leads the lines from several shapes to the same targets through one dot. Otherwise Mermaid draws
- * the line from the first load balancer to the last master through the second load balancer.
- * @param port of the targets, to write into the dot
+ * Routes edges from several shapes to the same targets through one junction dot. Otherwise Mermaid
+ * draws the edge from the first load balancer to the last master through the second load balancer.
+ * @param port the targets' port, shown in the dot
  */
 export function throughJunctions(
   drawing: EarlierWriter,

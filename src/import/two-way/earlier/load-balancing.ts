@@ -38,7 +38,8 @@ export function drawEarlierLoadBalancing(drawing: EarlierWriter, index: Topology
   const masters = isEarlier ? mastersOfEndpoints(index) : index.controlPlanes;
   const shown: ComponentKind[] =
     masters.length > 0 ? ['load-balancer', 'control-plane'] : ['load-balancer'];
-  // Frames hold one layer, and the title of a box outside them has no room for a location.
+  // If the zone frames hold the masters, load balancers go outside them as plain shapes, because a
+  // box title has no room for a location.
   const isOutside = !isEarlier && grouping === 'zone' && masters.length > 0;
   const boxes: HostShape[] = [];
   for (const balancer of inEarlierOrder(drawing, index, index.loadBalancers)) {
@@ -65,7 +66,7 @@ export function drawEarlierLoadBalancing(drawing: EarlierWriter, index: Topology
   drawing.statements.push(...inFrames(drawing, index, boxes));
   drawEarlierMasters(drawing, index, masters, shapes);
   const fans = index.topology.endpoints.flatMap((endpoint) =>
-    drawing.options.beforeNotes === true && isOfBarePair(index, endpoint)
+    drawing.options.beforeNotes === true && isVipOfUnlinkedPair(index, endpoint)
       ? []
       : drawEarlierEndpoint(drawing, index, endpoint, shapes),
   );
@@ -73,7 +74,8 @@ export function drawEarlierLoadBalancing(drawing: EarlierWriter, index: Topology
     ({ id }) => forwardFans(index, id, shapes.get(id) ?? '', shapes),
   );
   const lines = throughJunctions(drawing, forwards, String(index.topology.cluster.apiServerPort));
-  // Beside lines to the masters, Mermaid would put the load balancers behind each other for VRRP.
+  // Omits VRRP edges if there are edges to masters, because Mermaid would then place one load
+  // balancer behind the other.
   const vrrp = lines.some(({ to }) => to.length > 0) ? [] : vrrpEdges(index, shapes);
   drawing.statements.push(...fanEdges([...fans, ...lines]), ...vrrp);
 }
@@ -110,7 +112,7 @@ function mastersOfEndpoints(index: TopologyIndex): readonly ControlPlane[] {
 }
 
 /** Whether an endpoint is the only VIP of at least two load balancers without any links. */
-function isOfBarePair(index: TopologyIndex, endpoint: Endpoint): boolean {
+function isVipOfUnlinkedPair(index: TopologyIndex, endpoint: Endpoint): boolean {
   if (endpoint.kind !== 'vip') return false;
   const members = vipMembers(index, endpoint);
   return (

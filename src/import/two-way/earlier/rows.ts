@@ -7,10 +7,10 @@ import type { EarlierWriter } from './writer.ts';
 export const mostMastersInRow = 8;
 
 /**
- * Puts many masters in rows inside a box, if all have the same lines. A line to the box replaces
- * those to each of them.
- * @param masters shapes of the masters, which stand alone in the drawing
- * @returns the lines that are left
+ * Groups many masters in one box if they all have the same edges. One edge to the box replaces
+ * those to each master.
+ * @param masters the IDs of their shapes, which must be at the top level
+ * @returns the remaining edges
  */
 export function mastersInRows(
   drawing: EarlierWriter,

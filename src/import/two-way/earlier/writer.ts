@@ -29,10 +29,15 @@ import type { Diagram, EarlierOptions, ShapeMeaning } from '../../../picture/mer
 const longestName = 60;
 /** Leaves room for a number within the 63 characters of a printed id. */
 const longestId = 56;
-/** How much of the beginning of a long name to keep: the first cut that tells it from the others. */
+/**
+ * The prefix lengths to try when a long name is shortened in the middle. The first that gives a
+ * unique name is used.
+ */
 const cutsInName = [29, 14, 44, 4, 54];
 
-/** Collects the statements of an earlier drawing, with the ids and names that its release gave. */
+/**
+ * Collects the Mermaid statements of a view, with the IDs and names that an earlier release used.
+ */
 export class EarlierWriter {
   readonly options: EarlierOptions;
   readonly statements: MermaidStatement[] = [];
@@ -41,7 +46,7 @@ export class EarlierWriter {
   readonly #meanings = new Map<string, ShapeMeaning>();
   readonly #lastSuffix = new Map<string, number>();
   readonly #zones = new Map<string, FailureDomain>();
-  /** Shortened names with the whole ones. */
+  /** Maps each shortened name to its full name. */
   readonly #shortNames = new Map<string, string>();
 
   readonly #domainNumbers: ReadonlyMap<string, number>;
@@ -65,15 +70,15 @@ export class EarlierWriter {
   }
 
   /**
-   * Returns a unique id: the wanted one if it is free, otherwise with a number. In place of a name
-   * whose letters an id cannot have, it is the id of the element. A number would change whenever
-   * another element is added or removed.
+   * Returns a unique Mermaid ID for `name`, adding a number if it is taken. A name with unsupported
+   * letters is replaced by the element's ID, which unlike a number stays the same when other
+   * elements change.
    */
   id(name: string, meaning?: ShapeMeaning): string {
     const [element] = meaning?.elements ?? [];
     const keepsName = element === undefined || this.options.former === true || fitsInId(name);
     const isEarlier = this.options.beforeHostIds === true;
-    // An id that is unique as it is printed cannot take that of a host away: “LB” beside “lb”.
+    // Compares IDs case-insensitively, so that “LB” cannot take the printed ID of the host “lb”.
     const keyOf = (id: string): string => (isEarlier ? id : id.toLowerCase());
     const given = keepsName ? name : element;
     const wanted = isEarlier ? given : mermaidId(mermaidId(given).slice(0, longestId));
@@ -97,7 +102,10 @@ export class EarlierWriter {
     return id;
   }
 
-  /** The id of a failure domain's box says its kind if its name does not: `zone1[FRA-1]`. */
+  /**
+   * Returns the ID for a failure domain's box. It includes the kind if the name does not, as in
+   * `zone1[FRA-1]`.
+   */
   domainId(domain: FailureDomain): string {
     const name = this.name(domain);
     const saysKind = name.toLowerCase().includes(domain.kind) || this.options.beforeNotes === true;
@@ -135,7 +143,10 @@ export class EarlierWriter {
     return address === undefined ? title : `${title} (${address})`;
   }
 
-  /** Like {@link titleAt}, but with the address on its own line. A device says there that it is one. */
+  /**
+   * Like {@link titleAt}, but with the address on its own line. An appliance gets “your device”
+   * instead.
+   */
   labelAt(label: string, host: Host | undefined): string {
     if (host !== undefined && isDevice(host.id)) return `${label}\nyour device`;
     const address = this.addressOf(host);
@@ -160,9 +171,9 @@ export class EarlierWriter {
         : cutsInName.map((head) =>
             cut(head, characters.slice(characters.length - longestName + 1 + head).join('')),
           );
-    const free = (short: string): boolean => (this.#shortNames.get(short) ?? text) === text;
-    let short = candidates.find(free) ?? candidates[0] ?? text;
-    for (let n = 2; this.options.former !== true && !free(short); n += 1) {
+    const isAvailable = (short: string): boolean => (this.#shortNames.get(short) ?? text) === text;
+    let short = candidates.find(isAvailable) ?? candidates[0] ?? text;
+    for (let n = 2; this.options.former !== true && !isAvailable(short); n += 1) {
       short = cut(longestName - 5, ` ${n}`);
     }
     this.#shortNames.set(short, text);
@@ -173,7 +184,7 @@ export class EarlierWriter {
     return renderMessage(message(text, data), this.options.language);
   }
 
-  /** Drops a remark about the diagram, because nobody sees an earlier drawing. */
+  /** Ignores remarks, because this diagram is only used for comparison and never shown. */
   note(): void {}
 
   /**
@@ -204,7 +215,7 @@ export class EarlierWriter {
     };
   }
 
-  /** The outermost shapes inside zones, in one box per zone. */
+  /** Returns the statements with their top-level shapes grouped into one box per zone. */
   #inZones(): MermaidStatement[] {
     const inside = new Map<string, MermaidStatement[]>();
     const statements: MermaidStatement[] = [];
