@@ -12,7 +12,7 @@ import {
 
 type Call = (...values: Value[]) => Value;
 
-const identity: Call = (value) => value;
+const firstArgument: Call = (value) => value;
 const withTextArgs =
   (call: (...texts: string[]) => Value): Call =>
   (...values) => {
@@ -61,9 +61,9 @@ const functions: Readonly<Record<string, Call>> = {
     ),
   list: (...items) => items,
   toset: (list) => (isList(list) ? [...new Set(list)] : undefined),
-  tolist: identity,
-  tomap: identity,
-  try: identity,
+  tolist: firstArgument,
+  tomap: firstArgument,
+  try: firstArgument,
   tostring: hclText,
   tonumber: hclNumber,
   coalesce: (...values) => values.find((value) => value !== null && value !== ''),
