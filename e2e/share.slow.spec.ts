@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { receivedTexts } from '../src/page/app/receive-design.ts';
 import { readLink } from '../src/design/share/read-link.ts';
-import { wordOfLink } from '../src/design/share/word-of-link.ts';
+import { encodedDesignInLink } from '../src/design/share/word-of-link.ts';
 import { expect, test, withoutFileAccess } from './fixtures.ts';
 import { label, namedBy, partOfLabel } from './labels.ts';
 import { DesignerPage } from './pages/designer-page.ts';
@@ -116,7 +116,7 @@ test('an unreadable link gives one message and changes nothing', async ({ design
   };
   const follow = async (address: string): Promise<void> => {
     await page.goto(address);
-    const told = refusal(wordOfLink(address) ?? '');
+    const told = refusal(encodedDesignInLink(address) ?? '');
     await expect(told).toHaveCount(1);
     expect(new URL(page.url()).hash).toBe('');
     await told.getByRole('button', namedBy('app:toasts.dismiss')).click();

@@ -14,7 +14,7 @@ import type { Topology } from '../design/model/topology.ts';
 import { isUnknown, listedUnknown, type FactId } from '../design/model/unknown.ts';
 import { openValueName, openValues, type OpenValue } from '../design/site/open-values.ts';
 import { buildSite } from '../design/site/site.ts';
-import { asFound } from '../verdict/unknown/as-found.ts';
+import { addAsExisting } from '../verdict/unknown/as-found.ts';
 import { addPartner } from '../verdict/unknown/best-case.ts';
 import { addProxies } from './load-balancer/with-proxies.ts';
 
@@ -64,7 +64,7 @@ export function completeDesign(topology: Topology): CompleteDesign {
   const draft = new DesignDraft(start);
   const sharesVip = isUnknown(topology, 'load-balancers') && start.loadBalancers.length > 1;
   const isEndpointOpen = isUnknown(topology, 'endpoint');
-  if (sharesVip) asFound(start, addPartner)(draft);
+  if (sharesVip) addAsExisting(start, addPartner)(draft);
   const drawn = draft.index;
   const proxies = addProxies(draft);
   const open = openValues(drawn);

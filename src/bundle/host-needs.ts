@@ -6,7 +6,7 @@ import { assignment, sh } from '../format/shell.ts';
 import type { ExportContext } from './exporter.ts';
 import { printInterfaceWith } from './install/find-interface.ts';
 import { nodeTag } from './kubernetes/versions.ts';
-import { ofHost } from './kubernetes/with-kept-fields.ts';
+import { keptHostFields } from './kubernetes/with-kept-fields.ts';
 import { findsInterface, interfaceOf } from './load-balancer/keepalived.ts';
 import { hasHolders } from '../design/model/schema/endpoint-traits.ts';
 
@@ -93,7 +93,7 @@ function requirementVariables({ index, site }: ExportContext, at: SiteHost): str
 function hasMasterCheck({ controlPlanes }: Site, at: SiteHost, check: string): boolean {
   if (at.controlPlane === undefined) return false;
   const kind = at === controlPlanes[0] ? 'InitConfiguration' : 'JoinConfiguration';
-  const registration = ofHost(kind, at.host.kubeadm)['nodeRegistration'];
+  const registration = keptHostFields(kind, at.host.kubeadm)['nodeRegistration'];
   const ignored = isRecord(registration) ? [registration['ignorePreflightErrors']].flat() : [];
   return !ignored.some(
     (name) => typeof name === 'string' && ['all', check].includes(name.toLowerCase()),

@@ -14,7 +14,7 @@ import { namedPluginOf } from '../design/site/network-plugin.ts';
 import { usesProxy } from '../design/site/proxy.ts';
 import type { SiteHost } from '../design/site/site.ts';
 import { k0sBastion } from './distributions/k0s.ts';
-import { bringsPodNetwork } from './distributions/nodes.ts';
+import { userInstallsPodNetwork } from './distributions/nodes.ts';
 import type { ExportContext } from './exporter.ts';
 import { clusterEtcd } from './kubernetes/etcd-access.ts';
 
@@ -111,7 +111,7 @@ function hostsWithIgnoredInterface(id: InstallerId, { index, site }: ExportConte
       return isCommon && id !== 'kubekey' && id !== 'kubeasz' ? holders : [];
     }),
   );
-  const hasFlannel = id === 'k3s' && !bringsPodNetwork(index.topology.cluster);
+  const hasFlannel = id === 'k3s' && !userInstallsPodNetwork(index.topology.cluster);
   return site.hosts.filter(
     ({ host, controlPlane, worker, etcd }) =>
       host.interface !== exampleInterface &&

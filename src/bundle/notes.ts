@@ -10,7 +10,7 @@ export interface AbsentFile {
 }
 
 /** Returns a key that is equal for notes with the same text, whatever file they are about. */
-export function sameText(note: Note): string {
+export function noteTextKey(note: Note): string {
   return JSON.stringify([note.text.en, note.data]);
 }
 
@@ -26,7 +26,7 @@ export function absentFiles(
     const { path, text, data } = note;
     if (note.absent !== true || path === undefined || there.has(path)) continue;
     const known = reasons.get(path) ?? new Map<string, Message>();
-    reasons.set(path, known.set(sameText(note), message(text, data)));
+    reasons.set(path, known.set(noteTextKey(note), message(text, data)));
   }
   return Array.from(reasons, ([path, each]) => ({ path, reasons: [...each.values()] })).toSorted(
     (a, b) => (a.path < b.path ? -1 : 1),
@@ -47,7 +47,7 @@ export function absentFileNote(at: SiteHost, path: `/${string}`, said: Message):
  * Creates notes on files of a host that are missing for the same reasons as `cause`. Empty if
  * `cause` is not missing.
  */
-export function absentWith(
+export function dependentFileNotes(
   at: SiteHost,
   cause: `/${string}`,
   paths: readonly `/${string}`[],

@@ -25,7 +25,7 @@ import { mainCluster } from './same-things.ts';
  * Plans the steps that add what the running design lacks on the hosts that `isMeant` selects: load
  * balancers, endpoints, external etcd members, masters and workers.
  */
-export function addAll(draft: PlanDraft, isMeant: (host: string) => boolean): void {
+export function planArrivals(draft: PlanDraft, isMeant: (host: string) => boolean): void {
   const free = new Set(
     draft.goal.hosts.flatMap(({ id }) =>
       isMeant(id) && canTakeTargetRoles(draft, id) ? [id] : [],

@@ -1,6 +1,6 @@
 import type { Component } from '../design/model/topology.ts';
-import { addAll } from './arrivals.ts';
-import { removeAll } from './departures.ts';
+import { planArrivals } from './arrivals.ts';
+import { planDepartures } from './departures.ts';
 import type { PlanDraft } from './draft.ts';
 import { withoutElements } from './evolve.ts';
 import { canTakeTargetRoles } from './host-roles.ts';
@@ -27,8 +27,8 @@ export function changeRoles(draft: PlanDraft, isMeant: (coming: Component) => bo
     if (next === undefined) return;
     const { steps } = draft;
     const before = steps.length;
-    removeAll(draft, (host) => host === next.host);
-    addAll(draft, (host) => host === next.host);
+    planDepartures(draft, (host) => host === next.host);
+    planArrivals(draft, (host) => host === next.host);
     if (steps.length === before) return;
   }
 }

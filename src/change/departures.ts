@@ -15,7 +15,7 @@ import { surplusComponents } from './hosts.ts';
  * Plans the removal of all components that the target design lacks, on the hosts that `isMeant`
  * selects.
  */
-export function removeAll(draft: PlanDraft, isMeant: (host: string) => boolean): void {
+export function planDepartures(draft: PlanDraft, isMeant: (host: string) => boolean): void {
   // Load balancers first, because the old ones do not forward to the new masters.
   for (const balancer of surplusComponents(draft, 'load-balancer')) {
     if (isMeant(balancer.host)) removeLoadBalancer(draft, balancer);
@@ -31,7 +31,7 @@ export function removeAll(draft: PlanDraft, isMeant: (host: string) => boolean):
 }
 
 /** Removes API endpoints that the target design does not have. */
-export function removeWaysIn(draft: PlanDraft): void {
+export function removeOldEndpoints(draft: PlanDraft): void {
   const wanted = new Set(draft.goal.endpoints.map(({ id }) => id));
   for (const endpoint of draft.now.endpoints) {
     if (wanted.has(endpoint.id)) continue;

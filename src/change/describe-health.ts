@@ -11,7 +11,7 @@ const texts = {
 } satisfies Record<string, Localized>;
 
 /** `etcd 3 of 3 up, quorum 2, 1 may fail · API available`. */
-export function describeStanding({ api, etcd, spareMembers }: ClusterHealth): Message {
+export function describeClusterHealth({ api, etcd, spareMembers }: ClusterHealth): Message {
   const answers =
     api === 'unavailable' ? texts.away : api === 'partial' ? texts.partial : texts.api;
   if (etcd === null) return message(answers);

@@ -7,7 +7,7 @@ import { isUnknown } from '../design/model/unknown.ts';
 import { buildSite, type Site, type SiteHost } from '../design/site/site.ts';
 import { withoutStops, stopsOf, type Stop } from '../verdict/conditions/stops.ts';
 import type { ChangeStep, PlanFiles, ClusterHealth, PlanStepKind } from './change-plan.ts';
-import { withoutEmptyPlaces } from './evolve.ts';
+import { withoutUnusedDomains } from './evolve.ts';
 import { Assessor } from './cluster-health.ts';
 import { withBlanksFilled } from './descriptive-changes.ts';
 import { InstalledFiles } from './installed-files.ts';
@@ -210,7 +210,7 @@ export class PlanDraft {
   }
 
   #become(topology: Topology): void {
-    this.#index = indexTopology(withoutEmptyPlaces(topology, this.goal));
+    this.#index = indexTopology(withoutUnusedDomains(topology, this.goal));
     this.#assessor = this.#assess(this.#index);
     this.#site = this.siteOf(this.#index.topology);
   }

@@ -225,7 +225,7 @@ export function withLinks(
  * location in the target design loses its own, unless an endpoint such as a cloud load balancer
  * still uses locations.
  */
-export function withoutEmptyPlaces(now: Topology, goal: Topology): Topology {
+export function withoutUnusedDomains(now: Topology, goal: Topology): Topology {
   const served = now.endpoints.flatMap(locationsOf);
   const wanted = new Map(goal.hosts.map((host) => [host.id, host]));
   const hosts = now.hosts.map((host) => {

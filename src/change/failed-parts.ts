@@ -33,7 +33,7 @@ export function failedPartNotes(failed: readonly Host[]): Message[] {
  * Clears the imported `faults` of target hosts that have the name of a lost host, because they are
  * its new replacements.
  */
-export function withSoundSuccessors(
+export function withHealthyReplacements(
   from: Topology,
   to: Topology,
   dead: readonly string[] = [],

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Topology } from '../design/model/topology.ts';
 import { withAddressesByName } from '../testing/planned.ts';
-import { saidWith, watchedHosts } from '../testing/simulated-cluster.ts';
+import { expectExitStatus, watchedHosts } from '../testing/simulated-cluster.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { checkedPlan } from './checked-plan.ts';
 import { planBundle } from './plan-bundle.ts';
@@ -38,39 +38,39 @@ it('begins no plan with an outdated design, a lost host that runs, or a foreign 
       const design = (workers: number) => designOf(shape, workers);
       const hosts = watchedHosts(design(1));
       hosts.happen('cluster/dns');
-      saidWith(0, hosts.setup());
+      expectExitStatus(0, hosts.setup());
       hosts.exportDesign(design(2));
       const start = (from: number, to: number, dead: string[] = []) => {
         const plan = checkedPlan(design(from), design(to), { dead });
         hosts.unpack('plan', planBundle(plan, { from: 'a', to: 'b' }, 'en'));
         return hosts.run('sh plan/change.sh', { input: 'yes\n' });
       };
-      expect(saidWith(3, start(2, 3))).toMatch(/^This plan does not start from/);
-      expect(saidWith(1, start(1, 1, ['host-lb2']))).toContain('they still run');
+      expect(expectExitStatus(3, start(2, 3))).toMatch(/^This plan does not start from/);
+      expect(expectExitStatus(1, start(1, 1, ['host-lb2']))).toContain('they still run');
 
       hosts.happen(`worker-2/${shape.data}`);
       const before = hosts.filesOn('worker-2');
-      expect(saidWith(3, start(1, 2))).toContain('belong to another cluster');
+      expect(expectExitStatus(3, start(1, 2))).toContain('belong to another cluster');
       expect(hosts.filesOn('worker-2')).toEqual(before);
 
       // Another cluster can have the same name.
       hosts.happen('worker-2/etc/quorate/cluster', 'shop\n');
-      expect(saidWith(3, start(1, 2))).toContain('belong to another cluster');
+      expect(expectExitStatus(3, start(1, 2))).toContain('belong to another cluster');
       hosts.forget('worker-2/etc/quorate');
 
       // The host responds only after the plan has begun.
       hosts.happen('worker-2/off');
-      saidWith(1, start(1, 2));
+      expectExitStatus(1, start(1, 2));
       hosts.forget('worker-2/off');
-      expect(saidWith(3, start(1, 2))).toContain('belong to another cluster');
+      expect(expectExitStatus(3, start(1, 2))).toContain('belong to another cluster');
       expect(hosts.filesOn('worker-2')).toEqual(before);
 
       hosts.wipe('worker-2');
-      saidWith(0, start(1, 2));
+      expectExitStatus(0, start(1, 2));
       // Simulates a host that an unfinished plan has joined: its marker has the cluster's name, but
       // not yet the masters.
       hosts.forget('worker-2/etc/quorate/masters');
-      saidWith(0, start(1, 2));
+      expectExitStatus(0, start(1, 2));
     }),
     {
       numRuns: 4,

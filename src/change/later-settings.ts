@@ -9,7 +9,7 @@ const later =
  * Returns a note on changed kubeadm settings that the plan does not apply to running nodes, such as
  * those of the kubelet.
  */
-export function laterSettings(
+export function unappliedSettingNotes(
   now: KubeadmFields | undefined,
   goal: KubeadmFields | undefined,
 ): Message[] {

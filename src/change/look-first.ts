@@ -11,7 +11,7 @@ import { livingMaster } from './hosts.ts';
 import { livingMember } from './members.ts';
 import { serverOf } from './steps/api-responds.ts';
 import { createCertificates } from './steps/certificates.ts';
-import { kubeadmSettings, askInstaller } from './steps/install-files.ts';
+import { kubeadmSettings, compareHostFiles } from './steps/install-files.ts';
 
 /**
  * Extends the first step with commands that show where the real hosts differ from the design, which
@@ -19,7 +19,7 @@ import { kubeadmSettings, askInstaller } from './steps/install-files.ts';
  * @param draft the finished plan for a running cluster
  * @param start a draft in the state before the first step
  */
-export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
+export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
   const master = livingMaster(start);
   const [first, ...more] = draft.steps;
   const [files] = draft.files;
@@ -92,7 +92,7 @@ export function lookFirst(draft: PlanDraft, start: PlanDraft): void {
       stepText({
         en: 'install.sh replaces whole files. This command shows the differences and changes nothing. If the hosts have settings that you still need, such as other services behind the same load balancer, first add them to the files in every `files-…` folder.',
       }),
-      commandsWithOutput(...hosts.flatMap((at) => askInstaller(at, folder, '--dry-run'))),
+      commandsWithOutput(...hosts.flatMap((at) => compareHostFiles(at, folder, '--dry-run'))),
     ],
   };
 }

@@ -128,7 +128,7 @@ function clientsMustMove(today: ApiEndpoint, front: ApiEndpoint): boolean {
  * If the running design has no endpoint, adds one for its first load balancer or master, which
  * clients use now. Otherwise new hosts would join through the target's endpoint before it works.
  */
-export function keepWayIn(draft: PlanDraft): void {
+export function addImplicitEndpoint(draft: PlanDraft): void {
   const { now, goal, index, site } = draft;
   const [first] = [...index.loadBalancers, ...index.controlPlanes];
   const front = buildSite(indexTopology(goal)).endpoint;

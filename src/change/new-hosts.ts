@@ -1,6 +1,6 @@
 import type { Host } from '../design/model/topology.ts';
-import { addAll } from './arrivals.ts';
-import { removeAll } from './departures.ts';
+import { planArrivals } from './arrivals.ts';
+import { planDepartures } from './departures.ts';
 import type { PlanDraft } from './draft.ts';
 import { changeRoles } from './change-roles.ts';
 import { withoutElements } from './evolve.ts';
@@ -23,20 +23,20 @@ export function addNewHosts(draft: PlanDraft, clients: Clients): void {
     return old === undefined || draft.index.hosts.has(host.id) ? [] : [{ old, id: host.id }];
   });
   const later = new Set(pairs.map(({ id }) => id));
-  addAll(draft, (host) => !later.has(host));
+  planArrivals(draft, (host) => !later.has(host));
   for (const group of oneByOne(draft, pairs)) {
     const [olds, news] = [new Set(group.map(({ old }) => old)), new Set(group.map(({ id }) => id))];
     const going = draft.now.components.flatMap(({ id, host }) => (olds.has(host) ? [id] : []));
     if (!draft.wouldServe(withoutElements(draft.now, draft.goal, going))) clients.handOverEarly();
-    removeAll(draft, (host) => olds.has(host));
-    addAll(draft, (host) => news.has(host));
+    planDepartures(draft, (host) => olds.has(host));
+    planArrivals(draft, (host) => news.has(host));
   }
   // Changes hosts into external etcd members and load balancers now, because these must exist
   // before the masters and clients switch to them.
   changeRoles(draft, ({ id, kind }) =>
     kind === 'etcd' ? !draft.pods.has(id) : kind === 'load-balancer',
   );
-  addAll(draft, () => true);
+  planArrivals(draft, () => true);
 }
 
 interface Pair {

@@ -5,7 +5,7 @@ import type { ClusterHealth, ChangeStep } from './change-plan.ts';
  * Merges each step that leaves the API down with the following ones, up to the step that brings it
  * back. So the operator does not pause during the outage, and the script asks only once.
  */
-export function withShortOutages(
+export function mergeOutageSteps(
   start: ClusterHealth,
   steps: readonly ChangeStep[],
 ): readonly ChangeStep[] {

@@ -14,7 +14,7 @@ import { joinWithSpaces, withLabel } from '../report/blocks/inline.ts';
 import { printMarkdown } from '../report/blocks/print-markdown.ts';
 import { printTerminal } from '../report/blocks/print-terminal.ts';
 import type { ChangeStep, CheckedPlan, PlanProblem } from './change-plan.ts';
-import { describeStanding, hasWorseMoment } from './describe-health.ts';
+import { describeClusterHealth, hasWorseMoment } from './describe-health.ts';
 
 export const planTexts = {
   title: { en: 'From {from} to {to}' },
@@ -100,7 +100,7 @@ export function planText(plan: CheckedPlan, language: Language): string {
 }
 
 function describeStart({ steps, obstacles, notes, start }: CheckedPlan): BlockPart {
-  if (steps.length > 0) return withLabel(planTexts.before, describeStanding(start));
+  if (steps.length > 0) return withLabel(planTexts.before, describeClusterHealth(start));
   return obstacles.length === 0 && (notes.length === 0 ? planTexts.none : planTexts.noSteps);
 }
 
@@ -109,8 +109,8 @@ function describeEffects(step: ChangeStep): BlockPart {
   return [
     [...warnings, ...(noReturn ? [planTexts.noReturn] : [])].map(warningBlock),
     listBlock([
-      ...(hasWorseMoment(step) ? [withLabel(planTexts.during, describeStanding(during))] : []),
-      withLabel(planTexts.after, describeStanding(after)),
+      ...(hasWorseMoment(step) ? [withLabel(planTexts.during, describeClusterHealth(during))] : []),
+      withLabel(planTexts.after, describeClusterHealth(after)),
     ]),
   ];
 }

@@ -19,7 +19,7 @@ import { resolveElement } from './names.ts';
 import type { OutputFile } from './output/write-output.ts';
 import { asPage, needsHugoLink, pictureOfPage } from './page-files.ts';
 import { painter } from './picture/painter.ts';
-import { playedFrom, scenarioOptions } from './scenario-options.ts';
+import { scenarioFromOptions, scenarioOptions } from './scenario-options.ts';
 import { sharedTexts } from './shared-texts.ts';
 import { choiceOption, formatNames, formatOfFile } from './view-arguments.ts';
 
@@ -117,7 +117,7 @@ function simulateFromOptions(
   options: OptionValues,
 ): PlayedScenario | undefined {
   if (Object.keys(scenarioOptions).every((name) => options[name] === undefined)) return undefined;
-  const { scenario, steps } = playedFrom(index, options);
+  const { scenario, steps } = scenarioFromOptions(index, options);
   const told = steps === null ? [] : [...explainSteps(index, steps)];
   return { scenario, report: told.at(-1) ?? explainScenario(index, scenario) };
 }

@@ -5,7 +5,7 @@ import {
   localizedTexts,
   renderMessage,
   message,
-  inTurn,
+  joinMessagesWith,
   inLanguage,
   type Language,
   type Message,
@@ -73,7 +73,7 @@ export async function readNamed(
     );
   } catch (error) {
     if (!(error instanceof CliError) || candidates.some(({ result }) => result.ok)) throw error;
-    throw new CliError(inTurn(sharedTexts.lines, [plainMessage(noDesign), error.reason]));
+    throw new CliError(joinMessagesWith(sharedTexts.lines, [plainMessage(noDesign), error.reason]));
   }
 }
 

@@ -1,6 +1,6 @@
 import { localizedTexts } from '../design/model/message.ts';
 import type { CheckedPlan } from '../change/change-plan.ts';
-import { describeStanding, hasWorseMoment } from '../change/describe-health.ts';
+import { describeClusterHealth, hasWorseMoment } from '../change/describe-health.ts';
 import { planTexts, problemText } from '../change/plan-report.ts';
 import type { Voice } from './edit/voice.ts';
 
@@ -15,7 +15,7 @@ const texts = localizedTexts({
  */
 export function planSummary(plan: CheckedPlan, { say, tell }: Voice): string[] {
   const { obstacles, problems, notes, start, steps } = plan;
-  const before = say(texts.state, { label: planTexts.before, state: describeStanding(start) });
+  const before = say(texts.state, { label: planTexts.before, state: describeClusterHealth(start) });
   const nothing =
     obstacles.length > 0 ? [] : [say(notes.length === 0 ? planTexts.none : planTexts.noSteps)];
   return [
@@ -30,7 +30,12 @@ export function planSummary(plan: CheckedPlan, { say, tell }: Voice): string[] {
         // `unavailable` API.
         ...(step.losesApi && step.during.api !== 'unavailable' ? [say(texts.down)] : []),
         ...(hasWorseMoment(step)
-          ? [say(texts.state, { label: planTexts.during, state: describeStanding(step.during) })]
+          ? [
+              say(texts.state, {
+                label: planTexts.during,
+                state: describeClusterHealth(step.during),
+              }),
+            ]
           : []),
         ...(step.noReturn ? [say(planTexts.noReturn)] : []),
         ...step.warnings.map(tell),

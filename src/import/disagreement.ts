@@ -33,7 +33,11 @@ export function isUndecided({ about, claims }: Disagreement, topology: Topology)
 }
 
 /** Returns the edit that applies the value of `claim` to the design. */
-export function followFile({ about }: Disagreement, claim: Claim, topology: Topology): Command {
+export function applyClaimCommand(
+  { about }: Disagreement,
+  claim: Claim,
+  topology: Topology,
+): Command {
   const { value, text, place } = claim;
   const commands: Command[] =
     about === 'port'

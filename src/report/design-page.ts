@@ -6,7 +6,7 @@ import { describeUnknown } from '../verdict/diagnostics/unknown-facts.ts';
 import { svgMarkup, type SvgElement } from '../format/svg-element.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import {
-  inTurn,
+  joinMessagesWith,
   localizedTexts,
   message,
   type Language,
@@ -95,7 +95,7 @@ export function designPage(index: TopologyIndex, language: Language): DesignPage
     lead: blocksOf(
       generalNoteBlocks(index.topology),
       caption.verdict !== '' &&
-        joinWithSpaces(strongText(caption.verdict), inTurn(texts.sentences, more)),
+        joinWithSpaces(strongText(caption.verdict), joinMessagesWith(texts.sentences, more)),
     ),
     picture: pictureOf(index, caption, language),
     diagram: drawShortView(index, firstViewOf(index), { language, components: false }).text,

@@ -12,7 +12,7 @@ import type { Topology } from '../design/model/topology.ts';
  * Whether the verdict reflects an error that a rule found, as an outage, a refused installation or
  * a lower tolerance. Missing values, and errors for which `apiWorks` gives a reason, are exempt.
  */
-export function isCounted(
+export function isReflectedInVerdict(
   { id, apiWorks, lastResort }: Rule,
   design: Topology,
   found: Diagnostic,

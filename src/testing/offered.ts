@@ -32,7 +32,7 @@ export function offersOf(family: OfferFamily, topology: Topology): Made[] {
 }
 
 /** Number of components of a kind per failure domain: `{ 'zone-a': 2, … }`. */
-export function heldBy(
+export function countPerDomain(
   index: TopologyIndex,
   kind: 'load-balancer' | 'control-plane' | 'etcd',
 ): Record<string, number> {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { stepScriptFiles, type StepScript } from '../bundle/runner/step-script.ts';
 import { byHand, stepCommands, type Step } from '../bundle/shell/step.ts';
 import { verbatim } from '../design/model/message.ts';
-import { saidWith, shopDesign, type SimulatedHosts } from './simulated-cluster.ts';
+import { expectExitStatus, shopDesign, type SimulatedHosts } from './simulated-cluster.ts';
 
 /** A state of the hosts and of the bundle, in which `stops.slow.test.ts` starts a script. */
 export interface RunnerSituation {
@@ -110,7 +110,7 @@ export const setupSituations: Readonly<Record<string, RunnerSituation>> = {
     start: 'bare',
     arrange: (hosts) => {
       hosts.happen('master-1/fails');
-      saidWith(1, hosts.setup());
+      expectExitStatus(1, hosts.setup());
     },
     step: 'First master',
   },
@@ -186,8 +186,8 @@ function withPlan(plan: SmallPlan, later: RunnerSituation = {}): RunnerSituation
     ...later,
     arrange: (hosts) => {
       hosts.unpack('bundle', files);
-      saidWith(0, hosts.run(records));
-      if (plan.ran !== undefined) saidWith(0, hosts.run(`sh bundle/change.sh ${plan.ran}`));
+      expectExitStatus(0, hosts.run(records));
+      if (plan.ran !== undefined) expectExitStatus(0, hosts.run(`sh bundle/change.sh ${plan.ran}`));
       later.arrange?.(hosts);
     },
   };

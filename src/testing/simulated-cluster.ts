@@ -31,14 +31,14 @@ export function watchedHosts(design: Topology): SimulatedHosts {
 }
 
 /** Returns a script's output. Throws with that output if the exit status is not `status`. */
-export function saidWith(status: number, ran: ReturnType<SimulatedHosts['setup']>): string {
+export function expectExitStatus(status: number, ran: ReturnType<SimulatedHosts['setup']>): string {
   if (ran.status !== status) throw new Error(`Status ${ran.status}, not ${status}:\n${ran.said}`);
   return ran.said;
 }
 
 export function installedHosts(design: Topology): SimulatedHosts {
   const hosts = watchedHosts(design);
-  saidWith(0, hosts.setup());
+  expectExitStatus(0, hosts.setup());
   return hosts;
 }
 

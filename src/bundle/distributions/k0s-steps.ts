@@ -4,7 +4,7 @@ import { sh } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { makeSecretsFolder, type DistributionGuide } from './distribution.ts';
 import { k0sctlPath, k0sPasswordVariable } from './k0s.ts';
-import { bringsPodNetwork, clientUrl, mastersVip, type ClusterNodes } from './nodes.ts';
+import { userInstallsPodNetwork, clientUrl, mastersVip, type ClusterNodes } from './nodes.ts';
 import { closingReadmeSteps } from './closing.ts';
 
 const texts = localizedTexts({
@@ -38,7 +38,7 @@ export function k0sGuide(nodes: ClusterNodes): DistributionGuide {
         texts.apply,
         `k0sctl apply ${config} --dry-run`,
         // `--no-wait`, because no node is Ready until the user has installed the pod network.
-        `k0sctl apply ${config}${bringsPodNetwork(cluster) ? ' --no-wait' : ''}`,
+        `k0sctl apply ${config}${userInstallsPodNetwork(cluster) ? ' --no-wait' : ''}`,
       ],
       [
         texts.kubeconfig,

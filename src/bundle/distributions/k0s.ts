@@ -11,7 +11,7 @@ import { describeNode } from '../../design/site/node-description.ts';
 import { printYaml, type YamlValue } from '../../format/yaml.ts';
 import type { BundleFile } from '../exporter.ts';
 import {
-  bringsPodNetwork,
+  userInstallsPodNetwork,
   commonInterface,
   distributionEtcdFlags,
   flagMapping,
@@ -143,7 +143,7 @@ function clusterSpec(nodes: ClusterNodes): YamlValue {
       etcd: unlessBlank({ extraArgs: extraArgs(distributionEtcdFlags(nodes)) }),
     },
     network: {
-      provider: bringsPodNetwork(cluster) ? 'custom' : 'kuberouter',
+      provider: userInstallsPodNetwork(cluster) ? 'custom' : 'kuberouter',
       podCIDR,
       serviceCIDR,
       dualStack: isDual ? { enabled: true, IPv6podCIDR, IPv6serviceCIDR } : undefined,

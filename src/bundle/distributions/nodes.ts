@@ -103,7 +103,7 @@ export function commonInterface(
 }
 
 /** Whether the user installs the pod network, so that the installer's own must be off. */
-export function bringsPodNetwork(cluster: Cluster): boolean {
+export function userInstallsPodNetwork(cluster: Cluster): boolean {
   return networkPluginOf(cluster).kind !== 'built-in';
 }
 

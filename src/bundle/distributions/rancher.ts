@@ -15,7 +15,7 @@ import { hostFile } from '../files.ts';
 import { auditPolicyText } from '../kubernetes/audit-policy.ts';
 import { kubeVipDaemonSet } from './kube-vip-daemon-set.ts';
 import {
-  bringsPodNetwork,
+  userInstallsPodNetwork,
   clientHost,
   commonInterface,
   distributionEtcdFlags,
@@ -131,7 +131,7 @@ export function serversJoinAtEndpoint(nodes: ClusterNodes): boolean {
 
 function nodeSettings(id: RancherId, nodes: ClusterNodes, at: AddressedHost): Keys {
   const { name, ips, labels } = describeNode(nodes.index, at);
-  const hasFlannel = id === 'k3s' && !bringsPodNetwork(nodes.cluster);
+  const hasFlannel = id === 'k3s' && !userInstallsPodNetwork(nodes.cluster);
   return {
     'node-name': name,
     'node-ip': ips.join(),
@@ -159,7 +159,7 @@ function roleSettings(nodes: ClusterNodes, at: AddressedHost): Keys {
 function sharedSettings(id: RancherId, nodes: ClusterNodes): Keys {
   const { cluster } = nodes;
   const pods = orderedNetworks(cluster, 'podSubnets');
-  const isOwn = bringsPodNetwork(cluster);
+  const isOwn = userInstallsPodNetwork(cluster);
   const auditLog = cluster.auditLog === true && usesAuditPolicy(cluster);
   return {
     'token-file': `${rancherFolder(id)}/token`,

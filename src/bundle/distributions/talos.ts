@@ -7,7 +7,7 @@ import { describeNode } from '../../design/site/node-description.ts';
 import { printYaml, type YamlValue } from '../../format/yaml.ts';
 import type { BundleFile } from '../exporter.ts';
 import {
-  bringsPodNetwork,
+  userInstallsPodNetwork,
   clientUrl,
   distributionEtcdFlags,
   flagMapping,
@@ -68,7 +68,7 @@ function commonPatch(nodes: ClusterNodes): YamlValue[] {
           dnsDomain: cluster.dnsDomain,
           podSubnets: unlessEmpty(orderedNetworks(cluster, 'podSubnets')),
           serviceSubnets: unlessEmpty(orderedNetworks(cluster, 'serviceSubnets')),
-          cni: bringsPodNetwork(cluster) ? { name: 'none' } : undefined,
+          cni: userInstallsPodNetwork(cluster) ? { name: 'none' } : undefined,
         },
       },
     },

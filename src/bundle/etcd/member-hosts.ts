@@ -2,7 +2,7 @@ import type { BundleFile, ExportContext, Note, Remarks } from '../exporter.ts';
 import { pathsOn } from '../files.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { kubeadmFolder } from '../shell/remote.ts';
-import { absentWith } from '../notes.ts';
+import { dependentFileNotes } from '../notes.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { etcdEnvPath } from './etcd.ts';
 
@@ -27,8 +27,8 @@ export function absentOnMembers(
 ): Note[] {
   const cause = stackedMasterFile(context);
   return context.site.hosts.flatMap((at) => [
-    ...absentWith(at, etcdEnvPath, paths, remarks),
-    ...(cause === undefined ? [] : absentWith(at, cause, paths, remarks)),
+    ...dependentFileNotes(at, etcdEnvPath, paths, remarks),
+    ...(cause === undefined ? [] : dependentFileNotes(at, cause, paths, remarks)),
   ]);
 }
 

@@ -50,7 +50,7 @@ export type OwnEndpoint = 'api-server' | { readonly proxyPort: number };
  * Returns the line of install.sh that writes the names of the API and the other hosts to
  * `/etc/hosts`.
  */
-export function installNames(own: OwnEndpoint | undefined): string {
+export function updateEtcHostsLine(own: OwnEndpoint | undefined): string {
   if (own === undefined) return 'update_etc_hosts';
   return own === 'api-server'
     ? 'update_etc_hosts_for_own_api_server'

@@ -5,7 +5,7 @@ import {
   installers,
   installerOf,
   answersReadyz,
-  outsideAsksReadyz,
+  canOutsideCheckReadyz,
   type InstallerId,
 } from '../../design/model/installer.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
@@ -189,7 +189,7 @@ function endpointSetupSteps({ index }: ExportContext, written: readonly BundleFi
   const hasFile = (path: string): boolean => fileAt(path, written) !== undefined;
   const target = inlineCode(`tcp/${cluster.apiServerPort}`);
   const ports = furtherPortNames(index).map((port) => inlineCode(port));
-  const check = outsideAsksReadyz(cluster) ? texts.readyz : texts.tcp;
+  const check = canOutsideCheckReadyz(cluster) ? texts.readyz : texts.tcp;
   return [
     ...(hasFile(networkTeamPage) ? [message(texts.team)] : []),
     ...written.flatMap(({ path }) =>

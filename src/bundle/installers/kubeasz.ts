@@ -16,7 +16,7 @@ import { addressInFamily, type SiteHost } from '../../design/site/site.ts';
 import {
   nodeGroups,
   releaseComment,
-  withoutGroups,
+  missingInventoryResult,
   type NodeGroups,
   type ToolNode,
 } from './node-groups.ts';
@@ -50,7 +50,7 @@ export const kubeaszExporter: Exporter = {
   title: { en: 'kubeasz hosts' },
   export: (context) => {
     const groups = nodeGroups(context);
-    if (groups === undefined) return withoutGroups(context, hostFiles.kubeasz);
+    if (groups === undefined) return missingInventoryResult(context, hostFiles.kubeasz);
     const masters = hostsOf(groups.controlPlanes);
     if (masters.length === 0) return { files: [], ...notesAndLimits(context, groups) };
     const { cluster } = context.index.topology;

@@ -17,7 +17,7 @@ import { addressInFamily } from '../../design/site/site.ts';
 import {
   nodeGroups,
   releaseComment,
-  withoutGroups,
+  missingInventoryResult,
   type NodeGroups,
   type ToolNode,
 } from './node-groups.ts';
@@ -56,7 +56,7 @@ export const kubekeyExporter: Exporter = {
   title: { en: 'kubekey configuration' },
   export: (context) => {
     const groups = nodeGroups(context);
-    if (groups === undefined) return withoutGroups(context, hostFiles.kubekey);
+    if (groups === undefined) return missingInventoryResult(context, hostFiles.kubekey);
     const yamlFile = (
       path: string,
       kind: string,

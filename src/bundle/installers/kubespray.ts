@@ -19,7 +19,7 @@ import {
   nodeGroupRemarks,
   nodeGroups,
   releaseComment,
-  withoutGroups,
+  missingInventoryResult,
   type NodeGroups,
   type ToolNode,
 } from './node-groups.ts';
@@ -37,7 +37,7 @@ export const kubesprayExporter: Exporter = {
   title: { en: 'kubespray inventory' },
   export: (context) => {
     const groups = nodeGroups(context);
-    if (groups === undefined) return withoutGroups(context, hostFiles.kubespray);
+    if (groups === undefined) return missingInventoryResult(context, hostFiles.kubespray);
     const remarks = nodeGroupRemarks(context, groups);
     const yamlFile = (
       path: string,

@@ -99,7 +99,7 @@ function votersOf(
 }
 
 /** Notes on the missing inventory file of a tool, because no master has an address. */
-export function withoutGroups({ site }: ExportContext, path: string): ExportResult {
+export function missingInventoryResult({ site }: ExportContext, path: string): ExportResult {
   const notes = site.controlPlanes.map(({ host }): Note => ({
     ...message(texts.address, { host: host.name }),
     host: host.id,

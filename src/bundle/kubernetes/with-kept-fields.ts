@@ -15,7 +15,7 @@ const shared = ['nodeRegistration', 'patches', 'timeouts'] as const;
  * Returns a host's imported kubeadm fields for the document `kind`. If only the other kind was
  * imported, returns the fields that both share.
  */
-export function ofHost(
+export function keptHostFields(
   kind: 'InitConfiguration' | 'JoinConfiguration',
   kept: KubeadmFields | undefined,
 ): FieldTree {

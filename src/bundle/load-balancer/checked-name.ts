@@ -45,7 +45,10 @@ const texts = localizedTexts({
 });
 
 /** Returns the part of `network-team.md` that requests a DNS name with health checks (GSLB). */
-export function checkedNameOrder({ index, site }: ExportContext, endpoint: DnsEndpoint): BlockPart {
+export function checkedNameRequest(
+  { index, site }: ExportContext,
+  endpoint: DnsEndpoint,
+): BlockPart {
   const { cluster } = index.topology;
   const isFurther = endpoint.id !== site.endpoint.endpoint?.id && endpoint.name.includes('.');
   const name = dnsName(isFurther ? endpoint.name : (site.endpoint.host ?? ''));

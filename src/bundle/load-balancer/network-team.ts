@@ -22,7 +22,7 @@ import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import type { ExportContext, Exporter, Note } from '../exporter.ts';
 import { requirementsFor, usualTimes } from './requirements.ts';
 import { isCheckedName } from '../../design/model/dns-settings.ts';
-import { checkedNameOrder } from './checked-name.ts';
+import { checkedNameRequest } from './checked-name.ts';
 import { unknownFailovers } from '../../verdict/unknown/device-question.ts';
 import { isExample } from '../../design/model/examples.ts';
 
@@ -47,7 +47,7 @@ export const networkTeamExporter: Exporter = {
     if (balancers.length + names.length === 0) return { files: [], notes: [] };
     const orders = [
       balancers.map((balancer) => new Page(context, balancer).parts()),
-      names.map((name) => checkedNameOrder(context, name)),
+      names.map((name) => checkedNameRequest(context, name)),
     ];
     const content = printMarkdown(
       [hiddenComment(context.header), draftWarning(context, orders), orders],

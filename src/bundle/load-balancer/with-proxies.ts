@@ -1,7 +1,7 @@
 import type { DesignDraft } from '../../design/commands/draft.ts';
-import { listenerBeside } from '../../design/graph/listeners.ts';
+import { conflictingListener } from '../../design/graph/listeners.ts';
 import { controlPlaneBackendsOf } from '../../design/graph/topology-index.ts';
-import { workingCheck } from '../../design/model/installer.ts';
+import { fallbackHealthCheck } from '../../design/model/installer.ts';
 import { hasProxy } from '../../design/model/load-balancer-settings.ts';
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 
@@ -21,9 +21,11 @@ export function addProxies(draft: DesignDraft): Message[] {
   const bare = loadBalancers.filter((each) => !hasProxy(each));
   const [first] = bare;
   if (first === undefined) return [];
-  const isTaken = bare.some((each) => listenerBeside(draft.index, each, first.port) !== undefined);
+  const isTaken = bare.some(
+    (each) => conflictingListener(draft.index, each, first.port) !== undefined,
+  );
   const port = isTaken ? besideMaster : first.port;
-  const { healthCheck = 'readyz' } = workingCheck(draft.index.topology.cluster);
+  const { healthCheck = 'readyz' } = fallbackHealthCheck(draft.index.topology.cluster);
   for (const { id, software } of bare) {
     const unset = { checkInterval: undefined, checkFall: undefined, faults: undefined };
     draft.patch('components', id, { ...unset, software: 'haproxy', healthCheck, port });

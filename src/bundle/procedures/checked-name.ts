@@ -26,7 +26,7 @@ export function checkedNameResolves(
 }
 
 /** @param page the path of the page for the network team */
-export function orderCheckedName(
+export function requestCheckedName(
   front: ApiEndpoint,
   page: string,
   isDone?: StepCommands,

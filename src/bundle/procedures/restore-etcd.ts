@@ -36,7 +36,7 @@ const setTime = 'time=$(date +%s)';
 const restore = `${restoreScript} ${chosenSnapshot} "$time"`;
 
 /** Stops every kube-apiserver, so that the data no longer changes. */
-export function withoutApiServers(masters: OnHosts): string[] {
+export function stopAllApiServers(masters: OnHosts): string[] {
   return [masters((at) => onHost(at, stopApiServer(at))), runOnEach(masters, apiServerHasEnded)];
 }
 
@@ -50,7 +50,7 @@ export function restoreStacked(masters: OnHosts, names = ''): StepCommands {
   return stepCommands(
     setTime,
     runOnEach(masters, `${etcdInstallScript} && ${line} --dry-run`),
-    ...withoutApiServers(masters),
+    ...stopAllApiServers(masters),
     runOnEach(masters, line),
     runOnEach(masters, startMaster),
   );
@@ -62,7 +62,7 @@ export function restoreExternal(members: OnHosts, masters: OnHosts | undefined):
     setTime,
     runOnEach(members, `${restore} --dry-run`),
     ...(masters
-      ? [runOnEach(masters, 'crictl ps --quiet >/dev/null'), ...withoutApiServers(masters)]
+      ? [runOnEach(masters, 'crictl ps --quiet >/dev/null'), ...stopAllApiServers(masters)]
       : []),
     runOnEach(members, 'systemctl stop etcd'),
     runOnEach(members, restore),

@@ -22,7 +22,7 @@ import {
   vrrpPasswordFile,
 } from '../shell/remote.ts';
 import { stepCommands, ifItFails, stepText, type StepItem } from '../shell/step.ts';
-import { isInstalled, type MakeStep } from './step.ts';
+import { hasInstallScript, type MakeStep } from './step.ts';
 
 /**
  * Returns the load balancer hosts, and in `guarded` those with keepalived. Highest priority comes
@@ -30,7 +30,7 @@ import { isInstalled, type MakeStep } from './step.ts';
  */
 function balancersOf({ site }: ExportContext, written: readonly BundleFile[]) {
   const hosts = site.loadBalancers
-    .filter((at) => isInstalled(at, written))
+    .filter((at) => hasInstallScript(at, written))
     .toSorted((a, b) => (b.loadBalancer?.priority ?? 0) - (a.loadBalancer?.priority ?? 0));
   const guarded = hosts.filter((at) => pathsOn(at, written).has('/etc/keepalived/keepalived.conf'));
   return { hosts, guarded };

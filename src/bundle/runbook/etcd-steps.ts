@@ -13,7 +13,7 @@ import {
   chosenSnapshot,
   restoreExternal,
   restoreStacked,
-  withoutApiServers,
+  stopAllApiServers,
   memberIsHealthy,
   isRestored,
   type OnHosts,
@@ -160,7 +160,7 @@ function externalRecoveryItems(
           stepText({
             en: 'Stop every kube-apiserver. Otherwise the new members, which are still empty, could become the cluster, and the kubelets would stop all pods.',
           }),
-          stepCommands(...withoutApiServers(masters)),
+          stepCommands(...stopAllApiServers(masters)),
         ]),
     ...certificateItems(context, through),
     stepText({

@@ -7,7 +7,7 @@ import {
   onHost,
   privateFolder,
   retryCommand,
-  runOnAll,
+  runScriptOnHosts,
 } from '../shell/remote.ts';
 import {
   stepCommands,
@@ -17,7 +17,7 @@ import {
   commandsWithOutput,
 } from '../shell/step.ts';
 import { testPods } from '../test-pods.ts';
-import { firstMaster, inGroups, isInstalled, type MakeStep } from './step.ts';
+import { firstMaster, inGroups, hasInstallScript, type MakeStep } from './step.ts';
 
 const inSystem = `${kubectl} -n kube-system`;
 const daemonSet = `daemonset/${testPods.name}`;
@@ -31,13 +31,13 @@ export const testPodsStep: MakeStep = (context, written) => {
   const first = firstMaster(context, written);
   if (first === undefined) return undefined;
   const { controlPlanes, workers } = context.site;
-  const nodes = [...controlPlanes, ...workers].filter((at) => isInstalled(at, written));
+  const nodes = [...controlPlanes, ...workers].filter((at) => hasInstallScript(at, written));
   return {
     title: { en: 'Test pods' },
     role: 'after-join',
     run: [
       stepText({ en: 'Start a pod on each node.' }),
-      stepCommands(runOnAll([first], testPods.start)),
+      stepCommands(runScriptOnHosts([first], testPods.start)),
     ],
     check: [
       stepText({ en: 'Each pod runs, and resolves the name of a Service.' }),
@@ -54,7 +54,7 @@ export const testPodsStep: MakeStep = (context, written) => {
             `${inSystem} rollout status --timeout=10s ${daemonSet} || { ${inSystem} get pods -l app=${testPods.name} -o wide | grep -vw Running; false; }`,
           ),
         ),
-        ...inGroups(nodes).map((hosts) => runOnAll(hosts, testPods.ask)),
+        ...inGroups(nodes).map((hosts) => runScriptOnHosts(hosts, testPods.ask)),
       ),
     ],
     undo: [stepCommands(onHost(first, deletePods))],

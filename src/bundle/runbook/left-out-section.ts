@@ -8,7 +8,7 @@ import {
 } from '../../report/blocks/block.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import type { BundleFile, Note } from '../exporter.ts';
-import { absentFiles, sameText } from '../notes.ts';
+import { absentFiles, noteTextKey } from '../notes.ts';
 
 const texts = {
   leftOut: { en: 'Missing files' },
@@ -23,8 +23,8 @@ const texts = {
 export function leftOutSection(notes: readonly Note[], written: readonly BundleFile[]): BlockPart {
   if (notes.length === 0) return [];
   const absent = absentFiles(notes, written);
-  const told = new Set(absent.flatMap(({ reasons }) => reasons.map(sameText)));
-  const others = notes.filter((note) => !told.has(sameText(note)));
+  const told = new Set(absent.flatMap(({ reasons }) => reasons.map(noteTextKey)));
+  const others = notes.filter((note) => !told.has(noteTextKey(note)));
   const rows = absent.map(({ path, reasons }) => [inlineCode(path), joinWithSpaces(...reasons)]);
   return [
     heading(2, texts.leftOut),
@@ -36,5 +36,5 @@ export function leftOutSection(notes: readonly Note[], written: readonly BundleF
 
 /** Returns a list of `notes`, without repeating equal texts. */
 export function noteList(notes: readonly Note[]): Block {
-  return listBlock([...new Map(notes.map((note) => [sameText(note), note])).values()]);
+  return listBlock([...new Map(notes.map((note) => [noteTextKey(note), note])).values()]);
 }

@@ -12,7 +12,7 @@ import { untilAllReady } from '../shell/nodes.ts';
 import { onHost, untilReady, runOnHosts, onAll } from '../shell/remote.ts';
 import { stepCommands, stepText, stepReminder } from '../shell/step.ts';
 import { backupNotes } from './backup-notes.ts';
-import { isInstalled, type MakeStep } from './step.ts';
+import { hasInstallScript, type MakeStep } from './step.ts';
 
 export const backupStep: MakeStep = (context, written) => {
   const hosts = context.site.hosts.filter((at) => pathsOn(at, written).has(timerPath));
@@ -51,7 +51,7 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
   const port = index.topology.cluster.apiServerPort;
   const guarded = site.loadBalancers.filter(
     (at) =>
-      isInstalled(at, written) &&
+      hasInstallScript(at, written) &&
       written.some(({ path }) => path === `${at.folder}/etc/keepalived/keepalived.conf`),
   );
   const balancer = guarded.toSorted(

@@ -30,7 +30,7 @@ import { stepCommands, stepText, type StepItem } from '../shell/step.ts';
 import { etcdOn } from './cluster-steps.ts';
 import { programItems } from './program-items.ts';
 import { mainExternal } from './restore-step.ts';
-import { isInstalled, type MakeStep } from './step.ts';
+import { hasInstallScript, type MakeStep } from './step.ts';
 import { chapters } from './chapters.ts';
 
 /** The first commands for a host that takes the place of a lost one. */
@@ -162,7 +162,7 @@ export const replaceMemberStep: MakeStep = (context) => {
 export const replaceLoadBalancerStep: MakeStep = (context, written) => {
   const { site, index } = context;
   const alone = site.loadBalancers.filter(
-    (at) => isInstalled(at, written) && at.controlPlane === undefined,
+    (at) => hasInstallScript(at, written) && at.controlPlane === undefined,
   );
   const start = lostHost(alone, balancerResponds);
   const balancer = start?.lost.loadBalancer;

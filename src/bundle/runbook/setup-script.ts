@@ -16,7 +16,7 @@ import { stepScriptFiles } from '../runner/step-script.ts';
 import { exampleLabels } from './closing-step.ts';
 import { etcdOn } from './cluster-steps.ts';
 import { setupProcedures, stepInSetup, type SetupScope } from './setup-steps.ts';
-import { isInstalled, type RunbookStep } from './step.ts';
+import { hasInstallScript, type RunbookStep } from './step.ts';
 
 /** `setup.sh` with its runner, and the settings that it compares with those of a running cluster. */
 export function setupFiles(
@@ -78,7 +78,7 @@ function hostLines({ context, written }: SetupScope): string[] {
   const { site, index } = context;
   const proxied = new Set(nodeProxyHosts(context));
   const hosts = [...new Set([...site.controlPlanes, ...site.hosts])].filter((at) =>
-    isInstalled(at, written),
+    hasInstallScript(at, written),
   );
   const groups = groupBy(hosts, (at) =>
     [

@@ -58,7 +58,7 @@ export function firstMaster(
   return isForScript ? { ...at, login: '$through' } : at;
 }
 
-export function isInstalled(at: SiteHost, written: readonly BundleFile[]): boolean {
+export function hasInstallScript(at: SiteHost, written: readonly BundleFile[]): boolean {
   return fileAt(`${at.folder}/install.sh`, written) !== undefined;
 }
 

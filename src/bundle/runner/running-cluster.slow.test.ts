@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import {
   installedHosts,
-  saidWith,
+  expectExitStatus,
   shopDesign,
   stepWithTitle,
   watchedHosts,
@@ -26,12 +26,12 @@ it('changes nothing in a second run, keeps secrets from git, and ends with a lin
   const hosts = installedHosts(shopDesign(2, 1));
   const before = allFiles(hosts);
   hosts.run('rm -r bundle/private');
-  const said = saidWith(0, hosts.setup());
+  const said = expectExitStatus(0, hosts.setup());
   expect(allFiles(hosts)).toEqual(before);
   expect(said).toContain('api.example.internal. IN A 10.0.0.100');
   const last = said.trim().split('\n').at(-1) ?? '';
   expect(last).toContain('--server https://10.0.0.100:6443 --tls-server-name api.example.internal');
-  saidWith(0, hosts.run(last));
+  expectExitStatus(0, hosts.run(last));
   hosts.happen('cluster/dns');
   expect(hosts.setup().said).toMatch(/kubectl --kubeconfig bundle\/kubeconfig get nodes\n$/);
   const added = execFileSync('sh', ['-c', 'git init -q && git add -An .'], { cwd: hosts.folder });
@@ -41,23 +41,25 @@ it('changes nothing in a second run, keeps secrets from git, and ends with a lin
 it('names a wrong address, and installs a design that was corrected halfway', () => {
   const hosts = watchedHosts(shopDesign(1, 0));
   hosts.happen('lb-2/off');
-  expect(saidWith(1, hosts.setup())).toContain('Check that lb-2 is running, and that its address');
+  expect(expectExitStatus(1, hosts.setup())).toContain(
+    'Check that lb-2 is running, and that its address',
+  );
   hosts.forget('lb-2/off');
-  saidWith(0, hosts.setup(['--to', stepWithTitle(hosts, 'Load balancers')]));
+  expectExitStatus(0, hosts.setup(['--to', stepWithTitle(hosts, 'Load balancers')]));
   hosts.exportDesign(shopDesign(2, 0));
-  saidWith(0, hosts.setup());
+  expectExitStatus(0, hosts.setup());
   expect(hosts.read('lb-2/etc/haproxy/haproxy.cfg')).toContain('10.0.0.22');
 });
 
 it.each([false, true])('adds a worker and two masters (external etcd: %s)', (external) => {
   const hosts = installedHosts(shopDesign(1, 1, external));
   hosts.exportDesign(shopDesign(3, 2, external));
-  const said = saidWith(0, hosts.setup());
+  const said = expectExitStatus(0, hosts.setup());
   expect(said.match(/^\S+ Ready$/gm)).toHaveLength(5);
   expect(said).toMatch(/goaway-chance.*bundle\/on master-1 'kubeadm upgrade node phase/);
   for (const name of ['master-1', 'master-2', 'master-3'])
     hosts.happen(`${name}/etc/kubernetes/manifests/kube-apiserver.yaml`, '--goaway-chance=0.001');
-  expect(saidWith(0, hosts.setup())).not.toContain('goaway-chance');
+  expect(expectExitStatus(0, hosts.setup())).not.toContain('goaway-chance');
   expect(hosts.read('lb-2/etc/haproxy/haproxy.cfg')).toContain('10.0.0.23');
   expect(hosts.read('master-1/etc/quorate/topology.json')).toContain('worker-2');
   expect(hosts.read('cluster/snapshot')).toBeDefined();
@@ -69,43 +71,47 @@ it('brings back reinstalled hosts, and masters only after asking and with a quor
     ['master-1/etc/kubernetes/pki/ca.crt', 'lb-1/etc/keepalived/vrrp-password'].map(hosts.read);
   const before = lasting();
   for (const name of ['master-1', 'master-4', 'lb-1', 'worker-1']) hosts.wipe(name);
-  expect(saidWith(3, hosts.setup(['--from', '1']))).toContain('failed to join: master-1,master-4');
+  expect(expectExitStatus(3, hosts.setup(['--from', '1']))).toContain(
+    'failed to join: master-1,master-4',
+  );
   expect(hosts.read('cluster/member.master-1')).toBeDefined();
-  expect(saidWith(0, hosts.setup([], yes)).match(/^\S+ Ready$/gm)).toHaveLength(6);
+  expect(expectExitStatus(0, hosts.setup([], yes)).match(/^\S+ Ready$/gm)).toHaveLength(6);
   expect(lasting()).toEqual(before);
 
   for (const name of ['master-1', 'master-2', 'master-3']) hosts.wipe(name);
   const files = allFiles(hosts);
   for (const words of [[], ['--from', stepWithTitle(hosts, 'First master')]]) {
-    expect(saidWith(1, hosts.setup(words, yes))).toContain('the restore in RUNBOOK.md');
+    expect(expectExitStatus(1, hosts.setup(words, yes))).toContain('the restore in RUNBOOK.md');
   }
   expect(allFiles(hosts)).toEqual(files);
 });
 
 it('leaves an external etcd with data alone, also if no master is left', () => {
   const hosts = installedHosts(shopDesign(1, 0, true));
-  expect(saidWith(1, hosts.setup(['--undo', stepWithTitle(hosts, 'External')], named))).toContain(
-    'needs this step',
-  );
+  expect(
+    expectExitStatus(1, hosts.setup(['--undo', stepWithTitle(hosts, 'External')], named)),
+  ).toContain('needs this step');
   hosts.wipe('etcd-1');
-  expect(saidWith(1, hosts.setup())).toContain('Replace an etcd member');
+  expect(expectExitStatus(1, hosts.setup())).toContain('Replace an etcd member');
   for (const name of ['master-1', 'etcd-2']) hosts.wipe(name);
-  expect(saidWith(1, hosts.setup())).toContain('data on etcd-3');
+  expect(expectExitStatus(1, hosts.setup())).toContain('data on etcd-3');
   hosts.forget('etcd-3/member');
-  expect(saidWith(1, hosts.setup())).toContain('data on etcd-3');
+  expect(expectExitStatus(1, hosts.setup())).toContain('data on etcd-3');
 });
 
 it('finishes after kubeadm has failed halfway, and waits for one that still runs', () => {
   const hosts = watchedHosts(shopDesign(2, 1));
   for (const name of ['master-1', 'master-2', 'worker-1']) hosts.happen(`${name}/fails`);
   const first = stepWithTitle(hosts, 'First master');
-  saidWith(1, hosts.setup());
-  expect(saidWith(1, hosts.setup())).toContain(`--undo ${first}`);
-  saidWith(0, hosts.setup(['--undo', first], named));
-  expect(saidWith(1, hosts.setup())).toMatch(/kubeadm has failed\nStep \d+ has failed on master-2/);
-  expect(saidWith(1, hosts.setup([], yes))).toContain('failed on worker-1');
+  expectExitStatus(1, hosts.setup());
+  expect(expectExitStatus(1, hosts.setup())).toContain(`--undo ${first}`);
+  expectExitStatus(0, hosts.setup(['--undo', first], named));
+  expect(expectExitStatus(1, hosts.setup())).toMatch(
+    /kubeadm has failed\nStep \d+ has failed on master-2/,
+  );
+  expect(expectExitStatus(1, hosts.setup([], yes))).toContain('failed on worker-1');
   hosts.happen('worker-1/run/kubeadm-join.lock');
-  expect(saidWith(0, hosts.setup([], yes))).toContain('still running on worker-1');
+  expect(expectExitStatus(0, hosts.setup([], yes))).toContain('still running on worker-1');
 });
 
 it('stops before any change that needs a plan, and prints its command', () => {
@@ -127,13 +133,15 @@ it('stops before any change that needs a plan, and prints its command', () => {
   };
   for (const [name, design] of Object.entries(changes)) {
     hosts.exportDesign(design);
-    const said = saidWith(2, hosts.setup(['--from', '1'], yes));
+    const said = expectExitStatus(2, hosts.setup(['--from', '1'], yes));
     expect(said).toContain(`    ${name}\n`);
     expect(said).toContain(
       'quorate plan bundle/private/installed.topology.json bundle/topology.json -o change',
     );
   }
-  expect(saidWith(2, hosts.setup(['--reset'], named))).toContain('hosts that this design lacks');
+  expect(expectExitStatus(2, hosts.setup(['--reset'], named))).toContain(
+    'hosts that this design lacks',
+  );
   expect(allFiles(hosts)).toEqual(before);
   hosts.exportDesign(shopDesign(2, 1));
   const read = (file: string): string => readFileSync(path.join(hosts.folder, file), 'utf8');
@@ -156,32 +164,32 @@ it.each([
   for (const [file, content] of Object.entries(files)) hosts.happen(`${name}/${file}`, content);
   const before = allFiles(hosts);
   for (const words of [[], ['--from', '2'], ['--undo', '2'], ['--reset']]) {
-    const said = saidWith(words[0] === '--reset' ? 0 : 1, hosts.setup(words, named));
+    const said = expectExitStatus(words[0] === '--reset' ? 0 : 1, hosts.setup(words, named));
     expect(said).toMatch(new RegExp(`${name}: foreign.*${reason}`));
   }
-  saidWith(1, hosts.setup(['--adopt'], named));
+  expectExitStatus(1, hosts.setup(['--adopt'], named));
   expect(allFiles(hosts)).toEqual(before);
 });
 
 it('creates no cluster behind an endpoint where another one responds', () => {
   const hosts = watchedHosts(shopDesign(1, 0));
   hosts.happen('cluster/other');
-  expect(saidWith(1, hosts.setup())).toContain('another cluster responds');
+  expect(expectExitStatus(1, hosts.setup())).toContain('another cluster responds');
   expect(hosts.read('cluster/api')).toBeUndefined();
 });
 
 it('adopts the hosts of an older bundle, if the design has all masters of one cluster', () => {
   const hosts = installedHosts(shopDesign(2, 1));
   for (const { name } of hosts.site.hosts) hosts.forget(`${name}/etc/quorate`);
-  expect(saidWith(1, hosts.setup())).toContain('--adopt');
+  expect(expectExitStatus(1, hosts.setup())).toContain('--adopt');
   hosts.exportDesign(shopDesign(1, 1));
-  expect(saidWith(1, hosts.setup(['--adopt'], named))).toContain('node/master-2');
+  expect(expectExitStatus(1, hosts.setup(['--adopt'], named))).toContain('node/master-2');
   hosts.exportDesign(shopDesign(2, 1));
-  saidWith(3, hosts.setup(['--adopt'], yes));
-  saidWith(0, hosts.setup(['--adopt'], named));
-  saidWith(0, hosts.setup());
+  expectExitStatus(3, hosts.setup(['--adopt'], yes));
+  expectExitStatus(0, hosts.setup(['--adopt'], named));
+  expectExitStatus(0, hosts.setup());
   hosts.happen('worker-1/etc/kubernetes/pki/ca.crt', 'BEGIN other');
-  expect(saidWith(1, hosts.setup(['--reset'], named))).toContain('not one cluster');
+  expect(expectExitStatus(1, hosts.setup(['--reset'], named))).toContain('not one cluster');
 });
 
 it('rolls steps back and does them again, in the same cluster', () => {
@@ -190,26 +198,26 @@ it('rolls steps back and does them again, in the same cluster', () => {
   for (const title of ['Workers', 'Add master', 'First master', 'Load balancers', 'Backup']) {
     const number = stepWithTitle(hosts, title);
     const before = allFiles(hosts);
-    saidWith(3, hosts.setup(['--undo', number], yes));
+    expectExitStatus(3, hosts.setup(['--undo', number], yes));
     expect(allFiles(hosts)).toEqual(before);
-    saidWith(0, hosts.setup(['--undo', number], named));
-    saidWith(1, hosts.setup(['--check', number]));
-    saidWith(0, hosts.setup());
+    expectExitStatus(0, hosts.setup(['--undo', number], named));
+    expectExitStatus(1, hosts.setup(['--check', number]));
+    expectExitStatus(0, hosts.setup());
   }
   hosts.wipe('master-3');
-  saidWith(1, hosts.setup(['--undo', stepWithTitle(hosts, 'master-2')], named));
-  saidWith(0, hosts.setup([], yes));
+  expectExitStatus(1, hosts.setup(['--undo', stepWithTitle(hosts, 'master-2')], named));
+  expectExitStatus(0, hosts.setup([], yes));
   expect(hosts.read('cluster/api')).toBe(authority);
 });
 
 it.each([false, true])('resets the hosts, and installs again (external etcd: %s)', (external) => {
   const hosts = installedHosts(shopDesign(2, 1, external));
   const before = allFiles(hosts);
-  expect(saidWith(3, hosts.setup(['--reset'], yes))).toContain('the etcd data');
+  expect(expectExitStatus(3, hosts.setup(['--reset'], yes))).toContain('the etcd data');
   expect(allFiles(hosts)).toEqual(before);
-  saidWith(0, hosts.setup(['--reset'], named));
+  expectExitStatus(0, hosts.setup(['--reset'], named));
   expect(allFiles(hosts).filter((file) => file.includes('Made by Quorate'))).toEqual([]);
-  expect(saidWith(0, hosts.setup())).toContain('master-1 creates the cluster');
+  expect(expectExitStatus(0, hosts.setup())).toContain('master-1 creates the cluster');
 });
 
 it('shows the name of the design and the address of the API before it asks for the name', () => {
@@ -218,7 +226,7 @@ it('shows the name of the design and the address of the API before it asks for t
     applyEdit(shopDesign(1, 0), ({ metadata }) => (metadata.name = name)),
   );
   for (const words of [['--reset'], ['--undo', '2'], ['--adopt']]) {
-    expect(saidWith(3, hosts.setup(words))).toContain(
+    expect(expectExitStatus(3, hosts.setup(words))).toContain(
       `“${name}”, with the API at api.example.internal:6443 (10.0.0.100).\nType the cluster’s name`,
     );
   }

@@ -7,7 +7,7 @@ import {
   type RunnerSituation,
 } from '../../testing/runner-situations.ts';
 import {
-  saidWith,
+  expectExitStatus,
   shopDesign,
   stepWithTitle,
   type SimulatedHosts,
@@ -127,7 +127,7 @@ function hostsAt(start: RunnerSituation['start']): SimulatedHosts {
   known?.restore();
   if (known !== undefined) return known.hosts;
   const hosts = simulatedHosts(start === 'external' ? shopDesign(1, 1, true) : shopDesign(2, 1));
-  if (start !== 'bare') saidWith(0, hosts.setup());
+  if (start !== 'bare') expectExitStatus(0, hosts.setup());
   started.set(start, { hosts, restore: saveState(hosts, 'start') });
   return hosts;
 }

@@ -1,7 +1,7 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { containerdFor } from '../../design/model/releases/kubernetes.ts';
 import { parseRelease } from '../../design/model/releases/release.ts';
-import { runOnAll } from './remote.ts';
+import { runScriptOnHosts } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 
 /** The script of a bundle that installs containerd and the programs of Kubernetes. */
@@ -29,7 +29,7 @@ export function installPrograms(
   const script = `${folder}${packagesPath}`;
   return {
     text: message(texts.install, { containerd, version, script }),
-    command: runOnAll(hosts, script),
+    command: runScriptOnHosts(hosts, script),
   };
 }
 

@@ -19,7 +19,7 @@ const hasRestarted = `ls ${bootBefore} && ! grep -F "$(cat ${bootId})" ${bootBef
  * Moves hosts to other racks or zones. Name, address and disks stay the same. The step has either
  * one host that affects the API, or any number of workers.
  */
-export function carryHosts(draft: PlanDraft, hosts: readonly Host[]): void {
+export function planRelocation(draft: PlanDraft, hosts: readonly Host[]): void {
   const wanted = new Map(hosts.map((host) => [host.id, host]));
   const after = {
     ...draft.now,

@@ -27,7 +27,7 @@ import {
 import { createCertificates } from './certificates.ts';
 import { isCheckedName } from '../../design/model/dns-settings.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
-import { checkedNameResolves, orderCheckedName } from '../../bundle/procedures/checked-name.ts';
+import { checkedNameResolves, requestCheckedName } from '../../bundle/procedures/checked-name.ts';
 import { networkTeamPage } from '../../bundle/load-balancer/network-team.ts';
 import { livingMaster } from '../hosts.ts';
 import { renewKubeProxyNames } from './move-clients.ts';
@@ -199,7 +199,7 @@ export function planInstallation(
       ...(unpinned.length === 0
         ? []
         : [
-            orderCheckedName(site.endpoint, `${folder}${networkTeamPage}`),
+            requestCheckedName(site.endpoint, `${folder}${networkTeamPage}`),
             checkedNameResolves(site.endpoint, unpinned),
           ]),
       ...password,
@@ -237,7 +237,7 @@ export function planInstallation(
     ],
     check: [
       stepCommands(
-        ...hosts.flatMap((at) => askInstaller(at, folder, '--check')),
+        ...hosts.flatMap((at) => compareHostFiles(at, folder, '--check')),
         ...(balancers.length === 0 ? [] : [balancersRespond(balancers)]),
       ),
     ],
@@ -311,7 +311,7 @@ export const kubeadmSettings = `${kubectl} -n kube-system get configmap kubeadm-
  * Returns commands that upload a host's folder and run install.sh with `flag`, which only compares
  * the files.
  */
-export function askInstaller(
+export function compareHostFiles(
   at: SiteHost,
   folder: string,
   flag: '--check' | '--dry-run',

@@ -6,7 +6,7 @@ import { elementsNamed, resolveElement, resolveName } from '../names.ts';
  * The elements called `name`. As a fallback, `etcd-cluster` and `endpoint` match by kind, because
  * templates and imports name these differently.
  */
-export function elementsMeant(
+export function elementsByNameOrKind(
   index: TopologyIndex,
   name: string,
 ): ReturnType<typeof elementsNamed> {
@@ -20,8 +20,8 @@ export function elementsMeant(
 }
 
 /** The id of an element or a device, by its name or as `KIND:NAME`. Throws CliError. */
-export function idMeant(index: TopologyIndex, name: string): string {
-  const [first, another] = elementsMeant(index, name);
+export function idOfElementName(index: TopologyIndex, name: string): string {
+  const [first, another] = elementsByNameOrKind(index, name);
   if (first === undefined) return resolveElement(index, name);
   return another === undefined ? first.element.id : resolveName(index, name);
 }
@@ -30,7 +30,7 @@ export function idMeant(index: TopologyIndex, name: string): string {
  * The elements whose properties `NAME.property` can set. A host's name also covers its components.
  */
 export function propertyOwners(index: TopologyIndex, name: string) {
-  const named = elementsMeant(index, name);
+  const named = elementsByNameOrKind(index, name);
   const inside = named
     .flatMap(({ element }) => index.componentsOnHost.get(element.id) ?? [])
     .filter(({ id }) => !named.some(({ element }) => element.id === id))

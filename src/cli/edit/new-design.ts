@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { answerTo } from '../../verdict/goal/answer.ts';
-import { message, inTurn, localizedTexts } from '../../design/model/message.ts';
+import { message, joinMessagesWith, localizedTexts } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import { CliError } from '../cli-error.ts';
@@ -64,7 +64,7 @@ async function startingDesign(
     );
     return source.from === 'template' ? { ...source, notes: [voice.say(texts.examples)] } : source;
   }
-  if (isSearch(changes)) return smallestDesign(changes, voice);
+  if (isGoalSearch(changes)) return smallestDesign(changes, voice);
   if (hosts.length === 0) voice.refuse(texts.missing, { file });
   return { topology: emptyTopology(''), notes: [] };
 }
@@ -73,7 +73,7 @@ async function startingDesign(
  * Whether Quorate must search for a design that reaches the goal `survive`, because no start design
  * or control plane roles are given.
  */
-export function isSearch({ from, survive, hosts = [] }: RequestedChanges): boolean {
+export function isGoalSearch({ from, survive, hosts = [] }: RequestedChanges): boolean {
   return (
     from === undefined &&
     survive !== undefined &&
@@ -105,5 +105,5 @@ function smallestDesign(
     ...[heading, impossible?.reason ?? []].flat(),
     ...(remedies.length > 0 ? [message(texts.helps, { remedies })] : []),
   ];
-  throw new CliError(inTurn(sharedTexts.lines, lines.map(shortMessage)));
+  throw new CliError(joinMessagesWith(sharedTexts.lines, lines.map(shortMessage)));
 }

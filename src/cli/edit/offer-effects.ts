@@ -3,7 +3,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { shownKind } from '../../design/model/installer.ts';
 import { endpointKindNames } from '../../design/model/kind-names.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { singleEdits, withRemovedHosts } from '../../design/commands/removed-hosts.ts';
+import { singleEdits, labelWithRemovals } from '../../design/commands/removed-hosts.ts';
 
 const texts = localizedTexts({ endpoint: 'new API endpoint: {kind}' });
 
@@ -26,5 +26,5 @@ export function withEffects(
             kind: endpointKindNames[shownKind(index.topology.cluster, kind)],
           }),
         ];
-  return withRemovedHosts(index, label, commands, added);
+  return labelWithRemovals(index, label, commands, added);
 }

@@ -8,7 +8,7 @@ import type {
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { resolvePlace } from '../names.ts';
-import { idMeant, elementsMeant } from './element-names.ts';
+import { idOfElementName, elementsByNameOrKind } from './element-names.ts';
 import { ownWords } from './voice.ts';
 import { waiverRequests } from './waiver-requests.ts';
 
@@ -95,9 +95,9 @@ function fieldValue(index: TopologyIndex, field: RequestField, text: string): un
     case 'seconds':
       return /^\d+$/.test(text) ? Number(text) : undefined;
     case 'element':
-      return idMeant(index, text);
+      return idOfElementName(index, text);
     case 'elements':
-      return items.map((item) => idMeant(index, item));
+      return items.map((item) => idOfElementName(index, item));
     case 'location':
       return locationNamed(index, text);
     case 'placed':
@@ -117,7 +117,7 @@ function parseNameInLocation(index: TopologyIndex, text: string) {
 
 function locationNamed(index: TopologyIndex, name: string): string {
   const { failureDomains } = index.topology;
-  if (elementsMeant(index, name).length === 0 && !name.includes(':'))
+  if (elementsByNameOrKind(index, name).length === 0 && !name.includes(':'))
     refuseCommand(texts.noLocation, {
       name,
       known: failureDomains.slice(0, 30).map((each) => each.name),

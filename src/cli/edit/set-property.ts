@@ -16,7 +16,7 @@ import { devicesIn } from '../../design/model/devices.ts';
 import type { OptionValues } from '../command.ts';
 import { knownNames, resolvePlace } from '../names.ts';
 import { withValueAt } from './document-path.ts';
-import { idMeant, propertyOwners } from './element-names.ts';
+import { idOfElementName, propertyOwners } from './element-names.ts';
 import { mapTexts, shapeOfProperty, shapeText } from './value-shape.ts';
 import { ownWords, type Voice } from './voice.ts';
 
@@ -103,7 +103,7 @@ export function settingOf(
     if (topology !== undefined) return { type: 'restore-version', label: verbatim(path), topology };
     if (devices.length > 0) {
       if (newName === undefined) return refuse(texts.property, { path, known: ['name', 'note'] });
-      return { type: 'rename', id: idMeant(index, name), name: newName };
+      return { type: 'rename', id: idOfElementName(index, name), name: newName };
     }
     const kinds = [...(part === undefined ? [] : [part]), ...owners.map(({ owner }) => owner)];
     const known = new Set(kinds.flatMap((owner) => Object.keys(properties[owner].rows)));

@@ -3,7 +3,7 @@ import { z } from '../../design/model/schema/z.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
 import { changesSchema, word } from '../edit/changes.ts';
 import { prepareEdit, saveEdit } from '../edit/edit-file.ts';
-import { ownPath, ownSource } from './own-folder.ts';
+import { confinedPath, confinedSource } from './own-folder.ts';
 import { defineTool } from './tool.ts';
 
 const texts = localizedTexts({
@@ -23,8 +23,8 @@ export const designTool = defineTool({
     ...changesSchema.shape,
   }),
   async run({ file: given, ...changes }, { environment, voice, written }) {
-    const file = await ownPath(given, 'write', voice);
-    const from = changes.from && (await ownSource(changes.from, voice));
+    const file = await confinedPath(given, 'write', voice);
+    const from = changes.from && (await confinedSource(changes.from, voice));
     const last = written.get(file);
     const edit = await prepareEdit(file, { ...changes, from }, environment, voice, {
       lastTold: last?.after,

@@ -8,7 +8,7 @@ import type { CliCommand, OptionValues } from '../command.ts';
 import type { Voice } from '../edit/voice.ts';
 import { pictureOfPage } from '../page-files.ts';
 import { formatOfFile, type formatNames } from '../view-arguments.ts';
-import { ownPath } from './own-folder.ts';
+import { confinedPath } from './own-folder.ts';
 import type { ToolContext } from './tool.ts';
 
 const texts = localizedTexts({
@@ -59,7 +59,7 @@ export async function exportView(
     format !== 'csv'
   ) {
     // Also checks the path of the page's picture, which can be in another folder.
-    await ownPath(pictureOfPage(format, to).path, 'write', voice);
+    await confinedPath(pictureOfPage(format, to).path, 'write', voice);
   }
   // Imports `render` lazily, because it loads fonts and a DOM that no other tool needs.
   const { renderCommand } = await import('../commands/render.ts');

@@ -14,7 +14,7 @@ const texts = localizedTexts({
  * Returns `path` relative to the working folder. Throws CliError if it leaves that folder, even
  * through a symbolic link, or is a pipe or device, which could block forever.
  */
-export async function ownPath(
+export async function confinedPath(
   path: string,
   use: 'read' | 'write',
   { refuse }: Voice,
@@ -32,9 +32,9 @@ export async function ownPath(
   return way === '-' ? `.${sep}-` : way || '.';
 }
 
-/** As {@link ownPath}, for the source of a design. A share link contains its design, and names no file. */
-export async function ownSource(source: string, voice: Voice): Promise<string> {
-  return isLink(source) ? source : ownPath(source, 'read', voice);
+/** As {@link confinedPath}, for the source of a design. A share link contains its design, and names no file. */
+export async function confinedSource(source: string, voice: Voice): Promise<string> {
+  return isLink(source) ? source : confinedPath(source, 'read', voice);
 }
 
 /**

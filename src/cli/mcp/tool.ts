@@ -2,7 +2,7 @@ import type { z } from '../../design/model/schema/z.ts';
 import type { CliEnvironment } from '../command.ts';
 import { readSource, type DesignSource } from '../edit/read-source.ts';
 import type { Voice } from '../edit/voice.ts';
-import { ownSource } from './own-folder.ts';
+import { confinedSource } from './own-folder.ts';
 
 /**
  * The state that all tool calls of one connection share. Each call reads its design from the file
@@ -29,9 +29,9 @@ export function defineTool<Input extends z.ZodMiniType>(definition: Tool<Input>)
 }
 
 /** Reads whatever the commands take as a design. Files must be below the working folder. */
-export async function readOwn(
+export async function readConfinedDesign(
   path: string,
   { environment, voice }: ToolContext,
 ): Promise<DesignSource> {
-  return readSource(await ownSource(path, voice), environment, voice);
+  return readSource(await confinedSource(path, voice), environment, voice);
 }

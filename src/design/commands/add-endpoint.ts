@@ -1,6 +1,6 @@
 import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
 import { providerIn } from '../model/environment.ts';
-import { shownKind, workingCheck } from '../model/installer.ts';
+import { shownKind, fallbackHealthCheck } from '../model/installer.ts';
 import { endpointKindNames } from '../model/kind-names.ts';
 import { message, type Localized } from '../model/message.ts';
 import { selfAccessFor } from '../model/outside-balancer.ts';
@@ -64,7 +64,7 @@ function initialProperties(
     case 'node-proxy':
       return {
         port: index.topology.cluster.apiServerPort,
-        ...workingCheck(index.topology.cluster),
+        ...fallbackHealthCheck(index.topology.cluster),
       };
     default:
       return {};

@@ -6,7 +6,7 @@ import { EditRefusal, type CommandDefinition } from './definition.ts';
 import { appendElement, parseOrRefuse, idSource } from './edit.ts';
 import { newDomainName } from './names.ts';
 import { nestingProblem } from './nesting.ts';
-import { theDomain } from './references.ts';
+import { requireIndexedDomain } from './references.ts';
 
 const added: Localized = { en: 'Add {kind} {name}', as: 'place' };
 
@@ -14,7 +14,7 @@ export const addFailureDomain: CommandDefinition<'add-failure-domain'> = {
   apply(topology, { kind, parent, name }) {
     const index = indexTopology(topology);
     if (parent !== undefined) {
-      theDomain(index, parent);
+      requireIndexedDomain(index, parent);
       const problem = nestingProblem(index, kind, parent);
       if (problem !== undefined) throw new EditRefusal(problem);
     }

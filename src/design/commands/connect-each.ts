@@ -3,7 +3,7 @@ import { message, type Localized } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
 import { applyCommand } from './apply.ts';
 import type { Command } from './command.ts';
-import { planWithin } from './connection.ts';
+import { planIndexedConnection } from './connection.ts';
 
 const several: Localized = { en: 'Draw {count} links' };
 
@@ -17,7 +17,7 @@ export function connectableElements(
 ): readonly string[] {
   const { components, endpoints, etcdClusters } = index.topology;
   return [...components, ...endpoints, ...etcdClusters].flatMap(({ id }) =>
-    from.some((source) => planWithin(index, source, id).ok) ? [id] : [],
+    from.some((source) => planIndexedConnection(index, source, id).ok) ? [id] : [],
   );
 }
 

@@ -42,11 +42,15 @@ type End = Component | Endpoint | (EtcdCluster & { readonly kind?: undefined });
  * components are tried, and exactly one pair must fit.
  */
 export function planConnection(topology: Topology, fromId: string, toId: string): ConnectionPlan {
-  return planWithin(indexTopology(topology), fromId, toId);
+  return planIndexedConnection(indexTopology(topology), fromId, toId);
 }
 
 /** Like {@link planConnection}, but faster for many pairs of one topology. */
-export function planWithin(index: TopologyIndex, fromId: string, toId: string): ConnectionPlan {
+export function planIndexedConnection(
+  index: TopologyIndex,
+  fromId: string,
+  toId: string,
+): ConnectionPlan {
   const from = linkEndsOf(index, fromId);
   const to = linkEndsOf(index, toId);
   if (!from.ok) return from;

@@ -5,11 +5,11 @@ import type { CommandDefinition } from './definition.ts';
 import { applyPatch } from './edit.ts';
 import { createCopyNames } from './parts/copy-names.ts';
 import { paste } from './parts/paste.ts';
-import { theHostOf } from './references.ts';
+import { requireHostIn } from './references.ts';
 
 export const copyHost: CommandDefinition<'copy-host'> = {
   apply(topology, { components: ids, failureDomain, addresses }, edit) {
-    const peer = theHostOf(topology, hostIdOf(topology, ids));
+    const peer = requireHostIn(topology, hostIdOf(topology, ids));
     // The copy does not inherit `faults`: they were found in the config files of `peer`, and the
     // new host gets freshly exported files.
     const host = applyPatch(peer, {

@@ -1,7 +1,7 @@
 import type { ComponentKind, Topology } from '../model/topology.ts';
 import type { DropTarget } from './command.ts';
 import { appendElement } from './edit.ts';
-import { requireDomain, theHostOf } from './references.ts';
+import { requireDomain, requireHostIn } from './references.ts';
 import { hostNameFor } from './names.ts';
 import { newHost } from './new-host.ts';
 
@@ -15,7 +15,7 @@ export function hostForDrop(
   hostName: string,
   kind: ComponentKind,
 ): { readonly topology: Topology; readonly host: string } {
-  if ('host' in target) return { topology, host: theHostOf(topology, target.host).id };
+  if ('host' in target) return { topology, host: requireHostIn(topology, target.host).id };
   const domain =
     target.failureDomain === undefined
       ? undefined

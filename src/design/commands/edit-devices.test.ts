@@ -10,7 +10,7 @@ import { parseTopology } from '../model/parse-topology.ts';
 import type { Topology, EndpointKind } from '../model/topology.ts';
 import type { Command } from './command.ts';
 import { applyCommand } from './apply.ts';
-import { oneMore, oneLess } from './layers/count-layer.ts';
+import { planGrowLayer, planShrinkLayer } from './layers/count-layer.ts';
 import { switchEndpoint } from './layers/switch-endpoint.ts';
 import { moveInto } from './move-into.ts';
 import { planDuplicate, pastedRoots } from './parts/plan-paste.ts';
@@ -61,7 +61,7 @@ describe('a device', () => {
       .build();
     const drawn = withDeviceCards(indexTopology(design));
     expect(
-      oneLess(
+      planShrinkLayer(
         drawn,
         drawn.loadBalancers.map(({ id }) => id),
       ),
@@ -87,9 +87,9 @@ describe('a device', () => {
     const members = (design: Topology): string[] =>
       [...devicesIn(design).keys()].map(balancerOnDevice);
     const design = designWithDevices();
-    const three = applyAll(design, oneMore(indexTopology(design), members(design)));
+    const three = applyAll(design, planGrowLayer(indexTopology(design), members(design)));
     expect(describeDevices(three).at(-1)).toBe('f5:device-3 f5-3 zone-c');
-    expect(applyAll(three, oneLess(indexTopology(three), members(three)))).toEqual(design);
+    expect(applyAll(three, planShrinkLayer(indexTopology(three), members(three)))).toEqual(design);
   });
 
   it('keeps its id when another is deleted, which leaves the scenarios', () => {

@@ -140,6 +140,6 @@ export function setPlacements(
  * Removes the stored position of a shape, so that the automatic layout places it. A position is
  * valid only in its old container.
  */
-export function returnedToSlot(topology: Topology, id: string): Topology {
+export function withoutStoredPlacement(topology: Topology, id: string): Topology {
   return Object.hasOwn(topology.layout, id) ? setPlacements(topology, [[id, undefined]]) : topology;
 }

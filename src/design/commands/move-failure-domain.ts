@@ -3,9 +3,9 @@ import { failureDomainKindNames } from '../model/kind-names.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { failureDomainSchema } from '../model/topology.ts';
 import { EditRefusal, refuseCommand, type CommandDefinition } from './definition.ts';
-import { parseOrRefuse, applyPatch, replaceElement, returnedToSlot } from './edit.ts';
+import { parseOrRefuse, applyPatch, replaceElement, withoutStoredPlacement } from './edit.ts';
 import { subtreeNestingProblem } from './nesting.ts';
-import { nameInLabel, theDomain } from './references.ts';
+import { nameInLabel, requireIndexedDomain } from './references.ts';
 
 const texts = localizedTexts({
   out: 'Move {kind} {name} to the canvas',
@@ -16,8 +16,8 @@ const texts = localizedTexts({
 export const moveFailureDomain: CommandDefinition<'move-failure-domain'> = {
   apply(topology, { domain: id, parent }) {
     const index = indexTopology(topology);
-    const domain = theDomain(index, id);
-    const target = parent === null ? undefined : theDomain(index, parent).id;
+    const domain = requireIndexedDomain(index, id);
+    const target = parent === null ? undefined : requireIndexedDomain(index, parent).id;
     if (domain.parent === target) return topology;
     if (domainChain(index, target).some((above) => above.id === id)) {
       refuseCommand(texts.intoItself, { name: domain.name });
@@ -25,7 +25,7 @@ export const moveFailureDomain: CommandDefinition<'move-failure-domain'> = {
     const problem = subtreeNestingProblem(index, id, target);
     if (problem !== undefined) throw new EditRefusal(problem);
     const moved = parseOrRefuse(failureDomainSchema, applyPatch(domain, { parent: target }));
-    return returnedToSlot(
+    return withoutStoredPlacement(
       replaceElement(topology, 'failureDomains', id, () => moved),
       id,
     );

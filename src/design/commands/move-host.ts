@@ -3,13 +3,13 @@ import { message } from '../model/message.ts';
 import { hostSchema } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
 import { patchDevice } from './edit-devices.ts';
-import { parseOrRefuse, applyPatch, replaceElement, returnedToSlot } from './edit.ts';
-import { nameInLabel, requireDomain, theHostOf } from './references.ts';
+import { parseOrRefuse, applyPatch, replaceElement, withoutStoredPlacement } from './edit.ts';
+import { nameInLabel, requireDomain, requireHostIn } from './references.ts';
 
 export const moveHost: CommandDefinition<'move-host'> = {
   apply(topology, { host: id, failureDomain }) {
     const device = devicesIn(topology).get(id);
-    const host = device ?? theHostOf(topology, id);
+    const host = device ?? requireHostIn(topology, id);
     const domain = failureDomain === null ? undefined : requireDomain(topology, failureDomain).id;
     if (host.failureDomain === domain) return topology;
     const patch = { failureDomain: domain };
@@ -23,7 +23,7 @@ export const moveHost: CommandDefinition<'move-host'> = {
             parseOrRefuse(hostSchema, applyPatch(each, ofHost)),
           )
         : patchDevice(topology, device, patch);
-    return returnedToSlot(moved, id);
+    return withoutStoredPlacement(moved, id);
   },
   label(before, { host, failureDomain }) {
     const name = nameInLabel(before, host);

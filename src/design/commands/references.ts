@@ -10,7 +10,7 @@ const texts = localizedTexts({
   noComponent: 'The component “{id}” no longer exists.',
 });
 
-export function theDomain(index: TopologyIndex, id: string): FailureDomain {
+export function requireIndexedDomain(index: TopologyIndex, id: string): FailureDomain {
   return index.domains.get(id) ?? refuseCommand(texts.noDomain, { id });
 }
 
@@ -18,12 +18,12 @@ export function requireHost(index: TopologyIndex, id: string): Host {
   return index.hosts.get(id) ?? refuseCommand(texts.noHost, { id });
 }
 
-/** Like {@link theDomain}, but without an index, for when many designs are edited in a row. */
+/** Like {@link requireIndexedDomain}, but without an index, for when many designs are edited in a row. */
 export function requireDomain({ failureDomains }: Topology, id: string): FailureDomain {
   return failureDomains.find((domain) => domain.id === id) ?? refuseCommand(texts.noDomain, { id });
 }
 
-export function theHostOf({ hosts }: Topology, id: string): Host {
+export function requireHostIn({ hosts }: Topology, id: string): Host {
   return hosts.find((host) => host.id === id) ?? refuseCommand(texts.noHost, { id });
 }
 

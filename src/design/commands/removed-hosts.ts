@@ -19,7 +19,7 @@ export function singleEdits(command: Command): Command[] {
  *
  * @param others further effects, which come first
  */
-export function withRemovedHosts<Label extends Message | readonly Message[]>(
+export function labelWithRemovals<Label extends Message | readonly Message[]>(
   index: TopologyIndex,
   label: Label,
   commands: readonly Command[],

@@ -3,7 +3,7 @@ import { hasAddress } from '../model/schema/endpoint-traits.ts';
 import { elementCollections, type Topology } from '../model/topology.ts';
 import {
   isDecidedByInstaller,
-  isSaidSince,
+  isAnsweredByEdit,
   listedUnknown,
   placeOfFact,
   valueOfFact,
@@ -15,7 +15,11 @@ import type { Command } from './command.ts';
  * Removes from `checks.unknown` the facts that this edit has answered, and those about deleted
  * elements. It runs after every command, so no command has to update the list.
  */
-export function withoutSettled(before: Topology, after: Topology, command: Command): Topology {
+export function withoutAnsweredFacts(
+  before: Topology,
+  after: Topology,
+  command: Command,
+): Topology {
   // A restored version brings its own `checks.unknown`.
   if (command.type === 'restore-version') return after;
   const listed = pruneLeftOut(after);
@@ -24,7 +28,7 @@ export function withoutSettled(before: Topology, after: Topology, command: Comma
     listed,
     (each) =>
       (each.element === undefined || hasElement(after, each.element)) &&
-      !isSaidSince(before, after, each) &&
+      !isAnsweredByEdit(before, after, each) &&
       !isDecidedByInstaller(after, each) &&
       !confirmsFact(command, after, each),
   );

@@ -13,7 +13,7 @@ import {
   type Topology,
 } from '../model/topology.ts';
 import { EditRefusal, refuseCommand, type CommandDefinition } from './definition.ts';
-import { parseOrRefuse, applyPatch, returnedToSlot } from './edit.ts';
+import { parseOrRefuse, applyPatch, withoutStoredPlacement } from './edit.ts';
 import { refuseBrokenReferences } from './gate.ts';
 import { nestingProblem } from './nesting.ts';
 import { nameInLabel } from './references.ts';
@@ -102,5 +102,5 @@ function finishContainerChange(
     const problem = nestingProblem(indexTopology(after), domain.kind, domain.parent);
     if (problem !== undefined) throw new EditRefusal(problem);
   }
-  return returnedToSlot(after, id);
+  return withoutStoredPlacement(after, id);
 }

@@ -16,7 +16,7 @@ export const kubeadmLeast = { cpus: 2, memoryMiB: 1700 } as const;
 const MEBIBYTES = 1024;
 
 /** Returns which of kubeadm's requirements for a master the host certainly does not meet. */
-export function belowKubeadmLeast(host: Host): ReturnType<typeof missingHardware> {
+export function belowKubeadmMinimum(host: Host): ReturnType<typeof missingHardware> {
   const memoryGiB = kubeadmLeast.memoryMiB / MEBIBYTES;
   return missingHardware(host, { cpus: kubeadmLeast.cpus, memoryGiB });
 }

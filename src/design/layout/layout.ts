@@ -98,7 +98,7 @@ export function heightOfCard(index: TopologyIndex, { id, hosts, frame }: GridCar
  * The vertical offset of an etcd host's card from the card of `master` that aligns their etcd
  * members.
  */
-export function dropBeside(index: TopologyIndex, master: string, host: string): number {
+export function etcdCardOffset(index: TopologyIndex, master: string, host: string): number {
   const layer = layerOfHost(index, index.componentsOnHost.get(host));
   if (!layer.startsWith('etcd:')) return 0;
   const memberCentreY = (card: string): number => {

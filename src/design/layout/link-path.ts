@@ -1,7 +1,7 @@
 import { cornersInLane, type LinkLane } from './lanes.ts';
 import { rectsOverlap, type Rect } from './rect.ts';
 import { routeLink, type Anchor, type RouteEnd, type Side } from './route-link.ts';
-import { passesBehind, wayAround } from './way-around.ts';
+import { passesBehind, routeAroundCards } from './way-around.ts';
 
 /** How far a link between two components of one host curves out from the card, in canvas units. */
 const bulge = 26;
@@ -121,7 +121,7 @@ export function detourOf(
   const isInTheWay = (card: Rect): boolean =>
     card === from.card || card === to.card ? isStacked : passesBehind(usual, card);
   if (!cards.some(isInTheWay)) return undefined;
-  const spots = wayAround(from, to, joinsPeers(kind) ? 'peer' : 'request', cards);
+  const spots = routeAroundCards(from, to, joinsPeers(kind) ? 'peer' : 'request', cards);
   return spots && { spots, from: from.card, to: to.card };
 }
 

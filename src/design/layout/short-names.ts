@@ -49,7 +49,7 @@ const commonPrefix = memoizeWeak((index: TopologyIndex): string => {
 });
 
 /** The start of a long name that a small card leaves out, so that the differing part fits. */
-export function spareStartOf(index: TopologyIndex, name: string): string {
+export function omittedNamePrefix(index: TopologyIndex, name: string): string {
   return shortHostName(index, name).length > longestFarName ? commonPrefix(index) : '';
 }
 

@@ -42,7 +42,7 @@ export function passesBehind(spots: readonly Position[], card: Rect): boolean {
  * Finds a short route with few corners from one card to another, in horizontal and vertical lines
  * that touch no card. Undefined if there is none.
  */
-export function wayAround(
+export function routeAroundCards(
   from: RouteEnd,
   to: RouteEnd,
   kind: keyof typeof distances,

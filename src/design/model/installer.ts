@@ -334,7 +334,7 @@ export function answersReadyz(cluster: ApiSettings): boolean | undefined {
  * Returns a TCP health check for a new load balancer if /readyz may need credentials, which would
  * mark every master as down. Otherwise the default stays.
  */
-export function workingCheck(cluster: ApiSettings): { readonly healthCheck?: 'tcp' } {
+export function fallbackHealthCheck(cluster: ApiSettings): { readonly healthCheck?: 'tcp' } {
   return answersReadyz(cluster) === true ? {} : { healthCheck: 'tcp' };
 }
 
@@ -342,6 +342,6 @@ export function workingCheck(cluster: ApiSettings): { readonly healthCheck?: 'tc
  * Whether a cloud or external load balancer can check /readyz. Always true with kubeadm, whose own
  * probes need /readyz, so blocking it is a problem of the API servers.
  */
-export function outsideAsksReadyz(cluster: Cluster): boolean {
+export function canOutsideCheckReadyz(cluster: Cluster): boolean {
   return installerOf(cluster).usesKubeadm || answersReadyz(cluster) === true;
 }

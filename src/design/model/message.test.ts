@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   addTranslations,
   inLanguage,
-  inTurn,
+  joinMessagesWith,
   message,
   renderMessage,
   verbatim,
@@ -33,13 +33,13 @@ describe('renderMessage', () => {
   it('renders texts and messages inside a message in its language', () => {
     const lost = { en: '{count} {count|host|hosts} of {name}' };
     const then = { en: '{one}, then {next}' };
-    const both = inTurn(then, [
+    const both = joinMessagesWith(then, [
       message(lost, { count: 1, name: '{next}' }),
       message(lost, { count: 2, name: { en: 'the zone' } }),
     ]);
     expect(renderMessage(both, 'en')).toBe('1 host of {next}, then 2 hosts of the zone');
     expect(renderMessage(both, 'zh')).toBe('{next} 的 1 台主机，再可用区的 2 台主机');
-    expect(renderMessage(inTurn(then, []), 'en')).toBe('');
+    expect(renderMessage(joinMessagesWith(then, []), 'en')).toBe('');
     expect(renderMessage(verbatim('{count}'), 'en')).toBe('{count}');
   });
 

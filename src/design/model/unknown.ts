@@ -189,7 +189,7 @@ export function ifUnknown(
  * Whether the edit from `before` to `after` answers an unknown fact, by adding elements or changing
  * its property.
  */
-export function isSaidSince(before: Topology, after: Topology, unknown: UnknownFact): boolean {
+export function isAnsweredByEdit(before: Topology, after: Topology, unknown: UnknownFact): boolean {
   const partsOf = parts[unknown.fact];
   if (partsOf !== undefined) return partsOf(after).length > partsOf(before).length;
   const value = valueOfFact(after, unknown);
@@ -200,7 +200,7 @@ export function isSaidSince(before: Topology, after: Topology, unknown: UnknownF
  * The non-empty properties that store a fact, as JSON for comparison. Undefined if all are empty.
  */
 export function valueOfFact(topology: Topology, unknown: UnknownFact): string | undefined {
-  const said = saidProperties(topology, unknown);
+  const said = filledFactProperties(topology, unknown);
   return said.length === 0 ? undefined : JSON.stringify(said);
 }
 
@@ -208,7 +208,7 @@ export function valueOfFact(topology: Topology, unknown: UnknownFact): string | 
  * Returns the name and value of each non-empty property that stores a fact. The value may be an
  * assumed one.
  */
-export function saidProperties(
+export function filledFactProperties(
   topology: Topology,
   { fact, element }: UnknownFact,
 ): readonly (readonly [property: string, value: unknown])[] {

@@ -49,7 +49,11 @@ export function seesLoadBalancer({ check }: VrrpSettings): boolean {
 /**
  * Whether a failed check lowers the holder's priority `from` below the next host's priority `to`.
  */
-export function weightBridges({ checkWeight }: VrrpSettings, from: number, to: number): boolean {
+export function weightCoversPriorityGap(
+  { checkWeight }: VrrpSettings,
+  from: number,
+  to: number,
+): boolean {
   return Math.abs(checkWeight) > from - to;
 }
 
@@ -86,7 +90,7 @@ export function checkTakeover(
     const skew = skewTime(settings, to);
     return { min: noticed.min + skew, max: noticed.max + skew };
   }
-  if (!settings.preempt || !weightBridges(settings, from, to)) return undefined;
+  if (!settings.preempt || !weightCoversPriorityGap(settings, from, to)) return undefined;
   // The next host still receives advertisements, but ignores them because of their lower priority.
   const silence = silenceTakeover(settings, to);
   const delay = preemptDelaySeconds(settings);

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { emptyTopology } from '../model/topology.ts';
-import { fileStanding, type FileComparison } from './file-comparison.ts';
+import { compareFileToDesign, type FileComparison } from './file-comparison.ts';
 import { writeDocument } from './write-document.ts';
 
 const documentNamed = (name: string): string => writeDocument(emptyTopology(name));
 const compareWithMine = (text: string, known: readonly string[]): FileComparison =>
-  fileStanding({ name: 'a.topology.json', text, known, topology: emptyTopology('mine') });
+  compareFileToDesign({ name: 'a.topology.json', text, known, topology: emptyTopology('mine') });
 
 it('a file is overwritten only if its content is known', () => {
   expect(compareWithMine(documentNamed('mine'), [])).toEqual({ kind: 'same' });

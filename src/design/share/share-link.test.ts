@@ -3,7 +3,7 @@ import { renderMessage } from '../model/message.ts';
 import { templates } from '../model/templates/registry.ts';
 import { emptyTopology, type Topology } from '../model/topology.ts';
 import { readEncodedTopology } from '../persistence/read-encoded-topology.ts';
-import { wordOfLink } from './word-of-link.ts';
+import { encodedDesignInLink } from './word-of-link.ts';
 import { longestLink, longLink, shareLink } from './share-link.ts';
 
 const page = 'https://example.org/quorate/';
@@ -44,7 +44,7 @@ describe('share link', () => {
       const url = linkOf(topology);
       expect(new URL(url).href).toBe(url);
       expect(new URL(url).search).toBe('');
-      const reading = readEncodedTopology(wordOfLink(new URL(url).hash) ?? '', 'the link');
+      const reading = readEncodedTopology(encodedDesignInLink(new URL(url).hash) ?? '', 'the link');
       expect(reading.ok && reading.topology).toEqual(topology);
     },
   );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wordInText, wordOfLink } from './word-of-link.ts';
+import { encodedDesignInText, encodedDesignInLink } from './word-of-link.ts';
 
 describe('encoded design in a link', () => {
   it.each([
@@ -8,13 +8,13 @@ describe('encoded design in a link', () => {
     ['#D%3Dquorate1%3Aabc', 'quorate1:abc'],
     ['https://example.org/a/?b#quorate12:abc', 'quorate12:abc'],
   ])('is found in %s: %s', (link, word) => {
-    expect(wordOfLink(link)).toBe(word);
+    expect(encodedDesignInLink(link)).toBe(word);
   });
 
   it.each(['', '#', '#about', 'quorate1:abc', '#quorate:abc', '#x=quorate1:abc'])(
     'is not in %o',
     (link) => {
-      expect(wordOfLink(link)).toBeUndefined();
+      expect(encodedDesignInLink(link)).toBeUndefined();
     },
   );
 });
@@ -28,6 +28,6 @@ describe('pasted text', () => {
     ['https://example.org/#about', undefined],
     ['', undefined],
   ])('%o contains the encoded design %o', (text, word) => {
-    expect(wordInText(text)).toBe(word);
+    expect(encodedDesignInText(text)).toBe(word);
   });
 });

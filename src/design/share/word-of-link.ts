@@ -9,7 +9,7 @@ const carried = /^quorate\d+:/;
  * `#d=quorate1:…`, even if a mail program has escaped the colon. Undefined if the fragment has
  * another purpose.
  */
-export function wordOfLink(link: string): string | undefined {
+export function encodedDesignInLink(link: string): string | undefined {
   const at = link.indexOf('#');
   if (at < 0) return undefined;
   const word = link
@@ -22,8 +22,8 @@ export function wordOfLink(link: string): string | undefined {
 /**
  * Returns the encoded design from a text that consists only of a link or the encoded design itself.
  */
-export function wordInText(text: string): string | undefined {
+export function encodedDesignInText(text: string): string | undefined {
   const all = text.trim();
   if (/\s/.test(all)) return undefined;
-  return carried.test(all) ? all : wordOfLink(all);
+  return carried.test(all) ? all : encodedDesignInLink(all);
 }

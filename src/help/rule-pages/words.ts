@@ -8,7 +8,7 @@ import { changeLine } from '../../report/diff-report.ts';
 import {
   comma,
   inLanguage,
-  inTurn,
+  joinMessagesWith,
   localizedTexts,
   message,
   renderMessage,
@@ -93,7 +93,7 @@ export function profileText({ since, raised }: Rule, language: Language): string
   const { by, to, where } = raised;
   const text = where === undefined ? profileTexts.raised : profileTexts.raisedWhere;
   const data = { profile: profileNames[by], to: severityNames[to], where: where ?? '' };
-  return renderMessage(inTurn(inSequence, [applies, message(text, data)]), language);
+  return renderMessage(joinMessagesWith(inSequence, [applies, message(text, data)]), language);
 }
 
 /**

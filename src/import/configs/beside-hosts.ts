@@ -17,7 +17,7 @@ const example =
  * If a folder has an inventory or collected hosts, drops its documentation, examples, Terraform
  * files and unreferenced scripts, which could describe other clusters.
  */
-export function withoutFilesBeside(given: readonly GivenConfig[]): {
+export function withoutAuxiliaryFiles(given: readonly GivenConfig[]): {
   readonly files: readonly GivenConfig[];
   readonly notes: readonly ConfigNote[];
 } {

@@ -1,4 +1,4 @@
-import { namingInstaller } from './distributions/installer-marks.ts';
+import { withInstallerDetection } from './distributions/installer-marks.ts';
 import { ansibleReader } from './tools/ansible.ts';
 import { checkScriptReader } from './load-balancer/check-script.ts';
 import { containerdReader } from './kubernetes/containerd.ts';
@@ -29,7 +29,7 @@ export type AnyReader = ConfigReader | ProjectReader;
 /** All supported kinds of config files. The first reader that recognises a file reads it. */
 export const configReaders: readonly AnyReader[] = [
   // First, because its files are by far the largest and should not be searched by the others.
-  namingInstaller(kubectlNodesReader),
+  withInstallerDetection(kubectlNodesReader),
   collectedReader,
   // Before the config readers, because Terraform files can embed any config as a template.
   terraformReader,
@@ -51,7 +51,7 @@ export const configReaders: readonly AnyReader[] = [
   containerdReader,
   etcdReader,
   kubekeyReader,
-  namingInstaller(ansibleReader),
+  withInstallerDetection(ansibleReader),
   etcdctlReader,
   // Last, because the output of many programs is a table.
   hostTableReader,

@@ -1,5 +1,5 @@
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { workingCheck } from '../../design/model/installer.ts';
+import { fallbackHealthCheck } from '../../design/model/installer.ts';
 import type { Message } from '../../design/model/message.ts';
 import { withDesignNotes } from '../../design/model/notes.ts';
 import { clusterSchema } from '../../design/model/schema/cluster.ts';
@@ -219,7 +219,7 @@ class Builder extends ElementRows {
           // NGINX supports only the TCP check.
           ...(software === 'nginx'
             ? { healthCheck: 'tcp' }
-            : workingCheck(clusterSchema.parse({ installer }))),
+            : fallbackHealthCheck(clusterSchema.parse({ installer }))),
           priority: this.#priorityOf(part),
           ...(onMaster ? { port: 8443 } : {}),
           ...stated,

@@ -1,8 +1,8 @@
 import type { Flowchart, FlowchartEdge, FlowchartSubgraph, FlowchartVertex } from '../flowchart.ts';
-import { singularLabel, wholeOf, type LabelRole } from './labels.ts';
+import { singularLabel, componentOfRole, type LabelRole } from './labels.ts';
 import type { Outline } from './outline.ts';
 import type { ShapeReading } from './reading.ts';
-import { addressesInLabel, firstLine, groupNamedBy, nameIn, type ShapeRole } from './roles.ts';
+import { addressesInLabel, firstLine, classifyBoxTitle, nameIn, type ShapeRole } from './roles.ts';
 import { workersIn } from './view-habits.ts';
 import { idOfCopy } from './flowchart-hosts.ts';
 
@@ -132,7 +132,7 @@ class Expander implements Expansion {
       return;
     }
     const title = this.#outline.boxes.get(id)?.title ?? '';
-    if (this.#holdsRoles(id) || groupNamedBy(title) === 'several') return;
+    if (this.#holdsRoles(id) || classifyBoxTitle(title) === 'several') return;
     this.machines.add(own);
     for (const each of reading.roles) this.#inside(own, each.role, id, members);
   }
@@ -239,7 +239,7 @@ class Expander implements Expansion {
   #inside(box: string, role: ShapeRole, origin: string, members: string[], label = ''): void {
     const id = `${box} ${role}`;
     // Only a load balancer keeps the label, which can name its software.
-    const text = wholeOf(role) === 'load-balancer' ? label : '';
+    const text = componentOfRole(role) === 'load-balancer' ? label : '';
     this.#vertices.push({ id, label: text, shape: 'rect', classes: [] });
     members.push(id);
     this.roleOf.set(id, role);

@@ -3,7 +3,7 @@
  * diagram.
  */
 import { message } from '../../design/model/message.ts';
-import { countIn, wholeOf, type LabelReading, type LabelRole } from './labels.ts';
+import { countIn, componentOfRole, type LabelReading, type LabelRole } from './labels.ts';
 import { readingTexts, unread, type ShapeReading } from './reading.ts';
 import type { ShapeRole } from './roles.ts';
 
@@ -17,7 +17,7 @@ const inheritable: ReadonlySet<ShapeRole> = new Set<ShapeRole>([
 export function readingOfLabel(read: LabelReading): ShapeReading {
   const words = [...new Set(read.roles.flatMap((each) => each.words))];
   const weak = read.roles.some((each) => each.weak);
-  const kinds = read.roles.map((each) => wholeOf(each.role));
+  const kinds = read.roles.map((each) => componentOfRole(each.role));
   const alternatives = weak
     ? kinds.flatMap((kind) =>
         kind === 'external-lb' ? ['load-balancer'] : kind === 'control-plane' ? ['worker'] : [],
@@ -38,9 +38,10 @@ export function inheritedRoles(
   label: string,
 ): readonly LabelRole[] {
   const roles = read?.roles ?? [];
-  if (roles.length === 0 || !roles.every((each) => inheritable.has(wholeOf(each.role)))) return [];
+  if (roles.length === 0 || !roles.every((each) => inheritable.has(componentOfRole(each.role))))
+    return [];
   return roles.map((each) => ({
-    ...impliedRole(wholeOf(each.role), label),
+    ...impliedRole(componentOfRole(each.role), label),
     count: countIn(label),
   }));
 }
@@ -50,7 +51,7 @@ export function impliedRole(name: ShapeRole, text: string): LabelRole {
 }
 
 export function includesRole(roles: readonly LabelRole[], whole: ShapeRole): boolean {
-  return roles.some((each) => wholeOf(each.role) === whole);
+  return roles.some((each) => componentOfRole(each.role) === whole);
 }
 
 export function oneLine(label: string): string {

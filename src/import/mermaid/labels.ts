@@ -43,7 +43,7 @@ type WholeRole = Exclude<
 >;
 
 /** The component that a role is, or belongs to. */
-export function wholeOf(role: ShapeRole): WholeRole {
+export function componentOfRole(role: ShapeRole): WholeRole {
   return wholes[role] ?? (role as WholeRole);
 }
 
@@ -123,13 +123,13 @@ function combineRoles(
 ): LabelReading {
   const [head] = found;
   if (head === undefined) return none;
-  const headIs = wholeOf(head.word.role);
+  const headIs = componentOfRole(head.word.role);
   const groups = new Map<
     ShapeRole,
     { words: string[]; texts: string[]; roles: Set<ShapeRole>; weak: boolean }
   >();
   for (const { text, word } of found) {
-    const whole = wholeOf(word.role);
+    const whole = componentOfRole(word.role);
     if (whole !== headIs && !canShareHost(headIs, word.role) && !listsRoles(label)) continue;
     const known = groups.get(whole);
     if (known === undefined) {

@@ -1,13 +1,13 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { FlowchartVertex } from '../flowchart.ts';
 import { originOf, readingOf, roleOf, type ReadDiagram } from './drawing.ts';
-import { wholeOf } from './labels.ts';
+import { componentOfRole } from './labels.ts';
 import { shortList } from './note-texts.ts';
 import { boxesAround, type SubgraphBox, type Outline } from './outline.ts';
 import { oneLine } from './label-readings.ts';
 import {
   addressesInLabel,
-  groupNamedBy,
+  classifyBoxTitle,
   softwareOf,
   wordsOf,
   type PartKind,
@@ -72,7 +72,7 @@ function kindOf(role: ShapeRole): PartKind | undefined {
   if (controlPlaneParts.has(role) || proxyParts.has(role) || role === 'worker-part') {
     return undefined;
   }
-  return wholeOf(role);
+  return componentOfRole(role);
 }
 
 function singlePart(
@@ -208,11 +208,11 @@ function boxesAsParts(drawing: ReadDiagram, parts: readonly DiagramPart[]): Diag
       continue;
     const { forced, evidence } = readingOf(drawing, box.id);
     const oneMaster =
-      role === 'control-plane' && !withMaster.has(box.id) && groupNamedBy(box.title) === 'one';
+      role === 'control-plane' && !withMaster.has(box.id) && classifyBoxTitle(box.title) === 'one';
     if (filled.has(box.id) && !oneMaster && forced !== 'parts') continue;
     taken.add(box.id);
     found.push({
-      kind: wholeOf(role),
+      kind: componentOfRole(role),
       shapes: [box.id],
       box: box.id,
       label: box.title,

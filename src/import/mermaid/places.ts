@@ -12,7 +12,7 @@ import { domainOf, originOf, readingOf, type ReadDiagram } from './drawing.ts';
 import { boxesAround, type SubgraphBox } from './outline.ts';
 import { partsByBox, type DiagramPart } from './parts.ts';
 import { oneLine } from './label-readings.ts';
-import { addressesInLabel, groupNamedBy, isHostLabel, nameIn, type PartKind } from './roles.ts';
+import { addressesInLabel, classifyBoxTitle, isHostLabel, nameIn, type PartKind } from './roles.ts';
 
 export interface DrawnHost {
   /** The box that represents the host, if there is one. */
@@ -200,7 +200,7 @@ function isHostBox(
   if (forced === 'group' || forced === 'note') return false;
   // If the box itself is the component, its title may be a plural such as `Workers`.
   const isItself = contents.length === 1 && first.shapes[0] === box.id;
-  const named = groupNamedBy(box.title);
+  const named = classifyBoxTitle(box.title);
   if (named === 'several' && !isItself) return false;
   if (named === 'open' && !isItself) {
     // A box titled `Control plane` is a host only if it directly contains several processes.

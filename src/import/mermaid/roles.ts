@@ -158,7 +158,7 @@ export function domainOfTitle(title: string): FailureDomainKind | undefined {
  * Classifies a box title: `several` names a group of hosts, `one` a single host, and `open` either,
  * depending on the contents.
  */
-export function groupNamedBy(title: string): 'several' | 'open' | 'one' {
+export function classifyBoxTitle(title: string): 'several' | 'open' | 'one' {
   const words = wordsOf(firstLine(title));
   if (groupWords.test(words)) return 'several';
   return softGroupWords.test(words) && !ordinal.test(words) ? 'open' : 'one';

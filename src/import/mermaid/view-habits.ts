@@ -47,7 +47,7 @@ export function domainOfId(id: string): FailureDomainKind | undefined {
  * Reverses sibling boxes that are in descending order, as in `master-3`, `master-2`, `master-1`.
  * They are written that way because Mermaid draws the last one first.
  */
-export function countingUp(flowchart: Flowchart): Flowchart {
+export function withAscendingBoxes(flowchart: Flowchart): Flowchart {
   const { boxOf, boxes } = outlineOf(flowchart);
   let { vertices, subgraphs } = flowchart;
   for (const parent of [undefined, ...boxes.keys()]) {

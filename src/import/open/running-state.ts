@@ -8,7 +8,7 @@ import { findIntegrityIssues } from '../../design/model/integrity.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { withIdsOf } from '../../change/same-things.ts';
-import { compareRunning, onlyKnown } from './compare-running.ts';
+import { compareRunning, onlyProvenChanges } from './compare-running.ts';
 
 const texts = localizedTexts({
   onlyFiles: 'Only what these files say is compared.',
@@ -28,7 +28,7 @@ export async function runningState(
     withLinkIdsOf(withIdsOf(read, design, new Set()), design);
   const planned = withDesignIds(compared.planned);
   const running = withoutUnknownZones(design, withDesignIds(compared.running));
-  const diff = onlyKnown(diffTopologies(planned, running), compared.gone);
+  const diff = onlyProvenChanges(diffTopologies(planned, running), compared.gone);
   const designed = usedIds(design);
   const appliesToDesign = ({ id, change }: ElementChange): boolean =>
     designed.has(id) !== (change === 'added');

@@ -2,7 +2,7 @@ import { localizedTexts, message, type MessageValue } from '../../design/model/m
 import { propertyOf, type PropertyOwner } from '../../design/model/properties.ts';
 import type { Fault } from '../../design/model/faults.ts';
 import { joinWithSpaces } from '../../report/blocks/inline.ts';
-import { isOnNode } from '../configs/assemble/evidence.ts';
+import { isNodeLocal } from '../configs/assemble/evidence.ts';
 import { judgeFacts, type JudgedCommands } from '../configs/checks/judge-facts.ts';
 import type {
   Fact,
@@ -112,7 +112,7 @@ function proxyProgram(fact: ProxyFact, source: GivenConfig, nameOf: HostNaming):
     return [`backend ${host}`, { label: message(texts.backend, { host }), raw, shown }];
   });
   return {
-    kind: isOnNode(fact) ? 'node-proxy' : 'load-balancer',
+    kind: isNodeLocal(fact) ? 'node-proxy' : 'load-balancer',
     name: fact.settings.software === 'lvs' ? 'keepalived' : (fact.settings.software ?? 'haproxy'),
     key: '',
     source,

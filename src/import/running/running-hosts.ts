@@ -5,7 +5,7 @@ import { piecesOf } from '../configs/pieces.ts';
 import { hostOfPath } from '../configs/text/host-of-path.ts';
 import { readHostRecord, withCollectedHosts, type HostRecord } from '../configs/tools/collected.ts';
 import { hostProgramsIn, type HostProgram, type ReadFile } from './programs.ts';
-import { openVariables } from '../configs/text/open-variables.ts';
+import { unsetVariableNotes } from '../configs/text/open-variables.ts';
 
 /** The files of one host, or one file that names no host. */
 export interface HostFiles {
@@ -116,7 +116,7 @@ function readFiles(files: readonly GivenConfig[]) {
       // doubtful `http-check expect`, which could hide a real one.
       const [problem] = reading.ok
         ? [
-            ...openVariables(reader, text, source.file),
+            ...unsetVariableNotes(reader, text, source.file),
             ...reading.notes.filter(({ leftOut }) => leftOut?.kind === 'expectation'),
           ]
         : [reading];

@@ -6,7 +6,12 @@ import {
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { kindNames, type ElementKind } from '../../design/model/kind-names.ts';
-import { message, localizedTexts, inTurn, type Message } from '../../design/model/message.ts';
+import {
+  message,
+  localizedTexts,
+  joinMessagesWith,
+  type Message,
+} from '../../design/model/message.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
 import type { Topology, TopologyElement } from '../../design/model/topology.ts';
 
@@ -59,7 +64,7 @@ export function describeTextEdits(before: Topology, after: Topology): Message {
     ),
     ...describeCounts('Notes', noteChanges(before, after)),
   ];
-  const changes = inTurn(texts.pair, parts.slice(0, mostNamed));
+  const changes = joinMessagesWith(texts.pair, parts.slice(0, mostNamed));
   if (parts.length <= mostNamed) {
     return message(texts.sentence, { changes: parts.length === 0 ? texts.other : changes });
   }

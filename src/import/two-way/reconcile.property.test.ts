@@ -12,7 +12,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { verbatim } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { withoutLayers } from '../mermaid/layers/without-layers.ts';
+import { flattenLayers } from '../mermaid/layers/without-layers.ts';
 import { chartOf, type TextShape } from './comparison.ts';
 import { reconcileTextEdits, type KnownText } from './reconcile.ts';
 
@@ -68,7 +68,7 @@ function contentOf({ flowchart, shapes }: KnownText): readonly string[] {
     .filter(({ id }) => shapes.get(id)?.part === false)
     .map(({ id, label, parent }) => `${key(id)} “${label}” in ${key(parent)}`);
   // Flattens the layers, because an edge to a subgraph equals direct edges to its shapes.
-  const lines = withoutLayers(flowchart)
+  const lines = flattenLayers(flowchart)
     .rest.edges.filter(
       ({ from, to }) => shapes.get(from)?.part === false && shapes.get(to)?.part === false,
     )

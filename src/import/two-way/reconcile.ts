@@ -7,7 +7,7 @@ import { splitDevices } from '../mermaid/flowchart-devices.ts';
 import { withoutJunctions } from '../mermaid/flowchart-junctions.ts';
 import { splitNotes } from '../mermaid/flowchart-notes.ts';
 import { splitPlaces } from '../mermaid/flowchart-places.ts';
-import { withoutLayers } from '../mermaid/layers/without-layers.ts';
+import { flattenLayers } from '../mermaid/layers/without-layers.ts';
 import { oneLine } from '../mermaid/label-readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
 import { chartOf, compareCharts } from './comparison.ts';
@@ -57,8 +57,8 @@ export function reconcileTextEdits(
   text: Flowchart,
 ): Reconciled {
   const plan = new TextEdits(base);
-  const { rest: oldPlain, remarks: oldRemarks } = withoutLayers(known.flowchart);
-  const { remarks } = withoutLayers(text, known.flowchart);
+  const { rest: oldPlain, remarks: oldRemarks } = flattenLayers(known.flowchart);
+  const { remarks } = flattenLayers(text, known.flowchart);
   const editedPlain = withoutRefusedEdits(plan, known.flowchart, text);
   const [oldParts, editedParts] = [splitAnnotations(oldPlain), splitAnnotations(editedPlain)];
   const old = chartOf(oldParts.rest);

@@ -1,7 +1,7 @@
 import { type Workspace } from '../platform/react/workspace.tsx';
 import { isEditingText, isForCanvas } from '../ui/editing-target.ts';
 import { canEdit } from './actions/action-helpers.ts';
-import { cutAs, selectedText } from './actions/clipboard.ts';
+import { finishCut, selectedText } from './actions/clipboard.ts';
 
 /** Whether a clipboard event belongs to a text field, dialog, menu or editor, not to the canvas. */
 function isOutsideCanvas(event: ClipboardEvent): boolean {
@@ -35,7 +35,7 @@ export function followClipboard(workspace: Workspace): () => void {
   const onCut = (event: ClipboardEvent): void => {
     if (isOutsideCanvas(event) || !canEdit(workspace)) return;
     const text = write(event);
-    if (text !== undefined) cutAs(workspace, text);
+    if (text !== undefined) finishCut(workspace, text);
   };
   const onPaste = (event: ClipboardEvent): void => {
     if ((isOutsideCanvas(event) && !isForCanvas(event)) || !canEdit(workspace)) return;

@@ -1,5 +1,5 @@
 import { localizedTexts, message } from '../../design/model/message.ts';
-import { wordOfLink } from '../../design/share/word-of-link.ts';
+import { encodedDesignInLink } from '../../design/share/word-of-link.ts';
 import type { DesignStorage } from '../platform/design-storage.ts';
 import { isPhone } from '../platform/react/narrow.ts';
 import type { Workspace } from '../platform/react/workspace.tsx';
@@ -17,7 +17,7 @@ export const linkTexts = localizedTexts({
  */
 export function followLinks(workspace: Workspace, storage: DesignStorage): Promise<void> {
   const follow = async (): Promise<void> => {
-    const word = wordOfLink(location.hash);
+    const word = encodedDesignInLink(location.hash);
     if (word === undefined) return;
     history.replaceState(history.state, '', location.pathname + location.search);
     const { notify } = workspace.session.getState();

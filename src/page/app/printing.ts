@@ -8,10 +8,13 @@ import { loadAllTexts } from './languages.ts';
  */
 const delay = 3_000;
 
-let layPaper: ((workspace: Workspace) => void) | undefined;
+let preparePrintPage: ((workspace: Workspace) => void) | undefined;
 
 async function loadPrinting(): Promise<void> {
-  [{ layPaper }] = await Promise.all([import('../features/export/print-page.ts'), loadAllTexts()]);
+  [{ preparePrintPage }] = await Promise.all([
+    import('../features/export/print-page.ts'),
+    loadAllTexts(),
+  ]);
 }
 
 /**
@@ -25,7 +28,7 @@ export function followPrinting(workspace: Workspace): () => void {
     stop();
     soon = setTimeout(() => void loadPrinting().catch(() => undefined), delay);
   });
-  const onPrint = (): void => layPaper?.(workspace);
+  const onPrint = (): void => preparePrintPage?.(workspace);
   addEventListener('beforeprint', onPrint);
   return () => {
     stop();

@@ -16,7 +16,7 @@ const longest = 10_000;
  *
  * @param shown id of the design in the placeholder, undefined if it is empty
  */
-export async function whenWhole(
+export async function whenPageLoaded(
   { document, session }: Pick<Workspace, 'document' | 'session'>,
   shown: string | undefined,
 ): Promise<void> {

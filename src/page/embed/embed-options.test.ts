@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { wishesOf } from './embed-options.ts';
+import { readEmbedOptions } from './embed-options.ts';
 
 it.each([
   ['', ['fr', 'zh-CN', 'en'], { theme: null, language: 'zh', src: null }],
@@ -7,5 +7,5 @@ it.each([
   ['?theme=dark&lang=en', ['zh'], { theme: 'dark', language: 'en', src: null }],
   ['?theme=pink&lang=xx&src=a.json', ['zh'], { theme: null, language: 'zh', src: 'a.json' }],
 ] as const)('%s with %o gives %o', (search, preferred, wishes) => {
-  expect(wishesOf(search, preferred)).toEqual(wishes);
+  expect(readEmbedOptions(search, preferred)).toEqual(wishes);
 });

@@ -13,7 +13,7 @@ export interface EmbedOptions {
  * Reads the embed options from the query string.
  * @param preferred Languages of the reader's browser, best first.
  */
-export function wishesOf(search: string, preferred: readonly string[]): EmbedOptions {
+export function readEmbedOptions(search: string, preferred: readonly string[]): EmbedOptions {
   const query = new URLSearchParams(search);
   const theme = query.get('theme');
   const tags = [query.get('lang') ?? '', ...preferred].map((tag) => tag.toLowerCase());

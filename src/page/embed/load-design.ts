@@ -2,7 +2,7 @@ import { message, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { readOwnText } from '../../design/persistence/own-text.ts';
 import { carriedPrefix, unpackWord } from '../../design/persistence/encoded-topology.ts';
-import { wordOfLink } from '../../design/share/word-of-link.ts';
+import { encodedDesignInLink } from '../../design/share/word-of-link.ts';
 import { texts } from './texts.ts';
 
 export type Loaded =
@@ -13,7 +13,7 @@ const maxBytes = 20_000_000;
 
 /** Loads the design for the page: from the fragment of the URL, or from the file at `src`. */
 export async function loadDesign(hash: string, src: string | null): Promise<Loaded> {
-  const word = wordOfLink(hash);
+  const word = encodedDesignInLink(hash);
   if (word !== undefined) return readSharedDesign(word);
   const failure = (text: (typeof texts)[keyof typeof texts], data = {}): Loaded => ({
     ok: false,

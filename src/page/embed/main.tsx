@@ -5,16 +5,16 @@ import { loadTranslations } from '../../locales/load-translations.ts';
 import { enforceTrustedTypes } from '../platform/trusted-types.ts';
 import { Embed } from './embed.tsx';
 import { loadDesign, type Loaded } from './load-design.ts';
-import { speechOf } from './texts.ts';
-import { wishesOf } from './embed-options.ts';
+import { createTranslator } from './texts.ts';
+import { readEmbedOptions } from './embed-options.ts';
 
 enforceTrustedTypes();
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('embed.html has no #root');
 
-const wishes = wishesOf(location.search, navigator.languages);
-const speech = speechOf(wishes.language);
+const wishes = readEmbedOptions(location.search, navigator.languages);
+const speech = createTranslator(wishes.language);
 if (wishes.language === 'zh') {
   addTranslations('zh', (await import('../../locales/zh.json?for=embed/main.tsx')).default);
 }

@@ -2,7 +2,7 @@ import { createStore } from 'zustand';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { viewIds } from '../../design/model/schema/views.ts';
 import { mermaidBlock } from '../../picture/files/formats/markdown.ts';
-import { widelyKnown } from '../../picture/files/page-text.ts';
+import { forOlderMermaid } from '../../picture/files/page-text.ts';
 import { drawShortView, firstViewOf, offeredViews } from '../../picture/mermaid/short-view.ts';
 import type { Diagram, ViewId } from '../../picture/mermaid/view.ts';
 import { topologyIndex, type Workspace } from './react/workspace.tsx';
@@ -62,6 +62,6 @@ export function mermaidToCopy({ document, session, preferences }: Workspace): st
     direction: mermaidDirections[view],
   };
   const text =
-    work?.drafts?.[view]?.text ?? widelyKnown(shownText(drawShortView(index, view, options)));
+    work?.drafts?.[view]?.text ?? forOlderMermaid(shownText(drawShortView(index, view, options)));
   return mermaidAsMarkdown ? mermaidBlock(text) : text;
 }

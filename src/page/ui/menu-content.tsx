@@ -20,7 +20,7 @@ interface Place {
 }
 
 /** Passes the anchor to Radix, which expects the trigger element here. */
-export function StandIn({
+export function VirtualAnchor({
   place,
   ref,
 }: {
@@ -77,7 +77,7 @@ export function ButtonMenu({
   return (
     <DropdownMenu.Root modal={false} open={open} onOpenChange={(next) => !next && onClose()}>
       <DropdownMenu.Trigger asChild>
-        <StandIn place={button} />
+        <VirtualAnchor place={button} />
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content
@@ -122,7 +122,7 @@ export function PointMenu({
   return (
     <DropdownMenu.Root modal={false} open onOpenChange={(open) => !open && onClose()}>
       <DropdownMenu.Trigger asChild>
-        <StandIn place={place} />
+        <VirtualAnchor place={place} />
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>
         <DropdownMenu.Content

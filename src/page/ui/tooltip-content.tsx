@@ -1,7 +1,7 @@
 import { Tooltip as RadixTooltip } from 'radix-ui';
 import { useEffect, type ReactElement, type ReactNode, type RefObject } from 'react';
 import { Kbd } from './kbd.tsx';
-import { StandIn } from './menu-content.tsx';
+import { VirtualAnchor } from './menu-content.tsx';
 import styles from './tooltip.module.css';
 
 export interface TooltipContentProps {
@@ -31,7 +31,7 @@ export function TooltipContent({
     <RadixTooltip.Provider>
       <RadixTooltip.Root open onOpenChange={(open) => !open && onClose()}>
         <RadixTooltip.Trigger asChild>
-          <StandIn place={trigger} />
+          <VirtualAnchor place={trigger} />
         </RadixTooltip.Trigger>
         <RadixTooltip.Portal>
           <RadixTooltip.Content

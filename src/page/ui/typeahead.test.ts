@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findByPrefix, isTypeaheadKey, typeOn } from './typeahead.ts';
+import { findByPrefix, isTypeaheadKey, extendTypedWord } from './typeahead.ts';
 
 const LABELS = ['README.md', 'ansible', 'hosts', 'haproxy.cfg', 'Runbook', '架构.md'];
 
@@ -35,13 +35,13 @@ it('leaves digits, signs and capitals to the page, except within a word', () => 
   const key = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false, timeStamp: 5000 };
   const nothing = { word: '', time: Number.NEGATIVE_INFINITY };
   const begun = { word: 'lb-', time: 4900 };
-  expect(typeOn(nothing, { ...key, key: '架' }, true)).toBe('架');
-  expect(typeOn(nothing, { ...key, key: '1' }, true)).toBeUndefined();
-  expect(typeOn(nothing, { ...key, key: '?' }, true)).toBeUndefined();
-  expect(typeOn(nothing, { ...key, key: 'E', shiftKey: true }, true)).toBeUndefined();
-  expect(typeOn(begun, { ...key, key: '1' }, true)).toBe('lb-1');
-  expect(typeOn({ ...begun, time: 1000 }, { ...key, key: '1' }, true)).toBeUndefined();
-  expect(typeOn(nothing, { ...key, key: '1' }, false)).toBe('1');
-  expect(typeOn(begun, { ...key, key: ' ' }, false)).toBe('lb- ');
-  expect(typeOn(nothing, { ...key, key: ' ' }, false)).toBeUndefined();
+  expect(extendTypedWord(nothing, { ...key, key: '架' }, true)).toBe('架');
+  expect(extendTypedWord(nothing, { ...key, key: '1' }, true)).toBeUndefined();
+  expect(extendTypedWord(nothing, { ...key, key: '?' }, true)).toBeUndefined();
+  expect(extendTypedWord(nothing, { ...key, key: 'E', shiftKey: true }, true)).toBeUndefined();
+  expect(extendTypedWord(begun, { ...key, key: '1' }, true)).toBe('lb-1');
+  expect(extendTypedWord({ ...begun, time: 1000 }, { ...key, key: '1' }, true)).toBeUndefined();
+  expect(extendTypedWord(nothing, { ...key, key: '1' }, false)).toBe('1');
+  expect(extendTypedWord(begun, { ...key, key: ' ' }, false)).toBe('lb- ');
+  expect(extendTypedWord(nothing, { ...key, key: ' ' }, false)).toBeUndefined();
 });

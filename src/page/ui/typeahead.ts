@@ -42,7 +42,11 @@ interface Typed {
  * `lettersFirst`, only a lower-case letter starts a word, so that digits, signs and capitals can be
  * shortcuts.
  */
-export function typeOn(typed: Typed, event: KeyPress, lettersFirst: boolean): string | undefined {
+export function extendTypedWord(
+  typed: Typed,
+  event: KeyPress,
+  lettersFirst: boolean,
+): string | undefined {
   const continues = event.timeStamp - typed.time <= PAUSE;
   // Space continues the word, except with `lettersFirst`, where it is always a shortcut.
   if (event.key === ' ' && continues && !lettersFirst) return `${typed.word} `;
@@ -52,13 +56,13 @@ export function typeOn(typed: Typed, event: KeyPress, lettersFirst: boolean): st
   return begins ? event.key : undefined;
 }
 
-/** Collects typed letters into a word: see {@link typeOn}. */
+/** Collects typed letters into a word: see {@link extendTypedWord}. */
 export function useTypeahead({ lettersFirst = false } = {}): (
   event: KeyPress,
 ) => string | undefined {
   const typed = useRef<Typed>({ word: '', time: Number.NEGATIVE_INFINITY });
   return (event) => {
-    const word = typeOn(typed.current, event, lettersFirst);
+    const word = extendTypedWord(typed.current, event, lettersFirst);
     if (word !== undefined) typed.current = { word, time: event.timeStamp };
     return word;
   };

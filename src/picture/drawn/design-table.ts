@@ -10,7 +10,7 @@ import { CardWriter, type RowFacts } from './cards.ts';
 import { columnsOf, placeFinder, regionsAround, subnetsInPicture } from './columns.ts';
 import { barOf, directTargetOf, missingBar } from './endpoints.ts';
 import { flowsOf, type RequestFlow } from './flows.ts';
-import { balancersFormOne } from './joined-balancers.ts';
+import { hasFullBalancerMesh } from './joined-balancers.ts';
 import { labelWords, noLayerWords, type LayerWords } from './layers.ts';
 import { withStacks } from './merge-hosts.ts';
 import { pictureName } from './names.ts';
@@ -50,7 +50,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     };
     const over = above && key === 'load-balancer';
     const inside = hosts.some((host) => scope.componentsOn(host).length > 1);
-    const joinedBalancers = balancersFormOne(index, scope, flows, hosts);
+    const joinedBalancers = hasFullBalancerMesh(index, scope, flows, hosts);
     // Load balancers outside their own row have no arrows to the masters, so they list them as
     // text, unless one line joins them all.
     const namesTargets = key !== 'load-balancer' && !joinedBalancers;

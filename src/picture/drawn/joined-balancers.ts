@@ -4,7 +4,7 @@ import type { RequestFlow } from './flows.ts';
 import type { PictureScope } from './scope.ts';
 
 /** Whether every master of a row has a load balancer, and each of these reaches all masters. */
-export function balancersFormOne(
+export function hasFullBalancerMesh(
   index: TopologyIndex,
   scope: PictureScope,
   flows: readonly RequestFlow[],

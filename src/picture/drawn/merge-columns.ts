@@ -6,7 +6,7 @@ import {
   type Language,
 } from '../../design/model/message.ts';
 import { groupBy } from '../../design/model/group-by.ts';
-import { cardLooks, mergedCard, withCards } from './merge-hosts.ts';
+import { cardMergeKeys, mergedCard, withCards } from './merge-hosts.ts';
 import { spanOf } from './names.ts';
 import { emptyBox, type Card, type PictureColumn, type DesignTable } from './table.ts';
 import { domainCounts } from '../../design/model/domain-counts.ts';
@@ -14,7 +14,7 @@ import { pictureTexts } from '../words.ts';
 
 /** Merges locations of the same kind, with equal hosts, into one column. */
 export function mergeEqualColumns(table: DesignTable, language: Language): DesignTable {
-  const lookOf = cardLooks(table);
+  const lookOf = cardMergeKeys(table);
   const cardsIn = (column: PictureColumn): readonly Card[] =>
     table.rows.flatMap(({ cards }) => cards.filter((card) => card.column === column));
   const groups = groupBy(table.columns, (column) => {

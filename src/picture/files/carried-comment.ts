@@ -2,7 +2,7 @@ import type { Diagram } from '../mermaid/view.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { designLines, withDesign } from '../mermaid/design-comment.ts';
 import type { DocJob } from './doc-format.ts';
-import { widelyKnown } from './page-text.ts';
+import { forOlderMermaid } from './page-text.ts';
 
 /**
  * The most characters of Mermaid text that Gitea renders, and that GitLab renders automatically.
@@ -19,8 +19,8 @@ const texts = localizedTexts({
  * Returns the Mermaid text of a job for a separate file, with the design in comments if format and
  * size allow it.
  */
-export function mermaidToKeep({ diagram, carried }: DocJob): Pick<Diagram, 'text' | 'notes'> {
-  const text = widelyKnown(diagram.text);
+export function mermaidWithDesign({ diagram, carried }: DocJob): Pick<Diagram, 'text' | 'notes'> {
+  const text = forOlderMermaid(diagram.text);
   if (carried === undefined) return { text, notes: diagram.notes };
   return withDesign({ ...diagram, text }, carried.word, carried.drawn);
 }
@@ -38,7 +38,7 @@ export interface PageDiagram {
  * after it. Inside the diagram, the design would count towards `siteLimits`.
  */
 export function diagramForPage(job: DocJob): PageDiagram {
-  const text = widelyKnown(job.diagram.text);
+  const text = forOlderMermaid(job.diagram.text);
   const { notes } = job.diagram;
   const count = text.length;
   return {

@@ -8,7 +8,7 @@ import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { withoutDesign } from '../../testing/without-design.ts';
 import { readDesignComment } from '../mermaid/design-comment.ts';
 import { formatIds, type DocJob, type FormatId } from './doc-format.ts';
-import { widelyKnown } from './page-text.ts';
+import { forOlderMermaid } from './page-text.ts';
 import { docFormats } from './registry.ts';
 
 async function writeAsText(format: FormatId, from: DocJob): Promise<string> {
@@ -24,7 +24,7 @@ describe('text for pages', () => {
   it('is the diagram inside the markup of its format', async () => {
     const from = quickJob(hostileDesign);
     const plain = await writeAsText('mermaid', from);
-    const page = widelyKnown(from.diagram.text);
+    const page = forOlderMermaid(from.diagram.text);
     expect(withoutDesign(plain)).toBe(page);
     const back = readDesignComment(plain, 'x.mmd')?.design;
     expect(back?.ok === true && encodeTopology(back.topology)).toBe(from.carried?.word);

@@ -8,7 +8,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { drawView } from '../mermaid/registry.ts';
 import { viewIds } from '../mermaid/view.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { widelyKnown } from './page-text.ts';
+import { forOlderMermaid } from './page-text.ts';
 
 it('tells screen readers what the diagram shows', () => {
   const design = topology().loadBalancers(2).stacked(1).build();
@@ -33,7 +33,7 @@ it('keeps shapes in order with links that every Mermaid knows and does not draw'
     '    a ==> f',
     '',
   ].join('\n');
-  const known = widelyKnown(text);
+  const known = forOlderMermaid(text);
   expect(known).toContain('        f --- g --- h\n');
   expect(known).toMatch(/ {4}a ==> f\n {4}linkStyle 4,5 stroke:none\n$/);
   expect(await flowchartOf(known)).toEqual(await flowchartOf(text));
@@ -43,8 +43,8 @@ it('means the same as the diagram of any design', async () => {
   await fc.assert(
     fc.asyncProperty(arbitraryTopology(), fc.constantFrom(...viewIds), async (design, view) => {
       const { text } = drawView(indexTopology(design), view, {});
-      expect(widelyKnown(text)).not.toContain('~~~');
-      expect(await flowchartOf(widelyKnown(text))).toEqual(await flowchartOf(text));
+      expect(forOlderMermaid(text)).not.toContain('~~~');
+      expect(await flowchartOf(forOlderMermaid(text))).toEqual(await flowchartOf(text));
     }),
   );
 });

@@ -12,7 +12,7 @@ import { awkwardText } from '../../testing/awkward-text.ts';
 import { flowchartOf } from '../../testing/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { devicesIn } from '../../design/model/devices.ts';
-import { widelyKnown } from '../files/page-text.ts';
+import { forOlderMermaid } from '../files/page-text.ts';
 import { drawShortView, firstViewOf, offeredViews } from './short-view.ts';
 import { viewIds, type ViewId } from './view.ts';
 
@@ -146,7 +146,9 @@ describe('notes', () => {
 
   it('keep their line in a text for an old Mermaid', async () => {
     const text = textOf(shop, 'failure-domains');
-    expect((await flowchartOf(widelyKnown(text))).edges).toEqual((await flowchartOf(text)).edges);
+    expect((await flowchartOf(forOlderMermaid(text))).edges).toEqual(
+      (await flowchartOf(text)).edges,
+    );
   });
 
   it('add one shape and nothing else, whatever they say', async () => {

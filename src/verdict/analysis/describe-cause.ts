@@ -33,11 +33,11 @@ export function describeCause(
 ): Message {
   const twice = cause === 'no-endpoint' ? describeHeldTwice(index, state) : undefined;
   if (twice !== undefined) return twice;
-  if (isHeldInVain(state, cause)) return describeUnusableVip(index, state);
+  if (isVipHeldButUnusable(state, cause)) return describeUnusableVip(index, state);
   const kept = cause === 'no-control-plane' ? describeVipStuckOnMaster(index, state) : undefined;
   if (kept !== undefined) return kept;
   if (cause !== 'no-quorum') return message(causeTexts[cause]);
-  const cluster = clusterToName(index, state);
+  const cluster = clusterWithoutQuorum(index, state);
   if (cluster === undefined) return message(causeTexts['no-voters']);
   const { up, voters, quorumSize } = cluster;
   return message(causeTexts['no-quorum'], { up, voters, quorumSize });
@@ -73,13 +73,19 @@ function describeUnusableVip(index: TopologyIndex, { vipHolders }: ClusterState)
 }
 
 /** Whether clients have no endpoint although a host holds the VIP. */
-export function isHeldInVain({ vipHolders }: ClusterState, cause: UnavailabilityCause): boolean {
+export function isVipHeldButUnusable(
+  { vipHolders }: ClusterState,
+  cause: UnavailabilityCause,
+): boolean {
   const isKept = vipHolders.some(({ holder, unused }) => holder !== null && unused !== true);
   return cause === 'no-endpoint' && isKept;
 }
 
 /** The cluster to name for a lost quorum: one with voters, preferably one that a master uses. */
-export function clusterToName(index: TopologyIndex, { etcd }: ClusterState): EtcdState | undefined {
+export function clusterWithoutQuorum(
+  index: TopologyIndex,
+  { etcd }: ClusterState,
+): EtcdState | undefined {
   const lost = etcd.filter(({ quorum, voters }) => !quorum && voters > 0);
   const used = new Set(
     index.controlPlanes.flatMap((master) => etcdAccessOf(index, master)?.cluster.id ?? []),

@@ -1,5 +1,10 @@
 import type { Survival, Demand } from '../../design/model/demand.ts';
-import { inTurn, localizedTexts, message, type Message } from '../../design/model/message.ts';
+import {
+  joinMessagesWith,
+  localizedTexts,
+  message,
+  type Message,
+} from '../../design/model/message.ts';
 import { smallNumberWord, zoneNoun } from './words.ts';
 import type { FailureDomainKind } from '../../design/model/topology.ts';
 
@@ -29,9 +34,9 @@ export function describeSurvival(survival: Survival, kind: FailureDomainKind): M
  */
 export function describeDemand({ survive, kind }: Demand): Message {
   const what = describeSurvival(survive, kind);
-  return survive.hostToo ? inTurn(texts.both, [what, describeHostMore(kind)]) : what;
+  return survive.hostToo ? joinMessagesWith(texts.both, [what, describeHostPlusZone(kind)]) : what;
 }
 
-export function describeHostMore(kind: FailureDomainKind): Message {
+export function describeHostPlusZone(kind: FailureDomainKind): Message {
   return message(texts.hostToo, { zone: zoneNoun(kind) });
 }

@@ -10,7 +10,7 @@ import { cidrContains, ipFamily } from '../../design/model/ip.ts';
  * Returns the part ID `<id>:zones`. Listed in `stops`, it makes the analysis assume that all
  * devices of the load balancer share a zone.
  */
-export function deviceZonesOf({ id }: { readonly id: string }): string {
+export function deviceZonesPartId({ id }: { readonly id: string }): string {
   return partId(id, 'zones');
 }
 
@@ -49,7 +49,7 @@ export const devicesTogether: Condition<ExternalLoadBalancer, 'single' | 'oneZon
   const masters = masterZones(index);
   const places = deviceZones(index, endpoint);
   const isPlaced = places.length > 0 && places.length === endpoint.devices.length;
-  const stops = isPlaced || masters.length < 2 ? [] : [deviceZonesOf(endpoint)];
+  const stops = isPlaced || masters.length < 2 ? [] : [deviceZonesPartId(endpoint)];
   if (endpoint.devices.length === 1 && index.controlPlanes.length > 1) {
     return { says: 'single', stops };
   }
@@ -72,7 +72,7 @@ export const devicesTogether: Condition<ExternalLoadBalancer, 'single' | 'oneZon
  * Reports an external load balancer whose address cannot, or may not, fail over to its devices in
  * another site.
  */
-export const addressStays: Condition<ExternalLoadBalancer, 'unknown' | 'stays' | 'address'> = (
+export const lacksSiteFailover: Condition<ExternalLoadBalancer, 'unknown' | 'stays' | 'address'> = (
   endpoint,
   { index },
 ) => {

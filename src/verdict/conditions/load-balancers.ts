@@ -11,7 +11,7 @@ import type { Component, LoadBalancer } from '../../design/model/topology.ts';
 import { ifUnknown } from '../../design/model/unknown.ts';
 import type { Condition } from './condition.ts';
 import { partId } from '../../design/model/ids.ts';
-import { listenerBeside } from '../../design/graph/listeners.ts';
+import { conflictingListener } from '../../design/graph/listeners.ts';
 
 const proxyOf = ({ id }: LoadBalancer): string => partId(id, 'proxy');
 
@@ -20,7 +20,7 @@ const proxyOf = ({ id }: LoadBalancer): string => partId(id, 'proxy');
  * Disabling these models one that no client reaches, but that passes its health check and keeps the
  * VIP. Disabling its proxy or backend links could release the VIP.
  */
-export function waysInto(index: TopologyIndex, id: string): string[] {
+export function inboundPathIds(index: TopologyIndex, id: string): string[] {
   const ways = [
     ...(index.vipsOf.get(id) ?? []).map((vip) => partId(vip.id, id)),
     ...index.topology.links.flatMap((link) => (link.to === id ? [link.id] : [])),
@@ -32,21 +32,26 @@ export function waysInto(index: TopologyIndex, id: string): string[] {
 /**
  * Returns the IDs to disable for a load balancer that accepts connections, but fails each request.
  */
-export function servesNobody(index: TopologyIndex, id: string): string[] {
+export function idsToFailAllRequests(index: TopologyIndex, id: string): string[] {
   // Behind a link, as from a DNS name, disable the backend links. With the inbound link disabled,
   // clients would wrongly try the next address.
   return index.topology.links.some(({ to }) => to === id)
     ? controlPlaneBackendsOf(index, id).map(({ link }) => link.id)
-    : waysInto(index, id);
+    : inboundPathIds(index, id);
 }
 
 export const terminatesTls: Condition<LoadBalancer> = (balancer, { index }) =>
-  loadBalancerSettings(balancer).mode === 'http' && { stops: servesNobody(index, balancer.id) };
+  loadBalancerSettings(balancer).mode === 'http' && {
+    stops: idsToFailAllRequests(index, balancer.id),
+  };
 
 /** Open files that a load balancer needs. */
 export const neededOpenFiles = { perConnection: 2, others: 64 } as const;
 
-export const lacksFiles: Condition<LoadBalancer, 'haproxy' | 'nginx'> = (balancer, { index }) => {
+export const fileLimitTooLow: Condition<LoadBalancer, 'haproxy' | 'nginx'> = (
+  balancer,
+  { index },
+) => {
   const { software } = balancer;
   if (software === 'lvs' || software === 'none') return false;
   const { maxConnections: connections, fileLimit: files } = loadBalancerSettings(balancer);
@@ -70,7 +75,7 @@ export function hasKnownPort({ topology }: TopologyIndex, { id }: LoadBalancer):
 export const portTaken: Condition<LoadBalancer> = (balancer, { index }) => {
   const { port } = balancer;
   const host = hostOf(index, balancer);
-  const listener = listenerBeside(index, balancer, port);
+  const listener = conflictingListener(index, balancer, port);
   if (host === undefined || listener === undefined) return false;
   if (!hasProxy(balancer) || !hasKnownPort(index, balancer)) return false;
   const data = { port, host: host.name, listener };

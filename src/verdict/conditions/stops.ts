@@ -11,10 +11,15 @@ import type {
 } from '../../design/model/topology.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import { isWaived } from '../../design/model/waivers.ts';
-import { pointsNowhere, pointsToMaster, unusedEndpoint, otherPort } from './api-endpoint.ts';
+import {
+  pointsNowhere,
+  pointsToMaster,
+  unusedEndpoint,
+  endpointPortMismatch,
+} from './api-endpoint.ts';
 import type { Condition } from './condition.ts';
 import * as etcd from './etcd.ts';
-import { addressStays, devicesTogether, externalBalancers } from './external-balancers.ts';
+import { lacksSiteFailover, devicesTogether, externalBalancers } from './external-balancers.ts';
 import { familyMismatch } from './families.ts';
 import { portBlocked } from './firewalls.ts';
 import { faultyElements, importedFaults } from './imported-faults.ts';
@@ -72,7 +77,7 @@ export const conditions = {
   'control-plane/colocated': checkOn(allHosts, masters.sharesHost),
   'control-plane/endpoint-mismatch': checkOn(wholeDesign, pointsNowhere),
   'control-plane/endpoint-node-ip': checkOn(wholeDesign, pointsToMaster),
-  'control-plane/endpoint-port': checkOn(allEndpoints, otherPort),
+  'control-plane/endpoint-port': checkOn(allEndpoints, endpointPortMismatch),
   'control-plane/endpoint-unused': checkOn(allEndpoints, unusedEndpoint),
   'control-plane/overriding-flag': checkOn(wholeDesign, overridingFlags),
   'control-plane/unusable-setting': checkOn(wholeDesign, vips.invalidInterfaces),
@@ -81,10 +86,10 @@ export const conditions = {
   'etcd/election-ratio': checkOn(allEtcdClusters, etcd.electionTooShort),
   'etcd/listen-dns': checkOn(allEtcdClusters, etcd.listensOnName),
   'etcd/removed-flag': checkOn(allEtcdClusters, etcd.removedFlag),
-  'etcd/state-flag': checkOn(allEtcdClusters, etcd.wrongState),
-  'lb/external-address': checkOn(externalBalancers, addressStays),
+  'etcd/state-flag': checkOn(allEtcdClusters, etcd.wrongInitialClusterState),
+  'lb/external-address': checkOn(externalBalancers, lacksSiteFailover),
   'lb/external-devices': checkOn(externalBalancers, devicesTogether),
-  'lb/fd-limit': checkOn(allBalancers, balancers.lacksFiles),
+  'lb/fd-limit': checkOn(allBalancers, balancers.fileLimitTooLow),
   'lb/imported-fault': checkOn(faultyElements, importedFaults),
   'lb/kube-vip-stays': checkOn(allEndpoints, vips.outlivesMaster),
   'lb/l7-mode': checkOn(allBalancers, balancers.terminatesTls),

@@ -91,7 +91,7 @@ function evaluateLayout(goal: Goal, { size, layout }: Survivor): GoalChoice | un
   // Skip the safe fixes if the user gave existing hosts, because a fix could rename them.
   const design = hasRealHosts(goal) ? drawn : fixAllSafe(drawn).topology;
   const downtime = ownDowntimeOf(design);
-  if (isTooLong(goal, downtime)) return undefined;
+  if (exceedsDowntimeLimit(goal, downtime)) return undefined;
   const index = indexTopology(design);
   const found = runDiagnostics(index).filter(
     ({ rule, severity, isGap }) =>
@@ -156,7 +156,7 @@ export function ownDowntimeOf(design: Topology): OwnDowntime | null {
 }
 
 /** Whether the downtime exceeds the goal's limit. False if it rests on SLAs or guesses. */
-export function isTooLong({ mostMinutes }: Goal, downtime: OwnDowntime | null): boolean {
+export function exceedsDowntimeLimit({ mostMinutes }: Goal, downtime: OwnDowntime | null): boolean {
   return downtime !== null && downtime.isMeasured && downtime.minutesPerYear > mostMinutes;
 }
 

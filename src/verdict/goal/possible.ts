@@ -1,6 +1,6 @@
 import type { OwnDowntime } from '../analysis/exact/analysis.ts';
 import { buildGoalDesign } from './build.ts';
-import { ownDowntimeOf, isTooLong } from './choose.ts';
+import { ownDowntimeOf, exceedsDowntimeLimit } from './choose.ts';
 import { mostGoalHosts, type Goal } from './goal.ts';
 import type { GoalLayout } from './layout.ts';
 import { survivingLayouts } from './survivors.ts';
@@ -29,7 +29,10 @@ export function relaxedGoal(goal: Goal, given: readonly GoalPart[]): Goal {
 /** Whether any design reaches a goal. */
 export function isPossible(goal: Goal): boolean {
   for (const { layout } of survivingLayouts(goal)) {
-    if (goal.mostMinutes === Infinity || !isTooLong(goal, downtimeOfLayout(goal, layout)))
+    if (
+      goal.mostMinutes === Infinity ||
+      !exceedsDowntimeLimit(goal, downtimeOfLayout(goal, layout))
+    )
       return true;
   }
   return false;

@@ -4,7 +4,7 @@ import {
   type Message,
   type MessageData,
   type MessageValue,
-  inTurn,
+  joinMessagesWith,
 } from '../../design/model/message.ts';
 import type { Survival, ZoneKind } from '../../design/model/demand.ts';
 import type { Goal } from './goal.ts';
@@ -12,7 +12,7 @@ import { sum } from './layout.ts';
 import { goalParts, downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './possible.ts';
 import { remediesFor, type Remedy } from './remedies.ts';
 import { survivingLayouts } from './survivors.ts';
-import { firstWord, smallNumberWord, zoneNoun } from '../analysis/words.ts';
+import { capitalNumberWord, smallNumberWord, zoneNoun } from '../analysis/words.ts';
 
 /** Why no design reaches a goal, and the smallest changes of the goal that help. */
 export interface Impossible {
@@ -74,7 +74,7 @@ export function whyImpossible(goal: Goal): Impossible | undefined {
 function headingFor({ zones, kind, mostHosts }: Goal, core: readonly GoalPart[]): Message {
   const isLimited = core.includes('minutes') || core.includes('room');
   const countData = (count: number): MessageData => ({
-    Number: firstWord(count),
+    Number: capitalNumberWord(count),
     count,
     zones: zoneNoun(kind, count),
   });
@@ -148,7 +148,7 @@ function describeLosses(
     );
   }
   if (core.includes('hostToo')) losses.push(message(texts.another));
-  return inTurn(texts.and, losses);
+  return joinMessagesWith(texts.and, losses);
 }
 
 function downtimeReason(goal: Goal, core: readonly GoalPart[]): Message {
@@ -170,7 +170,7 @@ function tooFewZonesReason(zones: number, survive: Survival, kind: ZoneKind): Me
   if (zones <= 1) return message(texts.oneZone, { zone: zoneNoun(kind) });
   if (zones === 2) return message(texts.twoZones, { zones: zoneNoun(kind, 2) });
   return message(texts.split, {
-    All: firstWord(zones),
+    All: capitalNumberWord(zones),
     zones: zoneNoun(kind, zones),
     size: smallNumberWord(survive.zones),
   });

@@ -7,7 +7,7 @@ import { conditionOf, guessOf } from '../unknown/questions.ts';
 import { allGuesses } from './place-facts.ts';
 import { isSketch } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { inTurn, localizedTexts, type Message } from '../../design/model/message.ts';
+import { joinMessagesWith, localizedTexts, type Message } from '../../design/model/message.ts';
 import { memoizeWeak } from '../../design/model/memoize.ts';
 import { factKey, isAboutCells, type UnknownFact } from '../../design/model/unknown.ts';
 
@@ -76,7 +76,7 @@ export function conditionsOf(
 }
 
 export function allConditions(conditions: readonly Message[]): Message {
-  return inTurn(texts.both, conditions);
+  return joinMessagesWith(texts.both, conditions);
 }
 
 /** Unknown facts with which the design would survive more if their answer were good. */

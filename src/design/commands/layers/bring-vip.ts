@@ -9,7 +9,7 @@ export const firstVip: Command = { type: 'add-endpoint', kind: 'vip', name: 'api
  * Adds a VIP if the design has two or more load balancers and no endpoint, unless its cloud or
  * `checks.noSharedVip` rules out a VIP.
  */
-export function bringVip(draft: DesignDraft): void {
+export function addVipIfNeeded(draft: DesignDraft): void {
   const { loadBalancers, topology } = draft.index;
   if (loadBalancers.length < 2 || topology.endpoints.length > 0) return;
   if (canAddressMove(topology.cluster) !== false && topology.checks.noSharedVip !== true)

@@ -4,7 +4,7 @@ import { applyCommand } from '../apply.ts';
 import type { Command } from '../command.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import type { ComponentKind, Topology } from '../../model/topology.ts';
-import { oneLess, oneMore } from './count-layer.ts';
+import { planShrinkLayer, planGrowLayer } from './count-layer.ts';
 
 const design = topology().zones(3).loadBalancers(2).controlPlanes(3).externalEtcd(3).build();
 
@@ -25,24 +25,27 @@ const countOfKind = (of: Topology | undefined, kind: ComponentKind): number | un
   of?.components.filter((each) => each.kind === kind).length;
 
 it('adds a host where there are the fewest, and etcd members in steps of two', () => {
-  const balanced = changeLayer(design, 'load-balancer', oneMore);
+  const balanced = changeLayer(design, 'load-balancer', planGrowLayer);
   expect(countOfKind(balanced, 'load-balancer')).toBe(3);
   expect(balanced?.hosts.at(-1)?.failureDomain).toBe('zone-c');
-  expect(countOfKind(changeLayer(design, 'etcd', oneMore), 'etcd')).toBe(5);
-  expect(countOfKind(changeLayer(design, 'control-plane', oneMore), 'control-plane')).toBe(4);
+  expect(countOfKind(changeLayer(design, 'etcd', planGrowLayer), 'etcd')).toBe(5);
+  expect(countOfKind(changeLayer(design, 'control-plane', planGrowLayer), 'control-plane')).toBe(4);
 });
 
 it('takes hosts away again, but never the last one', () => {
   expect(
-    countOfKind(changeLayer(changeLayer(design, 'etcd', oneMore)!, 'etcd', oneLess), 'etcd'),
+    countOfKind(
+      changeLayer(changeLayer(design, 'etcd', planGrowLayer)!, 'etcd', planShrinkLayer),
+      'etcd',
+    ),
   ).toBe(3);
-  const one = changeLayer(design, 'load-balancer', oneLess);
+  const one = changeLayer(design, 'load-balancer', planShrinkLayer);
   expect(one?.hosts).toHaveLength(design.hosts.length - 1);
-  expect(changeLayer(one!, 'load-balancer', oneLess)).toBeUndefined();
+  expect(changeLayer(one!, 'load-balancer', planShrinkLayer)).toBeUndefined();
 });
 
 it('keeps the number of voters odd when masters have etcd members', () => {
   const stacked = topology().zones(3).stacked(3).build();
-  expect(countOfKind(changeLayer(stacked, 'control-plane', oneMore), 'etcd')).toBe(5);
-  expect(countOfKind(changeLayer(stacked, 'control-plane', oneLess), 'etcd')).toBe(1);
+  expect(countOfKind(changeLayer(stacked, 'control-plane', planGrowLayer), 'etcd')).toBe(5);
+  expect(countOfKind(changeLayer(stacked, 'control-plane', planShrinkLayer), 'etcd')).toBe(1);
 });

@@ -8,7 +8,7 @@ import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts
 import type { ComponentKind, Topology } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
 import { possibleOffers } from '../offers/offer.ts';
-import { addAnother, oneLess, oneMore } from './count-layer.ts';
+import { addAnother, planShrinkLayer, planGrowLayer } from './count-layer.ts';
 
 const hardware = { interface: 'ens192', cpus: 6, disk: 'nvme' } as const;
 const settings = { software: 'nginx', idleTimeout: 7200 } as const;
@@ -49,7 +49,7 @@ function changesOf(index: TopologyIndex): (readonly [string, readonly Command[]]
   const offers = familiesWithFixes.flatMap((family) => [...possibleOffers(index, family(index))]);
   const buttons = index.topology.components.flatMap((each) => [
     addAnother(index, each),
-    oneMore(index, idsOf(index, each.kind)),
+    planGrowLayer(index, idsOf(index, each.kind)),
   ]);
   return [
     ...offers.map(({ id, commands }) => [id, commands] as const),
@@ -96,7 +96,7 @@ it('leaves no part of a master behind when its layer shrinks', () => {
   fc.assert(
     fc.property(designs, (design) => {
       const before = indexTopology(design);
-      const command = oneLess(before, idsOf(before, 'control-plane'));
+      const command = planShrinkLayer(before, idsOf(before, 'control-plane'));
       fc.pre(command !== undefined);
       const after = indexTopology(runCommands(design, command));
       const gone = before.controlPlanes.filter(({ id }) => !after.components.has(id));

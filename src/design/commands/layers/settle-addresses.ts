@@ -10,7 +10,7 @@ import { freeAddress } from '../parts/proposed-addresses.ts';
  *
  * @param isProposed whether Quorate chose an address. By default, true for all.
  */
-export function settleAddresses(
+export function replaceClashingAddresses(
   draft: DesignDraft,
   before: TopologyIndex,
   isProposed: (host: string, address: string) => boolean = () => true,

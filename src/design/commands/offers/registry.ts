@@ -1,13 +1,13 @@
 import { moreLoadBalancers } from './families/add-load-balancer.ts';
 import { moreVoters, moreMasters } from './families/add-voters.ts';
-import { cloudZones } from './families/cloud-zones.ts';
+import { allZonesOffers } from './families/cloud-zones.ts';
 import { otherPlacement } from './families/etcd-placement.ts';
 import { fewerVoters } from './families/fewer-voters.ts';
 import { otherFront, frontWithMasters } from './families/front.ts';
-import { healthCheck } from './families/health-check.ts';
+import { readyzCheckOffers } from './families/health-check.ts';
 import { largerLayer } from './families/larger-layer.ts';
 import { hostMoves } from './families/move-host.ts';
-import { onMasters } from './families/on-masters.ts';
+import { balancerOnMasterOffers } from './families/on-masters.ts';
 import { evenSpreads } from './families/spread.ts';
 import { thirdZone } from './families/third-zone.ts';
 import { zoneChanges } from './families/zones.ts';
@@ -35,8 +35,8 @@ export const offerFamilies: readonly OfferFamily[] = [
   moreVoters,
   moreMasters,
   fewerVoters,
-  onMasters,
-  healthCheck,
-  cloudZones,
+  balancerOnMasterOffers,
+  readyzCheckOffers,
+  allZonesOffers,
   ...layerFamilies,
 ];

@@ -11,7 +11,7 @@ import { isUnknown } from '../../model/unknown.ts';
 import { refuseCommand } from '../definition.ts';
 import { DesignDraft } from '../draft.ts';
 import { pointClientsToNew } from '../layers/point-clients-to.ts';
-import { settleAddresses } from '../layers/settle-addresses.ts';
+import { replaceClashingAddresses } from '../layers/settle-addresses.ts';
 import { editRequest, runDraft, type RequestEditor } from './request.ts';
 import { endpointOfKind } from '../layers/front.ts';
 
@@ -68,7 +68,7 @@ export const endpointRequest = editRequest({
       editor.run({ type: 'update-element', collection: 'endpoints', id, patch: ofName });
     }
     if (address !== undefined) setEndpointAddress(editor, id, address);
-    runDraft(editor, (draft) => settleAddresses(draft, before));
+    runDraft(editor, (draft) => replaceClashingAddresses(draft, before));
     if (devices === undefined) return;
     // Reuse existing devices by name, so that they keep their notes and their steps in scenarios.
     const own = devicesOf(editor.index.endpoints.get(id)!);

@@ -3,7 +3,7 @@ import { indexTopology } from '../../graph/topology-index.ts';
 import { holdersOf, virtualIps } from '../../graph/virtual-ips.ts';
 import { blankTopology } from '../../model/blank-topology.ts';
 import { exampleInterface, isExample, withExamples } from '../../model/examples.ts';
-import { workingCheck } from '../../model/installer.ts';
+import { fallbackHealthCheck } from '../../model/installer.ts';
 import { cidrContains } from '../../model/ip.ts';
 import { newEtcdVersion } from '../../model/releases/newest.ts';
 import {
@@ -282,14 +282,14 @@ function mergeComponent(
   const peer = [...design.components, own].findLast((each) => each?.kind === 'load-balancer');
   const others = before.filter((each) => each.kind === 'load-balancer');
   if (peer === undefined)
-    return { ...component, ...workingCheck(design.cluster), priority: nextPriority(others) };
+    return { ...component, ...fallbackHealthCheck(design.cluster), priority: nextPriority(others) };
   const { faults: _, ...settings } = peer;
   return {
     ...(own === undefined ? { ...settings, priority: nextPriority([peer, ...others]) } : peer),
     ...(namesSoftware &&
       software !== peer.software && {
         ...softwareSettings(software),
-        ...workingCheck(design.cluster),
+        ...fallbackHealthCheck(design.cluster),
       }),
     id,
     host,

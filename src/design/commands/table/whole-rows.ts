@@ -10,7 +10,7 @@ import { knownRolesIn, storageDevice } from './words.ts';
  * name, role and address. The preview and later steps then need only these columns.
  * @param vips the VIPs that the text states outside the table
  */
-export function withWholeRows(given: Table, vips: readonly StatedVip[] = []): Table {
+export function withNormalizedRows(given: Table, vips: readonly StatedVip[] = []): Table {
   const table = withOneHostInRow(withMarkedRoles(given));
   const withRoles = withStorageNodes(
     withServersAsMasters(withProgramRoles(withNamesFromRoles(table))),

@@ -1,5 +1,5 @@
 import { vipMembers, indexTopology } from '../../graph/topology-index.ts';
-import { workingCheck } from '../../model/installer.ts';
+import { fallbackHealthCheck } from '../../model/installer.ts';
 import {
   loadBalancerSchema,
   type LoadBalancer,
@@ -27,7 +27,7 @@ export function addLoadBalancer(topology: Topology, host: string, name: string):
   const { faults: _, ...settings } = partner ?? { faults: undefined };
   const loadBalancer = parseOrRefuse(loadBalancerSchema, {
     ...settings,
-    ...workingCheck(topology.cluster),
+    ...fallbackHealthCheck(topology.cluster),
     id: idSource(topology)('lb'),
     kind: 'load-balancer',
     host,

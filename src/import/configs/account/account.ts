@@ -12,11 +12,16 @@ import {
   addressesIn,
   isOfOtherProgram,
   numberedNamesIn,
-  statedLines,
+  linesWithBlankComments,
   apiPortsIn,
   type AddressUse,
 } from './mentions.ts';
-import { clientsOfOneMaster, isAside, unreadFiles, unreadPages } from './unread-files.ts';
+import {
+  clientsOfOneMaster,
+  isDocOrExample,
+  unreadFiles,
+  unreadTutorials,
+} from './unread-files.ts';
 
 const skippedFiles: Localized = {
   en: 'Skipped, because these are not known config files: {list}.',
@@ -29,7 +34,7 @@ const mostListed = 12;
  * project are checked once for each of its inventories.
  */
 const mentionsOf = memoizeWeak(({ text }: GivenConfig) => {
-  const lines = statedLines(text);
+  const lines = linesWithBlankComments(text);
   // Quorate's dual-stack firewall rules list each host twice, so their IPv6 addresses are skipped.
   const isTwice = /^table inet k8s_ha_/m.test(text) && text.includes('type ipv4_addr');
   const addresses = addressesIn(lines).filter(({ address }) => !(isTwice && address.includes(':')));
@@ -114,7 +119,7 @@ export class Account {
       ...this.#missingNames(sources, own, addresses),
       ...this.#missingPorts(design.topology, own),
       ...clientsOfOneMaster(this.#files, design.topology),
-      ...unreadPages(this.#files, sources, design.topology),
+      ...unreadTutorials(this.#files, sources, design.topology),
     ];
     const listed = new Set(
       leftOut.flatMap(({ about, place }) => about ?? place.replace(/:\d{1,9}$/, '')),
@@ -148,7 +153,9 @@ export class Account {
     const gaps: DesignGaps = {
       hasNoAddresses: placed.length === 0,
       lacksBalancer: lacking.has('load-balancer'),
-      isOnlyFromAsides: sources.every(({ file, facts }) => facts.length === 0 || isAside(file)),
+      isOnlyFromAsides: sources.every(
+        ({ file, facts }) => facts.length === 0 || isDocOrExample(file),
+      ),
       hasListOfNodes: sources.some(
         ({ reader, facts }) => facts.length > 0 && ['ansible', 'kubectl'].includes(reader),
       ),
@@ -162,7 +169,7 @@ export class Account {
         fillsGap: use !== undefined && lacking.has(use),
         isExplained: explained.has(address),
         isInAside:
-          isAside(file) ||
+          isDocOrExample(file) ||
           (!this.#readers.has(file) && this.#lines.get(file)?.includes('kind: ConfigMap') === true),
         isInUsedFile: own.has(file),
         isInHostList: ['ansible', 'table'].includes(this.#readers.get(file) ?? ''),
@@ -186,7 +193,7 @@ export class Account {
       ...[...topology.components, ...topology.endpoints].map((each) => each['port']),
     ]);
     return [...this.#lines].flatMap(([file, lines]) =>
-      (isAside(file) && !own.has(file)) || isOfOtherProgram(file)
+      (isDocOrExample(file) && !own.has(file)) || isOfOtherProgram(file)
         ? []
         : apiPortsIn(lines).flatMap(({ port, line }): LeftOut[] =>
             used.has(port) ? [] : [{ kind: 'port', place: `${file}:${line}`, about: String(port) }],
@@ -215,7 +222,7 @@ export class Account {
     const named = new Set(addresses.map(({ place }) => place));
     const found = new Map<string, LeftOut>();
     for (const [file, lines] of stems.size === 0 ? [] : this.#lines) {
-      if ((isAside(file) && !own.has(file)) || isOfOtherProgram(file)) continue;
+      if ((isDocOrExample(file) && !own.has(file)) || isOfOtherProgram(file)) continue;
       for (const [name, line] of numberedNamesIn(lines)) {
         const place = `${file}:${line}`;
         if (this.#names.has(name) || !stems.has(stemOf(name)) || found.has(name)) continue;
@@ -253,7 +260,7 @@ interface DesignGaps {
   readonly hasNoAddresses: boolean;
   readonly lacksBalancer: boolean;
   /**
-   * All its facts come from documentation, examples and other files for which `isAside` is true.
+   * All its facts come from documentation, examples and other files for which `isDocOrExample` is true.
    */
   readonly isOnlyFromAsides: boolean;
   /** An inventory or `kubectl` gave its nodes. */

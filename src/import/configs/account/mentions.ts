@@ -48,7 +48,7 @@ const ofNoHost = /^(?:127\.|255\.|169\.254\.|fe80|1\.1\.1\.1$|8\.8\.)|(?:\.0|\.2
 const longestLine = 2_000;
 
 /** Splits a text into lines. Comment lines become empty, so that line numbers are kept. */
-export function statedLines(text: string): string[] {
+export function linesWithBlankComments(text: string): string[] {
   return text
     .split('\n')
     .map((line) => (/^\s{0,200}(?:[#;!]|\/\/)/.test(line) ? '' : line.slice(0, longestLine)));

@@ -4,7 +4,7 @@ import type { LoadBalancer } from '../../../design/model/topology.ts';
 import type { FactId } from '../../../design/model/unknown.ts';
 import { assumedCheck, unforwardedPorts } from '../distributions/named-installer.ts';
 import { isLoopback } from '../text/address-port.ts';
-import { isOnNode, type Evidence } from './evidence.ts';
+import { isNodeLocal, type Evidence } from './evidence.ts';
 import type { FileLine, ProxyFact, ProxyAnswers } from '../facts.ts';
 import { roleOfName } from '../text/role-of-name.ts';
 import { placeText, type KnownHost } from './known-hosts.ts';
@@ -57,7 +57,7 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
   for (const proxy of evidence.proxies.toSorted((a, b) => vaguenessOf(a) - vaguenessOf(b))) {
     noteBackends(evidence, proxy);
     const machine = evidence.machineOfProxy(proxy);
-    if (isOnNode(proxy)) continue;
+    if (isNodeLocal(proxy)) continue;
     if (machine === undefined) open.push(proxy);
     else addBalancer(machine, proxy);
   }
@@ -188,7 +188,7 @@ function balancerFromConfig(
 function usualPort(evidence: Evidence, machine: KnownHost): number {
   const [stated] = [
     ...evidence.clusters.flatMap(({ endpointPort }) => endpointPort ?? []),
-    ...evidence.proxies.flatMap((proxy) => (isOnNode(proxy) ? [] : (proxy.settings.port ?? []))),
+    ...evidence.proxies.flatMap((proxy) => (isNodeLocal(proxy) ? [] : (proxy.settings.port ?? []))),
   ];
   // On a master, 6443 is taken by kube-apiserver.
   return stated ?? (evidence.masters.has(machine) ? 8443 : 6443);
@@ -219,7 +219,7 @@ function impliedBalancer(evidence: Evidence, machine: KnownHost): FoundBalancer 
     evidence.machines.find(
       (fact) => fact.software !== undefined && evidence.machineOf(fact.machine) === machine,
     )?.software ??
-    evidence.proxies.find((proxy) => !isOnNode(proxy) && evidence.states.length > 0)?.settings
+    evidence.proxies.find((proxy) => !isNodeLocal(proxy) && evidence.states.length > 0)?.settings
       .software;
   const settings: Partial<LoadBalancer> = {
     ...(named === undefined ? {} : { software: named }),

@@ -2,7 +2,7 @@ import { installerOf } from '../../../design/model/installer.ts';
 import type { NodeProxy } from '../../../design/model/topology.ts';
 import { builtInProxyFact } from '../distributions/built-in-proxy.ts';
 import { installerIn, assumedCheck } from '../distributions/named-installer.ts';
-import { isOnNode, type Evidence } from './evidence.ts';
+import { isNodeLocal, type Evidence } from './evidence.ts';
 import type { FileLine, ProxyFact } from '../facts.ts';
 import type { KnownHost } from './known-hosts.ts';
 
@@ -32,7 +32,7 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
     ...evidence.proxies,
     ...(builtIn?.isAlways === true && builtIn.canBeOff !== true ? builtInProxies(evidence) : []),
   ]
-    .filter((proxy) => isOnNode(proxy) && !(proxy.isUsual === true && isBehindFront))
+    .filter((proxy) => isNodeLocal(proxy) && !(proxy.isUsual === true && isBehindFront))
     .toSorted((a, b) => Number(a.backends.length === 0) - Number(b.backends.length === 0));
   const [first] = found;
   if (first === undefined) return undefined;
@@ -88,7 +88,7 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
  */
 function builtInProxies({ clusters, masters, proxies }: Evidence): ProxyFact[] {
   const named = clusters.find(({ settings }) => settings.installer !== undefined);
-  return named === undefined || masters.size < 2 || proxies.some(isOnNode)
+  return named === undefined || masters.size < 2 || proxies.some(isNodeLocal)
     ? []
     : [{ ...builtInProxyFact(named.at), isUsual: true }];
 }
@@ -102,7 +102,7 @@ function isEndpointOneMaster(evidence: Evidence): boolean {
     host !== undefined &&
     masters.has(host) &&
     virtualAddresses.length === 0 &&
-    proxies.every(isOnNode) &&
+    proxies.every(isNodeLocal) &&
     machines.every(({ roles }) => !roles.includes('load-balancer'))
   );
 }

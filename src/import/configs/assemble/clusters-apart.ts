@@ -17,7 +17,7 @@ export interface FactSource {
  * fits several clusters equally well is dropped, unless it is supplementary like /etc/hosts, which
  * joins all of them.
  */
-export function clustersApart<Each extends FactSource>(
+export function groupByCluster<Each extends FactSource>(
   sources: readonly Each[],
 ): (readonly Each[])[] {
   const linked = mergeBySharedKey(
@@ -51,7 +51,7 @@ export function clustersApart<Each extends FactSource>(
   for (const group of linked.filter((each) => !each.some((source) => placed.has(source)))) {
     const scores = clusters.map((cluster) => proximityScore(group, cluster));
     const nearest = members.filter((_, at) => scores[at] === Math.max(...scores));
-    if (nearest.length > 1 && !group.every(onlyAdds)) continue;
+    if (nearest.length > 1 && !group.every(isSupplementary)) continue;
     for (const cluster of nearest) for (const source of group) cluster.add(source);
   }
   const firstSourceIndex = (cluster: ReadonlySet<Each>): number =>
@@ -209,7 +209,7 @@ function proximityScore(group: Group, cluster: Group): number {
  * Whether a source only supplements others and describes no cluster alone, such as a script or
  * /etc/hosts.
  */
-export function onlyAdds({ facts }: Pick<FactSource, 'facts'>): boolean {
+export function isSupplementary({ facts }: Pick<FactSource, 'facts'>): boolean {
   return facts.every(
     (fact) =>
       fact.kind === 'script' ||

@@ -5,7 +5,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { checkDesign } from '../../../verdict/diagnostics/run.ts';
-import { followFile, isUndecided, type Disagreement } from '../../disagreement.ts';
+import { applyClaimCommand, isUndecided, type Disagreement } from '../../disagreement.ts';
 import { importConfigs } from '../read-configs.ts';
 
 const kubeadm = (lines = '', port = 6443): string => `apiVersion: kubeadm.k8s.io/v1beta4
@@ -41,7 +41,7 @@ function withAnswer(
   const claim = question?.claims.find((each) => each.text === text);
   if (question === undefined || claim === undefined) throw new Error(`no answer ${text}`);
   expect(isUndecided(question, topology)).toBe(true);
-  const result = applyCommand(topology, followFile(question, claim, topology));
+  const result = applyCommand(topology, applyClaimCommand(question, claim, topology));
   if (!result.ok) throw new Error(renderMessage(result.reason, 'en'));
   expect(isUndecided(question, result.topology)).toBe(false);
   return result.topology;

@@ -18,7 +18,7 @@ type Path = readonly PropertyKey[];
 const mostRounds = 8;
 
 /** Removes values that the schema rejects, such as a port of 99999, and truncates long names. */
-export function fittingTopology(document: TopologyInput): {
+export function fitToSchema(document: TopologyInput): {
   readonly topology: Topology;
   readonly notes: readonly Message[];
 } {

@@ -3,7 +3,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { folderOfHost } from '../../../design/model/installer-paths.ts';
 import { limits, type Host, type Topology } from '../../../design/model/topology.ts';
 import type { Fact, FileLine, StateFact } from '../facts.ts';
-import { Evidence, isOnNode } from './evidence.ts';
+import { Evidence, isNodeLocal } from './evidence.ts';
 import { placeText, type KnownHost } from './known-hosts.ts';
 
 type HostFault = NonNullable<Host['faults']>[number];
@@ -105,13 +105,13 @@ function statesOfFolders(evidence: Evidence): StateFact[] {
  * Adds load balancers whose collected state lacks keepalived as VRRP peers, so that it is reported
  * as missing there. With unicast, the configs already list the peers.
  */
-export function withLostPartners(facts: readonly Fact[]): readonly Fact[] {
+export function withMissingVrrpPeers(facts: readonly Fact[]): readonly Fact[] {
   if (!facts.some(({ kind }) => kind === 'state')) return facts;
   const evidence = new Evidence(facts);
   const [vip] = evidence.virtualAddresses;
   if (vip?.by !== 'keepalived' || vip.peers.length > 0) return facts;
   const balancers = evidence.proxies.flatMap(
-    (each) => (!isOnNode(each) && evidence.machineOfProxy(each)) || [],
+    (each) => (!isNodeLocal(each) && evidence.machineOfProxy(each)) || [],
   );
   const peers = evidence.states
     .filter((state) => balancers.some((each) => each === hostOf(evidence, state)))

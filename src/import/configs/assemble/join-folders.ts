@@ -8,7 +8,7 @@ import { isOrdinaryFolder } from '../text/host-of-path.ts';
  * Uses folders to identify the host of a file. A keepalived.conf with an unknown host gets the bind
  * address of the only load balancer config in its folder.
  */
-export function joinFolders(given: readonly Fact[]): readonly Fact[] {
+export function identifyHostsByFolder(given: readonly Fact[]): readonly Fact[] {
   const facts = withFolderNames(given);
   const proxies = facts.filter((fact): fact is ProxyFact => fact.kind === 'proxy');
   const vips = facts.filter((fact): fact is VirtualAddressFact => fact.kind === 'virtual-address');

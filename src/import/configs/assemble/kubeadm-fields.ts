@@ -52,7 +52,7 @@ export function mergeKeptFields(evidence: Evidence): { readonly kubeadm?: Kubead
  * Removes certSANs, volumes and NO_PROXY entries that the export derives from the design anyway. A
  * note lists the remaining kubeadm fields.
  */
-export function withoutDrawnFields(topology: Topology): {
+export function withoutDerivedFields(topology: Topology): {
   readonly topology: Topology;
   readonly notes: readonly Message[];
 } {

@@ -22,7 +22,7 @@ interface Settled {
  * Handles load balancer and etcd settings that the files do not state: assumes values, marks them
  * as unknown or adds waivers.
  */
-export function withOutsideFacts(evidence: Evidence, drawn: Topology): Settled {
+export function withUnstatedSettings(evidence: Evidence, drawn: Topology): Settled {
   const zones = withBalancerZones(evidence, drawn);
   const limits = withFileLimits(zones.topology);
   return {

@@ -65,7 +65,7 @@ interface Entry {
  * a host only if it is certainly a different one, such as a master that a load balancer lacks.
  * Other entries are left out.
  */
-export function withRanks(sources: readonly FactSource[]): {
+export function resolveHostsByRank(sources: readonly FactSource[]): {
   readonly facts: readonly Fact[];
   readonly notes: readonly ConfigNote[];
 } {

@@ -3,7 +3,7 @@ import type { ConfigNote, Fact, HostReference, HostFact, VirtualAddressFact } fr
 import { rolesByNameNote } from '../text/notes.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { hostRoleOfName, roleOfName, type ConfigRole } from '../text/role-of-name.ts';
-import { Evidence, isOnNode } from './evidence.ts';
+import { Evidence, isNodeLocal } from './evidence.ts';
 import { withSharedFlags } from './host-flags.ts';
 import { isNameless } from './join-folders.ts';
 import { withoutAdvertised } from './shared-addresses.ts';
@@ -166,15 +166,15 @@ function withVipHolders(facts: readonly Fact[]): readonly Fact[] {
  * with a wrong bind address, not a node-local proxy.
  */
 function withProxiesOfVips(facts: readonly Fact[]): readonly Fact[] {
-  if (!facts.some((fact) => fact.kind === 'proxy' && isOnNode(fact))) return facts;
+  if (!facts.some((fact) => fact.kind === 'proxy' && isNodeLocal(fact))) return facts;
   const evidence = new Evidence(facts);
   const holders = evidence.virtualAddresses.flatMap(({ by, machine }) =>
     by === 'keepalived' && machine ? evidence.machineOf(machine) : [],
   );
-  const others = evidence.proxies.filter((proxy) => !isOnNode(proxy));
+  const others = evidence.proxies.filter((proxy) => !isNodeLocal(proxy));
   const [port] = evidence.clusters.flatMap(({ endpointPort }) => endpointPort ?? []);
   return facts.map((fact): Fact => {
-    if (fact.kind !== 'proxy' || !isOnNode(fact)) return fact;
+    if (fact.kind !== 'proxy' || !isNodeLocal(fact)) return fact;
     const host = evidence.machineOfProxy(fact);
     if (host === undefined || !holders.includes(host)) return fact;
     if (others.some((other) => (evidence.machineOfProxy(other) ?? host) === host)) return fact;

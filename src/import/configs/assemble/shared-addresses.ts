@@ -5,7 +5,7 @@ import type { Fact, HostFact, HostReference } from '../facts.ts';
  * Returns the addresses that clearly distinct hosts share, such as that of their load balancer or
  * the NAT address of each VM. These must not be used to merge hosts.
  */
-export function addressesOfSeveral(facts: readonly Fact[]): ReadonlySet<string> {
+export function addressesSharedByHosts(facts: readonly Fact[]): ReadonlySet<string> {
   const hosts = facts.filter(
     (fact): fact is HostFact =>
       fact.kind === 'machine' &&
@@ -55,7 +55,7 @@ export function addressesOfSeveral(facts: readonly Fact[]): ReadonlySet<string> 
  * load balancer.
  */
 export function withoutAdvertised(facts: readonly Fact[]): readonly Fact[] {
-  const shared = addressesOfSeveral(
+  const shared = addressesSharedByHosts(
     facts.filter((fact) => fact.kind === 'machine' && fact.isAdvertised),
   );
   return facts.map((fact) => {

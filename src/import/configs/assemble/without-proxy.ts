@@ -25,7 +25,7 @@ export function withDaemonSets(facts: readonly Fact[]): readonly Fact[] {
  * Returns a fault if a DaemonSet holds the VIP that the masters' kubelets need to start it. With
  * `ControlPlaneKubeletLocalMode`, they use their local API server instead.
  */
-export function startedByApi(
+export function daemonSetVipFaults(
   { clusters }: Evidence,
   facts: readonly VirtualAddressFact[],
   address: string,

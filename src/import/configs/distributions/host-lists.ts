@@ -2,7 +2,11 @@ import type { InstallerId } from '../../../design/model/installer.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact, HostFact, FileLine } from '../facts.ts';
-import { filledText, readKubernetesVersion, subnetsOf } from '../kubernetes/kubernetes-values.ts';
+import {
+  unlessPlaceholder,
+  readKubernetesVersion,
+  subnetsOf,
+} from '../kubernetes/kubernetes-values.ts';
 import { placesInLabels } from '../kubernetes/place-labels.ts';
 import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
@@ -253,7 +257,7 @@ function factsOf(list: HostList, document: ConfigValue, file: string, notes: Fil
       at,
       settings: omitUndefined({
         installer: list.installer,
-        clusterName: filledText(textAt(document, 'clusterName')),
+        clusterName: unlessPlaceholder(textAt(document, 'clusterName')),
         kubernetesVersion: readKubernetesVersion(list.version(document)),
         endpoint: endpoint === '' || isAddressPlaceholder(endpoint) ? undefined : endpoint,
         podSubnets: subnetsOf(pods),

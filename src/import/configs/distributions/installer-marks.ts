@@ -35,7 +35,7 @@ const marks: readonly (readonly [InstallerId, ...RegExp[]])[] = [
 ];
 
 /** Wraps `reader` so that it also reports the installer, detected with `marks`. */
-export function namingInstaller(reader: ConfigReader): ConfigReader {
+export function withInstallerDetection(reader: ConfigReader): ConfigReader {
   return {
     ...reader,
     read: (text, file, ...more) => {

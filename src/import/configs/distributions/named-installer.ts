@@ -2,7 +2,7 @@ import type { Fault } from '../../../design/model/faults.ts';
 import {
   installers,
   installerOf,
-  workingCheck,
+  fallbackHealthCheck,
   type InstallerId,
 } from '../../../design/model/installer.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
@@ -83,5 +83,5 @@ export function assumedCheck(
   const apiServerOptions = evidence.clusters.flatMap(
     ({ settings }) => settings.apiServerOptions ?? [],
   );
-  return workingCheck({ installer: installerIn(evidence), apiServerOptions });
+  return fallbackHealthCheck({ installer: installerIn(evidence), apiServerOptions });
 }

@@ -93,7 +93,7 @@ export function noteUnequalOptions(evidence: Evidence): void {
  * Renames servers that have the same `node-name` after their folders, so that they are not merged
  * into one host, and reports them.
  */
-export function withOwnNodeNames(sources: readonly FactSource[]): {
+export function splitDuplicateNodeNames(sources: readonly FactSource[]): {
   readonly sources: readonly FactSource[];
   readonly notes: readonly ConfigNote[];
 } {

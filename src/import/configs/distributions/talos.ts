@@ -9,7 +9,7 @@ import {
   optionsToKeep,
   extraArgs,
 } from '../kubernetes/kubernetes-values.ts';
-import { placeLabels } from '../kubernetes/place-labels.ts';
+import { locationFromLabels } from '../kubernetes/place-labels.ts';
 import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { FileNotes } from '../text/notes.ts';
@@ -146,7 +146,7 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
     roles,
     isOnlyOwn: true,
     ...(isPattern && { isPattern }),
-    ...placeLabels(labels),
+    ...locationFromLabels(labels),
   };
   return [
     ...(isForAll ? [] : [machine]),

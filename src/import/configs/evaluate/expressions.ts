@@ -3,7 +3,7 @@ import type { JinjaNode } from './jinja-syntax.ts';
 import {
   asList,
   holdsTrue,
-  isOpenValue,
+  isUnresolved,
   isSameValue,
   memberOf,
   formatAsPython,
@@ -28,7 +28,7 @@ const constants = new Map<string, unknown>([
 ]);
 
 const logicalNot = (value: unknown): unknown =>
-  isOpenValue(value) ? unknownValue : !holdsTrue(value);
+  isUnresolved(value) ? unknownValue : !holdsTrue(value);
 
 export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work): unknown {
   work.spend(1);
@@ -70,7 +70,7 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       const [from, to] = [property.start, property.stop].map(
         (x) => x && Number(formatAsPython(evaluate(x))),
       );
-      const isPlain = !isOpenValue(owner) && !property.step && ![from, to].includes(NaN);
+      const isPlain = !isUnresolved(owner) && !property.step && ![from, to].includes(NaN);
       const canSlice = Array.isArray(owner) || typeof owner === 'string';
       return isPlain && canSlice ? work.weigh(owner.slice(from, to)) : unknownValue;
     }
@@ -112,7 +112,7 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       const decides = operator === 'or';
       if (holdsTrue(left) === decides) return left;
       const right = evaluate(node.right);
-      return !isOpenValue(left) || holdsTrue(right) === decides ? right : unknownValue;
+      return !isUnresolved(left) || holdsTrue(right) === decides ? right : unknownValue;
     }
     default:
       return unknownValue;
@@ -138,7 +138,7 @@ function applyOperator(operator: string, a: unknown, b: unknown, work: Work): un
     return work.weigh(formatAsPython(a) + formatAsPython(b));
   if (operator === '%' && typeof a === 'string') return apply('format', ...asList(b));
   const areNames = [a, b].every((each) => typeof each === 'symbol' && each !== unknownValue);
-  if (!areNames && (isOpenValue(a) || isOpenValue(b))) return unknownValue;
+  if (!areNames && (isUnresolved(a) || isUnresolved(b))) return unknownValue;
   if (operator === '==' || operator === '!=')
     return isSameValue(work.weigh(a), work.weigh(b)) === (operator === '==');
   if (operator === 'in') return apply('is_in', b);

@@ -6,7 +6,7 @@ import {
   asList,
   elementsOf,
   holdsTrue,
-  isOpenValue,
+  isUnresolved,
   isSameValue,
   LazyMapping,
   memberOf,
@@ -49,7 +49,7 @@ function containsValue(all: unknown, one: unknown): unknown {
     typeof all === 'string'
       ? all.includes(formatAsPython(one))
       : elementsOf(all).some((each) => isSameValue(each, one));
-  return isFound || (asList(all).some(isOpenValue) ? unknownValue : false);
+  return isFound || (asList(all).some(isUnresolved) ? unknownValue : false);
 }
 
 const membershipFilter =
@@ -279,8 +279,8 @@ export function applyFilter(
   const name = formatAsPython(memberOf(aliases, called) ?? called);
   const filter = Object.hasOwn(filters, name) ? filters[name] : undefined;
   const isOpen = takeOpenValues.test(name)
-    ? value === undefined || (name === 'ternary' && isOpenValue(value))
-    : [value, ...given].some(isOpenValue);
+    ? value === undefined || (name === 'ternary' && isUnresolved(value))
+    : [value, ...given].some(isUnresolved);
   if (filter === undefined || isOpen) return unknownValue;
   work.weigh([value, given]);
   return work.weigh(filter(value, given, named, work));

@@ -2,7 +2,7 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigNote, GivenConfig, ProxyFact, LocatedReading } from '../facts.ts';
 import { piecesOf } from '../pieces.ts';
 import { isLoopback } from '../text/address-port.ts';
-import { readLiterally } from '../text/literal-reading.ts';
+import { readPossibleTemplate } from '../text/literal-reading.ts';
 import { FileNotes, leftOutNote } from '../text/notes.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
 import type { ConfigRole } from '../text/role-of-name.ts';
@@ -16,14 +16,14 @@ import {
   restOfProject,
   kindsIn,
   programsWithoutFiles,
-  rivalPlaybooks,
+  installerConflictNotes,
   kindsOfFile,
   type PlayedProject,
 } from './played-project.ts';
 import { Jinja } from './jinja.ts';
 import { DryRun } from './playbooks.ts';
 import { AnsibleProject, folderAround, lastPartOf } from './project.ts';
-import { playedRoles } from './roles.ts';
+import { inferHostRoles } from './roles.ts';
 import { TooMuchWork, Work } from './work.ts';
 
 /** An Ansible project with one of its inventories, turned into the files that its hosts would have. */
@@ -105,7 +105,11 @@ function resultOf(
   const roles = new Map(
     inventory.hosts.map((host) => [
       host.name,
-      playedRoles(host, run.modules.onHosts.get(played.hosts.standInFor(host.name)), namesMasters),
+      inferHostRoles(
+        host,
+        run.modules.onHosts.get(played.hosts.standInFor(host.name)),
+        namesMasters,
+      ),
     ]),
   );
   const isMaster = (host: string): boolean =>
@@ -165,7 +169,7 @@ function resultOf(
     open: [
       { at: { file, line: 1 }, message: message(texts.followed) },
       ...played.open,
-      ...rivalPlaybooks(played),
+      ...installerConflictNotes(played),
       // Reports backends without a role. They are imported as masters, although no task sets them
       // up as such.
       ...[...clues].flatMap(([host, { addresses }]) =>
@@ -244,7 +248,7 @@ function renderedFiles({ inventory, run }: PlayedProject): {
 function proxiesIn({ text, file, kinds }: Rendered): ProxyFact[] {
   if (!kinds.some((kind) => /^(?:haproxy|nginx|keepalived)$/.test(kind))) return [];
   return piecesOf(text, file).flatMap(({ reader }) => {
-    const reading = 'read' in reader ? readLiterally(reader, text, file) : undefined;
+    const reading = 'read' in reader ? readPossibleTemplate(reader, text, file) : undefined;
     return (reading?.ok ? reading.facts : []).flatMap((fact) =>
       fact.kind === 'proxy' && !fact.boundTo.some(isLoopback) ? [fact] : [],
     );

@@ -1,7 +1,7 @@
 import { hole } from '../text/template.ts';
 import { replacementOf } from './filters.ts';
 import { lastPartOf } from './project.ts';
-import { isOpenValue, formatAsPython, type Named } from './values.ts';
+import { isUnresolved, formatAsPython, type Named } from './values.ts';
 import { TooMuchWork, type Work } from './work.ts';
 
 /** Where a file or a command comes from. */
@@ -67,7 +67,7 @@ export class PlayedFiles {
     const fresh = formatAsPython(options['line'] ?? options['block'] ?? options['content'] ?? '');
     let isUnsure = origin.isUnsure || before?.isUnsure === true;
     const regexFor = (source: unknown, line: string): RegExp | undefined => {
-      const made = isOpenValue(source)
+      const made = isUnresolved(source)
         ? undefined
         : this.#work.expression(formatAsPython(source), 'g', line.length);
       if (made === undefined) isUnsure = true;

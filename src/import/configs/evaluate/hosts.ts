@@ -8,7 +8,7 @@ import type { Jinja } from './jinja.ts';
 import { folderAround, type AnsibleProject } from './project.ts';
 import {
   asList,
-  asNamed,
+  asMapping,
   LazyMapping,
   formatAsPython,
   unknownValue,
@@ -195,7 +195,7 @@ export class PlayedHosts {
     const variablesInFiles = (path: string): Named[] =>
       [this.#folder, base].map((folder) => this.#project.variablesIn(folder + path));
     const groups = [...(host?.groups ?? [])].filter((group) => group !== 'all').toReversed();
-    const own = asNamed([
+    const own = asMapping([
       valuesOf(host?.variables ?? this.#inventory.variables),
       ...['all', ...groups].flatMap((group) => variablesInFiles(`group_vars/${group}`)),
       valuesOf(host?.own ?? new Map()),

@@ -1,12 +1,12 @@
 import { isRecord } from '../../../design/model/values.ts';
-import { eitherText, hole } from '../text/template.ts';
+import { mergeBranches, hole } from '../text/template.ts';
 import { valueOfExpression, type JinjaFunction, type JinjaScope } from './expressions.ts';
 import { setMember } from './filters.ts';
 import { parseJinja, type JinjaNode } from './jinja-syntax.ts';
 import {
   elementsOf,
   holdsTrue,
-  isOpenValue,
+  isUnresolved,
   isSameValue,
   LazyMapping,
   memberOf,
@@ -120,7 +120,7 @@ export class Jinja {
         const no = this.#run(node.alternate, scope, other);
         for (const name of [...one.keys(), ...other.keys()])
           own.set(name, isSameValue(one.get(name), other.get(name)) ? one.get(name) : unknownValue);
-        return this.#work.weigh(eitherText(yes, no));
+        return this.#work.weigh(mergeBranches(yes, no));
       }
       case 'Set': {
         const { assignee: target, value: given, body } = node;
@@ -156,7 +156,7 @@ export class Jinja {
     const test = iterable.type === 'SelectExpression' ? iterable.test : undefined;
     const all = this.#value(iterable.type === 'SelectExpression' ? iterable.lhs : iterable, outer);
     const localsFor = (item: unknown): Locals => bindTarget(loopvar, item, new Map());
-    const known = isOpenValue(all) ? [unknownValue] : elementsOf(all);
+    const known = isUnresolved(all) ? [unknownValue] : elementsOf(all);
     this.#work.spend(known.length);
     const items = known.flatMap((item) => {
       const holds = test ? holdsTrue(this.#value(test, childScope(outer, localsFor(item)))) : true;

@@ -7,8 +7,8 @@ import type { Jinja } from './jinja.ts';
 import { folderAround, lastPartOf, type AnsibleProject } from './project.ts';
 import {
   asList,
-  asNamed,
-  isOpenValue,
+  asMapping,
+  isUnresolved,
   isSameValue,
   pairsOf,
   formatAsPython,
@@ -98,7 +98,7 @@ export class Modules {
   scope(context: TaskContext): JinjaScope {
     const lookup: JinjaFunction = ([plugin, name], named, scope) => {
       if (plugin === 'vars') return scope(formatAsPython(name)) ?? named['default'];
-      if ((plugin !== 'template' && plugin !== 'file') || isOpenValue(name)) return unknownValue;
+      if ((plugin !== 'template' && plugin !== 'file') || isUnresolved(name)) return unknownValue;
       const [file] = this.candidates(`${plugin}s`, formatAsPython(name), context);
       return (
         (file && this.#textOf(file, plugin === 'template' ? scope : undefined)) ?? unknownValue
@@ -148,7 +148,7 @@ export class Modules {
       const text = `${isJoin ? 'kubeadm join ' : ''}${words.join(' ').trim()}`;
       return this.#on(host).run({ ...origin, text });
     }
-    const options = asNamed(fill({ ...asNamed(task['args']), ...optionsOf(raw) }));
+    const options = asMapping(fill({ ...asMapping(task['args']), ...optionsOf(raw) }));
     const fileArgument = (): string =>
       formatAsPython(
         isRecord(raw) ? (options['file'] ?? options['cmd'] ?? options['dir']) : fill(raw),
@@ -166,13 +166,13 @@ export class Modules {
           context,
         );
       case 'hostname':
-        if (!isOpenValue(path)) this.#hosts.setFact(host, 'ansible_hostname', path);
+        if (!isUnresolved(path)) this.#hosts.setFact(host, 'ansible_hostname', path);
         return;
       case 'group_by':
         return this.#hosts.join(formatAsPython(options['key']), context.host);
       case 'add_host': {
         const { name: given, hostname: name = given, group, groups = group, ...rest } = options;
-        if (isOpenValue(name)) return;
+        if (isUnresolved(name)) return;
         for (const each of formatAsPython(groups).match(/[\w-]+/g) ?? [])
           this.#hosts.join(each, formatAsPython(name));
         for (const [key, value] of pairsOf(rest))
@@ -193,7 +193,7 @@ export class Modules {
             (folders.test(path) && name.includes('.') && !/\/(?:default|sysconfig)\//.test(path));
           const target = isFolder && name ? `${path.replace(/\/$/, '')}/${name}` : path;
           const isUnsure =
-            origin.isUnsure || (module === 'template' && isOpenValue(options['src']));
+            origin.isUnsure || (module === 'template' && isUnresolved(options['src']));
           this.#on(host).write(target, { ...origin, source, text, isUnsure });
         }
         return;

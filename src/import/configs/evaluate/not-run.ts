@@ -14,7 +14,7 @@ const computes = /^[ \t]*(?:for|while|read|ssh|scp|source|\.) |\benvsubst\b/m;
  * Reports Vagrantfiles and setup scripts as left out if their result cannot be known without
  * running them.
  */
-export function notRun(files: readonly GivenConfig[]): ConfigNote[] {
+export function unexecutedScriptNotes(files: readonly GivenConfig[]): ConfigNote[] {
   const needsExecution = ({ file, text }: GivenConfig): boolean => {
     if (/(?:^|\/)Vagrantfile$/.test(file)) return text.includes('.vm.');
     if (!/\.(?:ba)?sh$/.test(file) || /^#.*\bQuorate\b/m.test(text)) return false;

@@ -4,12 +4,17 @@ import type { JinjaScope } from './expressions.ts';
 import { variablesOfHost, type PlayedHosts } from './hosts.ts';
 import type { Jinja } from './jinja.ts';
 import { Modules, moduleOf, optionsOf, type TaskContext } from './modules.ts';
-import { folderAround, includedPlaybook, isForLater, type AnsibleProject } from './project.ts';
+import {
+  folderAround,
+  includedPlaybook,
+  isMaintenancePlaybook,
+  type AnsibleProject,
+} from './project.ts';
 import {
   asList,
-  asNamed,
+  asMapping,
   holdsTrue,
-  isOpenValue,
+  isUnresolved,
   memberOf,
   pairsOf,
   formatAsPython,
@@ -53,12 +58,12 @@ export class DryRun {
     if (depth > deepest) throw new TooMuchWork();
     const base = folderAround(file);
     this.modules.current = file;
-    for (const play of asList(this.#project.yaml(file)).map(asNamed)) {
+    for (const play of asList(this.#project.yaml(file)).map(asMapping)) {
       this.#work.spend(20);
       const prompts = asList(play['vars_prompt']).map((each) => ({
         [formatAsPython(memberOf(each, 'name'))]: memberOf(each, 'default') ?? unknownValue,
       }));
-      const variables = [asNamed(play['vars']), ...prompts, ...given];
+      const variables = [asMapping(play['vars']), ...prompts, ...given];
       const start: TaskContext = {
         ...variablesOfHost('localhost', base),
         variables,
@@ -73,7 +78,7 @@ export class DryRun {
         const name = formatAsPython(this.#fill(includedPlaybook(play), start));
         const inner = this.#project.find(base + name, name);
         if (inner === undefined) this.missing.set(name, file);
-        else if (!isForLater(inner)) this.play(inner, playbook, depth + 1, variables);
+        else if (!isMaintenancePlaybook(inner)) this.play(inner, playbook, depth + 1, variables);
       }
     }
   }
@@ -133,7 +138,7 @@ export class DryRun {
   #role(given: unknown, outer: readonly TaskContext[], start: TaskContext): void {
     const role = this.#folderOf(given, outer[0] ?? start);
     if (role === undefined || outer.length === 0) return;
-    const { when, vars, tasks_from: first = 'main', ...parameters } = asNamed(given);
+    const { when, vars, tasks_from: first = 'main', ...parameters } = asMapping(given);
     const roleVariables = (path: string): Named => this.#project.variablesIn(role + path);
     const entered = outer.map((context) => ({
       ...context,
@@ -141,7 +146,7 @@ export class DryRun {
       depth: context.depth + 1,
       defaults: [...context.defaults, roleVariables('defaults/main')],
       variables: [...context.variables, { role_path: `/${role}` }, roleVariables('vars/main')],
-      parameters: [...context.parameters, parameters, asNamed(vars)],
+      parameters: [...context.parameters, parameters, asMapping(vars)],
     }));
     if (entered.some(({ depth }) => depth > deepest)) throw new TooMuchWork();
     const all = this.#where(when, entered);
@@ -171,7 +176,7 @@ export class DryRun {
         let choosesHosts = false;
         const scope: JinjaScope = (name) => {
           const value = outer(name);
-          if (value === undefined || (isOpenValue(value) && /hostname|nodename|fqdn/.test(name)))
+          if (value === undefined || (isUnresolved(value) && /hostname|nodename|fqdn/.test(name)))
             choosesHosts = true;
           return value;
         };
@@ -191,13 +196,13 @@ export class DryRun {
   #tasks(tasks: unknown, outer: readonly TaskContext[]): void {
     const [first] = outer;
     if (first === undefined) return;
-    for (const task of asList(tasks).map(asNamed)) {
+    for (const task of asList(tasks).map(asMapping)) {
       this.modules.current = first.file;
       this.#work.spend(5);
       const [module, given] = moduleOf(task) ?? [];
       const results = new Map<string, unknown[]>();
       if (module !== undefined) {
-        const vars = asNamed(task['vars']);
+        const vars = asMapping(task['vars']);
         const chosen = task['run_once'] === true && module !== 'set_fact' ? [first] : outer;
         const rounds = chosen.flatMap((each) =>
           this.#rounds(task, { ...each, variables: [...each.variables, vars] }),
@@ -265,9 +270,9 @@ export class DryRun {
       const files = this.modules.candidates('tasks', name, context);
       if (files.length === 0) this.missing.set(name, context.file);
       // A name such as `{{ ansible_os_family }}.yml` can be that of several files.
-      const isGuess = isOpenValue(name);
+      const isGuess = isUnresolved(name);
       for (const file of files)
-        if (!isGuess || (!this.reached.has(file) && !isForLater(file)))
+        if (!isGuess || (!this.reached.has(file) && !isMaintenancePlaybook(file)))
           this.#include(file, contexts);
     }
   }
@@ -277,7 +282,7 @@ export class DryRun {
     this.#work.spend(5 + context.variables.length / 4);
     const key = loopKeyOf(task);
     if (key === undefined) return [context];
-    const control = asNamed(task['loop_control']);
+    const control = asMapping(task['loop_control']);
     const name = formatAsPython(control['loop_var'] ?? 'item');
     return this.#itemsOf(key, this.#fill(task[key], context), context).map((item, at) => {
       this.#work.spend(10 + context.parameters.length / 4);
@@ -287,7 +292,7 @@ export class DryRun {
   }
 
   #itemsOf(key: string, all: unknown, context: TaskContext): unknown[] {
-    if (isOpenValue(all)) return [unknownValue];
+    if (isUnresolved(all)) return [unknownValue];
     const list = asList(all);
     switch (key) {
       case 'loop':

@@ -1,6 +1,6 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import { memoizeWeak } from '../../../design/model/memoize.ts';
-import { isAside } from '../account/unread-files.ts';
+import { isDocOrExample } from '../account/unread-files.ts';
 import type { ConfigNote, GivenConfig } from '../facts.ts';
 import { piecesOf } from '../pieces.ts';
 import { configReaders } from '../registry.ts';
@@ -10,7 +10,7 @@ import type { Inventory } from '../tools/ansible-inventory.ts';
 import type { PlayedHosts } from './hosts.ts';
 import type { DryRun } from './playbooks.ts';
 import { folderAround, lastPartOf, type AnsibleProject } from './project.ts';
-import { notRun } from './not-run.ts';
+import { unexecutedScriptNotes } from './not-run.ts';
 
 const texts = localizedTexts({
   unused:
@@ -101,14 +101,14 @@ export function restOfProject(
     const adds = kinds.some(
       (kind) => isUnrenderedKind(kind) || /^(?:kubectl|etcdctl|hosts)$/.test(kind),
     );
-    return rivals.length === 0 && isPlain && adds && !isAside(file);
+    return rivals.length === 0 && isPlain && adds && !isDocOrExample(file);
   });
   const others = rest.filter((each) => !read.includes(each));
   const skipped = others.filter((each) => kindsOf(each).some((kind) => kindsOnHosts.test(kind)));
   const lost = skipped.filter(
     (each) =>
       each.file.startsWith(folder) &&
-      !isAside(each.file) &&
+      !isDocOrExample(each.file) &&
       kindsOf(each).some(
         (kind) => isUnrenderedKind(kind) && /^(?:haproxy|keepalived|kube-vip)$/.test(kind),
       ),
@@ -125,7 +125,7 @@ export function restOfProject(
     ),
     ...lost.map(({ file }) => leftOutNote(firstLineOf(file), 'file')),
     // Reports only scripts. A Vagrantfile just creates the hosts that the inventory lists.
-    ...(installs ? [] : notRun(others.filter(({ file }) => file.endsWith('.sh')))),
+    ...(installs ? [] : unexecutedScriptNotes(others.filter(({ file }) => file.endsWith('.sh')))),
     ...(files.length === 0
       ? []
       : [{ at: firstLineOf(inventory), message: message(texts.unused, { files }) }]),
@@ -163,7 +163,7 @@ const installCommands = [
 ] as const;
 
 /** Notes on playbooks that are alternatives, because they use different installers. */
-export function rivalPlaybooks({ run }: PlayedProject): ConfigNote[] {
+export function installerConflictNotes({ run }: PlayedProject): ConfigNote[] {
   const commands = [...run.modules.onHosts.values()].flatMap((each) => each.commands);
   const found = installCommands.flatMap(([name, pattern]) => {
     const command = commands.find(({ text }) => pattern.test(text));

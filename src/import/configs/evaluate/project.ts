@@ -2,7 +2,7 @@ import { parse } from 'yaml';
 import { isRecord } from '../../../design/model/values.ts';
 import type { GivenConfig } from '../facts.ts';
 import { looksLikePlaybook } from './playbook-file.ts';
-import { asList, asNamed, pairsOf, formatAsPython, type Named } from './values.ts';
+import { asList, asMapping, pairsOf, formatAsPython, type Named } from './values.ts';
 
 /** The folder of a file, with its slash. */
 export const folderAround = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
@@ -12,7 +12,7 @@ export const lastPartOf = (path: string): string => path.slice(path.lastIndexOf(
  * Whether a playbook or task file is for teardown, upgrades, backups or tests, and not for the
  * installation.
  */
-export const isForLater = (file: string): boolean =>
+export const isMaintenancePlaybook = (file: string): boolean =>
   /(?<![a-z])(?:reset|remove|uninstall|destroy|clean|del|teardown|upgrade|renew|restore|backup|rollback|test)(?:up|ete|s)?(?![a-z])/i.test(
     lastPartOf(file),
   ) || /(?:^|\/)(?:molecule|roles\/[^/]+\/tests)\//.test(file);
@@ -83,7 +83,7 @@ export class AnsibleProject {
       (file) =>
         /^[^.]*$|\.(?:ya?ml|json|\d+)$/.test(lastPartOf(file)) || file === normalizePath(path),
     );
-    const variables = asNamed(files.map((file) => this.yaml(file)));
+    const variables = asMapping(files.map((file) => this.yaml(file)));
     this.#variables.set(path, variables);
     return variables;
   }
@@ -105,7 +105,9 @@ export class AnsibleProject {
     const isPlay = (play: unknown): boolean =>
       isRecord(play) && ('hosts' in play || includedPlaybook(play) !== undefined);
     const all = [...this.texts].flatMap(([file, text]) =>
-      looksLikePlaybook({ file, text }) && !isForLater(file) && asList(this.yaml(file)).some(isPlay)
+      looksLikePlaybook({ file, text }) &&
+      !isMaintenancePlaybook(file) &&
+      asList(this.yaml(file)).some(isPlay)
         ? [file]
         : [],
     );

@@ -27,7 +27,7 @@ export interface PlayedRoles {
  * @param namesMasters whether the inventory has a group of masters. If not, a group such as `nodes`
  * means all hosts
  */
-export function playedRoles(
+export function inferHostRoles(
   { groups }: InventoryHost,
   played: PlayedFiles | undefined,
   namesMasters: boolean,

@@ -35,14 +35,14 @@ export class LazyMapping {
  * Whether a value is unknown, or a string with an unknown part. An undefined variable counts too,
  * because Ansible would fail on it.
  */
-export const isOpenValue = (value: unknown): boolean =>
+export const isUnresolved = (value: unknown): boolean =>
   typeof value === 'symbol' ||
   value === undefined ||
   (typeof value === 'string' && value.includes(hole));
 
 export function memberOf(owner: unknown, key: unknown): unknown {
   if (owner instanceof LazyMapping) return owner.get(formatAsPython(key));
-  if (typeof owner === 'symbol' || isOpenValue(key)) return unknownValue;
+  if (typeof owner === 'symbol' || isUnresolved(key)) return unknownValue;
   const name = formatAsPython(key);
   if (Array.isArray(owner) || typeof owner === 'string')
     return /^-?\d+$/.test(name) ? owner.at(Number(name)) : undefined;
@@ -64,12 +64,12 @@ export const pairsOf = (value: unknown): [string, unknown][] =>
 export const asList = (value: unknown): unknown[] => [value ?? []].flat();
 
 /** Merges a list of mappings into one mapping, as Ansible does. */
-export const asNamed = (value: unknown): Named =>
+export const asMapping = (value: unknown): Named =>
   isRecord(value) ? value : Object.fromEntries(asList(value).flatMap(pairsOf));
 
 /** Returns the truthiness of `value` as in Python. Undefined if the value is unknown. */
 export function holdsTrue(value: unknown): boolean | undefined {
-  if (isOpenValue(value)) return undefined;
+  if (isUnresolved(value)) return undefined;
   if (value instanceof LazyMapping) return true;
   return typeof value === 'object' ? elementsOf(value).length > 0 : Boolean(value);
 }

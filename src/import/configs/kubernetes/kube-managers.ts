@@ -4,7 +4,7 @@ import { commandWords, flagsOf, type CommandWord } from '../text/command-words.t
 import type { ClusterFact, ConfigReader } from '../facts.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
-import { optionsToKeep, subnetsOf, filledText } from './kubernetes-values.ts';
+import { optionsToKeep, subnetsOf, unlessPlaceholder } from './kubernetes-values.ts';
 import { FileNotes } from '../text/notes.ts';
 import { podContainers } from './pod-containers.ts';
 import { templateFault } from '../text/template.ts';
@@ -73,7 +73,7 @@ function factOf(words: readonly CommandWord[], file: string): ClusterFact[] {
       at: { file, line: words[start]?.line ?? 1 },
       ofHost: hostOfPath(file) ?? clueOf(''),
       settings: omitUndefined({
-        clusterName: filledText(value('cluster-name')),
+        clusterName: unlessPlaceholder(value('cluster-name')),
         podSubnets: subnetsOf(value('cluster-cidr')),
         serviceSubnets: subnetsOf(value('service-cluster-ip-range')),
         controllerManagerOptions: isScheduler ? undefined : kept,

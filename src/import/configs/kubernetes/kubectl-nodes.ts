@@ -6,7 +6,7 @@ import { omitUndefined } from '../text/omit-undefined.ts';
 import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
 import { isNodeTable, notReadyFact, readNodeTable } from './kubectl-table.ts';
 import { FileNotes } from '../text/notes.ts';
-import { placeLabels } from './place-labels.ts';
+import { locationFromLabels } from './place-labels.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 
 const texts = localizedTexts({
@@ -104,7 +104,7 @@ function machineOf(node: ConfigValue, file: string): HostFact {
     ...omitUndefined({
       version: readKubernetesVersion(status?.at('nodeInfo', 'kubeletVersion')?.text()),
     }),
-    ...placeLabels(labels),
+    ...locationFromLabels(labels),
   };
 }
 

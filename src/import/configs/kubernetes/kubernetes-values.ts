@@ -31,7 +31,7 @@ export function subnetsOf(text: string | undefined): string[] | undefined {
 }
 
 /** Returns `text`, or undefined if it contains a template placeholder. */
-export function filledText(text: string | undefined): string | undefined {
+export function unlessPlaceholder(text: string | undefined): string | undefined {
   return hasPlaceholder(text ?? '') ? undefined : text;
 }
 

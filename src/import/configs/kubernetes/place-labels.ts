@@ -3,7 +3,7 @@ import { omitUndefined } from '../text/omit-undefined.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
 
 /** Returns the location of a host from its node labels. There is no standard label for racks. */
-export function placeLabels(labels: ConfigValue | undefined): PlacesInFact {
+export function locationFromLabels(labels: ConfigValue | undefined): PlacesInFact {
   return placesInLabels(labels?.entries().map(([key, value]) => `${key}=${value.text() ?? ''}`));
 }
 

@@ -41,7 +41,7 @@ export function statementNumber(
  * Returns the number after `keyword`, or undefined if the value is a placeholder.
  * @param usual the program's default, used if there is no number
  */
-export function answeredNumber(
+export function numberOrDefault(
   block: readonly Statement[] | undefined,
   keyword: string,
   usual: number | undefined,

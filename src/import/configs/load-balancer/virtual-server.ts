@@ -16,7 +16,7 @@ const texts = localizedTexts({
 const schedulers = /^(?:w?rr|w?lc|lblcr?|[ds]h|sed|nq|fo|ovf|mh|twos)$/;
 
 /** The first `virtual_server` of a keepalived.conf that forwards to API servers. */
-export function apiServerIn(root: readonly Statement[]): Statement | undefined {
+export function findApiVirtualServer(root: readonly Statement[]): Statement | undefined {
   return allOf(root, 'virtual_server').find(({ block }) =>
     leadsToApiServers(
       allOf(block, 'real_server').map(({ words }) => readPort(words[2])),
@@ -32,7 +32,7 @@ export function virtualServer(
   notes: FileNotes,
   file: string,
 ): ProxyFact[] {
-  const server = apiServerIn(root);
+  const server = findApiVirtualServer(root);
   if (server === undefined) return [];
   const { block, words, line } = server;
   notes.add(line, texts.lvs);

@@ -2,8 +2,8 @@ import type { ConfigReader, ConfigReading, Fact, HostReference } from '../facts.
 import { leftOutNote } from './notes.ts';
 import { programMarks, hasPlaceholder } from './placeholder.ts';
 import { withVariables } from './shell-text.ts';
-import { eitherText, hole, isTemplateFault, templateFault } from './template.ts';
-import { openVariables } from './open-variables.ts';
+import { mergeBranches, hole, isTemplateFault, templateFault } from './template.ts';
+import { unsetVariableNotes } from './open-variables.ts';
 
 /**
  * The text that replaces a {@link hole} before a reader parses the file. Readers treat it as a
@@ -20,14 +20,18 @@ const decisive =
  * left out. For a file that Quorate rendered, only unknown values in `decisive` settings are
  * reported.
  */
-export function readLiterally(reader: ConfigReader, text: string, file: string): ConfigReading {
+export function readPossibleTemplate(
+  reader: ConfigReader,
+  text: string,
+  file: string,
+): ConfigReading {
   const isRendered = text.includes(hole);
   const whole = isRendered ? undefined : reader.read(text, file);
   const refusal = whole?.ok === false && isTemplateFault(whole) ? whole : undefined;
   const hasBranches = whole?.ok === true && whole.facts.length > 0 && isBranched(reader, text);
   if (whole !== undefined && refusal === undefined && !hasBranches) {
     return whole.ok
-      ? { ...whole, notes: [...openVariables(reader, text, file), ...whole.notes] }
+      ? { ...whole, notes: [...unsetVariableNotes(reader, text, file), ...whole.notes] }
       : whole;
   }
   const holed = isRendered ? text : withHoles(withVariables(text));
@@ -87,7 +91,7 @@ function withHoles(text: string): string {
   };
   const closeBlock = (): void => {
     const [yes = '', no, ...more] = open.pop() ?? [];
-    const one = no === undefined ? yes : eitherText(yes, no);
+    const one = no === undefined ? yes : mergeBranches(yes, no);
     const lineCount = (part: string): number => part.split('\n').length;
     add(one + '\n'.repeat(Math.max(0, lineCount([yes, no, ...more].join('')) - lineCount(one))));
   };

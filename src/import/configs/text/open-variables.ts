@@ -29,7 +29,7 @@ const factsIn = (reading: ConfigReading): string => JSON.stringify(reading.ok &&
  * Reports unset variables that affect the import. It substitutes each of `probes` and checks
  * whether the facts change, so a variable in a log format is not reported.
  */
-export function openVariables(reader: ConfigReader, text: string, file: string): ConfigNote[] {
+export function unsetVariableNotes(reader: ConfigReader, text: string, file: string): ConfigNote[] {
   // Skips check scripts, whose variables are normal, and units with an `EnvironmentFile`, which is
   // imported separately.
   if (reader.id === 'check-script' || /^EnvironmentFile=/m.test(text)) return [];

@@ -41,7 +41,7 @@ export const hole = '\uFFFC';
  * Merges the two branches of an `if` whose condition is unknown. Words that differ become `hole`.
  * Optional lines count as present, so that their absence is not reported as a fault.
  */
-export function eitherText(yes: string, no: string): string {
+export function mergeBranches(yes: string, no: string): string {
   if (yes === no) return yes;
   if (!`${yes}${no}`.includes('\n')) return hole;
   if (yes.trim() === '' || no.trim() === '') return yes.trim() === '' ? no : yes;

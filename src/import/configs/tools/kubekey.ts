@@ -12,7 +12,7 @@ import {
 } from '../kubernetes/kubernetes-values.ts';
 import { FileNotes } from '../text/notes.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
-import { placeLabels } from '../kubernetes/place-labels.ts';
+import { locationFromLabels } from '../kubernetes/place-labels.ts';
 import { loginFacts } from './login.ts';
 import { readYamlFile, type ConfigValue } from '../text/yaml-file.ts';
 
@@ -140,7 +140,7 @@ function hostFacts(
         at: { file, line },
         machine,
         roles: [...own],
-        ...placeLabels(labels),
+        ...locationFromLabels(labels),
       },
     ];
   });

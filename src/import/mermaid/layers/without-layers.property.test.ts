@@ -24,7 +24,7 @@ import {
 } from '../../../design/model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { isUnknown } from '../../../design/model/unknown.ts';
-import { widelyKnown } from '../../../picture/files/page-text.ts';
+import { forOlderMermaid } from '../../../picture/files/page-text.ts';
 import { drawView } from '../../../picture/mermaid/registry.ts';
 import { endpointKindWords } from '../../../picture/words.ts';
 import { flowchartOf } from '../../../testing/flowchart-reader.ts';
@@ -121,7 +121,7 @@ it('says all that the verdict needs: the text alone imports as the same hosts an
       fc.boolean(),
       async (design, language, colours) => {
         const { text } = drawView(indexTopology(design), 'cluster', { language, colours });
-        const read = readFlowchart(await flowchartOf(widelyKnown(text)), 'page');
+        const read = readFlowchart(await flowchartOf(forOlderMermaid(text)), 'page');
         expect(read.ok).toBe(true);
         expect(factsOf(read.design.topology)).toEqual(factsOf(design));
       },
@@ -134,7 +134,7 @@ it.each(['en', 'zh'] as const)('keeps an assumed place of etcd open (%s)', async
   for (const isAssumed of [false, true]) {
     const checks = { ...design.checks, unknown: isAssumed ? [{ fact: 'etcd-placement' }] : [] };
     const { text } = drawView(indexTopology({ ...design, checks }), 'cluster', { language });
-    const read = readFlowchart(await flowchartOf(widelyKnown(text)), 'page');
+    const read = readFlowchart(await flowchartOf(forOlderMermaid(text)), 'page');
     expect(isUnknown(read.design.topology, 'etcd-placement')).toBe(isAssumed);
     expect(factsOf(read.design.topology)).toEqual(factsOf(design));
   }

@@ -33,7 +33,7 @@ const texts = localizedTexts({
  * unchanged.
  * @param earlier the same diagram before an edit
  */
-export function withoutLayers(
+export function flattenLayers(
   flowchart: Flowchart,
   earlier = flowchart,
 ): {

@@ -34,7 +34,7 @@ export function selectedText(workspace: Workspace): string | undefined {
  * Deletes the selection and stores the design before the cut, to restore the links when the text is
  * pasted.
  */
-export function cutAs(workspace: Workspace, text: string): void {
+export function finishCut(workspace: Workspace, text: string): void {
   const { topology } = workspace.document.getState();
   const { selection, set } = workspace.session.getState();
   set({ cut: { text, from: topology } });

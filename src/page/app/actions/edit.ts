@@ -33,7 +33,7 @@ import {
   reasons,
   selection,
 } from './action-helpers.ts';
-import { copySelection, cutAs, duplicateSelection, pasteFromClipboard } from './clipboard.ts';
+import { copySelection, finishCut, duplicateSelection, pasteFromClipboard } from './clipboard.ts';
 import { comparisonIn, isSimulating, simulationIn } from '../../store/mode.ts';
 
 const shapes = actionCondition(
@@ -73,7 +73,7 @@ export const edit = {
     run: async (workspace) => {
       // Delete only what was copied successfully.
       const text = await copySelection(workspace);
-      if (text !== undefined) cutAs(workspace, text);
+      if (text !== undefined) finishCut(workspace, text);
     },
   },
   paste: {

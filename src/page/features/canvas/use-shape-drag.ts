@@ -12,7 +12,7 @@ import { copyCommand } from './interaction/copy.ts';
 import { movedShapes } from './interaction/dragged.ts';
 import { hintForCopies, hintForMoves } from './interaction/hint.ts';
 import { moveCommand } from './interaction/move.ts';
-import { partedPlaces } from './interaction/part-shapes.ts';
+import { displacedPositions } from './interaction/part-shapes.ts';
 import { spotTarget, type Moved } from './interaction/spot.ts';
 import { rowAround } from './interaction/table-move.ts';
 
@@ -144,7 +144,7 @@ export function useShapeDrag(
       if (now !== order.current) {
         order.current = now;
         const ids = new Set(nodes.map(({ id }) => id));
-        setParted({ places: partedPlaces(index, layout, change), dragged: ids });
+        setParted({ places: displacedPositions(index, layout, change), dragged: ids });
       }
 
       const hint = (event.altKey ? hintForCopies : hintForMoves)(index, moved.current);

@@ -4,7 +4,7 @@ import { stepParts } from '../../../bundle/shell/step-blocks.ts';
 import { planTexts } from '../../../change/plan-report.ts';
 import { colon, message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { ChangeStep, PlanItem } from '../../../change/change-plan.ts';
-import { describeStanding, hasWorseMoment } from '../../../change/describe-health.ts';
+import { describeClusterHealth, hasWorseMoment } from '../../../change/describe-health.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { InlineText } from '../../platform/react/inline-text.tsx';
 import { useText } from '../../platform/react/workspace.tsx';
@@ -36,12 +36,12 @@ export function PlanStep({ step, number }: { step: ChangeStep; number: number })
               <span className={styles['standing']}>
                 {pick(planTexts.during)}
                 {pick(colon)}
-                {say(describeStanding(during))}
+                {say(describeClusterHealth(during))}
               </span>
             )}
             <span className={styles['standing']}>
               {isWorse && `${pick(planTexts.after)}${pick(colon)}`}
-              {say(describeStanding(after))}
+              {say(describeClusterHealth(after))}
             </span>
             {warnings.map((warning) => (
               <span key={say(warning)} className={styles['warning']}>

@@ -9,7 +9,7 @@ import {
 } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { CheckedPlan } from '../../../change/change-plan.ts';
-import { describeStanding } from '../../../change/describe-health.ts';
+import { describeClusterHealth } from '../../../change/describe-health.ts';
 import { planTexts, problemText } from '../../../change/plan-report.ts';
 import { useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -88,7 +88,7 @@ function Summary({ plan: found }: { plan: CheckedPlan }): ReactNode {
             <p className={styles['note']}>
               {pick(planTexts.before)}
               {pick(colon)}
-              {say(describeStanding(start))}
+              {say(describeClusterHealth(start))}
             </p>
           </div>
         </div>

@@ -16,7 +16,7 @@ import { SearchList, type SearchListItem } from '../../ui/search-list.tsx';
 import styles from './command-palette.module.css';
 import { elementEntries, findElements } from './element-entries.ts';
 import { foundItem } from './found-item.ts';
-import { WalkKeys } from './walk-keys.tsx';
+import { SearchKeyHints } from './walk-keys.tsx';
 import { texts } from './texts.ts';
 
 /** Maximum number of targets. The user can filter by typing. */
@@ -106,13 +106,13 @@ function ChooseTarget({ verb }: { verb: 'connect' | 'move' }): ReactElement {
         empty={targets.length === 0 ? t(`${verb}.none`, { name }) : t('nothing', { query })}
         inputRef={field}
         footer={
-          <WalkKeys>
+          <SearchKeyHints>
             {found.length > mostTargets && (
               <span className={styles['more']}>
                 {t('moreElements', { count: found.length - mostTargets })}
               </span>
             )}
-          </WalkKeys>
+          </SearchKeyHints>
         }
       />
     </Dialog>

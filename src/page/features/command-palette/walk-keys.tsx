@@ -5,7 +5,7 @@ import styles from './command-palette.module.css';
 import { texts } from './texts.ts';
 
 /** The footer of a search list, with the keyboard shortcuts to navigate, select and close. */
-export function WalkKeys({ children }: { children?: ReactNode }): ReactElement {
+export function SearchKeyHints({ children }: { children?: ReactNode }): ReactElement {
   const t = useTexts(texts);
   return (
     <div className={styles['footer']}>

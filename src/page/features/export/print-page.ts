@@ -17,7 +17,7 @@ let paper: HTMLElement | undefined;
  * not wait once printing starts, so it is built synchronously, without the worker, and its picture
  * is inline SVG.
  */
-export function layPaper({ document: design, session }: Workspace): void {
+export function preparePrintPage({ document: design, session }: Workspace): void {
   const { topology } = design.getState();
   const { language, notify } = session.getState();
   paper?.remove();

@@ -23,7 +23,7 @@ import { Menu, MenuEntries } from '../../ui/menu.tsx';
 import { columnWidths, shownLocationKinds } from './columns.ts';
 import { HostRowView } from './host-row.tsx';
 import styles from './hosts.module.css';
-import { Reasons } from './reasons.tsx';
+import { CellErrorRows } from './reasons.tsx';
 import type { ClusterRow, HostRow } from './rows.ts';
 import { useTable } from './table-context.ts';
 import { TextCell } from './text-cell.tsx';
@@ -196,7 +196,7 @@ function ClusterRowView({ cell, why }: ClusterRow): ReactElement {
         </td>
         <td className={styles['why']}>{isStuck ? t('exampleName') : say(why)}</td>
       </tr>
-      <Reasons cells={[cell]} span={3} />
+      <CellErrorRows cells={[cell]} span={3} />
     </>
   );
 }

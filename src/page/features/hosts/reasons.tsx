@@ -8,7 +8,7 @@ import { useTable } from './table-context.ts';
 import { reasonId } from './text-cell.tsx';
 
 /** An error line below a row for each invalid cell, with a button if there is a safe fix. */
-export function Reasons({
+export function CellErrorRows({
   cells,
   span,
 }: {

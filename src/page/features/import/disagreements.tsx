@@ -1,6 +1,6 @@
 import { useId, type ReactNode } from 'react';
 import {
-  followFile,
+  applyClaimCommand,
   isUndecided,
   type Claim,
   type Disagreement,
@@ -42,7 +42,7 @@ function Question({ disagreement }: { disagreement: Disagreement }): ReactNode {
   const answer = (claim: Claim): void => {
     const { imported, set } = session.getState();
     const isKept = about !== 'port' && claim === claims[0];
-    if (!isKept) edit(followFile(disagreement, claim, document.getState().topology));
+    if (!isKept) edit(applyClaimCommand(disagreement, claim, document.getState().topology));
     else if (imported !== null) {
       set({ imported: { ...imported, confirmed: [...(imported.confirmed ?? []), disagreement] } });
     }

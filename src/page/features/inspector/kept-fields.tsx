@@ -7,14 +7,14 @@ import {
 } from '../../../design/model/kubeadm-fields.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { useCommon, type ControlProps } from './controls.tsx';
+import { useCommonFieldProps, type ControlProps } from './controls.tsx';
 import styles from './inspector.module.css';
 import { texts } from './texts.ts';
 
 /** Fields of kubeadm's documents that an import kept. They can only be removed. */
 export function KeptFields(props: ControlProps): ReactElement | null {
   const t = useTexts(texts);
-  const { label, hint } = useCommon(props);
+  const { label, hint } = useCommonFieldProps(props);
   const fields = props.subject.elements[0]?.[props.name] as KubeadmFields | undefined;
   const lines = fieldLines(fields);
   if (fields === undefined || lines.length === 0) return null;

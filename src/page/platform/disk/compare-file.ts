@@ -1,6 +1,6 @@
 import type { Topology } from '../../../design/model/topology.ts';
 import {
-  fileStanding,
+  compareFileToDesign,
   type FileComparison,
   type KeptFile,
 } from '../../../design/persistence/file-comparison.ts';
@@ -15,7 +15,7 @@ export async function compareInWorker(file: KeptFile): Promise<FileComparison> {
   } catch (error) {
     if (!(error instanceof Error) || error.message !== noWorker) throw error;
     // Without workers, compare in the page.
-    return fileStanding(file);
+    return compareFileToDesign(file);
   }
 }
 

@@ -1,4 +1,4 @@
-import { mermaidToKeep } from '../carried-comment.ts';
+import { mermaidWithDesign } from '../carried-comment.ts';
 import type { DocFormat } from '../doc-format.ts';
 
 /**
@@ -12,7 +12,7 @@ export const hugoFormat: DocFormat = {
   mediaType: 'text/markdown',
   themes: [],
   async write(job) {
-    const { text, notes } = mermaidToKeep(job);
+    const { text, notes } = mermaidWithDesign(job);
     return { content: `{{< mermaid >}}\n${text}{{< /mermaid >}}\n`, notes };
   },
 };

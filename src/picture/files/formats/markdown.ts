@@ -1,6 +1,6 @@
 import { markdownFence } from '../../../format/markdown.ts';
 import { fileText } from '../../../format/text.ts';
-import { diagramForPage, mermaidToKeep } from '../carried-comment.ts';
+import { diagramForPage, mermaidWithDesign } from '../carried-comment.ts';
 import type { DocFormat } from '../doc-format.ts';
 
 /** A fenced block, as GitHub and GitLab draw it, with the design in an HTML comment after it. */
@@ -11,7 +11,7 @@ export const markdownFormat: DocFormat = {
   themes: [],
   async write(job) {
     if (job.noComment === true) {
-      const inside = mermaidToKeep(job);
+      const inside = mermaidWithDesign(job);
       return { content: fileText([mermaidBlock(inside.text)]), notes: inside.notes };
     }
     const { text, design, notes } = diagramForPage(job);

@@ -1,4 +1,4 @@
-import { mermaidToKeep } from '../carried-comment.ts';
+import { mermaidWithDesign } from '../carried-comment.ts';
 import type { DocFormat } from '../doc-format.ts';
 
 export const mermaidFormat: DocFormat = {
@@ -7,7 +7,7 @@ export const mermaidFormat: DocFormat = {
   mediaType: 'text/plain',
   themes: [],
   async write(job) {
-    const { text, notes } = mermaidToKeep(job);
+    const { text, notes } = mermaidWithDesign(job);
     return { content: text, notes };
   },
 };

@@ -12,7 +12,7 @@ import { mostDiagramEvents, serviceAvailability } from './availability.ts';
 import { BddManager } from './bdd.ts';
 import { Compiler } from './compile.ts';
 import { groupCutSets } from './cut-set-groups.ts';
-import { fromFamily, searchCutSets, type CutSetSource } from './cut-sets.ts';
+import { cutSetsOfFamily, searchCutSets, type CutSetSource } from './cut-sets.ts';
 import { planEvents, type PlannedEvent } from './events.ts';
 import { MinimalSolutions } from './minimal-solutions.ts';
 import { withinBudget } from './node-store.ts';
@@ -103,7 +103,7 @@ function* diagramOf(
   yield 0.6;
   const source = withinBudget(() => {
     const solutions = new MinimalSolutions(bdds, mostNodes);
-    return fromFamily(solutions, solutions.of(root));
+    return cutSetsOfFamily(solutions, solutions.of(root));
   });
   yield 0.8;
   return { importance, source };

@@ -6,7 +6,7 @@ import { minutesPerYear, type OwnDowntime } from './analysis.ts';
 import { mostDiagramEvents } from './availability.ts';
 import { BddManager, no, yes, type Bdd } from './bdd.ts';
 import { Compiler } from './compile.ts';
-import { fromFamily, type CutSet } from './cut-sets.ts';
+import { cutSetsOfFamily, type CutSet } from './cut-sets.ts';
 import { elementOfEvent } from './describe-event.ts';
 import { planEvents, type PlannedEvent } from './events.ts';
 import { MinimalSolutions } from './minimal-solutions.ts';
@@ -65,7 +65,7 @@ function splitDowntime<Kind>(
     computeProbabilities(bdds, root, events).holds[root]! * minutesPerYear;
   let unexplained = new Compiler(bdds, plan, events).failureOf('api-writable');
   const solutions = new MinimalSolutions(bdds, usualNodes);
-  const sets = fromFamily(solutions, solutions.of(unexplained));
+  const sets = cutSetsOfFamily(solutions, solutions.of(unexplained));
   const losses = new Losses(plan, events, bdds);
   const causes = new Map<string, Cause<Kind>>();
   for (const [at, count] of sets.countByOrder.entries()) {

@@ -5,7 +5,7 @@ import { mostDiagramEvents } from './availability.ts';
 import { BddManager } from './bdd.ts';
 import { Compiler } from './compile.ts';
 import { groupCutSets } from './cut-set-groups.ts';
-import { fromFamily, type CutSetSource } from './cut-sets.ts';
+import { cutSetsOfFamily, type CutSetSource } from './cut-sets.ts';
 import { planEvents } from './events.ts';
 import { MinimalSolutions } from './minimal-solutions.ts';
 import { withinBudget } from './node-store.ts';
@@ -32,7 +32,7 @@ export function listCutSets(index: TopologyIndex, mostNodes: number): CutSetList
     const bdds = new BddManager(mostNodes);
     const solutions = new MinimalSolutions(bdds, mostNodes);
     const root = new Compiler(bdds, plan, events).failureOf('api-writable');
-    return fromFamily(solutions, solutions.of(root));
+    return cutSetsOfFamily(solutions, solutions.of(root));
   });
   if (source === undefined) return null;
   const { countByOrder, ofOrder } = source;

@@ -20,7 +20,7 @@ export interface CutSetSource {
 const exact = Number.MAX_SAFE_INTEGER;
 
 /** All minimal cut sets, from a decision diagram. */
-export function fromFamily(solutions: MinimalSolutions, root: Family): CutSetSource {
+export function cutSetsOfFamily(solutions: MinimalSolutions, root: Family): CutSetSource {
   const counts = countsBelow(solutions, root);
   const countByOrder = countsByOrder(counts, solutions, root).slice(1);
   return {

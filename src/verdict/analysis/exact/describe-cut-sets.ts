@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import {
-  inTurn,
+  joinMessagesWith,
   localizedTexts,
   message,
   verbatim,
@@ -46,7 +46,7 @@ export function describeCutSetGroup(index: TopologyIndex, group: CutSetGroup): M
   if (group.parts.length === 0) return message(texts.asDrawn);
   const phrases = group.parts.flatMap((part) => describePart(index, part));
   const joinPhrases = (among: readonly Phrase[]): Message =>
-    inTurn(
+    joinMessagesWith(
       texts.and,
       among.map(({ text }) => text),
     );
@@ -72,7 +72,7 @@ function describePart(index: TopologyIndex, { choose, blocks }: CutSetPart): Phr
   if (every && !(single && choose > fewNames))
     return blocks.map((block) => describeBlock(index, block));
   const shown = blocks.slice(0, mostBlocks).map((block) => {
-    const names = inTurn(texts.or, namesOf(index, block));
+    const names = joinMessagesWith(texts.or, namesOf(index, block));
     return block.length === 1 ? names : message(texts.block, { list: names });
   });
   const more = blocks.length - shown.length;

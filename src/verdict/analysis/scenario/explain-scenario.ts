@@ -1,11 +1,16 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { inTurn, localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import {
+  joinMessagesWith,
+  localizedTexts,
+  message,
+  type Message,
+} from '../../../design/model/message.ts';
 import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type { ScenarioStep } from '../../../design/model/topology.ts';
 import { vipHeldTwice } from '../describe-stop.ts';
 import { describeState } from '../describe.ts';
 import { addressMoves, unmovedAddresses } from './explain/address-moves.ts';
-import { describeConsequences, splitAddresses } from './explain/consequences.ts';
+import { describeConsequences, splitBrainVips } from './explain/consequences.ts';
 import { interruptionsBetween } from './explain/interruptions.ts';
 import { spokenNames } from './explain/names.ts';
 import { nodesWithoutApi } from './explain/node-proxies.ts';
@@ -84,7 +89,10 @@ function buildOutcome(earlier: Situation, now: Situation): ScenarioOutcome {
   const { index } = now;
   const sides = now.sides.map((state): SideOutcome => {
     const place = sideLocation(now, state);
-    const said = inTurn(texts.sides, [describeState(index, state), ...nodesWithoutApi(now, state)]);
+    const said = joinMessagesWith(texts.sides, [
+      describeState(index, state),
+      ...nodesWithoutApi(now, state),
+    ]);
     return {
       state,
       place,
@@ -97,7 +105,7 @@ function buildOutcome(earlier: Situation, now: Situation): ScenarioOutcome {
       ],
     };
   });
-  const heldTwice = splitAddresses(now).map(({ endpoint }) => endpoint);
+  const heldTwice = splitBrainVips(now).map(({ endpoint }) => endpoint);
   return {
     api: worstFirst.find((api) => sides.some(({ state }) => state.api === api)) ?? 'unavailable',
     sentence: summarySentence(index, sides, heldTwice),
@@ -120,5 +128,5 @@ function summarySentence(
   if (untold.length > 0) {
     parts.push(message(texts.twice, { addresses: spokenNames(index, untold) }));
   }
-  return inTurn(texts.sides, parts);
+  return joinMessagesWith(texts.sides, parts);
 }

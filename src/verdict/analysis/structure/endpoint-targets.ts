@@ -5,12 +5,16 @@ import {
   type TopologyIndex,
 } from '../../../design/graph/topology-index.ts';
 import { devicesOf } from '../../../design/model/devices.ts';
-import { outsideAsksReadyz } from '../../../design/model/installer.ts';
+import { canOutsideCheckReadyz } from '../../../design/model/installer.ts';
 import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
-import { clientsOf } from '../../conditions/api-endpoint.ts';
+import { clientsPartId } from '../../conditions/api-endpoint.ts';
 import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
 import { partId } from '../../../design/model/ids.ts';
-import { deviceZones, masterZones, deviceZonesOf } from '../../conditions/external-balancers.ts';
+import {
+  deviceZones,
+  masterZones,
+  deviceZonesPartId,
+} from '../../conditions/external-balancers.ts';
 import { nodeProxyOf } from '../../../design/model/node-proxy.ts';
 import { isStopped } from '../../conditions/stops.ts';
 import type {
@@ -86,7 +90,7 @@ function componentForClients(index: TopologyIndex): Component | undefined {
   if (endpoints.length === 0) return component ?? index.loadBalancers[0] ?? index.controlPlanes[0];
   // Use the component only if rules mark every endpoint as unused. A waiver of that problem means
   // that clients do use an endpoint.
-  return endpoints.every((each) => isStopped(index, clientsOf(each))) ? component : undefined;
+  return endpoints.every((each) => isStopped(index, clientsPartId(each))) ? component : undefined;
 }
 
 function clientsUnit(
@@ -94,7 +98,7 @@ function clientsUnit(
   units: UnitTable,
   endpointTarget: { id: string },
 ): number {
-  const id = clientsOf(endpointTarget);
+  const id = clientsPartId(endpointTarget);
   return isStopped(index, id) ? units.named(id) : neverFails;
 }
 
@@ -120,7 +124,7 @@ function planEndpoint(
     homes: none,
     ...(isForOutsiders && { isForOutsiders }),
   };
-  const checksPort = !outsideAsksReadyz(index.topology.cluster);
+  const checksPort = !canOutsideCheckReadyz(index.topology.cluster);
   /**
    * Returns the unit for the VIP on one member: `neverFails`, unless a configuration fault disables
    * it.
@@ -205,7 +209,7 @@ function planEndpoint(
  * could be there. Only for devices with unknown locations.
  */
 function fatalZones(index: TopologyIndex, endpoint: Endpoint): readonly string[] {
-  if (!hasDevices(endpoint) || !isStopped(index, deviceZonesOf(endpoint))) return [];
+  if (!hasDevices(endpoint) || !isStopped(index, deviceZonesPartId(endpoint))) return [];
   const known = deviceZones(index, endpoint);
   return masterZones(index).flatMap((zone) =>
     known.every((each) => each === zone) ? [zone.id] : [],

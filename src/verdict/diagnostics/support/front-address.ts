@@ -12,7 +12,7 @@ import type { Component } from '../../../design/model/topology.ts';
  * Whether the design has an address for the API, which the bundle can write into /etc/hosts of the
  * nodes. It belongs to the first endpoint, or without one to the load balancers or masters.
  */
-export function frontAddressIsDrawn(index: TopologyIndex): boolean {
+export function hasApiIpAddress(index: TopologyIndex): boolean {
   const endpoint = apiEndpointOf(index);
   const hasIpAddress = (component: Component): boolean =>
     canonicalIp(nodeAddress(hostOf(index, component)) ?? '') !== undefined;

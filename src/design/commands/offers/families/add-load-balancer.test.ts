@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, heldBy } from '../../../../testing/offered.ts';
+import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { moreLoadBalancers } from './add-load-balancer.ts';
 
@@ -15,7 +15,7 @@ describe('adding a load balancer', () => {
       'Add a load balancer in zone-b',
       'Add a load balancer in zone-a',
     ]);
-    expect(heldBy(made[0]!.after, 'load-balancer')).toEqual({ 'zone-a': 2, 'zone-b': 1 });
+    expect(countPerDomain(made[0]!.after, 'load-balancer')).toEqual({ 'zone-a': 2, 'zone-b': 1 });
     const [vip] = made[0]!.after.topology.endpoints;
     expect(vip?.kind === 'vip' && vip.members).toHaveLength(3);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, heldBy } from '../../../../testing/offered.ts';
+import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { moreMasters, moreVoters } from './add-voters.ts';
 
@@ -12,14 +12,18 @@ describe('adding voters', () => {
       'Add an etcd member in zone-a',
     ]);
     expect(new Set(made.map(({ choice }) => choice)).size).toBe(1);
-    expect(heldBy(made[0]!.after, 'etcd')).toEqual({ 'zone-a': 2, 'zone-b': 2, 'zone-c': 1 });
+    expect(countPerDomain(made[0]!.after, 'etcd')).toEqual({
+      'zone-a': 2,
+      'zone-b': 2,
+      'zone-c': 1,
+    });
   });
 
   it('adds two to an odd number, with their masters if etcd is stacked', () => {
     const design = topology().zones(3).stacked(3).build();
     const [first] = offersOf(moreVoters, design);
     expect(first?.label).toBe('Add two masters with etcd members, in zone-a and zone-b');
-    expect(heldBy(first!.after, 'etcd')).toEqual({ 'zone-a': 2, 'zone-b': 2, 'zone-c': 1 });
+    expect(countPerDomain(first!.after, 'etcd')).toEqual({ 'zone-a': 2, 'zone-b': 2, 'zone-c': 1 });
     expect(first?.after.controlPlanes).toHaveLength(5);
   });
 

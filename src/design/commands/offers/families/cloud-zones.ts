@@ -5,7 +5,7 @@ import type { Offer } from '../offer.ts';
 const text: Localized = { en: 'Extend {name} to every zone' };
 
 /** Extends a cloud load balancer from some zones to all zones of its region. */
-export function* cloudZones(index: TopologyIndex): Iterable<Offer> {
+export function* allZonesOffers(index: TopologyIndex): Iterable<Offer> {
   for (const endpoint of index.topology.endpoints) {
     if (endpoint.kind !== 'cloud-lb' || endpoint.zones.length === 0) continue;
     yield {

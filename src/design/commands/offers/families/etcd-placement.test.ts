@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, heldBy } from '../../../../testing/offered.ts';
+import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { etcdAccessOf } from '../../../graph/topology-index.ts';
 import { otherPlacement } from './etcd-placement.ts';
@@ -10,7 +10,7 @@ describe('separating stacked etcd', () => {
     expect(others).toEqual([]);
     const { after } = made!;
     expect(after.topology.hosts).toHaveLength(6);
-    expect(heldBy(after, 'etcd')).toEqual({ 'zone-a': 1, 'zone-b': 1, 'zone-c': 1 });
+    expect(countPerDomain(after, 'etcd')).toEqual({ 'zone-a': 1, 'zone-b': 1, 'zone-c': 1 });
     for (const master of after.controlPlanes) {
       const access = etcdAccessOf(after, master);
       expect([access?.placement, access?.members.length]).toEqual(['external', 3]);

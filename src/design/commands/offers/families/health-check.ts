@@ -9,7 +9,7 @@ const text: Localized = {
 };
 
 /** Replaces NGINX's passive check or a TCP check with one that also detects etcd failures. */
-export function* healthCheck(index: TopologyIndex): Iterable<Offer> {
+export function* readyzCheckOffers(index: TopologyIndex): Iterable<Offer> {
   if (answersReadyz(index.topology.cluster) !== true) return;
   const blind = index.loadBalancers.filter(
     (each) => hasProxy(each) && (each.software === 'nginx' || each.healthCheck !== 'readyz'),

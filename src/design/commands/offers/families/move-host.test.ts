@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, heldBy } from '../../../../testing/offered.ts';
+import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { hostMoves } from './move-host.ts';
 
@@ -48,7 +48,7 @@ describe('moving a host', () => {
       'Move host lb-1 to zone-b',
       'Move host lb-2 to zone-b',
     ]);
-    expect(heldBy(made[1]!.after, 'load-balancer')).toEqual({ 'zone-a': 1, 'zone-b': 1 });
+    expect(countPerDomain(made[1]!.after, 'load-balancer')).toEqual({ 'zone-a': 1, 'zone-b': 1 });
   });
 
   it.each([

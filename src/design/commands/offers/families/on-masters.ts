@@ -14,7 +14,7 @@ const text: Localized = {
  * To save hosts, replaces dedicated load balancers with one on each master. Only if a single VIP is
  * the API endpoint, because then clients do not notice the change.
  */
-export function* onMasters(index: TopologyIndex): Iterable<Offer> {
+export function* balancerOnMasterOffers(index: TopologyIndex): Iterable<Offer> {
   const [vip, ...others] = index.topology.endpoints;
   if (vip?.kind !== 'vip' || others.length > 0 || index.controlPlanes.length < 2) return;
   if (index.controlPlanes.length + index.loadBalancers.length > mostTouched) return;

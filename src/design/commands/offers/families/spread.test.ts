@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, heldBy } from '../../../../testing/offered.ts';
+import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { evenSpreads } from './spread.ts';
 
@@ -21,9 +21,9 @@ describe('spreading over the existing domains', () => {
     expect(made[0]?.label).toBe('Spread the etcd members evenly across zone-a, zone-b, zone-c');
     const all = made[3]!.after;
     for (const kind of ['etcd', 'control-plane'] as const) {
-      expect(heldBy(all, kind)).toEqual({ 'zone-a': 1, 'zone-b': 1, 'zone-c': 1 });
+      expect(countPerDomain(all, kind)).toEqual({ 'zone-a': 1, 'zone-b': 1, 'zone-c': 1 });
     }
-    expect(Object.values(heldBy(all, 'load-balancer'))).toEqual([1, 1]);
+    expect(Object.values(countPerDomain(all, 'load-balancer'))).toEqual([1, 1]);
   });
 
   it('is not offered if everything is spread, or for a single domain', () => {

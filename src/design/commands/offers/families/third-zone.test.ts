@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, heldBy } from '../../../../testing/offered.ts';
+import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { thirdZone } from './third-zone.ts';
 
-const etcdCountByZone = (made: { after: Parameters<typeof heldBy>[0] }) =>
-  heldBy(made.after, 'etcd');
+const etcdCountByZone = (made: { after: Parameters<typeof countPerDomain>[0] }) =>
+  countPerDomain(made.after, 'etcd');
 
 describe('a third zone', () => {
   it('gets one voter of each cluster that is in two zones', () => {
@@ -22,7 +22,7 @@ describe('a third zone', () => {
       'Spread everything across three zones. New: zone-b, zone-c',
     ]);
     expect(Object.values(etcdCountByZone(made[0]!))).toEqual([1, 1, 1]);
-    expect(Object.values(heldBy(made[0]!.after, 'load-balancer'))).toEqual([1, 1]);
+    expect(Object.values(countPerDomain(made[0]!.after, 'load-balancer'))).toEqual([1, 1]);
   });
 
   it('contains a rack if the hosts are in racks', () => {

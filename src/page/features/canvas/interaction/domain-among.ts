@@ -12,7 +12,7 @@ const leaveDistance = 80;
  * first zone, or if the parent is the only region.
  * @param hit the domain at the pointer
  */
-export function domainAmong(
+export function parentAfterDrag(
   index: TopologyIndex,
   layout: Layout,
   id: string,

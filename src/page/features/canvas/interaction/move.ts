@@ -8,7 +8,7 @@ import type { Layout } from '../../../../design/layout/layout.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
 import type { Placement } from '../../../../design/model/topology.ts';
 import { spotTarget, type Moved } from './spot.ts';
-import { orderCommand, homeOf, rowAround } from './table-move.ts';
+import { orderCommand, enclosingDomainId, rowAround } from './table-move.ts';
 
 const texts = localizedTexts({
   several: 'Move {count} shapes',
@@ -57,7 +57,8 @@ export function moveCommand(
  */
 function locationCommand(index: TopologyIndex, { id, spot }: Moved): Command | undefined {
   const host = index.components.get(id)?.host;
-  const stays = host === undefined ? homeOf(index, id) === spot.domain : host === spot.host;
+  const stays =
+    host === undefined ? enclosingDomainId(index, id) === spot.domain : host === spot.host;
   return stays ? undefined : moveTo(withoutDeviceCards(index), id, spotTarget(spot) ?? null);
 }
 

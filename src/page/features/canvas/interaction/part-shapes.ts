@@ -13,7 +13,7 @@ import type { DraggedPositions } from '../scene/with-dragged.ts';
  * The new positions of the shapes that make room for a dragged shape. Empty unless `command` is a
  * `reorder`. A move to another location highlights that location instead.
  */
-export function partedPlaces(
+export function displacedPositions(
   index: TopologyIndex,
   layout: Layout,
   command: Command | undefined,

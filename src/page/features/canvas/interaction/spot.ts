@@ -7,7 +7,7 @@ import { isDevice } from '../../../../design/model/devices.ts';
 import type { DropPlace } from '../../../store/place-item.ts';
 import type { PaletteChoice } from '../../../store/session-store.ts';
 import { noteOwnerAt } from '../notes/note-owner.ts';
-import { domainAmong } from './domain-among.ts';
+import { parentAfterDrag } from './domain-among.ts';
 
 /** The host and failure domain at a point, which a shape can be dropped into. */
 export interface DropSpot {
@@ -88,7 +88,7 @@ export function spotForShape(
   const host = index.components.has(id) ? hostAt(layout, point, moving) : undefined;
   const domain = hitDomain(layout, point, moving);
   return index.domains.has(id)
-    ? { domain: domainAmong(index, layout, id, domain, point) }
+    ? { domain: parentAfterDrag(index, layout, id, domain, point) }
     : { host, domain };
 }
 

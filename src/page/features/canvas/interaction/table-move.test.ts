@@ -8,7 +8,7 @@ import type { Topology } from '../../../../design/model/topology.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { copyCommand } from './copy.ts';
 import { moveCommand } from './move.ts';
-import { partedPlaces } from './part-shapes.ts';
+import { displacedPositions } from './part-shapes.ts';
 import { spotForShape } from './spot.ts';
 import { stepCommand, rowAround } from './table-move.ts';
 
@@ -90,7 +90,7 @@ describe('dragging in a table', () => {
   });
 
   it('shows where the other zones go', () => {
-    const places = partedPlaces(index, layout, drag('zone-c', { x: -column, y: 0 }));
+    const places = displacedPositions(index, layout, drag('zone-c', { x: -column, y: 0 }));
     expect([...places.keys()]).toEqual(['zone-b']);
   });
 

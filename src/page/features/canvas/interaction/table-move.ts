@@ -16,7 +16,7 @@ import { marginOf } from '../../../../picture/drawn/layer-labels.ts';
 import type { Moved } from './spot.ts';
 
 /** The domain that a host or domain is in. */
-export function homeOf(index: TopologyIndex, id: string): string | undefined {
+export function enclosingDomainId(index: TopologyIndex, id: string): string | undefined {
   return index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent;
 }
 
@@ -84,7 +84,7 @@ export function orderCommand(
   if (own === undefined) return undefined;
   // A host that changes its location keeps its position in the document. A new order would remain in
   // Hosts and Mermaid after its neighbour has moved on, although the canvas no longer shows that order.
-  if (index.hosts.has(id) && homeOf(index, id) !== spot.domain) return undefined;
+  if (index.hosts.has(id) && enclosingDomainId(index, id) !== spot.domain) return undefined;
   // Orders load balancer devices and hosts separately, because they are stored in different lists.
   const row = rowOf(index, id, spot.domain).filter((each) => isDevice(each) === isDevice(id));
   const others = row.filter((each) => each !== id);

@@ -7,7 +7,7 @@ import type { Rect } from '../../../../design/layout/rect.ts';
 import type { RouteEnd } from '../../../../design/layout/route-link.ts';
 
 import { flowsOf } from '../../../../picture/drawn/flows.ts';
-import { balancersFormOne } from '../../../../picture/drawn/joined-balancers.ts';
+import { hasFullBalancerMesh } from '../../../../picture/drawn/joined-balancers.ts';
 import { scopeOf } from '../../../../picture/drawn/scope.ts';
 
 /** `member` joins the members of an etcd cluster, and `peer` load balancers that all reach all masters. */
@@ -118,7 +118,7 @@ function joinedBalancers(index: TopologyIndex): readonly string[] {
   if (balancers.length < 2) return [];
   const scope = scopeOf(index, {});
   const rows = index.topology.hosts.filter(({ id }) => hosts.has(id));
-  const areJoined = balancersFormOne(index, scope, flowsOf(index, scope), rows);
+  const areJoined = hasFullBalancerMesh(index, scope, flowsOf(index, scope), rows);
   return areJoined ? balancers.map(({ id }) => id) : [];
 }
 

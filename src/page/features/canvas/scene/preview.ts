@@ -51,7 +51,7 @@ export function compareTopologies(before: Topology, after: Topology): ReadonlyMa
  * Drops the `changed` mark of a VIP or cluster that only gains or loses members, because the
  * members are already marked.
  */
-export function withoutGrown(
+export function withoutMemberCountMarks(
   marks: readonly (readonly [id: string, mark: Mark])[],
   before: TopologyIndex,
   after: TopologyIndex,

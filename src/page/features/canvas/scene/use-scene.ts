@@ -32,7 +32,7 @@ import { createKeeper } from './keep-same.ts';
 import { projectLinks, type CanvasLink } from './links.ts';
 import { createNodeMaker, projectNodes } from './nodes.ts';
 import type { CanvasNode } from './node-types.ts';
-import { previewCommands, withoutGrown, type Mark } from './preview.ts';
+import { previewCommands, withoutMemberCountMarks, type Mark } from './preview.ts';
 import { createDiagnosticMarks } from './severities.ts';
 import { dimLinks } from './with-focus.ts';
 import { useShapeDescriptions, type Say } from './use-shape-descriptions.ts';
@@ -147,7 +147,9 @@ export function useScene(dropLayout?: DropLayout): Scene {
     const previewed = previewsFront ? both.later : both.index;
     const drawing = layoutWithGaps(previewed, isColumn ? layoutInColumn : layoutTopology);
     const labels = labelsOf(both.later, drawing.layout);
-    const all = isMarked ? withoutGrown([...both.marks, ...marks], design, both.later) : nothing;
+    const all = isMarked
+      ? withoutMemberCountMarks([...both.marks, ...marks], design, both.later)
+      : nothing;
     return { ...both, ...drawing, index: previewed, labels, marks: all };
   }, [design, dropLayout, commands, previewsFront, isColumn, isMarked, labelsOf]);
   const shown = preview ?? drawn;

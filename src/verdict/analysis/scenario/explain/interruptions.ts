@@ -13,13 +13,13 @@ import { partId } from '../../../../design/model/ids.ts';
 import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import type { Interruption } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
-import { checkConnect, timeToNotice, type FailureDetection } from './backend-notice.ts';
+import { checkConnectTimeout, timeToNotice, type FailureDetection } from './backend-notice.ts';
 import { endpointDelays } from './endpoint-times.ts';
 import { leaseTakeover } from './lease.ts';
 import { spokenNames } from './names.ts';
 import { proxyWaits } from './node-proxies.ts';
 import type { Situation } from './situation.ts';
-import { zoneAddresses } from './zone-addresses.ts';
+import { awsZoneInterruptions } from './zone-addresses.ts';
 import { dnsWaits } from './dns-names.ts';
 import { installedEtcdAccess } from '../../../../design/graph/embedded-etcd.ts';
 
@@ -57,7 +57,7 @@ export function interruptionsBetween(
     ...proxyWaits(before, now, side),
     ...dnsWaits(before, now, side),
     ...endpointDelays(before, now, side),
-    ...zoneAddresses(before, now, side),
+    ...awsZoneInterruptions(before, now, side),
     ...found,
   ];
 }
@@ -239,7 +239,7 @@ function timerValuesOf(
     return { connect, fails, pause };
   }
   const { fall, interval, fast } = pace;
-  return { fall, interval, fast, connect: checkConnect(pace) };
+  return { fall, interval, fast, connect: checkConnectTimeout(pace) };
 }
 
 const controllerProcesses = [

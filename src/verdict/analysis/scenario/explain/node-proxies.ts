@@ -43,7 +43,7 @@ export function nodesWithoutApi(now: Situation, side: SideState): Message[] {
 }
 
 /** Says what happens on nodes whose proxy failed. */
-export function withoutProxy(now: Situation, side: SideState): Message[] {
+export function describeFailedProxies(now: Situation, side: SideState): Message[] {
   const ids = workersWithFailedProxy(now, side);
   if (ids.length === 0) return [];
   const timers = nodeLossTimers(now.index.topology.cluster);
@@ -52,7 +52,7 @@ export function withoutProxy(now: Situation, side: SideState): Message[] {
 }
 
 /** Says if clients outside the cluster have lost the API, although the nodes have it. */
-export function clientsOutside(now: Situation, side: SideState): Message[] {
+export function describeOutsideOutage(now: Situation, side: SideState): Message[] {
   const { index } = now;
   const hasProxies = nodeProxyOf(index.topology.endpoints) !== undefined;
   if (!hasProxies || side.api === 'unavailable') return [];

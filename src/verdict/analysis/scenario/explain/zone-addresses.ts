@@ -18,7 +18,7 @@ const texts = localizedTexts({
  * last usable master of a zone. The API still counts as available, assuming that this zone's
  * address is removed from DNS.
  */
-export function zoneAddresses(
+export function awsZoneInterruptions(
   before: Situation,
   now: Situation,
   side: SideState,

@@ -1,8 +1,8 @@
 import { loadBalancersOf } from '../../../../design/graph/endpoint-target.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { DesignDraft } from '../../../../design/commands/draft.ts';
-import { listenerBeside } from '../../../../design/graph/listeners.ts';
-import { otherPort } from '../../../conditions/api-endpoint.ts';
+import { conflictingListener } from '../../../../design/graph/listeners.ts';
+import { endpointPortMismatch } from '../../../conditions/api-endpoint.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEndpoint } from '../../support/rule-on.ts';
 
@@ -20,7 +20,7 @@ export const rule = ruleOnEndpoint({
   why: 'controlPlaneEndpoint has only one port. Through a program on another port, nodes cannot join and clients cannot reach the API.',
   remedy: 'Use the same port for the endpoint and for all programs behind it.',
   references: [references.kubeadmHa, references.kubeadmConsiderations],
-  wrong: otherPort,
+  wrong: endpointPortMismatch,
   // The fix picks one port for all load balancers. It skips ports that another program uses, or
   // that would break another endpoint.
   fix: (endpoint, { index }) => {
@@ -44,7 +44,7 @@ export const rule = ruleOnEndpoint({
       }
       const after = draft.index;
       const isFree = loadBalancersOf(after, endpoint).every(
-        (member) => listenerBeside(after, member, port) === undefined,
+        (member) => conflictingListener(after, member, port) === undefined,
       );
       if (!isFree || endpointsWithMixedPorts(after).some((id) => !before.includes(id))) continue;
       const { commands = [] } = draft;

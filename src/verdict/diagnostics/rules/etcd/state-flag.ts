@@ -1,4 +1,4 @@
-import { stateOption, wrongState } from '../../../conditions/etcd.ts';
+import { stateOption, wrongInitialClusterState } from '../../../conditions/etcd.ts';
 import { dropOptions } from '../../support/etcd-options.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
@@ -19,6 +19,6 @@ export const rule = ruleOnEtcd({
     references.etcdReconfiguration,
     'Measured: "could not retrieve cluster information from the given URLs" when a first member is told existing',
   ],
-  wrong: wrongState,
+  wrong: wrongInitialClusterState,
   fix: (cluster) => dropOptions(cluster, [stateOption]),
 });

@@ -1,4 +1,4 @@
-import { addressStays } from '../../../conditions/external-balancers.ts';
+import { lacksSiteFailover } from '../../../conditions/external-balancers.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnExternalBalancer } from '../../support/rule-on.ts';
 
@@ -20,6 +20,6 @@ export const rule = ruleOnExternalBalancer({
     'Ask the network team for a failover between the sites, and enter it at the load balancer. Otherwise use a DNS name.',
   remedies: { address: 'Enter the DNS name of the load balancer as its address.' },
   references: [references.kubeadmHa],
-  wrong: addressStays,
+  wrong: lacksSiteFailover,
   fix: null,
 });

@@ -1,4 +1,4 @@
-import { lacksFiles, neededOpenFiles } from '../../../conditions/load-balancers.ts';
+import { fileLimitTooLow, neededOpenFiles } from '../../../conditions/load-balancers.ts';
 import { loadBalancerSettings } from '../../../../design/model/load-balancer-settings.ts';
 import { filesFor } from '../../support/connections.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
@@ -30,7 +30,7 @@ export const rule = ruleOnLoadBalancer({
   references: [
     'Measured: HAProxy 2.6 with maxconn 20000 and a hard limit of 20000: "Cannot raise FD limit to 40034"',
   ],
-  wrong: lacksFiles,
+  wrong: fileLimitTooLow,
   fix: (loadBalancer) => {
     const { maxConnections } = loadBalancerSettings(loadBalancer);
     const fileLimit = filesFor(loadBalancer, maxConnections);

@@ -1,6 +1,6 @@
 import { portTaken } from '../../../conditions/load-balancers.ts';
 import { hostOf, loadBalancerGroups } from '../../../../design/graph/topology-index.ts';
-import { listenerBeside } from '../../../../design/graph/listeners.ts';
+import { conflictingListener } from '../../../../design/graph/listeners.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
 
@@ -32,7 +32,7 @@ export const rule = ruleOnLoadBalancer({
     const port = proposedPorts.find(
       (candidate) =>
         candidate !== loadBalancer.port &&
-        members?.every((member) => listenerBeside(index, member, candidate) === undefined),
+        members?.every((member) => conflictingListener(index, member, candidate) === undefined),
     );
     return (
       port !== undefined && {

@@ -1,7 +1,7 @@
 import {
   nodeFamilyOf,
   firstServiceFamily,
-  mastersOfOther,
+  mastersOfOtherFamily,
   otherServiceFamily,
 } from '../../../conditions/masters.ts';
 import { ipFamily, parseCidr } from '../../../../design/model/ip.ts';
@@ -48,7 +48,7 @@ export const rule = ruleOnDesign({
       suggestion: 'List the {family} address of these masters first',
       data: { family: family ?? '' },
       edit: (draft) => {
-        for (const { id, addresses } of mastersOfOther(index, family)) {
+        for (const { id, addresses } of mastersOfOtherFamily(index, family)) {
           const own = addresses.find((address) => ipFamily(address) === family);
           if (own === undefined) return draft.refuse();
           const others = addresses.filter((address) => address !== own);
