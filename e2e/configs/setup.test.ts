@@ -28,7 +28,7 @@ describeWith(['shellcheck'], 'the blocks in setup.sh of every design', () => {
       ),
     );
     expect(blocks.length).toBeGreaterThan(10 * scripts.length);
-    const stdin = ['export through due one partner\n', ...new Set(blocks)].join('');
+    const stdin = ['export through due one partner confirmed\n', ...new Set(blocks)].join('');
     // SC1003 takes a backslash in a quoted name for a mistake.
     // What expands here and what expands there is meant so. Each design defines its functions again.
     const words = ['--shell=sh', '--exclude=SC1003,SC2016,SC2218,SC2317', '-'];

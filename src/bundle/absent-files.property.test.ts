@@ -57,7 +57,13 @@ describe('files that cannot be written for lack of data', () => {
         const listed = new Set(absent.map(({ path }) => path));
         const lacking = hostPaths(withAllValues(document)).filter((path) => !there.has(path));
         seen += lacking.length;
-        expect(lacking.filter((path) => !listed.has(path))).toEqual([]);
+        // k3s and RKE2 get all files or none, so `config.yaml` stands for a node's other files.
+        const nodeFolders = [...listed].flatMap(
+          (path) => /^(.*\/)etc\/rancher\/\w+\/config\.yaml$/.exec(path)?.[1] ?? [],
+        );
+        const isListed = (path: string): boolean =>
+          listed.has(path) || nodeFolders.some((folder) => path.startsWith(folder));
+        expect(lacking.filter((path) => !isListed(path))).toEqual([]);
         const readme = files.find(({ path }) => path === 'README.md')?.content ?? '';
         for (const { path, reasons } of absent) {
           expect(there).not.toContain(path);

@@ -58,6 +58,9 @@ case $name in
 esac
 [ -z "$ANSWER" ] || echo "$ANSWER"
 `;
+/** Stands in for the scripts in `tools/` that a check sends to a master. */
+const sentScript = path.join(folder, 'sent.sh');
+writeFileSync(sentScript, 'kubectl get nodes\n');
 symlinkSync('/bin/sh', path.join(folder, 'sh'));
 for (const name of [...asking, ...others]) {
   writeFileSync(path.join(folder, name), program);
@@ -106,6 +109,7 @@ function checksIn(page: string): string[] {
     .map((line) =>
       line
         .replaceAll('./on ', 'on ')
+        .replaceAll(/<[\w/]*tools\/[\w-]+\.sh/g, `<${sentScript}`)
         .replaceAll('. /etc/profile.d/etcdctl.sh', ':')
         .replaceAll('/usr/local/bin/etcdctl', 'etcdctl')
         .replaceAll(/(?:\bsh )?[\w./-]+\/(install|verify)\.sh/g, '$1.sh'),
