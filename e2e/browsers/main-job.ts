@@ -2,8 +2,8 @@ import { readFile, readdir } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { testIds } from '../../src/page/ui/test-ids.ts';
-import { wholeLabel } from '../labels.ts';
-import { serveBuildBelow } from '../static-server.ts';
+import { wholeLabel } from '../support/labels.ts';
+import { serveBuildBelow } from '../support/static-server.ts';
 import { ProgramGroup, waitForValue, type Browser } from './browser.ts';
 import { ESCAPE, SHIFT, UserPage } from './page.ts';
 

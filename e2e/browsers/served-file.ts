@@ -1,6 +1,6 @@
 import { testIds } from '../../src/page/ui/test-ids.ts';
-import { freePort } from '../free-port.ts';
-import { WorkingCopy } from '../working-copy.ts';
+import { freePort } from '../support/free-port.ts';
+import { WorkingCopy } from '../support/working-copy.ts';
 import { ProgramGroup, waitForValue, type Browser } from './browser.ts';
 import { UserPage } from './page.ts';
 

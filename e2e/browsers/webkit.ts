@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
-import { freePort } from '../free-port.ts';
+import { freePort } from '../support/free-port.ts';
 import { waitForValue, type Browser, type ProgramGroup } from './browser.ts';
 
 /** Starts WebKit, the engine of Safari, in a window on a screen that exists only in memory. */

@@ -77,7 +77,7 @@ export function quickSuite() {
     announcement:
       'This takes about 5 minutes on two cores. It installs Chromium if there is none.\n' +
       '`npm run test:deep` runs the other tests.',
-    phases: [[tests, [chromium, ...checks]], [[playwright('page', 'page')]]],
+    phases: [[tests, [chromium, ...checks]], [[playwright('page', 'main-job')]]],
   };
 }
 
@@ -88,7 +88,7 @@ export function deepSuite() {
     vitest('other unit tests', 'test:slow'),
     { ...vitest('real programs', 'test:configs'), needsBuild: true },
     { ...vitest('other browsers', 'test:browsers'), needsBuild: true },
-    playwright('page, long tests', 'page-slow'),
+    playwright('page, long tests', 'page'),
   ];
   /** @type {readonly Step[]} The lab takes long, and mostly waits. */
   const lab = [

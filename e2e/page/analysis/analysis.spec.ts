@@ -1,0 +1,52 @@
+import { expect, test } from '../../support/fixtures.ts';
+import { namedBy, partOfLabel } from '../../support/labels.ts';
+import { bytesOf } from '../../support/pages/designer-page.ts';
+
+test('the downtime opens its causes, which lead to the canvas and to “What if”', async ({
+  designer,
+}) => {
+  const { verdict, analysis, canvas, page, simulation } = designer;
+  await designer.startFrom('stacked-3-zones');
+  await verdict.availability.click();
+  await expect(analysis.causes.getByRole('row')).toHaveCount(6);
+  const before = await verdict.availability.textContent();
+
+  await analysis.unfold();
+  const host = analysis.root.getByRole('spinbutton', { name: 'Host' });
+  await host.fill('101');
+  await expect(host).toHaveAccessibleDescription(/\b100\b/);
+  await host.fill('98');
+  await host.blur();
+  await expect(verdict.availability).not.toHaveText(before ?? '');
+  await expect(analysis.causes.getByRole('row').nth(1)).toContainText('two masters');
+  await designer.undoButton().click();
+  await expect(verdict.availability).toHaveText(before ?? '');
+
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', namedBy('analysis:csv')).click();
+  expect((await bytesOf(await download)).toString()).toContain('keepalived');
+
+  const pair = analysis.causes.getByRole('button', { name: 'zone-a + master-2' });
+  const zone = canvas.shape('zone', 'zone-a');
+  await pair.hover();
+  await expect(zone).toHaveAccessibleName(partOfLabel('canvas:simulation.why.failed'));
+  await page.mouse.move(0, 0);
+  await expect(zone).not.toHaveAccessibleName(partOfLabel('canvas:simulation.why.failed'));
+  await pair.click();
+  await expect(simulation.headline).toHaveText('The API stops');
+  await expect(simulation.sentence).toHaveText('zone-a and master-2 are lost.');
+});
+
+test('the change that helps most is shown on the canvas, and is one step', async ({ designer }) => {
+  const { analysis, canvas, verdict } = designer;
+  await designer.startFrom('bad-two-zones-2-1');
+  const saved = await designer.topology();
+  await designer.openPanel('analysis');
+  await expect(analysis.root).toContainText('One failure can stop the API.');
+  await analysis.apply.hover();
+  await expect(canvas.root.locator('div[data-mark=added]').first()).toBeVisible();
+  await analysis.apply.click();
+  await expect(verdict.survives('zone')).toBeVisible();
+  await designer.undoButton().click();
+  await expect.poll(() => designer.topology()).toEqual(saved);
+});

@@ -1,0 +1,55 @@
+import { layerNames } from '../../../src/picture/words.ts';
+import { expect, test } from '../../support/fixtures.ts';
+import { partOfLabel, wholeLabel } from '../../support/labels.ts';
+
+test('etcd moves at once, as one step, and deleted hosts are named', async ({ designer }) => {
+  const { canvas, inspector, verdict } = designer;
+  await designer.startFrom('stacked-3-zones');
+  const before = await designer.topology();
+
+  await canvas.select(canvas.shape('etcd-cluster', 'etcd-cluster'));
+  await inspector.choose('etcd-cluster.placement', { value: 'external' });
+  await expect(canvas.shape('host', 'etcd-3')).toBeVisible();
+  await expect(verdict.survives('zone')).toBeVisible();
+  await expect(inspector.choice('etcd-cluster.placement')).toHaveText(/External/);
+
+  await inspector.choose('etcd-cluster.placement', { value: 'stacked' });
+  await expect(canvas.shape('host', 'etcd-3')).toHaveCount(0);
+  await expect(verdict.survives('zone')).toBeVisible();
+  const notice = designer.page.getByText('Deleted hosts etcd-1, etcd-2 and etcd-3.', {
+    exact: true,
+  });
+  await notice.locator('xpath=ancestor::li[1]').getByRole('button', { name: 'Undo' }).click();
+  await expect(canvas.shape('host', 'etcd-3')).toBeVisible();
+  await designer.undoButton().click();
+  expect(await designer.topology()).toEqual(before);
+  await expect(designer.undoButton()).toBeDisabled();
+});
+
+test('the name of a layer selects it, and a command changes it', async ({ designer }) => {
+  const { canvas, inspector } = designer;
+  await designer.startFrom('single-master');
+  await canvas.root
+    .getByTitle(wholeLabel('canvas:changeLayer'))
+    .filter({ hasText: partOfLabel(layerNames['control-plane']) })
+    .click();
+  await expect(inspector.title).toHaveText('master-1');
+  await designer.runCommand('change-more-masters');
+  await expect(canvas.shapes('control-plane')).toHaveCount(3);
+  await expect(canvas.shapes('load-balancer')).toHaveCount(2);
+  await expect(designer.undoButton(/3/)).toBeEnabled();
+});
+
+test('the software of one load balancer is that of the row, without a new warning', async ({
+  designer,
+}) => {
+  const { canvas, inspector } = designer;
+  await designer.startFrom('stacked-3-zones');
+  await canvas.select(canvas.shape('load-balancer', 'lb-1'));
+  await inspector.choose('load-balancer.software', { value: 'nginx' });
+  const { components } = await designer.topology();
+  expect(components.filter(({ kind }) => kind === 'load-balancer')).toMatchObject([
+    { software: 'nginx', healthCheck: 'tcp' },
+    { software: 'nginx', healthCheck: 'tcp' },
+  ]);
+});

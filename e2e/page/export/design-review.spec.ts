@@ -1,0 +1,55 @@
+import { marked } from 'marked';
+import { expect, test } from '../../support/fixtures.ts';
+import { label } from '../../support/labels.ts';
+import { ExportDriver } from '../../support/pages/export-dialog.ts';
+import { bytesOf, type DesignerPage } from '../../support/pages/designer-page.ts';
+
+/** The review that Export › Document downloads. */
+async function download(designer: DesignerPage) {
+  const { page } = designer;
+  await designer.press('export');
+  const file = await new ExportDriver(page).download('document', label('export:document.review'));
+  await page.keyboard.press('Escape');
+  return { name: file.suggestedFilename(), text: (await bytesOf(file)).toString('utf8') };
+}
+
+const headings = (text: string, level: number): string[] =>
+  marked
+    .lexer(text)
+    .flatMap((token) =>
+      token.type === 'heading' && token['depth'] === level ? [String(token['text'])] : [],
+    );
+
+test('downloads the review of the current design', async ({ designer }) => {
+  await designer.startFrom('stacked-3-zones');
+  const before = await download(designer);
+  expect(before.name).toBe('stacked-3-zones-review.md');
+  expect(headings(before.text, 1)).toEqual([expect.stringContaining('stacked-3-zones')]);
+  expect(headings(before.text, 2)).toHaveLength(9);
+  expect(before.text).toMatch(/\| 1 \| 8 \| /);
+  expect(before.text).toContain('[picture]: data:image/svg+xml;base64,');
+  const diagrams = marked.lexer(before.text).filter((token) => token.type === 'code');
+  expect(diagrams).toHaveLength(5);
+  for (const { raw } of diagrams) expect(raw).toMatch(/^```mermaid\n[^]*flowchart /);
+
+  const { canvas } = designer;
+  await canvas.rename(canvas.shape('host', 'master-3'), 'Not A Host');
+  await designer.judged();
+  const { text } = await download(designer);
+  expect(text).toMatch(/^- .*`naming\/hostname-invalid`$/m);
+  expect(await download(designer)).toMatchObject({ text });
+});
+
+test('is written in the language of the page', async ({ designer }) => {
+  await designer.startFrom('stacked-3-zones');
+  await designer.switchLanguage();
+  await designer.press('export');
+  await new ExportDriver(designer.page).showMore();
+  const dialog = designer.page.getByRole('dialog');
+  await dialog.getByRole('combobox').last().click();
+  await designer.page.getByRole('option').last().click();
+  const started = designer.page.waitForEvent('download');
+  await dialog.getByRole('button', { name: '下载 文档' }).click();
+  const text = (await bytesOf(await started)).toString('utf8');
+  expect(headings(text, 1)).toEqual([expect.stringMatching(/\p{Script=Han}.*stacked-3-zones$/u)]);
+});

@@ -1,0 +1,178 @@
+import { readLink } from '../../../src/design/share/read-link.ts';
+import { expectAccessible } from '../../support/expect-accessible.ts';
+import { expect, test } from '../../support/fixtures.ts';
+import { label, namedBy } from '../../support/labels.ts';
+import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
+import { ExportDriver } from '../../support/pages/export-dialog.ts';
+
+const hostile = '<script>alert(1)</script>';
+
+/** Opens the dialog for a design with a hostile name. */
+async function exported(designer: DesignerPage): Promise<ExportDriver> {
+  const { canvas, page } = designer;
+  await designer.startFrom('stacked-3-zones');
+  await canvas.rename(canvas.shape('load-balancer', 'lb-1'), hostile);
+  const dialog = new ExportDriver(page);
+  await designer.press('export');
+  await expect(dialog.preview).toBeVisible();
+  return dialog;
+}
+
+const copied = (designer: DesignerPage): Promise<string> =>
+  designer.page.evaluate(() => navigator.clipboard.readText());
+
+test('a picture shows what was chosen, and is copied', async ({ designer }) => {
+  const dialog = await exported(designer);
+  expect(await dialog.svg()).toContain('10.0.0.21');
+  await expectAccessible(designer, 'export', '[role=dialog]');
+  await dialog.root.getByText(label('export:picture.options')).click();
+  await dialog.root.getByRole('checkbox', namedBy('export:picture.parts.addresses')).click();
+  await expect.poll(() => dialog.svg()).not.toContain('10.0.0.21');
+  await dialog.root.getByRole('button', namedBy('export:picture.copy')).click();
+  const kinds = (): Promise<string[]> =>
+    designer.page.evaluate(async () =>
+      (await navigator.clipboard.read()).flatMap(({ types }) => types),
+    );
+  await expect.poll(kinds).toEqual(['image/png']);
+});
+
+test('Mermaid is the text of its panel, and documents are folded away', async ({ designer }) => {
+  await designer.startFrom('stacked-3-zones');
+  await designer.openPanel('mermaid');
+  await designer.mermaid.option('markdown').click();
+  const ofPanel = await designer.mermaid.copy();
+  await designer.page.evaluate(() => navigator.clipboard.writeText(''));
+  await designer.press('export');
+  const dialog = new ExportDriver(designer.page);
+  await dialog.button('mermaid').click();
+  await expect.poll(() => copied(designer)).toBe(ofPanel);
+  await expect(dialog.button('document')).toBeHidden();
+  await dialog.showMore();
+  await expectAccessible(designer, 'all exports', '[role=dialog]');
+});
+
+for (const [kind, address, warning] of [
+  ['a draft', '10.0.0.22', 'files:next.draft'],
+  ['a design with an error', '10.0.0.999', 'files:next.broken'],
+] as const) {
+  test(`the zip of ${kind} has the warnings and the bytes of Files`, async ({ designer }) => {
+    const { files, page } = designer;
+    await designer.startFrom('stacked-3-zones');
+    const { text } = await designer.saveFile();
+    const content = text.replace('"10.0.0.22"', `"${address}"`).replace('stacked-3-zones', 'shop');
+    await designer.press('new-design');
+    await designer.openFiles({ name: 'shop.topology.json', content });
+    await expect(designer.designName).toHaveValue('shop');
+    await designer.openPanel('files');
+    const state = await files.state.innerText();
+    const ofFiles = await bytesOf(await files.downloadZip());
+    await designer.press('export');
+    const { root } = new ExportDriver(page);
+    await expect(root).toContainText(state);
+    await expect(root).toContainText(label(warning));
+    const started = page.waitForEvent('download');
+    await root.getByRole('button', namedBy('files:downloadDraft')).click();
+    const zip = await started;
+    expect(zip.suggestedFilename()).toBe('shop-draft.zip');
+    expect((await bytesOf(zip)).equals(ofFiles)).toBe(true);
+  });
+}
+
+test('every picture and page opens again as the same design', async ({ designer }) => {
+  const dialog = await exported(designer);
+  const files: { name: string; content: Buffer }[] = [];
+  for (const format of ['SVG', 'PNG', 'PDF', 'draw.io', 'HTML']) {
+    const download = await dialog.download(format === 'HTML' ? 'document' : 'picture', format);
+    files.push({ name: download.suggestedFilename(), content: await bytesOf(download) });
+  }
+  expect(files.map(({ name }) => name)).toEqual(
+    ['svg', 'png', 'pdf', 'drawio', 'html'].map((format) => `stacked-3-zones.${format}`),
+  );
+  await designer.page.keyboard.press('Escape');
+  const before = await designer.saveFile();
+  for (const file of files) {
+    expect(file.content.toString('latin1')).not.toMatch(/<script|\son\w+=/i);
+    await designer.press('new-design');
+    await expect(designer.canvas.shapes('host')).toHaveCount(0);
+    await designer.openFiles(file);
+    await expect(designer.canvas.shapes('host')).not.toHaveCount(0);
+    expect(await designer.saveFile(), file.name).toEqual(before);
+  }
+});
+
+test('a document is the page with its picture, and the firewall table is CSV', async ({
+  designer,
+}) => {
+  const dialog = await exported(designer);
+  const page = await dialog.download('document');
+  expect(page.suggestedFilename()).toBe('stacked-3-zones.md');
+  const text = (await bytesOf(page)).toString();
+  expect(text).toContain('| api-vip | 10.0.0.10:6443 |');
+  expect(text).toContain('```mermaid\nflowchart TD');
+  expect(text).not.toContain('http://');
+  const table = await dialog.download('firewall');
+  expect(table.suggestedFilename()).toBe('stacked-3-zones-connections.csv');
+  expect((await bytesOf(table)).toString()).toContain('lb-2,10.0.0.12,master-1,10.0.0.21,6443,TCP');
+});
+
+/** The formatted text on the clipboard. */
+const formatted = (designer: DesignerPage): Promise<string> =>
+  designer.page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read();
+    return item?.types.includes('text/html') === true
+      ? (await item.getType('text/html')).text()
+      : '';
+  });
+
+test('More copies a page for Word, with its picture and tables', async ({ designer }) => {
+  await designer.startFrom('stacked-3-zones');
+  await designer.press('export');
+  const dialog = new ExportDriver(designer.page);
+  await dialog.showMore();
+  await dialog.button('page').click();
+  await expect(designer.toast('Confluence')).toBeVisible();
+  const html = await formatted(designer);
+  expect(html).toMatch(
+    /Survives any one host or zone[^]*<img[^]*What if[^]*10\.0\.0\.10:6443[^]*10250[^]*Open problems/,
+  );
+  expect(html).not.toContain('href=');
+  const png = Buffer.from(/base64,([^"]+)/.exec(html)?.[1] ?? '', 'base64');
+  expect(png.readUInt32BE(16)).toBeGreaterThanOrEqual(1400);
+  expect(await copied(designer)).toMatch(/^# Three masters/);
+});
+
+test.describe('on a server for others', () => {
+  test.use({ provoked: /^left the origin: http:\/\/plain-http\.test\// });
+
+  test('a page is copied with a link', async ({ page, baseURL }) => {
+    // The same server under another name, where the browser also has no modern clipboard.
+    const address = new URL(baseURL ?? '');
+    await page.route('http://plain-http.test/**', async (route) => {
+      const url = new URL(new URL(route.request().url()).pathname, address).href;
+      await route.fulfill({ response: await route.fetch({ url, headers: {} }) });
+    });
+    await page.goto('http://plain-http.test/');
+    const designer = new DesignerPage(page);
+    await designer.startFrom('stacked-3-zones');
+    const dialog = new ExportDriver(page);
+    await designer.press('export');
+    await dialog.showMore();
+    await dialog.button('page').click();
+    await expect(designer.toast('Confluence')).toBeVisible();
+    await page.goto(address.href);
+    const link = /href="http:\/\/plain-http\.test\/#([^"]+)"/.exec(await formatted(designer))?.[1];
+    expect(readLink(link ?? '')).toMatchObject({ ok: true });
+  });
+});
+
+test('pictures show a simulation only while its switch is on', async ({ designer }) => {
+  await designer.startFrom('stacked-3-zones');
+  await designer.simulation.begin();
+  await designer.simulation.strip.getByRole('button', { name: 'zone-a' }).click();
+  const dialog = new ExportDriver(designer.page);
+  await designer.press('export');
+  await expect.poll(() => dialog.svg()).toContain('is lost');
+  await dialog.root.getByRole('checkbox', namedBy('export:picture.failures')).click();
+  const file = await dialog.download('picture', 'SVG');
+  expect((await bytesOf(file)).toString()).not.toContain('is lost');
+});

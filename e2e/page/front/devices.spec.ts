@@ -1,0 +1,43 @@
+import { expect, test } from '../../support/fixtures.ts';
+import { namedBy, partOfLabel } from '../../support/labels.ts';
+import { placedIn } from '../../support/pages/canvas.ts';
+
+test('with your own load balancer, the load balancers become devices', async ({ designer }) => {
+  const { canvas, inspector, page, verdict } = designer;
+  await designer.startFrom('stacked-3-zones');
+  const before = await designer.topology();
+  await canvas.select(canvas.shape('vip', 'api-vip'));
+
+  await inspector.changeFront();
+  await expect(designer.frontChoice('external')).toContainText('Turns lb-1, lb-2 into devices');
+  await designer.chooseBalancerOf('external');
+  await page.getByRole('button', { name: 'By BGP' }).click();
+  await expect(verdict.survives('zone')).toBeVisible();
+  const { hosts, endpoints } = await designer.topology();
+  expect(hosts).toHaveLength(before.hosts.length - 2);
+  expect(endpoints).toMatchObject([{ devices: [{ name: 'lb-1' }, { name: 'lb-2' }] }]);
+
+  const count = (how: 'oneMore' | 'oneLess'): Promise<void> =>
+    canvas.root
+      .getByRole('button', namedBy(`canvas:count.${how}`, { name: 'Load balancers' }))
+      .click();
+  await count('oneMore');
+  await expect(canvas.shape('host', 'lb-3')).toHaveAccessibleName(placedIn('zone', 'zone-c'));
+  await count('oneLess');
+  await expect(canvas.shape('host', 'lb-3')).toHaveCount(0);
+
+  const device = canvas.shape('host', 'lb-2');
+  await canvas.select(device);
+  await expect(inspector.root).toContainText('If lb-2 is lost, the API keeps working.');
+  await page.keyboard.press('ControlOrMeta+d');
+  await expect(canvas.shape('host', 'lb-3')).toHaveAccessibleName(placedIn('zone', 'zone-b'));
+  await expect(canvas.shape('host', 'lb-3')).toHaveAttribute('aria-selected', 'true');
+  await designer.undoButton().click();
+  await device.dragTo(canvas.shape('host', 'lb-1'), { steps: 8 });
+  await expect(verdict.sentence).toContainText('zone-a');
+  await designer.undoButton().click();
+
+  await canvas.select(device);
+  await inspector.root.getByRole('button', namedBy('inspector:showIt')).click();
+  await expect(device).toHaveAccessibleName(partOfLabel('canvas:simulation.why.failed'));
+});

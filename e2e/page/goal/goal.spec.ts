@@ -1,0 +1,134 @@
+import { expect, test } from '../../support/fixtures.ts';
+import { expectAccessible } from '../../support/expect-accessible.ts';
+
+const question = 'What must it survive?';
+
+test('a demand gives designs at once, and one click opens the recommended one', async ({
+  designer,
+}) => {
+  const { page } = designer;
+  await page.getByRole('button', { name: 'Any one zone' }).click();
+  const dialog = page.getByRole('dialog', { name: question });
+  await expect(dialog.getByRole('heading', { name: 'Three hosts are enough' })).toBeVisible();
+  await expectAccessible(designer, 'designs for a goal');
+
+  await dialog.getByRole('button', { name: 'Any two hosts' }).click();
+  await expect(dialog.getByRole('heading', { name: 'Five hosts are enough' })).toBeVisible();
+
+  await dialog.getByRole('button', { name: 'Remove zone-c' }).click();
+  await expect(dialog.getByRole('heading', { name: 'Two zones are not enough' })).toBeVisible();
+  await expectAccessible(designer, 'no design for a goal');
+  await dialog.getByRole('button', { name: 'Add a zone with one host' }).click();
+  await expect(dialog.getByRole('heading', { name: 'Five hosts are enough' })).toBeVisible();
+
+  await dialog.getByRole('textbox', { name: 'Name of zone 1' }).fill('FRA-1');
+  await expect(dialog).toContainText('Hosts: 2 in FRA-1');
+  await dialog
+    .getByRole('button', { name: /^Use this design: Five hosts, kube-vip, Five masters/ })
+    .click();
+  await expect(dialog).toBeHidden();
+  await expect(designer.verdict.root).toContainText('any two hosts or one zone');
+  await expect(designer.canvas.root).toContainText('FRA-1');
+});
+
+test('a list of hosts and one answer give the design behind the company’s load balancer', async ({
+  designer,
+}) => {
+  const { page, verdict, canvas } = designer;
+  await page.getByRole('button', { name: 'Any one zone' }).click();
+  const dialog = page.getByRole('dialog', { name: question });
+  await dialog.getByRole('button', { name: 'Any two hosts' }).click();
+  await dialog.getByText('Use your own hosts').click();
+  await dialog
+    .getByRole('textbox', { name: 'List of hosts' })
+    .fill(
+      [
+        'fra1-cp01\t10.20.1.11\tFRA-1',
+        'fra1-cp02\t10.20.1.12\tFRA-1',
+        'fra2-cp01\t10.20.2.11\tFRA-2',
+        'fra2-cp02\t10.20.2.12\tFRA-2',
+        'muc-cp01\t10.30.1.11\tMUC',
+      ].join('\n'),
+    );
+  await dialog
+    .getByRole('radiogroup', { name: 'Do you have a load balancer?' })
+    .getByRole('radio', { name: 'Yes' })
+    .click();
+  await expect(dialog.getByRole('listitem')).toHaveCount(1);
+  await dialog.getByRole('button', { name: /^Use this design.*load balancer outside/ }).click();
+  await verdict.root.getByRole('button', { name: 'They are', exact: true }).click();
+  await verdict.root.getByRole('button', { name: 'By BGP' }).click();
+  await expect(verdict.sentence).toHaveText('Survives any two hosts or one zone');
+  await expect(canvas.root).toContainText('muc-cp01');
+});
+
+test('the button shows its repair, and makes it in one step', async ({ designer }) => {
+  const { page, verdict } = designer;
+  await designer.startFrom('bad-two-zones-2-1');
+  const before = await designer.topology();
+  const repair = verdict.root.getByRole('button', { name: /^Move master-\d to zone-c$/ });
+  await repair.hover();
+  await expect(designer.canvas.root).toContainText('zone-c');
+  await expect(page.getByRole('tooltip')).toContainText('Then: Survives any one host or zone');
+  expect(await designer.topology()).toEqual(before);
+  await repair.click();
+  await expect(verdict.survives('zone')).toBeVisible();
+  await designer.undoButton().click();
+  await expect.poll(() => designer.topology()).toEqual(before);
+});
+
+test('the keyboard alone answers the questions', async ({ designer }) => {
+  const { page } = designer;
+  await designer.press('find-design');
+  const dialog = page.getByRole('dialog', { name: question });
+  await expect(dialog).toBeVisible();
+  await dialog.getByRole('radio', { name: 'On premises' }).focus();
+  await page.keyboard.press('ArrowRight');
+  await expect(dialog.getByRole('radio', { name: 'AWS' })).toBeFocused();
+  await page.keyboard.press('Space');
+  await expect(dialog.getByText('Downtime not measured').first()).toBeVisible();
+  await dialog.getByRole('spinbutton', { name: 'How many hosts at most?' }).fill('2');
+  await expect(dialog.getByRole('heading', { name: 'Two hosts are not enough' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(dialog).toBeHidden();
+});
+
+test('regions ask for the round trip, and those of Azure bring their own', async ({ designer }) => {
+  const { page } = designer;
+  await designer.press('find-design');
+  const dialog = page.getByRole('dialog', { name: question });
+  await dialog.getByRole('radio', { name: 'Regions' }).click();
+  await expect(dialog.getByRole('button', { name: 'Any one region' })).toBeVisible();
+  await expect(dialog).toContainText('Enter the round trip');
+  await dialog.getByRole('radio', { name: 'Azure' }).click();
+  for (const name of ['West Europe', 'North Europe', 'UK South']) {
+    await dialog.getByRole('button', { name: 'Choose an Azure region' }).press('Enter');
+    await expect(page.getByRole('menuitem').first()).toBeFocused();
+    await page.keyboard.type(name);
+    await expect(page.getByRole('menuitem', { name })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('menu')).toBeHidden();
+  }
+  await expect(dialog).toContainText('waits 13 to 21 ms');
+  await expectAccessible(designer, 'designs across regions');
+  await dialog.getByRole('spinbutton', { name: 'Round trip between regions' }).fill('30');
+  await expect(dialog).toContainText('waits 30 ms');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('taps alone ask for racks and open the design', async ({ designer }) => {
+    const { page } = designer;
+    await page.getByRole('button', { name: 'Any one host', exact: true }).tap();
+    const dialog = page.getByRole('dialog', { name: question });
+    await dialog.getByRole('radio', { name: 'Racks' }).tap();
+    await dialog.getByRole('button', { name: 'Any two hosts' }).tap();
+    await dialog.getByRole('button', { name: 'Show the answer: Five hosts are enough' }).tap();
+    await dialog
+      .getByRole('button', { name: /^Use this design/ })
+      .first()
+      .tap();
+    await expect(designer.canvas.shapes('rack')).toHaveCount(3);
+  });
+});

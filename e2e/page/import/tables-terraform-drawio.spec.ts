@@ -1,0 +1,98 @@
+import { buildWorkbook } from '../../../src/testing/workbook.ts';
+import { expectAccessible } from '../../support/expect-accessible.ts';
+import { expect, test } from '../../support/fixtures.ts';
+import { label, namedBy } from '../../support/labels.ts';
+
+test('a workbook shows its rows first, and a column can be reassigned', async ({ designer }) => {
+  const { page } = designer;
+  const content = buildWorkbook({
+    Hosts: [
+      ['Servers of the new cluster'],
+      ['Name', 'Role', 'IP', 'Floor'],
+      ['m1', 'master', '10.0.0.11', 'north'],
+      ['m2', 'master', '10.0.0.12', 'south'],
+    ],
+  });
+  await designer.dropFiles({ name: 'hosts.xlsx', content });
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('combobox', namedBy('hosts:paste.column', { number: 4 })).click();
+  await page.getByRole('option', { name: label('hosts:paste.fields.zone'), exact: true }).click();
+  await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 2 })).click();
+  await expect(designer.canvas.shapes('control-plane')).toHaveCount(2);
+  const { failureDomains } = await designer.topology();
+  expect(failureDomains.map(({ name }) => name)).toEqual(['north', 'south']);
+});
+
+test('Terraform files give their masters', async ({ designer }) => {
+  await designer.dropFiles(
+    { name: 'main.tf', content: 'resource "aws_instance" "master" {\n  count = var.masters\n}\n' },
+    { name: 'terraform.tfvars', content: 'masters = 3\n' },
+  );
+  await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
+});
+
+test('a draw.io drawing gives its masters', async ({ designer }) => {
+  const cells = [1, 2, 3].map(
+    (n) =>
+      `<mxCell id="m${n}" value="Kubernetes master ${n}" vertex="1"><mxGeometry x="${100 * n}" width="80" height="40"/></mxCell>`,
+  );
+  const content = `<mxfile><diagram><mxGraphModel><root>${cells.join('')}</root></mxGraphModel></diagram></mxfile>`;
+  await designer.dropFiles({ name: 'cluster.drawio', content });
+  await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
+});
+
+test('a table of hosts on an empty canvas is the design of the command line', async ({
+  designer,
+}) => {
+  const rows = [1, 2, 3].map((n) => `m${n},10.0.0.1${n},master\n`).join('');
+  await designer.dropFiles({ name: 'hosts.csv', content: `name,ip,role\n${rows}` });
+  await expect(designer.canvas.shapes('control-plane')).toHaveCount(3);
+  await expect(designer.canvas.shapes('etcd')).toHaveCount(3);
+});
+
+test('a folder with an unused VIP is incomplete, until the user dismisses it', async ({
+  designer,
+}) => {
+  const { page, verdict } = designer;
+  await designer.dropFiles(
+    { name: 'prod/inventory', content: '[masters]\nm1 ansible_host=10.0.0.11\n' },
+    { name: 'prod/notes.txt', content: 'VIP: 10.0.0.10\n' },
+  );
+  const sign = verdict.root.getByRole('button', namedBy('verdict:incomplete.label'));
+  await expect(sign).toBeVisible();
+  await expect(page.getByText('Saved in this browser')).toBeVisible();
+  await page.reload();
+  await sign.click();
+  const list = page.getByRole('region', { name: /^Incomplete/ });
+  await expect(list).toContainText(
+    '10.0.0.10 may belong to a host or the VIP, and was not used. notes.txt:1',
+  );
+  await expectAccessible(designer, 'incomplete import');
+  await list.getByRole('button', namedBy('problems:dismiss')).press('Enter');
+  await expect(sign).toBeHidden();
+  await expect(page.locator('body')).not.toBeFocused();
+  await designer.undoButton().click();
+  await expect(sign).toBeVisible();
+});
+
+test('pasted rows on an empty canvas give the same design as their file', async ({ designer }) => {
+  const { page, canvas, verdict } = designer;
+  const content = `name,ip,role\n${[1, 2, 3].map((n) => `m${n},10.0.0.1${n},master\n`).join('')}`;
+  await page.evaluate((text) => navigator.clipboard.writeText(text), content);
+  await page.keyboard.press('Control+v');
+  await page.getByRole('button', namedBy('hosts:paste.apply', { count: 3 })).click();
+  await expect(canvas.shapes('etcd')).toHaveCount(3);
+  await expect(verdict.root).toContainText('Next: how do clients reach the API?');
+  const { hosts, components } = await designer.topology();
+  await designer.undoButton().click();
+  await expect(canvas.shapes('etcd')).toHaveCount(0);
+  await designer.dropFiles({ name: 'hosts.csv', content });
+  await expect(verdict.root).toContainText('Next: how do clients reach the API?');
+  expect(await designer.topology()).toMatchObject({ hosts, components });
+});
+
+test('a folder with too many files is refused, not read in part', async ({ designer }) => {
+  const files = Array.from({ length: 5_001 }, (_, at) => ({ name: `a/${at}`, content: '' }));
+  await designer.dropFiles(...files);
+  await expect(designer.page.getByText('more than 5000 files').first()).toBeVisible();
+});

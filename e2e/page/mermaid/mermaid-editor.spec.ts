@@ -1,0 +1,127 @@
+import type { Page } from '@playwright/test';
+import { indexTopology } from '../../../src/design/graph/topology-index.ts';
+import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
+import { withDesign } from '../../../src/picture/mermaid/design-comment.ts';
+import { viewOf, drawView } from '../../../src/picture/mermaid/registry.ts';
+import { viewOptions } from '../../../src/picture/mermaid/view-options.ts';
+import { expect, test } from '../../support/fixtures.ts';
+import { namedBy } from '../../support/labels.ts';
+import type { DesignerPage } from '../../support/pages/designer-page.ts';
+
+test.beforeEach(async ({ designer }) => {
+  await designer.startFrom('stacked-3-zones');
+  await designer.openPanel('mermaid');
+  await designer.mermaid.show('traffic');
+});
+
+/** Puts the cursor at the end of the line that holds some text. */
+async function atEndOf(designer: DesignerPage, text: string): Promise<void> {
+  await designer.mermaid.text.locator('.cm-line', { hasText: text }).first().click();
+  await designer.page.keyboard.press('End');
+}
+
+async function undo(page: Page): Promise<void> {
+  await page.keyboard.press('ControlOrMeta+z');
+}
+
+test('typed edits are drawn, previewed, and applied as one step', async ({ designer }) => {
+  const { mermaid, canvas, page } = designer;
+  const before = await designer.topology();
+  await atEndOf(designer, 'master-3(master-3)');
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.type('-new');
+  await page.keyboard.press('End');
+  await page.keyboard.type('\nm9(master-9)');
+  await expect(mermaid.state).toHaveText(
+    'Your text renames master-3 to master-3-new and adds the master master-9.',
+  );
+  await expect(canvas.root).toContainText('master-9');
+  await expect.poll(() => mermaid.svg()).toContain('master-9');
+  await expect(designer.undoButton()).toBeDisabled();
+  expect(await mermaid.copy()).toContain('m9(master-9)');
+
+  await mermaid.decide('apply');
+  await expect(canvas.shape('control-plane', 'master-9')).toBeVisible();
+  await expect(mermaid.state).toHaveCount(0);
+  await expect(mermaid.text).toContainText('(master-9)');
+
+  await atEndOf(designer, 'master-3-new(master-3-new)');
+  await undo(page);
+  await expect(mermaid.text).not.toContainText('master-9');
+  expect(await designer.topology()).toEqual(before);
+  await mermaid.text.focus();
+  await page.keyboard.press('Tab');
+  await expect(mermaid.text).not.toBeFocused();
+  await mermaid.text.focus();
+  await page.keyboard.press('Escape');
+  await expect(mermaid.text).not.toBeFocused();
+});
+
+test('an error is located, and what cannot be applied is reported and runs nothing', async ({
+  designer,
+}) => {
+  const { mermaid, canvas, page } = designer;
+  const shapes = await canvas.shapes('control-plane').count();
+  await atEndOf(designer, 'master-3(master-3)');
+  await page.keyboard.type('\nm1 --> [[[');
+  await expect(mermaid.state).toHaveText(/^Line 9: /);
+  await expect(mermaid.text.locator('.cm-marker')).toBeVisible();
+  expect(await canvas.shapes('control-plane').count()).toBe(shapes);
+  await expect(mermaid.picture).toBeVisible();
+  await undo(page);
+  await expect(mermaid.state).toHaveCount(0);
+
+  await atEndOf(designer, 'master-3(master-3)');
+  await page.keyboard.insertText(
+    '\nthing\nclick m1 href "javascript:document.title=1"\nx["<img src=x onerror=document.title=1>"]',
+  );
+  const told = mermaid.root.getByRole('list', namedBy('mermaid:notTaken'));
+  await expect(told).toContainText('thing');
+  await expect.poll(() => mermaid.svg()).toContain('thing');
+  expect(await mermaid.svg()).not.toMatch(/javascript|onerror|<img/);
+  expect(await page.title()).not.toBe('1');
+});
+
+test('edits on the canvas and in the text both count', async ({ designer }) => {
+  const { mermaid, canvas, page } = designer;
+  await atEndOf(designer, 'master-3(master-3)');
+  await page.keyboard.type('\nm9(master-9)');
+  await page.keyboard.press('Escape');
+  await designer.openPanel('problems');
+  await canvas.rename(canvas.shape('load-balancer', 'lb-1'), 'edge-proxy');
+  await designer.openPanel('mermaid');
+  await expect(mermaid.text).toContainText('m9(master-9)');
+  await mermaid.decide('apply');
+  await expect(mermaid.text).toContainText('edge-proxy');
+  await expect(mermaid.text).toContainText('(master-9)');
+
+  await atEndOf(designer, 'master-3(master-3)');
+  await page.keyboard.type('\nm8(master-8)');
+  await mermaid.decide('discard');
+  await expect(mermaid.text).not.toContainText('master-8');
+  await expect(canvas.root).not.toContainText('master-8');
+});
+
+test('an exported text that was edited elsewhere shows its changes', async ({ designer }) => {
+  const { canvas, changes } = designer;
+  const design = await designer.topology();
+  const index = indexTopology(design);
+  const options = viewOptions(index, viewOf('traffic'), {});
+  const drawn = { view: 'traffic', options } as const;
+  const { text } = withDesign(drawView(index, 'traffic', options), encodeTopology(design), drawn);
+  const edited = text.replace('master-3(master-3)', 'master-3(elsewhere)');
+  const open = (content: string) =>
+    designer.openFiles({ name: 'page.md', content: `# A\n\n\`\`\`mermaid\n${content}\`\`\`\n` });
+  await open(edited);
+  await expect(changes.rows).toHaveText([/master-3.*elsewhere/]);
+  await changes.decideAll('acceptAll.one');
+  await expect(canvas.shape('control-plane', 'elsewhere')).toBeVisible();
+
+  // A browser that does not have the design compares with the one in the text.
+  await designer.designName.fill('another');
+  await designer.saved();
+  await open(edited);
+  await expect(designer.designName).toHaveValue('stacked-3-zones');
+  await changes.decide('undo', 'elsewhere');
+  await expect(canvas.shape('control-plane', 'master-3')).toBeVisible();
+});

@@ -1,0 +1,44 @@
+import type { Page } from '@playwright/test';
+import { expect, test } from '../../support/fixtures.ts';
+import { DesignerPage } from '../../support/pages/designer-page.ts';
+
+// The browser asks before the page closes, but only if edits would be lost.
+
+/** Closes the page as a user does. Resolves to false if the browser asked and the user stayed. */
+async function close(page: Page): Promise<boolean> {
+  const closed = page.waitForEvent('close').then(() => true);
+  const asked = page.waitForEvent('dialog').then(async (dialog) => {
+    expect(dialog.type()).toBe('beforeunload');
+    await dialog.dismiss();
+    return false;
+  });
+  // The event that does not come ends with the page.
+  asked.catch(() => undefined);
+  closed.catch(() => undefined);
+  await page.close({ runBeforeUnload: true });
+  return Promise.race([closed, asked.catch(() => closed)]);
+}
+
+test('a page closes without a question, even right after an edit', async ({ designer, page }) => {
+  await designer.designName.fill('edited');
+  expect(await close(page)).toBe(true);
+});
+
+test('without storage, the browser asks until the design is in a file', async ({ page }) => {
+  await page.addInitScript(() => {
+    const refuse = (): never => {
+      throw new DOMException('blocked', 'SecurityError');
+    };
+    Object.defineProperty(IDBFactory.prototype, 'open', { value: refuse });
+    Object.defineProperty(window, 'localStorage', { get: refuse });
+  });
+  const designer = new DesignerPage(page);
+  await designer.open();
+  await designer.designName.fill('edited');
+  expect(await close(page)).toBe(false);
+  await expect(designer.designName).toHaveValue('edited');
+  const download = page.waitForEvent('download');
+  await page.keyboard.press('Control+S');
+  await download;
+  expect(await close(page)).toBe(true);
+});

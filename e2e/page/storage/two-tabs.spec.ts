@@ -1,0 +1,121 @@
+import { expectAccessible } from '../../support/expect-accessible.ts';
+import { expect, test } from '../../support/fixtures.ts';
+import { label, namedBy, partOfLabel } from '../../support/labels.ts';
+import { DesignerPage } from '../../support/pages/designer-page.ts';
+import { LibraryDriver } from '../../support/pages/library.ts';
+
+const starter = 'single-master';
+
+test('two tabs on one design follow each other', async ({ designer, context }) => {
+  await designer.startFrom(starter);
+  await designer.designName.fill('shared');
+  await designer.saved();
+  const other = new DesignerPage(await context.newPage());
+  await other.open();
+  await expect(other.designName).toHaveValue('shared');
+
+  await designer.canvas.rename(designer.canvas.shapes('host').first(), 'from-the-first');
+  await expect(other.canvas.shape('host', 'from-the-first')).toBeVisible();
+  await expect(other.toasts).toHaveCount(1);
+  await expect(other.undoButton()).toBeEnabled();
+  await other.designName.fill('from the second');
+  await expect(designer.designName).toHaveValue('from the second');
+  expect(await designer.saveFile()).toEqual(await other.saveFile());
+
+  // Both have one design, and nothing else has come of it.
+  const library = new LibraryDriver(other.page);
+  await library.open();
+  await expect(library.rows).toHaveCount(1);
+  await expect(library.row('from the second')).toBeVisible();
+  await other.page.keyboard.press('Escape');
+
+  // Each tab goes on with its own design, whatever was drawn last in the other.
+  await other.startFrom('stacked-3-zones');
+  await other.saved();
+  await designer.reload();
+  await expect(designer.designName).toHaveValue('from the second');
+});
+
+for (const choice of ['mine', 'theirs'] as const) {
+  test(`two tabs that edited the same design keep both states, choosing ${choice}`, async ({
+    designer,
+    context,
+  }) => {
+    await designer.startFrom(starter);
+    await designer.designName.fill('shared');
+    await designer.saved();
+    const page = await context.newPage();
+    // A tab that hears nothing, as one that the browser has put to sleep.
+    await page.addInitScript(() => {
+      Object.defineProperty(BroadcastChannel.prototype, 'addEventListener', { value: () => {} });
+    });
+    const other = new DesignerPage(page);
+    await other.open();
+    await expect(other.designName).toHaveValue('shared');
+    await designer.designName.fill('theirs');
+    await designer.saved();
+    await other.designName.fill('mine');
+
+    const dialog = page.getByRole('dialog', namedBy('app:parted.title'));
+    await expect(dialog).toContainText(partOfLabel('app:parted.text'));
+    await expect(dialog.getByRole('button', namedBy('app:parted.mine'))).toBeFocused();
+    if (choice === 'mine') await expectAccessible(other, 'two states', '[role=dialog]');
+    const library = new LibraryDriver(page);
+    const copy = label('app:parted.copyOf', { name: 'mine' });
+    if (choice === 'mine') {
+      await page.keyboard.press('Enter');
+      await expect(other.designName).toHaveValue(copy);
+      await other.saved();
+      await library.open();
+      await expect(library.row(copy)).toContainText(partOfLabel('library:openNow'));
+      await expect(library.row('theirs')).toBeVisible();
+    } else {
+      await dialog.getByRole('button', namedBy('app:parted.theirs')).click();
+      await expect(other.designName).toHaveValue('theirs');
+      await library.open();
+      await expect(library.rows).toHaveCount(1);
+      await library.show('trash');
+      await expect(library.row('mine')).toBeVisible();
+    }
+    await expect(designer.designName).toHaveValue('theirs');
+  });
+}
+
+for (const pace of ['at once', 'slowly']) {
+  test(`a tab closed ${pace} during an edit overwrites nothing of the other`, async ({
+    designer,
+    context,
+  }) => {
+    await designer.startFrom(starter);
+    await designer.designName.fill('shared');
+    await designer.saved();
+    const page = await context.newPage();
+    // Both edit before either edit is written: here, that waits until the tab goes.
+    await page.addInitScript(() => {
+      const { setTimeout } = window;
+      const late = (run: () => void, delay?: number) =>
+        setTimeout(run, 'isBusy' in window ? 1e6 : delay);
+      Object.assign(window, { setTimeout: late });
+      // A tab that is hidden first may still save the copy itself, and then no other tab reports it.
+      addEventListener('visibilitychange', (event) => event.stopImmediatePropagation(), true);
+    });
+    const other = new DesignerPage(page);
+    await other.open();
+    await expect(other.designName).toHaveValue('shared');
+    await page.evaluate(() => Object.assign(window, { isBusy: true }) && undefined);
+    await other.designName.fill('of the closed one');
+    await designer.designName.fill('of the other');
+    await designer.saved();
+    // A tab that closes slowly can still use the storage, but nobody sees its messages.
+    await (pace === 'slowly'
+      ? page.evaluate(() => dispatchEvent(new Event('pagehide')))
+      : page.close());
+    await expect(designer.toast(/of the (closed one|other)/)).toBeVisible();
+    await page.close();
+
+    await expect(designer.designName).toHaveValue('of the other');
+    await designer.openStored('of the closed one');
+    await expect(designer.canvas.shapes('control-plane')).toHaveCount(1);
+    await designer.openStored('of the other');
+  });
+}

@@ -1,0 +1,46 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { testIds } from '../../../src/page/ui/test-ids.ts';
+import { namedBy, startingWith, type Data, type KeyIn } from '../labels.ts';
+
+/** The dialog with all designs in this browser. */
+export class LibraryDriver {
+  readonly root: Locator;
+  readonly search: Locator;
+  readonly rows: Locator;
+  readonly note: Locator;
+  readonly #page: Page;
+
+  constructor(page: Page) {
+    this.#page = page;
+    this.root = page.getByTestId(testIds.library);
+    this.search = this.root.getByRole('textbox', namedBy('library:search'));
+    this.rows = this.root.getByRole('list').getByRole('listitem');
+    this.note = this.root.getByRole('status').last();
+  }
+
+  async open(): Promise<void> {
+    await this.#page.getByRole('button', namedBy('app:menu')).click();
+    await this.#page
+      .getByRole('menuitem', { name: startingWith('app:actions.show-library') })
+      .click();
+    await expect(this.search).toBeFocused();
+  }
+
+  row(name: string): Locator {
+    return this.root.getByRole('listitem', { name, exact: true });
+  }
+
+  button(label: KeyIn<'library:'>, data?: Data): Locator {
+    return this.root.getByRole('button', namedBy(`library:${label}`, data));
+  }
+
+  async show(what: 'designs' | 'trash'): Promise<void> {
+    await this.root.getByRole('radio', namedBy(`library:${what}`)).click();
+  }
+
+  async importZip(name: string, content: Buffer): Promise<void> {
+    const chooser = this.#page.waitForEvent('filechooser');
+    await this.button('import').click();
+    await (await chooser).setFiles({ name, mimeType: 'application/zip', buffer: content });
+  }
+}
