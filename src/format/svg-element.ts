@@ -1,5 +1,7 @@
 import { xmlContent, xmlText } from './xml.ts';
 
+export type SvgAttributes = Readonly<Record<string, string | number | undefined>>;
+
 /** An SVG element as data, which can be printed as markup or rendered by React. */
 export interface SvgElement {
   readonly name: string;
@@ -10,15 +12,15 @@ export interface SvgElement {
 /** Creates an element, omitting undefined attributes and rounding numbers to a tenth. */
 export function svgElement(
   name: string,
-  attributes: Readonly<Record<string, string | number | undefined>>,
+  attributes: SvgAttributes,
   ...children: readonly (SvgElement | string)[]
 ): SvgElement {
-  const told = Object.entries(attributes).flatMap(([key, value]) =>
+  const defined = Object.entries(attributes).flatMap(([key, value]) =>
     value === undefined
       ? []
       : [[key, typeof value === 'number' ? roundToTenth(value) : value] as const],
   );
-  return { name, attributes: Object.fromEntries(told), children };
+  return { name, attributes: Object.fromEntries(defined), children };
 }
 
 export function roundToTenth(value: number): number {
@@ -36,9 +38,27 @@ export function svgMarkup(element: SvgElement): string {
   return `${lines.join('\n')}\n`;
 }
 
-function appendMarkup({ name, attributes, children }: SvgElement, lines: string[]): void {
-  const told = Object.entries(attributes).map(([key, value]) => ` ${key}="${xmlText(`${value}`)}"`);
-  const start = `<${name}${told.join('')}`;
+/**
+ * Prints one element on one line. Quotation marks in `text` are escaped too, so that a search for
+ * attributes in the line never matches the text.
+ */
+export function svgLine(name: string, attributes: SvgAttributes, text = ''): string {
+  const start = unclosedTag(svgElement(name, attributes));
+  const content = xmlText(text);
+  return content === '' ? `${start}/>` : `${start}>${content}</${name}>`;
+}
+
+/** The start tag without its end, such as `<rect x="1"`. */
+function unclosedTag({ name, attributes }: SvgElement): string {
+  const pairs = Object.entries(attributes).map(
+    ([key, value]) => ` ${key}="${xmlText(`${value}`)}"`,
+  );
+  return `<${name}${pairs.join('')}`;
+}
+
+function appendMarkup(element: SvgElement, lines: string[]): void {
+  const { name, children } = element;
+  const start = unclosedTag(element);
   if (children.length === 0) {
     lines.push(`${start}/>`);
     return;

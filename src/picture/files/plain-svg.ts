@@ -1,5 +1,4 @@
-import { roundToTenth } from '../../format/svg-element.ts';
-import { svg, svgText, type SvgAttributes } from '../../format/svg.ts';
+import { roundToTenth, svgLine, type SvgAttributes } from '../../format/svg-element.ts';
 import { parseSvg, svgTextOf, type ParsedSvgElement } from '../../format/svg-tree.ts';
 import { showCodes } from './label-codes.ts';
 import { mermaidColours, type PaintTheme } from './mermaid-look.ts';
@@ -36,7 +35,7 @@ export function plainSvg(drawn: string, theme: PaintTheme, fontFamily: string): 
   const [x, y] = [Math.floor(left), Math.floor(top)];
   const [right, bottom] = [Math.ceil(left + width), Math.ceil(top + height)];
   const lines = new PlainPicture(tree, theme).lines();
-  const head = svg('svg', {
+  const head = svgLine('svg', {
     xmlns: 'http://www.w3.org/2000/svg',
     width: right - x,
     height: bottom - y,
@@ -45,7 +44,7 @@ export function plainSvg(drawn: string, theme: PaintTheme, fontFamily: string): 
     'font-size': fontSize,
     'text-anchor': 'middle',
     fill: mermaidColours[theme].text,
-  }).markup.replace(/\/>$/, '>');
+  }).replace(/\/>$/, '>');
   return `${[head, ...lines, '</svg>'].join('\n')}\n`;
 }
 
@@ -141,7 +140,7 @@ class PlainPicture {
         ...style,
         ...fontAttributes(row),
       };
-      return [svg('text', attributes, svgText(text)).markup];
+      return [svgLine('text', attributes, text)];
     });
   }
 
@@ -157,34 +156,36 @@ class PlainPicture {
         if (width <= 0 || height <= 0) return [];
         const rx = attributes['rx'] === undefined ? undefined : number('rx');
         const box = { x: dx + number('x'), y: dy + number('y'), width, height, rx };
-        return [svg('rect', { ...box, ...paint }).markup];
+        return [svgLine('rect', { ...box, ...paint })];
       }
       case 'circle':
         return [
-          svg('circle', { cx: dx + number('cx'), cy: dy + number('cy'), r: number('r'), ...paint })
-            .markup,
+          svgLine('circle', {
+            cx: dx + number('cx'),
+            cy: dy + number('cy'),
+            r: number('r'),
+            ...paint,
+          }),
         ];
       case 'polygon': {
         const points = pointsOf(attributes['points'] ?? '').map(
           (point) => `${roundToTenth(point.x + dx)},${roundToTenth(point.y + dy)}`,
         );
-        return [svg('polygon', { points: points.join(' '), ...paint }).markup];
+        return [svgLine('polygon', { points: points.join(' '), ...paint })];
       }
       case 'path': {
         const d = attributes['d'] ?? '';
         const pill = pillOf(d);
         if (pill !== undefined) {
           const box = { ...pill, x: dx + pill.x, y: dy + pill.y, rx: pill.height / 2 };
-          return [svg('rect', { ...box, ...paint }).markup];
+          return [svgLine('rect', { ...box, ...paint })];
         }
-        return [
-          svg('path', { d: roundedPath(d), transform: translateBy(dx, dy), ...paint }).markup,
-        ];
+        return [svgLine('path', { d: roundedPath(d), transform: translateBy(dx, dy), ...paint })];
       }
       default: {
         const kept = Object.entries(attributes).filter(([key]) => /^(?:[cr]?[xy][12]?)$/.test(key));
         const shape = Object.fromEntries(kept.map(([key, value]) => [key, Number(value)]));
-        return [svg(name, { ...shape, transform: translateBy(dx, dy), ...paint }).markup];
+        return [svgLine(name, { ...shape, transform: translateBy(dx, dy), ...paint })];
       }
     }
   }
@@ -197,7 +198,7 @@ class PlainPicture {
     const stroke = own['stroke'] ?? this.#colours.line;
     const dashes = classes.includes('dotted') ? '2' : classes.includes('dashed') ? '3' : undefined;
     const transform = translateBy(place.x, place.y);
-    const line = svg('path', {
+    const line = svgLine('path', {
       d: roundedPath(d),
       transform,
       fill: 'none',
@@ -205,7 +206,7 @@ class PlainPicture {
       'stroke-width': classes.includes('edge-thickness-thick') ? 3.5 : undefined,
       'stroke-dasharray': dashes,
       ...own,
-    }).markup;
+    });
     const points = pointsOf(d);
     const heads = [
       this.#head(element, 'marker-start', points),
@@ -214,7 +215,7 @@ class PlainPicture {
       if (head === undefined) return [];
       const fill = head.open ? 'none' : stroke;
       const width = roundToTenth(head.width);
-      return [svg('path', { d: head.path, transform, fill, stroke, 'stroke-width': width }).markup];
+      return [svgLine('path', { d: head.path, transform, fill, stroke, 'stroke-width': width })];
     });
     return [line, ...heads];
   }
