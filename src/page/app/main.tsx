@@ -4,7 +4,6 @@ import '../ui/theme.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { hasContent } from '../../design/model/has-content.ts';
-import { keepLook } from '../platform/first-look/keep.ts';
 import { initialLanguage } from '../platform/initial-language.ts';
 import { followKeyboard } from '../platform/keyboard.ts';
 import { followUpdates } from '../platform/offline/app-updates.ts';
@@ -31,7 +30,8 @@ if (root === null) throw new Error('index.html has no #root');
 // Loads the canvas code early, for a page that opens a design. A failure is ignored, because
 // rendering tries again.
 const preloadCanvas = (): Promise<unknown> => loadCanvas().catch(() => undefined);
-if (location.hash !== '' || firstLook()?.dataset['design'] !== undefined) void preloadCanvas();
+// The prerendered start page is absent for a link, and for a user who has drawn before.
+if (firstLook() === null) void preloadCanvas();
 
 const preferences = createPreferencesStore(preferenceStorage);
 const currentLanguage = () => initialLanguage(preferences.getState().language, navigator.languages);
@@ -66,11 +66,6 @@ matchMedia('(prefers-color-scheme: dark)').addEventListener('change', applyPrefe
 applyPreferences();
 followKeyboard();
 catchLostFocus();
-keepLook(root, () => {
-  const { designId, topology } = workspace.document.getState();
-  const { mode } = workspace.session.getState();
-  return { design: designId, lasting: mode.kind === 'edit' && hasContent(topology) };
-});
 
 if (hasContent(workspace.document.getState().topology)) await preloadCanvas();
 createRoot(root).render(

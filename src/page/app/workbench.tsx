@@ -95,7 +95,6 @@ export function Workbench({ services }: { services: Services }): ReactNode {
             style={covers ? undefined : { width }}
             data-size={covers ? 'full' : size}
             data-replaced={isReplaced || undefined}
-            data-passing
           >
             {content}
           </div>

@@ -9,7 +9,6 @@ import {
   recoverDesign,
   watchUnsaved,
 } from './unsaved-designs.ts';
-import { forgetLook } from './first-look/kept-look.ts';
 import { newId } from './new-id.ts';
 import type { StoredDesign } from './stored-design.ts';
 
@@ -183,7 +182,6 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       await Promise.all([...ids.map((id) => transaction.store.delete(id)), transaction.done]);
       for (const { key, design } of unsavedDesigns())
         if (ids.includes(design.id)) forgetUnsaved(key);
-      forgetLook(ids);
       notifyOtherTabs(ids);
     },
     onChange(listener) {

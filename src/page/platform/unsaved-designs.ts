@@ -1,4 +1,3 @@
-import { writeLook } from './first-look/kept-look.ts';
 import type { StoredDesign } from './stored-design.ts';
 
 /** A design with unsaved edits, stored by a page that was closing. */
@@ -34,18 +33,12 @@ export function canSaveUnsaved(design: Omit<UnsavedDesign, 'key'>): boolean {
 }
 
 function storeRecord(key: string, { design, over }: Omit<UnsavedDesign, 'key'>): boolean {
-  const write = (): boolean => {
-    try {
-      localStorage.setItem(key, JSON.stringify({ ...design, over }));
-      return true;
-    } catch {
-      return false;
-    }
-  };
-  if (write()) return true;
-  // Edits need the room more than the look of the page.
-  writeLook(null);
-  return write();
+  try {
+    localStorage.setItem(key, JSON.stringify({ ...design, over }));
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 export function forgetUnsaved(key: string): void {

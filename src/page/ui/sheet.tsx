@@ -35,7 +35,6 @@ export function Sheet({ label, orientation, onClose, children }: SheetProps): Re
         className={styles['sheet']}
         data-dragging={drawnTo !== null || undefined}
         style={{ flexBasis: `calc(${100 * share}% - 16px)` }}
-        data-passing
       >
         {children}
       </div>

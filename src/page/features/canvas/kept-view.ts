@@ -1,6 +1,7 @@
-import { windowSize } from '../../platform/first-look/kept-look.ts';
 import { viewStorage } from '../../platform/text-storage.ts';
 import type { CanvasViewport } from './view-fit.ts';
+
+const windowSize = (): string => `${innerWidth} ${innerHeight}`;
 
 /** The view in which the user left a design, if the window still has the same size. */
 export function keptView(design: string): CanvasViewport | undefined {

@@ -1,19 +1,12 @@
 export const firstLookId = 'first-look';
 
-/**
- * The first look: a static placeholder that covers the page while the app loads. Null once it is
- * removed. `data-design` is the id of the design that it shows.
- */
+/** The prerendered start page, while it covers the app. */
 export function firstLook(): HTMLElement | null {
   return document.getElementById(firstLookId);
 }
 
-/**
- * Removes the static placeholder (the first look) when `whole` settles, or at the user's first
- * input.
- * @param whole gets the id of the design in the placeholder, and resolves when the page has loaded
- */
-export function leaveFirstLook(whole: (design: string | undefined) => Promise<unknown>): void {
+/** Removes the prerendered start page once `whenLoaded` resolves, or at the user's first input. */
+export function leaveFirstLook(whenLoaded: () => Promise<unknown>): void {
   const look = firstLook();
   if (look === null) return;
   const heard = new AbortController();
@@ -23,5 +16,5 @@ export function leaveFirstLook(whole: (design: string | undefined) => Promise<un
   };
   for (const type of ['pointerdown', 'keydown', 'wheel', 'dragenter', 'beforeprint'])
     addEventListener(type, leave, { capture: true, passive: true, signal: heard.signal });
-  void whole(look.dataset['design']).then(leave, leave);
+  void whenLoaded().then(leave, leave);
 }

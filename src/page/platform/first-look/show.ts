@@ -1,13 +1,11 @@
 /**
- * Shows something before the program has loaded: the page as it was left, or on a first visit the
- * one that the build prepared. Then starts the program, which `data-program` of the script names.
+ * Shows the prerendered start page on a first visit, before the app has loaded. Then starts the app,
+ * whose file is in `data-program` of this script.
  */
 import { languageTags, type Language } from '../../../design/model/message.ts';
 import { initialLanguage } from '../initial-language.ts';
-import { preferenceStorage, tabDesignStorage } from '../text-storage.ts';
-import { buildElements } from './drawn-tree.ts';
+import { preferenceStorage } from '../text-storage.ts';
 import { firstLookId } from './leave.ts';
-import { readLook, windowSize } from './kept-look.ts';
 
 interface Known {
   readonly language?: Language | null;
@@ -31,16 +29,11 @@ const dark = matchMedia('(prefers-color-scheme: dark)').matches;
 const shownTheme = theme === 'system' ? (dark ? 'dark' : 'light') : theme;
 document.documentElement.dataset['theme'] = shownTheme;
 
-/** The page as it was left, if it shows the design that opens now. */
-function keptPage(): HTMLElement | undefined {
-  const kept = readLook();
-  if (kept === null || (tabDesignStorage.read() ?? kept.design) !== kept.design) return undefined;
-  if (kept.size !== windowSize()) return undefined;
-  const style = document.createElement('style');
-  style.textContent = kept.styles;
-  const host = createOverlay(style, buildElements(kept.page));
-  host.dataset['design'] = kept.design;
-  return host;
+try {
+  // Deletes the copy of the page that releases before 0.5.0 stored, of up to 1.5 MB.
+  localStorage.removeItem('quorate.look');
+} catch {
+  // A browser that forbids storage has no such copy.
 }
 
 /**
@@ -48,7 +41,7 @@ function keptPage(): HTMLElement | undefined {
  * visit.
  */
 function prerenderedPage(): HTMLElement | undefined {
-  if (backupDue !== null || readLook() !== null) return undefined;
+  if (backupDue !== null) return undefined;
   const prepared = Array.from(document.querySelectorAll<HTMLTemplateElement>('template[data-for]'));
   const fitting = prepared.find(
     ({ lang, dataset }) => lang === shownLanguage && matchMedia(dataset['for'] ?? '').matches,
@@ -71,7 +64,7 @@ function createOverlay(...nodes: readonly Node[]): HTMLElement {
 }
 
 // Show no placeholder if the URL has a fragment, because that opens its own design.
-const look = location.hash === '' ? (keptPage() ?? prerenderedPage()) : undefined;
+const look = location.hash === '' ? prerenderedPage() : undefined;
 if (look !== undefined) document.body.append(look);
 
 const program = document.currentScript?.dataset['program'];

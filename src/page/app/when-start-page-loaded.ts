@@ -1,0 +1,18 @@
+import { hasContent } from '../../design/model/has-content.ts';
+import type { DocumentStore } from '../store/document-store.ts';
+import { isPartPending } from '../ui/lazy-part.tsx';
+
+/** Consecutive frames without a pending part. One part can ask for another when it appears. */
+const quietFrames = 3;
+/** Milliseconds after which the page is shown even if it is still loading. */
+const timeout = 10_000;
+
+/** Resolves when all lazy parts of the start page have loaded, or at once if a design is open. */
+export async function whenStartPageLoaded(document: DocumentStore): Promise<void> {
+  if (hasContent(document.getState().topology)) return;
+  const start = performance.now();
+  for (let left = quietFrames; left > 0 && performance.now() - start < timeout;) {
+    await new Promise(requestAnimationFrame);
+    left = isPartPending() ? quietFrames : left - 1;
+  }
+}
