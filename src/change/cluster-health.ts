@@ -19,13 +19,13 @@ export class Assessor {
     this.#cluster = mainCluster(index.topology)?.id;
   }
 
-  state(away: readonly string[]): ClusterState {
-    return this.#judge.state(away);
+  stateWithout(away: readonly string[]): ClusterState {
+    return this.#judge.stateAfter(away);
   }
 
   /** Returns the cluster's health while the elements with the ids in `away` are down. */
-  standing(away: readonly string[]): ClusterHealth {
-    const state = this.state(away);
+  healthWithout(away: readonly string[]): ClusterHealth {
+    const state = this.stateWithout(away);
     const etcd = state.etcd.find(({ cluster }) => cluster === this.#cluster) ?? null;
     const answers = state.api !== 'unavailable';
     return {
@@ -34,7 +34,8 @@ export class Assessor {
       spareMembers: etcd === null ? 0 : etcd.up - etcd.quorumSize,
       critical: answers
         ? this.#hosts.filter(
-            (host) => !away.includes(host) && this.state([...away, host]).api === 'unavailable',
+            (host) =>
+              !away.includes(host) && this.stateWithout([...away, host]).api === 'unavailable',
           )
         : [],
     };
@@ -44,13 +45,13 @@ export class Assessor {
    * Returns the worst of several moments: one without the API, otherwise the one with the lowest
    * etcd failure tolerance.
    */
-  worst(moments: readonly (readonly string[])[]): ClusterHealth {
+  worstHealth(moments: readonly (readonly string[])[]): ClusterHealth {
     const badness = ({ api, spareMembers, critical }: ClusterHealth): number =>
       (api === 'unavailable' ? 1e9 : 0) - spareMembers * 1e5 + critical.length;
-    const [first, ...others] = moments.map((away) => this.standing(away));
+    const [first, ...others] = moments.map((away) => this.healthWithout(away));
     return others.reduce(
       (worst, each) => (badness(each) > badness(worst) ? each : worst),
-      first ?? this.standing([]),
+      first ?? this.healthWithout([]),
     );
   }
 }

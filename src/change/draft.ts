@@ -97,15 +97,17 @@ export class PlanDraft {
     this.installed = new InstalledFiles(withBlanksFilled(running, goal));
     this.#dead = dead;
     this.#index = indexTopology(from);
-    this.#assessor = this.#assess(this.#index);
+    this.#assessor = this.#createAssessor(this.#index);
     this.#site = this.siteOf(this.#index.topology);
     this.lostAddresses = new Set(
-      this.dead.flatMap((id) => this.at(id) ?? []).map(({ address, name }) => address ?? name),
+      this.dead
+        .flatMap((id) => this.siteHostOf(id) ?? [])
+        .map(({ address, name }) => address ?? name),
     );
-    this.start = this.#assessor.standing(this.dead);
+    this.start = this.#assessor.healthWithout(this.dead);
     const end = indexTopology(goal);
     this.pods = new Set([...podMembers(this.#index), ...podMembers(end)]);
-    this.#end = new Assessor(end).standing([]);
+    this.#end = new Assessor(end).healthWithout([]);
   }
 
   get now(): Topology {
@@ -114,12 +116,14 @@ export class PlanDraft {
 
   /** The number of masters that can serve requests at this point of the plan. */
   get usableMasters(): number {
-    return this.#assessor.state(this.dead).usableControlPlanes.length;
+    return this.#assessor.stateWithout(this.dead).usableControlPlanes.length;
   }
 
   /** Whether the API would be available in another design. */
   wouldServe(topology: Topology): boolean {
-    return this.#assess(indexTopology(topology)).state(this.dead).api !== 'unavailable';
+    return (
+      this.#createAssessor(indexTopology(topology)).stateWithout(this.dead).api !== 'unavailable'
+    );
   }
 
   get index(): TopologyIndex {
@@ -136,7 +140,7 @@ export class PlanDraft {
   }
 
   /** Returns a host in the form that commands need, from the current design. */
-  at(host: string): SiteHost | undefined {
+  siteHostOf(host: string): SiteHost | undefined {
     return this.#site.hostById.get(host);
   }
 
@@ -160,11 +164,11 @@ export class PlanDraft {
   }: StepDraft): void {
     const before = this.#assessor;
     const moments = away.map((each) => [...this.dead, ...each]);
-    if (after !== undefined) this.#become(after);
-    const standing = this.#assessor.standing(this.dead);
+    if (after !== undefined) this.#setTopology(after);
+    const standing = this.#assessor.healthWithout(this.dead);
     // The failures in `moments` are evaluated on the design before the step. If the API is
     // unavailable only after the step, that state counts as the worst.
-    const worst = moments.length === 0 ? standing : before.worst(moments);
+    const worst = moments.length === 0 ? standing : before.worstHealth(moments);
     const during = worst.api === 'unavailable' || standing.api !== 'unavailable' ? worst : standing;
     const master = this.#site.controlPlanes.find(({ host }) => !this.isDead(host.id));
     const asksEndpoint =
@@ -187,7 +191,7 @@ export class PlanDraft {
 
   /** Adopts changes that need no step: names, positions and hardware facts. */
   adoptUnplannedChanges(topology: Topology): void {
-    this.#become(topology);
+    this.#setTopology(topology);
   }
 
   /**
@@ -202,16 +206,16 @@ export class PlanDraft {
     return `${folder}/`;
   }
 
-  #assess(index: TopologyIndex): Assessor {
+  #createAssessor(index: TopologyIndex): Assessor {
     const isFalseAlarm = ({ rule, about }: Stop): boolean =>
       falseAlarmRules.has(rule) &&
       !this.#stated.some((each) => each.rule === rule && each.about === about);
     return new Assessor(withoutStops(withFaultsOf(this.#failed, index), isFalseAlarm));
   }
 
-  #become(topology: Topology): void {
+  #setTopology(topology: Topology): void {
     this.#index = indexTopology(withoutUnusedDomains(topology, this.goal));
-    this.#assessor = this.#assess(this.#index);
+    this.#assessor = this.#createAssessor(this.#index);
     this.#site = this.siteOf(this.#index.topology);
   }
 }

@@ -44,7 +44,7 @@ export class InstalledFiles {
   }
 
   /** The files that a program read when it started. */
-  readBy(program: RestartedProgram, host: string): FileTexts {
+  filesReadBy(program: RestartedProgram, host: string): FileTexts {
     return filesOfHost(this.#started.get(`${program} ${host}`) ?? this.running, host);
   }
 
@@ -56,14 +56,14 @@ export class InstalledFiles {
     host: string,
     settingsIn: (files: FileTexts) => unknown,
   ): boolean {
-    return !sameValue(settingsIn(this.readBy(program, host)), settingsIn(this.filesOn(host)));
+    return !sameValue(settingsIn(this.filesReadBy(program, host)), settingsIn(this.filesOn(host)));
   }
 
-  install(design: Topology, hosts: readonly string[]): void {
+  recordInstall(design: Topology, hosts: readonly string[]): void {
     for (const host of hosts) this.#installed.set(host, design);
   }
 
-  start(program: RestartedProgram, hosts: readonly string[]): void {
+  recordStart(program: RestartedProgram, hosts: readonly string[]): void {
     for (const host of hosts) this.#started.set(`${program} ${host}`, this.designOn(host));
   }
 }

@@ -33,7 +33,7 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
   const folder = `${files.folder}/`;
   // Skips hosts whose address changes, because they cannot be reached at the new one yet.
   const hosts = site.hosts.filter(({ host, address }) => {
-    const today = start.at(host.id);
+    const today = start.siteHostOf(host.id);
     return touched.has(host.id) && today !== undefined && today.address === address;
   });
   if (hosts.length === 0) return;

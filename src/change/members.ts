@@ -16,7 +16,8 @@ export function livingMember(
   if (cluster === undefined) return undefined;
   const stays = new Set(draft.goal.components.map(({ id }) => id));
   const living = votersOf(draft.index, cluster).filter(
-    ({ id, host }) => !except.includes(id) && !draft.isDead(host) && draft.at(host) !== undefined,
+    ({ id, host }) =>
+      !except.includes(id) && !draft.isDead(host) && draft.siteHostOf(host) !== undefined,
   );
   const member = living.find(({ id }) => stays.has(id)) ?? living[0];
   return member && runningMember(draft, member);

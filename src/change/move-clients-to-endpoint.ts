@@ -40,10 +40,10 @@ export class Clients {
    * certificates, then the cluster's hosts switch, then all other clients.
    */
   move(): void {
-    this.#handOver(() => true);
+    this.#handOverVips(() => true);
     const front = buildSite(indexTopology(this.#draft.goal)).endpoint;
     if (!clientsMustMove(this.#today, front)) return;
-    this.#certify();
+    this.#renewCertificates();
     moveToOtherAddress(this.#draft, this.#today, front);
   }
 
@@ -52,10 +52,10 @@ export class Clients {
    * available.
    */
   handOverEarly(): void {
-    this.#handOver((after) => this.#draft.wouldServe(after));
+    this.#handOverVips((after) => this.#draft.wouldServe(after));
   }
 
-  #handOver(isPossible: (after: Topology) => boolean): void {
+  #handOverVips(isPossible: (after: Topology) => boolean): void {
     const draft = this.#draft;
     for (const next of draft.goal.endpoints) {
       const { now, goal } = draft;
@@ -64,13 +64,13 @@ export class Clients {
       const swapped = withArrivals(withoutElements(now, goal, [old.id]), goal, [next.id]);
       const after = withTargetEndpoints(swapped, goal);
       if (!isPossible(after)) continue;
-      this.#certify();
+      this.#renewCertificates();
       handOverVip(draft, { old, next }, this.#today, after);
       this.#today = draft.site.endpoint;
     }
   }
 
-  #certify(): void {
+  #renewCertificates(): void {
     const index = indexTopology(this.#draft.goal);
     const wanted = { index, site: buildSite(index) };
     const front = wanted.site.endpoint;

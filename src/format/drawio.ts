@@ -72,7 +72,7 @@ export class DrawioPageWriter {
    * Adds a shape.
    * @param area in page coordinates, even if the shape has a `parent`
    */
-  shape(
+  addShape(
     area: DrawioArea,
     label: readonly LabelLine[],
     style: DrawioStyle,
@@ -82,13 +82,13 @@ export class DrawioPageWriter {
     const [x, y] = [area.x - (parent?.area.x ?? 0), area.y - (parent?.area.y ?? 0)];
     const geometry = svgElement('mxGeometry', { x, y, width, height, as: 'geometry' });
     return {
-      id: this.#add(label, style, { vertex: 1, parent: parent?.id ?? this.#layer }, geometry),
+      id: this.#addCell(label, style, { vertex: 1, parent: parent?.id ?? this.#layer }, geometry),
       area,
     };
   }
 
   /** Adds a line. An end that is a shape stays attached when the shape moves. */
-  line(from: LineEnd, to: LineEnd, label: readonly LabelLine[], style: DrawioStyle): void {
+  addLine(from: LineEnd, to: LineEnd, label: readonly LabelLine[], style: DrawioStyle): void {
     const ends = { sourcePoint: from, targetPoint: to };
     const points = Object.entries(ends).flatMap(([as, end]) =>
       'id' in end ? [] : [svgElement('mxPoint', { ...end, as })],
@@ -102,7 +102,7 @@ export class DrawioPageWriter {
       ...points,
       offset,
     );
-    this.#add(label, style, { edge: 1, parent: this.#layer, source, target }, geometry);
+    this.#addCell(label, style, { edge: 1, parent: this.#layer, source, target }, geometry);
   }
 
   /**
@@ -136,7 +136,7 @@ export class DrawioPageWriter {
     );
   }
 
-  #add(
+  #addCell(
     label: readonly LabelLine[],
     style: DrawioStyle,
     more: DrawioStyle,

@@ -34,19 +34,19 @@ export interface Collected {
   readonly files: readonly GivenConfig[];
 }
 
-/** Fake hosts in a temporary folder, one subfolder per address. Call `remove` at the end. */
+/** Fake hosts in a temporary folder, one subfolder per address. Call `cleanUp` at the end. */
 export class FolderHosts {
   readonly folder = fs.mkdtempSync(path.join(tmpdir(), 'quorate-hosts-'));
   #processes = 0;
 
   constructor() {
     for (const [name, text] of Object.entries(programs)) {
-      this.put(`bin/${name}`, `#!/bin/sh\n${text}\n`);
+      this.write(`bin/${name}`, `#!/bin/sh\n${text}\n`);
     }
-    this.put('collect.sh', collectScript());
+    this.write('collect.sh', collectScript());
   }
 
-  put(file: string, text: string): void {
+  write(file: string, text: string): void {
     const to = path.join(this.folder, file);
     fs.mkdirSync(path.dirname(to), { recursive: true });
     fs.writeFileSync(to, text, { mode: 0o755 });
@@ -57,23 +57,27 @@ export class FolderHosts {
   }
 
   /** Adds files to a host, and processes by their command lines. */
-  add(address: string, files: Readonly<Record<string, string>>, ...processes: string[]): void {
-    for (const [file, text] of Object.entries(files)) this.put(`hosts/${address}${file}`, text);
+  addToHost(
+    address: string,
+    files: Readonly<Record<string, string>>,
+    ...processes: string[]
+  ): void {
+    for (const [file, text] of Object.entries(files)) this.write(`hosts/${address}${file}`, text);
     for (const line of processes) {
       const at = `hosts/${address}/proc/${(this.#processes += 1)}`;
-      this.put(`${at}/comm`, `${line.split(' ')[0]?.slice(0, 15)}\n`);
-      this.put(`${at}/cmdline`, `${line.replaceAll(' ', '\0')}\0`);
+      this.write(`${at}/comm`, `${line.split(' ')[0]?.slice(0, 15)}\n`);
+      this.write(`${at}/cmdline`, `${line.replaceAll(' ', '\0')}\0`);
     }
   }
 
   edit(address: string, file: string, change: (text: string) => string): void {
     const before = this.read(`hosts/${address}${file}`);
     if (change(before) === before) throw new Error(`This does not change ${file}.`);
-    this.add(address, { [file]: change(before) });
+    this.addToHost(address, { [file]: change(before) });
   }
 
   /** Removes a file or folder of a host, and ends a process. */
-  drop(address: string, file: string | undefined, process?: string): void {
+  removeFromHost(address: string, file: string | undefined, process?: string): void {
     const root = path.join(this.folder, 'hosts', address);
     for (const id of fs.readdirSync(`${root}/proc`).filter((each) => /^\d/.test(each))) {
       const name = fs.readFileSync(`${root}/proc/${id}/comm`, 'utf8').trim();
@@ -86,7 +90,7 @@ export class FolderHosts {
    * Runs `sh` with `words`, and returns its status, its output and the files that it wrote to
    * `running/`.
    */
-  collect(...words: string[]): Collected {
+  runAndCollect(...words: string[]): Collected {
     const { folder } = this;
     const env = { PATH: `${folder}/bin:${process.env['PATH']}`, HOSTS: `${folder}/hosts` };
     const options = { cwd: folder, env, encoding: 'utf8', timeout: 120_000 } as const;
@@ -109,23 +113,23 @@ export class FolderHosts {
     const site = buildSite(complete.index);
     const { files } = buildBundle(design, { language: 'en', complete });
     for (const file of files)
-      if (!file.path.startsWith('hosts/')) this.put(file.path, file.content);
+      if (!file.path.startsWith('hosts/')) this.write(file.path, file.content);
     for (const at of site.hosts) {
       const own = files.flatMap(({ path: file, content }) =>
         file.startsWith(`${at.folder}/etc/`) ? [[file.slice(at.folder.length), content]] : [],
       );
-      this.#start(at, Object.fromEntries(own), complete.index.topology, site);
+      this.#setUpHost(at, Object.fromEntries(own), complete.index.topology, site);
     }
     return site;
   }
 
-  remove(): void {
+  cleanUp(): void {
     fs.rmSync(this.folder, { recursive: true });
   }
 
-  #start(at: SiteHost, files: Record<string, string>, design: Topology, site: Site): void {
+  #setUpHost(at: SiteHost, files: Record<string, string>, design: Topology, site: Site): void {
     const { name, address = name } = at;
-    this.add(address, { ...files, '/proc/sys/kernel/hostname': `${name}\n` }, 'sshd');
+    this.addToHost(address, { ...files, '/proc/sys/kernel/hostname': `${name}\n` }, 'sshd');
     const starts = {
       '/etc/haproxy/haproxy.cfg': 'haproxy -Ws -f /etc/haproxy/haproxy.cfg',
       '/etc/nginx/nginx.conf': 'nginx',
@@ -136,13 +140,13 @@ export class FolderHosts {
       '/etc/kubernetes/kubeadm/kube-vip.yaml': 'kube-vip manager',
     };
     for (const [file, line] of Object.entries(starts))
-      if (file in files) this.add(address, {}, line);
+      if (file in files) this.addToHost(address, {}, line);
     for (const pod of ['kube-vip', 'node-proxy']) {
       const text = files[`/etc/kubernetes/kubeadm/${pod}.yaml`];
       if (text !== undefined)
-        this.add(address, { [`/etc/kubernetes/manifests/${pod}.yaml`]: text });
+        this.addToHost(address, { [`/etc/kubernetes/manifests/${pod}.yaml`]: text });
     }
-    this.add(address, { '/answers/members': memberList(at, design, site) });
+    this.addToHost(address, { '/answers/members': memberList(at, design, site) });
     const init = files['/etc/kubernetes/kubeadm/init.yaml'];
     if (init === undefined) return;
     const config = parseAllDocuments(init)[1]?.toJS() as ClusterConfiguration & {
@@ -154,11 +158,15 @@ export class FolderHosts {
       const containers = [{ command, image: `registry.k8s.io/${program}:${tag}`, name: program }];
       const metadata = { labels: { component: program, tier: 'control-plane' }, name: program };
       const pod = { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } };
-      this.add(address, { [`/etc/kubernetes/manifests/${program}.yaml`]: toYaml(pod) }, program);
+      this.addToHost(
+        address,
+        { [`/etc/kubernetes/manifests/${program}.yaml`]: toYaml(pod) },
+        program,
+      );
     }
     const data = { ClusterConfiguration: toYaml({ ...config, dns: {}, proxy: {} }) };
     const metadata = { name: 'kubeadm-config' };
-    this.add(address, {
+    this.addToHost(address, {
       '/etc/kubernetes/admin.conf': 'users:\n- user:\n    client-key-data: a2V5\n',
       '/answers/kubeadm-config': toYaml({ apiVersion: 'v1', data, kind: 'ConfigMap', metadata }),
       '/answers/nodes': nodeList(design, site),

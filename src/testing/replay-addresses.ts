@@ -20,7 +20,7 @@ export class OwnAddresses {
    * Applies a manual task that adds or removes a host address. If it adds one, returns the old and
    * the new address.
    */
-  followTask({ text }: StepText): readonly [first: string, second: string] | undefined {
+  applyManualTask({ text }: StepText): readonly [first: string, second: string] | undefined {
     const said = renderMessage(text, 'en');
     this.#present.delete(/^Remove (\S+) from the network settings/.exec(said)?.[1] ?? '');
     const [, second, first] = /^Add (\S+) to the network .* Keep (\S+) for now/.exec(said) ?? [];

@@ -61,7 +61,7 @@ const values: readonly { readonly sets: RegExp; readonly asks: RegExp }[] = [
 export class Settings {
   readonly #known = new Map<string, string>();
 
-  run(host: string, command: string): void {
+  applyCommand(host: string, command: string): void {
     for (const [at, { sets }] of values.entries()) {
       const [, value] = sets.exec(command) ?? [];
       if (value !== undefined) this.#known.set(`${host} ${at}`, value);
@@ -70,7 +70,7 @@ export class Settings {
     if (kubelet !== undefined) this.#known.set(`${host} kubelet`, kubelet);
   }
 
-  answers(host: string, command: string): boolean {
+  passesCheck(host: string, command: string): boolean {
     return values.every(({ asks }, at) => {
       const [found, wanted] = asks.exec(command) ?? [];
       const known = this.#known.get(`${host} ${at}`);
@@ -78,7 +78,7 @@ export class Settings {
     });
   }
 
-  kubelet(host: string): string | undefined {
+  kubeletVersionOn(host: string): string | undefined {
     return this.#known.get(`${host} kubelet`);
   }
 }
@@ -115,7 +115,7 @@ function passesLocally(line: string, hosts: readonly string[], { programs }: Rep
   const [, vip, count] = /address show to ([^']+)'.* -eq (\d) /.exec(line) ?? [];
   if (vip === undefined) return true;
   const isHeld = hosts.some((host) => {
-    const { keepalived = '', kubeVip } = programs.on(host);
+    const { keepalived = '', kubeVip } = programs.programsOn(host);
     return [...keepalived.split(','), kubeVip].includes(vip);
   });
   return isHeld === (count === '1');
@@ -139,15 +139,17 @@ function passesOnHost(host: string, command: string, state: ReplayState): boolea
     [
       /--no-headers ([^|]+) \|.* Ready\.\* v(\d+\.\d+)/,
       (names, version) =>
-        names.split(' ').every((name) => settings.kubelet(hostOfNode(name) ?? '') === version),
+        names
+          .split(' ')
+          .every((name) => settings.kubeletVersionOn(hostOfNode(name) ?? '') === version),
     ],
     [/address show to (\S+) \| grep -q inet/, (address) => state.own.has(address)],
-    [/8404\/alive/, () => programs.on(host).balancer !== undefined],
-    [/ActiveState (?:haproxy|nginx)/, () => programs.on(host).balancer === undefined],
-    [/ls \S+kube-vip\.yaml/, () => programs.on(host).kubeVip !== undefined],
-    [/is-active keepalived/, () => programs.on(host).keepalived !== undefined],
-    [/\[ ! -e \S+node-proxy\.yaml/, () => programs.on(host).proxy !== true],
-    [/https:\/\/127\.0\.0\.1:\d+\/readyz/, () => programs.on(host).proxy === true],
+    [/8404\/alive/, () => programs.programsOn(host).balancer !== undefined],
+    [/ActiveState (?:haproxy|nginx)/, () => programs.programsOn(host).balancer === undefined],
+    [/ls \S+kube-vip\.yaml/, () => programs.programsOn(host).kubeVip !== undefined],
+    [/is-active keepalived/, () => programs.programsOn(host).keepalived !== undefined],
+    [/\[ ! -e \S+node-proxy\.yaml/, () => programs.programsOn(host).proxy !== true],
+    [/https:\/\/127\.0\.0\.1:\d+\/readyz/, () => programs.programsOn(host).proxy === true],
     [/-check(?:host|ip) (\S+)/, (name) => nodes.get(host)?.names.has(name) === true],
     [
       /server: https:\/\/([^']+)'\S* \/etc\/kubernetes\/(\w+\.conf)/,
@@ -155,7 +157,7 @@ function passesOnHost(host: string, command: string, state: ReplayState): boolea
     ],
   ];
   return (
-    settings.answers(host, command) &&
+    settings.passesCheck(host, command) &&
     rules.every(([pattern, passes]) => {
       const [found, first = '', second = ''] = pattern.exec(command) ?? [];
       return found === undefined || passes(first, second);

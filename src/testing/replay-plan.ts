@@ -34,11 +34,11 @@ export function replayPlan(from: Topology, plan: ChangePlan): string[] {
   return [
     ...steps.flatMap((step, at) => {
       const before = steps[at - 1]?.topology ?? from;
-      return replay.run(step, before, folders).map((need) => `${step.title.text.en}: ${need}`);
+      return replay.runStep(step, before, folders).map((need) => `${step.title.text.en}: ${need}`);
     }),
     ...(steps.length === 0
       ? []
-      : replay.end(installedState(goal)).map((need) => `At the end: ${need}`)),
+      : replay.checkFinalState(installedState(goal)).map((need) => `At the end: ${need}`)),
   ];
 }
 
@@ -87,25 +87,26 @@ class Replay {
     this.#dns = [this.#kubeadm, installedState(goal)].map(({ site }) => site.endpoint);
     const { site, sans } = this.#kubeadm;
     for (const at of [...site.controlPlanes, ...site.workers]) {
-      this.#join(from, at, sans, at.controlPlane !== undefined);
+      this.#addNode(from, at, sans, at.controlPlane !== undefined);
     }
   }
 
-  run(step: ChangeStep, before: Topology, folders: ReadonlyMap<string, Installed>): string[] {
+  runStep(step: ChangeStep, before: Topology, folders: ReadonlyMap<string, Installed>): string[] {
     const unmet: string[] = [];
     const need: ReplayNeed = (isMet, what) => {
       if (!isMet) unmet.push(what);
     };
     const { topology } = step;
     // A VIP handover starts the new endpoint first, so its commands see the design after the step.
-    const answering = this.#answers(step.kind === 'hand-over-vip' ? topology : before);
+    const answering = this.#apiProbeFor(step.kind === 'hand-over-vip' ? topology : before);
     const moment: Moment = { need, answering, folders, topology };
-    const failingChecks = (): string[] => failingLines(linesOf(step.check), this.#state(folders));
+    const failingChecks = (): string[] =>
+      failingLines(linesOf(step.check), this.#currentState(folders));
     need(linesOf(step.check).length > 0, 'its check has commands');
     need(step.looks === true || failingChecks().length > 0, 'its check fails before it');
     for (const item of step.run) {
-      const renumbered = 'byHand' in item && this.#own.followTask(item);
-      if (renumbered) this.#programs.renumber(...renumbered);
+      const renumbered = 'byHand' in item && this.#own.applyManualTask(item);
+      if (renumbered) this.#programs.changeAddress(...renumbered);
       for (const line of linesOf([item])) this.#runLine(line, moment);
       for (const vip of this.#programs.startedVips()) {
         need(!this.#own.has(vip), `no host has ${vip} as its own address`);
@@ -113,7 +114,7 @@ class Replay {
     }
     for (const line of failingChecks()) need(false, `its check passes: ${line}`);
     this.#programs.checkVips(need);
-    const after = this.#answers(step.topology);
+    const after = this.#apiProbeFor(step.topology);
     for (const { name, own, servers, isListed } of this.#nodes.values()) {
       if (!isListed) continue;
       for (const [file, server] of Object.entries(servers)) {
@@ -124,12 +125,12 @@ class Replay {
   }
 
   /** Returns the ways in which the final state differs from the design `goal`. */
-  end(goal: Installed): string[] {
+  checkFinalState(goal: Installed): string[] {
     const unmet: string[] = [];
     const need: ReplayNeed = (isMet, what) => {
       if (!isMet) unmet.push(what);
     };
-    this.#programs.check(goal, need);
+    this.#programs.checkFinalState(goal, need);
     const { controlPlanes, loadBalancers, workers } = goal.site;
     const mastersIn = ({ site }: Installed): string =>
       site.controlPlanes.map(addressOf).toSorted().join();
@@ -153,7 +154,7 @@ class Replay {
     return unmet;
   }
 
-  #state(folders: ReadonlyMap<string, Installed>): ReplayState {
+  #currentState(folders: ReadonlyMap<string, Installed>): ReplayState {
     return {
       address: (name) => this.#addresses.get(name) ?? name,
       own: this.#own,
@@ -165,7 +166,7 @@ class Replay {
   }
 
   /** Whether the API of a design answers at `host:port`. */
-  #answers(topology: Topology): (server: string) => boolean {
+  #apiProbeFor(topology: Topology): (server: string) => boolean {
     const open = apiAddressesOf(topology);
     return (server) => {
       const [, host, port] = /^(.*):(\d+)$/.exec(server) ?? [];
@@ -198,7 +199,8 @@ class Replay {
       this.#joinThrough(address(through), address(name), role === undefined, moment);
     }
     this.#changeMembers(line, need);
-    for (const { name, command } of remoteCommands(line)) this.#run(address(name), command, moment);
+    for (const { name, command } of remoteCommands(line))
+      this.#runCommand(address(name), command, moment);
   }
 
   #joinThrough(through: string, next: string, isMaster: boolean, moment: Moment): void {
@@ -214,8 +216,8 @@ class Replay {
       this.#requireInCertificates(serverOf(site), need);
     }
     const at = installedState(topology).site.hosts.find((each) => addressOf(each) === next);
-    if (at !== undefined) this.#join(topology, at, this.#kubeadm.sans, isMaster);
-    this.#programs.join(next, this.#kubeadm, isMaster, need);
+    if (at !== undefined) this.#addNode(topology, at, this.#kubeadm.sans, isMaster);
+    this.#programs.joinNode(next, this.#kubeadm, isMaster, need);
     if (isMaster) this.#programs.startKubeVip(next);
   }
 
@@ -227,7 +229,7 @@ class Replay {
   }
 
   /** Simulates a command on one host, or on all workers. */
-  #run(host: string, command: string, moment: Moment): void {
+  #runCommand(host: string, command: string, moment: Moment): void {
     const { need } = moment;
     const node = this.#nodes.get(host);
     if (/^\S+\/install\.sh$/.test(command)) {
@@ -245,8 +247,8 @@ class Replay {
     if (names !== undefined && node !== undefined) {
       node.names = new Set([...node.names, ...names.split(',')]);
     }
-    this.#changeServers(host, command, moment);
-    this.#settings.run(host, command);
+    this.#changeServerUrls(host, command, moment);
+    this.#settings.applyCommand(host, command);
     const nodeNamed = (name: string | undefined): ReplayNode | undefined =>
       [...this.#nodes.values()].find((each) => each.name === name);
     const drained = nodeNamed(/ drain .*=10m ([^\s';]+)/.exec(command)?.[1]);
@@ -266,7 +268,7 @@ class Replay {
     if (command.includes('kubeadm reset')) {
       need(node !== undefined, `${host} is a node`);
       need(node?.isDrained === true && !node.isListed, `${host} has no pods any more`);
-      this.#programs.reset(host, command, need);
+      this.#programs.resetNode(host, command, need);
       this.#nodes.delete(host);
     }
     this.#programs.run(host, command, need);
@@ -280,7 +282,7 @@ class Replay {
   }
 
   /** Simulates a `sed` command that changes the server URL in kubeconfigs. */
-  #changeServers(host: string, command: string, { need, answering }: Moment): void {
+  #changeServerUrls(host: string, command: string, { need, answering }: Moment): void {
     const [, old = '', wanted = '', confs = ''] =
       /sed -i \S*s#https:\/\/(\S+?)#https:\/\/(\S+?)#\S* (.+?) &&/.exec(command) ?? [];
     if (wanted === '') return;
@@ -300,7 +302,7 @@ class Replay {
   }
 
   /** Adds a node with the kubeconfigs and certificate names that kubeadm would give it. */
-  #join({ cluster }: Topology, at: SiteHost, sans: readonly string[], isMaster: boolean): void {
+  #addNode({ cluster }: Topology, at: SiteHost, sans: readonly string[], isMaster: boolean): void {
     const front = serverOf(this.#kubeadm.site);
     const own = `${urlHost(at.address ?? at.name)}:${cluster.apiServerPort}`;
     this.#nodes.set(addressOf(at), {

@@ -46,7 +46,7 @@ export const networkTeamExporter: Exporter = {
     const names = context.index.topology.endpoints.filter(isCheckedName);
     if (balancers.length + names.length === 0) return { files: [], notes: [] };
     const orders = [
-      balancers.map((balancer) => new Page(context, balancer).parts()),
+      balancers.map((balancer) => new Page(context, balancer).buildSections()),
       names.map((name) => checkedNameRequest(context, name)),
     ];
     const content = printMarkdown(
@@ -120,7 +120,7 @@ class Page {
     });
   }
 
-  parts(): BlockPart {
+  buildSections(): BlockPart {
     const { id, name, devices, siteFailover } = this.#balancer;
     const isOpen = unknownFailovers(this.#context.index).some(({ element }) => element === id);
     const failover =
@@ -130,7 +130,7 @@ class Page {
       heading(1, message(texts.title, { name })),
       message(texts.intro, { name, cluster: clusterName }),
       heading(2, texts.server),
-      this.#settings(this.#server()),
+      this.#settingsTable(this.#virtualServerRows()),
       ...(devices.length === 0
         ? []
         : [
@@ -142,26 +142,26 @@ class Page {
           ]),
       failover && [heading(2, texts.sites), failover],
       heading(2, texts.pool),
-      this.#pool(),
+      this.#poolTable(),
       heading(2, texts.check),
-      this.#check(),
+      this.#healthCheckSection(),
       heading(2, texts.firewalls),
-      this.#firewalls(),
+      this.#firewallTable(),
       heading(2, texts.itself),
-      this.#isReachedByFile() ? texts.hostsFile : texts.through,
+      this.#usesHostsFile() ? texts.hostsFile : texts.through,
       heading(2, texts.tests),
-      this.#tests(),
+      this.#testSection(),
     ];
   }
 
-  #check(): BlockPart {
+  #healthCheckSection(): BlockPart {
     const { cluster } = this.#context.index.topology;
     const { request, status, login, interval, timeout, fall, rise } = requirementsFor(usualTimes);
     const asksReadyz = answersReadyz(cluster) === true;
     const ports = furtherPortNames(this.#context.index).map((port) => inlineCode(port));
     const rows = [...(asksReadyz ? [request, status, login] : []), interval, timeout, fall, rise];
     return [
-      this.#settings([
+      this.#settingsTable([
         ...(asksReadyz ? [] : [[request.label, texts.connection] as const]),
         ...rows.map(({ label, value }) => [label, value] as const),
       ]),
@@ -173,7 +173,7 @@ class Page {
     ];
   }
 
-  #server(): readonly (readonly [Localized, Inline])[] {
+  #virtualServerRows(): readonly (readonly [Localized, Inline])[] {
     const { address, port } = this.#balancer;
     const { host } = this.#context.site.endpoint;
     const name = host === undefined ? undefined : dnsName(host);
@@ -187,7 +187,7 @@ class Page {
     ];
   }
 
-  #pool(): BlockPart {
+  #poolTable(): BlockPart {
     if (this.#members.length === 0) return texts.noMembers;
     const hasStandby = this.#members.some(({ isStandby }) => isStandby);
     return tableBlock(
@@ -202,7 +202,7 @@ class Page {
     );
   }
 
-  #firewalls(): Block {
+  #firewallTable(): Block {
     const { address, port, sourceAddresses, name } = this.#balancer;
     const sources = networksOf(sourceAddresses);
     const front = address.trim() === '' ? name : address.trim();
@@ -222,7 +222,7 @@ class Page {
     );
   }
 
-  #tests(): BlockPart {
+  #testSection(): BlockPart {
     const { host } = this.#context.site.endpoint;
     const { address, port } = this.#balancer;
     const url = `https://${urlHost(host ?? (address.trim() || 'ADDRESS'))}:${port}/readyz`;
@@ -242,11 +242,11 @@ class Page {
     ];
   }
 
-  #isReachedByFile(): boolean {
+  #usesHostsFile(): boolean {
     return reachesItself(this.#context.index.topology.cluster, this.#balancer);
   }
 
-  #settings(rows: readonly (readonly [Localized, Inline])[]): Block {
+  #settingsTable(rows: readonly (readonly [Localized, Inline])[]): Block {
     return tableBlock([texts.setting, texts.value], rows);
   }
 

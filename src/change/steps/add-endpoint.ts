@@ -42,7 +42,7 @@ export function planAddEndpoint(
   // On a master that this plan has added, join.sh has already started kube-vip.
   const hasJoined = (at: SiteHost): boolean =>
     draft.steps.some(({ kind, hosts }) => kind === 'add-master' && hosts.includes(at.host.id));
-  draft.installed.start(
+  draft.installed.recordStart(
     'kube-vip',
     holders.map((at) => at.host.id),
   );

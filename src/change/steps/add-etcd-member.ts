@@ -49,8 +49,8 @@ export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: T
     folder: draft.folderOf(files),
     whenInstalled: [...allowMemberOnMasters(draft, at), ...allowMastersOnMember(draft, at)],
   });
-  draft.installed.install(files, [member.host]);
-  draft.installed.start('etcd', [member.host]);
+  draft.installed.recordInstall(files, [member.host]);
+  draft.installed.recordStart('etcd', [member.host]);
   draft.add({
     kind: 'add-etcd-member',
     title: message({ en: 'Add etcd member {name}' }, { name }),
@@ -95,5 +95,5 @@ function allowMastersOnMember(draft: PlanDraft, at: SiteHost): PlanItem[] {
 
 function stackedMemberHosts(draft: PlanDraft): SiteHost[] {
   const hosts = draft.index.etcdMembers.filter(({ id }) => draft.pods.has(id));
-  return hosts.flatMap(({ host }) => (draft.isDead(host) ? [] : (draft.at(host) ?? [])));
+  return hosts.flatMap(({ host }) => (draft.isDead(host) ? [] : (draft.siteHostOf(host) ?? [])));
 }

@@ -34,7 +34,7 @@ export function planAddLoadBalancer(
     partner: partnerIn(draft, vips),
     folder: draft.folderOf(files),
   });
-  draft.installed.install(files, [balancer.host]);
+  draft.installed.recordInstall(files, [balancer.host]);
   draft.add({
     kind: 'add-load-balancer',
     title: balancerTitle({ en: 'Add' }, balancer, at),

@@ -33,7 +33,7 @@ export function planAddWorkers(
   const joins = hosts.map((at) =>
     joinNode({ at, through, etcd: hasEtcdService(draft, at) ? 'service' : 'none', folder }),
   );
-  draft.installed.install(
+  draft.installed.recordInstall(
     files,
     hosts.map(({ host }) => host.id),
   );

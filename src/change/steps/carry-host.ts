@@ -27,7 +27,7 @@ export function planRelocation(draft: PlanDraft, hosts: readonly Host[]): void {
   };
   const components = hosts.flatMap(({ id }) => draft.index.componentsOnHost.get(id) ?? []);
   const ids = components.map(({ id }) => id);
-  const machines = hosts.flatMap(({ id }) => draft.at(id) ?? []);
+  const machines = hosts.flatMap(({ id }) => draft.siteHostOf(id) ?? []);
   const [first] = machines;
   if (first === undefined || components.length === 0) {
     draft.adoptUnplannedChanges(after);

@@ -49,7 +49,7 @@ export function handOverVip(
   const former = before.filter(
     ({ host }) => oldAddress !== address || holders.every((at) => at.host.id !== host.id),
   );
-  draft.installed.start(
+  draft.installed.recordStart(
     'kube-vip',
     holders.map(({ host }) => host.id),
   );

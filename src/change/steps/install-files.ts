@@ -174,7 +174,7 @@ export function planInstallation(
   // flags that were set by hand.
   const master = hosts.find(
     ({ host }) =>
-      draft.at(host.id)?.controlPlane !== undefined &&
+      draft.siteHostOf(host.id)?.controlPlane !== undefined &&
       draft.installed.changesClusterConfiguration(files, host.id),
   );
   // `unpinned` are the nodes that switch to a DNS name with health checks. They lose the API's line
@@ -188,7 +188,7 @@ export function planInstallation(
   );
   const living = unpinned.length === 0 ? undefined : livingMaster(draft);
   const password = providePassword(draft, updates);
-  draft.installed.install(
+  draft.installed.recordInstall(
     files,
     hosts.map(({ host }) => host.id),
   );
@@ -275,7 +275,7 @@ export function withPreparation(
   files: Topology,
   run: readonly PlanItem[],
 ): readonly PlanItem[] {
-  const existing = draft.at(host.id);
+  const existing = draft.siteHostOf(host.id);
   if (existing === undefined) return run;
   const folder = draft.folderOf(files);
   return [

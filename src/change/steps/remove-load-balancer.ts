@@ -13,7 +13,7 @@ import { apiStillResponds } from './api-responds.ts';
 
 export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): void {
   const after = withoutElements(draft.now, draft.goal, [balancer.id]);
-  const at = draft.at(balancer.host);
+  const at = draft.siteHostOf(balancer.host);
   if (at === undefined) {
     draft.adoptUnplannedChanges(after);
     return;

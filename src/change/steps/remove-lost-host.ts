@@ -18,7 +18,7 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
   const components = draft.index.componentsOnHost.get(host.id) ?? [];
   const ids = components.map(({ id }) => id);
   const after = withoutElements(draft.now, draft.goal, [...ids, host.id]);
-  const at = draft.at(host.id);
+  const at = draft.siteHostOf(host.id);
   const through = livingMaster(draft, ids);
   const other = livingMember(draft, ids);
   const members = components.flatMap((component) =>

@@ -27,7 +27,7 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
   const member = beside.find((component) => component.kind === 'etcd');
   const ids = beside.map(({ id }) => id);
   const after = withoutElements(draft.now, draft.goal, ids);
-  const at = draft.at(master.host);
+  const at = draft.siteHostOf(master.host);
   const through = livingMaster(draft, ids);
   const leaving = member && runningMember(draft, member);
   const other = livingMember(draft, ids);

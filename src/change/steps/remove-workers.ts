@@ -22,7 +22,7 @@ export function removeWorkers(
   );
   const through = livingMaster(draft);
   const hosts = [...new Set(workers.map(({ host }) => host))].flatMap((host) => {
-    const at = draft.at(host);
+    const at = draft.siteHostOf(host);
     return at === undefined || at.controlPlane !== undefined ? [] : [at];
   });
   if (through === undefined || hosts.length === 0) {

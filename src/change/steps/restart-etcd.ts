@@ -18,7 +18,7 @@ export function restartEtcd(draft: PlanDraft): void {
   );
   if (through === undefined || members.length === 0) return;
   const hosts = members.map(({ at }) => at);
-  draft.installed.start(
+  draft.installed.recordStart(
     'etcd',
     hosts.map(({ host }) => host.id),
   );

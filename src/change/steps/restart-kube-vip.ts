@@ -21,7 +21,7 @@ export function restartKubeVip(draft: PlanDraft): void {
   const isHeld = heldAddresses(draft.index, draft.site)
     .filter(({ holders }) => holders.some(({ host }) => hosts.includes(host.id)))
     .map((each) => untilHeldBy(1, each));
-  draft.installed.start('kube-vip', hosts);
+  draft.installed.recordStart('kube-vip', hosts);
   draft.add({
     kind: 'restart-kube-vip',
     title: message({ en: 'Restart kube-vip with its new settings' }),

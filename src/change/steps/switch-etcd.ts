@@ -28,7 +28,7 @@ export function switchEtcd(draft: PlanDraft, after: Topology): void {
   const urls = draft.index.etcdMembers
     .filter(({ id }) => staying.has(id))
     .map(({ host }) => {
-      const at = draft.at(host);
+      const at = draft.siteHostOf(host);
       return `https://${urlHost(at?.address ?? at?.name ?? host)}:2379`;
     });
   if (masters.length === 0 || urls.length === 0) {

@@ -37,13 +37,15 @@ export function describeChanges(
     }
     if (change.of === 'setting') {
       const { part, fields } = change.setting;
-      const values = fields.flatMap((field) => describer.fields(part, field));
-      return { ...plain, name: describer.settings(change.setting).title, values };
+      const values = fields.flatMap((field) => describer.describeProperty(part, field));
+      return { ...plain, name: describer.describeSettings(change.setting).title, values };
     }
     if (change.of === 'scenario' || change.of === 'note') {
       const isNote = change.of === 'note';
-      const told = isNote ? describer.note(change.note) : describer.scenario(change.scenario);
-      const values = isNote ? describer.noteValues(change.note) : [];
+      const told = isNote
+        ? describer.describeNote(change.note)
+        : describer.describeScenario(change.scenario);
+      const values = isNote ? describer.noteValueChanges(change.note) : [];
       const event = { added: texts.isNew, removed: texts.isRemoved }[told.change as string];
       if (values.length > 0) return { ...plain, name: told.title, values };
       return { ...plain, name: told.title, event: message(event ?? texts.isChanged) };
@@ -53,9 +55,10 @@ export function describeChanges(
     return {
       ...plain,
       id: first.id,
-      name: typeof name === 'string' && name ? verbatim(name) : describer.element(first).title,
+      name:
+        typeof name === 'string' && name ? verbatim(name) : describer.describeElement(first).title,
       event: addedOrRemovedLabel(first, others, first.after === null ? before : after),
-      values: describer.values(first),
+      values: describer.valueChanges(first),
     };
   });
 }

@@ -91,13 +91,13 @@ export function describeDiff(
   after: Topology,
 ): readonly ChangeDescription[] {
   const teller = new DiffDescriber(before, after);
-  const told = diff.elements.map((change) => teller.element(change));
+  const told = diff.elements.map((change) => teller.describeElement(change));
   return [
     ...told.filter(({ group }) => group === 'elements'),
     ...told.filter(({ group }) => group === 'links'),
-    ...diff.settings.map((change) => teller.settings(change)),
-    ...diff.scenarios.map((change) => teller.scenario(change)),
-    ...diff.notes.map((change) => teller.note(change)),
+    ...diff.settings.map((change) => teller.describeSettings(change)),
+    ...diff.scenarios.map((change) => teller.describeScenario(change)),
+    ...diff.notes.map((change) => teller.describeNote(change)),
   ];
 }
 
@@ -121,7 +121,13 @@ export class DiffDescriber {
    * The changed location and properties of an element. A location is shown by name, without its
    * kind.
    */
-  values({ collection, before, after, place, fields }: ElementChange): readonly ValueChange[] {
+  valueChanges({
+    collection,
+    before,
+    after,
+    place,
+    fields,
+  }: ElementChange): readonly ValueChange[] {
     const element = after ?? before;
     const owner = element === null ? '' : ownerOf(collection, element);
     const locationName = (names: ReadonlyMap<string, TopologyElement>, id: string | null) =>
@@ -131,10 +137,13 @@ export class DiffDescriber {
       before: locationName(this.#before, place.from),
       after: locationName(this.#after, place.to),
     };
-    return [...(moved ? [moved] : []), ...fields.flatMap((field) => this.fields(owner, field))];
+    return [
+      ...(moved ? [moved] : []),
+      ...fields.flatMap((field) => this.describeProperty(owner, field)),
+    ];
   }
 
-  element({
+  describeElement({
     id,
     collection,
     change,
@@ -152,8 +161,8 @@ export class DiffDescriber {
         ? []
         : [
             message(texts.place, {
-              from: this.#place(this.#before, place.from),
-              to: this.#place(this.#after, place.to),
+              from: this.#describeLocation(this.#before, place.from),
+              to: this.#describeLocation(this.#after, place.to),
             }),
           ];
     return {
@@ -163,12 +172,12 @@ export class DiffDescriber {
       title: element === null ? verbatim(id) : titleOf(collection, element, names, cluster),
       details: [
         ...moved,
-        ...fields.flatMap((field) => this.fields(owner, field)).map(formatChange),
+        ...fields.flatMap((field) => this.describeProperty(owner, field)).map(formatChange),
       ],
     };
   }
 
-  settings({ part, fields }: SettingsChange): ChangeDescription {
+  describeSettings({ part, fields }: SettingsChange): ChangeDescription {
     const names: Readonly<Record<string, Localized>> = partNames;
     const title = Object.hasOwn(names, part) ? names[part] : undefined;
     return {
@@ -176,11 +185,11 @@ export class DiffDescriber {
       group: 'settings',
       change: 'changed',
       title: title === undefined ? verbatim(part) : message(title),
-      details: fields.flatMap((field) => this.fields(part, field)).map(formatChange),
+      details: fields.flatMap((field) => this.describeProperty(part, field)).map(formatChange),
     };
   }
 
-  scenario({ id, change, before, after }: ScenarioChange): ChangeDescription {
+  describeScenario({ id, change, before, after }: ScenarioChange): ChangeDescription {
     const renamed = before !== null && after !== null && before.name !== after.name;
     return {
       id,
@@ -190,14 +199,18 @@ export class DiffDescriber {
       details: renamed
         ? [
             formatChange(
-              this.#field('metadata', { field: 'name', before: before.name, after: after.name }),
+              this.#describeField('metadata', {
+                field: 'name',
+                before: before.name,
+                after: after.name,
+              }),
             ),
           ]
         : [],
     };
   }
 
-  note(change: NoteChange): ChangeDescription {
+  describeNote(change: NoteChange): ChangeDescription {
     const { id, before, after } = change;
     const { text = '', on } = after ?? before ?? {};
     const data = { text: clipValue(plainText(text), longestNote) };
@@ -210,7 +223,7 @@ export class DiffDescriber {
         on === undefined || change.change === 'moved'
           ? message(texts.note, data)
           : message(texts.noteOn, { ...data, name: nameAmong(names, on) }),
-      details: this.noteValues(change).map((value) =>
+      details: this.noteValueChanges(change).map((value) =>
         value.field === null
           ? message(texts.place, { from: value.before, to: value.after })
           : formatChange(value),
@@ -219,7 +232,7 @@ export class DiffDescriber {
   }
 
   /** The changed owner and text of a note. */
-  noteValues({ before, after }: NoteChange): readonly ValueChange[] {
+  noteValueChanges({ before, after }: NoteChange): readonly ValueChange[] {
     if (before === null || after === null) return [];
     const [from, to] = [
       before.on === undefined ? texts.design : nameAmong(this.#before, before.on),
@@ -238,7 +251,7 @@ export class DiffDescriber {
    * Describes one changed property. A list of devices or of kept kubeadm fields gives one entry per
    * changed item.
    */
-  fields(owner: string, change: FieldChange): readonly ValueChange[] {
+  describeProperty(owner: string, change: FieldChange): readonly ValueChange[] {
     if (owner === 'external-lb' && change.field === 'devices') {
       const told = deviceChanges(change, (side, id) => {
         if (id === undefined) return texts.nowhere;
@@ -248,7 +261,7 @@ export class DiffDescriber {
     }
     if (owner === 'checks' && change.field === 'profile') {
       // A custom `goal` overrides the profile, so the text mentions that goal too.
-      const told = this.#field(owner, change);
+      const told = this.#describeField(owner, change);
       const profileLabel = (side: 'before' | 'after'): MessageValue => {
         const { goal, profile } = this.#checks[side];
         return goal === undefined ? told[side] : message(texts.ownGoal, { profile });
@@ -256,7 +269,7 @@ export class DiffDescriber {
       return [{ ...told, before: profileLabel('before'), after: profileLabel('after') }];
     }
     if (propertyOf(owner, change.field)?.control !== 'kept-fields') {
-      return [this.#field(owner, change)];
+      return [this.#describeField(owner, change)];
     }
     const [before, after] = [change.before, change.after].map(
       (fields) =>
@@ -264,11 +277,11 @@ export class DiffDescriber {
     );
     return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])].flatMap((field) => {
       const [was, is] = [before?.get(field), after?.get(field)];
-      return was === is ? [] : [this.#field('kubeadm', { field, before: was, after: is })];
+      return was === is ? [] : [this.#describeField('kubeadm', { field, before: was, after: is })];
     });
   }
 
-  #field(owner: string, { field, before, after }: FieldChange): ValueChange {
+  #describeField(owner: string, { field, before, after }: FieldChange): ValueChange {
     const property = propertyOf(owner, field);
     const usual = property && properties[owner as PropertyOwner].usual[field];
     // Show a missing value as “not set” if the property has a real choice called “none”.
@@ -294,7 +307,7 @@ export class DiffDescriber {
     };
   }
 
-  #place(names: ReadonlyMap<string, TopologyElement>, id: string | null): Message {
+  #describeLocation(names: ReadonlyMap<string, TopologyElement>, id: string | null): Message {
     if (id === null) return message(texts.nowhere);
     const element = names.get(id);
     if (element === undefined) return verbatim(id);

@@ -83,18 +83,18 @@ class Builder extends ElementRows {
     this.#addEndpoints();
     this.#addDevices(domainIds);
     this.#addForwarding();
-    this.#addStorage(clusterIds);
+    this.#linkMastersToEtcd(clusterIds);
     return {
       name,
-      topology: this.#topology(),
+      topology: this.#buildTopology(),
       elements: this.elements,
       shapes: reviewOf(this.#recognised, this.#elementsByShape),
-      notes: this.#notes.all(),
-      kept: this.#notes.kept(),
+      notes: this.#notes.allNotes(),
+      kept: this.#notes.unimportedTexts(),
     };
   }
 
-  #topology(): Topology {
+  #buildTopology(): Topology {
     const endpoint = this.#recognised.apiName?.name;
     const { installer } = this.#recognised.drawing.original.flowchart;
     const cloud = commonProviderOf(this.rows.endpoints);
@@ -123,7 +123,7 @@ class Builder extends ElementRows {
       ...(endpoint === undefined ? (['endpoint'] as const) : []),
       ...undrawnFacts(
         topology,
-        this.#recognised.parts.filter((part) => !this.#statedOf(part)),
+        this.#recognised.parts.filter((part) => !this.#statedFactsOf(part)),
         this.#recognised,
       ),
     ];
@@ -136,7 +136,13 @@ class Builder extends ElementRows {
   }
 
   /** @param shape the shape of the element. Undefined if the diagram only implies it */
-  #add(id: string, name: string, readAs: string, evidence: Message, shape?: string): void {
+  #recordElement(
+    id: string,
+    name: string,
+    readAs: string,
+    evidence: Message,
+    shape?: string,
+  ): void {
     const { drawing } = this.#recognised;
     const reading = shape === undefined ? undefined : readingOf(drawing, shape);
     const known =
@@ -156,9 +162,9 @@ class Builder extends ElementRows {
     else ids.push(id);
   }
 
-  #addPart(part: DiagramPart, id: string, readAs: string): void {
+  #recordPart(part: DiagramPart, id: string, readAs: string): void {
     const [first, ...others] = part.shapes;
-    this.#add(id, this.#recognised.names.of(part), readAs, part.evidence, first);
+    this.#recordElement(id, this.#recognised.names.of(part), readAs, part.evidence, first);
     for (const shape of others) {
       const origin = originOf(this.#recognised.drawing, shape);
       const ids = this.#elementsByShape.get(origin) ?? [];
@@ -178,7 +184,13 @@ class Builder extends ElementRows {
         name,
         ...(parentId === undefined ? {} : { parent: parentId }),
       });
-      this.#add(id, name, kind, readingOf(this.#recognised.drawing, box.id).evidence, box.id);
+      this.#recordElement(
+        id,
+        name,
+        kind,
+        readingOf(this.#recognised.drawing, box.id).evidence,
+        box.id,
+      );
     }
     return ids;
   }
@@ -193,7 +205,7 @@ class Builder extends ElementRows {
         addresses: [...host.addresses],
         ...(domain === undefined ? {} : { failureDomain: domain }),
       });
-      this.#add(id, host.name, 'host', host.evidence, host.box?.id);
+      this.#recordElement(id, host.name, 'host', host.evidence, host.box?.id);
       for (const part of host.parts) this.#addComponent(part, host, id);
     }
   }
@@ -201,10 +213,10 @@ class Builder extends ElementRows {
   #addComponent(part: DiagramPart, { parts }: DrawnHost, host: string): void {
     const id = this.#idOf(part);
     const name = this.#recognised.names.of(part);
-    this.#addPart(part, id, part.kind);
+    this.#recordPart(part, id, part.kind);
     switch (part.kind) {
       case 'load-balancer': {
-        const stated = this.#statedOf(part)?.settings;
+        const stated = this.#statedFactsOf(part)?.settings;
         const software =
           loadBalancerSoftware.find((each) => each === stated?.['software']) ??
           this.#notes.softwareOf(part);
@@ -224,7 +236,7 @@ class Builder extends ElementRows {
           ...(onMaster ? { port: 8443 } : {}),
           ...stated,
         });
-        if (onMaster && stated?.['port'] === undefined) this.#notes.sharesPort(part);
+        if (onMaster && stated?.['port'] === undefined) this.#notes.noteBalancerOnMaster(part);
         break;
       }
       case 'control-plane':
@@ -244,7 +256,7 @@ class Builder extends ElementRows {
     return rank < 0 ? 100 : Math.max(1, 110 - 10 * rank);
   }
 
-  #statedOf(part: DiagramPart): StatedFacts | undefined {
+  #statedFactsOf(part: DiagramPart): StatedFacts | undefined {
     return statedFactsOf(this.#recognised.drawing, part);
   }
 
@@ -263,10 +275,16 @@ class Builder extends ElementRows {
         placement: cluster.placement,
         members: cluster.members.map((member) => ({
           component: this.#idOf(member),
-          learner: this.#statedOf(member)?.isLearner === true,
+          learner: this.#statedFactsOf(member)?.isLearner === true,
         })),
       });
-      this.#add(id, cluster.name, 'etcd-cluster', cluster.evidence, cluster.members[0]?.shapes[0]);
+      this.#recordElement(
+        id,
+        cluster.name,
+        'etcd-cluster',
+        cluster.evidence,
+        cluster.members[0]?.shapes[0],
+      );
     }
     return ids;
   }
@@ -287,9 +305,9 @@ class Builder extends ElementRows {
           ? { kind: 'vip', ...common, virtualRouterId: 51 + position }
           : { kind: 'kube-vip', ...common },
       );
-      if (vip.part === undefined) this.#add(id, name, vip.kind, vip.evidence);
-      else this.#addPart(vip.part, id, vip.kind);
-      this.#notes.vip(vip, name);
+      if (vip.part === undefined) this.#recordElement(id, name, vip.kind, vip.evidence);
+      else this.#recordPart(vip.part, id, vip.kind);
+      this.#notes.addVipNotes(vip, name);
     }
     for (const part of parts) {
       const { kind } = part;
@@ -306,8 +324,8 @@ class Builder extends ElementRows {
               provider: providerOf(part.label) ?? this.#provider ?? 'other',
               address,
             };
-      this.rows.endpoints.push({ ...row, ...this.#statedOf(part)?.settings });
-      this.#addPart(part, base.id, kind);
+      this.rows.endpoints.push({ ...row, ...this.#statedFactsOf(part)?.settings });
+      this.#recordPart(part, base.id, kind);
     }
   }
 
@@ -351,7 +369,7 @@ class Builder extends ElementRows {
   /**
    * Adds links from masters to etcd: to the whole cluster if the master reaches all of its members.
    */
-  #addStorage(clusterIds: ReadonlyMap<DrawnCluster, string>): void {
+  #linkMastersToEtcd(clusterIds: ReadonlyMap<DrawnCluster, string>): void {
     const { parts, hosts, clusters, relations } = this.#recognised;
     const external = clusters.filter(({ placement }) => placement === 'external');
     const stacked = new Set(
@@ -364,22 +382,23 @@ class Builder extends ElementRows {
       const outside = [...stored].filter((member) => !stacked.has(member));
       const [only, ...others] = external;
       if (outside.length > 0) {
-        for (const to of this.#storageTargets(outside, external, clusterIds)) this.#store(part, to);
+        for (const to of this.#etcdLinkTargets(outside, external, clusterIds))
+          this.#addEtcdLink(part, to);
       } else if (beside.some((each) => stacked.has(each))) {
         continue;
       } else if (stored.size > 0) {
-        for (const to of this.#storageTargets([...stored], clusters, clusterIds))
-          this.#store(part, to);
+        for (const to of this.#etcdLinkTargets([...stored], clusters, clusterIds))
+          this.#addEtcdLink(part, to);
       } else if (only !== undefined && others.length === 0) {
-        this.#store(part, clusterIds.get(only) ?? '');
-        this.#notes.storesIn(part, only.name);
+        this.#addEtcdLink(part, clusterIds.get(only) ?? '');
+        this.#notes.noteAssumedEtcd(part, only.name);
       } else {
-        this.#notes.withoutEtcd(part);
+        this.#notes.noteMissingEtcd(part);
       }
     }
   }
 
-  #storageTargets(
+  #etcdLinkTargets(
     members: readonly DiagramPart[],
     clusters: readonly DrawnCluster[],
     clusterIds: ReadonlyMap<DrawnCluster, string>,
@@ -393,7 +412,7 @@ class Builder extends ElementRows {
     });
   }
 
-  #store(part: DiagramPart, to: string): void {
+  #addEtcdLink(part: DiagramPart, to: string): void {
     this.rows.links.push({
       id: this.newId('link'),
       kind: 'stores-in',

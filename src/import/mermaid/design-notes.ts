@@ -36,16 +36,16 @@ export class DesignNotes {
   softwareOf(part: DiagramPart): LoadBalancer['software'] {
     if (part.software === 'haproxy' || part.software === 'nginx') return part.software;
     const list = part.software === 'either' ? this.#eitherSoftware : this.#noSoftware;
-    list.push(this.#name(part));
+    list.push(this.#nameOf(part));
     return 'haproxy';
   }
 
-  sharesPort(part: DiagramPart): void {
-    this.#onMasters.push(this.#name(part));
+  noteBalancerOnMaster(part: DiagramPart): void {
+    this.#onMasters.push(this.#nameOf(part));
   }
 
-  vip(vip: DrawnVip, name: string): void {
-    const members = shortList(vip.members.map((part) => this.#name(part)));
+  addVipNotes(vip: DrawnVip, name: string): void {
+    const members = shortList(vip.members.map((part) => this.#nameOf(part)));
     if (vip.assumed) {
       const text = vip.kind === 'vip' ? noteTexts.vipAssumed : noteTexts.kubeVipAssumed;
       this.#vipNotes.push(message(text, { name, members }));
@@ -55,23 +55,23 @@ export class DesignNotes {
     }
     if (vip.kind === 'vip' && vip.members.length > 1) {
       const priorities = vip.members.map(
-        (part, rank) => `${this.#name(part)} ${Math.max(1, 110 - 10 * rank)}`,
+        (part, rank) => `${this.#nameOf(part)} ${Math.max(1, 110 - 10 * rank)}`,
       );
       this.#vipNotes.push(message(noteTexts.priorities, { priorities: shortList(priorities) }));
     }
   }
 
-  storesIn(part: DiagramPart, cluster: string): void {
+  noteAssumedEtcd(part: DiagramPart, cluster: string): void {
     const list = this.#stores.get(cluster);
-    if (list === undefined) this.#stores.set(cluster, [this.#name(part)]);
-    else list.push(this.#name(part));
+    if (list === undefined) this.#stores.set(cluster, [this.#nameOf(part)]);
+    else list.push(this.#nameOf(part));
   }
 
-  withoutEtcd(part: DiagramPart): void {
-    this.#withoutEtcd.push(this.#name(part));
+  noteMissingEtcd(part: DiagramPart): void {
+    this.#withoutEtcd.push(this.#nameOf(part));
   }
 
-  all(): readonly Message[] {
+  allNotes(): readonly Message[] {
     const { names, hosts, domains, parts } = this.#recognised;
     const renamed = hosts
       .filter(({ drawnName, name }) => drawnName !== '' && drawnName !== name)
@@ -82,36 +82,36 @@ export class DesignNotes {
     const open = hosts.filter(({ addresses }) => addresses.length === 0).map(({ name }) => name);
     return [
       ...this.#vipNotes,
-      ...this.#list(noteTexts.eitherSoftware, this.#eitherSoftware),
-      ...this.#list(noteTexts.noSoftware, this.#noSoftware),
-      ...this.#list(noteTexts.portOnMaster, this.#onMasters),
+      ...this.#listNote(noteTexts.eitherSoftware, this.#eitherSoftware),
+      ...this.#listNote(noteTexts.noSoftware, this.#noSoftware),
+      ...this.#listNote(noteTexts.portOnMaster, this.#onMasters),
       ...this.#endpointNotes(),
       ...[...this.#stores].map(([cluster, list]) =>
         message(noteTexts.storesAssumed, { names: shortList(list), cluster }),
       ),
-      ...this.#list(noteTexts.noEtcd, this.#withoutEtcd),
-      ...this.#list(
+      ...this.#listNote(noteTexts.noEtcd, this.#withoutEtcd),
+      ...this.#listNote(
         noteTexts.plural,
         parts
           .filter((part) => isPlural(part.label) && isOnlyOfKind(parts, part))
           .map(({ label }) => oneLine(label)),
       ),
-      ...this.#list(noteTexts.renamed, renamed),
-      ...this.#list(noteTexts.numbered, names.changed),
-      ...this.#list(noteTexts.addresses, open),
+      ...this.#listNote(noteTexts.renamed, renamed),
+      ...this.#listNote(noteTexts.numbered, names.changed),
+      ...this.#listNote(noteTexts.addresses, open),
       ...(domains.length === 0 ? [message(noteTexts.domains)] : []),
       message(noteTexts.defaults, { version, pods, services }),
       ...(this.#recognised.apiName === undefined ? [message(noteTexts.noApiName)] : []),
-      ...this.#list(noteTexts.leftOut, this.#leftOut()),
-      ...this.#lineNotes(),
+      ...this.#listNote(noteTexts.leftOut, this.#leftOutLabels()),
+      ...this.#edgeNotes(),
     ];
   }
 
-  #name(part: DiagramPart): string {
+  #nameOf(part: DiagramPart): string {
     return this.#recognised.names.of(part);
   }
 
-  #list(text: Localized, names: readonly string[]): Message[] {
+  #listNote(text: Localized, names: readonly string[]): Message[] {
     return names.length === 0 ? [] : [message(text, { names: shortList(names) })];
   }
 
@@ -128,26 +128,26 @@ export class DesignNotes {
     ]);
     const apart = balancers.filter((part) => !led.has(part));
     return [
-      ...this.#list(
+      ...this.#listNote(
         noteTexts.noForwarding,
-        idle.map((part) => this.#name(part)),
+        idle.map((part) => this.#nameOf(part)),
       ),
       ...(apart.length > 1
-        ? this.#list(
+        ? this.#listNote(
             noteTexts.chooser,
-            apart.map((part) => this.#name(part)),
+            apart.map((part) => this.#nameOf(part)),
           )
         : []),
     ];
   }
 
   /** Returns the texts of shapes, boxes and edges that the topology cannot express. */
-  kept(): readonly string[] {
-    return [...this.#leftOut(true), ...this.#unreadLines(), ...this.#unusedLabels()];
+  unimportedTexts(): readonly string[] {
+    return [...this.#leftOutLabels(true), ...this.#unrecognisedEdges(), ...this.#unusedLabels()];
   }
 
   /** Returns the labels of shapes and boxes that have not become elements. */
-  #leftOut(all = false): string[] {
+  #leftOutLabels(all = false): string[] {
     const { drawing, hosts, domains, apiName } = this.#recognised;
     const outline = drawing.original;
     const used = new Set(this.#used);
@@ -173,7 +173,7 @@ export class DesignNotes {
     ].filter((label) => label !== '');
   }
 
-  #unreadLines(): string[] {
+  #unrecognisedEdges(): string[] {
     const { drawing, relations } = this.#recognised;
     const outline = drawing.original;
     const labelOf = (id: string): string =>
@@ -187,7 +187,7 @@ export class DesignNotes {
     );
   }
 
-  #lineNotes(): Message[] {
+  #edgeNotes(): Message[] {
     const { drawing, relations } = this.#recognised;
     const outline = drawing.original;
     const labelOf = (id: string): string =>
@@ -202,7 +202,7 @@ export class DesignNotes {
       ...(labels.length === 0
         ? []
         : [message(noteTexts.lineLabels, { labels: shortList(labels) })]),
-      ...this.#list(noteTexts.notExpanded, many),
+      ...this.#listNote(noteTexts.notExpanded, many),
     ];
   }
 }

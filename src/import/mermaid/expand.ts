@@ -80,20 +80,21 @@ class Expander implements Expansion {
 
   expand(): Expansion {
     const { boxes, free } = this.#outline;
-    for (const vertex of free) this.#vertex(vertex, '', []);
-    for (const box of boxes.values()) if (box.parent === undefined) this.#box(box.id, undefined);
-    for (const edge of this.#outline.flowchart.edges) this.#edge(edge);
+    for (const vertex of free) this.#expandVertex(vertex, '', []);
+    for (const box of boxes.values())
+      if (box.parent === undefined) this.#expandBox(box.id, undefined);
+    for (const edge of this.#outline.flowchart.edges) this.#expandEdge(edge);
     return this;
   }
 
   /**
    * Adds a box and its contents to the expanded diagram, once for each count in its title (`×3`).
    */
-  #box(id: string, parent: { members: string[]; suffix: string } | undefined): void {
+  #expandBox(id: string, parent: { members: string[]; suffix: string } | undefined): void {
     const box = this.#outline.boxes.get(id);
     if (box === undefined) return;
     const outer = parent?.suffix ?? '';
-    const count = outer === '' ? this.#countOfBox(id) : 1;
+    const count = outer === '' ? this.#boxCopyCount(id) : 1;
     for (let n = 1; n <= count; n += 1) {
       const suffix = n === 1 ? outer : ` #${n}`;
       const own = `${id}${suffix}`;
@@ -101,11 +102,11 @@ class Expander implements Expansion {
       const members: string[] = [];
       this.#subgraphs.push({ id: own, title, members });
       parent?.members.push(own);
-      this.#came(own, id);
+      this.#recordOrigin(own, id);
       if (count > 1) this.machines.add(own);
-      this.#describeBox(id, own, members);
-      for (const vertex of box.vertices) this.#vertex(vertex, suffix, members);
-      for (const inner of box.boxes) this.#box(inner, { members, suffix });
+      this.#assignBoxRoles(id, own, members);
+      for (const vertex of box.vertices) this.#expandVertex(vertex, suffix, members);
+      for (const inner of box.boxes) this.#expandBox(inner, { members, suffix });
     }
     if (count > 1) this.#markCopied(id, id);
   }
@@ -122,7 +123,7 @@ class Expander implements Expansion {
   }
 
   /** Sets the role of a box. If its title lists several programs, they become shapes in the box. */
-  #describeBox(id: string, own: string, members: string[]): void {
+  #assignBoxRoles(id: string, own: string, members: string[]): void {
     const reading = this.#readings.get(id);
     if (reading === undefined) return;
     const [first, ...more] = reading.roles;
@@ -134,20 +135,20 @@ class Expander implements Expansion {
     const title = this.#outline.boxes.get(id)?.title ?? '';
     if (this.#holdsRoles(id) || classifyBoxTitle(title) === 'several') return;
     this.machines.add(own);
-    for (const each of reading.roles) this.#inside(own, each.role, id, members);
+    for (const each of reading.roles) this.#addRoleVertex(own, each.role, id, members);
   }
 
-  #countOfBox(id: string): number {
+  #boxCopyCount(id: string): number {
     const reading = this.#readings.get(id);
     const count = Math.max(1, ...(reading?.roles.map((role) => role.count) ?? []));
     if (count === 1) return 1;
-    const { shapes, kinds } = this.#contents(id);
+    const { shapes, kinds } = this.#summariseContents(id);
     // A box that already shows several elements is not multiplied.
     if (kinds.some((kind, at) => kinds.indexOf(kind) !== at)) return 1;
-    return this.#afford(count, shapes + 1, this.#outline.boxes.get(id)?.title ?? id);
+    return this.#reserveCopies(count, shapes + 1, this.#outline.boxes.get(id)?.title ?? id);
   }
 
-  #contents(id: string): { shapes: number; kinds: string[] } {
+  #summariseContents(id: string): { shapes: number; kinds: string[] } {
     const box = this.#outline.boxes.get(id);
     let shapes = 0;
     // Several processes of one master count only once.
@@ -162,7 +163,7 @@ class Expander implements Expansion {
     }
     kinds.push(...roles);
     for (const inner of box?.boxes ?? []) {
-      const below = this.#contents(inner);
+      const below = this.#summariseContents(inner);
       shapes += below.shapes + 1;
       kinds.push(...below.kinds);
       if (this.#readings.get(inner)?.domain !== undefined) kinds.push('domain', 'domain');
@@ -171,35 +172,35 @@ class Expander implements Expansion {
   }
 
   #holdsRoles(id: string): boolean {
-    return this.#contents(id).kinds.length > 0;
+    return this.#summariseContents(id).kinds.length > 0;
   }
 
-  #vertex(vertex: FlowchartVertex, suffix: string, members: string[]): void {
+  #expandVertex(vertex: FlowchartVertex, suffix: string, members: string[]): void {
     const reading = this.#readings.get(vertex.id);
     const roles = reading?.roles ?? [];
     const own = `${vertex.id}${suffix}`;
     const [first, ...more] = roles;
     if (first === undefined || reading === undefined) {
-      this.#add({ ...vertex, id: own }, undefined, vertex.id, members);
+      this.#addVertex({ ...vertex, id: own }, undefined, vertex.id, members);
       return;
     }
     const held = more.find((each) => each.role === 'vip');
     if (held !== undefined) {
-      this.#withVip(vertex, own, roles, members);
+      this.#addBalancerWithVip(vertex, own, roles, members);
     } else if (reading.apart) {
       roles.forEach((each, at) => {
         const start = at === 0 ? own : `${own} ${each.role}`;
-        this.#several({ ...vertex, id: start, label: each.text }, each, vertex.id, members);
+        this.#addCopies({ ...vertex, id: start, label: each.text }, each, vertex.id, members);
       });
     } else if (more.length === 0) {
-      this.#several({ ...vertex, id: own }, first, vertex.id, members);
+      this.#addCopies({ ...vertex, id: own }, first, vertex.id, members);
     } else {
-      this.#machines(vertex, own, roles, members);
+      this.#addHostBoxes(vertex, own, roles, members);
     }
   }
 
-  #several(vertex: FlowchartVertex, role: LabelRole, origin: string, members: string[]): void {
-    const count = this.#afford(role.count, 1, vertex.label);
+  #addCopies(vertex: FlowchartVertex, role: LabelRole, origin: string, members: string[]): void {
+    const count = this.#reserveCopies(role.count, 1, vertex.label);
     const addresses = addressRange(vertex.label, count);
     const isCount = workersIn(vertex.label) !== undefined;
     const before = isCount ? this.#counted : 0;
@@ -210,19 +211,19 @@ class Expander implements Expansion {
       const unlisted =
         count === 1 ? vertex.label : numberedLabel(vertex.label, before + n, addresses[n - 1]);
       const label = host === undefined ? unlisted : `${host.name}\n${host.address ?? ''}`.trim();
-      this.#add({ ...vertex, id, label }, role.role, origin, members);
+      this.#addVertex({ ...vertex, id, label }, role.role, origin, members);
     }
   }
 
   /** Draws one or more hosts with the programs in their label. */
-  #machines(
+  #addHostBoxes(
     vertex: FlowchartVertex,
     own: string,
     roles: readonly LabelRole[],
     members: string[],
   ): void {
     const wanted = Math.max(...roles.map((each) => each.count));
-    const count = this.#afford(wanted, roles.length + 1, vertex.label);
+    const count = this.#reserveCopies(wanted, roles.length + 1, vertex.label);
     const addresses = addressRange(vertex.label, count);
     for (let n = 1; n <= count; n += 1) {
       const id = n === 1 ? own : `${own} #${n}`;
@@ -230,13 +231,19 @@ class Expander implements Expansion {
       const inside: string[] = [];
       this.#subgraphs.push({ id, title, members: inside });
       members.push(id);
-      this.#came(id, vertex.id);
+      this.#recordOrigin(id, vertex.id);
       this.machines.add(id);
-      for (const { role } of roles) this.#inside(id, role, vertex.id, inside, vertex.label);
+      for (const { role } of roles) this.#addRoleVertex(id, role, vertex.id, inside, vertex.label);
     }
   }
 
-  #inside(box: string, role: ShapeRole, origin: string, members: string[], label = ''): void {
+  #addRoleVertex(
+    box: string,
+    role: ShapeRole,
+    origin: string,
+    members: string[],
+    label = '',
+  ): void {
     const id = `${box} ${role}`;
     // Only a load balancer keeps the label, which can name its software.
     const text = componentOfRole(role) === 'load-balancer' ? label : '';
@@ -247,7 +254,7 @@ class Expander implements Expansion {
   }
 
   /** Draws a load balancer whose label also contains the VIP that it holds. */
-  #withVip(
+  #addBalancerWithVip(
     vertex: FlowchartVertex,
     own: string,
     roles: readonly LabelRole[],
@@ -259,7 +266,7 @@ class Expander implements Expansion {
     const label = address === undefined ? vertex.label : vertex.label.replace(address, '');
     const [first] = rest;
     if (first === undefined) return;
-    this.#several({ ...vertex, id: own, label }, first, vertex.id, members);
+    this.#addCopies({ ...vertex, id: own, label }, first, vertex.id, members);
     const vip = `${own} vip`;
     const known = address === undefined ? undefined : this.#vipAt.get(address);
     if (known === undefined) {
@@ -273,7 +280,7 @@ class Expander implements Expansion {
     for (const to of this.#copies.get(vertex.id) ?? [own]) this.#edges.push({ ...line, to });
   }
 
-  #add(
+  #addVertex(
     vertex: FlowchartVertex,
     role: ShapeRole | undefined,
     origin: string,
@@ -282,10 +289,10 @@ class Expander implements Expansion {
     this.#vertices.push(vertex);
     members.push(vertex.id);
     if (role !== undefined) this.roleOf.set(vertex.id, role);
-    this.#came(vertex.id, origin);
+    this.#recordOrigin(vertex.id, origin);
   }
 
-  #came(id: string, origin: string): void {
+  #recordOrigin(id: string, origin: string): void {
     this.originOf.set(id, origin);
     const copies = this.#copies.get(origin);
     if (copies === undefined) this.#copies.set(origin, [id]);
@@ -293,7 +300,7 @@ class Expander implements Expansion {
   }
 
   /** Returns the count, or 1 if the diagram would become too large. */
-  #afford(count: number, shapes: number, label: string): number {
+  #reserveCopies(count: number, shapes: number, label: string): number {
     if (count <= 1) return 1;
     const cost = (count - 1) * shapes;
     if (cost > this.#room) {
@@ -304,7 +311,7 @@ class Expander implements Expansion {
     return count;
   }
 
-  #edge(edge: FlowchartEdge): void {
+  #expandEdge(edge: FlowchartEdge): void {
     const froms = this.#copies.get(edge.from) ?? [edge.from];
     const tos = this.#copies.get(edge.to) ?? [edge.to];
     if (froms.length === 1 && tos.length === 1) {

@@ -41,7 +41,7 @@ export function isForwarder(kind: PartKind): kind is (typeof forwarders)[number]
 
 export function relationsOf(outline: Outline, parts: readonly DiagramPart[]): Relations {
   const reader = new RelationReader(outline, parts);
-  for (const edge of outline.flowchart.edges) reader.read(edge);
+  for (const edge of outline.flowchart.edges) reader.readEdge(edge);
   return reader;
 }
 
@@ -71,13 +71,13 @@ class RelationReader implements Relations {
     );
   }
 
-  read(edge: FlowchartEdge): void {
+  readEdge(edge: FlowchartEdge): void {
     const left = this.#partsAt(edge.from);
     const right = this.#partsAt(edge.to);
     const isRead =
       left.length > 0 &&
       right.length > 0 &&
-      (this.#readPair(edge, left, right) || isImpliedEdge(left, right));
+      (this.#readRelation(edge, left, right) || isImpliedEdge(left, right));
     const drawn = edge.drawn ?? edge;
     if (isRead) this.#read.add(drawn);
     else this.#notRead.add(drawn);
@@ -88,7 +88,7 @@ class RelationReader implements Relations {
     return [...this.#notRead].filter((edge) => !this.#read.has(edge));
   }
 
-  #readPair(
+  #readRelation(
     edge: FlowchartEdge,
     left: readonly DiagramPart[],
     right: readonly DiagramPart[],
@@ -99,18 +99,18 @@ class RelationReader implements Relations {
       if (mode === 'standby') this.waiting.add(member);
     };
     return (
-      this.#pairs(left, right, ['load-balancer'], ['control-plane'], (from, to) =>
-        this.#forward(from, to, mode),
+      this.#forEachPair(left, right, ['load-balancer'], ['control-plane'], (from, to) =>
+        this.#addForwarding(from, to, mode),
       ) ||
-      this.#pairs(left, right, toBalancers, ['load-balancer'], (from, to) =>
-        this.#forward(from, to, mode),
+      this.#forEachPair(left, right, toBalancers, ['load-balancer'], (from, to) =>
+        this.#addForwarding(from, to, mode),
       ) ||
-      this.#pairs(left, right, forwarders, ['control-plane'], (from, to) =>
-        this.#forward(from, to, mode),
+      this.#forEachPair(left, right, forwarders, ['control-plane'], (from, to) =>
+        this.#addForwarding(from, to, mode),
       ) ||
-      this.#pairs(left, right, entries, ['load-balancer'], addHolder) ||
-      this.#pairs(left, right, entries, ['control-plane'], addHolder) ||
-      this.#readStores(left, right) ||
+      this.#forEachPair(left, right, entries, ['load-balancer'], addHolder) ||
+      this.#forEachPair(left, right, entries, ['control-plane'], addHolder) ||
+      this.#readEtcdLinks(left, right) ||
       this.#readVrrp(edge, left, right)
     );
   }
@@ -119,11 +119,11 @@ class RelationReader implements Relations {
    * Records an edge between masters and etcd members. Skips it if both ends have both, because it
    * then only connects peers.
    */
-  #readStores(left: readonly DiagramPart[], right: readonly DiagramPart[]): boolean {
+  #readEtcdLinks(left: readonly DiagramPart[], right: readonly DiagramPart[]): boolean {
     const hasMasterAndEtcd = (side: readonly DiagramPart[]): boolean =>
       side.some(({ kind }) => kind === 'control-plane') && side.some(({ kind }) => kind === 'etcd');
     if (hasMasterAndEtcd(left) && hasMasterAndEtcd(right)) return false;
-    return this.#pairs(left, right, ['control-plane'], ['etcd'], (from, to) =>
+    return this.#forEachPair(left, right, ['control-plane'], ['etcd'], (from, to) =>
       addTo(this.stores, from, to),
     );
   }
@@ -135,13 +135,13 @@ class RelationReader implements Relations {
   ): boolean {
     const said = / vrrp | keepalived | heartbeat |心跳|主备/.test(wordsOf(edge.label ?? ''));
     if (edge.arrows === 'to' && !said) return false;
-    return this.#pairs(left, right, ['load-balancer'], ['load-balancer'], (a, b) => {
+    return this.#forEachPair(left, right, ['load-balancer'], ['load-balancer'], (a, b) => {
       if (a !== b) this.vrrp.push([a, b]);
     });
   }
 
   /** Calls `found` for each pair of these kinds, whatever the direction of the edge. */
-  #pairs(
+  #forEachPair(
     left: readonly DiagramPart[],
     right: readonly DiagramPart[],
     fromKinds: readonly PartKind[],
@@ -162,7 +162,7 @@ class RelationReader implements Relations {
     return false;
   }
 
-  #forward(from: DiagramPart, to: DiagramPart, mode: 'active' | 'standby'): void {
+  #addForwarding(from: DiagramPart, to: DiagramPart, mode: 'active' | 'standby'): void {
     const targets = this.#forwards.get(from) ?? new Map<DiagramPart, 'active' | 'standby'>();
     if (targets.get(to) !== 'active') targets.set(to, mode);
     this.#forwards.set(from, targets);

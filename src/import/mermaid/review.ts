@@ -22,8 +22,8 @@ export function reviewOf(
   const review = new Review(recognised, elements);
   const { vertices, boxes, order } = recognised.drawing.original;
   return [
-    ...[...vertices.values()].map(({ id, label }) => review.vertex(id, label)),
-    ...[...boxes.values()].map(({ id, title }) => review.box(id, title)),
+    ...[...vertices.values()].map(({ id, label }) => review.reviewVertex(id, label)),
+    ...[...boxes.values()].map(({ id, title }) => review.reviewBox(id, title)),
   ].toSorted((a, b) => (order.get(a.node) ?? 0) - (order.get(b.node) ?? 0));
 }
 
@@ -56,21 +56,21 @@ class Review {
     for (const vip of vips) if (vip.part !== undefined) this.#kinds.set(vip.part, vip.kind);
   }
 
-  vertex(node: string, label: string): ImportedShape {
-    const made = this.#ofParts(node) ?? this.#loose(node);
-    return this.#shape(node, label, false, made);
+  reviewVertex(node: string, label: string): ImportedShape {
+    const made = this.#describeParts(node) ?? this.#describeNonElement(node);
+    return this.#toImportedShape(node, label, false, made);
   }
 
-  box(node: string, title: string): ImportedShape {
+  reviewBox(node: string, title: string): ImportedShape {
     const reading = readingOf(this.#drawing, node);
     const { evidence, confidence, alternatives, domain, forced } = reading;
-    const own = this.#ofParts(node);
-    if (own !== undefined) return this.#shape(node, title, true, own);
+    const own = this.#describeParts(node);
+    if (own !== undefined) return this.#toImportedShape(node, title, true, own);
     const hosts = this.#hosts.get(node) ?? [];
     const [host] = hosts;
     if (host !== undefined) {
       const said = forced === 'host';
-      return this.#shape(node, title, true, {
+      return this.#toImportedShape(node, title, true, {
         readAs: 'host',
         count: hosts.length,
         evidence: said ? evidence : host.evidence,
@@ -80,7 +80,7 @@ class Review {
       });
     }
     const readAs = domain ?? (forced === 'note' ? 'note' : 'group');
-    return this.#shape(node, title, true, {
+    return this.#toImportedShape(node, title, true, {
       readAs,
       evidence,
       confidence,
@@ -88,7 +88,7 @@ class Review {
     });
   }
 
-  #ofParts(node: string): Made | undefined {
+  #describeParts(node: string): Made | undefined {
     const parts = this.#parts.get(node) ?? [];
     const [first] = parts;
     if (first === undefined) return undefined;
@@ -115,7 +115,7 @@ class Review {
   }
 
   /** A shape without its own element: part of a host, or a note. */
-  #loose(node: string): Made {
+  #describeNonElement(node: string): Made {
     const { original, expansion } = this.#drawing;
     const { evidence, confidence, alternatives, forced } = readingOf(this.#drawing, node);
     const machine = boxesAround(original, node).find(
@@ -137,7 +137,7 @@ class Review {
     return host.domain === undefined ? {} : { zone: originOf(this.#drawing, host.domain) };
   }
 
-  #shape(node: string, label: string, box: boolean, made: Made): ImportedShape {
+  #toImportedShape(node: string, label: string, box: boolean, made: Made): ImportedShape {
     const elements = this.#elements.get(node) ?? [];
     return { node, label, box, count: 1, elements: [...new Set(elements)], ...made };
   }

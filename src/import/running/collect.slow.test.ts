@@ -10,7 +10,7 @@ import { compareRunning } from '../open/compare-running.ts';
 
 let hosts: FolderHosts;
 beforeEach(() => void (hosts = new FolderHosts()));
-afterEach(() => hosts.remove());
+afterEach(() => hosts.cleanUp());
 
 const keepalived = '/etc/keepalived/keepalived.conf';
 const textOf = ({ files }: Collected, end: string): string =>
@@ -31,7 +31,7 @@ function plainBalancer(number: number, password: string): void {
  virtual_ipaddress {\n  10.0.0.10\n }\n track_script {\n  up\n }\n}\n`,
     '/opt/ha/alive': '#!/bin/sh\npgrep nginx\n',
   };
-  hosts.add(`10.0.0.1${number}`, files, 'nginx', 'keepalived');
+  hosts.addToHost(`10.0.0.1${number}`, files, 'nginx', 'keepalived');
 }
 
 const pair = ['root@10.0.0.11', 'ops@10.0.0.12'];
@@ -58,7 +58,15 @@ describe('collect.sh without a design', () => {
   it('brings includes, scripts and names, through a jump host and with sudo', async () => {
     plainBalancer(1, 'opensesame1');
     plainBalancer(2, 'opensesame2');
-    const got = hosts.collect('collect.sh', '-p', '2222', '-J', 'me@gate', 'running', ...pair);
+    const got = hosts.runAndCollect(
+      'collect.sh',
+      '-p',
+      '2222',
+      '-J',
+      'me@gate',
+      'running',
+      ...pair,
+    );
     expect(got.output).toBe(
       'edge-1: collected, files: 4\nedge-2: collected, files: 4\n' +
         'These scripts can contain secrets. Read them before you share the folder:\n' +
@@ -83,13 +91,13 @@ describe('collect.sh without a design', () => {
     plainBalancer(1, 'one');
     plainBalancer(2, '"two"');
     expect(
-      (await importDesign(hosts.collect('collect.sh', 'running', ...pair).files)).notes,
+      (await importDesign(hosts.runAndCollect('collect.sh', 'running', ...pair).files)).notes,
     ).toMatch(/auth_pass/);
   });
 
   it('replaces whole values at known keys, and copies no key', () => {
     const secret = 'hunter2hunter2';
-    hosts.add('10.0.0.11', {
+    hosts.addToHost('10.0.0.11', {
       '/proc/sys/kernel/hostname': '../one\n',
       '/etc/rancher/k3s/config.yaml': `token: "${secret} x"\nagent-token: |\n  ${secret}\netcd-s3-secret-key: ${secret}
 datastore-endpoint: mysql://k3s:a/${secret}@db/k3s\ntoken-file: /etc/token\n`,
@@ -103,7 +111,7 @@ http-check send hdr Authorization "Bearer ${secret}"`,
       '/b.sh': `echo '-----BEGIN PRIVATE KEY-----${secret}'\n`,
       '/admin.conf': `client-key-data: ${secret}\n`,
     });
-    const got = hosts.collect('collect.sh', 'running', 'root@10.0.0.11');
+    const got = hosts.runAndCollect('collect.sh', 'running', 'root@10.0.0.11');
     expect(JSON.stringify(got.files)).not.toContain('hunter2');
     expect(got.files.filter(({ file }) => !file.startsWith('running/_one/'))).toEqual([]);
     expect(textOf(got, 'config.yaml')).toBe(
@@ -119,22 +127,22 @@ http-check send hdr Authorization "Bearer ${secret}"`,
 
   it('copies no notify script, and names one that stops the load balancer', async () => {
     plainBalancer(1, 'one');
-    hosts.add('10.0.0.11', {
+    hosts.addToHost('10.0.0.11', {
       '/mail.sh': 'ROBOT_PASS=hunter2',
       '/off.sh': 'systemctl stop nginx # hunter2',
     });
     hosts.edit('10.0.0.11', '/etc/keepalived/parts/vip', (text) =>
       text.replace('\n', '\n notify /mail.sh\n notify_backup "/off.sh now"\n'),
     );
-    const { files } = hosts.collect('collect.sh', 'running', pair[0]!);
+    const { files } = hosts.runAndCollect('collect.sh', 'running', pair[0]!);
     expect(JSON.stringify(files)).not.toContain('hunter2');
     expect((await importDesign(files)).design.checks.leftOut).toMatchObject([{ about: '/off.sh' }]);
   });
 
   it('fails instead of leaving empty files', () => {
     plainBalancer(1, 'one');
-    hosts.put('bin/awk', '#!/bin/sh\nexit 127\n');
-    const got = hosts.collect('collect.sh', 'running', pair[0]!);
+    hosts.write('bin/awk', '#!/bin/sh\nexit 127\n');
+    const got = hosts.runAndCollect('collect.sh', 'running', pair[0]!);
     expect(got).toMatchObject({ status: 1, output: expect.stringMatching(/empty/), files: [{}] });
   });
 
@@ -156,14 +164,14 @@ http-check send hdr Authorization "Bearer ${secret}"`,
       [`${manifests}/vip.yaml`]:
         'kind: DaemonSet\nspec:\n template:\n  spec:\n   containers:\n   - image: kube-vip:v1.0.1\n     env: [{ name: cp_enable, value: "true" }, { name: address, value: 10.0.0.10 }]',
     };
-    hosts.add(
+    hosts.addToHost(
       '10.0.0.11',
       { ...files, '/proc/sys/kernel/hostname': 'one' },
       'k3s-server',
       'kube-vip',
     );
-    hosts.add('10.0.0.12', { ...files, '/proc/sys/kernel/hostname': 'two' }, 'kube-vip');
-    const got = hosts.collect('collect.sh', 'running', ...pair);
+    hosts.addToHost('10.0.0.12', { ...files, '/proc/sys/kernel/hostname': 'two' }, 'kube-vip');
+    const got = hosts.runAndCollect('collect.sh', 'running', ...pair);
     expect(JSON.stringify(got.files)).not.toContain('hunter2');
     const { design } = await importDesign(got.files);
     expect(design).toMatchObject({
@@ -177,14 +185,14 @@ http-check send hdr Authorization "Bearer ${secret}"`,
   it('names a host that it could not read, and leaves other folders alone', async () => {
     plainBalancer(1, 'one');
     plainBalancer(2, 'one');
-    const got = hosts.collect('collect.sh', 'running', pair[0]!, 'guest@10.0.0.12');
+    const got = hosts.runAndCollect('collect.sh', 'running', pair[0]!, 'guest@10.0.0.12');
     expect(got).toMatchObject({ status: 1, output: expect.stringMatching(/12: not collected/) });
     const { design } = await importDesign(got.files);
     expect(design.checks.leftOut).toContainEqual(expect.objectContaining({ about: '10.0.0.12' }));
-    hosts.put('running/edge-2/mine', 'kept');
-    expect(hosts.collect('collect.sh', 'running', ...pair).status).toBe(2);
+    hosts.write('running/edge-2/mine', 'kept');
+    expect(hosts.runAndCollect('collect.sh', 'running', ...pair).status).toBe(2);
     expect(hosts.read('running/edge-2/mine')).toBe('kept');
-    expect(hosts.collect('collect.sh', ...pair).output).toMatch(/^usage/);
+    expect(hosts.runAndCollect('collect.sh', ...pair).output).toMatch(/^usage/);
   });
 });
 
@@ -192,7 +200,7 @@ describe('collect.sh of a bundle, and the comparison', () => {
   const design = withAddressesByName(
     topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build(),
   );
-  const collect = (): Collected => hosts.collect('tools/collect.sh');
+  const collect = (): Collected => hosts.runAndCollect('tools/collect.sh');
 
   it('see a flag that one master has lost, and static pods that are gone', async () => {
     const bank = bankDesign();
@@ -208,8 +216,8 @@ describe('collect.sh of a bundle, and the comparison', () => {
     expect((await compareWithDesign(again, got.files)).differences).toEqual([]);
     const server = '/etc/kubernetes/manifests/kube-apiserver.yaml';
     hosts.edit(second, server, (text) => text.replace(/.*encryption-provider.*\n/, ''));
-    hosts.drop(third, server, 'kube-apiserver');
-    hosts.drop(third, undefined, 'kube-scheduler');
+    hosts.removeFromHost(third, server, 'kube-apiserver');
+    hosts.removeFromHost(third, undefined, 'kube-scheduler');
     expect((await compareWithDesign(bank, collect().files)).differences).toEqual([
       expect.stringMatching(/^kube-apiserver on \S+2: --encryption-provider-config is missing/),
       expect.stringMatching(/^kube-apiserver on \S+3: The host does not have it/),
@@ -236,9 +244,9 @@ describe('collect.sh of a bundle, and the comparison', () => {
   it('call a host that was not read “not compared”, never removed', async () => {
     const site = hosts.install(design);
     const [first = '', second = '', third = ''] = site.controlPlanes.map((at) => at.address);
-    hosts.drop(third, '');
+    hosts.removeFromHost(third, '');
     hosts.edit(second, '/etc/kubernetes/manifests/kube-apiserver.yaml', (text) => `"${text}`);
-    for (const at of [first, second]) hosts.drop(at, '/answers/nodes');
+    for (const at of [first, second]) hosts.removeFromHost(at, '/answers/nodes');
     for (const { address = '' } of site.loadBalancers) {
       hosts.edit(address, '/etc/haproxy/haproxy.cfg', (text) => text.replace(/.*master-3.*\n/, ''));
     }

@@ -77,8 +77,8 @@ export async function compareHosts(
     await hostFilesIn(files, hosts),
     await hostFilesIn(withInstalledPasswords(given, topology, site), hosts),
   );
-  comparison.compareLists();
-  comparison.placeOthers();
+  comparison.compareClusterLists();
+  comparison.assignFilesWithoutHost();
   for (const at of site.hosts) comparison.compareHost(at.name, at.controlPlane !== undefined);
   const result = comparison.result();
   return { ...result, notes: [...result.notes, sayUncompared(topology)] };
@@ -120,14 +120,15 @@ class Comparison {
    * Compares the cluster-wide lists (nodes, etcd members, kubeadm-config). Every master returns the
    * same ones, so one answer is enough.
    */
-  compareLists(): void {
+  compareClusterLists(): void {
     const designed = this.#designed.flatMap(({ programs }) => programs.filter(isClusterList));
     const given = this.#running.flatMap(({ programs }) => programs.filter(isClusterList));
     const seen = new Set<string>();
     for (const running of given) {
       const key = JSON.stringify([running.kind, [...running.values].map(([a, b]) => a + b.raw)]);
-      const [closest] = this.#byLikeness(designed, running);
-      if (closest !== undefined && !seen.has(key)) this.#pair(undefined, closest, running, []);
+      const [closest] = this.#sortedBySimilarity(designed, running);
+      if (closest !== undefined && !seen.has(key))
+        this.#comparePair(undefined, closest, running, []);
       seen.add(key);
     }
     for (const { record } of this.#running) {
@@ -143,7 +144,7 @@ class Comparison {
    * Assigns each file with an unknown host to the most similar designed host that still lacks that
    * program.
    */
-  placeOthers(): void {
+  assignFilesWithoutHost(): void {
     for (const files of this.#running.filter(({ host }) => host === undefined)) {
       const { stranger, record } = files;
       this.#notes.push(...files.refused.map((each) => withLabel(each.file, each.message)));
@@ -151,13 +152,15 @@ class Comparison {
       if (lost) this.#notCompared.push({ host: record?.name ?? '', message: lost.message });
       for (const running of files.programs.filter((each) => !isClusterList(each))) {
         if (stranger !== undefined) {
-          this.#extra(stranger, running, files, texts.stranger);
+          this.#reportExtraProgram(stranger, running, files, texts.stranger);
           continue;
         }
         const free = this.#designed
-          .filter(({ host }) => !this.#on(host).some((each) => isCounterpart(each, running)))
+          .filter(
+            ({ host }) => !this.#programsOn(host).some((each) => isCounterpart(each, running)),
+          )
           .flatMap(({ programs }) => programs);
-        const host = this.#byLikeness(free, running)[0]?.source.host?.names[0];
+        const host = this.#sortedBySimilarity(free, running)[0]?.source.host?.names[0];
         if (host !== undefined) this.#running.push({ ...files, host, programs: [running] });
         else this.#notes.push(message(texts.unplaced, { file: running.source.file }));
       }
@@ -174,16 +177,16 @@ class Comparison {
     const lost = gaps.find(({ kind }) => kind === 'unreached');
     if (lost !== undefined) return addNotCompared(lost.message);
     const scripts = [own?.scripts ?? [], given.flatMap((each) => each.scripts)];
-    const left = this.#on(host);
+    const left = this.#programsOn(host);
     const hasInput = left.some(isKubeadmInput);
     const isRead = left.length > 0 || record !== undefined;
     const unread: HostProgram[] = [];
     for (const designed of own?.programs ?? []) {
-      const running = this.#take(left, designed);
+      const running = this.#takeCounterpart(left, designed);
       if (running !== undefined) {
         const isStopped = record?.programs.get(running.name) === 'stopped';
         const stopped = createDifference(host, running, 'process', message(texts.stopped));
-        this.#pair(host, designed, running, scripts, isStopped ? [stopped] : []);
+        this.#comparePair(host, designed, running, scripts, isStopped ? [stopped] : []);
         if (isCheckUnknown(running)) addNotCompared(message(texts.noScript, { host }));
       } else if (isKubeadmInput(designed)) continue;
       else if (record !== undefined && isAbsent(designed, given)) {
@@ -212,11 +215,16 @@ class Comparison {
       addNotCompared(message(texts.noCounterpart, { host, programs: ['kube-apiserver'] }));
     }
     for (const running of left.filter((each) => !foreign.includes(each))) {
-      this.#extra(host, running, { record, scripts: scripts[1] ?? [] }, texts.unplanned);
+      this.#reportExtraProgram(
+        host,
+        running,
+        { record, scripts: scripts[1] ?? [] },
+        texts.unplanned,
+      );
     }
   }
 
-  #on(host: string | undefined): HostProgram[] {
+  #programsOn(host: string | undefined): HostProgram[] {
     return this.#running
       .flatMap((each) => (each.host === host ? each.programs : []))
       .filter((each) => !isClusterList(each));
@@ -226,16 +234,16 @@ class Comparison {
    * Finds the running counterpart of `designed` and removes it from `left`. A VIP whose address is
    * not in the design counts as a changed designed VIP.
    */
-  #take(left: HostProgram[], designed: HostProgram): HostProgram | undefined {
+  #takeCounterpart(left: HostProgram[], designed: HostProgram): HostProgram | undefined {
     const isNewVip = (each: HostProgram): boolean =>
       each.kind === designed.kind && isVip(each) && !this.#vips.has(each.key);
-    const same = this.#byLikeness(left, designed).find(({ key }) => key === designed.key);
+    const same = this.#sortedBySimilarity(left, designed).find(({ key }) => key === designed.key);
     const found = same ?? left.find(isNewVip);
     if (found !== undefined) left.splice(left.indexOf(found), 1);
     return found;
   }
 
-  #byLikeness(all: readonly HostProgram[], wanted: HostProgram): HostProgram[] {
+  #sortedBySimilarity(all: readonly HostProgram[], wanted: HostProgram): HostProgram[] {
     const distance = (each: HostProgram) => differencesOf('', each, wanted, this.#faults).length;
     return all
       .filter(
@@ -244,7 +252,7 @@ class Comparison {
       .toSorted((a, b) => distance(a) - distance(b));
   }
 
-  #pair(
+  #comparePair(
     host: string | undefined,
     designed: HostProgram,
     running: HostProgram,
@@ -255,7 +263,7 @@ class Comparison {
     this.#programs.push({ host, designed, running, scripts, differences });
   }
 
-  #extra(
+  #reportExtraProgram(
     host: string,
     running: HostProgram,
     { record, scripts }: Pick<HostFiles, 'record' | 'scripts'>,

@@ -75,7 +75,7 @@ const changes: readonly Change[] = [
 ];
 
 async function linesOf(hosts: FolderHosts, design: Topology, ...only: string[]): Promise<string[]> {
-  const { status, output, files } = hosts.collect('tools/collect.sh', 'running', ...only);
+  const { status, output, files } = hosts.runAndCollect('tools/collect.sh', 'running', ...only);
   expect([
     status,
     output
@@ -117,15 +117,15 @@ it('is silent after an installation, and names each change by hand', async () =>
           const { at, file, edit, process, said } = possible[pick % possible.length]!;
           const { name, address = '' } = at;
           const before = hosts.read(`hosts/${address}${file}`);
-          if (edit === undefined) hosts.drop(address, file, process);
+          if (edit === undefined) hosts.removeFromHost(address, file, process);
           else hosts.edit(address, file, (text) => text.replace(...edit));
           const wanted = new RegExp(said.source.replace('HOST', name));
           expect(await linesOf(hosts, design, name)).toEqual([expect.stringMatching(wanted)]);
-          hosts.add(address, { [file]: before }, ...(process === undefined ? [] : [process]));
-          hosts.collect('tools/collect.sh', 'running', name);
+          hosts.addToHost(address, { [file]: before }, ...(process === undefined ? [] : [process]));
+          hosts.runAndCollect('tools/collect.sh', 'running', name);
         }
       } finally {
-        hosts.remove();
+        hosts.cleanUp();
       }
     }),
     { numRuns: Number(process.env['QUORATE_FC_RUNS'] ?? 5), endOnFailure: true },

@@ -32,7 +32,7 @@ export class DesignHosts {
   /**
    * Returns the design's name for a host name or address. Also tries the name without its domain.
    */
-  named(text: string): string | undefined {
+  findName(text: string): string | undefined {
     const name = text.toLowerCase();
     const [short = ''] = name.split('.');
     return this.#names.get(name) ?? (/[a-z]/.test(short) ? this.#names.get(short) : undefined);
@@ -44,7 +44,7 @@ export class DesignHosts {
    */
   readonly nameOf = ({ names, addresses }: HostReference): string => {
     const all = addresses.length > 0 ? addresses : names;
-    return all.map((each) => this.named(each)).find(Boolean) ?? all[0] ?? '';
+    return all.map((each) => this.findName(each)).find(Boolean) ?? all[0] ?? '';
   };
 }
 
@@ -61,7 +61,7 @@ export async function hostFilesIn(
     const own = folders.includes('etc') ? folders.slice(0, folders.indexOf('etc')) : folders;
     const name =
       each.host?.names[0] ??
-      own.findLast((part) => hosts.named(part)) ??
+      own.findLast((part) => hosts.findName(part)) ??
       hostOfPath(each.file)?.names[0];
     if (name === undefined) loose.push(source);
     else groups.set(name, [...(groups.get(name) ?? []), source]);
@@ -84,7 +84,7 @@ async function hostFiles(
   const record = files.map(({ text }) => readHostRecord(text)).find(Boolean);
   const { read, refused } = readFiles([...files, ...shared]);
   const addresses = [...read.flatMap(ownAddresses), ...(record?.addresses ?? [])];
-  const host = [name ?? '', ...addresses].map((each) => hosts.named(each)).find(Boolean);
+  const host = [name ?? '', ...addresses].map((each) => hosts.findName(each)).find(Boolean);
   const isStranger = host === undefined && (record !== undefined || addresses.length > 0);
   return {
     host,

@@ -64,9 +64,9 @@ it.each([
 ])('a stopped or removed program counts as failed: %s', async (_, builder) => {
   const index = indexTopology(withAddressesByName(builder.build()));
   const hosts = new FolderHosts();
-  onTestFinished(() => hosts.remove());
+  onTestFinished(() => hosts.cleanUp());
   hosts.install(index.topology);
-  const sound = hosts.collect('tools/collect.sh').files;
+  const sound = hosts.runAndCollect('tools/collect.sh').files;
   const imported = async (files: typeof sound) => summarizeImport(await importConfigs(files));
   const before = await imported(sound);
   expect(sayVerdict(indexTopology(before.topology))).toMatchObject({

@@ -33,11 +33,11 @@ export function planCount(
   if (before === undefined || after === undefined) return false;
   const label = oneLine(is.label);
   if (after < before) {
-    plan.note(texts.fewer, { label, count: before });
+    plan.addNote(texts.fewer, { label, count: before });
     return true;
   }
   if (after - before > mostAtOnce) {
-    plan.note(texts.tooMany, { label, most: mostAtOnce });
+    plan.addNote(texts.tooMany, { label, most: mostAtOnce });
     return true;
   }
   const named = findNamedPlace(plan.index, is.stated?.places ?? [])?.id ?? '';

@@ -26,7 +26,7 @@ export function planDevices(
     const { name } = is;
     const failureDomain = domainOf(is) ?? findNamedPlace(plan.index, places.get(is.id) ?? [])?.id;
     const place = failureDomain === undefined ? {} : { failureDomain };
-    if (endpoint === undefined) plan.note(texts.noEndpoint, { name });
+    if (endpoint === undefined) plan.addNote(texts.noEndpoint, { name });
     else plan.run({ type: 'add-device', endpoint, name, ...place }, name);
   }
   for (const was of old) {

@@ -169,7 +169,7 @@ function planEdgeRemoval(
   for (const membership of memberships) {
     plan.run({ type: 'leave-endpoint', ...membership }, edgeName(names));
   }
-  if (links.length + memberships.length === 0) plan.note(texts.implied, names);
+  if (links.length + memberships.length === 0) plan.addNote(texts.implied, names);
 }
 
 function planNewEdge(
@@ -182,7 +182,7 @@ function planNewEdge(
   const from = endsOf(plan.index, a);
   const to = endsOf(plan.index, b);
   if (a?.part === true || b?.part === true || from.length === 0 || to.length === 0) {
-    plan.note(texts.unknownEnd, names);
+    plan.addNote(texts.unknownEnd, names);
     return;
   }
   const known = linksBetween(plan.index, a, b);

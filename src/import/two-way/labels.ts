@@ -33,7 +33,7 @@ export function planLabel(
 ): void {
   const { index } = plan;
   const element = index.elements.get(meaning?.elements[0] ?? '');
-  const refuse = (text: Localized, data: MessageData): void => plan.note(text, data);
+  const refuse = (text: Localized, data: MessageData): void => plan.addNote(text, data);
   if (meaning === undefined || element === undefined || meaning.part) {
     if (!planSoftware(plan, element, is)) refuse(texts.notAName, { label: oneLine(was.label) });
     return;

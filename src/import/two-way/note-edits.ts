@@ -34,7 +34,7 @@ export function planNotes(
     }
     if (is.text !== was.text) {
       const isShortened = was.text.endsWith('…') && !note.text.trim().endsWith('…');
-      if (isShortened) plan.note(texts.shortened, { start: excerptOf(was) });
+      if (isShortened) plan.addNote(texts.shortened, { start: excerptOf(was) });
       else plan.run({ type: 'update-note', id, text: is.text }, excerptOf(is));
     }
     const place = is.on === undefined ? undefined : (before.get(is.on) ?? null);

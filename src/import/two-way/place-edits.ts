@@ -33,7 +33,7 @@ export function planNamedPlaces(
     const to = findNamedPlace(index, is);
     const isHost = index.hosts.has(to?.id ?? '');
     if (last !== undefined && to === undefined) {
-      plan.note(texts.unknown, { shape, place: last.name });
+      plan.addNote(texts.unknown, { shape, place: last.name });
     } else if (last === undefined && needsNoPlace(shape)) {
       continue;
     } else if (host !== undefined && !isHost) {

@@ -65,7 +65,7 @@ function planMove(
   const label = oneLine(shape.label);
   const { index } = plan;
   if (meaning === undefined) {
-    plan.note(texts.summary, { shape: label });
+    plan.addNote(texts.summary, { shape: label });
     return;
   }
   if (meaning.part) {
@@ -73,7 +73,7 @@ function planMove(
     const stays = shape.parent === undefined ? undefined : shapes.get(shape.parent);
     // The user may add or remove a box around the processes of a component.
     if (owner === undefined || isShapeOrHostOf(plan, owner.id, stays)) return;
-    plan.note(texts.part, { shape: label });
+    plan.addNote(texts.part, { shape: label });
     return;
   }
   const around = shape.parent === undefined ? undefined : shapes.get(shape.parent);
@@ -93,7 +93,7 @@ function planMove(
     run({ type: 'move-host', host, failureDomain: toDomain ?? null });
   } else if (component !== undefined && toCluster !== undefined) {
     if (!moveToCluster(plan, component, toCluster, label)) {
-      plan.note(texts.nowhere, { shape: label, place: placeName(edited, shape) });
+      plan.addNote(texts.nowhere, { shape: label, place: placeName(edited, shape) });
     }
   } else if (component !== undefined && toHost !== undefined) {
     run({ type: 'move-component', component, target: { host: toHost } });
@@ -102,7 +102,7 @@ function planMove(
   } else if (component !== undefined && free && was.parent !== undefined) {
     run({ type: 'move-component', component, target: {} });
   } else {
-    plan.note(texts.nowhere, { shape: label, place: placeName(edited, shape) });
+    plan.addNote(texts.nowhere, { shape: label, place: placeName(edited, shape) });
   }
 }
 
@@ -155,11 +155,11 @@ export function planRemovals({ plan, comparison, old, oldShapes, edited }: Place
   for (const shape of comparison.removed) {
     const meaning = oldShapes.get(shape.id);
     const label = oneLine(shape.label);
-    if (meaning === undefined) plan.note(texts.summary, { shape: label });
+    if (meaning === undefined) plan.addNote(texts.summary, { shape: label });
     else if (!meaning.part && !meaning.elements.some((id) => partsOf.has(id))) {
       if (canRemove(plan, meaning, comparison, oldShapes))
         for (const id of meaning.elements) ids.add(id);
-      else plan.note(texts.clusterStays, { shape: label });
+      else plan.addNote(texts.clusterStays, { shape: label });
     }
   }
   for (const shape of comparison.removed) {
@@ -171,7 +171,7 @@ export function planRemovals({ plan, comparison, old, oldShapes, edited }: Place
     // Reports a deleted process only if its enclosing box still exists.
     const outer = shape.parent === undefined || kept.has(shape.parent);
     if (outer && edited.shapes.size > 0) {
-      plan.note(texts.partGone, { shape: oneLine(shape.label), owner: component.name });
+      plan.addNote(texts.partGone, { shape: oneLine(shape.label), owner: component.name });
     }
   }
   const present = [...ids].filter((id) => elementExists(plan, id));

@@ -124,7 +124,7 @@ export function reconcileTextEdits(
     ({ id, hosts }) => hosts && lists.get(id) && !sameValue(hosts, lists.get(id)),
   );
   if (isListEdited && plan.commands.length === 0)
-    plan.note({ en: 'Comments do not change the design. Edit these workers in “Hosts”.' }, {});
+    plan.addNote({ en: 'Comments do not change the design. Edit these workers in “Hosts”.' }, {});
   const drawnLabels = new Set(labelsIn(known.flowchart).map(String));
   const [, typed] = labelsIn(text).find((each) => !drawnLabels.has(String(each))) ?? [];
   const isLayered = oldPlain !== known.flowchart;

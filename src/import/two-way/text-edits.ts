@@ -49,7 +49,7 @@ export class TextEdits {
     this.#idle.push(message(text, data));
   }
 
-  note(text: Localized, data: MessageData = {}): void {
+  addNote(text: Localized, data: MessageData = {}): void {
     const made = message(text, data);
     this.#notes.set(JSON.stringify(made), made);
   }
@@ -62,7 +62,7 @@ export class TextEdits {
   run(command: Command, what: string): readonly string[] | undefined {
     const result = applyCommand(this.#topology, command);
     if (!result.ok) {
-      this.note(texts.refused, { what, reason: result.reason });
+      this.addNote(texts.refused, { what, reason: result.reason });
       return undefined;
     }
     if (result.topology === this.#topology) return [];

@@ -12,7 +12,7 @@ class QuorateDiagram extends HTMLElement {
   readonly #frame = document.createElement('iframe');
 
   connectedCallback(): void {
-    this.#show();
+    this.#updateFrame();
     if (this.#frame.parentNode === null) {
       this.#frame.loading = 'lazy';
       this.#frame.style.border = '0';
@@ -28,7 +28,7 @@ class QuorateDiagram extends HTMLElement {
     if (this.isConnected) this.connectedCallback();
   }
 
-  #show(): void {
+  #updateFrame(): void {
     const address = new URL(/* @vite-ignore */ 'embed.html', import.meta.url);
     for (const name of ['theme', 'lang']) {
       const value = this.getAttribute(name);

@@ -55,7 +55,9 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     // text, unless one line joins them all.
     const namesTargets = key !== 'load-balancer' && !joinedBalancers;
     const facts: RowFacts = { key, inside, namesTargets };
-    const cards = hosts.map((host) => writer.card(host, over ? undefined : columnOf(host), facts));
+    const cards = hosts.map((host) =>
+      writer.buildCard(host, over ? undefined : columnOf(host), facts),
+    );
     const slots = keys.flatMap((slot) => {
       const turns = cards.flatMap(({ parts }) =>
         parts.flatMap((part) => (part.slot === slot ? [part.turn] : [])),

@@ -57,9 +57,13 @@ export function drawClients(sheet: PictureSheet, endpoints: readonly Bar[]): voi
   );
   if (second === undefined && first.state !== 'down') {
     const from = edge + clientsWidth + 4;
-    sheet.keepFree({ x: from, y: middle - 8, width: 0, height: 16 });
-    sheet.path('labels', `M${from} ${middle}H${Math.round(first.box.x - 6)}`, sheet.colours.line);
-    sheet.arrow('labels', first.box.x - 1, middle);
+    sheet.addTextBoundary({ x: from, y: middle - 8, width: 0, height: 16 });
+    sheet.drawPath(
+      'labels',
+      `M${from} ${middle}H${Math.round(first.box.x - 6)}`,
+      sheet.colours.line,
+    );
+    sheet.drawArrowHead('labels', first.box.x - 1, middle);
   }
 }
 
@@ -82,20 +86,23 @@ function drawBar(sheet: PictureSheet, bar: Bar, lines: readonly Words[]): void {
   const { text, muted, cards } = sheet.colours;
   const { ink, fill, edge: rim } = cards[state === 'up' ? 'endpoint' : state];
   const middle = box.y + box.height / 2;
-  sheet.shape('cards', [id], box, Math.min(23, box.height / 2), fill, rim, {
+  sheet.drawElementBox('cards', [id], box, Math.min(23, box.height / 2), fill, rim, {
     'stroke-dasharray': state === 'missing' ? dashes : undefined,
   });
   if (name === '') return;
-  sheet.icon(kind, box.x + 16, middle - 8, 16, ink);
+  sheet.drawIcon(kind, box.x + 16, middle - 8, 16, ink);
   if (lines.length > 0) {
     lines.forEach(([words, colour, options], at) =>
-      sheet.text('cards', words, box.x + 40, box.y + 20 + 15 * at, colour, options),
+      sheet.drawText('cards', words, box.x + 40, box.y + 20 + 15 * at, colour, options),
     );
     return;
   }
-  sheet.text('cards', name, box.x + 40, middle + 4.5, text, nameStyle);
+  sheet.drawText('cards', name, box.x + 40, middle + 4.5, text, nameStyle);
   const after = box.x + 52 + widthOf(name, nameStyle);
-  sheet.text('cards', joinWithDots(dnsName, address), after, middle + 4.5, muted);
+  sheet.drawText('cards', joinWithDots(dnsName, address), after, middle + 4.5, muted);
   const end = barWidth(bar, note) <= box.width ? note : kindName;
-  sheet.text('cards', end, box.x + box.width - 20, middle + 4, ink, { size: 11, anchor: 'end' });
+  sheet.drawText('cards', end, box.x + box.width - 20, middle + 4, ink, {
+    size: 11,
+    anchor: 'end',
+  });
 }

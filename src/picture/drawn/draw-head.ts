@@ -45,7 +45,7 @@ export function drawHead(
   const room = width - 2 * edge;
   const write = (lines: readonly string[], style: TextStyle, fill: string): void => {
     for (const line of lines) {
-      sheet.text('titles', line, edge, sheet.y + style.size - 2, fill, style);
+      sheet.drawText('titles', line, edge, sheet.y + style.size - 2, fill, style);
       sheet.y += style.size + 5;
     }
   };
@@ -79,8 +79,14 @@ function drawSigns(
       sheet.colours[sign.state === 'good' || sign.state === 'bad' ? sign.state : 'amber'];
     const own = signWidth(sign);
     if (x > start && x + own > width - edge + 1) [x, y] = [start, y + signHeight + signGap];
-    sheet.rect('signs', { x, y, width: own, height: signHeight }, signHeight / 2, 'none', colour);
-    sheet.path(
+    sheet.drawRect(
+      'signs',
+      { x, y, width: own, height: signHeight },
+      signHeight / 2,
+      'none',
+      colour,
+    );
+    sheet.drawPath(
       'signs',
       `M${roundToTenth(x + 10)} ${roundToTenth(y + 12)}${marks[sign.state]}`,
       colour,
@@ -90,7 +96,7 @@ function drawSigns(
         'stroke-linecap': 'round',
       },
     );
-    sheet.text('signs', sign.text, x + 25, y + 16, colour, signStyle);
+    sheet.drawText('signs', sign.text, x + 25, y + 16, colour, signStyle);
     x += own + signGap;
   }
   return y + signHeight;

@@ -45,10 +45,10 @@ export function drawLabel(
 ): void {
   const { text, muted } = sheet.colours;
   name.forEach((line, at) =>
-    sheet.text('labels', line, edge, y + lineHeight * at, text, { bold: true }),
+    sheet.drawText('labels', line, edge, y + lineHeight * at, text, { bold: true }),
   );
   [...needs, ...detail].forEach((line, at) =>
-    sheet.text(
+    sheet.drawText(
       'labels',
       line,
       edge,

@@ -47,7 +47,7 @@ export function drawLegend(sheet: PictureSheet, explained: Explained, width: num
     drawSample(sheet, item, Math.round(x));
     wrapToWidth(item.words, width - 2 * edge - indent, style).forEach((line, below) => {
       if (below > 0) sheet.y += 14;
-      sheet.text('legend', line, x + indent, sheet.y, sheet.colours.muted, style);
+      sheet.drawText('legend', line, x + indent, sheet.y, sheet.colours.muted, style);
     });
     x += needed + 20;
   });
@@ -102,12 +102,13 @@ function drawSample(sheet: PictureSheet, { sample, colour }: Item, x: number): v
   if (sample === 'none') return;
   const stroke = sheet.colours[colour];
   const at = `M${x} ${sheet.y - 4}`;
-  sheet.keepFree({ x, y: sheet.y - 11, width: 27, height: 14 });
-  if (sample === 'gap') sheet.path('legend', `${at}h9m8 0h9M${x + 13} ${sheet.y - 11}v14`, stroke);
-  else if (sample === 'thick') sheet.path('legend', `${at}h27`, stroke, 3);
+  sheet.addTextBoundary({ x, y: sheet.y - 11, width: 27, height: 14 });
+  if (sample === 'gap')
+    sheet.drawPath('legend', `${at}h9m8 0h9M${x + 13} ${sheet.y - 11}v14`, stroke);
+  else if (sample === 'thick') sheet.drawPath('legend', `${at}h27`, stroke, 3);
   else {
     const dashed = sample === 'dashes' ? dashes : undefined;
-    sheet.path('legend', `${at}h20`, stroke, 1.5, { 'stroke-dasharray': dashed });
-    sheet.arrow('legend', x + 27, sheet.y - 4, stroke);
+    sheet.drawPath('legend', `${at}h20`, stroke, 1.5, { 'stroke-dasharray': dashed });
+    sheet.drawArrowHead('legend', x + 27, sheet.y - 4, stroke);
   }
 }

@@ -115,37 +115,37 @@ export function drawPlaces(
   const { bad, frame, muted, region: ground, text, zone } = sheet.colours;
   const { columns, region } = table;
   if (widthOf(region, { size: 11 }) < margin - 12) {
-    sheet.text('labels', region, edge, (columns[0]?.box.y ?? 0) + 17, muted, { size: 11 });
+    sheet.drawText('labels', region, edge, (columns[0]?.box.y ?? 0) + 17, muted, { size: 11 });
   }
   const names = regionNames(sheet, table, regions);
   for (const [id, box] of regions) {
-    sheet.shape('places', [id], box, 10, ground, frame);
+    sheet.drawElementBox('places', [id], box, 10, ground, frame);
     const [x, y] = [box.x + box.width / 2, box.y + box.height - room.region.foot + 18];
     for (const [at, [line, style]] of (names.get(id) ?? []).entries()) {
-      sheet.text('labels', line, x, y + 14 * at, text, { ...style, anchor: 'middle' });
+      sheet.drawText('labels', line, x, y + 14 * at, text, { ...style, anchor: 'middle' });
     }
   }
   for (const column of columns) {
     const { elements, box, down, cut, place } = column;
     const isBad = down || cut;
-    sheet.shape('places', elements, box, 8, zone, isBad ? bad : frame, {
+    sheet.drawElementBox('places', elements, box, 8, zone, isBad ? bad : frame, {
       'stroke-width': isBad ? 2 : undefined,
       'stroke-dasharray': place === undefined || cut ? '5 4' : undefined,
     });
     const y = (hasNamesAtTop ? box.y : bottomOf(column) - room.place.foot) + 19;
     for (const [at, [line, style]] of linesOf(column).entries()) {
       const fill = isBad ? bad : muted;
-      sheet.text('labels', line, box.x + indentOf(column), y + 14 * at, fill, style);
+      sheet.drawText('labels', line, box.x + indentOf(column), y + 14 * at, fill, style);
     }
   }
   for (const inner of columns.flatMap((column) => column.inner)) {
     const { id, box, down } = inner;
-    sheet.shape('places', [id], box, 6, zone, down ? bad : frame, {
+    sheet.drawElementBox('places', [id], box, 6, zone, down ? bad : frame, {
       'stroke-width': down ? 2 : undefined,
     });
     const y = bottomOf(inner) - room.inner.foot + 16;
     for (const [at, [line, style]] of innerLinesOf(inner).entries()) {
-      sheet.text('labels', line, box.x + innerPadding, y + 13 * at, down ? bad : muted, style);
+      sheet.drawText('labels', line, box.x + innerPadding, y + 13 * at, down ? bad : muted, style);
     }
   }
 }

@@ -42,5 +42,5 @@ export function drawThumbnail(
   const width = Math.max(usual.width, own.width + 2 * space);
   const height = Math.max(usual.height, own.height + 2 * space);
   const box = [from - (width - own.width) / 2, edge - (height - own.height) / 2, width, height];
-  return svgElement('svg', { viewBox: box.map(roundToTenth).join(' ') }, ...sheet.elements());
+  return svgElement('svg', { viewBox: box.map(roundToTenth).join(' ') }, ...sheet.toSvgGroups());
 }

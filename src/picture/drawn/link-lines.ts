@@ -70,7 +70,7 @@ export class LinkLines {
 
   /** Whether any line crosses another one. */
   get crossed(): boolean {
-    return this.#levels.some((level) => this.#cutsOf(level).length > 0);
+    return this.#levels.some((level) => this.#crossingsOf(level).length > 0);
   }
 
   draw(sheet: PictureSheet): void {
@@ -86,7 +86,7 @@ export class LinkLines {
       const [x = 0, top = 0, bottom = 0] = [line.at, line.from, line.to].map(roundToTenth);
       const colour = strokeOf(line);
       const hasArrow = line.arrives && !line.links[0].peers;
-      sheet.keepFree({ x, y: top, width: 0, height: bottom - top });
+      sheet.addTextBoundary({ x, y: top, width: 0, height: bottom - top });
       if (hasArrow) heads.set(colour, `${heads.get(colour) ?? ''}M${x} ${bottom}l-4 -7h8z`);
       path(
         `M${x} ${top}V${roundToTenth(bottom - (hasArrow ? 5 : 0))}`,
@@ -96,7 +96,7 @@ export class LinkLines {
     }
     for (const line of this.#levels) {
       const [y, from, to] = [line.at, line.from, line.to].map(roundToTenth);
-      const gaps = this.#cutsOf(line)
+      const gaps = this.#crossingsOf(line)
         .map((x) => `H${roundToTenth(x - cut)}M${roundToTenth(x + cut)} ${y}`)
         .join('');
       path(`M${from} ${y}${gaps}H${to}`, line, line.links.length > 1 ? 3 : undefined);
@@ -115,11 +115,11 @@ export class LinkLines {
       const ports = new Set(arrows.flatMap(({ links }) => links[0].port ?? []));
       const x = Math.max(...arrows.map(({ at }) => at)) + 7;
       const y = arrows[0].to - 3;
-      sheet.text('labels', [...ports].join(', '), x, y, sheet.colours.muted, { size: 11 });
+      sheet.drawText('labels', [...ports].join(', '), x, y, sheet.colours.muted, { size: 11 });
     }
   }
 
-  #cutsOf({ lane, from, to, at: y }: Stroke): number[] {
+  #crossingsOf({ lane, from, to, at: y }: Stroke): number[] {
     const crossing = this.#uprights.filter(
       (line) =>
         line.lane !== lane &&

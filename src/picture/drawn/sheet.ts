@@ -98,7 +98,7 @@ export class PictureSheet {
   }
 
   /** Adds a line of text. The default size is 12. */
-  text(
+  drawText(
     layer: SheetLayer,
     words: string,
     x: number,
@@ -119,33 +119,33 @@ export class PictureSheet {
     const placed = { words, x, y, size, bold, anchor };
     this.layers[layer].push(element);
     this.#texts.set(element, placed);
-    this.keepFree(areaOf(placed));
+    this.addTextBoundary(areaOf(placed));
   }
 
   /** Registers an area whose left and right edges no text may cross, even in a wider font. */
-  keepFree(area: PictureBox): void {
+  addTextBoundary(area: PictureBox): void {
     this.#edges.push({ ...area });
   }
 
-  rect(layer: SheetLayer, ...[box, radius, fill, stroke, more]: Rect): void {
+  drawRect(layer: SheetLayer, ...[box, radius, fill, stroke, more]: Rect): void {
     const { x, y, width, height } = box;
     const attributes = { x, y, width, height, rx: radius, fill, stroke, ...more };
     this.layers[layer].push(svgElement('rect', attributes));
-    this.keepFree(box);
+    this.addTextBoundary(box);
   }
 
   /** Draws a rectangle that represents the design's `elements`, and records it in `areas`. */
-  shape(
+  drawElementBox(
     layer: SheetLayer,
     elements: readonly string[],
     ...[box, radius, fill, stroke, more]: Rect
   ): void {
-    this.rect(layer, box, radius, fill, stroke, { ...more, ...this.#emphasis(elements) });
+    this.drawRect(layer, box, radius, fill, stroke, { ...more, ...this.#emphasisStyle(elements) });
     for (const id of elements) this.areas.set(id, { ...box });
   }
 
   /** The look of a shape, if any elements of the picture are emphasised. */
-  #emphasis(ids: readonly string[]): Readonly<Record<string, string | number>> {
+  #emphasisStyle(ids: readonly string[]): Readonly<Record<string, string | number>> {
     if (this.#marked === undefined) return {};
     const { ids: marked, tone } = this.#marked;
     if (!ids.some((id) => marked.has(id))) return tone === undefined ? { opacity: pale } : {};
@@ -154,13 +154,19 @@ export class PictureSheet {
     return { stroke, 'stroke-width': 3 };
   }
 
-  icon(kind: keyof typeof kindStrokes, x: number, y: number, size: number, colour: string): void {
+  drawIcon(
+    kind: keyof typeof kindStrokes,
+    x: number,
+    y: number,
+    size: number,
+    colour: string,
+  ): void {
     const scale = Math.round((size / 24) * 100) / 100;
     const transform = `translate(${roundToTenth(x)} ${roundToTenth(y)}) scale(${scale})`;
     this.layers.icons.push(svgElement('path', { d: kindStrokes[kind], stroke: colour, transform }));
   }
 
-  path(
+  drawPath(
     layer: SheetLayer,
     d: string,
     stroke: string,
@@ -171,7 +177,7 @@ export class PictureSheet {
   }
 
   /** Everything that is drawn, with a group for each layer. */
-  elements(): readonly SvgElement[] {
+  toSvgGroups(): readonly SvgElement[] {
     return sheetLayers.flatMap((layer) => {
       const elements = this.layers[layer].map((element) => {
         const text = this.#texts.get(element);
@@ -185,7 +191,7 @@ export class PictureSheet {
   }
 
   /** An arrow head to the right. */
-  arrow(layer: SheetLayer, x: number, y: number, fill = this.colours.line): void {
+  drawArrowHead(layer: SheetLayer, x: number, y: number, fill = this.colours.line): void {
     const d = `M${roundToTenth(x)} ${roundToTenth(y)}l-7 -4v8z`;
     this.layers[layer].push(svgElement('path', { d, fill }));
   }

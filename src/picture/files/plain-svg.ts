@@ -34,7 +34,7 @@ export function plainSvg(drawn: string, theme: PaintTheme, fontFamily: string): 
   const [left = 0, top = 0, width = 0, height = 0] = box;
   const [x, y] = [Math.floor(left), Math.floor(top)];
   const [right, bottom] = [Math.ceil(left + width), Math.ceil(top + height)];
-  const lines = new PlainPicture(tree, theme).lines();
+  const lines = new PlainPicture(tree, theme).toMarkupLines();
   const head = svgLine('svg', {
     xmlns: 'http://www.w3.org/2000/svg',
     width: right - x,
@@ -59,8 +59,8 @@ class PlainPicture {
     this.#collectMarkers(tree);
   }
 
-  lines(): string[] {
-    return this.#inside(this.#tree, { x: 0, y: 0, part: 'node' });
+  toMarkupLines(): string[] {
+    return this.#convertChildren(this.#tree, { x: 0, y: 0, part: 'node' });
   }
 
   #collectMarkers(element: ParsedSvgElement): void {
@@ -70,38 +70,40 @@ class PlainPicture {
     }
   }
 
-  #inside(element: ParsedSvgElement, place: Place): string[] {
+  #convertChildren(element: ParsedSvgElement, place: Place): string[] {
     const children = elementsIn(element);
     const outline = mergeFillAndOutline(children);
-    if (outline !== undefined) return this.#shape(outline, place);
-    return children.flatMap((child) => this.#element(child, place));
+    if (outline !== undefined) return this.#convertShape(outline, place);
+    return children.flatMap((child) => this.#convertElement(child, place));
   }
 
-  #element(element: ParsedSvgElement, place: Place): string[] {
+  #convertElement(element: ParsedSvgElement, place: Place): string[] {
     switch (element.name) {
       case 'g':
-        return this.#group(element, place);
+        return this.#convertGroup(element, place);
       case 'text':
-        return this.#text(element, place);
+        return this.#convertText(element, place);
       case 'path':
-        return place.part === 'line' ? this.#line(element, place) : this.#shape(element, place);
+        return place.part === 'line'
+          ? this.#convertEdge(element, place)
+          : this.#convertShape(element, place);
       case 'rect':
       case 'circle':
       case 'ellipse':
       case 'polygon':
       case 'line':
-        return this.#shape(element, place);
+        return this.#convertShape(element, place);
       default:
         return [];
     }
   }
 
-  #group(element: ParsedSvgElement, place: Place): string[] {
+  #convertGroup(element: ParsedSvgElement, place: Place): string[] {
     const classes = (element.attributes['class'] ?? '').split(/\s+/);
     const { x, y } = shiftOf(element);
     const at = { x: place.x + x, y: place.y + y };
     if (classes.includes('node') || classes.includes('root')) {
-      const lines = this.#inside(element, { x: 0, y: 0, part: 'node' });
+      const lines = this.#convertChildren(element, { x: 0, y: 0, part: 'node' });
       const [dx, dy] = [roundToTenth(at.x), roundToTenth(at.y)];
       if (lines.length === 0 || (dx === 0 && dy === 0)) return lines;
       return [`<g transform="translate(${dx} ${dy})">`, ...lines, '</g>'];
@@ -116,16 +118,16 @@ class PlainPicture {
     if (classes.includes('cluster')) {
       const [rect] = elementsIn(element).filter(({ name }) => name === 'rect');
       const { x: left = 0, width = 0 } = rect?.attributes ?? {};
-      return this.#inside(element, {
+      return this.#convertChildren(element, {
         ...at,
         part,
         centre: at.x + Number(left) + Number(width) / 2,
       });
     }
-    return this.#inside(element, { ...place, ...at, part });
+    return this.#convertChildren(element, { ...place, ...at, part });
   }
 
-  #text(element: ParsedSvgElement, place: Place): string[] {
+  #convertText(element: ParsedSvgElement, place: Place): string[] {
     const rows = elementsIn(element).filter(({ name }) => name === 'tspan');
     const { fill, ...style } = styleOf(element, ['fill', 'opacity']);
     return (rows.length === 0 ? [element] : rows).flatMap((row) => {
@@ -144,7 +146,7 @@ class PlainPicture {
     });
   }
 
-  #shape(element: ParsedSvgElement, place: Place): string[] {
+  #convertShape(element: ParsedSvgElement, place: Place): string[] {
     const { attributes, name } = element;
     const number = (key: string): number => Number(attributes[key] ?? 0);
     const paint = this.#paintOf(element, place.part);
@@ -191,7 +193,7 @@ class PlainPicture {
   }
 
   /** A line between shapes, with its arrow heads. */
-  #line(element: ParsedSvgElement, place: Place): string[] {
+  #convertEdge(element: ParsedSvgElement, place: Place): string[] {
     const { d = '', class: classes = '' } = element.attributes;
     const own = styleOf(element, ['stroke', 'stroke-width', 'stroke-dasharray', 'opacity']);
     if (classes.includes('edge-thickness-invisible') || own['stroke'] === 'none') return [];
@@ -209,8 +211,8 @@ class PlainPicture {
     });
     const points = pointsOf(d);
     const heads = [
-      this.#head(element, 'marker-start', points),
-      this.#head(element, 'marker-end', points.toReversed()),
+      this.#arrowHeadOf(element, 'marker-start', points),
+      this.#arrowHeadOf(element, 'marker-end', points.toReversed()),
     ].flatMap((head) => {
       if (head === undefined) return [];
       const fill = head.open ? 'none' : stroke;
@@ -220,7 +222,7 @@ class PlainPicture {
     return [line, ...heads];
   }
 
-  #head(
+  #arrowHeadOf(
     element: ParsedSvgElement,
     side: 'marker-start' | 'marker-end',
     points: ReturnType<typeof pointsOf>,

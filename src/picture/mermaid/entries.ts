@@ -30,7 +30,7 @@ export function drawEndpoint(
   endpoint: Endpoint,
   shapes: Shapes,
 ): Fan[] {
-  const id = drawing.id(drawing.name(endpoint), meaningOfElements(endpoint));
+  const id = drawing.newId(drawing.nameOf(endpoint), meaningOfElements(endpoint));
   drawing.statements.push(mermaidVertex(id, endpointLabel(drawing, index, endpoint), 'round'));
   const shapesOf = (ids: readonly string[]): string[] =>
     ids.flatMap((each) => shapes.get(each) ?? []);
@@ -72,12 +72,12 @@ export function forwardFans(
 
 function endpointLabel(drawing: DiagramWriter, index: TopologyIndex, endpoint: Endpoint): string {
   const address = addressIn(endpoint) ?? index.topology.cluster.endpoint;
-  const name = drawing.name(endpoint);
-  const kind = drawing.say(kindLabels[shownKind(index.topology.cluster, endpoint.kind)]);
+  const name = drawing.nameOf(endpoint);
+  const kind = drawing.translate(kindLabels[shownKind(index.topology.cluster, endpoint.kind)]);
   const first = name.toLowerCase().includes(kind.toLowerCase()) ? name : `${name} (${kind})`;
   if (drawing.options.addresses === 'none') return first;
   const below = [dnsNameOf(index, endpoint), address].filter((line) => line !== '');
-  return [first, ...below.map((line) => drawing.clip(line))].join('\n');
+  return [first, ...below.map((line) => drawing.shorten(line))].join('\n');
 }
 
 /**

@@ -72,10 +72,10 @@ export class HostBoxes {
       ...balancers,
       ...(boxes.some(({ id }) => ends.has(id)) ? boxes : boxes.toReversed()),
       ...workers,
-      ...etcdClusters.flatMap((cluster) => this.#externalCluster(cluster)),
+      ...etcdClusters.flatMap((cluster) => this.#externalEtcdShapes(cluster)),
     );
     this.#drawEdges();
-    this.#joinWorkers(workers);
+    this.#drawWorkerEdges(workers);
   }
 
   /**
@@ -92,7 +92,7 @@ export class HostBoxes {
    * The components drawn in a host's shape: its main one, and those that `#hasOwnLayer` does not move
    * to another layer.
    */
-  #drawnOn(host: Host): readonly Component[] {
+  #componentsDrawnOn(host: Host): readonly Component[] {
     return componentsByRank(this.#index, host).filter(
       (component, at) => at === 0 || !this.#hasOwnLayer(component),
     );
@@ -101,7 +101,7 @@ export class HostBoxes {
   #shapeInOwnLayer(component: Component): MermaidVertex | MermaidSubgraph {
     const [drawing, index] = [this.#drawing, this.#index];
     const host = hostOf(index, component);
-    if (host === undefined || this.#drawnOn(host)[0] !== component) {
+    if (host === undefined || this.#componentsDrawnOn(host)[0] !== component) {
       const guest = componentVertex(drawing, index, component, componentKinds);
       this.#shapes.set(component.id, guest.id);
       return guest;
@@ -110,7 +110,7 @@ export class HostBoxes {
   }
 
   #hostVertex(host: Host): MermaidVertex {
-    const components = this.#drawnOn(host);
+    const components = this.#componentsDrawnOn(host);
     const vertex = hostVertex(this.#drawing, this.#index, host, components);
     for (const { id } of components) this.#shapes.set(id, vertex.id);
     return vertex;
@@ -119,40 +119,40 @@ export class HostBoxes {
   /** A host as a box with its processes. */
   #hostShape(host: Host): MermaidVertex | MermaidSubgraph {
     const drawing = this.#drawing;
-    const components = this.#drawnOn(host);
+    const components = this.#componentsDrawnOn(host);
     const only = components.length === 1 ? components[0] : undefined;
     const id = drawing.hostId(host, meaningOfHostBox(host, components, only));
-    const title = drawing.titleAt(drawing.name(host), host);
+    const title = drawing.titleWithAddress(drawing.nameOf(host), host);
     if (only === undefined) {
       return mermaidBox(
         id,
         title,
-        components.map((each) => this.#inHost(each, host)),
+        components.map((each) => this.#shapeInHost(each, host)),
       );
     }
     // Put the processes of a host's only component directly in the host's box, where its links end.
     // Two nested boxes with one name would confuse readers.
     const isPlain = only.kind === 'etcd' || isNamedLike(only, host);
-    const inside = isPlain ? this.#processes(only) : [this.#inHost(only, host)];
+    const inside = isPlain ? this.#processShapes(only) : [this.#shapeInHost(only, host)];
     this.#shapes.set(only.id, id);
     return processBox(id, title, inside);
   }
 
-  #inHost(component: Component, host: Host): MermaidStatement {
+  #shapeInHost(component: Component, host: Host): MermaidStatement {
     const drawing = this.#drawing;
     const role = kindWords[component.kind];
-    const [own, isAlike] = [drawing.name(component), isNamedLike(component, host)];
-    const id = drawing.id(isAlike ? `${own}-${role}` : own, meaningOfElements(component));
+    const [own, isAlike] = [drawing.nameOf(component), isNamedLike(component, host)];
+    const id = drawing.newId(isAlike ? `${own}-${role}` : own, meaningOfElements(component));
     const name = isAlike ? role : own;
     this.#shapes.set(component.id, id);
     return component.kind === 'worker'
       ? mermaidVertex(id, name, 'round')
-      : processBox(id, name, this.#processes(component));
+      : processBox(id, name, this.#processShapes(component));
   }
 
-  #processes(component: Component): MermaidStatement[] {
+  #processShapes(component: Component): MermaidStatement[] {
     const n = this.#numbers.get(component.id) ?? 0;
-    const id = (letter: string): string => this.#drawing.id(`${letter}${n}`, partOf(component));
+    const id = (letter: string): string => this.#drawing.newId(`${letter}${n}`, partOf(component));
     if (component.kind === 'etcd') return [databaseVertex(id('d'), processNames.etcd)];
     return [
       mermaidVertex(id('a'), processNames.apiServer, 'stadium'),
@@ -162,12 +162,12 @@ export class HostBoxes {
   }
 
   /** One box around the members, so that each master needs one line to them. */
-  #externalCluster(cluster: EtcdCluster): MermaidStatement[] {
+  #externalEtcdShapes(cluster: EtcdCluster): MermaidStatement[] {
     if (cluster.placement !== 'external') return [];
     const [drawing, index] = [this.#drawing, this.#index];
     const members = index.etcdMembers.filter(({ id }) => index.clusterOfMember.get(id) === cluster);
-    const name = drawing.name(cluster);
-    const id = drawing.id(name, meaningOfElements(cluster));
+    const name = drawing.nameOf(cluster);
+    const id = drawing.newId(name, meaningOfElements(cluster));
     this.#shapes.set(cluster.id, id);
     const inside = sortedByLocation(drawing, index, members).map((member) =>
       this.#shapeInOwnLayer(member),
@@ -209,7 +209,7 @@ export class HostBoxes {
   }
 
   /** Draws lines from the workers to their API endpoint. */
-  #joinWorkers(workers: readonly MermaidVertex[]): void {
+  #drawWorkerEdges(workers: readonly MermaidVertex[]): void {
     const [drawing, index] = [this.#drawing, this.#index];
     const target = endpointTargetOf(index);
     const to = target && (this.#shapes.get(target.id) ?? drawing.shapeOf(target.id));

@@ -79,8 +79,9 @@ export function frameMasters(
     each.kind === 'vertex' && inside.has(each.id);
   const shapes = drawing.statements.filter(isMaster);
   if (shapes.length !== inside.size || !haveSameLines(inside, fans)) return fans;
-  const id = drawing.id(layerIds['control-plane']);
-  const title = drawing.say(layerNames['control-plane']) + (port === undefined ? '' : ` :${port}`);
+  const id = drawing.newId(layerIds['control-plane']);
+  const title =
+    drawing.translate(layerNames['control-plane']) + (port === undefined ? '' : ` :${port}`);
   const at = drawing.statements.findIndex(isMaster);
   const others = drawing.statements.filter((each) => !isMaster(each));
   drawing.statements.splice(

@@ -27,7 +27,7 @@ export const computeVerdict = memoizeWeak((index: TopologyIndex): Verdict => {
   return {
     ...(refusal && { refusal }),
     ...(withoutZone && { withoutZone }),
-    intact: judge.state([]),
+    intact: judge.stateAfter([]),
     tolerates,
     single: singleFailureStates(plan, judge),
   };
@@ -58,12 +58,12 @@ export function toleranceAmong(
   if (elements.length === 0) return null;
   const found = smallestFailure(judge.plan, elements);
   const { counterExample } = found;
-  const consequence = counterExample === null ? null : judge.state(counterExample);
+  const consequence = counterExample === null ? null : judge.stateAfter(counterExample);
   return { ...found, elements: elements.length, consequence };
 }
 
 function singleFailureStates(plan: FailureModel, judge: ScenarioEvaluator): Verdict['single'] {
   const elements = singleElements(plan);
   const most = Math.max(1, Math.floor(singleWork / Math.max(1, elements.length)));
-  return elements.slice(0, most).map((id) => ({ id, state: judge.state([id]) }));
+  return elements.slice(0, most).map((id) => ({ id, state: judge.stateAfter([id]) }));
 }

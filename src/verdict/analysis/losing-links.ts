@@ -13,7 +13,7 @@ export function losingLinks(plan: FailureModel, fn: StructureFunction): LosingLi
   const { endpointTargets } = fn.structure;
   return endpointTargets.flatMap((endpoint, at) => {
     const share = fn.endpointTargetShare[at]!;
-    if (share === 0 || !fn.counts(endpoint)) return [];
+    if (share === 0 || !fn.countsForAvailability(endpoint)) return [];
     const [from, holder] = [plan.endpointTargetIds[at]!, fn.holder[at]!];
     return endpoint.targets.flatMap((target, position): LosingLink[] => {
       const { balancer, master } = target;

@@ -25,7 +25,7 @@ export function missingSurvival(
   if (hosts.length > mostHosts) return undefined;
   const judge = new ScenarioEvaluator(plan, relevantElements(plan));
   const isFatal = (failed: readonly string[]): boolean => {
-    judge.fail(failed);
+    judge.setFailures(failed);
     judge.fn.run();
     return !judge.fn.survives;
   };

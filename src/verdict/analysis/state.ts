@@ -18,7 +18,7 @@ export function readState(
   const causes = causesOf(fn);
   const lost = fn.writable ? lostSpares(intact, redundancyOf(fn)) : [];
   const isServing = (at: number): boolean =>
-    fn.endpointTargetServes[at] === 1 && fn.isKnown(fn.structure.endpointTargets[at]!);
+    fn.endpointTargetServes[at] === 1 && fn.isUsedByClients(fn.structure.endpointTargets[at]!);
   const ids = (all: readonly string[], holds: (at: number) => boolean): string[] =>
     all.filter((_, at) => holds(at));
   const api = apiState(fn, lost.length > 0);
@@ -68,7 +68,8 @@ function causesOf(fn: StructureFunction): UnavailabilityCause[] {
 function serviceCauses(fn: StructureFunction): UnavailabilityCause[] {
   const causes: UnavailabilityCause[] = [];
   const anyUp = fn.structure.endpointTargets.some(
-    (endpointTarget, at) => fn.endpointTargetUp[at] === 1 && fn.counts(endpointTarget),
+    (endpointTarget, at) =>
+      fn.endpointTargetUp[at] === 1 && fn.countsForAvailability(endpointTarget),
   );
   if (!anyUp) causes.push('no-endpoint');
   const { clusters } = fn.structure;
@@ -109,14 +110,15 @@ function vipHolders(plan: FailureModel, fn: StructureFunction): ClusterState['vi
         : kind === 'vip'
           ? plan.balancerIds[target.balancer]
           : plan.masterIds[target.master];
-    const rivals = kind === 'vip' && holder !== undefined ? fn.rivals(endpointTarget, first) : [];
+    const rivals =
+      kind === 'vip' && holder !== undefined ? fn.splitBrainHolders(endpointTarget, first) : [];
     const others = rivals.flatMap((position) => plan.balancerIds[position] ?? []);
     return [
       {
         endpoint,
         holder: holder ?? null,
         ...(others.length > 0 && { others }),
-        ...(!fn.isKnown(endpointTarget) && { unused: true }),
+        ...(!fn.isUsedByClients(endpointTarget) && { unused: true }),
       },
     ];
   });

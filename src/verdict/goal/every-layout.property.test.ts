@@ -55,7 +55,7 @@ function exactSurvivalOf(layout: GoalLayout): Survival {
   const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, relevantElements(plan));
   const survives = (failed: readonly string[]): boolean =>
-    judge.state(failed).api !== 'unavailable';
+    judge.stateAfter(failed).api !== 'unavailable';
   const pairs = elementsOfKind(plan, 'zone').flatMap((place) =>
     elementsOfKind(plan, 'host').map((id) => [place, id]),
   );

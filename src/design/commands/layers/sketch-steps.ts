@@ -32,7 +32,7 @@ export function nextSketchStep(index: TopologyIndex): SketchStep | undefined {
   const buildChoice = (label: Localized, step: Localized, build: (draft: DesignDraft) => void) => {
     const draft = new DesignDraft(index);
     build(draft);
-    const command = draft.batch(message(step));
+    const command = draft.toBatch(message(step));
     return command === undefined ? [] : [{ label: message(label), command }];
   };
   const sentence = sayOtherDatastore(index);
@@ -87,7 +87,7 @@ function mastersOnFreeHosts(index: TopologyIndex): SketchStep['choices'] {
   for (const { id } of chosen) addToHost(draft, id, 'control-plane');
   const names = chosen.map(({ name }) => name.replace(/\.\D.*/, ''));
   const label = message(texts.useHosts, { names, count: names.length });
-  const command = draft.batch(label);
+  const command = draft.toBatch(label);
   return command === undefined ? [] : [{ label, command }];
 }
 

@@ -105,7 +105,7 @@ export class Account {
     );
   }
 
-  of({ design, sources }: MadeDesign): ImportedDesign {
+  withOmissions({ design, sources }: MadeDesign): ImportedDesign {
     const own = new Set(sources.flatMap(({ file, facts }) => (facts.length > 0 ? [file] : [])));
     const isOfOtherDesign = (file: string): boolean =>
       !own.has(file) && this.#sources.some((each) => each.file === file && each.facts.length > 0);

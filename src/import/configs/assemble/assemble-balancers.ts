@@ -47,7 +47,7 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
     else if (before.settings.port !== proxy.settings.port) {
       const [place = proxy.at] = before.places;
       const data = { machine: evidence.nameOf(machine, 'lb'), place: placeText(place) };
-      evidence.note(proxy.at, texts.second, data, ['file']);
+      evidence.addNote(proxy.at, texts.second, data, ['file']);
     }
   };
   const open: ProxyFact[] = [];
@@ -75,7 +75,7 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
       continue;
     }
     const [address] = unexplainedEndpoints(evidence);
-    if (address === undefined) evidence.note(proxy.at, texts.oneMachine);
+    if (address === undefined) evidence.addNote(proxy.at, texts.oneMachine);
     const addresses = address === undefined ? [] : [address];
     addBalancer({ names: [], addresses, places: [proxy.at] }, proxy);
   }
@@ -95,7 +95,7 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
     .find((each) => only?.machine.addresses.includes(each ?? ''));
   const [place] = only?.places ?? [];
   if (second === undefined && address !== undefined && place !== undefined)
-    evidence.note(place, texts.only, { address });
+    evidence.addNote(place, texts.only, { address });
   return [...found.values()];
 }
 
@@ -117,7 +117,7 @@ function hostsNeedingLoadBalancer(evidence: Evidence): readonly KnownHost[] {
 /** Returns the host with the address of the API endpoint, if only a file like /etc/hosts has it. */
 function hostOfEndpoint(evidence: Evidence): KnownHost | undefined {
   const [machine] = evidence.clusters.flatMap(
-    ({ settings }) => evidence.find(canonicalIp(settings.endpoint ?? '') ?? '') ?? [],
+    ({ settings }) => evidence.findHost(canonicalIp(settings.endpoint ?? '') ?? '') ?? [],
   );
   const lines = evidence.machines.filter((fact) => evidence.machineOf(fact.machine) === machine);
   const isFree =
@@ -135,7 +135,7 @@ export function unexplainedEndpoints(evidence: Evidence): readonly string[] {
       address === undefined ||
       // A loopback endpoint is the local proxy of each node.
       isLoopback(address) ||
-      evidence.find(address) !== undefined ||
+      evidence.findHost(address) !== undefined ||
       evidence.virtual.has(address);
     return isKnown ? [] : [address];
   });
@@ -248,7 +248,7 @@ function noteBackends(evidence: Evidence, { at, backends }: ProxyFact): void {
     const machine = evidence.machineOf(clue);
     const before = seen.get(machine);
     if (before === undefined) seen.set(machine, place);
-    else evidence.note(place, texts.twice, { place: placeText(before) });
+    else evidence.addNote(place, texts.twice, { place: placeText(before) });
   }
   const named = evidence.etcd
     .flatMap(({ members }) => members.map((clue) => evidence.machineOf(clue)))
@@ -259,7 +259,7 @@ function noteBackends(evidence: Evidence, { at, backends }: ProxyFact): void {
   for (const master of new Set([...evidence.masters, ...likely])) {
     const place = master.places.find(({ file }) => file !== at.file) ?? master.places[0];
     if (seen.has(master) || seen.size === 0 || place === undefined) continue;
-    evidence.note(at, texts.missing, {
+    evidence.addNote(at, texts.missing, {
       machine: evidence.nameOf(master, 'lb'),
       place: placeText(place),
     });

@@ -72,8 +72,8 @@ export function clusterOf(
     }
   }
   for (const { at, certified = [] } of evidence.clusters) {
-    const names = certified.filter((name) => evidence.find(name) === undefined);
-    if (names.length > 0) evidence.note(at, texts.certified, { names });
+    const names = certified.filter((name) => evidence.findHost(name) === undefined);
+    if (names.length > 0) evidence.addNote(at, texts.certified, { names });
   }
   const [balancer] = balancers.length === 1 ? balancers : [];
   const address =
@@ -151,7 +151,7 @@ export function impliedEndpointTarget(
   if (balancers.length + vips.length > 0 || masters.length === 0) return undefined;
   const address = unexplainedEndpoints(evidence)[0] ?? addressOfName(evidence, name);
   if (address !== undefined) {
-    evidence.note(at, texts.unseen, { address });
+    evidence.addNote(at, texts.unseen, { address });
     const isCloud = evidence.clusters.some(({ settings: { environment = 'other' } }) =>
       cloudProviders.some((provider) => provider !== 'other' && provider === environment),
     );
@@ -168,7 +168,7 @@ export function impliedEndpointTarget(
   // With a node proxy, the endpoint name resolves to each node's own proxy, so no endpoint is
   // added.
   if (hasNodeProxy) return undefined;
-  const master = evidence.find(endpointAddress ?? name);
+  const master = evidence.findHost(endpointAddress ?? name);
   return master !== undefined && evidence.masters.has(master)
     ? { kind: 'direct', name, address: '', port, masters: [master], at }
     : { kind: 'dns', name, address: '', port, masters, at };
@@ -176,7 +176,7 @@ export function impliedEndpointTarget(
 
 /** Returns the address that /etc/hosts has for a name, unless it belongs to a host of the cluster. */
 function addressOfName(evidence: Evidence, name: string): string | undefined {
-  const machine = evidence.find(name);
+  const machine = evidence.findHost(name);
   if (machine === undefined || evidence.masters.has(machine)) return undefined;
   const lines = evidence.machines.filter((fact) => evidence.machineOf(fact.machine) === machine);
   const isHost = lines.some(({ roles, isNode }) => roles.length > 0 || isNode === true);

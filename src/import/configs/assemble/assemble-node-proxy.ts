@@ -97,7 +97,7 @@ function builtInProxies({ clusters, masters, proxies }: Evidence): ProxyFact[] {
 function isEndpointOneMaster(evidence: Evidence): boolean {
   const { clusters, machines, proxies, virtualAddresses, masters } = evidence;
   const [name = ''] = clusters.flatMap(({ settings }) => settings.endpoint || []);
-  const host = evidence.find(name);
+  const host = evidence.findHost(name);
   return (
     host !== undefined &&
     masters.has(host) &&

@@ -12,7 +12,7 @@ const implied: Localized = { en: 'Inferred from the other files.' };
 /** Collects the elements of an imported design, each with the file lines that it comes from. */
 export class DesignRows extends ElementRows {
   /** Sorts elements so that the components of a host follow it. */
-  byMachine(): readonly ImportedElement[] {
+  elementsSortedByHost(): readonly ImportedElement[] {
     const { failureDomains, hosts, components } = this.rows;
     const onHost = new Map(hosts.map(({ id }) => [id, [id]]));
     for (const { host, id } of components) onHost.get(host)?.push(id);
@@ -22,7 +22,7 @@ export class DesignRows extends ElementRows {
     return this.elements.toSorted((a, b) => sortIndexOf(a) - sortIndexOf(b));
   }
 
-  tell(id: string, name: string, readAs: string, places: readonly FileLine[]): void {
+  recordElement(id: string, name: string, readAs: string, places: readonly FileLine[]): void {
     const [first] = places;
     this.elements.push({
       id,
@@ -37,7 +37,7 @@ export class DesignRows extends ElementRows {
   /**
    * Returns the id of the innermost failure domain that a file names. Missing domains are created.
    */
-  domainOf(evidence: Evidence, facts: Evidence['machines']): string | undefined {
+  ensureDomain(evidence: Evidence, facts: Evidence['machines']): string | undefined {
     let parent: string | undefined;
     for (const kind of ['region', 'zone', 'rack', 'hypervisor'] as const) {
       const fact = locatingFact(evidence, facts, kind);
@@ -55,7 +55,7 @@ export class DesignRows extends ElementRows {
           name,
           ...(parent === undefined ? {} : { parent }),
         });
-        this.tell(id, name, kind, [fact.at]);
+        this.recordElement(id, name, kind, [fact.at]);
         parent = id;
       }
     }

@@ -73,7 +73,7 @@ export function unusedPort(
       : { used: endpointPort };
   }
   const address = canonicalIp(endpointAddress ?? settings.endpoint ?? '');
-  const master = address === undefined ? undefined : evidence.find(address);
+  const master = address === undefined ? undefined : evidence.findHost(address);
   // An endpoint that is a master's address bypasses the load balancer.
   if (master !== undefined && !balancers.some(({ machine }) => machine === master))
     return undefined;

@@ -8,7 +8,7 @@ export class HostNames {
   readonly #used = new Set<string>();
 
   /** @param api names of the API endpoint, which may point to this host */
-  of(machine: KnownHost, role: string, api: readonly string[]): string {
+  nameOf(machine: KnownHost, role: string, api: readonly string[]): string {
     const known = this.#names.get(machine);
     if (known !== undefined) return known;
     // Skips names such as `etcd-1` unless the host is named for its etcd role, and the API's DNS

@@ -15,7 +15,7 @@ const proxies = ['haproxy', 'nginx'];
  * can have one address.
  */
 const hostOf = (evidence: Evidence, { of }: StateFact): KnownHost | undefined =>
-  [...of.names, ...of.addresses].map((each) => evidence.find(each)).find(Boolean);
+  [...of.names, ...of.addresses].map((each) => evidence.findHost(each)).find(Boolean);
 
 /**
  * Adds faults from the collected state of each host, such as a stopped or missing program. A

@@ -50,9 +50,9 @@ export class KnownHosts {
   /** Returns the host of a clue, and adds the clue's names and addresses to it. */
   add(clue: HostReference, at: FileLine): KnownHost {
     const shared = clue.addresses.filter((address) => this.#shared.has(address));
-    if (shared.length === 0 || clue.names.length === 0) return this.#add(clue, at);
+    if (shared.length === 0 || clue.names.length === 0) return this.#addOrMerge(clue, at);
     const addresses = clue.addresses.filter((address) => !this.#shared.has(address));
-    const machine = this.#add({ names: clue.names, addresses }, at);
+    const machine = this.#addOrMerge({ names: clue.names, addresses }, at);
     this.#sharing.push([machine, shared]);
     return machine;
   }
@@ -60,21 +60,22 @@ export class KnownHosts {
   /** Gives a shared address to the hosts that have no other, so that a rule reports it. */
   keepSharedAddresses(): void {
     for (const [machine, shared] of this.#sharing) {
-      const { addresses } = this.now(machine);
+      const { addresses } = this.resolveMerged(machine);
       if (addresses.length === 0) addresses.push(...shared);
     }
   }
 
-  #add(clue: HostReference, at: FileLine): KnownHost {
-    const byAddress = this.#find(clue.addresses);
-    const byName = this.#find(clue.names.map(nameKey));
+  #addOrMerge(clue: HostReference, at: FileLine): KnownHost {
+    const byAddress = this.#findByKeys(clue.addresses);
+    const byName = this.#findByKeys(clue.names.map(nameKey));
     const machine = byAddress ?? this.#nameless.get(clue) ?? byName ?? newMachine();
     if (clue.names.length + clue.addresses.length === 0) this.#nameless.set(clue, machine);
     const [known] = machine.places;
-    if (known !== undefined && byName === machine) this.#compare(machine, clue, at, known);
-    for (const key of clue.addresses) this.#tell(machine, key, machine.addresses, key);
+    if (known !== undefined && byName === machine)
+      this.#noteAddressConflict(machine, clue, at, known);
+    for (const key of clue.addresses) this.#addAlias(machine, key, machine.addresses, key);
     for (const name of clue.names) {
-      const other = this.#find([nameKey(name)]);
+      const other = this.#findByKeys([nameKey(name)]);
       const [place] = other?.places ?? [];
       if (other !== undefined && other !== machine && place !== undefined) {
         if (other.addresses.length > 0 && machine.addresses.length > 0) {
@@ -83,39 +84,39 @@ export class KnownHosts {
           continue;
         }
       }
-      this.#tell(machine, nameKey(name), machine.names, name);
+      this.#addAlias(machine, nameKey(name), machine.names, name);
     }
     machine.places.push(at);
     return machine;
   }
 
   /** Returns the final host after all clues have been added, because hosts can be merged. */
-  now(machine: KnownHost): KnownHost {
+  resolveMerged(machine: KnownHost): KnownHost {
     const into = this.#joined.get(machine);
-    return into === undefined ? machine : this.now(into);
+    return into === undefined ? machine : this.resolveMerged(into);
   }
 
   /** Returns the host with this address or name. */
   find(text: string): KnownHost | undefined {
-    return this.#find([text, nameKey(text)]);
+    return this.#findByKeys([text, nameKey(text)]);
   }
 
-  #find(keys: readonly string[]): KnownHost | undefined {
+  #findByKeys(keys: readonly string[]): KnownHost | undefined {
     for (const key of keys) {
       const found = this.#known.get(key);
-      if (found !== undefined) return this.now(found);
+      if (found !== undefined) return this.resolveMerged(found);
     }
     return undefined;
   }
 
-  #tell(machine: KnownHost, key: string, list: string[], text: string): void {
-    const before = this.#find([key]);
-    if (before !== undefined && before !== machine) this.#join(before, machine);
+  #addAlias(machine: KnownHost, key: string, list: string[], text: string): void {
+    const before = this.#findByKeys([key]);
+    if (before !== undefined && before !== machine) this.#mergeHosts(before, machine);
     this.#known.set(key, machine);
     if (!list.some((each) => each.toLowerCase() === text.toLowerCase())) list.push(text);
   }
 
-  #join(from: KnownHost, into: KnownHost): void {
+  #mergeHosts(from: KnownHost, into: KnownHost): void {
     this.#joined.set(from, into);
     for (const key of ['names', 'addresses'] as const) {
       into[key].push(...from[key].filter((each) => !into[key].includes(each)));
@@ -124,7 +125,12 @@ export class KnownHosts {
   }
 
   /** Adds a note if one name has two addresses, because one of the files may be wrong. */
-  #compare(machine: KnownHost, clue: HostReference, at: FileLine, place: FileLine): void {
+  #noteAddressConflict(
+    machine: KnownHost,
+    clue: HostReference,
+    at: FileLine,
+    place: FileLine,
+  ): void {
     for (const address of clue.addresses) {
       const alike = machine.addresses.filter((each) => ipFamily(each) === ipFamily(address));
       const [known] = alike;

@@ -41,7 +41,7 @@ export function mergeKeptFields(evidence: Evidence): { readonly kubeadm?: Kubead
         const other = others.find((line) => line.name === name)?.value;
         if (other === undefined || other === value) continue;
         const place = placeText(fact.at);
-        evidence.note(known.at, differs, { setting: name, value, other, place });
+        evidence.addNote(known.at, differs, { setting: name, value, other, place });
       }
     }
   }

@@ -44,7 +44,7 @@ function withoutOtherVips(facts: readonly Fact[]): Sorted {
     ...clusters.flatMap(
       ({ settings, endpointAddress }) => endpointAddress ?? settings.endpoint ?? [],
     ),
-  ].flatMap((each) => canonicalIp(each) ?? evidence.find(each)?.addresses ?? []);
+  ].flatMap((each) => canonicalIp(each) ?? evidence.findHost(each)?.addresses ?? []);
   const balancers = new Set(proxies.flatMap((proxy) => evidence.machineOfProxy(proxy) ?? []));
   const holdersOf = ({ machine, peers }: VirtualAddressFact) =>
     [...(machine === undefined ? [] : [machine]), ...peers].map((clue) => evidence.machineOf(clue));

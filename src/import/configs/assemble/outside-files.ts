@@ -108,7 +108,7 @@ function withPortClashWaivers(evidence: Evidence, topology: Topology): Topology 
   const bound = evidence.clusters.find(({ bindsOwnAddress }) => bindsOwnAddress);
   if (bound === undefined) return topology;
   const { components, cluster, checks } = topology;
-  if (isPlainKubeadm(cluster)) evidence.note(bound.at, ownBind);
+  if (isPlainKubeadm(cluster)) evidence.addNote(bound.at, ownBind);
   const waivers = components
     .filter(
       (each) =>

@@ -70,7 +70,7 @@ export function resolveHostsByRank(sources: readonly FactSource[]): {
   readonly notes: readonly ConfigNote[];
 } {
   const ranking = new Ranking(sources);
-  return { facts: ranking.facts(), notes: ranking.notes() };
+  return { facts: ranking.acceptedFacts(), notes: ranking.rejectionNotes() };
 }
 
 class Ranking {
@@ -100,13 +100,13 @@ class Ranking {
     this.#evidence = new Evidence(this.#given.map(([fact]) => fact));
     const placements = this.#evidence.etcd.map(({ placement }) => placement);
     this.#isStacked = placements.includes('stacked') && !placements.includes('external');
-    this.#others = this.#listedAsOthers();
+    this.#others = this.#listedNonMasters();
     for (const role of ['control-plane', 'etcd', 'worker'] as const) {
-      for (const list of this.#listsOf(role)) this.#take(role, list);
+      for (const list of this.#listsOf(role)) this.#acceptOrRejectHosts(role, list);
     }
   }
 
-  #listedAsOthers(): Set<KnownHost> {
+  #listedNonMasters(): Set<KnownHost> {
     const listed = this.#given.flatMap(([fact, rank]) =>
       fact.kind === 'machine' && isLessReliable('members', rank) && fact.roles.length > 0
         ? [fact]
@@ -120,7 +120,7 @@ class Ranking {
     return new Set(masters.size === 0 ? [] : hostsOf(false).filter((host) => !masters.has(host)));
   }
 
-  #cluesOf(fact: Fact, role: ConfigRole): (readonly [HostReference, FileLine])[] {
+  #hostReferencesOf(fact: Fact, role: ConfigRole): (readonly [HostReference, FileLine])[] {
     if (fact.kind === 'machine') return fact.roles.includes(role) ? [[fact.machine, fact.at]] : [];
     if (fact.kind === 'proxy' && role === 'control-plane') {
       return fact.backends.map(({ machine, at }) => [machine, at]);
@@ -135,7 +135,7 @@ class Ranking {
    */
   #listsOf(role: ConfigRole): (readonly Entry[])[] {
     const entries = this.#given.flatMap(([fact, rank]) =>
-      this.#cluesOf(fact, role).map(([clue, at]): Entry => {
+      this.#hostReferencesOf(fact, role).map(([clue, at]): Entry => {
         // A placeholder such as `server <ip>:6443` represents any number of masters.
         const isPattern = rank === 'backends' && isNameless(clue);
         return {
@@ -177,7 +177,7 @@ class Ranking {
    * Accepts or rejects each host of one list for `role`, compared with the hosts from more reliable
    * lists.
    */
-  #take(role: 'control-plane' | 'etcd' | 'worker', given: readonly Entry[]): void {
+  #acceptOrRejectHosts(role: 'control-plane' | 'etcd' | 'worker', given: readonly Entry[]): void {
     const hosts = this.#hosts[role];
     const list = given.filter(({ host }) => !this.#doubles.has(host));
     const higher = compareWithHigher(list, [...hosts.values()]);
@@ -228,26 +228,26 @@ class Ranking {
     return [...this.#hosts['control-plane'].values()].every(({ rank }) => rank === 'pattern');
   }
 
-  #has(role: ConfigRole, clue: HostReference): boolean {
+  #isAcceptedAs(role: ConfigRole, clue: HostReference): boolean {
     const host = this.#evidence.machineOf(clue);
     return role === 'load-balancer' ? !this.#doubles.has(host) : this.#hosts[role].has(host);
   }
 
-  facts(): Fact[] {
+  acceptedFacts(): Fact[] {
     return this.#given.flatMap(([fact]): Fact[] => {
       switch (fact.kind) {
         case 'machine': {
-          const roles = fact.roles.filter((role) => this.#has(role, fact.machine));
+          const roles = fact.roles.filter((role) => this.#isAcceptedAs(role, fact.machine));
           if (roles.length === fact.roles.length) return [fact];
           return roles.length === 0 ? [] : [{ ...fact, roles }];
         }
         case 'etcd': {
           const role = this.#isStacked ? 'control-plane' : 'etcd';
-          const members = fact.members.filter((each) => this.#has(role, each));
+          const members = fact.members.filter((each) => this.#isAcceptedAs(role, each));
           return [{ ...fact, members }];
         }
         case 'proxy':
-          return [{ ...fact, backends: this.#toMasters(fact.backends) }];
+          return [{ ...fact, backends: this.#matchBackendsToMasters(fact.backends) }];
         case 'cloud-balancer': {
           const { targets = [], ...others } = fact;
           const isLost = (clue: HostReference): boolean =>
@@ -263,20 +263,20 @@ class Ranking {
   /**
    * Maps each backend that matches no master to the next master that is missing from `backends`.
    */
-  #toMasters<Backend extends { readonly machine: HostReference }>(
+  #matchBackendsToMasters<Backend extends { readonly machine: HostReference }>(
     backends: readonly Backend[],
   ): Backend[] {
     const named = new Set(backends.map(({ machine }) => this.#evidence.machineOf(machine)));
     const free = [...this.#hosts['control-plane'].values()].filter(({ host }) => !named.has(host));
     return backends.flatMap((backend) => {
-      if (this.#has('control-plane', backend.machine)) return [backend];
+      if (this.#isAcceptedAs('control-plane', backend.machine)) return [backend];
       if (this.#strays.has(this.#evidence.machineOf(backend.machine))) return [];
       const master = free.shift();
       return master === undefined ? [] : [{ ...backend, machine: master.clue }];
     });
   }
 
-  notes(): ConfigNote[] {
+  rejectionNotes(): ConfigNote[] {
     const planned = new Set(
       this.#refused.flatMap(({ rank, role, host }) =>
         rank === 'planned' && role === 'control-plane' ? [host] : [],

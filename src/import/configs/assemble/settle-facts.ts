@@ -197,7 +197,7 @@ function withEndpointFromSans(facts: readonly Fact[]): readonly Fact[] {
   return facts.map((fact) => {
     if (fact.kind !== 'cluster' || fact.possibleEndpoints === undefined) return fact;
     const { endpointPort: _, ...others } = fact;
-    const open = fact.possibleEndpoints.filter((each) => evidence.find(each) === undefined);
+    const open = fact.possibleEndpoints.filter((each) => evidence.findHost(each) === undefined);
     const endpoint =
       evidence.virtual.size > 0
         ? open.find((each) => evidence.virtual.has(each))

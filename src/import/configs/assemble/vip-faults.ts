@@ -40,7 +40,7 @@ function uncertifiedServers(evidence: Evidence, address: string): Fault<'not-in-
   });
   // Any name that is not a known host counts, because it may be the VIP's DNS name or a variable.
   const mayBeVip = (name: string): boolean =>
-    canonicalIp(name) === address || (canonicalIp(name) === undefined && !evidence.find(name));
+    canonicalIp(name) === address || (canonicalIp(name) === undefined && !evidence.findHost(name));
   return servers.flatMap(({ at, names }) =>
     names.some(mayBeVip)
       ? []

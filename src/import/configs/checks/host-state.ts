@@ -60,12 +60,12 @@ export class SimulatedHost {
     if (isVip && this.state.vipElsewhere) return 'answered';
     const isOwn = isVip || isLoopback(address) || this.host.addresses.includes(address);
     if (!isOwn) return this.state.masters ? 'answered' : 'refused';
-    const found = this.#connectHere(port);
+    const found = this.#connectLocally(port);
     if (found === 'refused') this.refusedPort = port;
     return found;
   }
 
-  #connectHere(port: number): ConnectionOutcome {
+  #connectLocally(port: number): ConnectionOutcome {
     const { balancerPorts, apiServerPort } = this.host;
     const { balancer, masters, apiServer } = this.state;
     const isBalancer = balancerPorts?.includes(port) ?? port !== apiServerPort;
@@ -74,7 +74,7 @@ export class SimulatedHost {
   }
 
   /** Whether the process named in `text` is running. Undefined if `text` names no known process. */
-  runs(text: string): boolean | undefined {
+  isRunning(text: string): boolean | undefined {
     const name = processIn(text);
     if (name === undefined) return undefined;
     const isRunning =
@@ -86,7 +86,7 @@ export class SimulatedHost {
     return isRunning;
   }
 
-  runsId(id: string): boolean {
+  isPidRunning(id: string): boolean {
     const name = processOfId(id);
     return name === 'keepalived' || (name !== undefined && this.state[name]);
   }
@@ -107,7 +107,7 @@ export class SimulatedHost {
   }
 
   /** Ports on which a process listens. `mentioned` are those that the check looks for. */
-  listening(mentioned: readonly number[]): readonly number[] {
+  listeningPorts(mentioned: readonly number[]): readonly number[] {
     const { balancerPorts = mentioned, apiServerPort } = this.host;
     return [
       ...(this.state.balancer ? balancerPorts.filter((port) => port !== apiServerPort) : []),
@@ -116,12 +116,12 @@ export class SimulatedHost {
   }
 
   stop(text: string): void {
-    const name = this.#installedIn(text);
+    const name = this.#installedProcessIn(text);
     if (name !== undefined) this.stopped.add(name);
   }
 
   start(text: string): void {
-    const name = this.#installedIn(text);
+    const name = this.#installedProcessIn(text);
     if (name !== undefined) this.started.add(name);
   }
 
@@ -129,7 +129,7 @@ export class SimulatedHost {
    * Returns the process named in `text`, unless it is a proxy that the host lacks: `systemctl stop
    * nginx` does nothing on a host with HAProxy.
    */
-  #installedIn(text: string): ProcessName | undefined {
+  #installedProcessIn(text: string): ProcessName | undefined {
     const name = processIn(text);
     const { software = '' } = this.host;
     return name === 'balancer' && !text.toLowerCase().includes(software) ? undefined : name;

@@ -24,13 +24,13 @@ const harmless =
 export function programsOf(host: SimulatedHost, script: string): Readonly<Record<string, Program>> {
   const findProcess: Program = (args) => {
     const text = args.join(' ');
-    const isRunning = host.runs(text);
+    const isRunning = host.isRunning(text);
     if (isRunning !== true) return statusOf(isRunning);
     const id = idOf(processIn(text) ?? 'balancer');
     return { status: 0, output: args.includes('-c') ? '1\n' : `${id}\n` };
   };
   const killByName: Program = (args) => {
-    if (args.includes('-0')) return statusOf(host.runs(args.join(' ')));
+    if (args.includes('-0')) return statusOf(host.isRunning(args.join(' ')));
     host.stop(args.join(' '));
     return done;
   };
@@ -38,7 +38,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     const ids = first.startsWith('-') ? rest : [first, ...rest];
     const [id = ''] = ids.filter((each) => /^\d+$/.test(each));
     if (id === '') return { status: 1 };
-    if (first === '-0') return statusOf(host.runsId(id));
+    if (first === '-0') return statusOf(host.isPidRunning(id));
     host.stop(
       {
         balancer: host.host.software ?? 'haproxy',
@@ -56,7 +56,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     }
     if (/\b(?:re)?start\b|--now/.test(text)) host.start(text);
     if (!/\b(?:is-active|status|is-failed|show)\b/.test(text)) return done;
-    const isRunning = host.runs(text);
+    const isRunning = host.isRunning(text);
     if (isRunning === undefined || /\b(?:is-failed|show)\b/.test(text)) return undefined;
     return { status: isRunning ? 0 : 3, output: isRunning ? 'active\n' : 'inactive\n' };
   };
@@ -69,7 +69,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     if (/\b(?:(?:re)?start|run|up|unpause)\b/.test(text)) host.start(text);
     const names = host.processes.map(([id, command]) => `${id} ${command}\n`).join('');
     if (/\bps\b/.test(args[0] ?? '')) return { status: 0, output: `CONTAINER ID\n${names}` };
-    const isRunning = /\binspect\b/.test(text) ? host.runs(text) : undefined;
+    const isRunning = /\binspect\b/.test(text) ? host.isRunning(text) : undefined;
     return isRunning === undefined ? undefined : { status: 0, output: `${isRunning}\n` };
   };
   const listProcesses: Program = (args) => {
@@ -87,7 +87,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     const mentioned = portsIn(script);
     const [, only] = /(?:sport\s*=+\s*|-i\s*(?:tcp)?):(\d+)/i.exec(args.join(' ')) ?? [];
     const ports = host
-      .listening(mentioned)
+      .listeningPorts(mentioned)
       .filter((port) => only === undefined || port === Number(only));
     const software = host.host.software ?? 'haproxy nginx';
     const lines = ports.map((port) => `tcp LISTEN 0 128 0.0.0.0:${port} 0.0.0.0:* ${software}\n`);

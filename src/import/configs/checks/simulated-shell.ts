@@ -66,27 +66,27 @@ class HostFiles extends InMemoryFs {
   }
 
   override async exists(path: string): Promise<boolean> {
-    await this.#prepare(path);
+    await this.#createOnFirstAccess(path);
     return super.exists(path);
   }
 
   override async stat(path: string) {
-    await this.#prepare(path);
+    await this.#createOnFirstAccess(path);
     return super.stat(path);
   }
 
   override async readFile(...[path, options]: Parameters<InMemoryFs['readFile']>) {
-    await this.#prepare(path);
+    await this.#createOnFirstAccess(path);
     return super.readFile(path, options);
   }
 
   override async readFileBuffer(path: string) {
-    await this.#prepare(path);
+    await this.#createOnFirstAccess(path);
     return super.readFileBuffer(path);
   }
 
   override async readFileBytes(path: string) {
-    await this.#prepare(path);
+    await this.#createOnFirstAccess(path);
     return super.readFileBytes(path);
   }
 
@@ -117,7 +117,7 @@ class HostFiles extends InMemoryFs {
    * Creates a file on first access: a `/dev/tcp` connection, a PID file, or a stub for a program
    * that was not imported.
    */
-  async #prepare(path: string): Promise<void> {
+  async #createOnFirstAccess(path: string): Promise<void> {
     if (await super.exists(path)) return;
     if (connection.test(path)) {
       if (this.#isConnected(path)) await super.writeFile(path, '');

@@ -115,7 +115,7 @@ function vipFacts(
     return [];
   }
   notes.add(at.line, texts.vip, { address });
-  const faults = isBypassed ? [notes.fault('unused-by-nodes', at.line, address)] : [];
+  const faults = isBypassed ? [notes.createFault('unused-by-nodes', at.line, address)] : [];
   return [
     { kind: 'virtual-address', at, faults, by: 'kube-vip', peers: [], settings: { address } },
   ];

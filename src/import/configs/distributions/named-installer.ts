@@ -48,7 +48,7 @@ export function noteInstaller(evidence: Evidence, id: InstallerId): void {
     const mayBeSame = named === id || named === 'manual' || (named === 'k3s' && id === 'rke2');
     if (mayBeSame || own === undefined) continue;
     const data = { other: installers[named].name, place: placeText(own.at), installer };
-    evidence.note(at, texts.differs, data, ['conflict', named]);
+    evidence.addNote(at, texts.differs, data, ['conflict', named]);
   }
 }
 

@@ -53,9 +53,9 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       return node.value;
     case 'ArrayLiteral':
     case 'TupleLiteral':
-      return work.weigh(node.value.map(evaluate));
+      return work.spendOnValue(node.value.map(evaluate));
     case 'ObjectLiteral':
-      return work.weigh(
+      return work.spendOnValue(
         Object.fromEntries(
           [...node.value].map(([key, value]) => [formatAsPython(evaluate(key)), evaluate(value)]),
         ),
@@ -72,7 +72,7 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       );
       const isPlain = !isUnresolved(owner) && !property.step && ![from, to].includes(NaN);
       const canSlice = Array.isArray(owner) || typeof owner === 'string';
-      return isPlain && canSlice ? work.weigh(owner.slice(from, to)) : unknownValue;
+      return isPlain && canSlice ? work.spendOnValue(owner.slice(from, to)) : unknownValue;
     }
     case 'CallExpression': {
       const { callee, args } = node;
@@ -82,7 +82,7 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       const name = nameOf(callee);
       if (name === 'range') return rangeOf(given, work);
       if (name === 'namespace' || name === 'dict')
-        return given.length === 0 ? work.weigh(named) : unknownValue;
+        return given.length === 0 ? work.spendOnValue(named) : unknownValue;
       const own = scope(name);
       return typeof own === 'function' ? (own as JinjaFunction)(given, named, scope) : unknownValue;
     }
@@ -135,16 +135,16 @@ function applyOperator(operator: string, a: unknown, b: unknown, work: Work): un
   const apply = (name: string, ...given: unknown[]): unknown =>
     applyFilter(name, a, given, {}, work);
   if (operator === '~' || (operator === '+' && [a, b].some((each) => typeof each === 'string')))
-    return work.weigh(formatAsPython(a) + formatAsPython(b));
+    return work.spendOnValue(formatAsPython(a) + formatAsPython(b));
   if (operator === '%' && typeof a === 'string') return apply('format', ...asList(b));
   const areNames = [a, b].every((each) => typeof each === 'symbol' && each !== unknownValue);
   if (!areNames && (isUnresolved(a) || isUnresolved(b))) return unknownValue;
   if (operator === '==' || operator === '!=')
-    return isSameValue(work.weigh(a), work.weigh(b)) === (operator === '==');
+    return isSameValue(work.spendOnValue(a), work.spendOnValue(b)) === (operator === '==');
   if (operator === 'in') return apply('is_in', b);
   if (operator === 'not in') return logicalNot(apply('is_in', b));
   if (/^[<>]/.test(operator)) return apply('is_compared', b, operator);
-  if (operator === '+' && Array.isArray(a)) return work.weigh(a.concat(b));
+  if (operator === '+' && Array.isArray(a)) return work.spendOnValue(a.concat(b));
   if (typeof a !== 'number' || typeof b !== 'number') return unknownValue;
   const results = { '+': a + b, '-': a - b, '*': a * b, '/': a / b, '%': a % b };
   return operator === '//' ? Math.floor(a / b) : (memberOf(results, operator) ?? unknownValue);

@@ -79,7 +79,7 @@ const regexFilter =
   (flags: string, use: (expression: RegExp, text: string, other: unknown) => unknown): Filter =>
   (value, [pattern, other], _, work) => {
     const text = formatAsPython(value);
-    const expression = work.expression(formatAsPython(pattern), flags, text.length);
+    const expression = work.compileRegex(formatAsPython(pattern), flags, text.length);
     work.spendOnText(text.length * formatAsPython(other ?? '').length);
     return expression === undefined ? unknownValue : use(expression, text, other);
   };
@@ -98,7 +98,7 @@ const mutatingFilter =
   (change: (owner: unknown, given: unknown) => void): Filter =>
   (owner, [given], _, work) => {
     change(owner, given);
-    work.weigh(owner);
+    work.spendOnValue(owner);
     return null;
   };
 
@@ -163,7 +163,7 @@ const filters: Readonly<Record<string, Filter>> = {
         : applyFilter(formatAsPython(name), each, rest, named, work),
     ),
   product: (all, [other], _, work) =>
-    elementsOf(all).flatMap((a) => work.weigh(elementsOf(other).map((b) => [a, b]))),
+    elementsOf(all).flatMap((a) => work.spendOnValue(elementsOf(other).map((b) => [a, b]))),
   regex_replace: regexFilter('g', (from, text, to) => text.replace(from, replacementOf(to))),
   regex_search: regexFilter('', (pattern, text, group) =>
     group === undefined ? (pattern.exec(text)?.[0] ?? null) : unknownValue,
@@ -282,6 +282,6 @@ export function applyFilter(
     ? value === undefined || (name === 'ternary' && isUnresolved(value))
     : [value, ...given].some(isUnresolved);
   if (filter === undefined || isOpen) return unknownValue;
-  work.weigh([value, given]);
-  return work.weigh(filter(value, given, named, work));
+  work.spendOnValue([value, given]);
+  return work.spendOnValue(filter(value, given, named, work));
 }

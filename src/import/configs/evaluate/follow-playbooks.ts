@@ -57,7 +57,7 @@ interface Rendered extends PlayedText {
  */
 export function followPlaybooks(given: readonly GivenConfig[]): FollowedProject[] {
   const project = new AnsibleProject(given);
-  const playbooks = project.playbooks();
+  const playbooks = project.topLevelPlaybooks();
   const work = new Work();
   const inventories = given.flatMap(({ file, text }) => {
     const isOther = /(?:^|\/)(?:roles|molecule|(?:group|host)_vars)\/|\.(?:md|j2|tpl|sh)$/.test(
@@ -83,7 +83,7 @@ export function followPlaybooks(given: readonly GivenConfig[]): FollowedProject[
     const open: ConfigNote[] = [];
     try {
       addresses = new Map(inventory.hosts.map(({ name }) => [name, hosts.addressesOf(name, base)]));
-      for (const playbook of playbooksInFolder()) run.play(playbook);
+      for (const playbook of playbooksInFolder()) run.runPlaybook(playbook);
     } catch (error) {
       if (!(error instanceof TooMuchWork)) throw error;
       open.push(leftOutNote({ file: run.modules.current || file, line: 1 }, 'loops'));

@@ -62,14 +62,14 @@ export class PlayedFiles {
   edit(module: string, path: string, options: Named, origin: TaskOrigin): void {
     const before = this.files.get(path);
     const lines = before?.text.trimEnd().split('\n') ?? [];
-    this.#work.weigh(lines);
+    this.#work.spendOnValue(lines);
     const pattern = options['regexp'] ?? options['regex'];
     const fresh = formatAsPython(options['line'] ?? options['block'] ?? options['content'] ?? '');
     let isUnsure = origin.isUnsure || before?.isUnsure === true;
     const regexFor = (source: unknown, line: string): RegExp | undefined => {
       const made = isUnresolved(source)
         ? undefined
-        : this.#work.expression(formatAsPython(source), 'g', line.length);
+        : this.#work.compileRegex(formatAsPython(source), 'g', line.length);
       if (made === undefined) isUnsure = true;
       this.#work.spend(5);
       return made;
@@ -92,7 +92,7 @@ export class PlayedFiles {
       else lines.splice(place < 0 ? lines.length : place, 0, fresh);
       if (options['backrefs'] !== undefined) isUnsure = true;
     }
-    const text = this.#work.weigh(`${lines.join('\n')}\n`);
+    const text = this.#work.spendOnValue(`${lines.join('\n')}\n`);
     this.files.set(path, { ...(before ?? origin), text, isUnsure });
   }
 }

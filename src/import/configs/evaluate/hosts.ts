@@ -98,7 +98,7 @@ export class PlayedHosts {
     return this.#standIns.get(host) ?? host;
   }
 
-  join(group: string, host: string): void {
+  addToGroup(group: string, host: string): void {
     const hosts = this.#groups.get(group) ?? [];
     this.#work.spendOnText(hosts.length);
     if (!hosts.includes(host)) this.#groups.set(group, [...hosts, host]);
@@ -112,7 +112,7 @@ export class PlayedHosts {
    * Adds variables from `include_vars` to a host. Unlike facts, their templates are rendered when
    * they are used.
    */
-  include(host: string, variables: Named): void {
+  includeVariables(host: string, variables: Named): void {
     const all = { ...this.#included.get(host), ...variables };
     this.#work.spend(Object.keys(all).length);
     this.#included.set(host, all);
@@ -122,7 +122,7 @@ export class PlayedHosts {
    * Resolves an Ansible host pattern such as `masters[0]`, `masters[1:]`, `a:b:!c:&d` or `k8s-*`.
    * Undefined if the inventory has none of its names.
    */
-  matching(pattern: unknown): string[] | undefined {
+  hostsMatching(pattern: unknown): string[] | undefined {
     let found: string[] | undefined;
     const parts = asList(pattern).flatMap(
       (each) => formatAsPython(each).match(/(?:\[[^[\]]*\]|[^:, [])+/g) ?? [],
@@ -149,7 +149,7 @@ export class PlayedHosts {
 
   /** The addresses that the variables of a host give it, by the name of the variable. */
   addressesOf(host: string, base: string): Map<string, string> {
-    const scope = this.scope(variablesOfHost(host, base));
+    const scope = this.scopeFor(variablesOfHost(host, base));
     const names = Object.keys(this.#ownVariables(host, base)).filter((name) =>
       /(?:^|_)(?:ip|ipv4|addr|address)$|^ansible_(?:ssh_)?host$/.test(name),
     );
@@ -167,19 +167,21 @@ export class PlayedHosts {
     return typeof name === 'string' ? name : undefined;
   }
 
-  scope(task: TaskVariables): JinjaScope {
+  scopeFor(task: TaskVariables): JinjaScope {
     const { host, base, defaults, variables, parameters } = task;
     const scope: JinjaScope = (name) => {
       this.#work.spend(1 + (defaults.length + variables.length + parameters.length) / 8);
       const definesName = (layer: Named): boolean => Object.hasOwn(layer, name);
       const facts = this.#facts.get(host);
       const given = parameters.findLast(definesName);
-      if (given === undefined && facts?.has(name)) return this.#work.weigh(facts.get(name));
+      if (given === undefined && facts?.has(name)) return this.#work.spendOnValue(facts.get(name));
       const own = this.#ownVariables(host, base);
       const layers = [...defaults, own, ...variables, this.#included.get(host) ?? {}];
       const layer = given ?? layers.findLast(definesName);
       if (layer === undefined && name === 'vars') return new LazyMapping(scope);
-      return layer === undefined ? this.#builtIn(name, task) : this.#jinja.fill(layer[name], scope);
+      return layer === undefined
+        ? this.#builtInVariable(name, task)
+        : this.#jinja.renderValue(layer[name], scope);
     };
     return scope;
   }
@@ -210,8 +212,8 @@ export class PlayedHosts {
    * Returns one of Ansible's magic variables or facts. Every network interface is assumed to have
    * the host's address.
    */
-  #builtIn(name: string, { host, base }: TaskVariables): unknown {
-    const scopeOf = (other: string): JinjaScope => this.scope(variablesOfHost(other, base));
+  #builtInVariable(name: string, { host, base }: TaskVariables): unknown {
+    const scopeOf = (other: string): JinjaScope => this.scopeFor(variablesOfHost(other, base));
     if (name === 'hostvars') {
       this.#work.spendOnText(this.#hosts.size);
       const isKnown = (other: string): boolean => this.#hosts.has(other) || this.#facts.has(other);
@@ -222,7 +224,9 @@ export class PlayedHosts {
     }
     if (name === 'groups') {
       const members = (group: string): unknown =>
-        group.includes(hole) ? unknownValue : this.#work.weigh(this.#groups.get(group)?.slice());
+        group.includes(hole)
+          ? unknownValue
+          : this.#work.spendOnValue(this.#groups.get(group)?.slice());
       return new LazyMapping(members, [...this.#groups.keys()]);
     }
     if (name === 'group_names') {

@@ -66,13 +66,13 @@ describe('a template', () => {
 
   it('keeps the type of a single expression, and of a text that is a list', () => {
     const jinja = new Jinja(new Work());
-    expect(jinja.fill({ all: '{{ hosts }}' }, scope)).toEqual({ all: ['a', 'b', 'c'] });
-    expect(jinja.fill("[{% for h in hosts %}'{{ h }}',{% endfor %}]", scope)).toEqual([
+    expect(jinja.renderValue({ all: '{{ hosts }}' }, scope)).toEqual({ all: ['a', 'b', 'c'] });
+    expect(jinja.renderValue("[{% for h in hosts %}'{{ h }}',{% endfor %}]", scope)).toEqual([
       'a',
       'b',
       'c',
     ]);
-    expect(jinja.fill('[{{ hosts[0] }}]', scope)).toBe('[a]');
+    expect(jinja.renderValue('[{{ hosts[0] }}]', scope)).toBe('[a]');
   });
 
   it.each([

@@ -42,32 +42,34 @@ export class Jinja {
 
   /** Undefined if the template cannot be parsed. */
   render(source: string, scope: JinjaScope): string | undefined {
-    if (!/\{[{%#]/.test(source)) return this.#work.weigh(source);
+    if (!/\{[{%#]/.test(source)) return this.#work.spendOnValue(source);
     const nodes = this.#nodesOf(source);
-    return nodes && this.#deeper(() => this.#run(nodes, scope, new Map()), hole);
+    return nodes && this.#withDepthLimit(() => this.#renderNodes(nodes, scope, new Map()), hole);
   }
 
   /**
    * Renders all templates in a YAML value, recursively. A string that is a single `{{ expression
    * }}` keeps the expression's type.
    */
-  fill(value: unknown, scope: JinjaScope): unknown {
+  renderValue(value: unknown, scope: JinjaScope): unknown {
     this.#work.spendOnText(typeof value === 'string' ? value.length : 0);
-    if (Array.isArray(value)) return value.map((each) => this.fill(each, scope));
+    if (Array.isArray(value)) return value.map((each) => this.renderValue(each, scope));
     if (isRecord(value) && !(value instanceof LazyMapping))
-      return Object.fromEntries(pairsOf(value).map(([key, x]) => [key, this.fill(x, scope)]));
+      return Object.fromEntries(
+        pairsOf(value).map(([key, x]) => [key, this.renderValue(x, scope)]),
+      );
     if (typeof value !== 'string') return value;
     // Vault secrets and placeholders such as `<your-ip>` or `x.x.x.x` are unknown.
     if (/^(?:\$ANSIBLE_VAULT|<[\w .-]+>?$|x+(?:\.x+){3}$)/i.test(value)) return unknownValue;
     if (!/\{[{%]/.test(value)) return value;
     const [only, other] = value.startsWith('{{') ? (this.#nodesOf(value.trim()) ?? []) : [];
     if (only !== undefined && other === undefined)
-      return this.#deeper(() => this.#value(only, scope), unknownValue);
+      return this.#withDepthLimit(() => this.#evaluate(only, scope), unknownValue);
     const text = this.render(value, scope) ?? hole;
     // Ansible turns a text that looks like a list into one.
     const [list, more] = text.trim().startsWith('[') ? (this.#nodesOf(`{{${text}}}`) ?? []) : [];
     const isList = list?.type === 'ArrayLiteral' && more === undefined;
-    const items = isList ? elementsOf(this.#value(list, () => undefined)) : [undefined];
+    const items = isList ? elementsOf(this.#evaluate(list, () => undefined)) : [undefined];
     return items.includes(undefined) ? text : items;
   }
 
@@ -83,7 +85,7 @@ export class Jinja {
    * Runs `compute` one nesting level deeper. Returns `otherwise` at the limit, as for a variable
    * that refers to itself.
    */
-  #deeper<Value>(compute: () => Value, otherwise: Value): Value {
+  #withDepthLimit<Value>(compute: () => Value, otherwise: Value): Value {
     if (this.#depth >= deepest) return otherwise;
     this.#depth += 1;
     try {
@@ -96,39 +98,40 @@ export class Jinja {
     }
   }
 
-  #value(node: JinjaNode, scope: JinjaScope): unknown {
+  #evaluate(node: JinjaNode, scope: JinjaScope): unknown {
     return valueOfExpression(node, scope, this.#work);
   }
 
-  #run(nodes: Nodes, outer: JinjaScope, own: Locals): string {
+  #renderNodes(nodes: Nodes, outer: JinjaScope, own: Locals): string {
     this.#work.spend(1 + nodes.length / 4);
-    return nodes.map((node) => this.#statement(node, outer, own)).join('');
+    return nodes.map((node) => this.#renderStatement(node, outer, own)).join('');
   }
 
-  #statement(node: JinjaNode, outer: JinjaScope, own: Locals): string {
+  #renderStatement(node: JinjaNode, outer: JinjaScope, own: Locals): string {
     const scope = childScope(outer, own);
     switch (node.type) {
       case 'Comment':
         return '';
       case 'For':
-        return this.#loop(node, scope);
+        return this.#renderLoop(node, scope);
       case 'If': {
-        const holds = holdsTrue(this.#value(node.test, scope));
-        if (holds !== undefined) return this.#run(holds ? node.body : node.alternate, outer, own);
+        const holds = holdsTrue(this.#evaluate(node.test, scope));
+        if (holds !== undefined)
+          return this.#renderNodes(holds ? node.body : node.alternate, outer, own);
         const [one, other]: [Locals, Locals] = [new Map(), new Map()];
-        const yes = this.#run(node.body, scope, one);
-        const no = this.#run(node.alternate, scope, other);
+        const yes = this.#renderNodes(node.body, scope, one);
+        const no = this.#renderNodes(node.alternate, scope, other);
         for (const name of [...one.keys(), ...other.keys()])
           own.set(name, isSameValue(one.get(name), other.get(name)) ? one.get(name) : unknownValue);
-        return this.#work.weigh(mergeBranches(yes, no));
+        return this.#work.spendOnValue(mergeBranches(yes, no));
       }
       case 'Set': {
         const { assignee: target, value: given, body } = node;
-        const value = given ? this.#value(given, scope) : this.#run(body, outer, own);
+        const value = given ? this.#evaluate(given, scope) : this.#renderNodes(body, outer, own);
         if (target.type === 'MemberExpression' && target.property.type === 'Identifier') {
-          const owner = this.#value(target.object, scope);
+          const owner = this.#evaluate(target.object, scope);
           setMember(owner, target.property.value, value);
-          this.#work.weigh(owner);
+          this.#work.spendOnValue(owner);
         } else bindTarget(target, value, own);
         return '';
       }
@@ -137,41 +140,46 @@ export class Jinja {
           const locals: Locals = new Map();
           for (const [at, each] of node.args.entries()) {
             if (each.type === 'KeywordArgumentExpression')
-              bindTarget(each.key, given[at] ?? this.#value(each.value, scope), locals);
+              bindTarget(each.key, given[at] ?? this.#evaluate(each.value, scope), locals);
             else bindTarget(each, given[at], locals);
           }
           for (const [name, value] of pairsOf(named)) locals.set(name, value);
-          return this.#deeper(() => this.#run(node.body, scope, locals), hole);
+          return this.#withDepthLimit(() => this.#renderNodes(node.body, scope, locals), hole);
         };
         own.set(node.name.value, macro);
         return '';
       }
       default:
-        return this.#work.weigh(formatAsPython(this.#value(node, scope)));
+        return this.#work.spendOnValue(formatAsPython(this.#evaluate(node, scope)));
     }
   }
 
-  #loop(node: Extract<JinjaNode, { type: 'For' }>, outer: JinjaScope): string {
+  #renderLoop(node: Extract<JinjaNode, { type: 'For' }>, outer: JinjaScope): string {
     const { loopvar, iterable, body, defaultBlock } = node;
     const test = iterable.type === 'SelectExpression' ? iterable.test : undefined;
-    const all = this.#value(iterable.type === 'SelectExpression' ? iterable.lhs : iterable, outer);
+    const all = this.#evaluate(
+      iterable.type === 'SelectExpression' ? iterable.lhs : iterable,
+      outer,
+    );
     const localsFor = (item: unknown): Locals => bindTarget(loopvar, item, new Map());
     const known = isUnresolved(all) ? [unknownValue] : elementsOf(all);
     this.#work.spend(known.length);
     const items = known.flatMap((item) => {
-      const holds = test ? holdsTrue(this.#value(test, childScope(outer, localsFor(item)))) : true;
+      const holds = test
+        ? holdsTrue(this.#evaluate(test, childScope(outer, localsFor(item))))
+        : true;
       return holds === false ? [] : [holds ? item : unknownValue];
     });
     const { length } = items;
-    if (length === 0) return this.#run(defaultBlock, outer, new Map());
+    if (length === 0) return this.#renderNodes(defaultBlock, outer, new Map());
     const rounds = items.map((item, index0) => {
       const [first, last] = [index0 === 0, index0 === length - 1];
       const state = { index0, index: index0 + 1, revindex: length - index0, first, last, length };
       const loop = item === unknownValue ? unknownValue : state;
       this.#work.spend(2);
-      return this.#run(body, outer, localsFor(item).set('loop', loop));
+      return this.#renderNodes(body, outer, localsFor(item).set('loop', loop));
     });
-    return this.#work.weigh(rounds.join(''));
+    return this.#work.spendOnValue(rounds.join(''));
   }
 }
 

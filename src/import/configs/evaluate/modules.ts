@@ -95,23 +95,23 @@ export class Modules {
     this.#missing = missing;
   }
 
-  scope(context: TaskContext): JinjaScope {
+  scopeFor(context: TaskContext): JinjaScope {
     const lookup: JinjaFunction = ([plugin, name], named, scope) => {
       if (plugin === 'vars') return scope(formatAsPython(name)) ?? named['default'];
       if ((plugin !== 'template' && plugin !== 'file') || isUnresolved(name)) return unknownValue;
-      const [file] = this.candidates(`${plugin}s`, formatAsPython(name), context);
+      const [file] = this.findFiles(`${plugin}s`, formatAsPython(name), context);
       return (
         (file && this.#textOf(file, plugin === 'template' ? scope : undefined)) ?? unknownValue
       );
     };
-    return this.#hosts.scope({ ...context, defaults: [{ lookup }, ...context.defaults] });
+    return this.#hosts.scopeFor({ ...context, defaults: [{ lookup }, ...context.defaults] });
   }
 
   /**
    * Resolves a file name in a task to project files. There can be several if the name has unknown
    * parts or a `*`.
    */
-  candidates(folder: string, name: string, { file, role, base }: TaskContext): string[] {
+  findFiles(folder: string, name: string, { file, role, base }: TaskContext): string[] {
     this.#work.spend(30);
     const places = [`${role}${folder}/`, role, folderAround(file), `${base}${folder}/`, base, ''];
     // For an absolute path, tries each suffix, because the project's location on its author's
@@ -126,7 +126,9 @@ export class Modules {
     if (rest.length === 0) return [this.#project.find(...paths) ?? []].flat();
     const matchesName = (each: string): boolean =>
       lastPartOf(each).startsWith(start) && each.endsWith(rest.at(-1) ?? '');
-    return this.#work.weigh(this.#project.below(folderAround(paths[0] ?? ''))).filter(matchesName);
+    return this.#work
+      .spendOnValue(this.#project.filesAt(folderAround(paths[0] ?? '')))
+      .filter(matchesName);
   }
 
   /**
@@ -135,8 +137,8 @@ export class Modules {
    */
   run(task: Named, context: TaskContext): Named | void {
     const [module = '', raw] = moduleOf(task) ?? [];
-    const scope = this.scope(context);
-    const fill = (value: unknown): unknown => this.#jinja.fill(value, scope);
+    const scope = this.scopeFor(context);
+    const fill = (value: unknown): unknown => this.#jinja.renderValue(value, scope);
     const host = formatAsPython(fill(task['delegate_to']) ?? context.host);
     const origin = { source: context.file, playbook: context.playbook, isUnsure: context.isUnsure };
     if (/^(?:shell|command|raw)$/.test(module)) {
@@ -146,7 +148,7 @@ export class Modules {
       // generates it at run time, so only the variable's name is known.
       const isJoin = words[0]?.trim().startsWith(hole) && /join/i.test(formatAsPython(line));
       const text = `${isJoin ? 'kubeadm join ' : ''}${words.join(' ').trim()}`;
-      return this.#on(host).run({ ...origin, text });
+      return this.#filesOn(host).run({ ...origin, text });
     }
     const options = asMapping(fill({ ...asMapping(task['args']), ...optionsOf(raw) }));
     const fileArgument = (): string =>
@@ -154,7 +156,7 @@ export class Modules {
         isRecord(raw) ? (options['file'] ?? options['cmd'] ?? options['dir']) : fill(raw),
       ).split(' ')[0] ?? '';
     const path = formatAsPython(options['dest'] ?? options['path'] ?? options['name']);
-    if (this.#isRepeated(path, host)) return;
+    if (this.#isRepeatedHostsFile(path, host)) return;
     switch (module) {
       case 'set_fact':
         this.#setFacts(options, task['delegate_facts'] ? { ...context, host } : context);
@@ -169,42 +171,42 @@ export class Modules {
         if (!isUnresolved(path)) this.#hosts.setFact(host, 'ansible_hostname', path);
         return;
       case 'group_by':
-        return this.#hosts.join(formatAsPython(options['key']), context.host);
+        return this.#hosts.addToGroup(formatAsPython(options['key']), context.host);
       case 'add_host': {
         const { name: given, hostname: name = given, group, groups = group, ...rest } = options;
         if (isUnresolved(name)) return;
         for (const each of formatAsPython(groups).match(/[\w-]+/g) ?? [])
-          this.#hosts.join(each, formatAsPython(name));
+          this.#hosts.addToGroup(each, formatAsPython(name));
         for (const [key, value] of pairsOf(rest))
           this.#hosts.setFact(formatAsPython(name), key, value);
         return;
       }
       case 'script': {
-        const [source] = this.candidates('files', fileArgument(), context);
+        const [source] = this.findFiles('files', fileArgument(), context);
         const text = source && this.#textOf(source);
-        if (source && text) this.#on(host).run({ ...origin, source, text });
+        if (source && text) this.#filesOn(host).run({ ...origin, source, text });
         return;
       }
       case 'template':
       case 'copy':
-        for (const [name, text, source] of this.#sources(module, options, context, scope)) {
+        for (const [name, text, source] of this.#filesToCopy(module, options, context, scope)) {
           const isFolder =
             path.endsWith('/') ||
             (folders.test(path) && name.includes('.') && !/\/(?:default|sysconfig)\//.test(path));
           const target = isFolder && name ? `${path.replace(/\/$/, '')}/${name}` : path;
           const isUnsure =
             origin.isUnsure || (module === 'template' && isUnresolved(options['src']));
-          this.#on(host).write(target, { ...origin, source, text, isUnsure });
+          this.#filesOn(host).write(target, { ...origin, source, text, isUnsure });
         }
         return;
       case 'lineinfile':
       case 'blockinfile':
       case 'replace':
-        if (ofControlPlane.test(path)) this.#on(host).edit(module, path, options, origin);
+        if (ofControlPlane.test(path)) this.#filesOn(host).edit(module, path, options, origin);
         return;
       default:
         if (options['state'] !== 'stopped')
-          this.#on(host).commands.push({ ...origin, text: `systemctl start ${path}` });
+          this.#filesOn(host).commands.push({ ...origin, text: `systemctl start ${path}` });
     }
   }
 
@@ -212,11 +214,11 @@ export class Modules {
    * Whether `path` is /etc/hosts and another host already got it. All copies list the same hosts,
    * so one is enough.
    */
-  #isRepeated(path: string, host: string): boolean {
+  #isRepeatedHostsFile(path: string, host: string): boolean {
     return path === '/etc/hosts' && host !== (this.#hostWithNames ??= host);
   }
 
-  #on(host: string): PlayedFiles {
+  #filesOn(host: string): PlayedFiles {
     const files = this.onHosts.get(host) ?? new PlayedFiles(this.#work);
     this.onHosts.set(host, files);
     return files;
@@ -237,7 +239,7 @@ export class Modules {
   }
 
   /** The name, text and source of each file that a task puts on its host. */
-  #sources(
+  #filesToCopy(
     module: string,
     options: Named,
     context: TaskContext,
@@ -251,7 +253,7 @@ export class Modules {
     if (made !== undefined) return [[lastPartOf(name), made.text, made.source]];
     if (options['remote_src']) return [];
     const isTemplate = module === 'template';
-    const files = this.candidates(isTemplate ? 'templates' : 'files', name, context);
+    const files = this.findFiles(isTemplate ? 'templates' : 'files', name, context);
     if (files.length === 0 && isTemplate) this.#missing.set(name, context.file);
     return files.flatMap((file) => {
       const text = this.#project.texts.get(file) ?? '';
@@ -264,7 +266,7 @@ export class Modules {
   }
 
   #setFacts(facts: Named, context: TaskContext): void {
-    const scope = this.scope(context);
+    const scope = this.scopeFor(context);
     for (const [name, value] of pairsOf(facts)) {
       const before = context.isUndecided ? scope(name) : undefined;
       const isSure = before === undefined || isSameValue(before, value);
@@ -273,11 +275,11 @@ export class Modules {
   }
 
   #includeVariables(name: string, options: Named, context: TaskContext): void {
-    const files = this.candidates('vars', options['dir'] ? `${name}/*` : name, context);
+    const files = this.findFiles('vars', options['dir'] ? `${name}/*` : name, context);
     for (const file of files) {
       const given = this.#project.variablesIn(file);
       const variables = typeof options['name'] === 'string' ? { [options['name']]: given } : given;
-      this.#hosts.include(context.host, variables);
+      this.#hosts.includeVariables(context.host, variables);
     }
   }
 }

@@ -54,11 +54,11 @@ export class DryRun {
     this.modules = new Modules(project, hosts, jinja, work, this.missing);
   }
 
-  play(file: string, playbook = file, depth = 0, given: readonly Named[] = []): void {
+  runPlaybook(file: string, playbook = file, depth = 0, given: readonly Named[] = []): void {
     if (depth > deepest) throw new TooMuchWork();
     const base = folderAround(file);
     this.modules.current = file;
-    for (const play of asList(this.#project.yaml(file)).map(asMapping)) {
+    for (const play of asList(this.#project.readYaml(file)).map(asMapping)) {
       this.#work.spend(20);
       const prompts = asList(play['vars_prompt']).map((each) => ({
         [formatAsPython(memberOf(each, 'name'))]: memberOf(each, 'default') ?? unknownValue,
@@ -73,28 +73,29 @@ export class DryRun {
         isUnsure: false,
         depth: 0,
       };
-      if (includedPlaybook(play) === undefined) this.#onePlay(play, start);
-      else if (this.#where(play['when'], [start]).length > 0) {
-        const name = formatAsPython(this.#fill(includedPlaybook(play), start));
+      if (includedPlaybook(play) === undefined) this.#runPlay(play, start);
+      else if (this.#filterByWhen(play['when'], [start]).length > 0) {
+        const name = formatAsPython(this.#renderValue(includedPlaybook(play), start));
         const inner = this.#project.find(base + name, name);
         if (inner === undefined) this.missing.set(name, file);
-        else if (!isMaintenancePlaybook(inner)) this.play(inner, playbook, depth + 1, variables);
+        else if (!isMaintenancePlaybook(inner))
+          this.runPlaybook(inner, playbook, depth + 1, variables);
       }
     }
   }
 
-  #onePlay(play: Named, start: TaskContext): void {
+  #runPlay(play: Named, start: TaskContext): void {
     const withVarsFiles = (context: TaskContext): TaskContext => {
       const files = asList(play['vars_files']).map((name) => {
-        const path = formatAsPython(asList(this.#fill(name, context))[0]);
+        const path = formatAsPython(asList(this.#renderValue(name, context))[0]);
         return this.#project.variablesIn(path.startsWith('/') ? path : start.base + path);
       });
       return { ...context, variables: [...context.variables, ...files] };
     };
-    const hosts = this.#hosts.matching(this.#fill(play['hosts'], withVarsFiles(start)));
+    const hosts = this.#hosts.hostsMatching(this.#renderValue(play['hosts'], withVarsFiles(start)));
     if (hosts === undefined) return;
     this.reached.add(start.file);
-    const roles = asList(play['roles']).flatMap((role) => this.#folderOf(role, start) ?? []);
+    const roles = asList(play['roles']).flatMap((role) => this.#roleFolderOf(role, start) ?? []);
     const variablesOfRoles = (path: string): Named[] =>
       roles.map((role) => this.#project.variablesIn(role + path));
     const lists = [
@@ -116,18 +117,18 @@ export class DryRun {
         variables: [...variables, ...variablesOfRoles('vars/main')],
       };
     });
-    this.#tasks(play['pre_tasks'], all);
-    for (const role of asList(play['roles'])) this.#role(role, all, start);
-    this.#tasks([...asList(play['tasks']), ...asList(play['post_tasks'])], all);
+    this.#runTasks(play['pre_tasks'], all);
+    for (const role of asList(play['roles'])) this.#runRole(role, all, start);
+    this.#runTasks([...asList(play['tasks']), ...asList(play['post_tasks'])], all);
   }
 
-  #fill(value: unknown, context: TaskContext): unknown {
-    return this.#jinja.fill(value, this.modules.scope(context));
+  #renderValue(value: unknown, context: TaskContext): unknown {
+    return this.#jinja.renderValue(value, this.modules.scopeFor(context));
   }
 
-  #folderOf(role: unknown, context: TaskContext): string | undefined {
+  #roleFolderOf(role: unknown, context: TaskContext): string | undefined {
     const given = isRecord(role) ? (role['role'] ?? role['name']) : role;
-    const name = formatAsPython(this.#fill(given, context));
+    const name = formatAsPython(this.#renderValue(given, context));
     this.#work.spend(10);
     const folder = this.#project.roleFolder(name, context.base);
     if (folder === undefined) this.missing.set(name, context.file);
@@ -135,8 +136,8 @@ export class DryRun {
     return folder;
   }
 
-  #role(given: unknown, outer: readonly TaskContext[], start: TaskContext): void {
-    const role = this.#folderOf(given, outer[0] ?? start);
+  #runRole(given: unknown, outer: readonly TaskContext[], start: TaskContext): void {
+    const role = this.#roleFolderOf(given, outer[0] ?? start);
     if (role === undefined || outer.length === 0) return;
     const { when, vars, tasks_from: first = 'main', ...parameters } = asMapping(given);
     const roleVariables = (path: string): Named => this.#project.variablesIn(role + path);
@@ -149,25 +150,25 @@ export class DryRun {
       parameters: [...context.parameters, parameters, asMapping(vars)],
     }));
     if (entered.some(({ depth }) => depth > deepest)) throw new TooMuchWork();
-    const all = this.#where(when, entered);
+    const all = this.#filterByWhen(when, entered);
     for (const each of asList(roleVariables('meta/main')['dependencies']))
-      this.#role(each, all, start);
+      this.#runRole(each, all, start);
     const file = this.#project.find(`${role}tasks/${formatAsPython(first)}`);
-    if (file !== undefined) this.#include(file, all);
+    if (file !== undefined) this.#runTaskFile(file, all);
   }
 
-  #include(file: string, outer: readonly TaskContext[]): void {
+  #runTaskFile(file: string, outer: readonly TaskContext[]): void {
     if (outer.length === 0) return;
     if (outer.some(({ depth }) => depth > deepest)) throw new TooMuchWork();
     this.reached.add(file);
     const all = outer.map((context) => ({ ...context, file, depth: context.depth + 1 }));
-    this.#tasks(this.#project.yaml(file), all);
+    this.#runTasks(this.#project.readYaml(file), all);
   }
 
   /** Filters `all` to the contexts in which `when` is true or unknown. */
-  #where(when: unknown, all: readonly TaskContext[]): TaskContext[] {
+  #filterByWhen(when: unknown, all: readonly TaskContext[]): TaskContext[] {
     return all.flatMap((context) => {
-      const outer = this.modules.scope(context);
+      const outer = this.modules.scopeFor(context);
       let { isUnsure } = context;
       let isUndecided = false;
       for (const each of asList(when)) {
@@ -181,9 +182,9 @@ export class DryRun {
           return value;
         };
         const test = typeof each === 'string' && !each.includes('{{') ? `{{ ${each} }}` : each;
-        const value = this.#jinja.fill(test, scope);
+        const value = this.#jinja.renderValue(test, scope);
         const isText = typeof each === 'string' && each.includes('{{') && typeof value === 'string';
-        const result = isText ? this.#jinja.fill(`{{ ${value} }}`, scope) : value;
+        const result = isText ? this.#jinja.renderValue(`{{ ${value} }}`, scope) : value;
         const holds = /^(?:false|no)$/i.test(formatAsPython(result)) ? false : holdsTrue(result);
         if (holds === false) return [];
         isUndecided ||= holds === undefined;
@@ -193,7 +194,7 @@ export class DryRun {
     });
   }
 
-  #tasks(tasks: unknown, outer: readonly TaskContext[]): void {
+  #runTasks(tasks: unknown, outer: readonly TaskContext[]): void {
     const [first] = outer;
     if (first === undefined) return;
     for (const task of asList(tasks).map(asMapping)) {
@@ -205,18 +206,18 @@ export class DryRun {
         const vars = asMapping(task['vars']);
         const chosen = task['run_once'] === true && module !== 'set_fact' ? [first] : outer;
         const rounds = chosen.flatMap((each) =>
-          this.#rounds(task, { ...each, variables: [...each.variables, vars] }),
+          this.#expandLoop(task, { ...each, variables: [...each.variables, vars] }),
         );
         if (module === 'block') {
-          const all = this.#where(task['when'], rounds);
-          this.#tasks([...asList(given), ...asList(task['always'])], all);
+          const all = this.#filterByWhen(task['when'], rounds);
+          this.#runTasks([...asList(given), ...asList(task['always'])], all);
         } else if (/^(?:include|import)(?:_tasks|_role)?$/.test(module))
-          this.#includes(module, given, this.#where(task['when'], rounds), rounds[0]);
+          this.#runInclude(module, given, this.#filterByWhen(task['when'], rounds), rounds[0]);
         else {
           // Evaluates `when` for one loop item at a time, because it can use facts that the
           // previous item set.
           for (const round of rounds)
-            for (const each of this.#where(task['when'], [round])) {
+            for (const each of this.#filterByWhen(task['when'], [round])) {
               const result = this.modules.run(task, each);
               if (result && task['when'] === undefined)
                 results.set(each.host, [...(results.get(each.host) ?? []), result]);
@@ -239,7 +240,7 @@ export class DryRun {
    * @param skipped a context from before `when` was applied, used to mark a disabled role as
    * reached
    */
-  #includes(
+  #runInclude(
     module: string,
     given: unknown,
     all: readonly TaskContext[],
@@ -247,13 +248,13 @@ export class DryRun {
   ): void {
     if (all.length === 0 && skipped !== undefined && module.endsWith('_role')) {
       const folder = this.#project.roleFolder(
-        formatAsPython(this.#fill(optionsOf(given)['name'], skipped)),
+        formatAsPython(this.#renderValue(optionsOf(given)['name'], skipped)),
         skipped.base,
       );
       if (folder !== undefined) this.reached.add(folder);
     }
     const named = all.map((context) => {
-      const filled = this.#fill(given, context);
+      const filled = this.#renderValue(given, context);
       const options = optionsOf(filled);
       const first = isRecord(filled) ? options['file'] : formatAsPython(filled).split(' ')[0];
       const name = formatAsPython(module.endsWith('_role') ? options['name'] : first);
@@ -264,34 +265,36 @@ export class DryRun {
       const contexts = group.map(({ context }) => context);
       const [{ options, context }] = group as [(typeof named)[number]];
       if (module.endsWith('_role')) {
-        this.#role({ name, tasks_from: options['tasks_from'] }, contexts, context);
+        this.#runRole({ name, tasks_from: options['tasks_from'] }, contexts, context);
         continue;
       }
-      const files = this.modules.candidates('tasks', name, context);
+      const files = this.modules.findFiles('tasks', name, context);
       if (files.length === 0) this.missing.set(name, context.file);
       // A name such as `{{ ansible_os_family }}.yml` can be that of several files.
       const isGuess = isUnresolved(name);
       for (const file of files)
         if (!isGuess || (!this.reached.has(file) && !isMaintenancePlaybook(file)))
-          this.#include(file, contexts);
+          this.#runTaskFile(file, contexts);
     }
   }
 
   /** One context for each item of the task's loop. */
-  #rounds(task: Named, context: TaskContext): TaskContext[] {
+  #expandLoop(task: Named, context: TaskContext): TaskContext[] {
     this.#work.spend(5 + context.variables.length / 4);
     const key = loopKeyOf(task);
     if (key === undefined) return [context];
     const control = asMapping(task['loop_control']);
     const name = formatAsPython(control['loop_var'] ?? 'item');
-    return this.#itemsOf(key, this.#fill(task[key], context), context).map((item, at) => {
-      this.#work.spend(10 + context.parameters.length / 4);
-      const own = { [formatAsPython(control['index_var'])]: at, [name]: item };
-      return { ...context, parameters: [...context.parameters, own] };
-    });
+    return this.#loopItemsOf(key, this.#renderValue(task[key], context), context).map(
+      (item, at) => {
+        this.#work.spend(10 + context.parameters.length / 4);
+        const own = { [formatAsPython(control['index_var'])]: at, [name]: item };
+        return { ...context, parameters: [...context.parameters, own] };
+      },
+    );
   }
 
-  #itemsOf(key: string, all: unknown, context: TaskContext): unknown[] {
+  #loopItemsOf(key: string, all: unknown, context: TaskContext): unknown[] {
     if (isUnresolved(all)) return [unknownValue];
     const list = asList(all);
     switch (key) {
@@ -306,16 +309,18 @@ export class DryRun {
       case 'with_dict':
         return list.flatMap(pairsOf).map(([name, value]) => ({ key: name, value }));
       case 'with_inventory_hostnames':
-        return this.#hosts.matching(list) ?? [];
+        return this.#hosts.hostsMatching(list) ?? [];
       case 'with_nested':
         return list.reduce<unknown[][]>(
           (rows, next) =>
-            rows.flatMap((row) => this.#work.weigh(asList(next).map((item) => [...row, item]))),
+            rows.flatMap((row) =>
+              this.#work.spendOnValue(asList(next).map((item) => [...row, item])),
+            ),
           [[]],
         );
       case 'with_fileglob':
         return list
-          .flatMap((glob) => this.modules.candidates('files', formatAsPython(glob), context))
+          .flatMap((glob) => this.modules.findFiles('files', formatAsPython(glob), context))
           .map((file) => `/${file}`);
       default:
         return [unknownValue];

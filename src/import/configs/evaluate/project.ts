@@ -56,12 +56,12 @@ export class AnsibleProject {
   }
 
   /** A file, or all files of a folder, as `group_vars/all` can be either. */
-  below(path: string): readonly string[] {
+  filesAt(path: string): readonly string[] {
     const own = this.find(path);
     return [...(own === undefined ? [] : [own]), ...(this.#folders.get(normalizePath(path)) ?? [])];
   }
 
-  yaml(path: string): unknown {
+  readYaml(path: string): unknown {
     if (!this.#parsed.has(path)) {
       const text = this.texts.get(path) ?? '';
       try {
@@ -79,11 +79,11 @@ export class AnsibleProject {
   variablesIn(path: string): Named {
     const known = this.#variables.get(path);
     if (known !== undefined) return known;
-    const files = this.below(path).filter(
+    const files = this.filesAt(path).filter(
       (file) =>
         /^[^.]*$|\.(?:ya?ml|json|\d+)$/.test(lastPartOf(file)) || file === normalizePath(path),
     );
-    const variables = asMapping(files.map((file) => this.yaml(file)));
+    const variables = asMapping(files.map((file) => this.readYaml(file)));
     this.#variables.set(path, variables);
     return variables;
   }
@@ -101,19 +101,19 @@ export class AnsibleProject {
   }
 
   /** The playbooks that set something up, and that no other one includes. */
-  playbooks(): string[] {
+  topLevelPlaybooks(): string[] {
     const isPlay = (play: unknown): boolean =>
       isRecord(play) && ('hosts' in play || includedPlaybook(play) !== undefined);
     const all = [...this.texts].flatMap(([file, text]) =>
       looksLikePlaybook({ file, text }) &&
       !isMaintenancePlaybook(file) &&
-      asList(this.yaml(file)).some(isPlay)
+      asList(this.readYaml(file)).some(isPlay)
         ? [file]
         : [],
     );
     const included = new Set(
       all.flatMap((file) =>
-        asList(this.yaml(file)).map((play) =>
+        asList(this.readYaml(file)).map((play) =>
           this.find(folderAround(file) + formatAsPython(includedPlaybook(play))),
         ),
       ),

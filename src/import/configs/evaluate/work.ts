@@ -25,7 +25,7 @@ export class Work {
    * Charges the deep size of `value` to the budget, and returns `value`. A part that occurs twice
    * is charged twice.
    */
-  weigh<Value>(value: Value): Value {
+  spendOnValue<Value>(value: Value): Value {
     const open: unknown[] = [value];
     while (open.length > 0) {
       const each = open.pop();
@@ -42,7 +42,7 @@ export class Work {
    * Compiles a regex from the imported project. Undefined if it is invalid, or may backtrack for
    * too long on a text of `length`.
    */
-  expression(source: string, flags: string, length: number): RegExp | undefined {
+  compileRegex(source: string, flags: string, length: number): RegExp | undefined {
     const bare = source.replace(/\\./g, 'x').replaceAll('(?', '(');
     const count = (signs: RegExp): number => bare.match(signs)?.length ?? 0;
     const starts = bare.startsWith('^') || flags.includes('y') ? 0 : 1;

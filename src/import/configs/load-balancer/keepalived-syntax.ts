@@ -9,10 +9,10 @@ export function parseKeepalived(text: string): readonly Statement[] {
   for (const [at, line] of text.split('\n').entries()) {
     for (const [word] of line.matchAll(/"[^"]*"?|[!#].*|[^\s"!#]+/g)) {
       if (/^[!#]/.test(word)) break;
-      if (word.startsWith('"')) tree.word(word.replaceAll('"', ''), at + 1);
+      if (word.startsWith('"')) tree.addWord(word.replaceAll('"', ''), at + 1);
       else addUnquoted(tree, word, at + 1);
     }
-    tree.end();
+    tree.endStatement();
   }
   return tree.root;
 }
@@ -20,8 +20,8 @@ export function parseKeepalived(text: string): readonly Statement[] {
 /** Adds an unquoted word to the tree, splitting it at braces, as in `track_script{`. */
 function addUnquoted(tree: StatementTree, text: string, line: number): void {
   for (const [part] of text.matchAll(/[{}]|[^{}]+/g)) {
-    if (part === '{') tree.open(line);
-    else if (part === '}') tree.close();
-    else tree.word(part, line);
+    if (part === '{') tree.openBlock(line);
+    else if (part === '}') tree.closeBlock();
+    else tree.addWord(part, line);
   }
 }

@@ -11,17 +11,17 @@ export function parseNginx(text: string): readonly Statement[] {
     /\n|#[^\n]*|[;{}]|"(?:\\[^]|[^"\\])*"?|'(?:\\[^]|[^'\\])*'?|(?:\$\{|\\[^]|[^\s;{}"'\\])+|\\/g;
   for (const [token] of text.matchAll(tokens)) {
     if (token === '\n') line += 1;
-    else if (token === ';') tree.end();
-    else if (token === '{') tree.open(line);
-    else if (token === '}') tree.close();
+    else if (token === ';') tree.endStatement();
+    else if (token === '{') tree.openBlock(line);
+    else if (token === '}') tree.closeBlock();
     else if (!token.startsWith('#')) {
       const quote = /^["']/.exec(token)?.[0];
       const inner =
         quote === undefined ? token : token.slice(1, token.endsWith(quote) ? -1 : undefined);
-      tree.word(inner.replace(/\\([^])/g, '$1'), line);
+      tree.addWord(inner.replace(/\\([^])/g, '$1'), line);
       line += token.split('\n').length - 1;
     }
   }
-  tree.end();
+  tree.endStatement();
   return tree.root;
 }

@@ -173,7 +173,9 @@ function factOf(
       port,
       mode: isHttp ? 'http' : 'tcp',
       ...((valueOf(server.block, 'proxy_protocol') ?? valueOf(stream, 'proxy_protocol')) ===
-        'on' && { faults: [notes.fault('proxy-protocol', server.line, 'proxy_protocol on')] }),
+        'on' && {
+        faults: [notes.createFault('proxy-protocol', server.line, 'proxy_protocol on')],
+      }),
       // NGINX has no active health checks. It only notices failed connections.
       healthCheck: 'tcp',
       // NGINX's defaults: ten minutes, or one minute in `http`.

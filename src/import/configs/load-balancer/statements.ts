@@ -57,18 +57,18 @@ export class StatementTree {
   #words: string[] = [];
   #line = 0;
 
-  word(word: string, line: number): void {
+  addWord(word: string, line: number): void {
     if (this.#words.length === 0) this.#line = line;
     this.#words.push(word);
   }
 
   /** Ends the current statement, if there is one. */
-  end(): void {
+  endStatement(): void {
     if (this.#words.length > 0) this.#add({ words: this.#words, line: this.#line });
   }
 
   /** Opens the block of the last statement, even if a line has ended in between. */
-  open(line: number): void {
+  openBlock(line: number): void {
     const siblings = this.#open.at(-1) ?? this.root;
     const before = this.#words.length === 0 ? siblings.at(-1) : undefined;
     const block: Statement[] = [];
@@ -80,8 +80,8 @@ export class StatementTree {
     this.#open.push(block);
   }
 
-  close(): void {
-    this.end();
+  closeBlock(): void {
+    this.endStatement();
     if (this.#open.length > 1) this.#open.pop();
   }
 

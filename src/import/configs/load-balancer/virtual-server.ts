@@ -57,7 +57,7 @@ export function virtualServer(
     checkFall: retries + 1,
     faults: unchecked.slice(0, 1).map((first) => {
       const about = unchecked.map((each) => each.words[1]).join(', ');
-      return notes.fault('masters-unchecked', first.line, about);
+      return notes.createFault('masters-unchecked', first.line, about);
     }),
   };
   const backends = real.map((each) => ({

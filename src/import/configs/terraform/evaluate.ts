@@ -43,18 +43,18 @@ export class Evaluator {
   valueOf(expression: Expression | undefined, scope: NameScope): Value {
     if (expression === undefined || this.isExhausted || this.#depth > mostDepth) return undefined;
     this.#depth += 1;
-    const value = this.#sequence(flattenExpression(expression.node), expression.source, scope);
+    const value = this.#evaluateNodes(flattenExpression(expression.node), expression.source, scope);
     this.#depth -= 1;
     const size = isList(value) || typeof value === 'string' ? value.length : 0;
     this.#steps -= 1 + size / 100;
     return size > mostItems ? undefined : value;
   }
 
-  #sequence(nodes: readonly Node[], source: string, scope: NameScope): Value {
+  #evaluateNodes(nodes: readonly Node[], source: string, scope: NameScope): Value {
     if (nodes.length > mostDepth) return undefined;
     const text = (node: Node | undefined): string => source.slice(node?.from ?? 0, node?.to ?? 0);
     const evaluateSlice = (from: number, to?: number): Value =>
-      this.#sequence(nodes.slice(from, to), source, scope);
+      this.#evaluateNodes(nodes.slice(from, to), source, scope);
     const marks = nodes.map((node) =>
       /(?:Control|Arith|Logic|Compare)Op$/.test(node.name) ? text(node) : '',
     );
@@ -102,10 +102,10 @@ export class Evaluator {
           : text(step).slice(1).trim();
       return applyAccessors(itemOf(value, key), rest);
     };
-    return applyAccessors(this.#term(first, source, scope), steps);
+    return applyAccessors(this.#evaluateTerm(first, source, scope), steps);
   }
 
-  #term(node: Node, source: string, scope: NameScope): Value {
+  #evaluateTerm(node: Node, source: string, scope: NameScope): Value {
     const text = (each: Node | null): string => source.slice(each?.from ?? 0, each?.to ?? 0);
     const value = (each: Node | null | undefined): Value =>
       this.valueOf(each ? { node: each, source } : undefined, scope);
@@ -155,13 +155,13 @@ export class Evaluator {
       }
       case 'ForTupleExpr':
       case 'ForObjectExpr':
-        return this.#loop(node, source, scope);
+        return this.#evaluateForLoop(node, source, scope);
       default:
         return undefined;
     }
   }
 
-  #loop(node: Node, source: string, scope: NameScope): Value {
+  #evaluateForLoop(node: Node, source: string, scope: NameScope): Value {
     const intro = node.getChild('ForIntro');
     const value = (each: Node | null | undefined, inner: NameScope): Value =>
       this.valueOf(each ? { node: each, source } : undefined, inner);

@@ -36,7 +36,7 @@ class Inventories {
   readonly groups = new Map<string, Group>();
   readonly hosts = new Map<string, { line: number; variables: Map<string, ConfigValue> }>();
 
-  group(name: string): Group {
+  ensureGroup(name: string): Group {
     const known = this.groups.get(name);
     if (known !== undefined) return known;
     const group = { hosts: new Set<string>(), children: new Set<string>(), variables: new Map() };
@@ -44,14 +44,14 @@ class Inventories {
     return group;
   }
 
-  host(
+  addHosts(
     group: string,
     pattern: string,
     line: number,
     variables: readonly (readonly [string, ConfigValue])[],
   ): void {
     for (const name of hostsOfPattern(pattern)) {
-      this.group(group).hosts.add(name);
+      this.ensureGroup(group).hosts.add(name);
       const host = this.hosts.get(name) ?? { line, variables: new Map<string, ConfigValue>() };
       for (const [key, value] of variables) host.variables.set(key, value);
       this.hosts.set(name, host);
@@ -125,11 +125,11 @@ export function parseIniInventory(text: string): Inventory | undefined {
     const [header, name, suffix = 'hosts'] = section.exec(line) ?? [];
     if (header !== undefined && name !== undefined) {
       [group, kind] = [name, suffix];
-      found.group(group);
+      found.ensureGroup(group);
       sections += 1;
     } else if (kind === 'vars') {
       const [, key, value = ''] = /^([A-Za-z_]\w*)\s*=\s*(\S.*)?$/.exec(line) ?? [];
-      if (key !== undefined) found.group(group).variables.set(key, plainValue(value, at + 1));
+      if (key !== undefined) found.ensureGroup(group).variables.set(key, plainValue(value, at + 1));
     } else {
       const words = line.match(/(?:[^\s"'#]|(?<=\S)#|"[^"]*"|'[^']*')+|#.*/g) ?? [];
       const [host = '', ...assignments] = words.filter((word) => !word.startsWith('#'));
@@ -140,14 +140,14 @@ export function parseIniInventory(text: string): Inventory | undefined {
       // inventory.
       if (host.includes('=') || assignments.some((word) => !/^\w+=/.test(word))) return undefined;
       if (kind === 'children') {
-        found.group(group).children.add(host);
-        found.group(host);
+        found.ensureGroup(group).children.add(host);
+        found.ensureGroup(host);
       } else {
         const variables = assignments.map((word): [string, ConfigValue] => {
           const equals = word.indexOf('=');
           return [word.slice(0, equals), plainValue(word.slice(equals + 1), at + 1)];
         });
-        found.host(group, host, at + 1, variables);
+        found.addHosts(group, host, at + 1, variables);
       }
     }
   }
@@ -187,15 +187,15 @@ export function yamlInventory(document: ConfigValue): Inventory | undefined {
   const found = new Inventories();
   const variablesOf = document.at('_meta', 'hostvars');
   const readGroup = (name: string, body: ConfigValue, depth: number): void => {
-    const group = found.group(name);
+    const group = found.ensureGroup(name);
     for (const [key, value] of body.at('vars')?.entries() ?? []) group.variables.set(key, value);
     for (const [host, variables] of body.at('hosts')?.entries() ?? []) {
-      found.host(name, host, variables.line, variables.entries());
+      found.addHosts(name, host, variables.line, variables.entries());
     }
     // The JSON form lists only host names, and has their variables in `_meta.hostvars`.
     for (const item of body.at('hosts')?.items() ?? []) {
       const host = item.text() ?? '';
-      found.host(name, host, item.line, variablesOf?.at(host)?.entries() ?? []);
+      found.addHosts(name, host, item.line, variablesOf?.at(host)?.entries() ?? []);
     }
     for (const item of body.at('children')?.items() ?? []) {
       if (name !== 'all') group.children.add(item.text() ?? '');

@@ -33,9 +33,9 @@ export function linesOfArrow(
     each.test(list)
       ? shapes
       : [...new Set(list.split(/[,，、]/).map((name) => name.trim()))].flatMap((name) => {
-          const host = hosts.find(name) ?? name;
+          const host = hosts.findFullName(name) ?? name;
           const found = shapes.filter((shape) => hostNameOf(shape) === host);
-          if (found.length === 0 && hosts.find(name) === undefined) onUnknown(name);
+          if (found.length === 0 && hosts.findFullName(name) === undefined) onUnknown(name);
           return found;
         });
   const lines: FlowchartEdge[] = [];

@@ -66,7 +66,7 @@ export class LayerHosts {
    * Returns the full name, with its DNS suffix, of the host called `name`. Undefined if it has no
    * shape.
    */
-  find(name: string): string | undefined {
+  findFullName(name: string): string | undefined {
     const keys = [name, ...this.#endings.map((ending) => mermaidId(name + ending))];
     const [shape] = keys.flatMap((key) => this.#byName.get(key) ?? []);
     return shape && this.nameOf(shape);
@@ -117,7 +117,7 @@ export function readLayerShape(
   const placeOf = (line: string): NamedPlace | undefined => {
     if (!on.test(line)) return placeInShortLine(line);
     const name = line.replace(on, '');
-    const host = hosts.find(name);
+    const host = hosts.findFullName(name);
     return host === undefined
       ? (placeInLine(line) ?? { kind: 'host', name })
       : { kind: 'host', name: host };

@@ -175,7 +175,7 @@ function readShapes(
     const [heading = '', ...lines] = note.label.split('\n');
     if (!heading.endsWith(':') || lines.length === 0) return note;
     const owner = heading.slice(0, -1);
-    const name = hosts.find(owner);
+    const name = hosts.findFullName(owner);
     const places =
       name === undefined ? chainTo(placeInShortLine(owner)) : [{ kind: 'host', name } as const];
     return places

@@ -57,7 +57,7 @@ export class ClusterOfVersion3 {
     const inClusters = new Map<string, Host[]>();
     for (const host of hosts) {
       const cluster = this.#clusterAround(host);
-      if (cluster === undefined) this.#standing(host);
+      if (cluster === undefined) this.#drawTopLevelHost(host);
       else if (!inClusters.get(cluster.id)?.push(host)) inClusters.set(cluster.id, [host]);
     }
     for (const cluster of this.#index.topology.etcdClusters) {
@@ -67,7 +67,7 @@ export class ClusterOfVersion3 {
     this.#drawEdges();
   }
 
-  #standing(host: Host): void {
+  #drawTopLevelHost(host: Host): void {
     for (const shape of this.#hostShape(host)) {
       if (shape.kind === 'vertex' || shape.kind === 'subgraph') {
         this.#drawing.recordZone(shape.id, this.#index, host);
@@ -104,15 +104,20 @@ export class ClusterOfVersion3 {
     const [only, ...others] = components;
     if (only === undefined) return [];
     if (others.length === 0) {
-      if (only.kind === 'load-balancer' || only.kind === 'worker') return this.#leaf(only, host);
-      return [this.#isOneShape(only) ? this.#lonelyRole(host, only) : this.#lonelyBox(host, only)];
+      if (only.kind === 'load-balancer' || only.kind === 'worker')
+        return this.#balancerOrWorkerShape(only, host);
+      return [
+        this.#isOneShape(only)
+          ? this.#singleRoleVertex(host, only)
+          : this.#singleRoleBox(host, only),
+      ];
     }
-    const id = this.#drawing.id(this.#drawing.name(host), meaningOfHostBox(host, components));
+    const id = this.#drawing.newId(this.#drawing.nameOf(host), meaningOfHostBox(host, components));
     return [
       mermaidBox(
         id,
-        this.#drawing.titleAt(this.#drawing.name(host), host),
-        components.flatMap((component) => this.#inSharedHost(component, host)),
+        this.#drawing.titleWithAddress(this.#drawing.nameOf(host), host),
+        components.flatMap((component) => this.#shapesInSharedHost(component, host)),
       ),
     ];
   }
@@ -126,55 +131,55 @@ export class ClusterOfVersion3 {
   }
 
   /** Draws a host with a single master or etcd member as one box. Links end at the host. */
-  #lonelyBox(host: Host, component: Component): MermaidStatement {
+  #singleRoleBox(host: Host, component: Component): MermaidStatement {
     const id = this.#boxId(host, component);
     this.#shapes.set(component.id, id);
-    const parts = this.#parts(component);
+    const parts = this.#processShapes(component);
     const named =
       component.kind === 'control-plane' && component.name.trim() !== host.name.trim()
-        ? [mermaidBox(this.#boxId(component), this.#drawing.name(component), parts)]
+        ? [mermaidBox(this.#boxId(component), this.#drawing.nameOf(component), parts)]
         : parts;
-    return mermaidBox(id, this.#drawing.titleAt(this.#drawing.name(host), host), named);
+    return mermaidBox(id, this.#drawing.titleWithAddress(this.#drawing.nameOf(host), host), named);
   }
 
   /** A host with one master or one etcd member, as one shape. */
-  #lonelyRole(host: Host, component: Component): MermaidStatement {
+  #singleRoleVertex(host: Host, component: Component): MermaidStatement {
     const id = this.#boxId(host, component);
     this.#shapes.set(component.id, id);
-    const own = this.#drawing.name(component);
-    const name = this.#drawing.name(host);
+    const own = this.#drawing.nameOf(component);
+    const name = this.#drawing.nameOf(host);
     return roleVertex(
       id,
-      this.#drawing.labelAt(own === name ? name : `${name}\n${own}`, host),
+      this.#drawing.labelWithAddress(own === name ? name : `${name}\n${own}`, host),
       component,
     );
   }
 
-  #inSharedHost(component: Component, host: Host): MermaidStatement[] {
+  #shapesInSharedHost(component: Component, host: Host): MermaidStatement[] {
     if (component.kind === 'load-balancer' || component.kind === 'worker') {
-      return this.#leaf(component);
+      return this.#balancerOrWorkerShape(component);
     }
     // A component named like its host is labelled with its role, to avoid two nested boxes with the
     // same name.
     const alike = isNamedLike(component, host);
     const role = kindWords[component.kind];
-    const name = alike ? role : this.#drawing.name(component);
+    const name = alike ? role : this.#drawing.nameOf(component);
     const id = alike
-      ? this.#drawing.id(
+      ? this.#drawing.newId(
           `${role}${this.#numbers.get(component.id) ?? 0}`,
           meaningOfElements(component),
         )
       : this.#boxId(component);
     this.#shapes.set(component.id, id);
-    if (!this.#rolesOnly) return [mermaidBox(id, name, this.#parts(component))];
+    if (!this.#rolesOnly) return [mermaidBox(id, name, this.#processShapes(component))];
     const isServer =
       alike && component.kind === 'control-plane' && this.#drawing.options.beforeNotes !== true;
     return [roleVertex(id, isServer ? apiServerWord : name, component)];
   }
 
   /** @param alone the host, if its shape also represents the component */
-  #leaf(component: Component, alone?: Host): MermaidStatement[] {
-    const name = this.#drawing.labelAt(this.#drawing.name(component), alone);
+  #balancerOrWorkerShape(component: Component, alone?: Host): MermaidStatement[] {
+    const name = this.#drawing.labelWithAddress(this.#drawing.nameOf(component), alone);
     if (component.kind !== 'worker') {
       const id = this.#boxId(component, alone);
       this.#shapes.set(component.id, id);
@@ -183,14 +188,14 @@ export class ClusterOfVersion3 {
     if (this.#workersAsOne) return [];
     const n = this.#numbers.get(component.id) ?? 0;
     const meaning = meaningOfElements(component, ...(alone === undefined ? [] : [alone]));
-    const id = this.#drawing.id(`w${n}`, meaning);
+    const id = this.#drawing.newId(`w${n}`, meaning);
     this.#workerShapes.push(id);
     return [mermaidVertex(id, name, 'round')];
   }
 
-  #parts(component: Component): MermaidStatement[] {
+  #processShapes(component: Component): MermaidStatement[] {
     const n = this.#numbers.get(component.id) ?? 0;
-    const id = (letter: string): string => this.#drawing.id(`${letter}${n}`, partOf(component));
+    const id = (letter: string): string => this.#drawing.newId(`${letter}${n}`, partOf(component));
     if (component.kind === 'etcd') return [databaseVertex(id('d'), processNames.etcd)];
     return [
       mermaidVertex(id('a'), processNames.apiServer, 'stadium'),
@@ -201,19 +206,19 @@ export class ClusterOfVersion3 {
 
   #boxId(element: Host | Component, together?: Host | Component): string {
     const elements = together === undefined ? [element] : [element, together];
-    return this.#drawing.id(this.#drawing.name(element), meaningOfElements(...elements));
+    return this.#drawing.newId(this.#drawing.nameOf(element), meaningOfElements(...elements));
   }
 
   #drawCluster(cluster: EtcdCluster, hosts: readonly Host[]): void {
-    const name = this.#drawing.name(cluster);
+    const name = this.#drawing.nameOf(cluster);
     if (hosts.length > 0) {
-      const id = this.#drawing.id(name, meaningOfElements(cluster));
+      const id = this.#drawing.newId(name, meaningOfElements(cluster));
       this.#clusterBoxes.set(cluster.id, id);
       this.#statements.push(
         mermaidBox(id, name, inOrder(hosts.flatMap((host) => this.#hostShape(host)))),
       );
     } else if (cluster.placement === 'external' && cluster.members.length === 0) {
-      const id = this.#drawing.id(name, meaningOfElements(cluster));
+      const id = this.#drawing.newId(name, meaningOfElements(cluster));
       this.#clusterBoxes.set(cluster.id, id);
       this.#statements.push(databaseVertex(id, name));
     }
@@ -222,7 +227,7 @@ export class ClusterOfVersion3 {
   #drawWorkersAsOne(): void {
     if (!this.#workersAsOne) return;
     const count = this.#index.workers.length;
-    const id = this.#drawing.id('workers');
+    const id = this.#drawing.newId('workers');
     this.#workerShapes.push(id);
     this.#statements.push(mermaidVertex(id, countOf(this.#drawing, 'worker', count), 'round'));
   }
@@ -250,14 +255,14 @@ export class ClusterOfVersion3 {
     }
     const masters = this.#index.controlPlanes.flatMap(({ id }) => this.#shapes.get(id) ?? []);
     this.#statements.push(...fanEdges(mastersInRows(this.#drawing, masters, fans)));
-    this.#joinWorkers();
+    this.#drawWorkerEdges();
   }
 
   /**
    * Draws edges from the workers to the API endpoint. Texts grouped by host were stored without
    * them, and must be reproduced exactly to detect edits.
    */
-  #joinWorkers(): void {
+  #drawWorkerEdges(): void {
     const { grouping, workersApart } = this.#drawing.options;
     const endpointTarget = endpointTargetOf(this.#index);
     if (grouping !== 'zone' || workersApart === true || endpointTarget === undefined) return;

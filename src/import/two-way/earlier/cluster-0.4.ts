@@ -77,33 +77,34 @@ export class ClusterOfVersion4 {
     const [drawing, index] = [this.#drawing, this.#index];
     const { hosts, etcdClusters } = index.topology;
     const balancers = inEarlierOrder(drawing, index, index.loadBalancers).map((each) =>
-      this.#outside(each),
+      this.#shapeInOwnLayer(each),
     );
     const framed = hosts.flatMap((host): HostShape[] => {
       const [first] = componentsByRank(index, host);
-      const isElsewhere = first === undefined || first.kind === 'worker' || this.#isOutside(first);
+      const isElsewhere =
+        first === undefined || first.kind === 'worker' || this.#hasOwnLayer(first);
       if (isElsewhere) return [];
       const shape = this.#hostShape(host);
       return [{ host, shape }];
     });
-    const workers = this.#workers();
+    const workers = this.#workerShapes();
     drawing.statements.push(
       ...balancers,
       ...inFrames(drawing, index, [...framed, ...workers]),
-      ...etcdClusters.flatMap((cluster) => this.#externalCluster(cluster)),
+      ...etcdClusters.flatMap((cluster) => this.#externalEtcdShapes(cluster)),
     );
     this.#drawEdges();
     // Draws worker edges only if no worker is inside a location frame. Edges from only some would
     // suggest that the others are not connected.
     if (workers.every(({ host }) => earlierShownLocations(drawing, index, host).length === 0))
-      this.#joinWorkers(workers);
+      this.#drawWorkerEdges(workers);
   }
 
   /**
    * Whether a component is a load balancer or external etcd member. These are drawn in their own
    * layer, even if they share a host with a master.
    */
-  #isOutside({ id, kind }: Component): boolean {
+  #hasOwnLayer({ id, kind }: Component): boolean {
     return (
       kind === 'load-balancer' || this.#index.clusterOfMember.get(id)?.placement === 'external'
     );
@@ -113,16 +114,16 @@ export class ClusterOfVersion4 {
    * Returns the components drawn in a host's shape: its main one, and those that have no layer of
    * their own.
    */
-  #drawnOn(host: Host): readonly Component[] {
+  #componentsDrawnOn(host: Host): readonly Component[] {
     return componentsByRank(this.#index, host).filter(
-      (component, at) => at === 0 || !this.#isOutside(component),
+      (component, at) => at === 0 || !this.#hasOwnLayer(component),
     );
   }
 
-  #outside(component: Component): MermaidVertex | MermaidSubgraph {
+  #shapeInOwnLayer(component: Component): MermaidVertex | MermaidSubgraph {
     const [drawing, index] = [this.#drawing, this.#index];
     const host = hostOf(index, component);
-    if (host === undefined || this.#drawnOn(host)[0] !== component) {
+    if (host === undefined || this.#componentsDrawnOn(host)[0] !== component) {
       const guest = earlierComponentVertex(drawing, index, component, componentKinds);
       this.#shapes.set(component.id, guest.id);
       return guest;
@@ -134,7 +135,7 @@ export class ClusterOfVersion4 {
   }
 
   #earlierHostVertex(host: Host): MermaidVertex {
-    const components = this.#drawnOn(host);
+    const components = this.#componentsDrawnOn(host);
     const vertex = earlierHostVertex(this.#drawing, this.#index, host, components);
     for (const { id } of components) this.#shapes.set(id, vertex.id);
     return vertex;
@@ -144,40 +145,40 @@ export class ClusterOfVersion4 {
   #hostShape(host: Host): MermaidVertex | MermaidSubgraph {
     if (this.#rolesOnly) return this.#earlierHostVertex(host);
     const drawing = this.#drawing;
-    const components = this.#drawnOn(host);
+    const components = this.#componentsDrawnOn(host);
     const only = components.length === 1 ? components[0] : undefined;
     const id = drawing.hostId(host, meaningOfHostBox(host, components, only));
-    const title = drawing.titleAt(drawing.name(host), host);
+    const title = drawing.titleWithAddress(drawing.nameOf(host), host);
     if (only === undefined) {
       return mermaidBox(
         id,
         title,
-        components.map((each) => this.#inHost(each, host)),
+        components.map((each) => this.#shapeInHost(each, host)),
       );
     }
     // Omits the inner box for etcd and for a component named like its host, to avoid a repeated
     // name. Links end at the host's box.
     const isPlain = only.kind === 'etcd' || isNamedLike(only, host);
-    const inside = isPlain ? this.#parts(only) : [this.#inHost(only, host)];
+    const inside = isPlain ? this.#processShapes(only) : [this.#shapeInHost(only, host)];
     this.#shapes.set(only.id, id);
     return mermaidBox(id, title, inside);
   }
 
-  #inHost(component: Component, host: Host): MermaidStatement {
+  #shapeInHost(component: Component, host: Host): MermaidStatement {
     const drawing = this.#drawing;
     const role = kindWords[component.kind];
-    const [own, isAlike] = [drawing.name(component), isNamedLike(component, host)];
-    const id = drawing.id(isAlike ? `${own}-${role}` : own, meaningOfElements(component));
+    const [own, isAlike] = [drawing.nameOf(component), isNamedLike(component, host)];
+    const id = drawing.newId(isAlike ? `${own}-${role}` : own, meaningOfElements(component));
     const name = isAlike ? role : own;
     this.#shapes.set(component.id, id);
     return component.kind === 'worker'
       ? mermaidVertex(id, name, 'round')
-      : mermaidBox(id, name, this.#parts(component));
+      : mermaidBox(id, name, this.#processShapes(component));
   }
 
-  #parts(component: Component): MermaidStatement[] {
+  #processShapes(component: Component): MermaidStatement[] {
     const n = this.#numbers.get(component.id) ?? 0;
-    const id = (letter: string): string => this.#drawing.id(`${letter}${n}`, partOf(component));
+    const id = (letter: string): string => this.#drawing.newId(`${letter}${n}`, partOf(component));
     if (component.kind === 'etcd') return [databaseVertex(id('d'), processNames.etcd)];
     return [
       mermaidVertex(id('a'), processNames.apiServer, 'stadium'),
@@ -190,7 +191,7 @@ export class ClusterOfVersion4 {
    * Returns the shapes of hosts with only workers. If there are many, each location gets one shape
    * with their count.
    */
-  #workers(): HostShape[] {
+  #workerShapes(): HostShape[] {
     const [drawing, index] = [this.#drawing, this.#index];
     const all = index.topology.hosts.filter((each) => carriesOnlyWorkers(index, each));
     if (!hadManyWorkers(index))
@@ -209,14 +210,16 @@ export class ClusterOfVersion4 {
   }
 
   /** One box around the members, so that each master needs one line to them. */
-  #externalCluster(cluster: EtcdCluster): MermaidStatement[] {
+  #externalEtcdShapes(cluster: EtcdCluster): MermaidStatement[] {
     if (cluster.placement !== 'external') return [];
     const [drawing, index] = [this.#drawing, this.#index];
     const members = index.etcdMembers.filter(({ id }) => index.clusterOfMember.get(id) === cluster);
-    const name = drawing.name(cluster);
-    const id = drawing.id(name, meaningOfElements(cluster));
+    const name = drawing.nameOf(cluster);
+    const id = drawing.newId(name, meaningOfElements(cluster));
     this.#shapes.set(cluster.id, id);
-    const inside = inEarlierOrder(drawing, index, members).map((member) => this.#outside(member));
+    const inside = inEarlierOrder(drawing, index, members).map((member) =>
+      this.#shapeInOwnLayer(member),
+    );
     return [inside.length === 0 ? databaseVertex(id, name) : mermaidBox(id, name, inOrder(inside))];
   }
 
@@ -236,7 +239,7 @@ export class ClusterOfVersion4 {
       const access = etcdAccessOf(index, master);
       const stores = [
         ...(access?.placement === 'stacked' ? access.members.map(({ id }) => id) : []),
-        ...storesInLinks(index, master.id).flatMap(({ to }) => this.#membersOr(to)),
+        ...storesInLinks(index, master.id).flatMap(({ to }) => this.#linkTargets(to)),
       ];
       const to = new Set(stores.flatMap((id) => shapes.get(id) ?? []));
       to.delete(from);
@@ -248,7 +251,7 @@ export class ClusterOfVersion4 {
   }
 
   /** A stacked cluster has no shape, so a link to it leads to its members. */
-  #membersOr(id: string): readonly string[] {
+  #linkTargets(id: string): readonly string[] {
     const cluster = this.#index.clusters.get(id);
     return cluster?.placement === 'stacked' ? cluster.members.map((each) => each.component) : [id];
   }
@@ -257,7 +260,7 @@ export class ClusterOfVersion4 {
    * Draws lines from the workers outside frames to what they connect to. A line from inside would
    * stretch the frame over the load balancers.
    */
-  #joinWorkers(workers: readonly HostShape[]): void {
+  #drawWorkerEdges(workers: readonly HostShape[]): void {
     const [drawing, index] = [this.#drawing, this.#index];
     const target = endpointTargetOf(index);
     const to = target && (this.#shapes.get(target.id) ?? drawing.shapeOf(target.id));

@@ -28,7 +28,7 @@ export function drawEarlierEndpoint(
   shapes: Shapes,
   style: Fan['style'] = {},
 ): Fan[] {
-  const id = drawing.id(drawing.name(endpoint), meaningOfElements(endpoint));
+  const id = drawing.newId(drawing.nameOf(endpoint), meaningOfElements(endpoint));
   drawing.statements.push(mermaidVertex(id, endpointLabel(drawing, index, endpoint), 'round'));
   const shapesOf = (ids: readonly string[]): string[] =>
     ids.flatMap((each) => shapes.get(each) ?? []);
@@ -48,11 +48,11 @@ export function drawEarlierEndpoint(
 
 function endpointLabel(drawing: EarlierWriter, index: TopologyIndex, endpoint: Endpoint): string {
   const address = addressIn(endpoint) ?? index.topology.cluster.endpoint;
-  const name = drawing.name(endpoint);
-  const kind = drawing.say(kindLabels[shownKind(index.topology.cluster, endpoint.kind)]);
+  const name = drawing.nameOf(endpoint);
+  const kind = drawing.translate(kindLabels[shownKind(index.topology.cluster, endpoint.kind)]);
   const named = drawing.options.beforeHostIds === true ? `${kind} ${name}` : `${name} (${kind})`;
   const first = name.toLowerCase().includes(kind.toLowerCase()) ? name : named;
   const dnsName = drawing.options.beforeNotes === true ? '' : dnsNameOf(index, endpoint);
   const below = [dnsName, address].filter((line) => line !== '');
-  return [first, ...below.map((line) => drawing.clip(line))].join('\n');
+  return [first, ...below.map((line) => drawing.shorten(line))].join('\n');
 }

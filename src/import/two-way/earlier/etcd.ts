@@ -45,8 +45,8 @@ export function drawEarlierEtcd(
     }
     const isMember = component.kind === 'etcd';
     const n = numbers.get(component.id) ?? 0;
-    const id = drawing.id(`${isMember ? 'd' : 'a'}${n}`, meaningOfElements(component));
-    const label = drawing.labelAt(drawing.name(component), hostOf(index, component));
+    const id = drawing.newId(`${isMember ? 'd' : 'a'}${n}`, meaningOfElements(component));
+    const label = drawing.labelWithAddress(drawing.nameOf(component), hostOf(index, component));
     return isMember ? databaseVertex(id, label) : mermaidVertex(id, label, 'stadium');
   };
   // A master and its stacked etcd member are one shape, inside the box of the etcd cluster.
@@ -73,11 +73,11 @@ export function drawEarlierEtcd(
     if (member.kind !== 'etcd' || shapes.has(member.id)) return [];
     const vertex = stacked.get(member.id) ?? vertexOf(member);
     shapes.set(member.id, vertex.id);
-    const below = index.learners.has(member.id) ? [drawing.say(texts.learner)] : [];
+    const below = index.learners.has(member.id) ? [drawing.translate(texts.learner)] : [];
     return [{ ...vertex, label: [vertex.label, ...below].join('\n') }];
   };
   for (const cluster of index.topology.etcdClusters) {
-    const id = drawing.id(drawing.name(cluster), meaningOfElements(cluster));
+    const id = drawing.newId(drawing.nameOf(cluster), meaningOfElements(cluster));
     const title = clusterTitle(drawing, index, cluster);
     const members = inEarlierOrder(
       drawing,
@@ -99,10 +99,10 @@ export function drawEarlierEtcd(
   }
   const free = index.etcdMembers.filter(({ id }) => !index.clusterOfMember.has(id));
   if (free.length > 0) {
-    const title = drawing.say(texts.unclustered);
+    const title = drawing.translate(texts.unclustered);
     drawing.statements.push(
       mermaidBox(
-        drawing.id('unclustered'),
+        drawing.newId('unclustered'),
         title,
         inEarlierOrder(drawing, index, free).flatMap(memberShape),
       ),
@@ -122,8 +122,8 @@ export function drawEarlierEtcd(
 
 function clusterTitle(drawing: EarlierWriter, index: TopologyIndex, cluster: EtcdCluster): string {
   const voters = votersOf(index, cluster).length;
-  const data = { name: drawing.name(cluster), voters, quorum: quorumSize(voters) };
-  return drawing.say(texts.title, data);
+  const data = { name: drawing.nameOf(cluster), voters, quorum: quorumSize(voters) };
+  return drawing.translate(texts.title, data);
 }
 
 function peerEdges(members: readonly string[], mostMeshed: number): MermaidEdge[] {

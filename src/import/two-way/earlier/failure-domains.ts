@@ -35,14 +35,14 @@ export function drawEarlierDomains(drawing: EarlierWriter, index: TopologyIndex)
   const numbers = componentNumbers(index);
 
   const hostShape = (host: Host): Shape => {
-    const name = drawing.name(host);
+    const name = drawing.nameOf(host);
     const components = index.componentsOnHost.get(host.id) ?? [];
     if (!isEarlier && drawing.options.detail === 'roles') {
       return earlierHostVertex(drawing, index, host, componentsByRank(index, host));
     }
     const id = drawing.hostId(host, meaningOfHostBox(host, components));
     if (components.length === 0 || isDevice(host.id))
-      return mermaidVertex(id, drawing.labelAt(name, host), 'rect');
+      return mermaidVertex(id, drawing.labelWithAddress(name, host), 'rect');
     if (drawing.options.detail === 'roles') {
       const roles = [...new Set(components.map(({ kind }) => kindWords[kind]))];
       return mermaidVertex(id, `${name}\n${roles.join(', ')}`, 'rect');
@@ -50,7 +50,7 @@ export function drawEarlierDomains(drawing: EarlierWriter, index: TopologyIndex)
     const inside = components.map((component) =>
       componentInHost(drawing, host, component, numbers),
     );
-    return mermaidBox(id, drawing.titleAt(name, host), inside);
+    return mermaidBox(id, drawing.titleWithAddress(name, host), inside);
   };
   const hostShapes = (hosts: readonly Host[]): Shape[] => {
     const together = workersAsOne ? hosts.filter((host) => carriesOnlyWorkers(index, host)) : [];
@@ -60,7 +60,7 @@ export function drawEarlierDomains(drawing: EarlierWriter, index: TopologyIndex)
   };
   const domainShape = (domain: FailureDomain, depth: number): Shape => {
     if (depth === deepestNesting) return collapsedDomain(drawing, index, domain);
-    const name = drawing.name(domain);
+    const name = drawing.nameOf(domain);
     // Up to 0.3, such a zone's ID did not state its kind, because a box around hosts that list
     // their roles is read as a zone.
     const isPlain =
@@ -70,7 +70,7 @@ export function drawEarlierDomains(drawing: EarlierWriter, index: TopologyIndex)
       (index.hostsIn.get(domain.id) ?? [])
         .flatMap((host) => componentsByRank(index, host))
         .some((each) => each.kind !== 'worker' && !isDevice(each.id));
-    const id = isPlain ? drawing.id(name, meaningOfElements(domain)) : drawing.domainId(domain);
+    const id = isPlain ? drawing.newId(name, meaningOfElements(domain)) : drawing.domainId(domain);
     const inside = arrangeLocations(
       (index.domainsIn.get(domain.id) ?? []).map((child) => domainShape(child, depth + 1)),
       hostShapes(index.hostsIn.get(domain.id) ?? []),

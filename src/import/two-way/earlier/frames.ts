@@ -85,7 +85,7 @@ export function withUnframedLocations(
   const inner = hosts.flatMap((host) => unframedLocations(drawing, index, host, frame).slice(-1));
   const text = describeInnerLocations(inner, hosts.length);
   if (text === undefined) return vertex;
-  const line = drawing.clip(plainText(renderMessage(text, drawing.options.language)));
+  const line = drawing.shorten(plainText(renderMessage(text, drawing.options.language)));
   return { ...vertex, label: `${vertex.label}\n${line}` };
 }
 
@@ -111,12 +111,12 @@ export function withEarlierLocationLines(
   const all = earlierShownLocations(drawing, index, host);
   const lines = (isRegionShown(index, all) ? all.slice(1) : all).map((domain) => {
     const { kind } = domain;
-    const own = drawing.name(domain);
+    const own = drawing.nameOf(domain);
     const word = failureDomainKindNames[kind];
-    const place = saysKind(own, kind) ? own : `${drawing.say(word)} ${own}`;
+    const place = saysKind(own, kind) ? own : `${drawing.translate(word)} ${own}`;
     return kind === 'region' || kind === 'zone' || kind === 'rack'
-      ? drawing.say(texts.in, { place })
-      : drawing.say(texts.on, { name: place });
+      ? drawing.translate(texts.in, { place })
+      : drawing.translate(texts.on, { name: place });
   });
   return { ...vertex, label: [vertex.label, ...lines].join('\n') };
 }
@@ -143,7 +143,7 @@ export function inFrames(
     const frames = index.topology.failureDomains
       .filter((domain) => innerFrames.get(id)?.has(domain) === true)
       .map((domain) =>
-        mermaidBox(drawing.domainId(domain), drawing.name(domain), contents(domain.id)),
+        mermaidBox(drawing.domainId(domain), drawing.nameOf(domain), contents(domain.id)),
       );
     return [...frames, ...(inside.get(id) ?? [])];
   };

@@ -27,7 +27,7 @@ export function throughJunctions(
     const isFew = direction === 'TD' && group.length * fan.to.length <= mostDirectLines;
     if (group.length < 2 || fan.to.length < 2 || isFew) return [fan];
     if (fan !== group[0]) return [];
-    const dot = drawing.id('each');
+    const dot = drawing.newId('each');
     drawing.statements.push(mermaidVertex(dot, port === undefined ? '' : `:${port}`, 'circle'));
     return [
       ...group.map(({ from, style: { line = 'solid' } }): Fan => ({

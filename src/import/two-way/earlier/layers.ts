@@ -19,10 +19,10 @@ export function drawEarlierBalancer(
 ): string {
   const host = hostOf(index, balancer);
   if (drawing.options.beforeHostIds === true) {
-    const name = drawing.name(balancer);
-    const id = drawing.id(name, meaningOfElements(balancer));
+    const name = drawing.nameOf(balancer);
+    const id = drawing.newId(name, meaningOfElements(balancer));
     drawing.recordZone(id, index, host);
-    drawing.statements.push(mermaidVertex(id, drawing.labelAt(name, host), 'rect'));
+    drawing.statements.push(mermaidVertex(id, drawing.labelWithAddress(name, host), 'rect'));
     return id;
   }
   const vertex = earlierComponentVertex(drawing, index, balancer, shown);
@@ -41,12 +41,12 @@ export function drawEarlierMasters(
   if (drawing.options.beforeHostIds === true) {
     const numbers = numbersOf(index.controlPlanes);
     for (const master of masters) {
-      const id = drawing.id(`m${numbers.get(master.id) ?? 0}`, meaningOfElements(master));
+      const id = drawing.newId(`m${numbers.get(master.id) ?? 0}`, meaningOfElements(master));
       const host = hostOf(index, master);
       shapes.set(master.id, id);
       drawing.recordZone(id, index, host);
       drawing.statements.push(
-        mermaidVertex(id, drawing.labelAt(drawing.name(master), host), 'round'),
+        mermaidVertex(id, drawing.labelWithAddress(drawing.nameOf(master), host), 'round'),
       );
     }
     return;

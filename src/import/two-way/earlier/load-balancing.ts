@@ -49,13 +49,13 @@ export function drawEarlierLoadBalancing(drawing: EarlierWriter, index: Topology
     }
     const host = hostOf(index, balancer);
     const isHost = host !== undefined && !isEarlier && standsForHost(index, balancer, shown);
-    const name = drawing.name(isHost ? host : balancer);
+    const name = drawing.nameOf(isHost ? host : balancer);
     const id = isHost
       ? drawing.hostId(host, meaningOfHostBox(host, [balancer], balancer))
-      : drawing.id(name, meaningOfElements(balancer));
+      : drawing.newId(name, meaningOfElements(balancer));
     shapes.set(balancer.id, id);
     const parts = proxyParts(drawing, index, balancer, numbers.get(balancer.id) ?? 0);
-    const shape = mermaidBox(id, drawing.titleAt(name, host), parts);
+    const shape = mermaidBox(id, drawing.titleWithAddress(name, host), parts);
     if (isEarlier) {
       drawing.recordZone(id, index, host);
       drawing.statements.push(shape);
@@ -90,11 +90,11 @@ function proxyParts(
   const hasPort =
     drawing.options.beforeHostIds !== true && backendsOf(index, loadBalancer.id).length > 0;
   const program = `${loadBalancer.software}${hasPort ? ` :${loadBalancer.port}` : ''}`;
-  const proxy = mermaidVertex(drawing.id(`f${n}`, meaning), program, 'round');
+  const proxy = mermaidVertex(drawing.newId(`f${n}`, meaning), program, 'round');
   // keepalived only serves to hold a VIP, so a load balancer without a VIP does not have it.
   if ((index.vipsOf.get(loadBalancer.id) ?? []).length === 0) return [proxy];
   const label = drawing.options.beforeHostIds === true ? `keepalived${n}` : 'keepalived';
-  const keepalived = mermaidVertex(drawing.id(`k${n}`, meaning), label, 'round');
+  const keepalived = mermaidVertex(drawing.newId(`k${n}`, meaning), label, 'round');
   if (loadBalancer.software === 'none') return [keepalived];
   return [keepalived, proxy, { kind: 'edge', from: [keepalived.id], to: [proxy.id] }];
 }

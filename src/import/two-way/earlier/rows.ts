@@ -24,7 +24,7 @@ export function mastersInRows(
     (statement) => statement.kind === 'vertex' && inside.has(statement.id),
   );
   if (shapes.length !== inside.size || !haveSameLines(inside, fans)) return fans;
-  const id = drawing.id('masters');
+  const id = drawing.newId('masters');
   const at = drawing.statements.findIndex((statement) => shapes.includes(statement));
   const others = drawing.statements.filter((statement) => !shapes.includes(statement));
   const group = mermaidBox(id, countOf(drawing, 'control-plane', masters.length), shapes);

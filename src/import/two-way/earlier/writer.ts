@@ -59,7 +59,7 @@ export class EarlierWriter {
     for (const host of options.beforeHostIds === true ? [] : hosts) {
       this.#hostIds.set(
         host.id,
-        this.id(fitsInId(host.name) ? host.name.trim() || host.id : host.id),
+        this.newId(fitsInId(host.name) ? host.name.trim() || host.id : host.id),
       );
     }
     this.#domainNumbers = new Map(
@@ -74,7 +74,7 @@ export class EarlierWriter {
    * letters is replaced by the element's ID, which unlike a number stays the same when other
    * elements change.
    */
-  id(name: string, meaning?: ShapeMeaning): string {
+  newId(name: string, meaning?: ShapeMeaning): string {
     const [element] = meaning?.elements ?? [];
     const keepsName = element === undefined || this.options.former === true || fitsInId(name);
     const isEarlier = this.options.beforeHostIds === true;
@@ -97,7 +97,7 @@ export class EarlierWriter {
   /** The id of a host, which is the same in all views. */
   hostId(host: Host, meaning: ShapeMeaning): string {
     const id = this.#hostIds.get(host.id);
-    if (id === undefined) return this.id(this.name(host), meaning);
+    if (id === undefined) return this.newId(this.nameOf(host), meaning);
     this.#meanings.set(id, meaning);
     return id;
   }
@@ -107,10 +107,10 @@ export class EarlierWriter {
    * `zone1[FRA-1]`.
    */
   domainId(domain: FailureDomain): string {
-    const name = this.name(domain);
+    const name = this.nameOf(domain);
     const saysKind = name.toLowerCase().includes(domain.kind) || this.options.beforeNotes === true;
     const number = this.#domainNumbers.get(domain.id) ?? 0;
-    return this.id(saysKind ? name : `${domain.kind}${number}`, meaningOfElements(domain));
+    return this.newId(saysKind ? name : `${domain.kind}${number}`, meaningOfElements(domain));
   }
 
   /** The first shape that represents an element as a whole. */
@@ -121,8 +121,8 @@ export class EarlierWriter {
   }
 
   /** Returns an element's name, or its id if it has none, shortened to fit into a box. */
-  name(element: { readonly id: string; readonly name: string }): string {
-    return this.clip(element.name.trim() === '' ? element.id : element.name);
+  nameOf(element: { readonly id: string; readonly name: string }): string {
+    return this.shorten(element.name.trim() === '' ? element.id : element.name);
   }
 
   /** Records the zone of a shape, for earlier drawings with a box around each zone. */
@@ -138,16 +138,16 @@ export class EarlierWriter {
   }
 
   /** Returns a title on one line, followed by the host's address if the diagram shows addresses. */
-  titleAt(title: string, host: Host | undefined): string {
+  titleWithAddress(title: string, host: Host | undefined): string {
     const address = this.addressOf(host);
     return address === undefined ? title : `${title} (${address})`;
   }
 
   /**
-   * Like {@link titleAt}, but with the address on its own line. An appliance gets “your device”
+   * Like {@link titleWithAddress}, but with the address on its own line. An appliance gets “your device”
    * instead.
    */
-  labelAt(label: string, host: Host | undefined): string {
+  labelWithAddress(label: string, host: Host | undefined): string {
     if (host !== undefined && isDevice(host.id)) return `${label}\nyour device`;
     const address = this.addressOf(host);
     return address === undefined ? label : `${label}\n${address}`;
@@ -156,11 +156,11 @@ export class EarlierWriter {
   addressOf(host: Host | undefined): string | undefined {
     if (this.options.detail !== 'addresses') return undefined;
     const address = nodeAddress(host);
-    return address === undefined || address.trim() === '' ? undefined : this.clip(address);
+    return address === undefined || address.trim() === '' ? undefined : this.shorten(address);
   }
 
   /** Returns a name that fits into a box. Different names stay different. */
-  clip(text: string): string {
+  shorten(text: string): string {
     const characters = [...text];
     if (characters.length <= longestName) return text;
     const cut = (head: number, end: string): string =>
@@ -180,21 +180,21 @@ export class EarlierWriter {
     return short;
   }
 
-  say(text: Localized, data?: MessageData): string {
+  translate(text: Localized, data?: MessageData): string {
     return renderMessage(message(text, data), this.options.language);
   }
 
   /** Ignores remarks, because this diagram is only used for comparison and never shown. */
-  note(): void {}
+  addNote(): void {}
 
   /**
    * The finished text, and whether it is within {@link diagramLimits}.
    * @param noted the design whose notes are drawn
    */
   finish(noted?: TopologyIndex): { readonly diagram: Diagram; readonly fits: boolean } {
-    const grouped = this.hasZones ? this.#inZones() : this.statements;
+    const grouped = this.hasZones ? this.#groupedByZone() : this.statements;
     const plain = this.options.colours ? grouped : withoutClasses(grouped);
-    const known = { meanings: this.#meanings, id: this.id.bind(this) };
+    const known = { meanings: this.#meanings, id: this.newId.bind(this) };
     const statements = noted === undefined ? plain : withNotes(plain, noted, known);
     const chart: MermaidFlowchart = {
       direction: this.options.direction,
@@ -216,7 +216,7 @@ export class EarlierWriter {
   }
 
   /** Returns the statements with their top-level shapes grouped into one box per zone. */
-  #inZones(): MermaidStatement[] {
+  #groupedByZone(): MermaidStatement[] {
     const inside = new Map<string, MermaidStatement[]>();
     const statements: MermaidStatement[] = [];
     for (const statement of this.statements) {
@@ -235,7 +235,7 @@ export class EarlierWriter {
       }
       const children = [statement];
       inside.set(zone.id, children);
-      const name = this.name(zone);
+      const name = this.nameOf(zone);
       statements.push(mermaidBox(this.domainId(zone), name, children));
     }
     return statements;

@@ -82,7 +82,7 @@ async function spreadHosts(workspace: Workspace): Promise<void> {
     draft.run({ type: 'add-failure-domain', kind, ...(parent && { parent }) });
   const moves = planSpread(draft.index, isPart ? selection : index.hosts.keys());
   if (moves !== undefined) draft.run(moves);
-  const command = moves?.type === 'batch' ? draft.batch(moves.label) : undefined;
+  const command = moves?.type === 'batch' ? draft.toBatch(moves.label) : undefined;
   if (command === undefined) {
     notify('info', message(texts.even));
     return;

@@ -18,7 +18,7 @@ const green = /^Survives /;
 it('the main button leads to green after any drops, and never raises the number of errors', () => {
   fc.assert(
     fc.property(drops(1, 12), (all) => {
-      expect(new LineUser().drop(all).reachGreen()).toMatch(green);
+      expect(new LineUser().dropFromPalette(all).reachGreen()).toMatch(green);
     }),
   );
 });
@@ -26,7 +26,7 @@ it('the main button leads to green after any drops, and never raises the number 
 it('the main button leads to green after any deletions too', () => {
   fc.assert(
     fc.property(drops(3, 12), fc.array(fc.nat(), { maxLength: 3 }), (all, deletions) => {
-      const user = new LineUser().drop(all);
+      const user = new LineUser().dropFromPalette(all);
       for (const at of deletions) {
         const { links, components, endpoints } = user.index.topology;
         const ids = [...links, ...components, ...endpoints].map(({ id }) => id);
@@ -40,7 +40,7 @@ it('the main button leads to green after any deletions too', () => {
 it('two load balancers and three masters in any order are green after one click', () => {
   fc.assert(
     fc.property(fc.shuffledSubarray(usualCards, { minLength: 5 }), (order) => {
-      const { index } = new LineUser().drop(order);
+      const { index } = new LineUser().dropFromPalette(order);
       const choices = nextSketchStep(index)?.choices ?? [];
       expect(choices).toHaveLength(2);
       for (const { command } of choices) {
@@ -58,16 +58,19 @@ it('the main button leads to green with each kind of API address', () => {
   const kinds = fc.constantFrom(...endpointKinds);
   fc.assert(
     fc.property(drops(0, 8), kinds, drops(0, 4), (before, kind, after) => {
-      const user = new LineUser().drop([...before, { item: { make: 'endpoint', kind: 'vip' } }]);
+      const user = new LineUser().dropFromPalette([
+        ...before,
+        { item: { make: 'endpoint', kind: 'vip' } },
+      ]);
       user.edit(switchEndpoint(user.index, user.index.topology.endpoints[0]!.id, kind));
-      expect(user.drop(after).reachGreen()).toMatch(green);
+      expect(user.dropFromPalette(after).reachGreen()).toMatch(green);
     }),
   );
 });
 
 it('asks whether the zones of a sketched VIP share a subnet, and believes either answer', () => {
   const zone: PaletteDrop = { item: { make: 'failure-domain', kind: 'zone' } };
-  const asked = new LineUser().drop([...usualCards, zone, zone, zone]);
+  const asked = new LineUser().dropFromPalette([...usualCards, zone, zone, zone]);
   asked.edit(nextSketchStep(asked.index)?.choices[0]?.command);
   expect(asked.sentence).toBe('Survives any one host or zone, if zone-a and zone-b share a subnet');
   const [yes, no] = asked.assessment.answers.map(({ label, commands }) => {

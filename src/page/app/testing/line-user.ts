@@ -26,7 +26,7 @@ export interface PaletteDrop {
   readonly on?: number | undefined;
 }
 
-/** `followLine` fails after this many clicks, which is more than any design needs. */
+/** `clickUntilDone` fails after this many clicks, which is more than any design needs. */
 const mostClicks = 12;
 
 /** Gives each design its own id, because `chosenPlacesOf` remembers placements by that id. */
@@ -70,7 +70,7 @@ export class LineUser {
     return this.assessment.diagnostics.filter(({ severity }) => severity === 'error');
   }
 
-  drop(drops: readonly PaletteDrop[]): this {
+  dropFromPalette(drops: readonly PaletteDrop[]): this {
     for (const { item, on } of drops) {
       const { failureDomains, hosts } = this.index.topology;
       const places: DropPlace[] = [
@@ -130,7 +130,7 @@ export class LineUser {
    * Clicks the first button of the verdict line until it offers no more edits. Returns the
    * remaining buttons.
    */
-  followLine(): LineButtons {
+  clickUntilDone(): LineButtons {
     for (let clicks = 0; clicks < mostClicks; clicks += 1) {
       const {
         buttons,
@@ -147,9 +147,9 @@ export class LineUser {
     return this.fail('The buttons do not end');
   }
 
-  /** Calls `followLine` and fails unless the verdict ends green. Returns the verdict's sentence. */
+  /** Calls `clickUntilDone` and fails unless the verdict ends green. Returns the verdict's sentence. */
   reachGreen(): string {
-    this.followLine();
+    this.clickUntilDone();
     if (verdictColour(this.assessment.statement) !== 'green')
       this.fail('The line has no change left');
     return this.sentence;

@@ -40,13 +40,14 @@ function drawWith(kind: FailureDomainKind, gestures: readonly Gesture[]): LineUs
     const { index } = user;
     const draft = new DesignDraft(index);
     const peers = index.topology.components.filter((each) => each.kind === layer);
-    if (action === 'card') user.drop([{ item: { make: 'component', kind: layer }, on }]);
-    if (action === 'location') user.drop([{ item: { make: 'failure-domain', kind }, on }]);
+    if (action === 'card') user.dropFromPalette([{ item: { make: 'component', kind: layer }, on }]);
+    if (action === 'location')
+      user.dropFromPalette([{ item: { make: 'failure-domain', kind }, on }]);
     if (action === 'step') user.edit(nextSketchStep(index)?.choices.at(-1)?.command);
     if (action === 'spread') user.edit(planSpread(index, index.hosts.keys()));
     if (action === 'grow') growLayer(draft, layer);
     if (action === 'shrink') shrinkLayer(draft, peers, 1);
-    user.edit(draft.batch(verbatim(action)));
+    user.edit(draft.toBatch(verbatim(action)));
   }
   return user;
 }
@@ -58,7 +59,7 @@ const hostsByLocation = ({ index }: LineUser): string[] =>
   );
 
 function dropCards(user: LineUser, ...kinds: ComponentKind[]): LineUser {
-  return user.drop(kinds.map((kind) => ({ item: { make: 'component', kind } })));
+  return user.dropFromPalette(kinds.map((kind) => ({ item: { make: 'component', kind } })));
 }
 
 /** Drops a location on each of the named hosts. An empty name is the free canvas. */
@@ -66,7 +67,7 @@ function dropLocations(user: LineUser, kind: FailureDomainKind, ...names: string
   for (const name of names) {
     const { failureDomains, hosts } = user.index.topology;
     const at = [...failureDomains, ...hosts].findIndex((each) => each.name === name);
-    user.drop([{ item: { make: 'failure-domain', kind }, on: at < 0 ? undefined : at }]);
+    user.dropFromPalette([{ item: { make: 'failure-domain', kind }, on: at < 0 ? undefined : at }]);
   }
   return user;
 }

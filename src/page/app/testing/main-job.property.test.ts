@@ -109,10 +109,10 @@ const act: fc.Arbitrary<Act> = fc.oneof(
     arbitrary: arbitraryDrop.map(
       (drop): Act =>
         (user) =>
-          void user.drop([drop]),
+          void user.dropFromPalette([drop]),
     ),
   },
-  fc.constant<Act>((user) => void user.followLine()),
+  fc.constant<Act>((user) => void user.clickUntilDone()),
 );
 
 /**
@@ -138,7 +138,7 @@ function fillIn(user: LineUser, isAfresh: boolean): void {
 function fixAllProblems(user: LineUser): void {
   let corrections = 0;
   for (let round = 0; round < 16; round += 1) {
-    const buttons = user.followLine();
+    const buttons = user.clickUntilDone();
     const isGreen = user.assessment.statement.state === 'survives';
     const red = user.errors.flatMap(cellsOfDiagnostic);
     const front = user.errors.some(({ asksFront }) => asksFront) ? frontChoices(user.index) : [];
@@ -167,7 +167,7 @@ it('leads to “Ready to install” after any drops and anything in Hosts', () =
       fc.boolean(),
       fc.array(act, { minLength: 1, maxLength: 5, size: 'max' }),
       (drops, isGreenFirst, acts) => {
-        const user = new LineUser().drop(drops);
+        const user = new LineUser().dropFromPalette(drops);
         if (isGreenFirst) user.reachGreen();
         for (const each of acts) each(user);
         fixAllProblems(user);

@@ -59,17 +59,17 @@ class Converter {
 
   convert(layer: string): void {
     const { endpoints, rows } = this.#drawn.table;
-    this.#places();
-    for (const bar of endpoints) this.#bar(bar);
-    for (const card of rows.flatMap(({ cards }) => cards)) this.#card(card);
-    this.#links();
-    for (const row of rows) this.#joins(row);
-    for (const note of this.#drawn.notes) this.#note(note);
+    this.#addLocationFrames();
+    for (const bar of endpoints) this.#addEndpointBar(bar);
+    for (const card of rows.flatMap(({ cards }) => cards)) this.#addCard(card);
+    this.#addLinks();
+    for (const row of rows) this.#addPeerLines(row);
+    for (const note of this.#drawn.notes) this.#addNote(note);
     this.#page.beginLegend(layer);
-    this.#titleAndLegend();
+    this.#addTitleAndLegend();
   }
 
-  #places(): void {
+  #addLocationFrames(): void {
     const { table, areas, picture } = this.#drawn;
     const { zone, region, frame, bad, muted, text } = this.#colours;
     for (const each of table.regions) {
@@ -85,7 +85,7 @@ class Converter {
       };
       this.#shapes.set(
         each,
-        this.#page.shape(
+        this.#page.addShape(
           area,
           [
             { text: pictureName(each), bold: true },
@@ -117,7 +117,7 @@ class Converter {
       const around = column.region && this.#shapes.get(column.region);
       this.#shapes.set(
         column,
-        this.#page.shape(
+        this.#page.addShape(
           { x, y, width, height },
           [{ text: column.name, bold: true }, ...smallLines(column.subnets)],
           style,
@@ -133,7 +133,10 @@ class Converter {
           verticalAlign: 'bottom',
         };
         const label = [{ text: inner.name }, ...smallLines(inner.subnets)];
-        this.#shapes.set(inner, this.#page.shape(inner.box, label, look, this.#shapes.get(column)));
+        this.#shapes.set(
+          inner,
+          this.#page.addShape(inner.box, label, look, this.#shapes.get(column)),
+        );
       }
     });
   }
@@ -142,7 +145,7 @@ class Converter {
     return { fillColor: fill, strokeColor: edge, fontColor, dashed: dashed ? 1 : undefined };
   }
 
-  #bar(bar: Bar): void {
+  #addEndpointBar(bar: Bar): void {
     const { cards, text } = this.#colours;
     const look = this.#cardStyle(
       cards[bar.state === 'up' ? 'endpoint' : bar.state],
@@ -153,11 +156,11 @@ class Converter {
     const label = linesOf(bar.name, [joinWithDots(bar.kindName, bar.dnsName, bar.address)]);
     this.#shapes.set(
       bar,
-      this.#page.shape(bar.box, label, { ...roundedStyle(18), ...look, shows }),
+      this.#page.addShape(bar.box, label, { ...roundedStyle(18), ...look, shows }),
     );
   }
 
-  #card(card: Card): void {
+  #addCard(card: Card): void {
     const { cards, text } = this.#colours;
     const { kind, down, unusable, dashed, parts, column } = card;
     const own = cards[down ? 'down' : unusable ? 'missing' : kind];
@@ -173,7 +176,7 @@ class Converter {
       // cannot interpret.
       shows: kind,
     };
-    const shape = this.#page.shape(
+    const shape = this.#page.addShape(
       card.box,
       linesOf(card.name, card.details),
       style,
@@ -191,7 +194,7 @@ class Converter {
         spacingLeft: 3,
         shows: part.kind,
       };
-      this.#shapes.set(part, this.#page.shape(area, [{ text: part.text }], look, shape));
+      this.#shapes.set(part, this.#page.addShape(area, [{ text: part.text }], look, shape));
     }
   }
 
@@ -199,7 +202,7 @@ class Converter {
    * Adds a note. One inside a zone becomes its child and moves with it. Others get a dotted line to
    * their owner.
    */
-  #note({ on = '', rect, heading, lines, leader }: PlacedNote): void {
+  #addNote({ on = '', rect, heading, lines, leader }: PlacedNote): void {
     const { columns, regions, rows } = this.#drawn.table;
     const drawn = [...columns, ...rows.flatMap(({ cards }) => cards)].find(({ elements }) =>
       elements.includes(on),
@@ -217,9 +220,9 @@ class Converter {
       ...lines.map((text) => ({ text })),
     ];
     const isInside = leader.length === 0 && heading.length === 0;
-    const shape = this.#page.shape(rect, label, style, isInside ? owner : undefined);
+    const shape = this.#page.addShape(rect, label, style, isInside ? owner : undefined);
     if (owner === undefined || isInside) return;
-    this.#page.line(owner, shape, [], {
+    this.#page.addLine(owner, shape, [], {
       strokeColor: line,
       dashed: 1,
       dashPattern: '1 3',
@@ -231,7 +234,7 @@ class Converter {
    * Adds the links. If all sources have the same targets, they are elbow lines that overlap as in
    * the picture. Otherwise they are straight.
    */
-  #links(): void {
+  #addLinks(): void {
     const { links, rows } = this.#drawn.table;
     const rowOf = (spot: Bar | Card): number =>
       'row' in spot ? rows.findIndex(({ key }) => key === spot.row) : -1;
@@ -249,7 +252,7 @@ class Converter {
       const isBus = shared[rowOf(to)] === true && rowOf(to) === rowOf(from) + 1;
       const label = port === undefined || named.has(to) ? [] : [{ text: String(port) }];
       named.add(to);
-      this.#page.line(source, target, label, {
+      this.#page.addLine(source, target, label, {
         ...(isBus && { edgeStyle: 'elbowEdgeStyle', elbow: 'vertical' }),
         exitX,
         exitY: 1,
@@ -267,7 +270,7 @@ class Converter {
   }
 
   /** Adds the thick lines between the working etcd members, or load balancers, of a row. */
-  #joins({ key, cards, slots }: Row): void {
+  #addPeerLines({ key, cards, slots }: Row): void {
     const works = ({ down, unusable }: Card | CardPart): boolean => !down && !unusable;
     const fromLeft = cards.filter(works).toSorted((a, b) => a.box.x - b.box.x);
     const chains =
@@ -284,7 +287,7 @@ class Converter {
       shapes.slice(1).forEach((shape, at) => {
         const before = shapes[at];
         if (before === undefined || joined === undefined) return;
-        this.#page.line(before, shape, [], {
+        this.#page.addLine(before, shape, [], {
           strokeColor: this.#colours[joined],
           strokeWidth: 3,
           endArrow: 'none',
@@ -294,14 +297,14 @@ class Converter {
   }
 
   /** Copies the title, badges, margin labels and legend from the SVG picture. */
-  #titleAndLegend(): void {
+  #addTitleAndLegend(): void {
     const { picture, table } = this.#drawn;
     const margin = layerOf(picture, 'labels').filter(
       (each) => each.name === 'text' && boxOf(each).x < left,
     );
     const legend = layerOf(picture, 'legend');
     for (const each of [...layerOf(picture, 'titles'), ...margin, ...legend]) {
-      if (each.name === 'text') this.#text(each);
+      if (each.name === 'text') this.#addText(each);
     }
     const signs = layerOf(picture, 'signs');
     signs.forEach((each, at) => {
@@ -317,13 +320,13 @@ class Converter {
         fontColor: colour,
         fontSize: 12,
       };
-      this.#page.shape(boxOf(each), [{ text, bold: true }], style);
+      this.#page.addShape(boxOf(each), [{ text, bold: true }], style);
     });
     for (const { attributes } of legend) {
       const [, x, y, length] =
         /^M([\d.]+) ([\d.]+)h(\d+)/.exec(String(attributes['d']))?.map(Number) ?? [];
       if (x === undefined || y === undefined) continue;
-      this.#page.line({ x, y }, { x: x + 27, y }, [], {
+      this.#page.addLine({ x, y }, { x: x + 27, y }, [], {
         strokeColor: attributes['stroke'],
         strokeWidth: attributes['stroke-width'],
         dashed: attributes['stroke-dasharray'] === undefined ? undefined : 1,
@@ -335,14 +338,14 @@ class Converter {
     if (only === undefined || target === undefined || second !== undefined || only.state === 'down')
       return;
     const start = { x: left - 30, y: only.box.y + only.box.height / 2 };
-    this.#page.line(start, target, [], {
+    this.#page.addLine(start, target, [], {
       strokeColor: this.#colours.line,
       strokeWidth: 1.5,
       endArrow: 'block',
     });
   }
 
-  #text(element: SvgElement): void {
+  #addText(element: SvgElement): void {
     const { attributes, children } = element;
     const size = Number(attributes['font-size'] ?? 12);
     const [text, bold] = [children.join(''), attributes['font-weight'] === 'bold'];
@@ -356,7 +359,11 @@ class Converter {
       fontSize: size,
       fontColor: attributes['fill'],
     };
-    this.#page.shape({ x, y: y - 0.3 * size, width, height: 1.3 * size }, [{ text, bold }], style);
+    this.#page.addShape(
+      { x, y: y - 0.3 * size, width, height: 1.3 * size },
+      [{ text, bold }],
+      style,
+    );
   }
 }
 

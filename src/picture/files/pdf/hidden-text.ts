@@ -20,7 +20,7 @@ export class HiddenText {
   }
 
   /** The operators that write a line. Call {@link addFonts} once all are written. */
-  write(text: string, x: number, y: number, size: number): readonly PDFOperator[] {
+  operatorsFor(text: string, x: number, y: number, size: number): readonly PDFOperator[] {
     const lib = this.#lib;
     const operators = [lib.beginText(), lib.moveText(x, y)];
     let run: number[] = [];
@@ -49,7 +49,10 @@ export class HiddenText {
     const characters = [...this.#codes.keys()];
     for (let at = 0; at * mostCharacters < characters.length; at += 1) {
       const own = characters.slice(at * mostCharacters, (at + 1) * mostCharacters);
-      page.node.setFontDictionary(this.#lib.PDFName.of(fontName(at)), this.#font(own));
+      page.node.setFontDictionary(
+        this.#lib.PDFName.of(fontName(at)),
+        this.#createInvisibleFont(own),
+      );
     }
   }
 
@@ -61,7 +64,7 @@ export class HiddenText {
   }
 
   /** A font whose characters are as wide as in the picture, and draw nothing. */
-  #font(characters: readonly string[]): PDFRef {
+  #createInvisibleFont(characters: readonly string[]): PDFRef {
     const { context } = this.#pdf;
     const widths = characters.map((each) => Math.round(widthOf(each, { size: unitsPerSize })));
     const shapes = new Map<number, PDFRef>();

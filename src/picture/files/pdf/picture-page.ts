@@ -78,18 +78,18 @@ class PagePainter {
         for (const child of element.children) if (typeof child !== 'string') this.draw(child, pen);
         return;
       case 'text':
-        this.#text(element, pen);
+        this.#drawText(element, pen);
         return;
       default: {
         const d = outlineOf(element);
-        if (d !== undefined) this.#path(d, pen);
+        if (d !== undefined) this.#drawPath(d, pen);
       }
     }
   }
 
-  #path(d: string, { x, y, scale, attributes }: Pen): void {
+  #drawPath(d: string, { x, y, scale, attributes }: Pen): void {
     const [fill, stroke] = [attributes['fill'], attributes['stroke']].map((colour) =>
-      colour === undefined || colour === 'none' ? undefined : this.#colour(String(colour)),
+      colour === undefined || colour === 'none' ? undefined : this.#parseColour(String(colour)),
     );
     const dashes = attributes['stroke-dasharray'];
     const rounded = attributes['stroke-linecap'] === 'round';
@@ -108,7 +108,7 @@ class PagePainter {
     });
   }
 
-  #text(element: SvgElement, { x, y, attributes }: Pen): void {
+  #drawText(element: SvgElement, { x, y, attributes }: Pen): void {
     const text = element.children.join('');
     const size = Number(attributes['font-size'] ?? 12) * point;
     const font = this.#fonts[attributes['font-weight'] === 'bold' ? 'bold' : 'regular'];
@@ -121,12 +121,12 @@ class PagePainter {
         y: base,
         size,
         font,
-        color: this.#colour(String(attributes['fill'] ?? '#000000')),
+        color: this.#parseColour(String(attributes['fill'] ?? '#000000')),
       });
       return;
     }
     const start = left - share * widthOf(text, { size });
-    this.#page.pushOperators(...this.#hidden.write(text, start, base, size));
+    this.#page.pushOperators(...this.#hidden.operatorsFor(text, start, base, size));
     const shifted = { x: x + numberOf(element, 'x'), y: y + numberOf(element, 'y') };
     this.#unwritten.push(
       svgElement('text', { ...element.attributes, ...shifted }, ...element.children),
@@ -134,7 +134,7 @@ class PagePainter {
   }
 
   /** @param hex three or six digits. Other values are black */
-  #colour(hex: string) {
+  #parseColour(hex: string) {
     const digits = /^#[\da-f]{3}$/i.test(hex) ? hex.replace(/[\da-f]/gi, '$&$&') : hex;
     const [red = 0, green = 0, blue = 0] = [1, 3, 5].map(
       (at) => (Number.parseInt(digits.slice(at, at + 2), 16) || 0) / 255,

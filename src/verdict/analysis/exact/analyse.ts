@@ -103,7 +103,7 @@ function* diagramOf(
   yield 0.6;
   const source = withinBudget(() => {
     const solutions = new MinimalSolutions(bdds, mostNodes);
-    return cutSetsOfFamily(solutions, solutions.of(root));
+    return cutSetsOfFamily(solutions, solutions.solve(root));
   });
   yield 0.8;
   return { importance, source };

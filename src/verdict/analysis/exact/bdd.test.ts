@@ -24,7 +24,7 @@ function functionOf(bdds: BddManager, members: ReadonlySet<number>): Bdd {
       ? members.has(set)
         ? yes
         : no
-      : bdds.node(event, build(event + 1, set), build(event + 1, set | (1 << event)));
+      : bdds.makeNode(event, build(event + 1, set), build(event + 1, set | (1 << event)));
   return build(0, 0);
 }
 
@@ -40,7 +40,9 @@ describe('BddManager', () => {
           expect(evaluateBdd(bdds, bdds.and(f, g), set)).toBe(a.has(set) && b.has(set));
           expect(evaluateBdd(bdds, bdds.or(f, g), set)).toBe(a.has(set) || b.has(set));
           expect(evaluateBdd(bdds, bdds.not(f), set)).toBe(!a.has(set));
-          expect(evaluateBdd(bdds, bdds.ite(f, g, h), set)).toBe((a.has(set) ? b : c).has(set));
+          expect(evaluateBdd(bdds, bdds.ifThenElse(f, g, h), set)).toBe(
+            (a.has(set) ? b : c).has(set),
+          );
         }
       }),
       { numRuns: 50 },
@@ -66,7 +68,7 @@ describe('BddManager', () => {
     let all = no;
     // Pairs far apart in the order: the diagram doubles with each pair.
     for (let at = 0; at < wide / 2; at += 1) {
-      const pair = bdds.and(bdds.node(at, no, yes), bdds.node(at + wide / 2, no, yes));
+      const pair = bdds.and(bdds.makeNode(at, no, yes), bdds.makeNode(at + wide / 2, no, yes));
       all = bdds.or(all, pair);
     }
     expect(bdds.nodes.size).toBeGreaterThan(4096 / 4);
@@ -88,7 +90,7 @@ describe('MinimalSolutions', () => {
       fc.property(anyFunction, (members) => {
         const bdds = new BddManager(10_000);
         const solutions = new MinimalSolutions(bdds, 10_000);
-        const family = solutions.of(functionOf(bdds, members));
+        const family = solutions.solve(functionOf(bdds, members));
         const found: number[] = [];
         const walk = (node: number, set: number): void => {
           if (node === 1) found.push(set);

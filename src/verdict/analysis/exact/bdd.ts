@@ -35,8 +35,8 @@ export class BddManager {
    * Returns the node for an event: `low` if it has not happened, `high` if it has. Both may depend
    * only on later events.
    */
-  node(event: number, low: Bdd, high: Bdd): Bdd {
-    return low === high ? low : this.nodes.make(event, low, high);
+  makeNode(event: number, low: Bdd, high: Bdd): Bdd {
+    return low === high ? low : this.nodes.getOrCreate(event, low, high);
   }
 
   and(left: Bdd, right: Bdd): Bdd {
@@ -49,7 +49,7 @@ export class BddManager {
     if (known >= 0) return known;
     const { event } = this.nodes;
     const top = Math.min(event[a]!, event[b]!);
-    const result = this.node(
+    const result = this.makeNode(
       top,
       this.and(this.#lowAt(a, top), this.#lowAt(b, top)),
       this.and(this.#highAt(a, top), this.#highAt(b, top)),
@@ -67,7 +67,7 @@ export class BddManager {
     if (known >= 0) return known;
     const { event } = this.nodes;
     const top = Math.min(event[a]!, event[b]!);
-    const result = this.node(
+    const result = this.makeNode(
       top,
       this.or(this.#lowAt(a, top), this.#lowAt(b, top)),
       this.or(this.#highAt(a, top), this.#highAt(b, top)),
@@ -76,7 +76,7 @@ export class BddManager {
   }
 
   /** If-then-else: `then` where the condition is true, `otherwise` where it is false. */
-  ite(condition: Bdd, then: Bdd, otherwise: Bdd): Bdd {
+  ifThenElse(condition: Bdd, then: Bdd, otherwise: Bdd): Bdd {
     if (condition === yes || then === otherwise) return then;
     if (condition === no) return otherwise;
     if (then === yes) return this.or(condition, otherwise);
@@ -85,22 +85,22 @@ export class BddManager {
     if (known >= 0) return known;
     const { event } = this.nodes;
     const top = Math.min(event[condition]!, event[then]!, event[otherwise]!);
-    const low = this.ite(
+    const low = this.ifThenElse(
       this.#lowAt(condition, top),
       this.#lowAt(then, top),
       this.#lowAt(otherwise, top),
     );
-    const high = this.ite(
+    const high = this.ifThenElse(
       this.#highAt(condition, top),
       this.#highAt(then, top),
       this.#highAt(otherwise, top),
     );
-    const result = this.node(top, low, high);
+    const result = this.makeNode(top, low, high);
     return this.#known.set(condition, then, otherwise, result);
   }
 
   not(node: Bdd): Bdd {
-    return this.ite(node, no, yes);
+    return this.ifThenElse(node, no, yes);
   }
 
   /** Returns the nodes of a function without the constants. Children come before their parents. */

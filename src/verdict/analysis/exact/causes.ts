@@ -65,14 +65,14 @@ function splitDowntime<Kind>(
     computeProbabilities(bdds, root, events).holds[root]! * minutesPerYear;
   let unexplained = new Compiler(bdds, plan, events).failureOf('api-writable');
   const solutions = new MinimalSolutions(bdds, usualNodes);
-  const sets = cutSetsOfFamily(solutions, solutions.of(unexplained));
+  const sets = cutSetsOfFamily(solutions, solutions.solve(unexplained));
   const losses = new Losses(plan, events, bdds);
   const causes = new Map<string, Cause<Kind>>();
   for (const [at, count] of sets.countByOrder.entries()) {
     const isExplained =
       causes.size > 0 && minutesOf(unexplained) < negligible * downtime.minutesPerYear;
     if (isExplained || count > mostSets) break;
-    for (const combination of losses.newIn(sets.ofOrder(at + 1, 0, mostSets))) {
+    for (const combination of losses.addNewCombinations(sets.ofOrder(at + 1, 0, mostSets))) {
       const kind = kindOf(combination);
       const key = JSON.stringify(kind);
       const { combinations = [], minutes = 0 } = causes.get(key) ?? {};
@@ -82,7 +82,7 @@ function splitDowntime<Kind>(
         combinations: [...combinations, combination],
         minutes: minutes + minutesOf(bdds.and(unexplained, happens)),
       });
-      unexplained = bdds.ite(happens, no, unexplained);
+      unexplained = bdds.ifThenElse(happens, no, unexplained);
     }
   }
   return {
@@ -123,7 +123,7 @@ class Losses {
   /**
    * Converts cut sets to combinations, and returns those that contain no combination found earlier.
    */
-  newIn(sets: readonly CutSet[]): readonly Combination[] {
+  addNewCombinations(sets: readonly CutSet[]): readonly Combination[] {
     const known = this.#found.length;
     const lifted = sets.map((set) => ({
       ids: set.map((event) => this.#events[event]!.id),
@@ -148,7 +148,7 @@ class Losses {
     const fails = (id: string): Bdd =>
       this.#events.reduceRight(
         (later, event, at) =>
-          event.id === id || this.#owners[at] === id ? bdds.node(at, later, yes) : later,
+          event.id === id || this.#owners[at] === id ? bdds.makeNode(at, later, yes) : later,
         no,
       );
     return combination.reduce((others, id) => bdds.and(others, fails(id)), yes);

@@ -79,12 +79,12 @@ export class Compiler {
   #outOfSpace(): Bdd {
     let out = no;
     for (const { inUse, space } of this.#structure.clusters) {
-      if (inUse) out = this.#bdds.or(out, this.#failed(space));
+      if (inUse) out = this.#bdds.or(out, this.#unitFailed(space));
     }
     return out;
   }
 
-  #failed(unit: number): Bdd {
+  #unitFailed(unit: number): Bdd {
     return chainFailed(this.#bdds, this.#chains[unit]!);
   }
 
@@ -117,7 +117,7 @@ export class Compiler {
   #takesNoWrites(at: number): Bdd {
     const space =
       this.#structure.clusters[this.#structure.masters[at]!.cluster]?.space ?? neverFails;
-    return this.#bdds.or(this.#masterUnusable(at), this.#failed(space));
+    return this.#bdds.or(this.#masterUnusable(at), this.#unitFailed(space));
   }
 
   #masterFails(master: MasterPlan): Bdd {
@@ -127,10 +127,10 @@ export class Compiler {
     let noRoute = yes;
     for (const { link, voters } of routes) {
       let deadEnd = yes;
-      for (const voter of voters) deadEnd = this.#bdds.and(deadEnd, this.#failed(voter));
-      noRoute = this.#bdds.and(noRoute, this.#bdds.or(this.#failed(link), deadEnd));
+      for (const voter of voters) deadEnd = this.#bdds.and(deadEnd, this.#unitFailed(voter));
+      noRoute = this.#bdds.and(noRoute, this.#bdds.or(this.#unitFailed(link), deadEnd));
     }
-    const alone = this.#bdds.or(this.#failed(apiserver), noRoute);
+    const alone = this.#bdds.or(this.#unitFailed(apiserver), noRoute);
     return cluster === this.#onlyCluster ? alone : this.#bdds.or(alone, this.#quorumLost(cluster));
   }
 
@@ -145,13 +145,13 @@ export class Compiler {
       all =
         plain.length === chains.length
           ? atLeastFailed(this.#bdds, plain, plain.length)
-          : this.#every(set, (at) => this.#masterUnusable(at));
+          : this.#allOf(set, (at) => this.#masterUnusable(at));
       this.#allUnusable.set(key, all);
     }
     return all;
   }
 
-  #every<T>(items: readonly T[], failureOf: (item: T) => Bdd): Bdd {
+  #allOf<T>(items: readonly T[], failureOf: (item: T) => Bdd): Bdd {
     let all = yes;
     for (const item of items.toReversed()) all = this.#bdds.and(failureOf(item), all);
     return all;
@@ -167,7 +167,7 @@ export class Compiler {
     const active = masters.slice(0, actives);
     if (checks === 'nothing') return this.#allMastersUnusable(active);
     const standby = masters.slice(actives);
-    return this.#bdds.ite(
+    return this.#bdds.ifThenElse(
       this.#allApiserversDown(active),
       this.#allMastersUnusable(standby),
       this.#allMastersUnusable(active),
@@ -178,7 +178,7 @@ export class Compiler {
    * Returns the BDD for “the load balancer's health check fails on all masters, active and
    * standby”.
    */
-  #findsNothing({ masters, checks }: BalancerPlan): Bdd {
+  #noHealthyBackend({ masters, checks }: BalancerPlan): Bdd {
     if (checks === 'nothing') return masters.length === 0 ? yes : no;
     return checks === 'readyz'
       ? this.#allMastersUnusable(masters)
@@ -189,7 +189,7 @@ export class Compiler {
    * Returns the BDD for “some or all requests through the load balancer fail”, assuming that its
    * proxy is up.
    */
-  #failsSome(balancer: BalancerPlan): Bdd {
+  #failsSomeRequests(balancer: BalancerPlan): Bdd {
     const { masters, actives, checks } = balancer;
     if (checks === 'readyz') return this.#allMastersUnusable(masters);
     if (checks === 'nothing') {
@@ -200,7 +200,7 @@ export class Compiler {
     }
     const fails = (backends: Int32Array): Bdd =>
       this.#bdds.or(this.#allMastersUnusable(backends), this.#someUpButUnusable(backends));
-    return this.#bdds.ite(
+    return this.#bdds.ifThenElse(
       this.#allApiserversDown(masters.slice(0, actives)),
       fails(masters.slice(actives)),
       fails(masters.slice(0, actives)),
@@ -218,7 +218,7 @@ export class Compiler {
   #someUpButUnusable(masters: Int32Array): Bdd {
     let some = no;
     for (const at of masters) {
-      const up = this.#bdds.not(this.#failed(this.#structure.masters[at]!.apiserver));
+      const up = this.#bdds.not(this.#unitFailed(this.#structure.masters[at]!.apiserver));
       some = this.#bdds.or(some, this.#bdds.and(up, this.#masterUnusable(at)));
     }
     return some;
@@ -228,8 +228,11 @@ export class Compiler {
     const known = this.#structure.endpointTargets.filter(
       ({ clients, isForOutsiders }) => isForOutsiders !== true && !this.#broken.has(clients),
     );
-    return this.#every(known, (endpointTarget) =>
-      this.#bdds.or(this.#failed(endpointTarget.unit), this.#endpointTargetFails(endpointTarget)),
+    return this.#allOf(known, (endpointTarget) =>
+      this.#bdds.or(
+        this.#unitFailed(endpointTarget.unit),
+        this.#endpointTargetFails(endpointTarget),
+      ),
     );
   }
 
@@ -241,7 +244,7 @@ export class Compiler {
       case 'kube-vip':
         return this.#kubeVipFails(endpointTarget);
       case 'cloud-lb':
-        return this.#cloudFails(endpointTarget);
+        return this.#cloudBalancerFails(endpointTarget);
       case 'node-proxy':
       case 'dns':
       case 'direct':
@@ -255,7 +258,7 @@ export class Compiler {
       if (this.#broken.has(link)) continue;
       const fails = this.#takesNoWrites(master);
       const held = staysAfterFailure ? fails : this.#bdds.and(fails, failure);
-      failure = this.#bdds.ite(this.#failed(kubeVip), failure, held);
+      failure = this.#bdds.ifThenElse(this.#unitFailed(kubeVip), failure, held);
     }
     return failure;
   }
@@ -288,30 +291,31 @@ export class Compiler {
     const later: { readonly balancer: number; readonly holds: Bdd }[] = [];
     for (const [at, member] of [...members.entries()].toReversed()) {
       const processes = staysAfterFailure
-        ? this.#failed(member.keepalived)
+        ? this.#unitFailed(member.keepalived)
         : chainFailed(this.#bdds, chainOf(member));
       const cannotHold =
         checksBackends && member.reportsBackends && !staysAfterFailure
-          ? this.#bdds.or(processes, this.#findsNothing(member))
+          ? this.#bdds.or(processes, this.#noHealthyBackend(member))
           : processes;
       const fails = staysAfterFailure
-        ? this.#bdds.or(this.#failed(member.proxy), this.#failsSome(member))
-        : this.#failsSome(member);
+        ? this.#bdds.or(this.#unitFailed(member.proxy), this.#failsSomeRequests(member))
+        : this.#failsSomeRequests(member);
       const { balancer, link } = targets[at]!;
       let broken = this.#broken.has(link) ? yes : fails;
       for (const other of later) {
         const isHeard = split.every(({ sides }) => sides[balancer] === sides[other.balancer]);
         if (!isHeard) broken = this.#bdds.or(broken, other.holds);
       }
-      failure = this.#bdds.ite(cannotHold, failure, broken);
+      failure = this.#bdds.ifThenElse(cannotHold, failure, broken);
       if (split.length > 0) later.push({ balancer, holds: this.#bdds.not(cannotHold) });
     }
     return failure;
   }
 
-  #cloudFails({ homes, targets, checksPort = false }: EndpointPlan): Bdd {
-    const nowhere = homes.length === 0 ? no : this.#every([...homes], (home) => this.#failed(home));
-    const nobody = this.#every(targets, (target) => this.#targetServesNothing(target));
+  #cloudBalancerFails({ homes, targets, checksPort = false }: EndpointPlan): Bdd {
+    const nowhere =
+      homes.length === 0 ? no : this.#allOf([...homes], (home) => this.#unitFailed(home));
+    const nobody = this.#allOf(targets, (target) => this.#targetServesNothing(target));
     const masters = targets.flatMap(({ master, link }) =>
       checksPort && master >= 0 && !this.#broken.has(link) ? master : [],
     );
@@ -320,7 +324,7 @@ export class Compiler {
       // Only a load balancer can answer some requests and fail others.
       if (target.balancer < 0) continue;
       const serves = this.#bdds.not(this.#targetServesNothing(target));
-      some = this.#bdds.or(some, this.#bdds.and(serves, this.#targetFailsSome(target)));
+      some = this.#bdds.or(some, this.#bdds.and(serves, this.#targetFailsSomeRequests(target)));
     }
     return this.#bdds.or(nowhere, this.#bdds.or(nobody, some));
   }
@@ -332,9 +336,13 @@ export class Compiler {
   #addressesFail({ targets, checksReadyz = false }: EndpointPlan): Bdd {
     const isSkipped = (target: TargetPlan): Bdd =>
       checksReadyz ? this.#targetServesNothing(target) : this.#targetRefuses(target);
-    let failure = this.#every(targets, isSkipped);
+    let failure = this.#allOf(targets, isSkipped);
     for (const target of targets) {
-      const loses = this.#bdds.ite(isSkipped(target), no, this.#targetFailsSome(target));
+      const loses = this.#bdds.ifThenElse(
+        isSkipped(target),
+        no,
+        this.#targetFailsSomeRequests(target),
+      );
       failure = this.#bdds.or(failure, loses);
     }
     return failure;
@@ -343,7 +351,7 @@ export class Compiler {
   #targetRefuses({ balancer, master, link }: TargetPlan): Bdd {
     const { balancers, masters } = this.#structure;
     const listener = balancers[balancer]?.proxy ?? masters[master]!.apiserver;
-    return this.#bdds.or(this.#failed(link), this.#failed(listener));
+    return this.#bdds.or(this.#unitFailed(link), this.#unitFailed(listener));
   }
 
   #targetServesNothing({ balancer, master, link }: TargetPlan): Bdd {
@@ -351,24 +359,27 @@ export class Compiler {
     const inside =
       behind === undefined
         ? this.#masterUnusable(master)
-        : this.#bdds.or(this.#failed(behind.proxy), this.#servesNothing(behind));
-    return this.#bdds.or(this.#failed(link), inside);
+        : this.#bdds.or(this.#unitFailed(behind.proxy), this.#servesNothing(behind));
+    return this.#bdds.or(this.#unitFailed(link), inside);
   }
 
-  #targetFailsSome({ balancer, master, link }: TargetPlan): Bdd {
+  #targetFailsSomeRequests({ balancer, master, link }: TargetPlan): Bdd {
     const behind = this.#structure.balancers[balancer];
     const some =
       behind === undefined
         ? this.#masterUnusable(master)
-        : this.#bdds.or(this.#failed(behind.proxy), this.#failsSome(behind));
-    return this.#bdds.or(this.#failed(link), some);
+        : this.#bdds.or(this.#unitFailed(behind.proxy), this.#failsSomeRequests(behind));
+    return this.#bdds.or(this.#unitFailed(link), some);
   }
 
   /** Returns the BDD for “no usable master runs a controller manager, or none runs a scheduler”. */
   #noController(): Bdd {
     const noneRunning = (process: 'controllerManager' | 'scheduler'): Bdd =>
-      this.#every([...this.#structure.masters.keys()], (at) =>
-        this.#bdds.or(this.#failed(this.#structure.masters[at]![process]), this.#takesNoWrites(at)),
+      this.#allOf([...this.#structure.masters.keys()], (at) =>
+        this.#bdds.or(
+          this.#unitFailed(this.#structure.masters[at]![process]),
+          this.#takesNoWrites(at),
+        ),
       );
     return this.#bdds.or(noneRunning('controllerManager'), noneRunning('scheduler'));
   }

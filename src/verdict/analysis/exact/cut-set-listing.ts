@@ -32,7 +32,7 @@ export function listCutSets(index: TopologyIndex, mostNodes: number): CutSetList
     const bdds = new BddManager(mostNodes);
     const solutions = new MinimalSolutions(bdds, mostNodes);
     const root = new Compiler(bdds, plan, events).failureOf('api-writable');
-    return cutSetsOfFamily(solutions, solutions.of(root));
+    return cutSetsOfFamily(solutions, solutions.solve(root));
   });
   if (source === undefined) return null;
   const { countByOrder, ofOrder } = source;

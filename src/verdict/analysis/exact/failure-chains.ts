@@ -13,7 +13,7 @@ export const always = -1;
 export function chainFailed(bdds: BddManager, chain: Chain): Bdd {
   if (chain[0] === always) return yes;
   let failed = no;
-  for (let at = chain.length - 1; at >= 0; at -= 1) failed = bdds.node(chain[at]!, failed, yes);
+  for (let at = chain.length - 1; at >= 0; at -= 1) failed = bdds.makeNode(chain[at]!, failed, yes);
   return failed;
 }
 
@@ -105,7 +105,7 @@ function buildDirectly(
       for (let depth = chain.length - 1; depth >= shared[at]!; depth -= 1) {
         const event = chain[depth]!;
         const after = end.get(event)!;
-        rest = bdds.node(event, rest, bddFrom(after, failed + after - at));
+        rest = bdds.makeNode(event, rest, bddFrom(after, failed + after - at));
       }
       row[failed] = rest;
     }
@@ -120,7 +120,7 @@ function buildByCombining(bdds: BddManager, chains: readonly Chain[], count: num
   for (const chain of chains.toReversed()) {
     const failed = chainFailed(bdds, chain);
     for (let many = count; many > 0; many -= 1) {
-      reached[many] = bdds.ite(failed, reached[many - 1]!, reached[many]!);
+      reached[many] = bdds.ifThenElse(failed, reached[many - 1]!, reached[many]!);
     }
   }
   return reached[count]!;

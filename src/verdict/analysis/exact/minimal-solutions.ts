@@ -28,7 +28,7 @@ export class MinimalSolutions {
     this.#known = new OperationCache(mostNodes * operationsPerNode);
   }
 
-  of(root: Bdd): Family {
+  solve(root: Bdd): Family {
     const { event, low, high } = this.#bdds.nodes;
     const solutions = new Int32Array(root + 2);
     solutions[no] = noSet;
@@ -36,18 +36,18 @@ export class MinimalSolutions {
     for (const node of this.#bdds.nodesOf(root)) {
       const without = solutions[low[node]!]!;
       // A set with this event is minimal only if it contains no solution without the event.
-      const having = this.#without(solutions[high[node]!]!, without);
-      solutions[node] = this.#node(event[node]!, without, having);
+      const having = this.#withoutSupersets(solutions[high[node]!]!, without);
+      solutions[node] = this.#makeNode(event[node]!, without, having);
     }
     return solutions[root]!;
   }
 
-  #node(event: number, low: Family, high: Family): Family {
-    return high === noSet ? low : this.nodes.make(event, low, high);
+  #makeNode(event: number, low: Family, high: Family): Family {
+    return high === noSet ? low : this.nodes.getOrCreate(event, low, high);
   }
 
   /** Returns the sets of the left family that contain no set of the right family. */
-  #without(left: Family, right: Family): Family {
+  #withoutSupersets(left: Family, right: Family): Family {
     if (left === noSet || left === right) return noSet;
     const { event, low, high } = this.nodes;
     const leftEvent = event[left]!;
@@ -62,11 +62,15 @@ export class MinimalSolutions {
     const [lowLeft, highLeft] = [low[left]!, high[left]!];
     let result: Family;
     if (leftEvent < event[other]!) {
-      result = this.#node(leftEvent, this.#without(lowLeft, other), this.#without(highLeft, other));
+      result = this.#makeNode(
+        leftEvent,
+        this.#withoutSupersets(lowLeft, other),
+        this.#withoutSupersets(highLeft, other),
+      );
     } else {
       const [lowOther, highOther] = [low[other]!, high[other]!];
-      const having = this.#without(this.#without(highLeft, highOther), lowOther);
-      result = this.#node(leftEvent, this.#without(lowLeft, lowOther), having);
+      const having = this.#withoutSupersets(this.#withoutSupersets(highLeft, highOther), lowOther);
+      result = this.#makeNode(leftEvent, this.#withoutSupersets(lowLeft, lowOther), having);
     }
     return this.#known.set(left, other, 0, result);
   }

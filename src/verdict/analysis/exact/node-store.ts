@@ -52,7 +52,7 @@ export class NodeStore {
   }
 
   /** Returns the node with this content, and creates it if necessary. */
-  make(event: number, low: number, high: number): number {
+  getOrCreate(event: number, low: number, high: number): number {
     const table = this.#table;
     const mask = table.length - 1;
     let at = hashTriple(event, low, high) & mask;

@@ -44,7 +44,7 @@ function smallestByDiagram(
   const ordered = inLocationOrder(plan).filter((id) => known.has(id));
   const bdds = new BddManager(nodes);
   const root = new Compiler(bdds, plan, failureEventsOf(plan, ordered)).failureOf('api-readable');
-  return new Cheapest(bdds, root, ordered).first(elements);
+  return new Cheapest(bdds, root, ordered).firstSmallestCutSet(elements);
 }
 
 function smallestBySearch(plan: FailureModel, elements: readonly string[]): SmallestFailure {
@@ -87,8 +87,8 @@ class Cheapest {
     this.#choices = events.map(() => 'open');
   }
 
-  first(elements: readonly string[]): readonly string[] | null {
-    const size = this.#cost();
+  firstSmallestCutSet(elements: readonly string[]): readonly string[] | null {
+    const size = this.#fewestFailuresNeeded();
     if (size === Infinity) return null;
     const failed: string[] = [];
     for (const id of elements) {
@@ -96,14 +96,14 @@ class Cheapest {
       const at = this.#events.indexOf(id);
       this.#choices[at] = 'failed';
       // Elements already decided to fail no longer count in the cost, so they are added here.
-      if (this.#cost() + failed.length + 1 === size) failed.push(id);
+      if (this.#fewestFailuresNeeded() + failed.length + 1 === size) failed.push(id);
       else this.#choices[at] = 'up';
     }
     return failed;
   }
 
   /** Returns how many undecided elements must also fail, or infinity if that is impossible. */
-  #cost(): number {
+  #fewestFailuresNeeded(): number {
     const { event, low, high } = this.#bdds.nodes;
     const fewest = this.#fewest;
     fewest[no] = Infinity;

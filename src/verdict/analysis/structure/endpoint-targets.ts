@@ -99,7 +99,7 @@ function clientsUnit(
   endpointTarget: { id: string },
 ): number {
   const id = clientsPartId(endpointTarget);
-  return isStopped(index, id) ? units.named(id) : neverFails;
+  return isStopped(index, id) ? units.addWithoutLocation(id) : neverFails;
 }
 
 /** Whether the holder keeps the VIP although its load balancer has failed. */
@@ -119,7 +119,7 @@ function planEndpoint(
   const isForOutsiders =
     endpoint.kind !== 'node-proxy' && nodeProxyOf(index.topology.endpoints) !== undefined;
   const base = {
-    unit: units.inAnyOf(fatalZones(index, endpoint), endpoint.id),
+    unit: units.addInAnyDomain(fatalZones(index, endpoint), endpoint.id),
     clients: clientsUnit(index, units, endpoint),
     homes: none,
     ...(isForOutsiders && { isForOutsiders }),
@@ -131,7 +131,7 @@ function planEndpoint(
    */
   const unitOf = (name: string): number => {
     const id = partId(endpoint.id, name);
-    return isStopped(index, id) ? units.named(id) : neverFails;
+    return isStopped(index, id) ? units.addWithoutLocation(id) : neverFails;
   };
   switch (endpoint.kind) {
     case 'vip': {
@@ -164,7 +164,7 @@ function planEndpoint(
       return { ...base, kind: 'kube-vip', targets, staysAfterFailure };
     }
     case 'cloud-lb': {
-      units.markMattering(endpoint.id);
+      units.markRelevant(endpoint.id);
       const linked = linkedTargets(index, positions, endpoint.id).filter(({ component }) =>
         isInZones(index, endpoint, component),
       );
@@ -177,7 +177,7 @@ function planEndpoint(
       };
     }
     case 'external-lb': {
-      units.markMattering(endpoint.id);
+      units.markRelevant(endpoint.id);
       const linked = linkedTargets(index, positions, endpoint.id);
       return {
         ...base,
@@ -222,7 +222,9 @@ function planDevices(
   endpoint: ExternalLoadBalancer,
 ): Numbers {
   return Int32Array.from(devicesOf(endpoint), ({ id, failureDomain: place }) =>
-    place !== undefined && index.domains.has(place) ? units.inDomain(place, id) : units.named(id),
+    place !== undefined && index.domains.has(place)
+      ? units.addInDomain(place, id)
+      : units.addWithoutLocation(id),
   );
 }
 
@@ -237,7 +239,9 @@ function vrrpBarriersOf(index: TopologyIndex, units: UnitTable, { id }: VipEndpo
   ): Wall[] => {
     const part = partId(id, name);
     if (!isStopped(index, part)) return [];
-    return [{ unit: units.named(part), sides: Int32Array.from(index.loadBalancers, sideOf) }];
+    return [
+      { unit: units.addWithoutLocation(part), sides: Int32Array.from(index.loadBalancers, sideOf) },
+    ];
   };
   return [
     ...barrierIfBlocked('vrrp', (_, at) => at),
@@ -291,7 +295,7 @@ function cloudZoneUnits(
 ): Numbers {
   if (zones.length === 0) return targetZoneUnits(index, units, targets);
   const places = withoutDuplicates(zones.filter((id) => index.domains.has(id)));
-  return Int32Array.from(places, (place) => units.inDomain(place));
+  return Int32Array.from(places, (place) => units.addInDomain(place));
 }
 
 /**
@@ -307,7 +311,7 @@ function targetZoneUnits(
     targets.map(({ component }) => homeDomain(index, component.host)),
   );
   return Int32Array.from(places, (place) =>
-    place === undefined ? neverFails : units.inDomain(place),
+    place === undefined ? neverFails : units.addInDomain(place),
   );
 }
 

@@ -60,9 +60,9 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
   for (const cluster of clusterList) {
     const numbers = new Set(
       votersOf(index, cluster).map(({ id, host }) => {
-        const unit = voterUnits.get(id) ?? units.onHost(host, [id]);
+        const unit = voterUnits.get(id) ?? units.addOnHost(host, [id]);
         voterUnits.set(id, unit);
-        units.markMattering(id);
+        units.markRelevant(id);
         return unit;
       }),
     );
@@ -71,7 +71,7 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
 
   const linkUnits = new Map<string, number>();
   const linkUnit = ({ id }: Link): number => {
-    const unit = linkUnits.get(id) ?? units.named(id);
+    const unit = linkUnits.get(id) ?? units.addWithoutLocation(id);
     linkUnits.set(id, unit);
     return unit;
   };
@@ -85,16 +85,16 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
   const kubeVips = new Map<string, number>();
   const inUse = new Set<EtcdCluster>();
   const masters = masterList.map((component): MasterPlan => {
-    units.markMattering(component.id);
-    const apiserver = units.onHost(component.host, [
+    units.markRelevant(component.id);
+    const apiserver = units.addOnHost(component.host, [
       component.id,
       partId(component.id, 'kube-apiserver'),
     ]);
     const { id, host } = component;
-    const processUnit = (name: string): number => units.onHost(host, [id, partId(id, name)]);
+    const processUnit = (name: string): number => units.addOnHost(host, [id, partId(id, name)]);
     const controllerManager = processUnit('kube-controller-manager');
     const scheduler = processUnit('kube-scheduler');
-    if (outliving.has(id)) kubeVips.set(id, units.onHost(host, [partId(id, 'kube-vip')]));
+    if (outliving.has(id)) kubeVips.set(id, units.addOnHost(host, [partId(id, 'kube-vip')]));
     else if (runKubeVip.has(id)) kubeVips.set(id, processUnit('kube-vip'));
     const access = installedEtcdAccess(index, component);
     const controllers = { controllerManager, scheduler };
@@ -130,7 +130,7 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
       voters,
       quorum: quorumSize(voters.length),
       inUse: inUse.has(cluster),
-      space: units.named(spaceId(cluster.id)),
+      space: units.addWithoutLocation(spaceId(cluster.id)),
     };
   });
   const stops = stopsOf(index).flatMap((stop) => {
@@ -187,7 +187,10 @@ function planRoutes(
     };
     const routeTo = (member: string): EtcdRoute[] => {
       const connection = blockedConnection(member);
-      return toMember(member, connection ? units.named(link.id, connection) : linkUnit(link));
+      return toMember(
+        member,
+        connection ? units.addWithoutLocation(link.id, connection) : linkUnit(link),
+      );
     };
     if (link.to !== target.id) return routeTo(link.to);
     if (access.members.some(({ id }) => blockedConnection(id))) {
@@ -205,15 +208,15 @@ function planBalancer(
   linkUnit: (link: Link) => number,
 ): BalancerPlan {
   const { id, host, software } = balancer;
-  units.markMattering(id);
-  const proxy = units.onHost(host, [id, partId(id, 'proxy')]);
+  units.markRelevant(id);
+  const proxy = units.addOnHost(host, [id, partId(id, 'proxy')]);
   // If a load balancer fails, its proxy does. Whether keepalived goes on running matters only if it
   // would then keep the VIP. Otherwise keepalived is treated as failed too, so that the VIP moves
   // as from a failed host.
   const stays =
     hasProxy(balancer) &&
     (index.vipsOf.get(id) ?? []).some((vip) => staysWithFailedHolder(index, vip));
-  const keepalived = units.onHost(host, [...(stays ? [] : [id]), partId(id, 'keepalived')]);
+  const keepalived = units.addOnHost(host, [...(stays ? [] : [id]), partId(id, 'keepalived')]);
   return {
     proxy,
     keepalived,

@@ -39,7 +39,7 @@ function hasEndpointSpare(fn: StructureFunction): boolean {
   let spare = false;
   fn.structure.endpointTargets.forEach((endpointTarget, at) => {
     const { kind, targets, homes, hasDevices = false, staysAfterFailure = false } = endpointTarget;
-    if (fn.endpointTargetServes[at] !== 1 || !fn.counts(endpointTarget)) return;
+    if (fn.endpointTargetServes[at] !== 1 || !fn.countsForAvailability(endpointTarget)) return;
     serving += 1;
     if (staysAfterFailure) return;
     if (hasDevices) {
@@ -71,7 +71,7 @@ function usableBehindEndpoints(fn: StructureFunction): number {
   };
   fn.structure.endpointTargets.forEach((endpointTarget, at) => {
     const { kind, targets } = endpointTarget;
-    if (fn.endpointTargetServes[at] !== 1 || !fn.counts(endpointTarget)) return;
+    if (fn.endpointTargetServes[at] !== 1 || !fn.countsForAvailability(endpointTarget)) return;
     targets.forEach((target, i) => {
       if (kind === 'vip' && i !== fn.holder[at]) return;
       if (!fn.targetServes(target)) return;

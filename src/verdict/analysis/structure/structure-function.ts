@@ -110,7 +110,7 @@ export class StructureFunction {
     this.stale = false;
     for (let i = 0; i < endpointTargets.length; i += 1) {
       this.#evaluateEndpoint(endpointTargets[i]!, i);
-      if (!this.counts(endpointTargets[i]!)) continue;
+      if (!this.countsForAvailability(endpointTargets[i]!)) continue;
       if (this.endpointTargetServes[i] === 1) {
         const share = this.endpointTargetShare[i]!;
         this.share = this.serves ? Math.min(this.share, share) : share;
@@ -124,7 +124,7 @@ export class StructureFunction {
    * Whether clients are configured to use this endpoint. An unused one may work, but does not make
    * the API available.
    */
-  isKnown({ clients }: EndpointPlan): boolean {
+  isUsedByClients({ clients }: EndpointPlan): boolean {
     return this.dead[clients] === 0;
   }
 
@@ -132,8 +132,8 @@ export class StructureFunction {
    * Whether the endpoint counts for the availability of the API: it is in use, and not only by
    * clients outside the cluster.
    */
-  counts(endpointTarget: EndpointPlan): boolean {
-    return endpointTarget.isForOutsiders !== true && this.isKnown(endpointTarget);
+  countsForAvailability(endpointTarget: EndpointPlan): boolean {
+    return endpointTarget.isForOutsiders !== true && this.isUsedByClients(endpointTarget);
   }
 
   isUp(unit: number): boolean {
@@ -237,7 +237,7 @@ export class StructureFunction {
     const first = this.#nextHolder(plan, 0);
     if (first === targets.length) return;
     this.holder[at] = first;
-    if (this.rivals(plan, first).length > 0) return;
+    if (this.splitBrainHolders(plan, first).length > 0) return;
     const { balancer, link } = targets[first]!;
     if (this.dead[link] !== 0) return;
     this.endpointTargetUp[at] = this.dead[this.structure.balancers[balancer]!.proxy] === 0 ? 1 : 0;
@@ -250,7 +250,7 @@ export class StructureFunction {
   #nextHolder(plan: EndpointPlan, from: number): number {
     const { targets } = plan;
     let at = from;
-    while (at < targets.length && !this.mayHold(plan, targets[at]!.balancer)) at += 1;
+    while (at < targets.length && !this.mayHoldVip(plan, targets[at]!.balancer)) at += 1;
     return at;
   }
 
@@ -258,19 +258,19 @@ export class StructureFunction {
    * Returns the load balancers that hold the VIP at the same time as target `first` (split brain).
    * Connections then break.
    */
-  rivals(plan: EndpointPlan, first: number): readonly number[] {
+  splitBrainHolders(plan: EndpointPlan, first: number): readonly number[] {
     const { targets, walls = [] } = plan;
     if (walls.length === 0) return [];
     const holders = [targets[first]!.balancer];
     for (const { balancer } of targets.slice(first + 1)) {
-      const isAlone = holders.every((holder) => !this.hears(plan, balancer, holder));
-      if (isAlone && this.mayHold(plan, balancer)) holders.push(balancer);
+      const isAlone = holders.every((holder) => !this.receivesAdverts(plan, balancer, holder));
+      if (isAlone && this.mayHoldVip(plan, balancer)) holders.push(balancer);
     }
     return holders.slice(1);
   }
 
   /** Whether two load balancers receive each other's advertisements of a VIP. */
-  hears({ walls = [] }: EndpointPlan, a: number, b: number): boolean {
+  receivesAdverts({ walls = [] }: EndpointPlan, a: number, b: number): boolean {
     return walls.every(({ unit, sides }) => this.dead[unit] === 0 || sides[a] === sides[b]);
   }
 
@@ -278,7 +278,7 @@ export class StructureFunction {
    * Whether keepalived on a load balancer may hold the VIP. It checks the local proxy, and only if
    * configured so, also whether the proxy reaches a master.
    */
-  mayHold(
+  mayHoldVip(
     { staysAfterFailure = false, checksBackends = false }: EndpointPlan,
     balancer: number,
   ): boolean {

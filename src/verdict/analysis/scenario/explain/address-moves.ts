@@ -147,7 +147,7 @@ function vrrpMoveTiming(
     const why = message(isChecked ? texts.first : texts.unchecked, { ...names, ...figures });
     return { takes: firstHold(settings, priority), why };
   }
-  if (now.mayHold(vip, from) && now.canReach(from, to)) {
+  if (now.mayHoldVip(vip, from) && now.canReach(from, to)) {
     if (before.sides.some((state) => before.holderOf(state, vip.id) === to)) {
       const { garpRefresh: refresh } = vrrpTimers;
       const why = message(texts.healed, { ...names, advert, refresh });
@@ -157,7 +157,7 @@ function vrrpMoveTiming(
     const why = message(isChecked ? text : texts.unchecked, { ...names, ...figures });
     return { takes: takeBack(settings, priority), why };
   }
-  if (!now.runs(from, 'keepalived') || !now.canReach(from, to)) {
+  if (!now.isRunning(from, 'keepalived') || !now.canReach(from, to)) {
     return {
       takes: silenceTakeover(settings, priority),
       why: message(texts.silent, { ...names, ...figures }),
@@ -168,7 +168,7 @@ function vrrpMoveTiming(
   const isBlind = isStopped(now.index, partId(vip.id, 'check'));
   const takes = isBlind ? undefined : checkTakeover(settings, held, priority);
   if (takes === undefined) return { takes: null, why: message(texts.stuck, names) };
-  if (holder?.kind === 'load-balancer' && hasProxy(holder) && now.runs(from, 'proxy')) {
+  if (holder?.kind === 'load-balancer' && hasProxy(holder) && now.isRunning(from, 'proxy')) {
     const pace = haproxyPace(holder);
     // A master that does not respond takes longest to detect, one that refuses connections least.
     const [min, max] = [timeToNotice('refused', pace).min, timeToNotice('silent', pace).max];

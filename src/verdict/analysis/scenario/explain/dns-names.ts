@@ -50,10 +50,10 @@ function targetsByState(now: Situation, side: SideState, name: DnsEndpoint): Tar
   const targets: Targets = { serving: [], unready: [], silent: [] };
   for (const { component, link } of backendsOf(now.index, name.id)) {
     const { id, host, kind } = component;
-    if (!now.linkUp(link.id) || !now.hostUp(host) || !now.reaches(side, id))
+    if (!now.linkUp(link.id) || !now.hostUp(host) || !now.sideReaches(side, id))
       targets.silent.push(id);
     else if (now.isUsable(id) || side.servingLoadBalancers.includes(id)) targets.serving.push(id);
-    else if (now.runs(id, kind === 'control-plane' ? 'kube-apiserver' : 'proxy'))
+    else if (now.isRunning(id, kind === 'control-plane' ? 'kube-apiserver' : 'proxy'))
       targets.unready.push(id);
   }
   return targets;

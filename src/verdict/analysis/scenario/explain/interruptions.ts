@@ -78,7 +78,7 @@ function killedKeepalivedDelays(
       from !== null &&
       to !== null &&
       now.scenario.failed.includes(partId(from, 'keepalived')) &&
-      now.runs(from);
+      now.isRunning(from);
     if (!isKilled) return [];
     const names = {
       from: spokenNames(now.index, [from]),
@@ -156,7 +156,7 @@ function hadQuorum(before: Situation, side: SideState, cluster: string): boolean
 
 function isInQuorum(situation: Situation, voter: string, host: string, cluster: string): boolean {
   const etcd = situation.stateAt(host)?.etcd.find((each) => each.cluster === cluster);
-  return situation.runs(voter) && etcd?.quorum === true;
+  return situation.isRunning(voter) && etcd?.quorum === true;
 }
 
 function backendRemovals(before: Situation, now: Situation, side: SideState): Interruption[] {
@@ -224,10 +224,10 @@ function detectionOf(
   // keepalived without a proxy has no backend to remove. The VIP moves instead.
   if (balancer.software === 'none') return undefined;
   if (balancer.software === 'lvs')
-    return isThere && now.answersCheck(balancer, master) ? undefined : 'lvs';
+    return isThere && now.passesHealthCheck(balancer, master) ? undefined : 'lvs';
   if (!isThere) return balancer.software === 'haproxy' ? 'silent' : 'passive';
   if (balancer.software !== 'haproxy') return undefined;
-  return now.answersCheck(balancer, master) ? undefined : 'refused';
+  return now.passesHealthCheck(balancer, master) ? undefined : 'refused';
 }
 
 function timerValuesOf(
@@ -284,5 +284,5 @@ function isControllerWorking(situation: Situation, master: string, process: stri
       ? installedEtcdAccess(situation.index, component)?.cluster.id
       : undefined;
   const isFull = situation.sides.some(({ outOfSpace }) => outOfSpace.includes(cluster ?? ''));
-  return situation.isUsable(master) && situation.runs(master, process) && !isFull;
+  return situation.isUsable(master) && situation.isRunning(master, process) && !isFull;
 }

@@ -29,7 +29,8 @@ function workersWithFailedProxy(now: Situation, side: SideState): string[] {
   const hosts = new Set(side.hosts);
   return now.index.workers.flatMap((worker) => {
     const { id, host } = worker;
-    const isCut = runsNodeProxy(now.index, worker) && now.runs(id) && !now.runs(id, 'proxy');
+    const isCut =
+      runsNodeProxy(now.index, worker) && now.isRunning(id) && !now.isRunning(id, 'proxy');
     return isCut && hosts.has(host) ? [id] : [];
   });
 }
@@ -80,7 +81,7 @@ export function proxyWaits(
   if (proxy === undefined || !side.servingEndpoints.includes(proxy.id)) return [];
   if (builtInProxyOf(index) !== undefined) return [];
   const masters = controlPlaneBackendsOf(index, proxy.id).flatMap(({ component: { id, host } }) => {
-    const answers = now.hostUp(host) && now.reaches(side, id);
+    const answers = now.hostUp(host) && now.sideReaches(side, id);
     return before.isUsable(id) && !answers ? [id] : [];
   });
   if (masters.length === 0) return [];

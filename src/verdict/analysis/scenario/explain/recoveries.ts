@@ -58,7 +58,7 @@ function backendRecoveries(before: Situation, now: Situation, side: SideState): 
       situation.canReach(id, component.id) &&
       (balancer.healthCheck === 'readyz'
         ? situation.isUsable(component.id)
-        : situation.runs(component.id, 'kube-apiserver'));
+        : situation.isRunning(component.id, 'kube-apiserver'));
     const back = controlPlaneBackendsOf(now.index, id).filter(
       (backend) => passesCheck(now, backend) && !passesCheck(before, backend),
     );
