@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { upToDate } from '../../src/bundle/install/parts.ts';
+import { upToDate } from '../../src/bundle/install-script/parts.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
 import { topology } from '../../src/testing/topology-builder.ts';
 import { interfacesOf, unpackBundle, type Unpacked } from './bundles.ts';

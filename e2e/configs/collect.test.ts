@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { collectScript } from '../../src/bundle/installers/collect-script.ts';
+import { collectScript } from '../../src/bundle/operator-tools/collect-script.ts';
 import { compareRunning } from '../../src/import/open/compare-running.ts';
 import { sh } from '../../src/format/shell.ts';
 import { withAddressesByName } from '../../src/testing/planned.ts';

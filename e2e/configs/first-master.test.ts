@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { kubeletUsesProxy } from '../../src/bundle/install/names.ts';
+import { kubeletUsesProxy } from '../../src/bundle/install-script/names.ts';
 import { initScript } from '../../src/bundle/kubernetes/init-script.ts';
 import { topology, type TopologyBuilder } from '../../src/testing/topology-builder.ts';
 import { interfacesOf, unpackBundle } from './bundles.ts';

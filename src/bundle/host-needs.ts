@@ -4,7 +4,7 @@ import { firstMinorWithoutCgroupV1 } from '../design/model/releases/kubernetes.t
 import type { Site, SiteHost } from '../design/site/site.ts';
 import { assignment, sh } from '../format/shell.ts';
 import type { ExportContext } from './exporter.ts';
-import { printInterfaceWith } from './install/find-interface.ts';
+import { printInterfaceWith } from './install-script/find-interface.ts';
 import { nodeTag } from './kubernetes/versions.ts';
 import { keptHostFields } from './kubernetes/with-kept-fields.ts';
 import { findsInterface, interfaceOf } from './load-balancer/keepalived.ts';

@@ -13,8 +13,8 @@ import { settingIgnoredBy } from '../design/site/ignored-settings.ts';
 import { namedPluginOf } from '../design/site/network-plugin.ts';
 import { usesProxy } from '../design/site/proxy.ts';
 import type { SiteHost } from '../design/site/site.ts';
-import { k0sBastion } from './distributions/k0s.ts';
-import { userInstallsPodNetwork } from './distributions/nodes.ts';
+import { k0sBastion } from './distribution-configs/k0s.ts';
+import { userInstallsPodNetwork } from './distribution-configs/nodes.ts';
 import type { ExportContext } from './exporter.ts';
 import { clusterEtcd } from './kubernetes/etcd-access.ts';
 

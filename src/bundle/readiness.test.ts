@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { templates } from '../design/model/templates/registry.ts';
 import { verbatim } from '../design/model/message.ts';
 import { buildDesignBundle } from './design-bundle.ts';
-import { hostFiles, installCommand } from './installers/host-files.ts';
+import { hostFiles, installCommand } from './inventories/host-files.ts';
 import { readinessOf } from './readiness.ts';
 
 const design = templates.find(({ id }) => id === 'stacked-3-zones')!.build();

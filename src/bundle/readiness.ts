@@ -1,5 +1,5 @@
 import type { DesignBundle } from './design-bundle.ts';
-import { hostFiles } from './installers/host-files.ts';
+import { hostFiles } from './inventories/host-files.ts';
 import type { AbsentFile } from './notes.ts';
 
 /**

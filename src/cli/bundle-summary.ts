@@ -1,5 +1,5 @@
 import type { DesignBundle } from '../bundle/design-bundle.ts';
-import { describeScope } from '../bundle/installers/front-readme.ts';
+import { describeScope } from '../bundle/inventories/front-readme.ts';
 import {
   localizedTexts,
   message,

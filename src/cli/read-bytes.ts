@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { message, localizedTexts } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { encodedDesignInLink } from '../design/share/word-of-link.ts';
+import { encodedDesignInLink } from '../design/share/design-in-link.ts';
 import { CliError } from './cli-error.ts';
 import type { CliEnvironment } from './command.ts';
 import { fileProblem } from './output/file-problem.ts';

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
 import { buildBundle } from '../bundle/bundle.ts';
 import { completeDesign } from '../bundle/complete-design.ts';
-import { collectScript } from '../bundle/installers/collect-script.ts';
+import { collectScript } from '../bundle/operator-tools/collect-script.ts';
 import { nodeTag } from '../bundle/kubernetes/versions.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { buildSite, urlHost, type Site, type SiteHost } from '../design/site/site.ts';

@@ -1,7 +1,7 @@
 /** `collect.sh` and `quorate diff` on a running cluster: silent, and right after changes by hand. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { collectScript } from '../../../src/bundle/installers/collect-script.ts';
+import { collectScript } from '../../../src/bundle/operator-tools/collect-script.ts';
 import { externalEtcdctl, kubectl, stackedEtcdctl } from '../../../src/bundle/shell/remote.ts';
 import { renderMessage } from '../../../src/design/model/message.ts';
 import type { SiteHost } from '../../../src/design/site/site.ts';

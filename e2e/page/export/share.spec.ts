@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { receivedTexts } from '../../../src/page/app/receive-design.ts';
 import { readLink } from '../../../src/design/share/read-link.ts';
-import { encodedDesignInLink } from '../../../src/design/share/word-of-link.ts';
+import { encodedDesignInLink } from '../../../src/design/share/design-in-link.ts';
 import { expect, test, withoutFileAccess } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel } from '../../support/labels.ts';
 import { DesignerPage } from '../../support/pages/designer-page.ts';

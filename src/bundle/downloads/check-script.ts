@@ -2,7 +2,7 @@ import { proxyVariables } from '../../design/site/proxy.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { shellComments, exportVariables } from '../../format/shell.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
-import { hostScript } from '../install/host-script.ts';
+import { hostScript } from '../install-script/host-script.ts';
 import { findContainerd } from './containerd-source.ts';
 import { downloadsOf, type Downloader } from './list.ts';
 

@@ -4,10 +4,10 @@ import type { Topology } from '../../design/model/topology.ts';
 import { bankDesign } from '../../testing/bank-design.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
-import { hostPreamble } from '../install/host-script.ts';
+import { hostPreamble } from '../install-script/host-script.ts';
 import { downloadCheckPath } from './check-script.ts';
 import { mirrorPage } from './mirror-page.ts';
-import { installFunctions } from '../install/install-functions.ts';
+import { installFunctions } from '../install-script/install-functions.ts';
 
 const filesOf = (design: Topology) => buildBundle(design, { language: 'en' }).files;
 const contentOf = (design: Topology, name: string): string =>

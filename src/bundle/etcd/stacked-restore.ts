@@ -1,6 +1,6 @@
 import { assignment, shellComments } from '../../format/shell.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
-import { hostScript } from '../install/host-script.ts';
+import { hostScript } from '../install-script/host-script.ts';
 import { startMaster, stoppedManifests } from '../procedures/restart.ts';
 import { checkSnapshot, checkTime, restoreSnapshot, takeRestored } from './restore-lines.ts';
 

@@ -1,4 +1,4 @@
-import { collectScript } from '../../bundle/installers/collect-script.ts';
+import { collectScript } from '../../bundle/operator-tools/collect-script.ts';
 import { formatOption, type CliCommand } from '../command.ts';
 
 export const collectCommand: CliCommand = {

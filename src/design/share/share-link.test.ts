@@ -3,7 +3,7 @@ import { renderMessage } from '../model/message.ts';
 import { templates } from '../model/templates/registry.ts';
 import { emptyTopology, type Topology } from '../model/topology.ts';
 import { readEncodedTopology } from '../persistence/read-encoded-topology.ts';
-import { encodedDesignInLink } from './word-of-link.ts';
+import { encodedDesignInLink } from './design-in-link.ts';
 import { longestLink, longLink, shareLink } from './share-link.ts';
 
 const page = 'https://example.org/quorate/';

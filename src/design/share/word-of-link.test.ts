@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodedDesignInText, encodedDesignInLink } from './word-of-link.ts';
+import { encodedDesignInText, encodedDesignInLink } from './design-in-link.ts';
 
 describe('encoded design in a link', () => {
   it.each([

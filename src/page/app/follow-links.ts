@@ -1,5 +1,5 @@
 import { localizedTexts, message } from '../../design/model/message.ts';
-import { encodedDesignInLink } from '../../design/share/word-of-link.ts';
+import { encodedDesignInLink } from '../../design/share/design-in-link.ts';
 import type { DesignStorage } from '../platform/design-storage.ts';
 import { isPhone } from '../platform/react/narrow.ts';
 import type { Workspace } from '../platform/react/workspace.tsx';

@@ -2,7 +2,7 @@ import { message, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { readOwnText } from '../../design/persistence/own-text.ts';
 import { carriedPrefix, unpackWord } from '../../design/persistence/encoded-topology.ts';
-import { encodedDesignInLink } from '../../design/share/word-of-link.ts';
+import { encodedDesignInLink } from '../../design/share/design-in-link.ts';
 import { texts } from './texts.ts';
 
 export type Loaded =

@@ -1,4 +1,4 @@
-import { hostRecord } from '../../../bundle/installers/collect-script.ts';
+import { hostRecord } from '../../../bundle/operator-tools/collect-script.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact, GivenConfig, HostReference, StateFact } from '../facts.ts';

@@ -14,7 +14,7 @@ import {
 import { exporterFailed } from '../bundle.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 import { explainFile } from '../explanations/explain-file.ts';
-import { installFunctions } from '../install/install-functions.ts';
+import { installFunctions } from '../install-script/install-functions.ts';
 
 /**
  * Skips `collect.sh` and `verify.sh`, which only inspect what exists, and `topology.json`, which
