@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { formatNames } from '../../src/cli/view-arguments.ts';
+import { formatNames } from '../../src/cli/render/view-arguments.ts';
 import { fileTypeOf } from '../../src/picture/files/registry.ts';
 import { connectAgent } from './agent.ts';
 import { commandLine } from './command-line.ts';

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { progressBar } from './progress.ts';
+import { progressBar } from './output/progress.ts';
 import { runHere, workInEmptyFolder } from './testing/run-here.ts';
 
 workInEmptyFolder();

@@ -2,11 +2,11 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, posix, relative, resolve, sep } from 'node:path';
 import type { Topology } from '../../design/model/topology.ts';
 import { designFiles } from '../check/design-files.ts';
-import { designFilePattern, designsBelow, isFolder } from '../files-below.ts';
+import { designFilePattern, designsBelow, isFolder } from '../input/files-below.ts';
 import { CliError } from '../cli-error.ts';
 import type { Invocation } from '../command.ts';
-import { readDesign } from '../files.ts';
-import type { ReadDesign } from '../read-bytes.ts';
+import { readDesign } from '../input/files.ts';
+import type { ReadDesign } from '../input/read-bytes.ts';
 import { fileInBase, goneSince, type BaseCommit } from './git.ts';
 
 /** A design that exists in the base commit but has since been deleted or renamed. */

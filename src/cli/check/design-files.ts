@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
-import { designsBelow, isFolder } from '../files-below.ts';
-import { isLink } from '../read-bytes.ts';
+import { designsBelow, isFolder } from '../input/files-below.ts';
+import { isLink } from '../input/read-bytes.ts';
 
 /**
  * Expands the arguments into design paths, without duplicates. A folder is replaced by the topology

@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { message, localizedTexts } from '../../design/model/message.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliCommand } from '../command.ts';
-import { isFolder } from '../files-below.ts';
+import { isFolder } from '../input/files-below.ts';
 
 const texts = localizedTexts({
   noFolder: '{folder} is not a folder.',

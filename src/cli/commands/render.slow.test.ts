@@ -4,7 +4,7 @@ import { writeDocument } from '../../design/persistence/write-document.ts';
 import { inAsciiMarkup } from '../../format/svg-element.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { folderWithDesign } from '../testing/design-folder.ts';
-import { viewNames } from '../view-arguments.ts';
+import { viewNames } from '../render/view-arguments.ts';
 
 const design = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
 const { at, quorate } = folderWithDesign(design);

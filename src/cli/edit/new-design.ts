@@ -5,9 +5,9 @@ import { templateById, templates } from '../../design/model/templates/registry.t
 import { emptyTopology } from '../../design/model/topology.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
-import { goalOf } from '../goal-options.ts';
+import { goalOf } from '../design/goal-options.ts';
 import { designName } from '../output/numbered-file-name.ts';
-import { isLink } from '../read-bytes.ts';
+import { isLink } from '../input/read-bytes.ts';
 import { sharedTexts } from '../shared-texts.ts';
 import type { RequestedChanges } from './changes.ts';
 import { isListChoice, withListChoices } from './list-choices.ts';

@@ -6,10 +6,10 @@ import { withKeptNotes } from '../../import/kept-notes.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { CliEnvironment } from '../command.ts';
-import { isFolder } from '../files-below.ts';
-import { readDesign } from '../files.ts';
-import type { TakeImport } from '../other-sources.ts';
-import type { ReadDesign } from '../read-bytes.ts';
+import { isFolder } from '../input/files-below.ts';
+import { readDesign } from '../input/files.ts';
+import type { TakeImport } from '../input/other-sources.ts';
+import type { ReadDesign } from '../input/read-bytes.ts';
 import { sharedTexts } from '../shared-texts.ts';
 import { shortLine, type Voice } from './voice.ts';
 

@@ -3,11 +3,11 @@ import { localizedTexts } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
 import { fileTypeOf } from '../../picture/files/registry.ts';
-import { briefVerdict } from '../brief-verdict.ts';
+import { briefVerdict } from '../output/brief-verdict.ts';
 import type { CliCommand, OptionValues } from '../command.ts';
 import type { Voice } from '../edit/voice.ts';
-import { pictureOfPage } from '../page-files.ts';
-import { formatOfFile, type formatNames } from '../view-arguments.ts';
+import { pictureOfPage } from '../render/page-files.ts';
+import { formatOfFile, type formatNames } from '../render/view-arguments.ts';
 import { confinedPath } from './own-folder.ts';
 import type { ToolContext } from './tool.ts';
 

@@ -2,7 +2,7 @@ import { lstat, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Voice } from '../edit/voice.ts';
-import { isLink } from '../read-bytes.ts';
+import { isLink } from '../input/read-bytes.ts';
 
 const texts = localizedTexts({
   outside: '{path} is outside {folder}. Quorate uses only files in this folder.',

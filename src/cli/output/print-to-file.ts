@@ -2,7 +2,7 @@ import { localizedTexts, message, type WrittenText } from '../../design/model/me
 import type { YamlValue } from '../../format/yaml.ts';
 import { CliError } from '../cli-error.ts';
 import { FormatRefused, textOption, type CliCommand, type Invocation } from '../command.ts';
-import { isFolder } from '../files-below.ts';
+import { isFolder } from '../input/files-below.ts';
 import { formatNamedBy } from './extensions.ts';
 import { replaceNothing } from './replace-rules.ts';
 import { outputFile, writeOutput } from './write-output.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { domainChain, hostOf, indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { drawShortView } from '../../picture/mermaid/short-view.ts';

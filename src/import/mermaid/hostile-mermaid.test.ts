@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { parseTopology } from '../../design/model/parse-topology.ts';
 import type { ImportCandidate } from '../import-candidate.ts';

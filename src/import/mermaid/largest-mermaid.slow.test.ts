@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { importMermaidFile } from './mermaid-file.ts';
 
 /** Wraps the lines of `part` in `count` nested subgraphs. */

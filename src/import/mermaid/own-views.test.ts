@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { seedPage } from '../../testing/seed-page.ts';
 import { languages, renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';

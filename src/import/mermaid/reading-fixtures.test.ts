@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { readingFixtures, totalsOf, type ReadingFixture } from '../../testing/reading-fixtures.ts';
 import { languages, renderMessage } from '../../design/model/message.ts';
 import type { ImportedShape } from '../importer.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { summarizeImport } from '../../testing/imported.ts';
 import { planRows } from '../../testing/pasted-rows.ts';
 import { runCommands } from '../../testing/run-commands.ts';

@@ -1,6 +1,6 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { parseFlowchartInNode } from '../../cli/mermaid-parser.ts';
+import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { summarizeImport } from '../../testing/imported.ts';
 import { buildWorkbook } from '../../testing/workbook.ts';
 import { readAnyFile, candidatesOf } from './read-any-file.ts';

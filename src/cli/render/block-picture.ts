@@ -1,0 +1,47 @@
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { pngText, withPngText } from '../../format/png-text.ts';
+import type { DocFile } from '../../picture/files/doc-format.ts';
+import type { DrawnJob } from '../../picture/files/drawn/drawn-job.ts';
+import { writePicture } from './canvas-view.ts';
+import { inAsciiMarkup, svgMarkup } from '../../format/svg-element.ts';
+
+export const pictureFormats = ['svg', 'png'] as const;
+
+/** The picture file of a `<!-- quorate: … -->` block in a page. */
+export interface BlockPicture {
+  readonly path: string;
+  /** The SHA-256 of the picture's SVG markup. */
+  readonly drawing: string;
+  /** Whether the file is missing or shows something else. */
+  readonly isOld: boolean;
+  readonly draw: () => Promise<DocFile>;
+}
+
+const keyword = 'Drawing';
+
+/**
+ * Checks whether the picture file at `path` is out of date. A PNG's pixels depend on the installed
+ * fonts, so only the hash of the drawing, which the PNG stores, is compared.
+ */
+export async function blockPicture(
+  path: string,
+  format: (typeof pictureFormats)[number],
+  job: DrawnJob,
+): Promise<BlockPicture> {
+  const drawing = createHash('sha256')
+    .update(svgMarkup(job.draw(job.theme)))
+    .digest('hex');
+  const existing = await readFile(path).catch(() => Buffer.alloc(0));
+  if (format === 'svg') {
+    const svg = await writePicture('svg', job);
+    // Ignores CRLF, because git converts line endings on Windows.
+    const isOld = inAsciiMarkup(existing.toString().replaceAll('\r\n', '\n')) !== svg.content;
+    return { path, drawing, isOld, draw: async () => svg };
+  }
+  const draw = async (): Promise<DocFile> => {
+    const { content, notes } = await writePicture('png', job);
+    return { content: withPngText(Buffer.from(content), keyword, drawing), notes };
+  };
+  return { path, drawing, isOld: pngText(existing, keyword) !== drawing, draw };
+}

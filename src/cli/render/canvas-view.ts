@@ -1,0 +1,182 @@
+import { explainScenario, explainSteps } from '../../verdict/analysis/scenario/explain-scenario.ts';
+import type { PlayedScenario } from '../../verdict/analysis/scenario/scenario-report.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { message, localizedTexts, type Language } from '../../design/model/message.ts';
+import { pictureThemes } from '../../design/model/topology.ts';
+import { scales, type DocFile } from '../../picture/files/doc-format.ts';
+import { drawnJob, type DrawnJob, type DrawnOptions } from '../../picture/files/drawn/drawn-job.ts';
+import {
+  linkingFormats,
+  linkPicture,
+  type LinkingFormat,
+} from '../../picture/files/drawn/link-picture.ts';
+import {
+  drawnFormats,
+  writeDrawn,
+  type DrawnFormat,
+} from '../../picture/files/drawn/write-drawn.ts';
+import { PictureError } from '../../picture/files/painter.ts';
+import { docFormats, fileTypeOf, type FileFormat } from '../../picture/files/registry.ts';
+import { CliError } from '../cli-error.ts';
+import type { CliCommand, OptionValues } from '../command.ts';
+import { resolveElement } from '../names.ts';
+import type { OutputFile } from '../output/write-output.ts';
+import { asPage, needsHugoLink, pictureOfPage } from './page-files.ts';
+import { painter } from '../picture/painter.ts';
+import { scenarioFromOptions, scenarioOptions } from '../simulate/scenario-options.ts';
+import { sharedTexts } from '../shared-texts.ts';
+import { choiceOption, formatNames, formatOfFile } from './view-arguments.ts';
+
+const texts = localizedTexts({
+  notForCanvas: '--{other} does not work with --view canvas, which is drawn as on the canvas.',
+  onlyForCanvas: '--{other} works only with --view canvas.',
+  noMermaid:
+    '--view canvas is a picture, so it cannot be Mermaid text. Use --format svg, png, pdf, html, drawio, markdown, asciidoc or hugo, or another view.',
+  needsPage:
+    '--format {format}: the page refers to its picture, which needs a file next to it. Choose the page with -o, for example -o page.{extension}, or use --format svg.',
+  sameName: '{output} is the name of the picture. Choose another name for the page.',
+});
+
+/** Options that only the drawing of the canvas has. */
+export const canvasArguments = {
+  ...scenarioOptions,
+  only: { type: 'string', multiple: true },
+  'no-title': { type: 'boolean' },
+  'no-legend': { type: 'boolean' },
+  'no-workers': { type: 'boolean' },
+  'no-notes': { type: 'boolean' },
+  ports: { type: 'boolean' },
+} satisfies CliCommand['options'];
+
+/** Options of the diagram views, which `--view canvas` rejects. */
+const diagramArguments = ['direction', 'detail', 'group', 'no-colours'];
+
+/**
+ * Whether the view is the design as drawn on the canvas. Throws CliError for options that the
+ * chosen view does not have.
+ */
+export function isCanvasView(options: OptionValues): boolean {
+  const isCanvas = options['view'] === 'canvas';
+  const [other] = (isCanvas ? diagramArguments : Object.keys(canvasArguments)).filter(
+    (name) => options[name] !== undefined,
+  );
+  if (other === undefined) return isCanvas;
+  throw new CliError(
+    isCanvas ? message(texts.notForCanvas, { other }) : message(texts.onlyForCanvas, { other }),
+  );
+}
+
+/** The format from `--format`, or from the extension of the output file, or SVG. */
+export function canvasFormat(
+  options: OptionValues,
+  output: string | undefined,
+): DrawnFormat | LinkingFormat {
+  const ofFile = output !== undefined && needsHugoLink(output) ? 'hugo' : formatOfFile(output);
+  const asked = choiceOption(options, 'format', formatNames) ?? ofFile ?? 'svg';
+  const format = [...drawnFormats, ...linkingFormats].find((each) => each === asked);
+  if (format !== undefined) return format;
+  throw new CliError(message(texts.noMermaid));
+}
+
+/** Reads the options of a drawing. Throws CliError for unknown values. */
+export function canvasJob(
+  index: TopologyIndex,
+  options: OptionValues,
+  format: FileFormat,
+  { carry, reader }: Pick<DrawnOptions, 'carry'> & { readonly reader: Language },
+): DrawnJob {
+  const theme = choiceOption(options, 'theme', pictureThemes) ?? 'light';
+  const scale = choiceOption(options, 'scale', scales.map(String));
+  const pixels = fileTypeOf(format).scale !== undefined;
+  if (theme === 'both' && (pixels || format === 'drawio')) {
+    throw new CliError(message(sharedTexts.oneTheme, { theme, format }));
+  }
+  if (scale !== undefined && !pixels) {
+    throw new CliError(message(sharedTexts.scale, { scale, format }));
+  }
+  const only = elementIdsOption(index, options, 'only');
+  return drawnJob(
+    index,
+    {
+      language: reader,
+      theme,
+      scale: scale === undefined ? undefined : Number(scale),
+      carry,
+      ...(options['no-title'] === true && { title: false }),
+      legend: options['no-legend'] !== true,
+      addresses: options['no-addresses'] !== true,
+      workers: options['no-workers'] !== true,
+      notes: options['no-notes'] !== true,
+      ports: options['ports'] === true,
+      only: only.length === 0 ? undefined : only,
+      played: simulateFromOptions(index, options),
+    },
+    painter,
+  );
+}
+
+/** Simulates the failures that the options name. Undefined if they name none. */
+function simulateFromOptions(
+  index: TopologyIndex,
+  options: OptionValues,
+): PlayedScenario | undefined {
+  if (Object.keys(scenarioOptions).every((name) => options[name] === undefined)) return undefined;
+  const { scenario, steps } = scenarioFromOptions(index, options);
+  const told = steps === null ? [] : [...explainSteps(index, steps)];
+  return { scenario, report: told.at(-1) ?? explainScenario(index, scenario) };
+}
+
+function elementIdsOption(index: TopologyIndex, options: OptionValues, name: string): string[] {
+  const value = options[name];
+  const lists = Array.isArray(value) ? value.map(String) : [];
+  return lists
+    .flatMap((list) => list.split(','))
+    .filter((each) => each !== '')
+    .map((each) => resolveElement(index, each));
+}
+
+/**
+ * Renders the canvas view into files. A page format such as Markdown gives the page and the SVG
+ * that it links to.
+ * @param output undefined for standard output, which can take only one file
+ */
+export async function drawCanvas(
+  format: DrawnFormat | LinkingFormat,
+  job: DrawnJob,
+  output: string | undefined,
+): Promise<{ readonly files: readonly OutputFile[]; readonly notes: DocFile['notes'] }> {
+  const linking = linkingFormats.find((each) => each === format);
+  if (linking === undefined) {
+    const { content, notes } = await writePicture(format as DrawnFormat, job);
+    return { files: [{ path: output ?? '-', content }], notes };
+  }
+  if (output === undefined) {
+    throw new CliError(
+      message(texts.needsPage, { format, extension: docFormats[linking].extension }),
+    );
+  }
+  const { path: picture, link } = pictureOfPage(linking, output);
+  if (picture === output) {
+    throw new CliError(message(texts.sameName, { output }));
+  }
+  const { content, notes } = await writePicture('svg', job);
+  return {
+    files: [
+      {
+        path: output,
+        content: asPage(linking, output, job.heading, linkPicture(linking, job, link)),
+      },
+      { path: picture, content },
+    ],
+    notes,
+  };
+}
+
+export async function writePicture(format: DrawnFormat, job: DrawnJob): Promise<DocFile> {
+  try {
+    return await writeDrawn(format, job);
+  } catch (error) {
+    if (!(error instanceof PictureError)) throw error;
+    throw new CliError(error.reason);
+  }
+}

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { printMatrix } from './matrix-output.ts';
+
+it.each([
+  [3, [expect.stringContaining('An open question can change it')]],
+  [0, []],
+])('says an open condition beside the CSV (%i zones)', (zones, expected) => {
+  const design = topology().zones(zones).stacked(3).externalLoadBalancer([]).build();
+  const logged: string[] = [];
+  const environment = {
+    readStandardInput: () => Promise.resolve(new Uint8Array()),
+    print: () => undefined,
+    log: (text: string) => void logged.push(text),
+  };
+  const { text } = printMatrix(indexTopology(design), 'csv', { language: 'en', environment });
+  expect(text).not.toContain('open question');
+  expect(logged).toEqual(expected);
+});

@@ -1,0 +1,111 @@
+import { message, localizedTexts } from '../../design/model/message.ts';
+import { scenarioAfter } from '../../verdict/analysis/scenario/scenario-steps.ts';
+import type { Scenario } from '../../verdict/analysis/verdict.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import type { ScenarioStep } from '../../design/model/topology.ts';
+import { CliError } from '../cli-error.ts';
+import { textOption, type CliCommand, type OptionValues } from '../command.ts';
+import { resolveElement, resolvePlace, resolveScenario } from '../names.ts';
+import { sayOtherDatastore } from '../../design/graph/sketch.ts';
+import { asSentences } from '../../verdict/statement/statement.ts';
+
+const texts = localizedTexts({
+  partition: '--partition does not work with --scenario. Use --cut or --isolate.',
+  cut: '--cut {pair}: name two failure domains or hosts, e.g. --cut zone-a,zone-b.',
+});
+
+/** Options that choose failures and partitions. */
+export const scenarioOptions: CliCommand['options'] = {
+  fail: { type: 'string', multiple: true },
+  cut: { type: 'string', multiple: true },
+  isolate: { type: 'string', multiple: true },
+  partition: { type: 'string' },
+  scenario: { type: 'string' },
+};
+
+/** The chosen scenario: everything at once, or a saved scenario step by step. */
+export interface RequestedScenario {
+  readonly scenario: Scenario;
+  /**
+   * The steps of `--scenario`, followed by one for `--fail` and one for each `--cut` or
+   * `--isolate`. Null without `--scenario`.
+   */
+  readonly steps: readonly ScenarioStep[] | null;
+}
+
+/**
+ * Reads the scenario options. Throws CliError for an unknown name, and if `--scenario` is combined
+ * with `--partition`.
+ */
+export function scenarioFromOptions(
+  index: TopologyIndex,
+  options: OptionValues,
+): RequestedScenario {
+  refuseOtherDatastore(index);
+  const failed = commaListOption(options, 'fail').map((argument) =>
+    resolveElement(index, argument),
+  );
+  const cuts = cutsFrom(index, options);
+  const partition = partitionFrom(index, textOption(options, 'partition'));
+  const saved = textOption(options, 'scenario');
+  if (saved === undefined) {
+    const scenario = {
+      failed,
+      ...(cuts.length > 0 && { cuts }),
+      ...(partition !== undefined && { partition }),
+    };
+    return { scenario, steps: null };
+  }
+  if (partition !== undefined) {
+    throw new CliError(message(texts.partition));
+  }
+  const steps: ScenarioStep[] = [
+    ...resolveScenario(index, saved).steps,
+    ...(failed.length > 0 ? [{ action: 'fail' as const, targets: failed }] : []),
+    ...cuts.map((targets) => ({ action: 'cut' as const, targets: [...targets] })),
+  ];
+  return { scenario: scenarioAfter(steps), steps };
+}
+
+function cutsFrom(index: TopologyIndex, options: OptionValues): (readonly string[])[] {
+  const pairs = valuesOf(options, 'cut').map((pair) => {
+    const places = splitAtCommas(pair).map((name) => resolvePlace(index, name));
+    if (places.length !== 2) {
+      throw new CliError(message(texts.cut, { pair }));
+    }
+    return places;
+  });
+  const alone = commaListOption(options, 'isolate').map((name) => [resolvePlace(index, name)]);
+  return [...pairs, ...alone];
+}
+
+function partitionFrom(
+  index: TopologyIndex,
+  text: string | undefined,
+): readonly (readonly string[])[] | undefined {
+  return text
+    ?.split('|')
+    .map((side) => splitAtCommas(side).map((name) => resolvePlace(index, name)));
+}
+
+function commaListOption(options: OptionValues, name: string): string[] {
+  return valuesOf(options, name).flatMap(splitAtCommas);
+}
+
+function valuesOf(options: OptionValues, name: string): string[] {
+  const value = options[name];
+  return Array.isArray(value) ? value.map(String) : [];
+}
+
+function splitAtCommas(list: string): string[] {
+  return list.split(',').filter((part) => part !== '');
+}
+
+/**
+ * Throws CliError if the datastore is not etcd, because every simulation would then report a false
+ * outage.
+ */
+export function refuseOtherDatastore(index: TopologyIndex): void {
+  const reason = sayOtherDatastore(index);
+  if (reason !== undefined) throw new CliError(asSentences([reason]));
+}

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { explainScenario } from '../../verdict/analysis/scenario/explain-scenario.ts';
+import { scenarioJson, scenarioText } from './scenario-output.ts';
+
+it('says how long requests hang, and counts no unknown time as zero', () => {
+  const bank = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
+  const index = indexTopology(bank);
+  const report = explainScenario(index, { failed: ['zone-a'] });
+  expect(
+    scenarioText(index, { scenario: { failed: ['zone-a'] }, report }, [], 'en', {
+      isVerbose: false,
+    }),
+  ).toContain('Requests hang for at least 6 s, plus the takeover of f5.');
+  expect(scenarioJson(index, report, [], 'en').interruptions).toContainEqual({
+    what: 'f5-2 takes over. It is not known how long that takes',
+    seconds: null,
+  });
+});
