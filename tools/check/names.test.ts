@@ -20,25 +20,26 @@ const clearAlone = new Set(
   verbatim which`.split(/\s+/),
 );
 
-const exported = ['src', 'e2e', 'tools']
+const sources = ['src', 'e2e', 'tools']
   .flatMap((folder) =>
     readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map(
       (name) => `${folder}/${name.replaceAll('\\', '/')}`,
     ),
   )
-  .filter((file) => /\.(?:tsx?|mjs)$/.test(file) && !standIns.has(file))
-  .flatMap((file) =>
-    Array.from(
-      readFileSync(path.join(root, file), 'utf8').matchAll(
-        /^export (?:async |abstract )?(function\*?|const|class|interface|type) (\w+)( = [(<])?/gm,
-      ),
-      ([, keyword = '', name = '', arrow]) => ({
-        name,
-        file,
-        isFunction: keyword.startsWith('function') || arrow !== undefined,
-      }),
+  .filter((file) => /\.(?:tsx?|mjs)$/.test(file) && !standIns.has(file));
+
+const exported = sources.flatMap((file) =>
+  Array.from(
+    readFileSync(path.join(root, file), 'utf8').matchAll(
+      /^export (?:async |abstract )?(function\*?|const|class|interface|type) (\w+)( = [(<])?/gm,
     ),
-  );
+    ([, keyword = '', name = '', arrow]) => ({
+      name,
+      file,
+      isFunction: keyword.startsWith('function') || arrow !== undefined,
+    }),
+  ),
+);
 
 it('exports each name from one file, so that an editor offers one import', () => {
   const files = new Map<string, Set<string>>();
@@ -52,6 +53,18 @@ it('gives exported functions more than one vague word', () => {
   const functions = exported.filter(({ isFunction }) => isFunction).map(({ name }) => name);
   expect(functions.length).toBeGreaterThan(1000);
   expect(functions.filter((name) => /^[a-z]+$/.test(name) && !clearAlone.has(name))).toEqual([]);
+});
+
+it('gives the private functions of the source more than one word', () => {
+  const oneWord = /^(?:(?:async )?function\*? [a-z]+[(<]|const [a-z]+ = (?:async )?\(.*\).* =>)/gm;
+  const found = sources
+    .filter((file) => file.startsWith('src/') && !file.includes('.test.'))
+    .flatMap((file) =>
+      (readFileSync(path.join(root, file), 'utf8').match(oneWord) ?? []).map(
+        (line) => `${file}: ${line}`,
+      ),
+    );
+  expect(found).toEqual([]);
 });
 
 it('uses the words of the glossary in exported names', () => {
