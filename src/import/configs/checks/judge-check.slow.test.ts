@@ -50,6 +50,7 @@ describe('judgeCheck', () => {
     ['counts processes', '[ `ps -C haproxy --no-header | wc -l` -ne 0 ]', 'load-balancer'],
     ['opens a connection', '(</dev/tcp/127.0.0.1/8443) 2>/dev/null', 'load-balancer'],
     ['opens a connection', 'nc -zw2 localhost 8443', 'load-balancer'],
+    ['asks lsof for a port', 'lsof -i:8443', 'load-balancer'],
     ['looks for a port', 'ss -lnt | grep -q :8443', 'load-balancer'],
     ['asks another master', 'curl -sfk https://10.0.0.21:6443/livez', 'api-server'],
     ['asks the VIP', 'curl -sfk https://10.0.0.100:8443/healthz', 'vip'],

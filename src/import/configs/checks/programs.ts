@@ -128,7 +128,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     netstat: listSockets,
     lsof: (args) => {
       const found = listSockets(args);
-      return { status: (found?.output ?? '').includes('LISTEN') ? 0 : 1, ...found };
+      return { ...found, status: (found?.output ?? '').includes('LISTEN') ? 0 : 1 };
     },
     ip: listAddresses,
     ifconfig: listAddresses,
