@@ -62,7 +62,7 @@ export const texts = {
   toasts: { label: 'Notifications', dismiss: 'Dismiss' },
   update: {
     ready: 'A new version is ready',
-    keeps: 'Your design is kept. The undo history is cleared.',
+    keeps: 'Your design is kept.',
     fails: 'This is an old version of Quorate',
     withoutOffline:
       'New versions cannot be installed, probably because a proxy or a browser extension changes the pages. Reload to get the new version without offline use. Your designs are kept.',

@@ -10,7 +10,7 @@ describe('formatShortcut', () => {
     ['Backspace', '⌫', 'Backspace'],
     ['Escape', '⎋', 'Esc'],
     ['Alt+ArrowUp', '⌥↑', 'Alt+↑'],
-    ['Mod+Plus', '⌘+', 'Ctrl++'],
+    ['Mod++', '⌘+', 'Ctrl++'],
     ['Shift+F10', '⇧F10', 'Shift+F10'],
     ['?', '?', '?'],
   ])('%s reads %s on a Mac and %s elsewhere', (shortcut, mac, other) => {

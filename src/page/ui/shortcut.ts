@@ -1,7 +1,7 @@
 /**
  * Format of a shortcut: modifiers, then one key, for example `Mod+Shift+Z`.
  * - Modifiers: `Mod` (Command on Apple systems, Control elsewhere), `Ctrl`, `Alt`, `Shift`.
- * - Key: as in `KeyboardEvent.key`, but `Plus` and `Space` for `+` and the space character.
+ * - Key: as in `KeyboardEvent.key`, but `Space` for the space character.
  */
 const APPLE_ORDER = ['Ctrl', 'Alt', 'Shift', 'Mod'];
 const OTHER_ORDER = ['Mod', 'Ctrl', 'Alt', 'Shift'];
@@ -27,12 +27,11 @@ const ANY_SIGNS: Readonly<Record<string, string>> = {
   ArrowRight: '→',
   PageUp: 'PgUp',
   PageDown: 'PgDn',
-  Plus: '+',
 };
 
 /** Modifiers in the given order, then the key. A single letter becomes a capital. */
 function partsInOrder(shortcut: string, order: readonly string[]): string[] {
-  const parts = shortcut.split('+');
+  const parts = shortcut.split(/\+(?!$)/);
   const modifiers = order.filter((modifier) => parts.includes(modifier));
   const keys = parts.filter((part) => !order.includes(part));
   return [...modifiers, ...keys.map((key) => (key.length === 1 ? key.toUpperCase() : key))];
@@ -50,6 +49,7 @@ export function ariaShortcut(shortcut: string, isMac: boolean): string {
   return partsInOrder(shortcut, OTHER_ORDER)
     .map((part) => {
       if (part === 'Mod') return isMac ? 'Meta' : 'Control';
+      if (part === '+') return 'Plus';
       return part === 'Ctrl' ? 'Control' : part;
     })
     .join('+');
