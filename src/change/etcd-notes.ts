@@ -1,7 +1,7 @@
-import { etcdSettings } from '../bundle/etcd/settings.ts';
 import { localizedTexts, message, type Localized, type Message } from '../design/model/message.ts';
 import type { etcdClusterSchema } from '../design/model/schema/etcd.ts';
 import type { EtcdCluster, Topology } from '../design/model/topology.ts';
+import { quotaGiB } from '../verdict/diagnostics/support/etcd-quota.ts';
 
 const texts = localizedTexts({
   version:
@@ -40,8 +40,7 @@ const notes = {
   options: withoutNote,
   version: (old, { placement, version }) =>
     placement === 'stacked' && version !== old.version && texts.version,
-  quotaBackendBytes: (old, wanted) =>
-    etcdSettings(wanted).quotaBackendBytes < etcdSettings(old).quotaBackendBytes && texts.quota,
+  quotaBackendBytes: (old, wanted) => quotaGiB(wanted) < quotaGiB(old) && texts.quota,
   backupTarget: (old, { backupTarget = '' }) =>
     backupTarget !== (old.backupTarget ?? '') && texts.backup,
   certificateDays: (old, { certificateDays }) =>

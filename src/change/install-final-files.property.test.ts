@@ -264,6 +264,18 @@ it.for([
   );
 });
 
+it('takes a quota of 0 for the default of etcd', () => {
+  fc.assert(
+    fc.property(designs, (design) => {
+      const unset = withEdits(design, [editEtcd({ quotaBackendBytes: 0 })]);
+      const smaller = withEdits(design, [editEtcd({ quotaBackendBytes: 2 ** 30 })]);
+      expect(JSON.stringify(planChange(unset, smaller).notes)).toContain('DB SIZE');
+      expect(JSON.stringify(planChange(smaller, unset).notes)).not.toContain('DB SIZE');
+    }),
+    { numRuns: 3 },
+  );
+});
+
 it('upgrades etcd, or says that kubeadm chooses its version', () => {
   fc.assert(
     fc.property(designs, (design) => {
