@@ -16,6 +16,8 @@ const read = (file) => readFileSync(path.join(ROOT, file), 'utf8');
 const [, HOSTS = ''] = /```csv\n([^`]+)/.exec(read('docs/first-cluster.md')) ?? [];
 /** @type {Record<string, string>} */
 const CHINESE = JSON.parse(read('src/locales/zh.json'));
+/** GitHub shows a picture at most about 830 px wide, so a wider window makes its text too small. */
+const WIDTH = 1140;
 const ENDINGS = { 'en-US': '.webp', 'zh-CN': '.zh-CN.webp' };
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -62,9 +64,6 @@ const WALKS = [
     await enter(page, label('Backups go to'), 's3://backup/prod');
     await press(page, 'show-problems');
     await click(page, /^(?:Mark|声明).*10\.20\.0\.0/);
-    await press(page, 'show-mermaid');
-    await page.getByRole('img', { name: /Mermaid/ }).waitFor();
-    await picture('mermaid');
     await press(page, 'show-files');
     await page.getByText('maxconn').first().waitFor();
     await picture('files');
@@ -74,8 +73,8 @@ const WALKS = [
     await picture('what-if');
   },
   async function twoSites(page, picture) {
-    // The README shows this picture within its first screen.
-    await page.setViewportSize({ width: 1280, height: 600 });
+    // The README begins with this picture, so a smaller window makes its text larger.
+    await page.setViewportSize({ width: 1040, height: 560 });
     await openChoice(page, 'two-sites');
     await press(page, 'toggle-simulation');
     await click(page, /^east$/);
@@ -167,7 +166,7 @@ try {
     for (const walk of WALKS) {
       const page = await browser.newPage({
         locale,
-        viewport: { width: 1280, height: 720 },
+        viewport: { width: WIDTH, height: 720 },
         deviceScaleFactor: 1.5,
         reducedMotion: 'reduce',
         permissions: ['clipboard-write'],
