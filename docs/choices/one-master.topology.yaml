@@ -69,9 +69,6 @@ scenarios: []
 checks:
   profile: production
   waivers: []
-  unknown:
-    - fact: load-balancers
-    - fact: zones
   examples:
     - eth0
 layout: {}

@@ -81,8 +81,6 @@ scenarios: []
 checks:
   profile: production
   waivers: []
-  unknown:
-    - fact: zones
   examples:
     - eth0
 layout: {}
