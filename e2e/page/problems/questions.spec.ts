@@ -57,6 +57,8 @@ test('masters without a zone are placed one after the other', async ({ designer 
   const line = page.getByRole('region', namedBy('verdict:label'));
   await line.getByRole('button', namedBy('verdict:otherAnswer')).click();
   await page.getByRole('button', { name: 'Move host master-2 to zone-b' }).click();
+  // The second click of a double-click answers nothing.
+  await line.getByRole('button', { name: 'In zone-b' }).dispatchEvent('click', { detail: 2 });
   await line.getByRole('button', { name: 'In zone-a' }).click();
   await expect(line).toContainText('Fails if zone-a is lost');
 });

@@ -67,7 +67,9 @@ export function StepButton({
   const edit = useEdit();
   const isCurrent = useSession((state) => !state.assessing);
   const { pointing, endPreview } = usePointedPreview(isCurrent ? repair?.commands : undefined);
-  const apply = (): void => {
+  const apply = ({ detail: clicks }: { detail: number }): void => {
+    // Ignores the second click of a double-click, which would hit the next answer or repair unseen.
+    if (clicks > 1 && (question ?? repair) !== undefined) return;
     endPreview();
     const { topology: before } = workspace.document.getState();
     if (!edit(command).ok) return;
