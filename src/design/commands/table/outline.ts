@@ -17,7 +17,8 @@ export interface OutlineItem {
  */
 export function outlineItems(lines: readonly string[]): readonly OutlineItem[] | undefined {
   return (
-    hostsFileItems(lines) ?? itemsUnderHeadings(lines.filter((line) => !/^\s*(?:#|$)/.test(line)))
+    hostsFileItems(lines) ??
+    itemsUnderHeadings(withIndentedHosts(lines.filter((line) => !/^\s*(?:#|$)/.test(line))))
   );
 }
 
@@ -61,6 +62,16 @@ function hostsFileItems(lines: readonly string[]): OutlineItem[] | undefined {
 }
 
 const depthOf = (line = ''): number => line.search(/[^\s*•-]/);
+
+/** Indents the hosts below a heading such as `Paris:`, up to the next line with a colon. */
+function withIndentedHosts(lines: readonly string[]): string[] {
+  let headingDepth: number | undefined;
+  return lines.map((line) => {
+    const isBelow = depthOf(line) === headingDepth && !/:(?:\s|$)|：/.test(line);
+    if (!isBelow) headingDepth = /[:：]$/.test(line.trimEnd()) ? depthOf(line) : undefined;
+    return isBelow ? ` ${line}` : line;
+  });
+}
 
 /** Matches `odin (10.0.0.1)`, which is a host whatever its name is. */
 const nameWithAddress = /^[\s*•-]*[a-z][\w.-]* \([\d./]{7,18}\)/i;

@@ -17,11 +17,14 @@ function isBorderRow(row: readonly string[]): boolean {
   return row.every((cell) => /^(?:[-+=:|]{2,}|`{3,}\w*)?$/.test(cell));
 }
 
+/** Matches the bullet in `- cp1 10.0.0.1`, but not in YAML such as `- name: cp1`. */
+const bullet = /^ *[-*•] (?=[\w.-]+(?:\s|$))/;
+
 function splitAtBlanks(text: string, separator: Separator): string[][] {
   const gap = separator === 'blanks' ? / {2,}|\t/ : /[ \t]+/;
   const lines = withWideGaps(text.replaceAll('\u00A0', ' ').split(/\r?\n/));
   const rows = lines.map((line) =>
-    cleanCell(line.replace(/(?:^|\s)#.*$/, ''))
+    cleanCell(line.replace(/(?:^|\s)#.*$/, '').replace(bullet, ''))
       .split(gap)
       .map(cleanCell),
   );

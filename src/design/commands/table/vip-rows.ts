@@ -19,10 +19,11 @@ export function vipInLine(
   lines: readonly string[],
 ): StatedVip | undefined {
   const [, label, gap, address = '', program] =
-    /^([\p{L}\d -]{3,40})((?:[:：]|(?<= )=) {0,9}|(?<=\S vip) )([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?(?: \((kube-vip|keepalived)\))?[\s,;]*$/iu.exec(
+    /^([\p{L}\d -]{3,40})((?:[:：]|(?<= )=) {0,9}|(?<=\bvip) )([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?(?: \((kube-vip|keepalived)\))?[\s,;]*$/iu.exec(
       line.replace(/[*`]/g, ''),
     ) ?? [];
-  if (!knownRolesIn(label).includes('vip') || !ipFamily(address)) return undefined;
+  const isVip = knownRolesIn(label).includes('vip') || (program && /\bapi\b/i.test(label ?? ''));
+  if (!isVip || !ipFamily(address)) return undefined;
   // Skips a line like `api vip 10.0.0.10` next to `cp1 master 10.0.0.1`, because it is an ordinary
   // table row.
   const isRow = [lines[at - 1], lines[at + 1]].map(addressPosition).includes(addressPosition(line));
@@ -70,6 +71,15 @@ function correctVipRole(name = '', role = ''): string {
   return isHolder ? roles.filter((each) => each !== 'vip').join(', ') : role;
 }
 
+/** Moves each VIP in a remark such as `active; VIP 10.0.0.10` to `vips`, and returns the rest. */
+function takeVipsFromRemark(remark: string, vips: Map<string, StatedVip[1]>): string {
+  return remark.replace(/[,;]?([^,;]+)/g, (whole, part: string) => {
+    const vip = vipInLine(part.trim(), 0, []);
+    if (vip !== undefined && !vips.has(vip[0])) vips.set(...vip);
+    return vip === undefined ? whole : '';
+  });
+}
+
 /**
  * Adds a VIP row for each of `vips` and for each address like `10.0.0.10 (VIP)` in a host's cell. A
  * row that is named “VIP” gets that role.
@@ -85,7 +95,14 @@ function withMarkedVips(table: Table, vips: readonly StatedVip[]): Table {
   const isVip = (cell = ''): boolean => !/vip/i.test(cell) && knownRolesIn(cell).includes('vip');
   const rows = table.rows.map((given) => {
     if (role < 0) return isVip(given[name]) ? given.with(name, 'VIP') : given;
-    const row = given.with(role, correctVipRole(given[name], given[role]));
+    const canHold = knownRolesIn(given[role]).some(
+      (each) => each === 'load-balancer' || each === 'control-plane',
+    );
+    const row = given
+      .map((cell, at) =>
+        canHold && table.fields[at] === null ? takeVipsFromRemark(cell, beside) : cell,
+      )
+      .with(role, correctVipRole(given[name], given[role]));
     const cell = (row[address] ?? '').normalize('NFKC');
     const vip = markedVip.exec(cell)?.[1];
     if (vip === undefined) return row;
@@ -98,7 +115,7 @@ function withMarkedVips(table: Table, vips: readonly StatedVip[]): Table {
   for (const row of rows) beside.delete(row[address] ?? '');
   const added = [...beside].map(([vip, word]) =>
     table.fields.map((_field, at) =>
-      at === address ? vip : at === role ? word : at === name ? 'VIP' : '',
+      at === address ? vip : at === role ? word : at === name ? (role < 0 ? word : 'VIP') : '',
     ),
   );
   return { ...table, rows: [...rows, ...added] };
