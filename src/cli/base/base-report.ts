@@ -33,7 +33,7 @@ import { countBySeverity, type Checked } from '../check/checked.ts';
 import { gradeNames } from '../../report/verdict-report.ts';
 import { reviewBlocks } from '../../report/review-report.ts';
 
-/** What has happened to one design since the base. */
+/** How one design has changed since the git base commit. */
 export interface DesignSinceBase {
   readonly file: string;
   readonly state: keyof typeof states;
@@ -113,7 +113,7 @@ export async function baseReport(
 
 function markdownSummary(comparison: BaseComparison, language: Language): BlockPart {
   const designs = sortedByState(comparison);
-  const listSection = (
+  const titledList = (
     title: Localized,
     linesOf: (design: DesignSinceBase) => readonly Inline[],
   ) => {
@@ -129,11 +129,11 @@ function markdownSummary(comparison: BaseComparison, language: Language): BlockP
     );
   };
   return [
-    heading(1, titleOf(comparison)),
+    heading(1, comparisonTitle(comparison)),
     tableBlock(
       [texts.design, texts.before, texts.after, texts.errors, texts.result],
       designs.map((design) => [
-        nameOf(design, inlineCode),
+        designFileLabel(design, inlineCode),
         design.before ?? '—',
         design.after ?? '—',
         errorCountOf(design) ?? '—',
@@ -145,10 +145,10 @@ function markdownSummary(comparison: BaseComparison, language: Language): BlockP
         note === undefined ? [] : [withLabel(inlineCode(file), note)],
       ),
     ),
-    listSection(texts.why, ({ worseIn }) => worseIn),
-    listSection(texts.changes, ({ changes }) => limitLines(changes)),
-    listSection(texts.problems, ({ newDiagnostics }) =>
-      limitLines(newDiagnostics.map(withRemedy)),
+    titledList(texts.why, ({ worseIn }) => worseIn),
+    titledList(texts.changes, ({ changes }) => limitLines(changes)),
+    titledList(texts.problems, ({ newDiagnostics }) =>
+      limitLines(newDiagnostics.map(problemWithRemedy)),
     ) ||
       (designs.every(({ state }) => state !== 'not-compared') && [
         heading(2, texts.problems),
@@ -171,21 +171,21 @@ function errorCountOf({ checked }: DesignSinceBase): number | undefined {
 
 function terminalSummary(comparison: BaseComparison): BlockPart {
   if (comparison.missing !== undefined) return joinWithSpaces(texts.noBase, comparison.missing);
-  const listSection = (title: Localized, lines: readonly Inline[]): BlockPart =>
+  const titledList = (title: Localized, lines: readonly Inline[]): BlockPart =>
     lines.length > 0 && groupBlock(title, lines.map(verbatim));
   return groupBlock(
-    titleOf(comparison),
+    comparisonTitle(comparison),
     sortedByState(comparison).map((design) =>
       groupBlock(
-        withLabel(nameOf(design, verbatim), states[design.state]),
+        withLabel(designFileLabel(design, verbatim), states[design.state]),
         design.state !== 'unchanged' &&
           closeTogether(
             design.before && withLabel(texts.before, design.before),
             design.after && withLabel(texts.after, design.after),
             design.note !== undefined && verbatim(design.note),
-            listSection(texts.why, design.worseIn),
-            listSection(texts.changes, limitLines(design.changes)),
-            listSection(texts.problems, limitLines(design.newDiagnostics.map(briefProblemLine))),
+            titledList(texts.why, design.worseIn),
+            titledList(texts.changes, limitLines(design.changes)),
+            titledList(texts.problems, limitLines(design.newDiagnostics.map(briefProblemLine))),
           ),
       ),
     ),
@@ -197,17 +197,20 @@ function sortedByState({ designs }: BaseComparison): readonly DesignSinceBase[] 
   return designs.toSorted((a, b) => order.indexOf(a.state) - order.indexOf(b.state));
 }
 
-function titleOf({ revision, commit = '' }: BaseComparison): Message {
+function comparisonTitle({ revision, commit = '' }: BaseComparison): Message {
   return message(texts.title, { revision, commit: commit.slice(0, 7) });
 }
 
-function nameOf({ file, renamedFrom }: DesignSinceBase, write: (path: string) => Message): Message {
+function designFileLabel(
+  { file, renamedFrom }: DesignSinceBase,
+  write: (path: string) => Message,
+): Message {
   return renamedFrom === undefined
     ? write(file)
     : message(texts.renamed, { file: write(file), former: write(renamedFrom) });
 }
 
-function withRemedy(diagnostic: Diagnostic): Message {
+function problemWithRemedy(diagnostic: Diagnostic): Message {
   const { message: says, remediation } = textsOf(diagnostic);
   return withRule(
     withLabel(gradeNames[diagnostic.severity], joinWithSpaces(says, remediation)),
