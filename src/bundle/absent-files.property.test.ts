@@ -41,7 +41,7 @@ function withAllValues(document: Topology): Topology {
   return full;
 }
 
-function hostPaths(document: Topology): string[] {
+function hostFilePaths(document: Topology): string[] {
   return buildBundle(document, { language: 'en' }).files.flatMap(({ path }) =>
     path.startsWith('hosts/') ? [path] : [],
   );
@@ -55,7 +55,7 @@ describe('files that cannot be written for lack of data', () => {
         const { files, absent } = buildBundle(document, { language: 'en' });
         const there = new Set(files.map(({ path }) => path));
         const listed = new Set(absent.map(({ path }) => path));
-        const lacking = hostPaths(withAllValues(document)).filter((path) => !there.has(path));
+        const lacking = hostFilePaths(withAllValues(document)).filter((path) => !there.has(path));
         seen += lacking.length;
         // k3s and RKE2 get all files or none, so `config.yaml` stands for a node's other files.
         const nodeFolders = [...listed].flatMap(

@@ -77,7 +77,7 @@ const bundles = fc
   }));
 
 /** Returns the trimmed lines of `file`, without empty lines and comments. */
-function linesOf(file: BundleFile, comment = '#'): string[] {
+function codeLinesOf(file: BundleFile, comment = '#'): string[] {
   return file.content
     .split('\n')
     .map((line) => line.trim())
@@ -116,7 +116,7 @@ const keepalivedWords = new RegExp(
  * Whether `line` has a form that is known for this kind of file. Any other line was injected by
  * user text.
  */
-function isExpected(file: BundleFile, line: string): boolean {
+function isExpectedLine(file: BundleFile, line: string): boolean {
   const word = line.split(/[ ;]/)[0] ?? '';
   if (file.syntax === 'haproxy') return haproxyWords.has(word);
   if (file.syntax === 'nginx') return nginxWords.has(word);
@@ -188,10 +188,10 @@ describe('a bundle of any topology', () => {
           const head = content.split('\n').slice(0, 2).join(' ');
           return !(
             content.endsWith('\n') &&
-            // CSV has the line ends of RFC 4180.
+            // Only CSV files may contain `\r`, because RFC 4180 requires CRLF.
             (path.endsWith('.csv') || !content.includes('\r')) &&
             (isScript ? mode === 0o755 : mode === (path.endsWith('etcd.env') ? 0o640 : 0o644)) &&
-            // Neither JSON nor CSV has comments.
+            // JSON and CSV files need no header, because they cannot have comments.
             (syntax === 'json' ||
               path.endsWith('.csv') ||
               head.includes(
@@ -212,7 +212,7 @@ describe('a bundle of any topology', () => {
       fc.property(bundles, ({ bundle }) => {
         for (const file of bundle.files) {
           const comment = file.syntax === 'keepalived' ? '!' : '#';
-          const foreign = linesOf(file, comment).filter((line) => !isExpected(file, line));
+          const foreign = codeLinesOf(file, comment).filter((line) => !isExpectedLine(file, line));
           reached(bundle);
           expect({ path: file.path, foreign }).toEqual({ path: file.path, foreign: [] });
         }

@@ -11,9 +11,9 @@ import { buildDesignBundle } from './design-bundle.ts';
 import { stepParts } from './shell/step-blocks.ts';
 
 /**
- * Programs that answer a question about a host or the cluster. A line under “Verify” must end with an
- * error if one of them does. Otherwise a person reads a failure as a success. For example, `curl -s
- * URL; echo` prints an empty line and ends with status 0 if nothing responds.
+ * Programs that query a host or the cluster. A line under “Verify” must fail if one of them fails,
+ * or the operator reads a failure as a success. For example, `curl -s URL; echo` exits with 0 even
+ * if nothing responds.
  */
 const asking = 'on curl kubectl etcdctl crictl openssl getent ip arping nc systemctl'.split(' ');
 
@@ -90,7 +90,7 @@ function hiddenFailures(line: string): string[] {
 }
 
 /** The lines under “Verify” on a page, each with the definitions that it needs. */
-function checksIn(page: string): string[] {
+function verifyCommandsIn(page: string): string[] {
   return page
     .split(/^(?=#{2,3} )/m)
     .filter((part) => part.startsWith(`### ${stepParts.check.en}`))
@@ -117,9 +117,9 @@ function checksIn(page: string): string[] {
 }
 
 /** Plans from each template to the next one, and with settings that no template changes. */
-function samplePlans(): string[] {
+function sampleChangePlans(): string[] {
   const designs = templates.map(({ build }) => build());
-  const changed = (change: (design: Topology) => void): readonly [Topology, Topology][] =>
+  const beforeAndAfter = (change: (design: Topology) => void): readonly [Topology, Topology][] =>
     templates.slice(0, 3).map(({ build }) => {
       const design = build();
       change(design);
@@ -128,11 +128,11 @@ function samplePlans(): string[] {
   return [
     ...designs.map((design, at) => [design, designs[(at + 1) % designs.length] ?? design] as const),
     ...designs.map((design, at) => [designs[(at + 1) % designs.length] ?? design, design] as const),
-    ...changed(({ cluster }) => (cluster.endpoint = 'new.example')),
-    ...changed(
+    ...beforeAndAfter(({ cluster }) => (cluster.endpoint = 'new.example')),
+    ...beforeAndAfter(
       ({ cluster }) => (cluster.apiServerOptions = [{ name: 'profiling', value: 'false' }]),
     ),
-    ...changed(({ etcdClusters }) => {
+    ...beforeAndAfter(({ etcdClusters }) => {
       for (const cluster of etcdClusters) cluster.electionTimeout = 3000;
     }),
   ].map(([from, to]) =>
@@ -151,8 +151,8 @@ it('ends every check of runbooks and plans with an error if one of its programs 
     ),
   );
   const lines = new Map(
-    [...runbooks, ...samplePlans()]
-      .flatMap(checksIn)
+    [...runbooks, ...sampleChangePlans()]
+      .flatMap(verifyCommandsIn)
       .map((line) => [line.replaceAll(/ \S*\d\S*/g, ''), line]),
   );
   expect(lines.size).toBeGreaterThan(30);
@@ -160,7 +160,9 @@ it('ends every check of runbooks and plans with an error if one of its programs 
   // The checks of the installation need not pass here, because the stubs print no real output.
   // setup.property.test.ts tests that they pass.
   const installing = new Set(
-    runbooks.flatMap((page) => checksIn(page.split(/^## Step \d+: (?:Rehearse|Drill)/m)[0] ?? '')),
+    runbooks.flatMap((page) =>
+      verifyCommandsIn(page.split(/^## Step \d+: (?:Rehearse|Drill)/m)[0] ?? ''),
+    ),
   );
   expect(all.filter((line) => !installing.has(line) && !exitsWithZero(line, 'none'))).toEqual([]);
   expect(

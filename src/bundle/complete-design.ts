@@ -72,7 +72,7 @@ export function completeDesign(topology: Topology): CompleteDesign {
     const command = value.example === undefined ? acceptValue(drawn.topology, value) : undefined;
     if (command !== undefined) draft.run(command);
   }
-  const filled = withoutEmptyExampleSubnets(withGapsFilled(draft.index, open));
+  const filled = withoutEmptyExampleSubnets(fillMissingAddresses(draft.index, open));
   const unknown = filled.checks.unknown?.filter(
     ({ fact }) => ![...asDrawn, 'address', 'endpoint'].includes(fact),
   );
@@ -123,7 +123,7 @@ const firstExample = 10;
 const mostInSmall = 200;
 
 /** Gives examples to the elements without an address, and to the API if it needs a name. */
-function withGapsFilled(index: TopologyIndex, open: readonly OpenValue[]): Topology {
+function fillMissingAddresses(index: TopologyIndex, open: readonly OpenValue[]): Topology {
   const { topology } = index;
   const gaps = open.filter(({ what, example }) => what === 'address' && example === undefined);
   const needsName = open.some(({ what, example }) => what === 'api-name' && example === undefined);

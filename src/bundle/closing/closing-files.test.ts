@@ -22,14 +22,14 @@ const kubectl = `kubectl() { case $* in
   *) echo "$*" ;;
 esac; }; sleep() { :; }`;
 
-function inZones(...names: string[]): Topology {
+function designWithZones(...names: string[]): Topology {
   const design = topology().zones(3).stacked(3).kubeVip('10.0.0.100').build();
   const zones = design.failureDomains.filter(({ kind }) => kind === 'zone');
   for (const [at, zone] of zones.entries()) zone.name = names[at] ?? '';
   return design;
 }
-const named = inZones('fra', 'muc', 'ber');
-const unnamed = inZones('zone-a', 'zone-b', 'zone-c');
+const named = designWithZones('fra', 'muc', 'ber');
+const unnamed = designWithZones('zone-a', 'zone-b', 'zone-c');
 const inCloud: Topology = { ...named, cluster: { ...named.cluster, environment: 'aws' } };
 
 function runScript(
@@ -55,7 +55,7 @@ function runScript(
 
 describe('label-nodes.sh', () => {
   const withoutZones = topology().stacked(3).build();
-  // A node is “name,label,annotation”.
+  // The cases write each node as “name,label,annotation”.
   it.each([
     [
       'labels the nodes of the design',
@@ -132,7 +132,7 @@ describe('label-nodes.sh', () => {
 });
 
 describe('spread-dns.sh', () => {
-  // A node is “name,zone,region,taint”.
+  // The cases write each node as “name,zone,region,taint”.
   it.each([
     ['one node', 'a,,,', 'a a', 0],
     ['no ready pod', 'a,,,', '', 1],

@@ -97,12 +97,13 @@ export function kubeadmAccess(through: SiteHost): ClusterAccess {
  * @param variables the assignments that kubectl needs there, such as `KUBECONFIG=…`
  */
 export function clusterAccess(variables: string, through?: SiteHost): ClusterAccess {
-  const run = (line: string): string => (through === undefined ? line : onHost(through, line));
+  const onTargetHost = (line: string): string =>
+    through === undefined ? line : onHost(through, line);
   return {
-    kubectl: (words) => run(`${variables} kubectl ${words}`),
+    kubectl: (words) => onTargetHost(`${variables} kubectl ${words}`),
     runScript: (path, words) => {
       const options = words.length === 0 ? [] : ['--', ...words];
-      return `${run([variables, 'sh -s', ...options].join(' '))} <${path}`;
+      return `${onTargetHost([variables, 'sh -s', ...options].join(' '))} <${path}`;
     },
   };
 }

@@ -23,12 +23,12 @@ export const dnsExporter: Exporter = {
     const timeToLive = timeToLiveOf(endpoint);
     const name = host === undefined ? undefined : dnsName(host);
     const about = { endpoint: endpoint.name };
-    const withoutFile = (said: Message): ExportResult => ({
+    const absentFileResult = (said: Message): ExportResult => ({
       files: [],
       notes: [{ ...said, path: zoneFile, absent: true }],
     });
-    if (name === undefined) return withoutFile(message(texts.name, about));
-    if (addresses.length === 0) return withoutFile(message(texts.addresses, about));
+    if (name === undefined) return absentFileResult(message(texts.name, about));
+    if (addresses.length === 0) return absentFileResult(message(texts.addresses, about));
     // Writes no zone file, because static records have no health checks. The page for the network
     // team requests the DNS name instead.
     if (endpoint.healthChecks === true) return { files: [], notes: [] };

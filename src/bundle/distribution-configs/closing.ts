@@ -42,7 +42,10 @@ export interface AdminShell {
   readonly loadProxy?: readonly string[];
 }
 
-/** Starts with `env`, because the shell function `retry` cannot run `NAME=value command`. */
+/**
+ * Runs kubectl and Helm on the operator's computer. `variables` starts with `env`, because the
+ * shell function `retry` cannot run `NAME=value command`.
+ */
 const onOwnComputer: AdminShell = { variables: 'env KUBECONFIG=private/kubeconfig' };
 
 /** Returns `closingSteps` for the README of an installer. */
@@ -52,7 +55,7 @@ export function closingReadmeSteps(
   shell = onOwnComputer,
 ): ReadmeStep[] {
   const { run, check } = closingSteps(clusterAccess(shell.variables, shell.through), {
-    podNetwork: podNetworkItems(id, nodes, shell),
+    podNetwork: installPodNetworkItems(id, nodes, shell),
     // Only on Talos does the script patch the scheduling rules of CoreDNS. The other installers
     // restore their own rules, and on RKE2 and k0s the patch could block a rollout.
     dnsOptions: id === 'talos' ? [] : ['--keep-rules'],
@@ -72,7 +75,7 @@ function commandsOf(item: StepText | StepCommands | undefined): readonly string[
   return item !== undefined && 'commands' in item ? item.commands : [];
 }
 
-function podNetworkItems(
+function installPodNetworkItems(
   id: DistributionId,
   { cluster }: ClusterNodes,
   { variables, through, loadProxy = [] }: AdminShell,
@@ -102,7 +105,8 @@ function podNetworkItems(
     stepCommands(
       waitForApi,
       `${through === undefined ? helm : onHost(through, helm)} <${path}`,
-      // Outside kube-system, Talos refuses pods that use the network of their host.
+      // Labels Calico's namespace as privileged, because Talos refuses host-network pods outside
+      // kube-system.
       ...(id === 'talos' && kind === 'calico'
         ? [
             kubectl(

@@ -4,7 +4,7 @@ import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile } from '../exporter.ts';
 import type { ClusterNodes } from './nodes.ts';
 
-/** What to do, and the commands for it. */
+/** One step of a README: its instruction, followed by its shell commands. */
 export type ReadmeStep = readonly [text: Inline, ...commands: string[]];
 
 export function numberedReadmeSteps(steps: readonly ReadmeStep[]): BlockPart {
