@@ -50,7 +50,7 @@ export function AnalysisPanel(): ReactElement {
           </span>
         )
       }
-      footer={<Footer topology={topology} />}
+      footer={<AnalysisFooter topology={topology} />}
     >
       <div
         className={styles['page']}
@@ -73,7 +73,7 @@ export function AnalysisPanel(): ReactElement {
   );
 }
 
-function Footer({ topology }: { topology: Topology }): ReactElement {
+function AnalysisFooter({ topology }: { topology: Topology }): ReactElement {
   const t = useTexts(texts);
   const { language } = useText();
   const notify = useSession((state) => state.notify);

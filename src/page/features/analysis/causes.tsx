@@ -41,7 +41,8 @@ export function Causes({ explained, condition }: CausesProps): ReactElement {
   );
   const help = [
     condition && t('condition', { condition: say(condition) }),
-    otherMinutes < negligibleShare * total && t(`these.${nounFor(all)}`, { count: all.length }),
+    otherMinutes < negligibleShare * total &&
+      t(`these.${combinationsNoun(all)}`, { count: all.length }),
     !isMeasured && t('estimated'),
     all.length > 0 && t('click'),
   ];
@@ -66,7 +67,7 @@ export function Causes({ explained, condition }: CausesProps): ReactElement {
                 <b>{say(name)}</b> <span className={styles['small']}>{say(effect)}</span>
               </th>
               {shareCell(minutes)}
-              <Combinations combinations={combinations} names={names} />
+              <CombinationsCell combinations={combinations} names={names} />
             </tr>
           ))}
           {otherMinutes >= leastDowntime && (
@@ -83,7 +84,7 @@ export function Causes({ explained, condition }: CausesProps): ReactElement {
   );
 }
 
-function nounFor(all: readonly Combination[]): keyof typeof texts.these {
+function combinationsNoun(all: readonly Combination[]): keyof typeof texts.these {
   if (all.every(({ length }) => length === 1)) return 'failures';
   return all.every(({ length }) => length === 2) ? 'pairs' : 'combinations';
 }
@@ -101,7 +102,7 @@ interface CombinationsProps {
   readonly names: NamedDowntime['names'];
 }
 
-function Combinations({ combinations, names }: CombinationsProps): ReactElement {
+function CombinationsCell({ combinations, names }: CombinationsProps): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const [count, setCount] = useState(fewCombinations);

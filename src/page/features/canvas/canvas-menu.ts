@@ -29,23 +29,23 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
   const edit = useEdit();
   const { index } = scene;
   const additions = useAdditions();
-  const rename = useActionItem('rename-selection');
-  const connect = useActionItem('connect-to');
-  const move = useActionItem('move-to');
-  const remove = useActionItem('delete-selection');
-  const frame = useActionItem('zoom-to-selection');
-  const copy = useActionItem('copy-selection');
-  const cut = useActionItem('cut-selection');
-  const paste = useActionItem('paste');
-  const duplicate = useActionItem('duplicate-selection');
-  const ungroup = useActionItem('ungroup');
-  const spread = useActionItem('spread-over-zones');
+  const rename = useActionMenuItem('rename-selection');
+  const connect = useActionMenuItem('connect-to');
+  const move = useActionMenuItem('move-to');
+  const remove = useActionMenuItem('delete-selection');
+  const frame = useActionMenuItem('zoom-to-selection');
+  const copy = useActionMenuItem('copy-selection');
+  const cut = useActionMenuItem('cut-selection');
+  const paste = useActionMenuItem('paste');
+  const duplicate = useActionMenuItem('duplicate-selection');
+  const ungroup = useActionMenuItem('ungroup');
+  const spread = useActionMenuItem('spread-over-zones');
   const whole = [
-    useActionItem('select-all'),
-    useActionItem('fit-view'),
-    useActionItem('tidy-layout'),
-    useActionItem('undo'),
-    useActionItem('redo'),
+    useActionMenuItem('select-all'),
+    useActionMenuItem('fit-view'),
+    useActionMenuItem('tidy-layout'),
+    useActionMenuItem('undo'),
+    useActionMenuItem('redo'),
   ];
 
   if (place === null) return [];
@@ -115,7 +115,7 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
   // A host with one component is one shape, so its menu has the links of the component.
   const sole = soleComponent(index, id);
   const ids = [id, ...(sole === undefined ? [] : [sole.id])];
-  const links = linkItems(scene, ids, (chosen) => session.getState().select([chosen]));
+  const links = linkMenuItems(scene, ids, (chosen) => session.getState().select([chosen]));
   return [
     ...whatIf,
     ...submenu(children),
@@ -145,7 +145,7 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
 }
 
 /** Menu items that select the links of a shape. By keyboard, this is the only way to a link. */
-function linkItems(
+function linkMenuItems(
   { links }: Scene,
   ids: readonly string[],
   onSelect: (link: string) => void,
@@ -163,7 +163,7 @@ function linkItems(
     }));
 }
 
-function useActionItem(id: ActionId): MenuItem {
+function useActionMenuItem(id: ActionId): MenuItem {
   const action: ActionView = useAction(id);
   return {
     id,

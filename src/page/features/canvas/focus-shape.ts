@@ -2,13 +2,14 @@
 export function focusShape(id: string | undefined): boolean {
   if (id === undefined) return false;
 
-  const found = elementOf(id);
+  const found = findShapeElement(id);
   // A component that shares the card of its host cannot be focused, so focus the host.
-  const shape = found?.dataset['card'] === undefined ? found : elementOf(found.dataset['card']);
+  const shape =
+    found?.dataset['card'] === undefined ? found : findShapeElement(found.dataset['card']);
   shape?.focus({ preventScroll: true });
   return shape !== null;
 }
 
-function elementOf(id: string): HTMLElement | null {
+function findShapeElement(id: string): HTMLElement | null {
   return document.querySelector(`.react-flow__node[data-id="${CSS.escape(id)}"]`);
 }

@@ -22,12 +22,12 @@ export function keptView(design: string): CanvasViewport | undefined {
 export function keepView(
   current: () => { readonly design: string; readonly view: CanvasViewport } | null,
 ): () => void {
-  const keep = (): void => {
+  const saveIfHidden = (): void => {
     if (document.visibilityState !== 'hidden') return;
     const now = current();
     const { x, y, zoom } = now?.view ?? {};
     viewStorage.write(JSON.stringify(now === null ? [] : [now.design, windowSize(), x, y, zoom]));
   };
-  document.addEventListener('visibilitychange', keep);
-  return () => document.removeEventListener('visibilitychange', keep);
+  document.addEventListener('visibilitychange', saveIfHidden);
+  return () => document.removeEventListener('visibilitychange', saveIfHidden);
 }

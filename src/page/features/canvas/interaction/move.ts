@@ -24,7 +24,7 @@ export function moveCommand(
   layout: Layout,
   moved: readonly Moved[],
 ): Command | undefined {
-  const moves = moved.flatMap((each) => locationCommand(index, each) ?? []);
+  const moves = moved.flatMap((each) => relocateCommand(index, each) ?? []);
   const placements: Record<string, Placement | null> = {};
   const orders: Command[] = [];
   for (const each of moved) {
@@ -55,7 +55,7 @@ export function moveCommand(
 /**
  * The command that moves a shape to the host or domain of `spot`. Undefined if it is already there.
  */
-function locationCommand(index: TopologyIndex, { id, spot }: Moved): Command | undefined {
+function relocateCommand(index: TopologyIndex, { id, spot }: Moved): Command | undefined {
   const host = index.components.get(id)?.host;
   const stays =
     host === undefined ? enclosingDomainId(index, id) === spot.domain : host === spot.host;

@@ -20,7 +20,7 @@ export function enclosingDomainId(index: TopologyIndex, id: string): string | un
   return index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent;
 }
 
-function slotOf({ shapes }: Layout, id: string): Rect | undefined {
+function slotRectOf({ shapes }: Layout, id: string): Rect | undefined {
   const shape = shapes.get(id);
   return shape?.slot ?? shape?.rect;
 }
@@ -34,7 +34,7 @@ export function rowAround(
   { id, corner }: Moved,
 ): Rect | undefined {
   const own = layout.shapes.get(id)?.rect;
-  const slots = rowOf(index, id, undefined).flatMap((each) => {
+  const slots = rowSiblingIds(index, id, undefined).flatMap((each) => {
     const shape = layout.shapes.get(each);
     return (Object.hasOwn(index.topology.layout, each) ? shape?.slot : shape?.rect) ?? [];
   });
@@ -80,15 +80,17 @@ export function orderCommand(
   layout: Layout,
   { id, spot, corner }: Moved,
 ): Command | undefined {
-  const own = slotOf(layout, id);
+  const own = slotRectOf(layout, id);
   if (own === undefined) return undefined;
-  // A host that changes its location keeps its position in the document. A new order would remain in
-  // Hosts and Mermaid after its neighbour has moved on, although the canvas no longer shows that order.
+  // Does not reorder a host that moves to another domain. The new order would stay in the host list
+  // and in Mermaid even when the canvas no longer shows it.
   if (index.hosts.has(id) && enclosingDomainId(index, id) !== spot.domain) return undefined;
   // Orders load balancer devices and hosts separately, because they are stored in different lists.
-  const row = rowOf(index, id, spot.domain).filter((each) => isDevice(each) === isDevice(id));
+  const row = rowSiblingIds(index, id, spot.domain).filter(
+    (each) => isDevice(each) === isDevice(id),
+  );
   const others = row.filter((each) => each !== id);
-  const rects = others.flatMap((each) => slotOf(layout, each) ?? []);
+  const rects = others.flatMap((each) => slotRectOf(layout, each) ?? []);
   const isBefore = createIsBefore(own, corner, row.includes(id) ? [own, ...rects] : rects);
   const after = rects.findIndex(isBefore);
   const next = others[after < 0 ? others.length - 1 : after];
@@ -119,7 +121,11 @@ function createIsBefore(
 }
 
 /** The shapes of the same kind and layer in a location, in their order. */
-function rowOf(index: TopologyIndex, id: string, domain: string | undefined): readonly string[] {
+function rowSiblingIds(
+  index: TopologyIndex,
+  id: string,
+  domain: string | undefined,
+): readonly string[] {
   const { endpoints, hosts, failureDomains } = index.topology;
   if (index.endpoints.has(id)) return endpoints.map((each) => each.id);
   if (index.domains.has(id)) {
@@ -144,7 +150,7 @@ export function stepCommand(
 ): Command | undefined {
   const card = index.components.get(id)?.host ?? id;
   const domain = index.hosts.get(card)?.failureDomain;
-  const row = rowOf(index, domain ?? card, index.domains.get(domain ?? card)?.parent);
+  const row = rowSiblingIds(index, domain ?? card, index.domains.get(domain ?? card)?.parent);
   const next = row[row.indexOf(domain ?? card) + step];
   if (next === undefined) return undefined;
   if (domain !== undefined) {

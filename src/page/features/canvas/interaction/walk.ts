@@ -7,7 +7,7 @@ export type Direction = 'left' | 'right' | 'up' | 'down';
 /** Weight of the sideways distance, compared to the distance ahead. */
 const sidewaysWeight = 3;
 
-/** Height of a container's upper edge, above all its contents. */
+/** Height of the strip at the top of a container that represents it in arrow key navigation. */
 const headHeight = 10;
 
 /**

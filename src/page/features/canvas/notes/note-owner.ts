@@ -9,7 +9,7 @@ export function noteOwnerAt(layout: Layout, point: Position): string | undefined
   const host = hitHost(layout, point);
   if (host !== undefined) return host;
   const domain = hitDomain(layout, point);
-  return domain !== undefined && isAroundAll(layout, domain) ? undefined : domain;
+  return domain !== undefined && enclosesWholeDesign(layout, domain) ? undefined : domain;
 }
 
 /**
@@ -22,7 +22,8 @@ export function nextNoteOwner(
   step: number,
 ): string | undefined {
   const shapes = [...layout.shapes.values()].filter(
-    ({ id, kind }) => kind === 'host' || (kind === 'failure-domain' && !isAroundAll(layout, id)),
+    ({ id, kind }) =>
+      kind === 'host' || (kind === 'failure-domain' && !enclosesWholeDesign(layout, id)),
   );
   const owners = [undefined, ...shapes.map(({ id }) => id)];
   return owners.at((owners.indexOf(owner) + step) % owners.length);
@@ -31,7 +32,7 @@ export function nextNoteOwner(
 /**
  * Whether domain `id` has subdomains and contains all other domains and hosts, like a sole region.
  */
-function isAroundAll({ shapes }: Layout, id: string): boolean {
+function enclosesWholeDesign({ shapes }: Layout, id: string): boolean {
   const places = [...shapes.values()].filter(
     ({ kind }) => kind === 'host' || kind === 'failure-domain',
   );

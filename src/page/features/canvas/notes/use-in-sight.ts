@@ -1,14 +1,15 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, type RefObject } from 'react';
 
-/** Between a note and the edge of the canvas, in CSS pixels. */
+/** The gap between a note and the edge of the canvas, in CSS pixels. */
 const margin = 16;
 /** Milliseconds to wait for an automatic pan or zoom of the canvas to end. */
 const settling = 300;
 
 /**
- * Keeps a note in sight while it has the focus. Its place can be far from its owner, it grows with
- * its text, and the keyboard of a phone takes half of the canvas.
+ * Pans the canvas to keep a focused note visible. A note can be far from its owner, it grows with
+ * its text, and a phone's keyboard covers half of the canvas.
+ *
  * @param place changes when the note moves
  */
 export function useInSight(note: RefObject<HTMLElement | null>, place: string): void {
