@@ -5,7 +5,7 @@ import type {
   FailureDomainKind,
 } from '../../design/model/topology.ts';
 
-/** Elements use the id of their kind. The other terms are concepts of the analysis. */
+/** The id of a glossary term: the kind of an element, or a concept of the analysis. */
 export type TermId =
   | ComponentKind
   | EndpointKind
@@ -31,13 +31,13 @@ export interface FurtherReading {
 /** A term of Quorate, explained for beginners. */
 export interface Term<Text = Localized> {
   readonly id: TermId;
-  /** As shown in lists. */
+  /** The title of the term in the glossary's list. */
   readonly name: Text;
   readonly question: Text;
   readonly what: Text;
   /** Why the term matters for the availability of the API. */
   readonly matters: Text;
-  /** Effect of its loss. Absent for terms that cannot be lost. */
+  /** What happens when this element fails. Absent for concepts, such as availability. */
   readonly lost?: Text;
   readonly sources: readonly FurtherReading[];
   readonly related: readonly TermId[];

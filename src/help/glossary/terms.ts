@@ -15,7 +15,7 @@ function localizedTerm({ id, sources, related, ...texts }: WrittenTerm): Term {
   return { id, sources, related, ...localizedTexts(texts) };
 }
 
-/** All terms, in the order of the list. */
+/** All glossary terms by group, in display order. */
 export const termGroups: readonly TermGroup[] = [
   { id: 'ideas', name: { en: 'What the verdict says' }, terms: ideaTerms.map(localizedTerm) },
   { id: 'machines', name: { en: 'Components and hosts' }, terms: hostTerms.map(localizedTerm) },

@@ -53,10 +53,10 @@ export interface RuleExample {
   readonly changes: readonly ChangeDescription[];
   /** Data of the first problem with each message, by message id. */
   readonly messages: Readonly<Record<string, MessageData>>;
-  /** Severities of all problems in the table, highest first. */
+  /** Severities of the problems in the rule's test designs, highest first. */
   readonly severities: readonly Severity[];
   readonly fixes: readonly FixExample[];
-  /** Whether some problems in the table have no fix. */
+  /** Whether any of the rule's invalid test designs has no fix. */
   readonly someUnfixed: boolean;
 }
 
@@ -78,9 +78,9 @@ export function exampleOf(proven: ProvenRule): RuleExample {
     bad: designExample(first.topology, targets),
     good: good && designExample(good, [...targets, ...changes.flatMap(({ id }) => id ?? [])]),
     changes,
-    messages: firstMessages(proven),
+    messages: sampleMessageData(proven),
     severities: severitiesOf(proven),
-    fixes: fixesOf(proven),
+    fixes: fixExamplesOf(proven),
     someUnfixed: invalid.some(({ fix }) => fix === 'none'),
   };
 }
@@ -110,12 +110,12 @@ function designExample(topology: Topology, concerned: readonly string[]): Design
  */
 function fixedDesignOf(rule: Rule, bad: ProvenRule['invalid'][number]): Topology | null {
   if (bad.fix === 'none') return null;
-  const fixed = fixEverything(rule, bad.topology);
-  return fixed !== undefined && isBetter(fixed, bad.topology) ? fixed : null;
+  const fixed = applyAllFixes(rule, bad.topology);
+  return fixed !== undefined && hasNoRegression(fixed, bad.topology) ? fixed : null;
 }
 
 /** Whether a design has no new problem, and survives at least as much. */
-function isBetter(fixed: Topology, bad: Topology): boolean {
+function hasNoRegression(fixed: Topology, bad: Topology): boolean {
   const [before, after] = [indexTopology(bad), indexTopology(fixed)];
   const known = new Set(runDiagnostics(before, { today: releasesReadOn }).map(diagnosticKey));
   return (
@@ -127,7 +127,7 @@ function isBetter(fixed: Topology, bad: Topology): boolean {
 /**
  * Returns the design after all problems of the rule are fixed. Undefined if an edit is rejected.
  */
-function fixEverything(rule: Rule, start: Topology): Topology | undefined {
+function applyAllFixes(rule: Rule, start: Topology): Topology | undefined {
   let current = start;
   const rounds = runRuleOn(rule, start).length;
   for (let round = 0; round < rounds; round += 1) {
@@ -144,12 +144,12 @@ function runRuleOn(rule: Rule, topology: Topology): readonly Diagnostic[] {
   return runRule(rule, ruleContext(indexTopology(topology), { today: releasesReadOn }));
 }
 
-function firstMessages({ rule, invalid }: ProvenRule): Record<string, MessageData> {
+function sampleMessageData({ rule, invalid }: ProvenRule): Record<string, MessageData> {
   const shown: Record<string, MessageData> = {};
   for (const { topology } of invalid) {
     for (const { messageId, data } of runRuleOn(rule, topology)) shown[messageId] ??= data;
   }
-  // In the order of the rule's definition.
+  // Sort the messages as in `rule.says`.
   return Object.fromEntries(
     Object.keys(rule.says).flatMap((id) => {
       const data = shown[id];
@@ -165,7 +165,7 @@ function severitiesOf({ rule, invalid }: ProvenRule): Severity[] {
   return severities.filter((severity) => found.has(severity));
 }
 
-function fixesOf({ rule, invalid }: ProvenRule): FixExample[] {
+function fixExamplesOf({ rule, invalid }: ProvenRule): FixExample[] {
   const labels = new Map<string, FixExample>();
   for (const { topology } of invalid) {
     for (const { fix } of runRuleOn(rule, topology)) {

@@ -43,18 +43,18 @@ export function inOtherLanguages(
   );
 }
 
-function suffixOf(language: Language): string {
+function languageSuffix(language: Language): string {
   return language === 'en' ? '' : `.${languageTags[language]}`;
 }
 
-/** File name of a page, below the folder of its group. */
+/** Path of a rule's help page, such as `etcd/two-members.md`. */
 export function pageFile(id: string, language: Language): string {
-  return `${id}${suffixOf(language)}.md`;
+  return `${id}${languageSuffix(language)}.md`;
 }
 
-/** File name of the picture of a design, next to the page. */
+/** Path of the picture of a rule's bad or good example, next to its help page. */
 export function pictureFile(id: string, tone: 'bad' | 'good', language: Language): string {
-  return `${id}.${tone}${suffixOf(language)}.svg`;
+  return `${id}.${tone}${languageSuffix(language)}.svg`;
 }
 
 /** The page of a rule as Markdown, for `docs/rules/<group>/<name>.md` in the built site. */
@@ -103,17 +103,17 @@ export function sourceList(references: readonly string[]): Block {
 }
 
 function navigationLinks(id: string, language: Language): Message {
-  const others = inOtherLanguages(language, (other) => pageFile(nameOf(id), other));
+  const others = inOtherLanguages(language, (other) => pageFile(idWithoutGroup(id), other));
   return joinWithSpaces(
     linkTo(`../${indexFile(language)}`, pageWords.all),
     ...others.flatMap((link) => ['·', link]),
   );
 }
 
-const nameOf = (id: string): string => id.slice(id.indexOf('/') + 1);
+const idWithoutGroup = (id: string): string => id.slice(id.indexOf('/') + 1);
 
 export function indexFile(language: Language): string {
-  return `README${suffixOf(language)}.md`;
+  return `README${languageSuffix(language)}.md`;
 }
 
 /** The picture of a design, and a link that opens it in the designer of the same site. */
@@ -126,7 +126,7 @@ function pictureWithLink(
   return [
     {
       kind: 'picture',
-      source: pictureFile(nameOf(id), tone, language),
+      source: pictureFile(idWithoutGroup(id), tone, language),
       alternative: pageWords[tone],
     },
     linkTo(`../../../index.html#${design}`, pageWords.open),

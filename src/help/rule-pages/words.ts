@@ -58,7 +58,7 @@ const profileTexts = localizedTexts({
   raisedWhere: 'From the {profile} profile, the severity is {to} if {where}.',
 });
 
-/** The same names as in the inspector. In English they equal the values in the document. */
+/** Display names of the profiles, as in the inspector. In English they equal the stored values. */
 const profileNames: Readonly<Record<StricterProfile, Localized>> = {
   production: { en: 'production' },
   'multi-zone': { en: 'multi-zone' },

@@ -47,7 +47,7 @@ const starts: readonly (readonly [string, Topology])[] = [
 ];
 
 /** Returns the result of each built-in edit that expands `design` to three masters. */
-function waysToGrow(design: Topology): (readonly [string, Topology])[] {
+function threeMasterVariants(design: Topology): (readonly [string, Topology])[] {
   const index = indexTopology(design);
   const fixed = runDiagnostics(index).flatMap((diagnostic) => {
     const grown =
@@ -67,7 +67,7 @@ function waysToGrow(design: Topology): (readonly [string, Topology])[] {
 }
 
 it.each(starts)('clients use the new endpoint of a grown master: %s', (_, start) => {
-  const ways = waysToGrow(start);
+  const ways = threeMasterVariants(start);
   expect(ways.length).toBeGreaterThanOrEqual(4);
   for (const [way, grown] of ways) {
     const index = indexTopology(grown);
@@ -82,7 +82,7 @@ it.each(starts)('clients use the new endpoint of a grown master: %s', (_, start)
 });
 
 it('names an API endpoint that still points to the first master', () => {
-  const grown = waysToGrow(singleMaster())[0]![1];
+  const grown = threeMasterVariants(singleMaster())[0]![1];
   grown.endpoints.unshift({ kind: 'direct', id: 'old', name: 'k8s-api' });
   grown.links.push({ kind: 'forwards', id: 'old-1', from: 'old', to: 'master-1', mode: 'active' });
   const index = indexTopology(grown);
