@@ -33,7 +33,7 @@ const mostListed = 12;
  * The lines of a file without comments, and the addresses in them. Memoised, because the files of a
  * project are checked once for each of its inventories.
  */
-const mentionsOf = memoizeWeak(({ text }: GivenConfig) => {
+const linesAndAddressesOf = memoizeWeak(({ text }: GivenConfig) => {
   const lines = linesWithBlankComments(text);
   // Quorate's dual-stack firewall rules list each host twice, so their IPv6 addresses are skipped.
   const isTwice = /^table inet k8s_ha_/m.test(text) && text.includes('type ipv4_addr');
@@ -75,7 +75,7 @@ export class Account {
   ) {
     this.#files = files;
     this.#sources = sources;
-    this.#lines = new Map(files.map((given) => [given.file, mentionsOf(given).lines]));
+    this.#lines = new Map(files.map((given) => [given.file, linesAndAddressesOf(given).lines]));
     this.#readers = new Map(sources.map(({ file, reader }) => [file, reader]));
     const used = new Set([
       ...designs.flatMap(({ topology }) => knownAddressesOf(topology)),
@@ -92,14 +92,14 @@ export class Account {
       inner.some((network) => cidrContains(network, address));
     const near = new Set([...used].map(networkOf));
     this.#addresses = files.flatMap((given) =>
-      mentionsOf(given)
+      linesAndAddressesOf(given)
         .addresses.filter(({ address }) => !used.has(address))
         .filter(({ address }) => near.has(networkOf(address)) || !isInner(address))
         .map((each) => ({ ...each, file: given.file })),
     );
     this.#names = new Set(
       [
-        ...sources.flatMap(({ facts }) => facts.flatMap(namesInFact)),
+        ...sources.flatMap(({ facts }) => facts.flatMap(hostNamesInFact)),
         ...designs.flatMap(({ topology }) => topology.hosts.map(({ name }) => name)),
       ].map(shortName),
     );
@@ -131,7 +131,7 @@ export class Account {
     const list = rest > 0 ? [...skipped.slice(0, mostListed), `+${rest}`] : skipped;
     return {
       ...design,
-      topology: withLeftOut(withoutFoundHosts(design.topology, addresses), leftOut),
+      topology: withLeftOut(pruneLeftOutHosts(design.topology, addresses), leftOut),
       notes: [...design.notes, ...(list.length > 0 ? [message(skippedFiles, { list })] : [])],
     };
   }
@@ -143,7 +143,7 @@ export class Account {
   ): LeftOut[] {
     const placed = addressesOf(topology);
     const networks = new Set(placed.map(networkOf));
-    const lacking = lackingUses(topology);
+    const lacking = usesWithoutAddress(topology);
     // Addresses that an import note mentions. The note already explains why the design lacks them.
     const explained = new Set(
       addressesIn(notes.map(({ data }) => JSON.stringify(data ?? ''))).map(
@@ -175,7 +175,7 @@ export class Account {
         isInHostList: ['ansible', 'table'].includes(this.#readers.get(file) ?? ''),
         isNumberedWorker: numberedWorker.test(this.#lines.get(file)?.[line - 1] ?? ''),
       };
-      if (mayBeMissing(unused, gaps))
+      if (mayBeMissingAddress(unused, gaps))
         found.set(address, { kind: 'address', place: `${file}:${line}`, about: address });
     }
     return [...found.values()];
@@ -183,9 +183,9 @@ export class Account {
 
   /** Ports that a variable gives to the API or its load balancer, and that no design has. */
   #missingPorts(topology: Topology, own: ReadonlySet<string>): LeftOut[] {
-    // The port that a reader took from a config outranks any variable.
+    // Reports nothing if a load balancer's config states its port, which outranks any variable.
     const isStated = this.#sources.some(
-      ({ file, facts }) => own.has(file) && facts.some(statesPort),
+      ({ file, facts }) => own.has(file) && facts.some(hasBalancerPort),
     );
     if (isStated) return [];
     const used = new Set([
@@ -216,7 +216,7 @@ export class Account {
           facts.flatMap((fact) => (fact.kind === 'machine' ? fact.machine.names : [])),
         )
         .map((name) => stemOf(shortName(name)))
-        // `etcd3` is also the name of a storage backend, and `m5` that of a kind of cloud instance.
+        // Skips ambiguous stems: `etcd3` is also a storage backend, and `m5` a cloud instance type.
         .filter((stem) => /[a-z]{3}/.test(stem) && stem !== 'etcd#'),
     );
     const named = new Set(addresses.map(({ place }) => place));
@@ -268,11 +268,12 @@ interface DesignGaps {
 }
 
 /** Whether an unused address makes the design incomplete. */
-function mayBeMissing(address: UnusedAddress, design: DesignGaps): boolean {
+function mayBeMissingAddress(address: UnusedAddress, design: DesignGaps): boolean {
   if (isExplainedSecondVip(address)) return false;
   if (address.isInAside && !address.isInUsedFile) return fillsGapFromExample(address, design);
   if (address.use === undefined) return mayBeUnlabelledHost(address, design);
-  // `master4: 10.0.0.14` next to masters in 10.0.0.0/24 is most likely of this cluster.
+  // A labelled address in the cluster's network counts, such as `master4: 10.0.0.14` next to
+  // masters in 10.0.0.0/24.
   return address.isNear || fillsGapInControlPlane(address) || outranksExamples(address, design);
 }
 
@@ -326,7 +327,7 @@ function outranksExamples({ isInAside }: UnusedAddress, design: DesignGaps): boo
  * already reported in `addresses`. A reader sees one file, and reports each host without a role in
  * that file.
  */
-function withoutFoundHosts(topology: Topology, addresses: readonly LeftOut[]): Topology {
+function pruneLeftOutHosts(topology: Topology, addresses: readonly LeftOut[]): Topology {
   const known = new Set([
     ...[...topology.hosts, ...topology.failureDomains].flatMap(({ name }) => [
       name,
@@ -344,7 +345,7 @@ function withoutFoundHosts(topology: Topology, addresses: readonly LeftOut[]): T
   return { ...topology, checks: rest.length === 0 ? checks : { ...checks, leftOut: rest } };
 }
 
-const statesPort = (fact: Fact): boolean =>
+const hasBalancerPort = (fact: Fact): boolean =>
   (fact.kind === 'proxy' || fact.kind === 'cloud-balancer') && fact.settings.port !== undefined;
 
 function addressesOf({ hosts, endpoints, cluster }: Topology): string[] {
@@ -363,7 +364,7 @@ function knownAddressesOf(topology: Topology): string[] {
 }
 
 /** The uses for which a design has no address, so that one from any network can be the missing one. */
-function lackingUses(topology: Topology): ReadonlySet<AddressUse> {
+function usesWithoutAddress(topology: Topology): ReadonlySet<AddressUse> {
   const { hosts, components, endpoints, cluster } = topology;
   const placed = new Set(hosts.flatMap(({ id, addresses }) => (addresses.length > 0 ? [id] : [])));
   const lacksAddress = (kind: string): boolean => {
@@ -393,7 +394,7 @@ function networkOf(address: string): string {
     : address.slice(0, address.lastIndexOf('.'));
 }
 
-function namesInFact(fact: Fact): readonly string[] {
+function hostNamesInFact(fact: Fact): readonly string[] {
   const clues: readonly (HostReference | undefined)[] = [
     'machine' in fact ? fact.machine : undefined,
     ...(fact.kind === 'proxy' ? fact.backends.map(({ machine }) => machine) : []),

@@ -27,7 +27,7 @@ const uses: readonly (readonly [AddressUse, RegExp])[] = [
   ['worker', /worker|minion|agent|node|工作节点/],
 ];
 
-function purposeOf(text: string): AddressUse | undefined {
+function guessAddressUse(text: string): AddressUse | undefined {
   const words = text
     .replace(/([a-z])([A-Z])/g, '$1 $2')
     .toLowerCase()
@@ -41,7 +41,10 @@ const ipv4 = /(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?![\w]|\.\d|\/\d{1,2}[ ,"']{0,3}
 const ipv6 = /(?<![\w:])[\da-f]{4}(?::[\da-f]{0,4}){2,7}(?![\w:])/;
 const anyAddress = new RegExp(`${ipv4.source}|${ipv6.source}`, 'gi');
 
-/** Loopback, link-local and public resolvers, masks, and the first and last address of a network. */
+/**
+ * Addresses that belong to no host: loopback, link-local, public resolvers, netmasks, and the first
+ * and last address of a network.
+ */
 const ofNoHost = /^(?:127\.|255\.|169\.254\.|fe80|1\.1\.1\.1$|8\.8\.)|(?:\.0|\.255|::)$/;
 
 /** Lines are truncated to this length, because a line of generated data can be megabytes long. */
@@ -76,13 +79,15 @@ export function addressesIn(lines: readonly string[]): AddressMention[] {
       const address = canonicalIp(text);
       if (address === undefined || ofNoHost.test(address) || !isUnicastHostAddress(address))
         continue;
-      const above = heads.map((head) => purposeOf(head.text)).filter((use) => use !== undefined);
+      const above = heads
+        .map((head) => guessAddressUse(head.text))
+        .filter((use) => use !== undefined);
       // A later address in a line without its own key inherits the use of the previous one. It is
       // the next entry of a list, or another address of the same host.
       const own = isFirst
-        ? (purposeOf(key) ?? purposeOf(line))
+        ? (guessAddressUse(key) ?? guessAddressUse(line))
         : /[a-z]{2}/i.test(key.replace(/https?/, ''))
-          ? purposeOf(key)
+          ? guessAddressUse(key)
           : before;
       before =
         above.includes('other') && own !== 'vip'
@@ -98,7 +103,7 @@ export function addressesIn(lines: readonly string[]): AddressMention[] {
 
 /** Whether the name of a file says that it is about another program, such as an ingress. */
 export function isOfOtherProgram(file: string): boolean {
-  return purposeOf(file.replace(/deploy|repo|version|image/gi, '')) === 'other';
+  return guessAddressUse(file.replace(/deploy|repo|version|image/gi, '')) === 'other';
 }
 
 /** Words such as `k8s-master03`, without their domain, each with the first line that has it. */
@@ -125,7 +130,7 @@ export function apiPortsIn(lines: readonly string[]): { port: number; line: numb
       /^[\s-]{0,40}(?:export )?([\w.-]{1,60}port)["']? {0,20}[:=] {0,20}["']?(\d{0,2}443)\b/i.exec(
         line,
       ) ?? [];
-    const use = purposeOf(key) ?? (/api/i.test(key) ? 'vip' : 'other');
+    const use = guessAddressUse(key) ?? (/api/i.test(key) ? 'vip' : 'other');
     return port === undefined || !['vip', 'load-balancer', 'control-plane'].includes(use)
       ? []
       : [{ port: Number(port), line: at + 1 }];

@@ -55,7 +55,7 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
   // the proxy's own config.
   const vaguenessOf = ({ settings }: ProxyFact): number => Number(settings.software === undefined);
   for (const proxy of evidence.proxies.toSorted((a, b) => vaguenessOf(a) - vaguenessOf(b))) {
-    noteBackends(evidence, proxy);
+    reportBackendMismatches(evidence, proxy);
     const machine = evidence.machineOfProxy(proxy);
     if (isNodeLocal(proxy)) continue;
     if (machine === undefined) open.push(proxy);
@@ -133,7 +133,7 @@ export function unexplainedEndpoints(evidence: Evidence): readonly string[] {
     const address = canonicalIp(endpointAddress ?? settings.endpoint ?? '');
     const isKnown =
       address === undefined ||
-      // A loopback endpoint is the local proxy of each node.
+      // A loopback endpoint counts as known, because it is the local proxy of each node.
       isLoopback(address) ||
       evidence.findHost(address) !== undefined ||
       evidence.virtual.has(address);
@@ -160,7 +160,7 @@ function balancerFromConfig(
   const settings = {
     ...stated,
     ...(stated.healthCheck === undefined && assumedCheck(evidence, stated.software)),
-    port: stated.port ?? usualPort(evidence, machine),
+    port: stated.port ?? likelyBalancerPort(evidence, machine),
     ...(mode === 'http' && { mode }),
     ...(isBound && { bindTo: 'vip' as const }),
     faults: [
@@ -185,7 +185,7 @@ function balancerFromConfig(
 }
 
 /** The port that a load balancer most likely has if its config does not say it. */
-function usualPort(evidence: Evidence, machine: KnownHost): number {
+function likelyBalancerPort(evidence: Evidence, machine: KnownHost): number {
   const [stated] = [
     ...evidence.clusters.flatMap(({ endpointPort }) => endpointPort ?? []),
     ...evidence.proxies.flatMap((proxy) => (isNodeLocal(proxy) ? [] : (proxy.settings.port ?? []))),
@@ -224,7 +224,7 @@ function impliedBalancer(evidence: Evidence, machine: KnownHost): FoundBalancer 
   const settings: Partial<LoadBalancer> = {
     ...(named === undefined ? {} : { software: named }),
     ...assumedCheck(evidence, named),
-    port: port ?? usualPort(evidence, machine),
+    port: port ?? likelyBalancerPort(evidence, machine),
   };
   const backends = new Map([...evidence.masters].map((master) => [master, false]));
   const isChecked = evidence.virtualAddresses.some(({ software }) => software !== undefined);
@@ -242,7 +242,7 @@ function impliedBalancer(evidence: Evidence, machine: KnownHost): FoundBalancer 
  * Adds a note for each master that is missing from the proxy's backends, and for backends that are
  * the same host.
  */
-function noteBackends(evidence: Evidence, { at, backends }: ProxyFact): void {
+function reportBackendMismatches(evidence: Evidence, { at, backends }: ProxyFact): void {
   const seen = new Map<KnownHost, FileLine>();
   for (const { machine: clue, at: place } of backends) {
     const machine = evidence.machineOf(clue);

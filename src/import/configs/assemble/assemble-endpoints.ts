@@ -92,9 +92,9 @@ export function clusterOf(
     evidence.assume(['endpoint'], text, { address: address ?? '' });
   }
   const untold = usualWhereUntold.filter(({ key }) => !told.has(key));
-  const textOf = ({ key }: (typeof untold)[number]): Localized =>
+  const assumptionTextOf = ({ key }: (typeof untold)[number]): Localized =>
     networks !== undefined && key !== 'kubernetesVersion' ? texts.ofInstaller : texts.usual;
-  for (const [text, alike] of groupBy(untold, textOf)) {
+  for (const [text, alike] of groupBy(untold, assumptionTextOf)) {
     const facts = alike.map(({ fact }) => fact);
     const data = { settings: alike.map(({ keyword }) => keyword) };
     evidence.assume(

@@ -108,11 +108,11 @@ describe('a proxy on each node', () => {
       'worker worker-1',
       'worker worker-2',
     ]);
-    expect(linksFrom(design)).toBe(3);
+    expect(countEndpointLinks(design)).toBe(3);
     expect(notes.join('\n')).not.toContain(drawn.cluster.endpoint);
   });
 });
 
-function linksFrom({ endpoints, links }: Topology): number {
+function countEndpointLinks({ endpoints, links }: Topology): number {
   return links.filter(({ from }) => from === endpoints[0]?.id).length;
 }
