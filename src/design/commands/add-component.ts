@@ -55,7 +55,7 @@ export const addComponent: CommandDefinition<'add-component'> = {
   },
 };
 
-/** Whether etcd is stacked, but a host with a master has no member. */
+/** Whether the design has stacked etcd, but `host` has no etcd member. */
 function lacksEtcdMember({ etcdClusters, components }: Topology, host: string): boolean {
   const stacked = etcdClusters.some(({ placement }) => placement === 'stacked');
   return stacked && !components.some((each) => each.host === host && each.kind === 'etcd');

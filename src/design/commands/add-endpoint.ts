@@ -24,7 +24,7 @@ export const addEndpoint: CommandDefinition<'add-endpoint'> = {
       id: idSource(topology)(kind),
       kind,
       name: name ?? newEndpointName(topology, kind),
-      ...initialProperties(index, kind, provider),
+      ...initialEndpointFields(index, kind, provider),
     });
     const added = appendElement(topology, 'endpoints', endpoint);
     return addLinks(
@@ -44,7 +44,7 @@ export const addEndpoint: CommandDefinition<'add-endpoint'> = {
   },
 };
 
-function initialProperties(
+function initialEndpointFields(
   index: TopologyIndex,
   kind: EndpointKind,
   provider: string | undefined,

@@ -56,7 +56,7 @@ export function planIndexedConnection(
   if (!from.ok) return from;
   if (!to.ok) return to;
   if (fromId === toId) return refusePlan(texts.itself);
-  const plans = from.ends.flatMap((a) => to.ends.map((b) => planPair(index, a, b)));
+  const plans = from.ends.flatMap((a) => to.ends.map((b) => planEitherDirection(index, a, b)));
   const fitting = plans.filter((plan) => plan.ok);
   const [first] = fitting;
   if (first !== undefined && fitting.length === 1) return first;
@@ -79,16 +79,18 @@ function linkEndsOf(index: TopologyIndex, id: string): Ends {
   return end === undefined ? refusePlan(texts.gone) : { ok: true, ends: [end as End] };
 }
 
-function planPair(index: TopologyIndex, a: End, b: End): ConnectionPlan {
+function planEitherDirection(index: TopologyIndex, a: End, b: End): ConnectionPlan {
   if (a.id === b.id) return refusePlan(texts.itself);
-  return planOrdered(index, a, b) ?? planOrdered(index, b, a) ?? refusePlan(texts.nothing);
+  return (
+    planOneDirection(index, a, b) ?? planOneDirection(index, b, a) ?? refusePlan(texts.nothing)
+  );
 }
 
 /**
  * Plans the connection from `a` to `b`. Each pair of kinds is handled in one order only, so
  * undefined means that the caller should try them swapped.
  */
-function planOrdered(index: TopologyIndex, a: End, b: End): ConnectionPlan | undefined {
+function planOneDirection(index: TopologyIndex, a: End, b: End): ConnectionPlan | undefined {
   switch (a.kind) {
     case 'load-balancer':
       if (b.kind === 'control-plane') return planForwardsLink(index, a, b);
@@ -130,7 +132,7 @@ function isEtcd(end: End): end is Extract<End, { kind?: 'etcd' | undefined }> {
 
 function planForwardsLink(index: TopologyIndex, from: End, to: Component): ConnectionPlan {
   const exists = (index.linksFrom.get(from.id) ?? []).some((link) => link.to === to.id);
-  if (exists) return refuseForNow(texts.exists, { from: from.name, to: to.name });
+  if (exists) return refuseThisPair(texts.exists, { from: from.name, to: to.name });
   return acceptPlan({ kind: 'link', link: { kind: 'forwards', from: from.id, to: to.id } });
 }
 
@@ -138,7 +140,7 @@ function planDirectLink(index: TopologyIndex, from: Endpoint, to: ControlPlane):
   const [link] = index.linksFrom.get(from.id) ?? [];
   return link === undefined || link.to === to.id
     ? planForwardsLink(index, from, to)
-    : refuseForNow(texts.directTaken, {
+    : refuseThisPair(texts.directTaken, {
         from: from.name,
         target: index.components.get(link.to)?.name ?? link.to,
       });
@@ -146,17 +148,17 @@ function planDirectLink(index: TopologyIndex, from: Endpoint, to: ControlPlane):
 
 function planEtcdLink(index: TopologyIndex, from: ControlPlane, to: End): ConnectionPlan {
   const cluster = index.clusters.get(to.id) ?? index.clusterOfMember.get(to.id);
-  if (cluster === undefined) return refuseForNow(texts.strayMember, { to: to.name });
+  if (cluster === undefined) return refuseThisPair(texts.strayMember, { to: to.name });
   if (cluster.placement === 'stacked')
-    return refuseForNow(texts.stacked, { cluster: cluster.name });
+    return refuseThisPair(texts.stacked, { cluster: cluster.name });
   const access = etcdAccessOf(index, from);
-  if (access?.placement === 'stacked') return refuseForNow(texts.ownMember, { from: from.name });
+  if (access?.placement === 'stacked') return refuseThisPair(texts.ownMember, { from: from.name });
   if (access !== undefined && access.cluster.id !== cluster.id) {
-    return refuseForNow(texts.otherCluster, { from: from.name, cluster: access.cluster.name });
+    return refuseThisPair(texts.otherCluster, { from: from.name, cluster: access.cluster.name });
   }
   const targets = new Set((index.linksFrom.get(from.id) ?? []).map((link) => link.to));
   if (targets.has(to.id) || targets.has(cluster.id)) {
-    return refuseForNow(texts.exists, { from: from.name, to: to.name });
+    return refuseThisPair(texts.exists, { from: from.name, to: to.name });
   }
   return acceptPlan({ kind: 'link', link: { kind: 'stores-in', from: from.id, to: to.id } });
 }
@@ -166,7 +168,7 @@ function planJoinVip(
   member: Component,
 ): ConnectionPlan {
   return endpoint.members.includes(member.id)
-    ? refuseForNow(texts.exists, { from: member.name, to: endpoint.name })
+    ? refuseThisPair(texts.exists, { from: member.name, to: endpoint.name })
     : acceptPlan({ kind: 'join', endpoint: endpoint.id, members: [member.id] });
 }
 
@@ -178,10 +180,10 @@ function planSharedVip(index: TopologyIndex, a: LoadBalancer, b: LoadBalancer): 
   const ofA = index.vipsOf.get(a.id) ?? [];
   const ofB = index.vipsOf.get(b.id) ?? [];
   if (ofA.some((vip) => ofB.includes(vip))) {
-    return refuseForNow(texts.exists, { from: a.name, to: b.name });
+    return refuseThisPair(texts.exists, { from: a.name, to: b.name });
   }
   const [held, ...more] = [...ofA, ...ofB];
-  if (more.length > 0) return refuseForNow(texts.differentVips, { from: a.name, to: b.name });
+  if (more.length > 0) return refuseThisPair(texts.differentVips, { from: a.name, to: b.name });
   if (held !== undefined) {
     const joins = held.members.includes(a.id) ? b.id : a.id;
     return acceptPlan({ kind: 'join', endpoint: held.id, members: [joins] });
@@ -202,6 +204,6 @@ function refusePlan(text: Localized, data?: MessageData): Refused {
   return { ok: false, near: false, reason: message(text, data) };
 }
 
-function refuseForNow(text: Localized, data?: MessageData): Refused {
+function refuseThisPair(text: Localized, data?: MessageData): Refused {
   return { ok: false, near: true, reason: message(text, data) };
 }

@@ -9,7 +9,7 @@ import { requireHostIn } from './references.ts';
 
 export const copyHost: CommandDefinition<'copy-host'> = {
   apply(topology, { components: ids, failureDomain, addresses }, edit) {
-    const peer = requireHostIn(topology, hostIdOf(topology, ids));
+    const peer = requireHostIn(topology, firstComponentHostId(topology, ids));
     // The copy does not inherit `faults`: they were found in the config files of `peer`, and the
     // new host gets freshly exported files.
     const host = applyPatch(peer, {
@@ -35,13 +35,13 @@ export const copyHost: CommandDefinition<'copy-host'> = {
     return paste.apply(topology, { type: 'paste', verb: 'duplicate', part, containers }, edit);
   },
   label(before, { components, ...where }) {
-    const id = hostIdOf(before, components);
+    const id = firstComponentHostId(before, components);
     const names = [...before.hosts, ...before.components].map(({ name }) => name);
     const name = createCopyNames(names)(before.hosts.find((each) => each.id === id)?.name ?? '');
     return addHost.label(before, { ...where, type: 'add-host', name });
   },
 };
 
-function hostIdOf({ components }: Topology, [first = '']: readonly string[]): string {
+function firstComponentHostId({ components }: Topology, [first = '']: readonly string[]): string {
   return components.find(({ id }) => id === first)?.host ?? first;
 }

@@ -59,7 +59,10 @@ function newDeviceName(topology: Topology, endpoint: string): string {
   return last === undefined ? freeName('lb', taken) : createCopyNames(taken)(last.name);
 }
 
-/** Returns the same design if the patch changes nothing. */
+/**
+ * Changes the name or failure domain of a device. Returns the same design if the patch changes
+ * nothing.
+ */
 export function patchDevice(
   topology: Topology,
   { number, endpoint, ...now }: BalancerDevice,

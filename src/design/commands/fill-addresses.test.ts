@@ -14,7 +14,7 @@ import {
   type AddressFill,
 } from './fill-addresses.ts';
 
-const sketch = (zones = 0): Topology =>
+const designWithoutAddresses = (zones = 0): Topology =>
   topology()
     .zones(zones)
     .stacked(3)
@@ -25,7 +25,7 @@ const sketch = (zones = 0): Topology =>
     })
     .build();
 
-function planFill(design: Topology, networks: readonly string[], from = ''): AddressFill {
+function planAddressFill(design: Topology, networks: readonly string[], from = ''): AddressFill {
   const index = indexTopology(design);
   const groups = addressGroups(index, networks.length > 1);
   return fillAddresses(
@@ -35,37 +35,37 @@ function planFill(design: Topology, networks: readonly string[], from = ''): Add
 }
 
 const filledDesign = (design: Topology, ...networks: readonly string[]): Topology =>
-  runCommands(design, planFill(design, networks).command);
+  runCommands(design, planAddressFill(design, networks).command);
 const assignedAddresses = ({ addresses }: AddressFill): string => [...addresses.values()].join(' ');
 const firstProblem = ({ groups: [first] }: AddressFill): string | undefined =>
   first?.problem && renderMessage(first.problem.reason, 'en');
-const openAddresses = (design: Topology): unknown[] =>
+const unfilledAddresses = (design: Topology): unknown[] =>
   openValues(indexTopology(design)).flatMap(({ what, example }) =>
     what === 'address' ? [example] : [],
   );
 
 it('begins with the VIP, and each further layer at the next ten', () => {
-  expect(assignedAddresses(planFill(sketch(), ['10.20.0.0/24']))).toBe(
+  expect(assignedAddresses(planAddressFill(designWithoutAddresses(), ['10.20.0.0/24']))).toBe(
     [10, 11, 12, 21, 22, 23].map((n) => `10.20.0.${n}`).join(' '),
   );
-  expect(openAddresses(filledDesign(sketch(), '10.20.0.0/24'))).toEqual([]);
+  expect(unfilledAddresses(filledDesign(designWithoutAddresses(), '10.20.0.0/24'))).toEqual([]);
 });
 
 it('leaves no gaps after a typed start, or in a small network', () => {
-  expect(assignedAddresses(planFill(sketch(), ['10.20.0.0/24'], '10.20.0.100'))).toMatch(
-    /^10.20.0.100 .* 10.20.0.105$/,
-  );
-  expect(assignedAddresses(planFill(sketch(), ['10.20.0.0/28']))).toMatch(
+  expect(
+    assignedAddresses(planAddressFill(designWithoutAddresses(), ['10.20.0.0/24'], '10.20.0.100')),
+  ).toMatch(/^10.20.0.100 .* 10.20.0.105$/);
+  expect(assignedAddresses(planAddressFill(designWithoutAddresses(), ['10.20.0.0/28']))).toMatch(
     /^10.20.0.2 .* 10.20.0.7$/,
   );
 });
 
 it('keeps stated addresses, skips them and DHCP ranges, and proposes their network', () => {
-  const design = sketch();
+  const design = designWithoutAddresses();
   design.hosts[3]!.addresses = ['10.20.0.10'];
   design.network.dhcpRanges = ['10.20.0.11-10.20.0.12'];
   expect(addressGroups(indexTopology(design), false)).toMatchObject([{ known: '10.20.0.0/24' }]);
-  expect(assignedAddresses(planFill(design, ['10.20.0.0/24']))).toMatch(
+  expect(assignedAddresses(planAddressFill(design, ['10.20.0.0/24']))).toMatch(
     /^10.20.0.13 10.20.0.14 10.20.0.21 /,
   );
   expect(filledDesign(design, '10.20.0.0/24').hosts[3]?.addresses).toEqual(['10.20.0.10']);
@@ -73,9 +73,9 @@ it('keeps stated addresses, skips them and DHCP ranges, and proposes their netwo
 
 it('says what is wrong, and then fills nothing', () => {
   const wrong = [
-    planFill(sketch(), ['10.20.0.0']),
-    planFill(sketch(), ['10.20.0.0/24'], '10.21.0.1'),
-    planFill(sketch(), ['10.20.0.0/24'], '10.20.0.252'),
+    planAddressFill(designWithoutAddresses(), ['10.20.0.0']),
+    planAddressFill(designWithoutAddresses(), ['10.20.0.0/24'], '10.21.0.1'),
+    planAddressFill(designWithoutAddresses(), ['10.20.0.0/24'], '10.20.0.252'),
   ];
   expect(wrong.map(firstProblem)).toEqual([
     expect.stringContaining('not a network'),
@@ -92,8 +92,13 @@ it('replaces the example subnet of a template, which stays stretched', () => {
 });
 
 it('gives each zone its network, and the VIP that of its first holder', () => {
-  expect(hasSeparateSubnets(indexTopology(sketch(3)))).toBe(false);
-  const after = filledDesign(sketch(3), '10.1.0.0/24', '10.2.0.0/24', '10.3.0.0/24');
+  expect(hasSeparateSubnets(indexTopology(designWithoutAddresses(3)))).toBe(false);
+  const after = filledDesign(
+    designWithoutAddresses(3),
+    '10.1.0.0/24',
+    '10.2.0.0/24',
+    '10.3.0.0/24',
+  );
   expect(after.hosts.map(({ addresses }) => addresses[0]?.slice(0, 4))).toEqual([
     '10.1',
     '10.2',
@@ -110,11 +115,10 @@ it('gives each zone its network, and the VIP that of its first holder', () => {
 it('replaces IPv4 examples with IPv6, and gives both families at once', () => {
   const template = templateById('stacked-3-zones')!.build();
   expect(filledDesign(template, 'fd00:1::/64').hosts[0]?.addresses).toEqual(['fd00:1::b']);
-  expect(openAddresses(filledDesign(template, 'fd00:1::/64'))).toEqual([]);
-  expect(filledDesign(sketch(), '10.1.0.0/24, fd00:1::/64').hosts[3]?.addresses).toEqual([
-    '10.1.0.11',
-    'fd00:1::a',
-  ]);
+  expect(unfilledAddresses(filledDesign(template, 'fd00:1::/64'))).toEqual([]);
+  expect(
+    filledDesign(designWithoutAddresses(), '10.1.0.0/24, fd00:1::/64').hosts[3]?.addresses,
+  ).toEqual(['10.1.0.11', 'fd00:1::a']);
 });
 
 it('leaves the example of the other family an example in a dual-stack cluster', () => {
@@ -124,6 +128,6 @@ it('leaves the example of the other family an example in a dual-stack cluster', 
     .build();
   design.hosts[0]!.addresses = ['10.0.0.11', 'fd00::11'];
   const half = filledDesign(withExamples(design, possibleExamples(design)), '10.1.0.0/24');
-  expect(openAddresses(half)).toEqual(['fd00::11']);
+  expect(unfilledAddresses(half)).toEqual(['fd00::11']);
   expect(filledDesign(half, 'fd00:1::/64').hosts[0]?.addresses).toEqual(['10.1.0.10', 'fd00:1::a']);
 });

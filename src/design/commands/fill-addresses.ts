@@ -67,7 +67,7 @@ export interface AddressFill {
 }
 
 /** The nearest location with its own subnet, otherwise the main location or the region. */
-function locationOf(index: TopologyIndex, host: Host | undefined): string | undefined {
+function subnetLocationOf(index: TopologyIndex, host: Host | undefined): string | undefined {
   const chain = domainChain(index, host?.failureDomain);
   const { hostSubnets } = index.topology.network;
   const main = mainLocationKind(index);
@@ -93,7 +93,9 @@ export function hasSeparateSubnets(index: TopologyIndex): boolean {
     hosts.filter((host) => cidrOfRealAddress(index, nodeAddress(host)).length > 0),
     (host) => cidrOfRealAddress(index, nodeAddress(host))[0],
   );
-  const places = [...byNetwork.values()].map((each) => each.map((host) => locationOf(index, host)));
+  const places = [...byNetwork.values()].map((each) =>
+    each.map((host) => subnetLocationOf(index, host)),
+  );
   return new Set(places.flat()).size > 1 && places.every((each) => new Set(each).size === 1);
 }
 
@@ -114,14 +116,15 @@ export function addressGroups(index: TopologyIndex, byLocation: boolean): readon
     ...topology.endpoints.flatMap((endpoint) => {
       if (hasHolders(endpoint))
         return { id: endpoint.id, host: holdersOf(index, endpoint)[0], address: endpoint.address };
-      // Cloud load balancers are left out, because the provider chooses their address.
+      // Include an external load balancer, but not a cloud load balancer, whose address the
+      // provider chooses.
       return endpoint.kind === 'external-lb'
         ? { id: endpoint.id, host: undefined, address: undefined }
         : [];
     }),
     ...hostsByLayer(index).map((host) => ({ id: host.id, host, address: nodeAddress(host) })),
   ];
-  const groups = groupBy(placed, ({ host }) => (byLocation && locationOf(index, host)) || '');
+  const groups = groupBy(placed, ({ host }) => (byLocation && subnetLocationOf(index, host)) || '');
   return [...groups].flatMap(([key, members]) => {
     const location = key === '' ? undefined : key;
     const ids = members.map(({ id }) => id).filter((id) => open.has(id));
@@ -295,12 +298,13 @@ function setAddressCommands(index: TopologyIndex, id: string, given: readonly st
     ];
   }
   const before = addressesOf(index, id);
-  const isOpen = (address: string): boolean => isExample(topology, address);
+  const isExampleAddress = (address: string): boolean => isExample(topology, address);
   const replaced = before.map(
-    (each) => (isOpen(each) && given.find((other) => ipFamily(other) === ipFamily(each))) || each,
+    (each) =>
+      (isExampleAddress(each) && given.find((other) => ipFamily(other) === ipFamily(each))) || each,
   );
   const all = [...new Set([...replaced, ...given])];
-  const stated = all.filter((each) => given.includes(each) || !isOpen(each));
+  const stated = all.filter((each) => given.includes(each) || !isExampleAddress(each));
   const update = { type: 'update-element', collection: 'hosts', id } as const;
   return [
     { ...update, patch: { addresses: stated } },

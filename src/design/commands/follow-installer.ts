@@ -28,7 +28,7 @@ export function followInstaller(before: Cluster, topology: Topology): Topology {
     ...topology,
     cluster: {
       ...cluster,
-      kubernetesVersion: adaptedVersion(before, cluster),
+      kubernetesVersion: versionForInstaller(before, cluster),
       apiServerPort: installerOf(cluster).fixedApiPort ?? cluster.apiServerPort,
     },
     etcdClusters: topology.etcdClusters.map((each) =>
@@ -42,7 +42,7 @@ export function followInstaller(before: Cluster, topology: Topology): Topology {
   };
 }
 
-function adaptedVersion(before: Cluster, cluster: Cluster): string {
+function versionForInstaller(before: Cluster, cluster: Cluster): string {
   const { installer, kubernetesVersion: version } = cluster;
   // Keep a version that was set in the same edit as the installer.
   if (version !== before.kubernetesVersion) return version;

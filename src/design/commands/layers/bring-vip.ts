@@ -2,7 +2,7 @@ import { canAddressMove } from '../../model/environment.ts';
 import type { Command } from '../command.ts';
 import { DesignDraft } from '../draft.ts';
 
-/** The VIP of a design that has no endpoint yet. */
+/** The command that adds a VIP to a design that has no endpoint yet. */
 export const firstVip: Command = { type: 'add-endpoint', kind: 'vip', name: 'api-vip' };
 
 /**
