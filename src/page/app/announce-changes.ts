@@ -25,7 +25,7 @@ export function announceChanges(
   { document, session }: Pick<Workspace, 'document' | 'session'>,
   language: () => Language,
 ): () => void {
-  const say = (text: Localized, data = {}): void =>
+  const announceText = (text: Localized, data = {}): void =>
     announce(renderMessage(message(text, data), language()));
   // The last revision whose edit has finished. While the document is ahead of it, a selection
   // change comes from the edit, and only the edit is announced.
@@ -37,16 +37,16 @@ export function announceChanges(
         told = document.getState().revision;
       });
       if (now.designId !== before.designId) return;
-      const { step, how } = lastStep(now, before);
+      const { step, how } = historyStepBetween(now, before);
       if (step === undefined) return;
       const label = renderMessage(step.label, language());
       if (how === 'edited') announce(label);
-      else say(texts[how], { step: label });
+      else announceText(texts[how], { step: label });
     }),
     session.subscribe(({ selection }, { selection: before }) => {
       if (document.getState().revision !== told || selection.size === before.size) return;
-      if (selection.size > 1) say(texts.selected, { count: selection.size });
-      else if (selection.size === 0) say(texts.none);
+      if (selection.size > 1) announceText(texts.selected, { count: selection.size });
+      else if (selection.size === 0) announceText(texts.none);
     }),
   ];
   return () => {
@@ -58,7 +58,7 @@ export function announceChanges(
  * The step between two states. Undefined if a step only continues, for example while the user types
  * a name.
  */
-function lastStep(
+function historyStepBetween(
   { history: now }: DocumentState,
   { history: before }: DocumentState,
 ): {

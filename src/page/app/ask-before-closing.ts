@@ -8,7 +8,7 @@ export function askBeforeClosing(
   { document, session }: Pick<Workspace, 'document' | 'session'>,
   losesEdits: () => boolean,
 ): void {
-  const ask = (event: BeforeUnloadEvent): void => {
+  const confirmUnload = (event: BeforeUnloadEvent): void => {
     if (session.getState().inFile === document.getState().topology || !losesEdits()) return;
     event.preventDefault();
     // Browsers from before 2024 need this, too.
@@ -18,7 +18,7 @@ export function askBeforeClosing(
   // reload the page when the user navigates back to it.
   session.subscribe(({ saveState }, previous) => {
     if (saveState === previous.saveState) return;
-    if (saveState === 'saved') removeEventListener('beforeunload', ask);
-    else addEventListener('beforeunload', ask);
+    if (saveState === 'saved') removeEventListener('beforeunload', confirmUnload);
+    else addEventListener('beforeunload', confirmUnload);
   });
 }

@@ -53,7 +53,7 @@ export function assessContinuously({ document, session }: Workspace): () => void
   let changedAt = 0;
   const unsubscribe = document.subscribe((state, previous) => {
     if (state.revision === previous.revision) return;
-    // Moving shapes does not change the assessment.
+    // Skip edits that cannot change the assessment, such as moving a shape.
     if (hasSameAssessment(previous.topology, state.topology)) {
       const notes = [previous.topology.notes, state.topology.notes];
       if (notes[0] !== notes[1]) assessIfSecret(notes).catch(assess);

@@ -22,7 +22,7 @@ function isOutsideCanvas(event: ClipboardEvent): boolean {
  * unsubscribes.
  */
 export function followClipboard(workspace: Workspace): () => void {
-  const write = (event: ClipboardEvent): string | undefined => {
+  const writeSelection = (event: ClipboardEvent): string | undefined => {
     const text = selectedText(workspace);
     if (text === undefined) return undefined;
     event.clipboardData?.setData('text/plain', text);
@@ -30,11 +30,11 @@ export function followClipboard(workspace: Workspace): () => void {
     return text;
   };
   const onCopy = (event: ClipboardEvent): void => {
-    if (!isOutsideCanvas(event)) write(event);
+    if (!isOutsideCanvas(event)) writeSelection(event);
   };
   const onCut = (event: ClipboardEvent): void => {
     if (isOutsideCanvas(event) || !canEdit(workspace)) return;
-    const text = write(event);
+    const text = writeSelection(event);
     if (text !== undefined) finishCut(workspace, text);
   };
   const onPaste = (event: ClipboardEvent): void => {

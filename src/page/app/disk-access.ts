@@ -4,14 +4,14 @@ import type { Disk, DiskParts } from './disk.ts';
 /** This `localStorage` key is set once `quorate open` has been used at this origin. */
 const servedKey = 'quorate.served';
 
-const hasLink = (): boolean => location.hash.startsWith('#file=');
+const urlHasFileLink = (): boolean => location.hash.startsWith('#file=');
 
 function hasServedFiles(): boolean {
   try {
-    if (hasLink()) localStorage.setItem(servedKey, '');
+    if (urlHasFileLink()) localStorage.setItem(servedKey, '');
     return localStorage.getItem(servedKey) !== null;
   } catch {
-    return hasLink();
+    return urlHasFileLink();
   }
 }
 
@@ -21,7 +21,7 @@ export function diskAccess(parts: DiskParts): Disk | null {
   // Reload when a `quorate open` URL is pasted into an open tab. Only the hash changes, so the
   // browser would not reload.
   addEventListener('hashchange', () => {
-    if (hasLink()) location.reload();
+    if (urlHasFileLink()) location.reload();
   });
   if (!canWriteFiles() && !isServed) return null;
   let loading: Promise<Disk> | undefined;

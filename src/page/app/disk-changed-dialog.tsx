@@ -19,7 +19,7 @@ export function DiskChangedDialog({ disk }: { disk: Disk | null }): ReactElement
   const [problem, setProblem] = useState<string | null>(null);
   const first = useRef<HTMLButtonElement>(null);
   const close = (): void => set({ dialog: null });
-  const settle = async (choice: 'mine' | 'theirs'): Promise<void> => {
+  const resolveConflict = async (choice: 'mine' | 'theirs'): Promise<void> => {
     const reading = await disk?.settle(choice);
     if (choice === 'theirs' && reading?.ok === false) setProblem(say(reading.message));
     else close();
@@ -27,7 +27,7 @@ export function DiskChangedDialog({ disk }: { disk: Disk | null }): ReactElement
   const keepBoth = async (): Promise<void> => {
     if ((await disk?.saveAs()) === true) close();
   };
-  const attempt = (act: Promise<void>): void => {
+  const showErrorOf = (act: Promise<void>): void => {
     act.catch((error: unknown) => setProblem(say(diskFault(error))));
   };
   const [title, text] =
@@ -46,14 +46,16 @@ export function DiskChangedDialog({ disk }: { disk: Disk | null }): ReactElement
       footer={
         <>
           {state === 'changed' && (
-            <Button onClick={() => attempt(settle('theirs'))}>{t('diskChanged.theirs')}</Button>
+            <Button onClick={() => showErrorOf(resolveConflict('theirs'))}>
+              {t('diskChanged.theirs')}
+            </Button>
           )}
           {state !== 'closed' && (
-            <Button onClick={() => attempt(settle('mine'))}>
+            <Button onClick={() => showErrorOf(resolveConflict('mine'))}>
               {t(state === 'gone' ? 'diskGone.create' : 'diskChanged.mine')}
             </Button>
           )}
-          <Button ref={first} variant="primary" onClick={() => attempt(keepBoth())}>
+          <Button ref={first} variant="primary" onClick={() => showErrorOf(keepBoth())}>
             {t('diskChanged.both')}
           </Button>
         </>

@@ -69,13 +69,13 @@ export function startDisk(parts: DiskParts): Disk {
   const { document, session, designs } = parts;
   let starting: Promise<DiskSaves> | undefined;
   // Loaded on demand, because most designs have no file.
-  const loadSaves = (): Promise<DiskSaves> =>
+  const loadDiskSaves = (): Promise<DiskSaves> =>
     (starting ??= import('../platform/disk/disk-saves.ts').then(({ startDiskSaves }) =>
       startDiskSaves(document, files, diskEventHandlers(parts)),
     ));
   const startIfNeeded = async (): Promise<void> => {
     const { designId } = document.getState();
-    if (starting === undefined && (await files.load(designId)) !== undefined) await loadSaves();
+    if (starting === undefined && (await files.load(designId)) !== undefined) await loadDiskSaves();
   };
   const startInBackground = (): void => void startIfNeeded().catch(() => undefined);
   document.subscribe((state, previous) => {
@@ -93,7 +93,7 @@ export function startDisk(parts: DiskParts): Disk {
       return true;
     }
     const handle = await pickTarget(name);
-    if (handle !== undefined) await (await loadSaves()).saveTo(handle);
+    if (handle !== undefined) await (await loadDiskSaves()).saveTo(handle);
     return handle !== undefined;
   };
   const showStored = async (id: string | undefined): Promise<boolean> => {
@@ -116,24 +116,25 @@ export function startDisk(parts: DiskParts): Disk {
   const link = fileLinkIn(location.hash);
   if (link === undefined) startInBackground();
   else {
-    // The token must not get into bookmarks and screenshots. A reload finds the stored design.
+    // Remove the token from the URL, to keep it out of bookmarks and screenshots. A reload finds
+    // the stored design.
     history.replaceState(history.state, '', location.pathname + location.search);
     import('./disk-link.ts')
       .then(({ openLink }) =>
-        openLink(link, { document, session, files, saves: loadSaves, showStored }),
+        openLink(link, { document, session, files, saves: loadDiskSaves, showStored }),
       )
       .catch((error: unknown) =>
         session.getState().notify('error', message(texts.notOpened, { error: diskFault(error) })),
       )
       .finally(startInBackground);
   }
-  guardUnloadWhileSaving(session, () => void loadSaves().then(({ resume }) => resume()));
+  guardUnloadWhileSaving(session, () => void loadDiskSaves().then(({ resume }) => resume()));
   return {
     saveAs,
     async save() {
       const state = session.getState().disk?.state;
-      if (needsChoice(state)) session.getState().set({ dialog: { id: 'disk-changed' } });
-      else if (state === 'failed' || !(await (await loadSaves()).save())) await saveAs();
+      if (isSaveBlocked(state)) session.getState().set({ dialog: { id: 'disk-changed' } });
+      else if (state === 'failed' || !(await (await loadDiskSaves()).save())) await saveAs();
     },
     async open(handle, showNew) {
       // The file picker grants only read access. Request write access at once, while the browser
@@ -141,32 +142,32 @@ export function startDisk(parts: DiskParts): Disk {
       const asked = hasFilePermission(handle, 'readwrite', true).catch(() => false);
       if (!(await reopen(handle))) {
         showNew();
-        await (await loadSaves()).saveTo(handle);
+        await (await loadDiskSaves()).saveTo(handle);
       }
-      if (await asked) await (await loadSaves()).resume();
+      if (await asked) await (await loadDiskSaves()).resume();
     },
     knows: async (handle) => (await files.designOf(handle).catch(() => undefined)) !== undefined,
     forget: (designId) => files.remove(designId),
     async settle(choice) {
       const { topology: mine } = document.getState();
-      const reading = await (await loadSaves()).resolveConflict(choice);
+      const reading = await (await loadDiskSaves()).resolveConflict(choice);
       // After taking the file's design, compare it with the user's, so that the replaced edits can
       // be restored one by one.
       if (choice === 'theirs' && reading?.ok === true) {
-        showChanges(session, session.getState().disk?.file ?? '', mine);
+        showFileChanges(session, session.getState().disk?.file ?? '', mine);
       }
       return reading;
     },
   };
 }
 
-function showChanges(session: SessionStore, file: string, before: Topology): void {
+function showFileChanges(session: SessionStore, file: string, before: Topology): void {
   const name = message(texts.replaced, { file });
   session.getState().compare({ before: { id: 'disk', name, topology: before }, after: now });
 }
 
 /** Whether saving is blocked until the user decides in the `disk-changed` dialog. */
-function needsChoice(state: DiskState['state'] | undefined): boolean {
+function isSaveBlocked(state: DiskState['state'] | undefined): boolean {
   return state === 'changed' || state === 'unreadable' || state === 'gone' || state === 'closed';
 }
 
@@ -175,22 +176,22 @@ function needsChoice(state: DiskState['state'] | undefined): boolean {
  * cannot write the file, so the user's next Git commit would lack the edit.
  */
 function guardUnloadWhileSaving(session: SessionStore, saveNow: () => void): void {
-  const ask = (event: BeforeUnloadEvent): void => {
+  const saveAndConfirmUnload = (event: BeforeUnloadEvent): void => {
     saveNow();
     event.preventDefault();
     // Browsers from before 2024 need this, too.
     event.returnValue = true;
   };
   session.subscribe(({ disk }) => {
-    if (disk?.state === 'saving') addEventListener('beforeunload', ask);
-    else removeEventListener('beforeunload', ask);
+    if (disk?.state === 'saving') addEventListener('beforeunload', saveAndConfirmUnload);
+    else removeEventListener('beforeunload', saveAndConfirmUnload);
   });
 }
 
 /** Milliseconds that `isStored` waits at most for a pending save to the browser's storage. */
 const storageLimit = 2_000;
 
-async function isStored({ document, session, designs }: DiskParts): Promise<boolean> {
+async function isDesignInStorage({ document, session, designs }: DiskParts): Promise<boolean> {
   const isSaving = (): boolean => session.getState().saveState === 'saving';
   for (const end = Date.now() + storageLimit; isSaving() && Date.now() < end;) {
     await new Promise((resolve) => setTimeout(resolve, 25));
@@ -224,7 +225,7 @@ function diskEventHandlers(parts: DiskParts): DiskEvents {
       }
       // Warn with a toast if edits cannot be saved. A narrow page, for example next to a terminal,
       // does not show the save state.
-      const isWaiting = needsChoice(disk?.state) && inFile !== document.getState().topology;
+      const isWaiting = isSaveBlocked(disk?.state) && inFile !== document.getState().topology;
       if (disk !== null && disk.state !== 'changed' && isWaiting && isNarrow() && !complained) {
         complained = true;
         session.getState().notify('warning', message(texts.waiting, { file: disk.file }));
@@ -232,7 +233,7 @@ function diskEventHandlers(parts: DiskParts): DiskEvents {
       const news = disk?.state === 'changed' && before?.state !== 'changed';
       if (news && dialog === null) set({ dialog: { id: 'disk-changed' } });
       // Close the dialog once the file is readable again or matches the design.
-      if (dialog?.id === 'disk-changed' && !needsChoice(disk?.state)) set({ dialog: null });
+      if (dialog?.id === 'disk-changed' && !isSaveBlocked(disk?.state)) set({ dialog: null });
     },
     onError(file, error) {
       if (complained) return;
@@ -250,9 +251,9 @@ function diskEventHandlers(parts: DiskParts): DiskEvents {
       }
       // Ignore a failure to save the replaced design as a version. Undo can still restore it.
       saveAsVersion(file, topology).catch(() => undefined);
-      showChanges(session, file, topology);
+      showFileChanges(session, file, topology);
     },
     onReplace: saveAsVersion,
-    isStored: () => isStored(parts),
+    isStored: () => isDesignInStorage(parts),
   };
 }

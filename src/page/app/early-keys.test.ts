@@ -31,7 +31,7 @@ const press = (key: string): KeyboardEvent => {
   return event;
 };
 
-const field = (): HTMLInputElement => {
+const createDialogInput = (): HTMLInputElement => {
   document.body.innerHTML = '<div role="dialog"><input></div>';
   const input = document.querySelector('input');
   if (input === null) throw new Error('no field');
@@ -43,14 +43,14 @@ it('types early keys into the dialog that was requested, and the rest into the n
   const early = [...'address', 'Enter', ...'10.0'].map(press);
   expect(early.every((event) => event.defaultPrevented)).toBe(true);
 
-  const search = field();
+  const search = createDialogInput();
   const entered = new Promise((resolve) => {
     search.addEventListener('keydown', ({ key }) => resolve(`${key} on ${search.value}`));
   });
   search.focus();
   await expect(entered).resolves.toBe('Enter on address');
 
-  const next = field();
+  const next = createDialogInput();
   next.focus();
   expect(next.value).toBe('10.0');
 });
@@ -67,7 +67,7 @@ it('forgets early keys if no dialog follows', () => {
   press('a');
   workspace.session.getState().set({ dialog: null });
   expect(press('b').defaultPrevented).toBe(false);
-  const search = field();
+  const search = createDialogInput();
   search.focus();
   expect(search.value).toBe('');
 });

@@ -43,7 +43,8 @@ export function typeEarlyKeys({ target }: FocusEvent, { session }: Workspace): v
     target.setRangeText(text.join(''), target.selectionStart, target.selectionEnd ?? 0, 'end');
     target.dispatchEvent(new InputEvent('input', { bubbles: true }));
   }
-  // React renders the results for the text in a microtask. A timeout would let newer keys go first.
+  // Press Enter in a microtask, after React has rendered the results for the text. A timeout would
+  // let newer keys go first.
   if (enter !== -1) queueMicrotask(() => pressEnter(target));
 }
 

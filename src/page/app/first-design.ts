@@ -41,7 +41,7 @@ export async function firstDesign(
     // Empty designs are not saved, so a missing one was empty.
     if (ofTab !== null && own === undefined) return { ...emptyDesign(), id: ofTab };
     const candidates = own?.trashedAt === undefined && own !== undefined ? [own] : [];
-    const found = await firstReadable([
+    const found = await firstReadableDesign([
       ...candidates,
       ...(await storage.listNewest(maxCandidates)),
     ]);
@@ -58,7 +58,7 @@ function emptyDesign(): FirstDesign {
   return { id: newId(), topology: blankTopology(), stored: true };
 }
 
-async function firstReadable(
+async function firstReadableDesign(
   designs: readonly StoredDesign[],
 ): Promise<{ readonly design?: FirstDesign; readonly damage?: Message | undefined }> {
   let damage: Message | undefined;

@@ -9,7 +9,7 @@ vi.mock('./languages.ts', () => ({
   loadLanguage: vi.fn<() => Promise<void>>(async () => undefined),
 }));
 
-function start() {
+function setUpChinesePreference() {
   const preferences = createPreferencesStore({ read: () => null, write: () => undefined });
   const session = createSessionStore();
   preferences.getState().set({ language: 'zh' });
@@ -23,7 +23,7 @@ describe('page language', () => {
   beforeEach(() => vi.stubGlobal('document', { documentElement: { lang: 'en' } }));
 
   it('changes once its texts are there', async () => {
-    const { shown, follow, session } = start();
+    const { shown, follow, session } = setUpChinesePreference();
     await follow();
     expect(shown()).toBe('zh');
     expect(document.documentElement.lang).toBe('zh-CN');
@@ -32,7 +32,7 @@ describe('page language', () => {
 
   it('stays the same, with a message, if the texts cannot be loaded', async () => {
     vi.mocked(loadLanguage).mockRejectedValueOnce(new TypeError('no network'));
-    const { shown, follow, preferences, session } = start();
+    const { shown, follow, preferences, session } = setUpChinesePreference();
     await follow();
     expect(shown()).toBe('en');
     expect(document.documentElement.lang).toBe('en');
@@ -41,7 +41,7 @@ describe('page language', () => {
   });
 
   it('is the one chosen last', async () => {
-    const { shown, follow, preferences } = start();
+    const { shown, follow, preferences } = setUpChinesePreference();
     const first = follow();
     preferences.getState().set({ language: 'en' });
     await Promise.all([first, follow()]);

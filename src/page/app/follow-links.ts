@@ -16,7 +16,7 @@ export const linkTexts = localizedTexts({
  * the URL, so that a reload restores the edited design instead of the link.
  */
 export function followLinks(workspace: Workspace, storage: DesignStorage): Promise<void> {
-  const follow = async (): Promise<void> => {
+  const openDesignInUrl = async (): Promise<void> => {
     const word = encodedDesignInLink(location.hash);
     if (word === undefined) return;
     history.replaceState(history.state, '', location.pathname + location.search);
@@ -27,8 +27,8 @@ export function followLinks(workspace: Workspace, storage: DesignStorage): Promi
       notify('error', message(linkTexts.offline));
     }
   };
-  addEventListener('hashchange', () => void follow());
-  return follow();
+  addEventListener('hashchange', () => void openDesignInUrl());
+  return openDesignInUrl();
 }
 
 async function openSharedDesign(

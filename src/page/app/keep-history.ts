@@ -16,7 +16,8 @@ export function keepHistory(document: DocumentStore): void {
     if (timer === undefined) return;
     clearTimeout(timer);
     timer = undefined;
-    // Without storage, undo works only until the page closes. The header then says “Not saved”.
+    // Ignore a storage error, which the header already shows as “Not saved”. Undo then works only
+    // until the page closes.
     saveSteps(designId, topology, history).catch(() => undefined);
   };
   const restore = async ({ designId, topology }: DocumentState): Promise<void> => {
@@ -37,8 +38,8 @@ export function keepHistory(document: DocumentStore): void {
       timer = setTimeout(save, isFirst ? 0 : pause);
     }
   });
-  const leave = (): void => save();
-  globalThis.document.addEventListener('visibilitychange', leave);
-  addEventListener('pagehide', leave);
+  const saveOnLeave = (): void => save();
+  globalThis.document.addEventListener('visibilitychange', saveOnLeave);
+  addEventListener('pagehide', saveOnLeave);
   restore(document.getState()).catch(() => undefined);
 }

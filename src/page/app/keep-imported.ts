@@ -22,7 +22,7 @@ export function keepImported(session: SessionStore, versions: VersionStorage): v
     // long as the cluster runs.
     const words = { name: inLanguage(asImported, language), note, origin: 'user' } as const;
     const version = newVersion(imported.designId, reading.topology, words);
-    // Without storage, the design still opens. The page has already reported the missing storage.
+    // Ignore a storage error, which the page has already reported. The design still opens.
     versions
       .add({ ...version, id: `${importedPrefix}${imported.designId}` })
       .catch(() => undefined);

@@ -25,7 +25,7 @@ export const arrangeActions = {
       needsEditing,
       actionCondition((workspace) => manuallyPlacedIds(workspace).length > 0, texts.tidyAlready),
     ],
-    run: tidyUp,
+    run: resetManualLayout,
   },
   // Removes the selected containers, keeps their contents and selects them.
   ungroup: {
@@ -47,7 +47,7 @@ function manuallyPlacedIds({ document }: Workspace): readonly string[] {
   return Object.keys(document.getState().topology.layout);
 }
 
-function tidyUp(workspace: Workspace): void {
+function resetManualLayout(workspace: Workspace): void {
   const { document, session } = workspace;
   const placements = Object.fromEntries(manuallyPlacedIds(workspace).map((id) => [id, null]));
   const commands = [{ type: 'set-layout', placements }] as const;

@@ -16,7 +16,7 @@ const texts = localizedTexts({
 });
 
 /** The selected part of the design. Undefined if nothing in it can be copied. */
-function selectedPart({ document, session }: Workspace): CopiedPart | undefined {
+function copiableSelection({ document, session }: Workspace): CopiedPart | undefined {
   const { topology } = document.getState();
   const index = topologyIndex(topology);
   const ids = existingIds(topology, session.getState().selection);
@@ -26,7 +26,7 @@ function selectedPart({ document, session }: Workspace): CopiedPart | undefined 
 
 /** The selection as clipboard text. Undefined if nothing in it can be copied. */
 export function selectedText(workspace: Workspace): string | undefined {
-  const part = selectedPart(workspace);
+  const part = copiableSelection(workspace);
   return part === undefined ? undefined : writePart(part);
 }
 
@@ -43,7 +43,7 @@ export function finishCut(workspace: Workspace, text: string): void {
 
 /** Copies the selection and returns its text. Undefined if nothing was copied. */
 export async function copySelection(workspace: Workspace): Promise<string | undefined> {
-  const part = selectedPart(workspace);
+  const part = copiableSelection(workspace);
   if (part === undefined) return undefined;
   const { notify } = workspace.session.getState();
   const text = writePart(part);

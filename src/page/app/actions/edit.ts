@@ -52,7 +52,7 @@ export const edit = {
   },
   redo: {
     icon: Redo2,
-    // On a Mac, Cmd+Y opens the browser history.
+    // `Mod+Y` is left out on a Mac, where it opens the browser history.
     shortcuts: isApplePlatform() ? ['Mod+Shift+Z'] : ['Mod+Shift+Z', 'Mod+Y'],
     ...undoRedoAction('redo', { en: 'Nothing to redo.' }),
   },
@@ -167,7 +167,7 @@ function hasSafeFix({ session }: Workspace): boolean {
  * The label of the step that undo or redo would apply. During a simulation, they move through the
  * simulation's steps, because the canvas would not show that an edit was undone.
  */
-function nextStepLabel(
+function undoRedoLabel(
   { document, session }: Workspace,
   way: 'undo' | 'redo',
 ): Message | undefined {
@@ -192,8 +192,8 @@ function nextStepLabel(
  */
 function undoRedoAction(way: 'undo' | 'redo', none: Localized) {
   return {
-    needs: [actionCondition((workspace) => nextStepLabel(workspace, way) !== undefined, none)],
-    labelData: (workspace) => ({ step: nextStepLabel(workspace, way) ?? '' }),
+    needs: [actionCondition((workspace) => undoRedoLabel(workspace, way) !== undefined, none)],
+    labelData: (workspace) => ({ step: undoRedoLabel(workspace, way) ?? '' }),
     run: ({ document, session }) => {
       const { mode, simulate, select, enter } = session.getState();
       if (mode.kind === 'compare' && mode.comparison.decided !== undefined) {

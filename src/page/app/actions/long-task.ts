@@ -15,17 +15,17 @@ export async function runTask(
   last?.stop();
   const controller = new AbortController();
   let task: LongTask = { text, share: null, stop: () => controller.abort() };
-  const show = (next: LongTask | null): void => {
+  const updateTaskIfCurrent = (next: LongTask | null): void => {
     if (session.getState().task === task) set({ task: next });
   };
   set({ task });
   try {
     await run(controller.signal, (share) => {
       const next = { ...task, share };
-      show(next);
+      updateTaskIfCurrent(next);
       task = next;
     });
   } finally {
-    show(null);
+    updateTaskIfCurrent(null);
   }
 }

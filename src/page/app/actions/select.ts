@@ -13,7 +13,7 @@ export const select = {
     shortcuts: ['Mod+A'],
     needs: [content],
     run: ({ document, session }) => {
-      // Components are selected with their hosts.
+      // Components need no ids here, because selecting a host includes them.
       const { failureDomains, hosts, endpoints } = document.getState().topology;
       session.getState().select([...failureDomains, ...hosts, ...endpoints].map(({ id }) => id));
     },
