@@ -16,7 +16,7 @@ workInEmptyFolder();
 
 type Files = Readonly<Record<string, string>>;
 
-const onMasters = (path: string, text: (n: number) => string): Files =>
+const fileOnEachMaster = (path: string, text: (n: number) => string): Files =>
   Object.fromEntries([1, 2, 3].map((n) => [`m${n}${path}`, text(n)]));
 const hostRecordFile = (host: string, ...lines: string[]): Files => ({
   [`${host}/etc/quorate/collected.txt`]: [
@@ -40,7 +40,7 @@ const balancerFiles = (haproxy = haproxyFile()): Files => ({
 });
 const podManifest = (rest: string): string =>
   `apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - ${rest}\n`;
-const masters = onMasters('/etc/kubernetes/manifests/kube-apiserver.yaml', (n) =>
+const masters = fileOnEachMaster('/etc/kubernetes/manifests/kube-apiserver.yaml', (n) =>
   podManifest(
     `command: [kube-apiserver, --advertise-address=10.0.0.1${n}, "--etcd-servers=https://127.0.0.1:2379"]\n    image: kube-apiserver:v1.36.2`,
   ),
@@ -48,7 +48,7 @@ const masters = onMasters('/etc/kubernetes/manifests/kube-apiserver.yaml', (n) =
 const kubeVip = podManifest(
   'image: kube-vip:v1.0.1\n    env: [{ name: cp_enable, value: "true" }, { name: vip_arp, value: "true" }, { name: address, value: 10.0.0.100 }]',
 );
-const rke2 = onMasters(
+const rke2 = fileOnEachMaster(
   '/etc/rancher/rke2/config.yaml',
   (n) =>
     `node-ip: 10.0.0.1${n}\ntls-san: [10.0.0.100]\n${n > 1 ? 'server: https://10.0.0.100:9345\n' : ''}`,
@@ -129,7 +129,7 @@ it.each<[string, Files]>([
     'load balancers that are only assumed',
     {
       ...rke2,
-      ...onMasters('/etc/keepalived/keepalived.conf', (n) =>
+      ...fileOnEachMaster('/etc/keepalived/keepalived.conf', (n) =>
         keepalivedFile({ priority: `10${n}`, script: '"curl -sk https://127.0.0.1:6443/"' }),
       ),
     },
@@ -176,7 +176,7 @@ it.each([
   ],
 ])('does not judge the SQL datastore in %s', async (path, text) => {
   const { said, design } = await runImport({
-    ...onMasters(path, () => text),
+    ...fileOnEachMaster(path, () => text),
     'm1/var/lib/rancher/k3s/server/manifests/vip.yaml': kubeVip,
   });
   expect(design).toMatchObject({ etcdClusters: [], endpoints: [{ address: '10.0.0.100' }] });

@@ -26,7 +26,8 @@ export const mcpCommand: CliCommand = {
     serveStdio(() => agentServer(environment, language), {
       onerror: (error) => environment.log(`quorate: ${error.message}`),
     });
-    // The program runs until the agent closes its standard input.
+    // Returns at once, but the MCP server keeps the process alive until the agent closes its
+    // standard input.
     return 0;
   },
 };

@@ -142,7 +142,7 @@ describe('quorate render --update', () => {
     const block = (path: string, ...options: string[]): string =>
       `<!-- quorate: ${[path, 'view=canvas', ...options].join(' ')} -->\n<!-- /quorate -->\n`;
     /** Writes a design whose name is its path. */
-    const write = (path: string): void => {
+    const writeDesign = (path: string): void => {
       mkdirSync(at(path.replace(/[^/]*$/, '')), { recursive: true });
       writeFileSync(
         at(path),
@@ -162,7 +162,7 @@ describe('quorate render --update', () => {
       ['two formats', ['cluster.topology.json', 'cluster.json']],
       ['a name like a folder', ['b/cluster.json', 'a/cluster.json', 'a-cluster.json']],
     ])('shows each page its own: %s', async (_, paths) => {
-      paths.forEach(write);
+      paths.forEach(writeDesign);
       const files = paths.map((path, n) => {
         writeFileSync(at(`${n}.md`), block(path));
         return `${n}.md`;
@@ -179,12 +179,12 @@ describe('quorate render --update', () => {
     });
 
     it('keeps the name of a picture that a page already shows', async () => {
-      write('staging/cluster.json');
+      writeDesign('staging/cluster.json');
       writeFileSync(at('s.md'), block('staging/cluster.json'));
       await quorate('render', '--update', at('s.md'));
       const before = readFileSync(at('s.md'), 'utf8');
       expect(before).toContain('](cluster.svg)');
-      write('prod/cluster.json');
+      writeDesign('prod/cluster.json');
       writeFileSync(at('p.md'), block('prod/cluster.json'));
       await quorate('render', '--update', at('p.md'), at('s.md'));
       expect(readFileSync(at('s.md'), 'utf8')).toBe(before);

@@ -25,7 +25,10 @@ const voice = voiceIn('en');
 const locationNumbers = (least: number, most: number) =>
   fc.array(fc.nat(2), { minLength: least, maxLength: most, size: 'max' });
 
-/** The location of each host of a cluster in one subnet. */
+/**
+ * Generates the number of the location of each master, etcd member and load balancer, for a cluster
+ * in one subnet.
+ */
 const placement = fc.record({
   masters: locationNumbers(1, 5),
   etcd: fc.oneof(fc.constant([]), locationNumbers(1, 4)),
@@ -35,27 +38,31 @@ const placement = fc.record({
 type Placement = typeof placement extends fc.Arbitrary<infer Value> ? Value : never;
 const kinds = ['zone', 'rack', 'hypervisor'] as const;
 
-function clusterIn(
+function buildPlacedCluster(
   kind: FailureDomainKind,
   { masters, etcd, balancers, hasVip }: Placement,
 ): Topology {
   const builder = topology().oneSegment().cluster({ endpoint: '' });
-  const within = (numbers: readonly number[]) => ({ in: numbers.map((n) => `place-${n}`) });
-  for (const name of new Set(within([0, 1, ...masters, ...etcd, ...balancers]).in))
+  const inLocations = (numbers: readonly number[]) => ({ in: numbers.map((n) => `place-${n}`) });
+  for (const name of new Set(inLocations([0, 1, ...masters, ...etcd, ...balancers]).in))
     builder.domain(kind, name);
-  if (etcd.length === 0) builder.stacked(masters.length, within(masters));
+  if (etcd.length === 0) builder.stacked(masters.length, inLocations(masters));
   else
-    builder.controlPlanes(masters.length, within(masters)).externalEtcd(etcd.length, within(etcd));
-  builder.loadBalancers(balancers.length, within(balancers));
+    builder
+      .controlPlanes(masters.length, inLocations(masters))
+      .externalEtcd(etcd.length, inLocations(etcd));
+  builder.loadBalancers(balancers.length, inLocations(balancers));
   if (hasVip) builder[balancers.length > 0 ? 'vip' : 'kubeVip']('10.0.0.100');
-  return builder.workers(2, within([0, 1])).build();
+  return builder.workers(2, inLocations([0, 1])).build();
 }
 
-const clusters = fc.tuple(fc.constantFrom(...kinds), placement).map((each) => clusterIn(...each));
+const clusters = fc
+  .tuple(fc.constantFrom(...kinds), placement)
+  .map((each) => buildPlacedCluster(...each));
 const designs = fc.oneof(clusters, clusters, asRunning(arbitraryLikelyDesign));
-const applyId = (design: Topology, id: string): Topology =>
+const applyOffer = (design: Topology, id: string): Topology =>
   changeDesign(design, { apply: [id] }, voice);
-const runOptions = (numRuns: number) => (process.env['QUORATE_FC_RUNS'] ? {} : { numRuns });
+const fastCheckOptions = (numRuns: number) => (process.env['QUORATE_FC_RUNS'] ? {} : { numRuns });
 
 it('writes the same design through every door, and lists each result once', () => {
   fc.assert(
@@ -66,15 +73,15 @@ it('writes the same design through every door, and lists each result once', () =
       const repaired = runCommands(design, ...repair.commands);
       const offers = listOffers(index);
       const [change] = runToEnd(recommendedChanges(index));
-      for (const id of [remedyId, change!.id]) expect(applyId(design, id)).toEqual(repaired);
+      for (const id of [remedyId, change!.id]) expect(applyOffer(design, id)).toEqual(repaired);
       const front = frontChoices(index).find(({ isRecommended }) => isRecommended)?.front;
       expect(repair.front ?? front).toBe(front);
       const words = offers.map(({ label }) => voice.tell(verbatim(label)));
       expect(words.filter((each) => each.includes('(recommended)'))).toHaveLength(1);
-      const results = offers.map(({ id }) => JSON.stringify(applyId(design, id)));
+      const results = offers.map(({ id }) => JSON.stringify(applyOffer(design, id)));
       expect(new Set(results).size).toBe(results.length);
     }),
-    runOptions(12),
+    fastCheckOptions(12),
   );
 });
 
@@ -107,7 +114,7 @@ it('keeps the promise of each change, names its cost, and trades nothing', () =>
           );
       }
     }),
-    runOptions(50),
+    fastCheckOptions(50),
   );
 });
 
@@ -122,7 +129,7 @@ it('ends, and never returns to a design', () => {
       }
       fc.pre(seen.length > 1);
     }),
-    runOptions(40),
+    fastCheckOptions(40),
   );
 });
 
@@ -130,13 +137,13 @@ it('makes the same moves to a green verdict in zones, racks and hypervisors', ()
   fc.assert(
     fc.property(placement, (placed) => {
       const [first, ...others] = kinds.map((kind) => {
-        const index = indexTopology(clusterIn(kind, placed));
+        const index = indexTopology(buildPlacedCluster(kind, placed));
         const { moves = [], verdict = sayVerdict(index) } = bestRepair(index) ?? {};
         return { moves: moves.map(voice.tell), colour: verdictColour(verdict) };
       });
       expect(others).toEqual([first, first]);
       expect(first?.colour).toBe('green');
     }),
-    runOptions(40),
+    fastCheckOptions(40),
   );
 });

@@ -5,7 +5,8 @@ import { isRecord } from '../../design/model/values.ts';
  * path does not exist.
  */
 export function withValueAt(value: unknown, [key, ...rest]: string[], given: unknown): unknown {
-  if (key === undefined) return typeof given === 'string' ? parseLike(value, given) : given;
+  if (key === undefined)
+    return typeof given === 'string' ? parseReplacementValue(value, given) : given;
   const isPresent = Array.isArray(value)
     ? /^\d+$/.test(key) && Number(key) < value.length
     : isRecord(value) && Object.hasOwn(value, key);
@@ -21,7 +22,7 @@ export function withValueAt(value: unknown, [key, ...rest]: string[], given: unk
  * Parses `text` as JSON, or returns it as it is. If `before` is a string, so is the result: version
  * `1.30` must not become 1.3.
  */
-function parseLike(before: unknown, text: string): unknown {
+function parseReplacementValue(before: unknown, text: string): unknown {
   try {
     const value = JSON.parse(text) as unknown;
     return typeof before === 'string' && typeof value !== 'string' ? text : value;

@@ -17,18 +17,18 @@ import { voiceIn } from './voice.ts';
 
 workInEmptyFolder();
 
-async function designFromList(text: string, ...apply: string[]): Promise<Topology> {
+async function designFromHostList(text: string, ...apply: string[]): Promise<Topology> {
   writeFileSync('clipboard', text);
   const changes = { from: 'clipboard', apply };
   return (await prepareEdit('new.json', changes, {} as CliEnvironment, voiceIn('en'), {})).topology;
 }
 
-const colourOf = (design: Topology) => verdictColour(sayVerdict(indexTopology(design)));
+const verdictColourOf = (design: Topology) => verdictColour(sayVerdict(indexTopology(design)));
 
 /**
  * A CSV host list with kube-vip and an extra column `head`, with one master for each of `cells`.
  */
-const listWith = (head: string, cells: readonly string[]): string =>
+const hostCsvWithColumn = (head: string, cells: readonly string[]): string =>
   `name,ip,role,${head}\n${cells.map((cell, at) => `s${at},10.0.0.1${at},master+etcd,${cell}\n`).join('')}api,10.0.0.9,kube-vip,\n`;
 
 it('gives the page and the command line the same design for the same list and choices', () => {
@@ -54,7 +54,7 @@ it('gives the page and the command line the same design for the same list and ch
           ...(field === undefined ? [] : [`list:Wo=${field ?? 'unused'}`]),
           ...(mergedRoles ? [] : ['list:unmerged-roles']),
         ];
-        expect(await designFromList(text, 'list:confirm', ...ids)).toEqual(
+        expect(await designFromHostList(text, 'list:confirm', ...ids)).toEqual(
           withListedHosts(emptyTopology('new'), listed!),
         );
       },
@@ -71,16 +71,20 @@ it('is never green if an unused column would make it red, and one answer gives t
   const reached = countCases();
   return fc.assert(
     fc.asyncProperty(fc.constantFrom('Node', 'Wo', '所属'), cells, async (head, all) => {
-      const truth = await designFromList(listWith('Hypervisor', all));
-      fc.pre(colourOf(truth) === 'red');
-      const open = await designFromList(listWith(head, all));
-      expect([colourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
+      const truth = await designFromHostList(hostCsvWithColumn('Hypervisor', all));
+      fc.pre(verdictColourOf(truth) === 'red');
+      const open = await designFromHostList(hostCsvWithColumn(head, all));
+      expect([verdictColourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
       expect(
-        hostsAsLines(await designFromList(listWith(head, all), `column:${head}:hypervisor`)),
+        hostsAsLines(
+          await designFromHostList(hostCsvWithColumn(head, all), `column:${head}:hypervisor`),
+        ),
       ).toEqual(hostsAsLines(truth));
-      expect(colourOf(await designFromList(listWith(head, all), `column:${head}:unused`))).toBe(
-        'green',
-      );
+      expect(
+        verdictColourOf(
+          await designFromHostList(hostCsvWithColumn(head, all), `column:${head}:unused`),
+        ),
+      ).toBe('green');
       reached(all);
     }),
     { numRuns: 12 },
@@ -98,8 +102,8 @@ it.each([
   ['Password', 'correct horse', '', ''],
   ['Password', 'hunter2', 'hunter2', 'hunter2'],
 ])('neither asks about the column %s nor stores it', async (head, ...cells) => {
-  const design = await designFromList(listWith(head, cells));
-  expect(colourOf(design)).toBe('green');
+  const design = await designFromHostList(hostCsvWithColumn(head, cells));
+  expect(verdictColourOf(design)).toBe('green');
   expect(JSON.stringify(design)).not.toContain(head);
 });
 
@@ -107,9 +111,9 @@ it.each([
   ['Planned', 'in-service:host-4:remove'],
   ['poweredOff', 'host-state:host-4:3'],
 ])('removes the hosts with the state %s by one answer', async (state, id) => {
-  const text = listWith('State', ['on', 'on', 'on', state, state]);
-  expect(colourOf(await designFromList(text))).not.toBe('green');
-  expect((await designFromList(text, id)).hosts.map(({ name }) => name)).toEqual([
+  const text = hostCsvWithColumn('State', ['on', 'on', 'on', state, state]);
+  expect(verdictColourOf(await designFromHostList(text))).not.toBe('green');
+  expect((await designFromHostList(text, id)).hosts.map(({ name }) => name)).toEqual([
     's0',
     's1',
     's2',
@@ -117,15 +121,15 @@ it.each([
 });
 
 it('counts a master with an unusual state as failed, if the user says that it is down', async () => {
-  const text = listWith('State', ['on', 'on', 'halted']);
-  expect(colourOf(await designFromList(text, 'in-service:host-3:yes'))).toBe('green');
-  expect(colourOf(await designFromList(text, 'in-service:host-3:down'))).toBe('red');
+  const text = hostCsvWithColumn('State', ['on', 'on', 'halted']);
+  expect(verdictColourOf(await designFromHostList(text, 'in-service:host-3:yes'))).toBe('green');
+  expect(verdictColourOf(await designFromHostList(text, 'in-service:host-3:down'))).toBe('red');
 });
 
 it('fills merged cells as the dialog does', async () => {
-  const text = listWith('zone,rack', ['a,r1', ',', ',r2', 'b,r1', ',']);
+  const text = hostCsvWithColumn('zone,rack', ['a,r1', ',', ',r2', 'b,r1', ',']);
   const listed = await designOfList(text, { mergedPlaces: true });
-  expect(hostsAsLines(await designFromList(text, 'merged-cells:yes'))).toEqual(
+  expect(hostsAsLines(await designFromHostList(text, 'merged-cells:yes'))).toEqual(
     hostsAsLines(listed!),
   );
 });
@@ -139,21 +143,24 @@ it('says what a list needs, and which roles it guessed', async () => {
 });
 
 it('asks about a column inside one site, although the list does not say where etcd runs', async () => {
-  const text = listWith('Site,Device', ['Ulm,a1', 'Ulm,a1', 'Ulm,a2']).replaceAll('+etcd', '');
-  expect(sayVerdict(indexTopology(await designFromList(text))).facts[0]?.column).toBe('Device');
+  const text = hostCsvWithColumn('Site,Device', ['Ulm,a1', 'Ulm,a1', 'Ulm,a2']).replaceAll(
+    '+etcd',
+    '',
+  );
+  expect(sayVerdict(indexTopology(await designFromHostList(text))).facts[0]?.column).toBe('Device');
 });
 
 it('takes the answer to each question of the verdict', async () => {
   const rows = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master+etcd,z${n}\n`).join('');
   const text = `name,ip,role,zone\n${rows}`;
   const ids = ['load-balancers:1', 'location:host-4:1', 'subnet:vip-1:1'];
-  expect(colourOf(await designFromList(text, ...ids))).toBe('green');
+  expect(verdictColourOf(await designFromHostList(text, ...ids))).toBe('green');
 });
 
 it('asks about a state that is only filled in for the exception', async () => {
-  const text = listWith('Status', ['', '', 'Planned']);
-  expect(colourOf(await designFromList(text))).toBe('amber');
-  expect(colourOf(await designFromList(text, 'in-service:host-3:remove'))).toBe('red');
+  const text = hostCsvWithColumn('Status', ['', '', 'Planned']);
+  expect(verdictColourOf(await designFromHostList(text))).toBe('amber');
+  expect(verdictColourOf(await designFromHostList(text, 'in-service:host-3:remove'))).toBe('red');
 });
 
 it('asks once about any remark that singles out a master', () =>
@@ -163,57 +170,61 @@ it('asks once about any remark that singles out a master', () =>
       fc.nat(2),
       async (remark, at) => {
         const workers = 'w1,10.0.0.21,worker,gpu\nw2,10.0.0.22,worker,gpu\n';
-        const text = listWith('Notes', ['', '', ''].with(at, remark)) + workers;
-        const open = await designFromList(text);
-        expect([colourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
-        expect(colourOf(await designFromList(text, `in-service:host-${at + 1}:yes`))).toBe('green');
-        expect(colourOf(await designFromList(text, `in-service:host-${at + 1}:down`))).toBe('red');
+        const text = hostCsvWithColumn('Notes', ['', '', ''].with(at, remark)) + workers;
+        const open = await designFromHostList(text);
+        expect([verdictColourOf(open), open.checks.leftOut]).toEqual(['amber', undefined]);
+        expect(
+          verdictColourOf(await designFromHostList(text, `in-service:host-${at + 1}:yes`)),
+        ).toBe('green');
+        expect(
+          verdictColourOf(await designFromHostList(text, `in-service:host-${at + 1}:down`)),
+        ).toBe('red');
       },
     ),
     { numRuns: 10 },
   ));
 
 it('puts a master beside the host that its remark names, and asks about each remark alone', async () => {
-  const text = listWith('Notes', ['new disk', '', 'same box as s1']);
+  const text = hostCsvWithColumn('Notes', ['new disk', '', 'same box as s1']);
   const first = 'in-service:host-1:yes';
-  expect(colourOf(await designFromList(text, first))).toBe('amber');
-  expect(colourOf(await designFromList(text, first, 'in-service:host-3:same-hypervisor'))).toBe(
-    'red',
-  );
+  expect(verdictColourOf(await designFromHostList(text, first))).toBe('amber');
+  expect(
+    verdictColourOf(await designFromHostList(text, first, 'in-service:host-3:same-hypervisor')),
+  ).toBe('red');
 });
 
 it('takes no full column for remarks because a host is switched off', async () => {
-  const design = await designFromList(
-    listWith('State,Template', ['on,False', 'on,False', 'off,False']),
+  const design = await designFromHostList(
+    hostCsvWithColumn('State,Template', ['on,False', 'on,False', 'off,False']),
   );
   expect(isUnknown(design, 'in-service')).toBe(false);
 });
 
 it('stores no remark that speaks of a password', async () => {
-  const design = await designFromList(listWith('Notes', ['root pw hunter2', '', '']));
+  const design = await designFromHostList(hostCsvWithColumn('Notes', ['root pw hunter2', '', '']));
   expect(JSON.stringify(design)).not.toContain('hunter2');
 });
 
 it.each(['ds01', 'synology'])('reads a column with %s as shared storage', async (name) => {
-  const text = listWith(
+  const text = hostCsvWithColumn(
     'Hypervisor,Datastore',
     [1, 2, 3].map((n) => `esx${n},${name}`),
   );
   const id = 'column:Datastore:storage';
-  expect(colourOf(await designFromList(text, id))).toBe('amber');
-  expect(colourOf(await designFromList(text, id, 'storage:host-1:no'))).toBe('red');
+  expect(verdictColourOf(await designFromHostList(text, id))).toBe('amber');
+  expect(verdictColourOf(await designFromHostList(text, id, 'storage:host-1:no'))).toBe('red');
 });
 
-const masterList = (count: number): string =>
+const mastersCsv = (count: number): string =>
   `name,ip,role\n${Array.from({ length: count }, (_, at) => `m${at},10.0.0.1${at},master\n`).join('')}`;
 
 it.each([
   [2, 'etcd-placement:2'],
   [3, 'etcd-placement:1'],
 ])('gives an answer the same name with %i masters, and still takes %s', async (count, id) => {
-  const design = await designFromList(masterList(count), 'etcd-placement:masters');
+  const design = await designFromHostList(mastersCsv(count), 'etcd-placement:masters');
   expect(design.etcdClusters[0]?.placement).toBe('stacked');
-  expect(await designFromList(masterList(count), id)).toEqual(design);
+  expect(await designFromHostList(mastersCsv(count), id)).toEqual(design);
 });
 
 it('reads a VIP beside a table as it reads its row', () =>
@@ -223,10 +234,10 @@ it('reads a VIP beside a table as it reads its row', () =>
       fc.constantFrom(',', '\t', '|'),
       fc.boolean(),
       async (line, gap, isAbove) => {
-        const table = masterList(3).replaceAll(',', gap).replace('|role\n', '|role\n--|--|--\n');
+        const table = mastersCsv(3).replaceAll(',', gap).replace('|role\n', '|role\n--|--|--\n');
         expect(
-          await designFromList(isAbove ? `${line}\n\n${table}` : `${table}\n${line}\n`),
-        ).toEqual(await designFromList(`${masterList(3)}VIP,10.0.0.9,VIP\n`));
+          await designFromHostList(isAbove ? `${line}\n\n${table}` : `${table}\n${line}\n`),
+        ).toEqual(await designFromHostList(`${mastersCsv(3)}VIP,10.0.0.9,VIP\n`));
       },
     ),
     { numRuns: 20 },
@@ -234,16 +245,16 @@ it('reads a VIP beside a table as it reads its row', () =>
 
 it('makes kube-vip of a VIP without load balancers by one answer', async () => {
   const ids = ['invented:external-lb-1:kube-vip', 'etcd-placement:masters'];
-  const design = await designFromList(`${masterList(3)}api,10.0.0.9,vip\n`, ...ids);
+  const design = await designFromHostList(`${mastersCsv(3)}api,10.0.0.9,vip\n`, ...ids);
   expect(design.endpoints).toMatchObject([{ kind: 'kube-vip', address: '10.0.0.9' }]);
-  expect(colourOf(design)).toBe('green');
+  expect(verdictColourOf(design)).toBe('green');
 });
 
 it.each(['}', ', fe80::1}', ', fe80::1...}', ', 10.9.0.1...'])(
   'reads the addresses of PowerShell that end with %s',
   async (end) => {
     const rows = [1, 2].map((n) => `cp-${n} Running {10.0.0.${n}${end}\n`).join('');
-    const { hosts } = await designFromList(
+    const { hosts } = await designFromHostList(
       `Name State   IPAddresses\n---- -----   -----------\n${rows}`,
     );
     expect(hosts.map(({ addresses }) => addresses)).toEqual([['10.0.0.1'], ['10.0.0.2']]);
@@ -259,7 +270,7 @@ it.each(['import a.csv -o d.json', 'edit e.json --start a.csv'])(
 );
 
 it('warns of no priority after the load balancers of a list get a VIP', async () => {
-  writeFileSync('a.csv', `${masterList(3)}lb1,10.0.0.5,lb\nlb2,10.0.0.6,lb\n`);
+  writeFileSync('a.csv', `${mastersCsv(3)}lb1,10.0.0.5,lb\nlb2,10.0.0.6,lb\n`);
   await runHere('import a.csv -o a.json');
   const { status, out } = await runHere('edit a.json --apply load-balancers:yes');
   expect([status, out.includes('priority')]).toEqual([0, false]);
@@ -270,7 +281,7 @@ it.each([
   ['k3s', false],
   ['kubespray', true],
 ] as const)('with %s, asks where etcd runs: %s', async (installer, asks) => {
-  writeFileSync('a.csv', masterList(3));
+  writeFileSync('a.csv', mastersCsv(3));
   const { out } = await runHere(
     `edit ${installer}.json --start a.csv --set cluster.installer=${installer}`,
   );
@@ -279,7 +290,7 @@ it.each([
   const empty = emptyTopology('new');
   const pasted = withListedHosts(
     { ...empty, cluster: { ...empty.cluster, installer } },
-    (await designOfList(masterList(3), {}))!,
+    (await designOfList(mastersCsv(3), {}))!,
   );
   expect(isUnknown(pasted, 'etcd-placement')).toBe(asks);
 });
@@ -289,22 +300,22 @@ it.each([
   '| Name | Networks |\n| cp-1 | private=10.0.0.1 |\n| cp-2 | private=10.0.0.2 |\n',
   'Masters:\n  * cp-1 (10.0.0.1)\n  * cp-2 (10.0.0.2)\nkube-vip: 10.0.0.9\n',
 ])('reads the hosts of %j as those of a CSV file', async (text) => {
-  const plain = await designFromList('name,ip\ncp-1,10.0.0.1\ncp-2,10.0.0.2\n');
-  expect((await designFromList(text)).hosts).toEqual(plain.hosts);
+  const plain = await designFromHostList('name,ip\ncp-1,10.0.0.1\ncp-2,10.0.0.2\n');
+  expect((await designFromHostList(text)).hosts).toEqual(plain.hosts);
 });
 
 it.each(['VM', 'Name'])('reads “Host” beside “%s” as the hypervisor', async (head) => {
   for (const last of ['esx1', 'esx3']) {
     const rows = `cp01,on,esx1\ncp02,on,esx2\ncp03,on,${last}\n`;
-    expect(await designFromList(`${head},Powerstate,Host\n${rows}`)).toEqual(
-      await designFromList(`Name,Powerstate,Hypervisor\n${rows}`),
+    expect(await designFromHostList(`${head},Powerstate,Host\n${rows}`)).toEqual(
+      await designFromHostList(`Name,Powerstate,Hypervisor\n${rows}`),
     );
   }
 });
 
 it('takes no DNS name of a host for its hypervisor', async () => {
-  const design = await designFromList(
-    listWith('Host', ['s0.corp.test', 's1.corp.test', 's2.corp.test']),
+  const design = await designFromHostList(
+    hostCsvWithColumn('Host', ['s0.corp.test', 's1.corp.test', 's2.corp.test']),
   );
   expect(design.failureDomains).toEqual([]);
 });
@@ -315,35 +326,37 @@ it.each([
   ['新磁盘', '已迁到esx1', 'in-esx1'],
 ])('asks about the location in a remark beside “%s”: %s', async (usual, remark, key) => {
   const cells = [usual, usual && `${usual} 2`, remark].map((each, at) => `esx${at + 1},${each}`);
-  const text = listWith('ESXi,Notes', cells);
-  expect(colourOf(await designFromList(text))).toBe('amber');
-  expect(colourOf(await designFromList(text, 'in-service:host-3:yes'))).toBe('green');
-  expect(colourOf(await designFromList(text, `in-service:host-3:${key}`))).toBe('red');
+  const text = hostCsvWithColumn('ESXi,Notes', cells);
+  expect(verdictColourOf(await designFromHostList(text))).toBe('amber');
+  expect(verdictColourOf(await designFromHostList(text, 'in-service:host-3:yes'))).toBe('green');
+  expect(verdictColourOf(await designFromHostList(text, `in-service:host-3:${key}`))).toBe('red');
 });
 
 it('asks about the host in a remark, although every master has a remark', async () => {
-  const text = listWith('Notes', ['new disk', 'old disk', 'same box as s1']);
-  expect(colourOf(await designFromList(text, 'in-service:host-3:same-hypervisor'))).toBe('red');
+  const text = hostCsvWithColumn('Notes', ['new disk', 'old disk', 'same box as s1']);
+  expect(verdictColourOf(await designFromHostList(text, 'in-service:host-3:same-hypervisor'))).toBe(
+    'red',
+  );
 });
 
 it('has an answer for a single load balancer, and keeps the numbers of the others', async () => {
-  const answered = (key: string) => designFromList(masterList(3), `load-balancers:${key}`);
+  const answered = (key: string) => designFromHostList(mastersCsv(3), `load-balancers:${key}`);
   const single = await answered('one');
-  expect([colourOf(single), isUnknown(single, 'load-balancers')]).toEqual(['red', false]);
+  expect([verdictColourOf(single), isUnknown(single, 'load-balancers')]).toEqual(['red', false]);
   expect([indexTopology(single).loadBalancers.length, single.endpoints]).toEqual([1, []]);
   expect(await answered('1')).toEqual(await answered('yes'));
   expect(await answered('2')).toEqual(await answered('no'));
 });
 
 it('takes no local disk for shared storage', async () => {
-  const text = listWith('Datastore', [
+  const text = hostCsvWithColumn('Datastore', [
     'nas.local',
     'nas.local',
     'local',
     'local-lvm',
     'local-esx01',
   ]);
-  const { hosts } = await designFromList(text, 'column:Datastore:storage');
+  const { hosts } = await designFromHostList(text, 'column:Datastore:storage');
   expect(hosts.flatMap(({ storage }) => storage ?? [])).toEqual([
     'nas.local',
     'nas.local',
@@ -352,22 +365,24 @@ it('takes no local disk for shared storage', async () => {
 });
 
 it('asks about an unknown column with merged cells, and then reads it like a known one', async () => {
-  const [open, known] = ['Standort', 'Zone'].map((head) => listWith(head, ['RZ1', '', 'RZ2']));
-  expect(colourOf(await designFromList(open!))).toBe('amber');
+  const [open, known] = ['Standort', 'Zone'].map((head) =>
+    hostCsvWithColumn(head, ['RZ1', '', 'RZ2']),
+  );
+  expect(verdictColourOf(await designFromHostList(open!))).toBe('amber');
   for (const id of ['merged-cells:yes', 'merged-cells:no'])
-    expect(hostsAsLines(await designFromList(open!, 'column:Standort:zone', id))).toEqual(
-      hostsAsLines(await designFromList(known!, id)),
+    expect(hostsAsLines(await designFromHostList(open!, 'column:Standort:zone', id))).toEqual(
+      hostsAsLines(await designFromHostList(known!, id)),
     );
 });
 
 it('reads aligned columns with empty cells as it reads a CSV file', async () => {
   const text = 'NAME,SPOT,IP,NAT,ZONE\ncp-1,,10.0.0.1,,a\nworker-1,true,10.0.0.2,,b\n';
   const aligned = text.replace(/([\w.-]{0,9}),/g, (_, cell: string) => cell.padEnd(11));
-  expect(await designFromList(aligned)).toEqual(await designFromList(text));
+  expect(await designFromHostList(aligned)).toEqual(await designFromHostList(text));
 });
 
 it('lists the open questions first, and takes an ID with its printed quotes', async () => {
-  writeFileSync('a.csv', masterList(3));
+  writeFileSync('a.csv', mastersCsv(3));
   await runHere('edit open.json --start a.csv');
   const [first = ''] = (await runHere('edit open.json --list offers')).out.split('\n');
   expect(first).toContain('?');

@@ -52,7 +52,7 @@ export async function readSource(
     // wrong one.
     if (count > 1 && (await isFolder(path)))
       refuse(texts.several, { file: path, titles: candidates.map(({ title }) => title) });
-    // A readable file has at least one candidate.
+    // The `!` is safe, because a readable file has at least one candidate.
     const first = candidates[0]!;
     const { result } = (await adapt?.(first, config)) ?? first;
     if (!result.ok)
@@ -62,7 +62,7 @@ export async function readSource(
     notes.unshift(...leftOutLines(design.topology.checks.leftOut).map(({ whole }) => tell(whole)));
     notes.push(...design.notes.map(tell));
     if (count > 1) notes.push(say(texts.first, { file: path, count }));
-    notes.push(...guessLines(design, voice));
+    notes.push(...guessedElementNotes(design, voice));
     return withKeptNotes(design, language);
   };
   const design = await readDesign(path, { ...environment, log }, language, takeFirstDesign);
@@ -70,7 +70,7 @@ export async function readSource(
   return { ...design, notes, isList };
 }
 
-function guessLines({ elements }: ImportedDesign, { say }: Voice): string[] {
+function guessedElementNotes({ elements }: ImportedDesign, { say }: Voice): string[] {
   const guessed = elements
     .filter(({ confidence }) => confidence !== 'sure')
     .map(({ name, readAs }) => `${name} (${readAs})`);

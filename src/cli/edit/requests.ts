@@ -22,7 +22,7 @@ const texts = localizedTexts({
   location: '“{name}” is a host. Name a location.',
 });
 
-/** The edits that `do` takes, by name. */
+/** The edits that `quorate edit --do` takes, by name. */
 export function knownRequests(): ReadonlyMap<string, EditRequest> {
   return new Map(Object.entries({ ...editRequests, ...waiverRequests }));
 }
@@ -46,7 +46,7 @@ export function requestUsage(name: string, { needs, may }: EditRequest): string 
 }
 
 /** Reads the fields of `on=m1 text=On loan`. A value ends where the next field begins. */
-function readFields(words: readonly string[]): ReadonlyMap<string, string> {
+function parseKeyValueFields(words: readonly string[]): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   let open: string | undefined;
   for (const word of words) {
@@ -68,11 +68,11 @@ export function runRequest(editor: RequestEditor, line: string): void {
   const request =
     knownRequests().get(name) ??
     refuseCommand(texts.unknown, { known: [...knownRequests().keys()] });
-  const [given, fields] = [readFields(words), { ...request.needs, ...request.may }];
+  const [given, fields] = [parseKeyValueFields(words), { ...request.needs, ...request.may }];
   const usage = ownWords(requestUsage(name, request));
   const values = [...given].map(([key, text]) => {
     if (!Object.hasOwn(fields, key)) refuseCommand(texts.key, { key, usage });
-    const value = fieldValue(editor.index, fields[key]!, text);
+    const value = parseFieldValue(editor.index, fields[key]!, text);
     return [key, value ?? refuseCommand(texts.value, { key, usage })];
   });
   const missing = Object.keys(request.needs).find((key) => !given.has(key));
@@ -81,7 +81,7 @@ export function runRequest(editor: RequestEditor, line: string): void {
 }
 
 /** Parses `text` as the field's type, resolving names to ids. Undefined if it is not valid. */
-function fieldValue(index: TopologyIndex, field: RequestField, text: string): unknown {
+function parseFieldValue(index: TopologyIndex, field: RequestField, text: string): unknown {
   if (text === '') return undefined;
   const items = text
     .split(',')

@@ -70,19 +70,19 @@ export function settingOf(
 ): Command {
   const dot = path.lastIndexOf('.');
   const [name, key] = [path.slice(0, Math.max(0, dot)), path.slice(dot + 1)];
-  const valueFor = (owner: PropertyOwner): unknown => {
+  const parsedValueFor = (owner: PropertyOwner): unknown => {
     const shape = shapeOfProperty(owner, key);
     const isLink = owner === 'forwards' || owner === 'stores-in';
     return mapTexts(parseValue(owner, key, given), key, shape, {
       change: (field, text) =>
-        fieldsWithPlaceIds.has(field) && !isLink ? placeId(index, text) : text,
+        fieldsWithPlaceIds.has(field) && !isLink ? locationOrHostId(index, text) : text,
       stray: (field) =>
         refuse(texts.field, { path, field, shape: ownWords(shapeText(shape ?? {})) }),
     });
   };
   const part = settableParts.find((each) => each === name);
   if (part !== undefined && propertyOf(part, key) !== undefined) {
-    return { type: 'update-settings', part, patch: { [key]: valueFor(part) } };
+    return { type: 'update-settings', part, patch: { [key]: parsedValueFor(part) } };
   }
   const owners = propertyOwners(index, name);
   const devices = [...devicesIn(index.topology).values()].filter((each) => each.name === name);
@@ -122,14 +122,14 @@ export function settingOf(
   if (cluster && key === 'placement' && given !== cluster.placement) {
     if (given === 'stacked' || given === 'external') return planPlacement(index, cluster, given);
   }
-  return { type: 'update-element', collection, id, patch: { [key]: valueFor(owner) } };
+  return { type: 'update-element', collection, id, patch: { [key]: parsedValueFor(owner) } };
 }
 
 /**
  * The id of a location or host. A name wins over an id, because ids such as `zone-1` look like
  * names.
  */
-function placeId(index: TopologyIndex, name: string): string {
+function locationOrHostId(index: TopologyIndex, name: string): string {
   const { failureDomains, hosts } = index.topology;
   const [only, another] = [...failureDomains, ...hosts].filter((each) => each.name === name);
   return only !== undefined && another === undefined ? only.id : resolvePlace(index, name);
@@ -165,13 +165,13 @@ function parseValue(owner: PropertyOwner, key: string, given: unknown): unknown 
     return JSON.parse(given) as unknown;
   } catch {
     if (propertyOf(owner, key)?.control === 'options' && /^\s*[\w-]/.test(given))
-      return flagsIn(given);
+      return parseFlags(given);
     return type === 'list' ? given.split(',').map((item) => item.trim()) : given;
   }
 }
 
 /** Parses flags such as `--a=1,2 --b` into names and values. A comma can be part of a value. */
-function flagsIn(text: string): ProgramOption[] {
+function parseFlags(text: string): ProgramOption[] {
   return text
     .trim()
     .split(/,? (?=--)|,(?=--)/)

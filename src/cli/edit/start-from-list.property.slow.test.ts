@@ -19,7 +19,7 @@ import { voiceIn } from './voice.ts';
 const folder = await mkdtemp(join(tmpdir(), 'quorate-list-'));
 afterAll(() => rm(folder, { recursive: true }));
 
-async function designFromList(text: string): Promise<Topology> {
+async function designFromHostList(text: string): Promise<Topology> {
   const from = join(folder, 'hosts.csv');
   await writeFile(from, text);
   const environment = {} as CliEnvironment;
@@ -53,7 +53,7 @@ it('gives the same hosts on the empty page, over a design and with --start', () 
   fc.assert(
     fc.asyncProperty(list, design, async (text, before) => {
       const listed = await listedDesign(text);
-      const expected = await designFromList(text);
+      const expected = await designFromHostList(text);
       for (const on of [blankTopology(), before]) {
         const topology = withListedHosts(on, listed);
         expect(documentProblem(topology)).toBeUndefined();

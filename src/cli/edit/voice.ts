@@ -50,13 +50,13 @@ export interface Voice {
 
 export function voiceIn(language: Language, reader: Voice['reader'] = 'person'): Voice {
   const say = (text: Localized, data: MessageData = {}): string =>
-    plainText(renderMessage({ text, data: shortData(data) }, language));
+    plainText(renderMessage({ text, data: truncateMessageData(data) }, language));
   return {
     language,
     reader,
     say,
     tell: ({ text, data }) => say(text, data),
-    lines: (report) => printTerminal(report, language, shortValue).trimEnd().split('\n'),
+    lines: (report) => printTerminal(report, language, truncateMessageValue).trimEnd().split('\n'),
     refuse(text, data) {
       throw new CliError(shortMessage({ text, data: data ?? {} }));
     },
@@ -65,16 +65,18 @@ export function voiceIn(language: Language, reader: Voice['reader'] = 'person'):
 
 /** Flattens a message to one line and shortens its values, as {@link Voice} does. */
 export function shortMessage({ text, data = {} }: Message): Message {
-  return plainMessage({ text, data: shortData(data) });
+  return plainMessage({ text, data: truncateMessageData(data) });
 }
 
-function shortData(data: MessageData): MessageData {
-  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, shortValue(value)]));
+function truncateMessageData(data: MessageData): MessageData {
+  return Object.fromEntries(
+    Object.entries(data).map(([key, value]) => [key, truncateMessageValue(value)]),
+  );
 }
 
-function shortValue(value: MessageValue): MessageValue {
+function truncateMessageValue(value: MessageValue): MessageValue {
   if (typeof value === 'string') return value.length > longestName ? shortLine(value) : value;
   if (typeof value === 'number' || 'en' in value) return value;
-  if ('text' in value) return { text: value.text, data: shortData(value.data ?? {}) };
-  return value.map(shortValue);
+  if ('text' in value) return { text: value.text, data: truncateMessageData(value.data ?? {}) };
+  return value.map(truncateMessageValue);
 }

@@ -80,7 +80,7 @@ it('takes the default only of a variable that the named files do not set', () =>
   );
 });
 
-async function importedPair(named: string) {
+async function importBalancerPair(named: string) {
   for (const at of [1, 2]) {
     mkdirSync(`all/lb${at}`, { recursive: true });
     writeFileSync(`all/lb${at}/.env`, `${plain}PRIO=1${at}0\n`);
@@ -99,7 +99,7 @@ async function importedPair(named: string) {
 }
 
 it('gives each host the values of its own file', async () => {
-  const { out, err, balancers } = await importedPair('all/lb2/.env ./all/lb1/.env');
+  const { out, err, balancers } = await importBalancerPair('all/lb2/.env ./all/lb1/.env');
   expect(balancers).toMatchObject([
     { name: 'lb1', priority: 110 },
     { name: 'lb2', priority: 120 },
@@ -110,7 +110,7 @@ it('gives each host the values of its own file', async () => {
 });
 
 it('does not give a host the values of another one, and names the unused file', async () => {
-  const { out, err, balancers } = await importedPair('all/lb1/.env');
+  const { out, err, balancers } = await importBalancerPair('all/lb1/.env');
   expect(balancers).toHaveLength(2);
   expect(out).toMatch(/^Incomplete.*\n.*lb2\/haproxy.cfg.*M1, M2.*\n.*lb2\/keepalived.conf/);
   expect(err).toContain('Not used: all/lb2/.env.');
@@ -119,6 +119,8 @@ it('does not give a host the values of another one, and names the unused file', 
 it('names unused files although a named one has filled every variable', async () => {
   mkdirSync('all', { recursive: true });
   writeFileSync('all/.env', `${plain}PRIO=100\n`);
-  expect((await importedPair('all/.env')).err).toContain('Not used: all/lb1/.env, all/lb2/.env.');
+  expect((await importBalancerPair('all/.env')).err).toContain(
+    'Not used: all/lb1/.env, all/lb2/.env.',
+  );
   expect((await runHere('diff d.json all')).out).toContain('No host was compared.');
 });

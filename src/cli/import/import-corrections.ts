@@ -21,7 +21,7 @@ export function correctionsOf(options: OptionValues): readonly Correction[] {
   const add = (node: string, said: Omit<Correction, 'node'>): void => {
     corrections.set(node, { ...corrections.get(node), ...said, node });
   };
-  for (const [node, value] of pairsOf(options, 'as')) {
+  for (const [node, value] of keyValueOption(options, 'as')) {
     const [counted, times] = /[*x×]\s*(\d+)$/.exec(value) ?? [];
     const reading = counted === undefined ? value : value.slice(0, -counted.length).trimEnd();
     const count = times === undefined ? undefined : Number(times);
@@ -30,8 +30,8 @@ export function correctionsOf(options: OptionValues): readonly Correction[] {
     }
     add(node, { as: reading, ...(count === undefined ? {} : { count }) });
   }
-  for (const [node, host] of pairsOf(options, 'host')) add(node, { host });
-  for (const [node, zone] of pairsOf(options, 'zone')) add(node, { zone });
+  for (const [node, host] of keyValueOption(options, 'host')) add(node, { host });
+  for (const [node, zone] of keyValueOption(options, 'zone')) add(node, { zone });
   return [...corrections.values()];
 }
 
@@ -55,7 +55,7 @@ export function refuseUnknownNodes(
   }
 }
 
-function pairsOf(options: OptionValues, name: string): (readonly [string, string])[] {
+function keyValueOption(options: OptionValues, name: string): (readonly [string, string])[] {
   const values = options[name];
   if (!Array.isArray(values)) return [];
   return values.map((value) => {

@@ -88,7 +88,7 @@ export async function readConfigFiles(
       { environment, language },
       message(texts.unnamed, { files: hasNotes ? unnamed : shortFileList(unnamed) }),
     );
-  const unknown = (kind === undefined ? unknownAmong(hasNotes ? [] : filled) : others)
+  const unknown = (kind === undefined ? unrecognisedFiles(hasNotes ? [] : filled) : others)
     .map(({ file }) => file)
     .filter((file) => !large.includes(file) && !empty.includes(file));
   for (const [reason, files] of [
@@ -122,7 +122,7 @@ async function unusedEnvFiles(
  * The files to report as unrecognised. None if there is a playbook, which can use any file. Files
  * from `collect.sh` are exempt, because it copies only those that programs read.
  */
-function unknownAmong(all: readonly GivenConfig[]): readonly GivenConfig[] {
+function unrecognisedFiles(all: readonly GivenConfig[]): readonly GivenConfig[] {
   if (all.some(looksLikePlaybook)) return [];
   return withCollectedHosts(all).filter(
     (each) => each.host === undefined && !each.isEnv && !isConfig(each),
