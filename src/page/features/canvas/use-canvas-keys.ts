@@ -94,7 +94,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
         goTo(stops.at(-1)?.id, true);
         return true;
       case ' ':
-        // Selects when released, because the user may be about to pan.
+        // Space selects only on key up, because the user may be holding it to pan.
         space.current = event.repeat ? space.current : id;
         return true;
       case 'Enter':
@@ -120,7 +120,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
       const enters = id === undefined && isTreeFocused(event.target) && event.key in directions;
       if (enters) goTo(nodes[0]?.id, true);
       else if (id === undefined || event.altKey || !handleKey(event, id)) return;
-      // Otherwise, React Flow would also react to these keys.
+      // Stops the event, so that React Flow does not also react to these keys.
       event.preventDefault();
       event.stopPropagation();
     },

@@ -12,7 +12,8 @@ export function useCompareKeys(): (event: KeyboardEvent) => void {
       const id = shapeUnder(event.target);
       if (id === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
       if (event.key !== 'Enter' && event.key !== ' ' && event.key !== 'Escape') return;
-      // React Flow would deselect on Escape, before the page can decide what Escape closes.
+      // Stops the event. React Flow would deselect on Escape, before the page can decide what
+      // Escape closes.
       event.preventDefault();
       event.stopPropagation();
       if (event.key === 'Escape') escape();

@@ -1,7 +1,9 @@
 import { useEffect } from 'react';
 import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 
-/** Slightly longer than `--duration-glide`, in milliseconds. */
+/**
+ * Milliseconds until the layout animation counts as over. Slightly longer than `--duration-glide`.
+ */
 const glide = 300;
 
 /** Whether shapes are moving to new positions. Resets itself after the animation. */

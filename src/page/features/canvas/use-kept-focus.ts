@@ -31,7 +31,7 @@ export function useCanvasFocus({ nodes }: Scene): void {
     if (left.has(focused)) {
       const had = new Set(was.map(({ id }) => id));
       const made = nodes.find(({ id }) => selection.has(id) && !had.has(id));
-      // The new shape has an element only after the next frame.
+      // Waits one frame, until the new shape is in the DOM.
       if (made !== undefined) requestAnimationFrame(() => focusShape(made.id));
       return;
     }

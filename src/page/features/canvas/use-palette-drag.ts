@@ -58,7 +58,7 @@ export function usePaletteDrag(
       if (layout.shapes.size === 0) void flow.zoomTo(layout.isColumn === true ? 1 : fitZoom);
     };
 
-    const follow = (item: PaletteChoice, { clientX: x, clientY: y }: PointerEvent): void => {
+    const followPointer = (item: PaletteChoice, { clientX: x, clientY: y }: PointerEvent): void => {
       const { current: canvas } = frame;
       ui.setState({ pointer: { x, y } });
       if (canvas?.contains(document.elementFromPoint(x, y)) !== true) {
@@ -112,7 +112,7 @@ export function usePaletteDrag(
       isLifted = true;
       // Also plans on release if there is no plan yet. The drag may have begun before the canvas
       // loaded.
-      if (event.type === 'pointermove' || plan === undefined) follow(item, event);
+      if (event.type === 'pointermove' || plan === undefined) followPointer(item, event);
       if (event.type === 'pointermove') return;
       if (plan !== undefined) drop(item, plan);
       end();

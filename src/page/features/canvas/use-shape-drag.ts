@@ -129,7 +129,7 @@ export function useShapeDrag(
   const onDrag = useCallback<OnNodeDrag<CanvasNode>>(
     (event, node, nodes) => {
       if (escape.current?.signal.aborted === true) return;
-      const pointer = pointOf(event);
+      const pointer = pointerPositionOf(event);
       const at = toCanvas(pointer);
       const parentOrigin = ({ parentId }: CanvasNode): Position =>
         layout.shapes.get(parentId ?? '')?.rect ?? { x: 0, y: 0 };
@@ -182,7 +182,12 @@ export function useShapeDrag(
   return { dragged, parted, onDragStart, onDrag, onDrop };
 }
 
-function pointOf(event: unknown): { clientX: number; clientY: number; x: number; y: number } {
+function pointerPositionOf(event: unknown): {
+  clientX: number;
+  clientY: number;
+  x: number;
+  y: number;
+} {
   const at = firstTouch(event as MouseEvent | TouchEvent);
   return { clientX: at.clientX, clientY: at.clientY, x: at.clientX, y: at.clientY };
 }

@@ -42,8 +42,8 @@ export function useSimulate({ index, layout }: Scene): Simulating {
       const id = shapeUnder(event.target);
       if (id === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
       if (!['Enter', ' ', 'x', 'X', 'Escape'].includes(event.key)) return;
-      // React Flow would pan on Space, select on Enter, and deselect on Escape before the page can
-      // decide what Escape closes.
+      // Stops the event. React Flow would pan on Space, select on Enter, and deselect on Escape
+      // before the page can decide what Escape closes.
       event.preventDefault();
       event.stopPropagation();
       if (event.key === 'Escape') escape();

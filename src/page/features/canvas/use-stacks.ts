@@ -12,7 +12,10 @@ export function listStack(session: SessionStore, hosts: readonly string[]): void
   session.getState().set({ panel: 'hosts', listedHosts: new Set(hosts) });
 }
 
-/** A host in a stack has no name on the canvas, so it is renamed in Hosts. */
+/**
+ * Redirects the renaming of a host to the Hosts panel if it is drawn in a stack, which shows no
+ * names.
+ */
 export function useRenamingInStack({ index, layout }: Scene): void {
   const { session } = useWorkspace();
   const renaming = useSession((state) => state.renaming);

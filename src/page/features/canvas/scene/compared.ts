@@ -62,7 +62,7 @@ export function compareScene(from: Topology, to: Topology, traces = false): Comp
       const from = ids.has(id) ? formerCopyId(id) : place?.from;
       return from != null && layout.shapes.has(from) ? [{ id, from }] : [];
     }),
-    formerly: formerValues(diff),
+    formerly: formerAddressesOrNames(diff),
   };
 }
 
@@ -110,7 +110,7 @@ function withFormerCopies(union: Topology, before: Topology, ids: ReadonlySet<st
   };
 }
 
-function formerValues({ elements }: TopologyDiff): ReadonlyMap<string, string> {
+function formerAddressesOrNames({ elements }: TopologyDiff): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   for (const { id, collection, before, after } of elements) {
     if (before === null || after === null) continue;

@@ -20,11 +20,11 @@ export function describeLinks(index: TopologyIndex, id: string, t: Texts): strin
   };
   return (Object.keys(ends) as (keyof typeof ends)[]).flatMap((how) => {
     const ids: readonly string[] = ends[how];
-    return ids.length === 0 ? [] : [t(`aria.${how}`, { names: namesOf(index, ids, t) })];
+    return ids.length === 0 ? [] : [t(`aria.${how}`, { names: truncatedNameList(index, ids, t) })];
   });
 }
 
-function namesOf(index: TopologyIndex, ids: readonly string[], t: Texts): string {
+function truncatedNameList(index: TopologyIndex, ids: readonly string[], t: Texts): string {
   const names = ids.slice(0, mostNames).map((id) => {
     const element = index.elements.get(id);
     return element !== undefined && 'name' in element ? String(element.name) : id;

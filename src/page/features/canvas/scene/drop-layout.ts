@@ -72,7 +72,7 @@ export function keepsColumns(shown: Layout, next: Layout): boolean {
   });
 }
 
-const framesOf = ({ shapes }: Layout): Shape[] =>
+const domainShapesOf = ({ shapes }: Layout): Shape[] =>
   [...shapes.values()].filter(({ kind }) => kind === 'failure-domain');
 
 /**
@@ -91,8 +91,8 @@ function alignmentOffset(shown: Layout, next: Layout, left: number): Position {
   const centreX = ({ bounds }: Layout): number => bounds.x + bounds.width / 2;
   // The smallest x offset that keeps the row labels from sliding under the palette.
   const least = Math.min(left, marginOf(shown.bounds)) - marginOf(next.bounds);
-  const [[was], frames] = [framesOf(shown), framesOf(next)];
-  const is = frames.length === framesOf(shown).length ? frames[0] : undefined;
+  const [[was], frames] = [domainShapesOf(shown), domainShapesOf(next)];
+  const is = frames.length === domainShapesOf(shown).length ? frames[0] : undefined;
   return {
     x:
       was && is

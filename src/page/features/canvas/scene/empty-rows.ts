@@ -24,7 +24,7 @@ export function layoutWithEmptyRows(
   // Placeholder hosts reserve the room. Their ids contain spaces, so they cannot clash with real
   // ids.
   const cards = kinds.flatMap((kind) =>
-    slotLocations(index, usualCounts[kind]).map((failureDomain, at) => ({
+    placeholderDomains(index, usualCounts[kind]).map((failureDomain, at) => ({
       kind,
       host: `slot ${kind} ${at}`,
       failureDomain,
@@ -80,7 +80,7 @@ function emptyLayers(index: TopologyIndex): readonly EmptyRow['kind'][] {
  * The failure domain of each of `count` placeholders, chosen as for new hosts. All are undefined if
  * an automatically placed host is outside every domain.
  */
-function slotLocations(index: TopologyIndex, count: number): readonly (string | undefined)[] {
+function placeholderDomains(index: TopologyIndex, count: number): readonly (string | undefined)[] {
   const { topology } = index;
   const isOutside = topology.hosts.some(
     ({ id, failureDomain }) => failureDomain === undefined && !Object.hasOwn(topology.layout, id),

@@ -25,7 +25,10 @@ export interface Line extends Omit<Connection, 'kind'> {
   readonly quiet?: boolean;
 }
 
-/** All lines of a design, and the lanes of those that run from row to row. */
+/**
+ * All lines of a design. `lanes` routes the lines between rows, and `detours` those that avoid a
+ * card.
+ */
 export interface DrawnLines {
   readonly lines: readonly Line[];
   readonly lanes: ReadonlyMap<string, LinkLane>;
@@ -40,7 +43,7 @@ export type LinkEnd = { host: string | undefined; first: boolean; last: boolean 
  */
 const mostDetours = 40;
 
-/** Cached, because the selection changes more often than the design. */
+/** The lines of each layout, cached because the selection changes more often than the design. */
 const known = new WeakMap<Layout, { readonly index: TopologyIndex; readonly drawn: DrawnLines }>();
 
 export function drawnLines(index: TopologyIndex, layout: Layout): DrawnLines {
@@ -57,7 +60,7 @@ export function drawnLines(index: TopologyIndex, layout: Layout): DrawnLines {
 }
 
 function connectionLines(index: TopologyIndex): Line[] {
-  const balancers = joinedBalancers(index);
+  const balancers = fullMeshBalancerIds(index);
   return connectionsOf(index).map((connection) => {
     const { kind, from, to } = connection;
     const host = index.components.get(from)?.host;
@@ -88,7 +91,7 @@ function peerLines(index: TopologyIndex, { shapes }: Layout): Line[] {
       kind: 'member' as const,
       peers: members.map(({ component }) => component),
     })),
-    { id: 'balancers', kind: 'peer' as const, peers: joinedBalancers(index) },
+    { id: 'balancers', kind: 'peer' as const, peers: fullMeshBalancerIds(index) },
   ];
   return groups.flatMap(({ id, kind, peers }) => {
     const ordered = peers
@@ -112,7 +115,7 @@ function automaticRectOf(shapes: Layout['shapes'], { parent = '', rect }: Shape)
   return card?.slot === undefined ? rect : card.slot;
 }
 
-function joinedBalancers(index: TopologyIndex): readonly string[] {
+function fullMeshBalancerIds(index: TopologyIndex): readonly string[] {
   const hosts = new Set(index.controlPlanes.map(({ host }) => host));
   const balancers = index.loadBalancers.filter(({ host }) => hosts.has(host));
   if (balancers.length < 2) return [];

@@ -15,7 +15,7 @@ export type LinkData = {
   kind: LinkKind;
   /** The link or membership that is selected with this line. */
   element: string;
-  /** Undefined if the link needs its own curve. */
+  /** The route of the link between two rows. Undefined if the link needs its own curve. */
   lane: LinkLane | undefined;
   detour: Detour | undefined;
   standby: boolean;
@@ -72,7 +72,7 @@ export function projectLinks(input: LinkInput): CanvasLink[] {
           input.selection.has(end) ||
           input.selection.has(input.layout.shapes.get(end)?.parent ?? ''),
       );
-    const played = input.played?.link({ ...line, id: element, process: processOf(line.kind) });
+    const played = input.played?.link({ ...line, id: element, process: vipProcessOf(line.kind) });
     const mark = input.marks.get(line.id) ?? input.marks.get(element);
     if (line.quiet === true && !active && mark === undefined && played === undefined) return [];
     return [
@@ -109,6 +109,6 @@ export function projectLinks(input: LinkInput): CanvasLink[] {
 }
 
 /** The process on the member that holds the address of an endpoint. */
-function processOf(kind: LinkKind): 'keepalived' | 'kube-vip' | undefined {
+function vipProcessOf(kind: LinkKind): 'keepalived' | 'kube-vip' | undefined {
   return kind === 'vrrp' ? 'keepalived' : kind === 'kube-vip' ? 'kube-vip' : undefined;
 }

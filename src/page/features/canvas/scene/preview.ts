@@ -7,7 +7,7 @@ import {
   type TopologyElement,
 } from '../../../../design/model/topology.ts';
 
-/** `former`: the place that a moved host had before. */
+/** How an element differs between two versions. `former` marks where a moved host was before. */
 export type Mark = 'added' | 'changed' | 'removed' | 'moved' | 'former';
 
 export interface Preview {

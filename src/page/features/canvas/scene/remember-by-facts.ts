@@ -4,8 +4,8 @@ const mostKept = 50_000;
 export type Remembered<T> = (id: string, facts: readonly unknown[], compute: () => T) => T;
 
 /**
- * Caches a result per id until one of the facts that it depends on changes. After an edit, most of
- * a drawing is unchanged, and comparing facts is much faster than computing it again.
+ * Caches a result per id until one of its dependencies (`facts`) changes. After an edit, most of a
+ * drawing is unchanged, and comparing is much faster than computing it again.
  */
 export function rememberByFacts<T>(): Remembered<T> {
   const known = new Map<string, { readonly facts: readonly unknown[]; readonly result: T }>();

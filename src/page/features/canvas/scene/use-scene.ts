@@ -41,7 +41,10 @@ import { texts } from '../texts.ts';
 import { comparisonIn, previewIn, shownSimulationIn } from '../../../store/mode.ts';
 
 export interface Scene {
-  /** The design with cards for its devices. Never a preview, which is not interactive. */
+  /**
+   * The design, with its load balancer devices added as hosts. Never a preview, which is not
+   * interactive.
+   */
   readonly index: TopologyIndex;
   readonly layout: Layout;
   /** The box around all shapes on the screen, also those of a preview. */

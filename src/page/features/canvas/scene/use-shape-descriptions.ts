@@ -21,7 +21,7 @@ interface Told {
   readonly compared: ReadonlyMap<string, Mark> | undefined;
 }
 
-/** Describes shapes on request, each once. */
+/** Returns a memoised function that gives the accessible name of a shape. */
 export function useShapeDescriptions(
   t: Texts,
   { index, layout, preview, found, played, compared }: Told,

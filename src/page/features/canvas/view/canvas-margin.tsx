@@ -15,11 +15,11 @@ import styles from './canvas-margin.module.css';
 import { textSize, zoomStepOf } from './text-steps.ts';
 import type { RowColour } from '../../../../picture/drawn/table.ts';
 
-/** In em. The words about the clients wrap at this width, which leaves room for their arrow. */
+/** The width in em at which the “clients” row label wraps, to leave room for its arrow. */
 const clientsWidth = 6.5;
 
 /** The size of the second line of a label, in canvas units. */
-function useSmallSize(): number {
+function useSmallFontSize(): number {
   return useStore(({ transform }) => textSize(12, zoomStepOf(transform[2])));
 }
 
@@ -27,8 +27,8 @@ function useSmallSize(): number {
  * The arrow from the clients label to the endpoint. It starts after the text, which grows as the
  * view zooms out.
  */
-function Arrow({ to }: { to: number }): ReactElement {
-  const from = Math.min(to - 14, Math.max(100, clientsWidth * useSmallSize() + 4));
+function ClientsArrow({ to }: { to: number }): ReactElement {
+  const from = Math.min(to - 14, Math.max(100, clientsWidth * useSmallFontSize() + 4));
   const end = to - 2;
   return (
     <svg className={styles['arrow']} width={to} height={8}>
@@ -46,7 +46,7 @@ const [counterHeight, lineHeight] = [2.3, 1.05];
  * the next label.
  */
 function LayerDetail({ text, room }: { text: string; room: number }): ReactElement | null {
-  const fits = (counterHeight + lineHeight * linesOfDetail(text)) * useSmallSize() <= room;
+  const fits = (counterHeight + lineHeight * linesOfDetail(text)) * useSmallFontSize() <= room;
   return fits ? <span className={styles['detail']}>{text}</span> : null;
 }
 
@@ -58,7 +58,7 @@ interface LayerNameProps {
 
 /** The name of a layer, and how many of it the API needs. */
 export function LayerName({ title, needs, lacks }: LayerNameProps): ReactElement {
-  const size = useSmallSize();
+  const size = useSmallFontSize();
   // If “needs 1 of 2 · 1 up” does not fit, only “1 up” is shown. The extra `size` allows for fonts
   // with a wide dot.
   const fits = widthOf(needs, { size, bold: lacks !== undefined }) + size <= labelWidth + 6;
@@ -119,7 +119,7 @@ export const CanvasMargin = memo(function CanvasMargin({
                 room={(labels[at + 1]?.rect.y ?? Infinity) - rect.y - rect.height / 2}
               />
             )}
-            {arrow !== undefined && <Arrow to={arrow - rect.x} />}
+            {arrow !== undefined && <ClientsArrow to={arrow - rect.x} />}
           </button>
         ) : null,
       )}

@@ -42,14 +42,14 @@ export function CardInHand({ card }: { card: HeldCard | 'note' }): ReactElement 
           <StickyNote size={17} />
         </div>
       ) : (
-        <Card card={card} />
+        <DraggedCardBody card={card} />
       )}
     </div>,
     document.body,
   );
 }
 
-function Card({ card: { kind, name, parts } }: { card: HeldCard }): ReactElement {
+function DraggedCardBody({ card: { kind, name, parts } }: { card: HeldCard }): ReactElement {
   const { pick } = useText();
   const family = kindFamilyOf(kind);
   const head = <IconAndName kind={kind} name={name} />;

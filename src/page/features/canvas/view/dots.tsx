@@ -4,7 +4,7 @@ import styles from './dots.module.css';
 
 /** Canvas units between dots. */
 export const dotGap = 24;
-/** For the first rendering, before the view is known. */
+/** The dot spacing for the first render, before the zoom is known. */
 const atFirst = { '--step': `${dotGap}px` } as CSSProperties;
 /** Minimum distance in pixels. Closer dots would look like a grey surface. */
 const closest = 5;
@@ -18,7 +18,7 @@ export function Dots(): ReactElement {
   const ground = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     let shown = 0;
-    const follow = ({ transform: [x, y, zoom] }: ReactFlowState): void => {
+    const followViewport = ({ transform: [x, y, zoom] }: ReactFlowState): void => {
       const { style } = ground.current ?? {};
       if (style === undefined) return;
       const step = dotGap * zoom;
@@ -29,8 +29,8 @@ export function Dots(): ReactElement {
       }
       style.transform = `translate(${x % step}px, ${y % step}px)`;
     };
-    follow(flow.getState());
-    return flow.subscribe(follow);
+    followViewport(flow.getState());
+    return flow.subscribe(followViewport);
   }, [flow]);
   return (
     <div className={styles['frame']} aria-hidden>

@@ -36,7 +36,9 @@ export function EarlyDrag(): ReactElement {
   }, [workspace]);
   return (
     <div ref={ground} className={styles['area']}>
-      {item !== null && hand !== undefined && <PlainCard kind={paletteKind(item)} at={hand} />}
+      {item !== null && hand !== undefined && (
+        <PlainDraggedCard kind={paletteKind(item)} at={hand} />
+      )}
     </div>
   );
 }
@@ -45,7 +47,7 @@ export function EarlyDrag(): ReactElement {
  * A simple dragged card that shows only the kind, because the code for real shapes is not loaded
  * yet.
  */
-function PlainCard({ kind, at }: { kind: PaletteKind; at: Position }): ReactElement {
+function PlainDraggedCard({ kind, at }: { kind: PaletteKind; at: Position }): ReactElement {
   const { language } = useText();
   const Icon = kind === 'note' ? StickyNote : kindIcons[kind];
   return (

@@ -32,7 +32,7 @@ export function HostList(): ReactElement {
   const { session } = useWorkspace();
   const [typed, setTyped] = useState('');
   const id = useId();
-  const read = (): void => {
+  const submitAsPaste = (): void => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', typed);
     dispatchEvent(new ClipboardEvent('paste', { clipboardData, cancelable: true }));
@@ -63,7 +63,7 @@ export function HostList(): ReactElement {
             {t('empty.try')}
           </button>
         ) : (
-          <Button size="s" variant="primary" onClick={read}>
+          <Button size="s" variant="primary" onClick={submitAsPaste}>
             {t('empty.read')}
           </Button>
         )}

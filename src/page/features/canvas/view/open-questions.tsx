@@ -13,7 +13,7 @@ import styles from './open-questions.module.css';
 export function QuestionPlaces({ unsure }: { unsure: readonly Unsure[] }): ReactElement {
   const t = useTexts(texts);
   const { session } = useWorkspace();
-  const ask = (): void => {
+  const openQuestionPanel = (): void => {
     const { imported, set } = session.getState();
     set({ panel: imported === null ? 'problems' : 'import' });
   };
@@ -26,7 +26,7 @@ export function QuestionPlaces({ unsure }: { unsure: readonly Unsure[] }): React
           data-fact={fact}
           style={{ transform: `translate(${x}px, ${y}px)`, width, height }}
         >
-          <button type="button" className={cx(styles['ask'], 'nopan')} onClick={ask}>
+          <button type="button" className={cx(styles['ask'], 'nopan')} onClick={openQuestionPanel}>
             {t(`unsure.${fact}`)}
           </button>
         </div>

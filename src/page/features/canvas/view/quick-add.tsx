@@ -34,7 +34,7 @@ function QuickAddMenu({ scene, toCanvas }: QuickAddProps): ReactElement | null {
     return { pointer: place?.()?.client, selection: selected };
   });
   const [client] = useState(
-    () => pointer ?? belowHead(opener) ?? middleOf(flow.getState().domNode),
+    () => pointer ?? pointBelowShapeName(opener) ?? defaultMenuPoint(flow.getState().domNode),
   );
   const additions = useAdditions((id) => {
     made.current = id;
@@ -58,13 +58,13 @@ function QuickAddMenu({ scene, toCanvas }: QuickAddProps): ReactElement | null {
 }
 
 /** Position below the name of the focused shape. Undefined if no shape has the focus. */
-function belowHead(focused: Element | null): Position | undefined {
+function pointBelowShapeName(focused: Element | null): Position | undefined {
   if (focused === null || shapeUnder(focused) === undefined) return undefined;
   const box = focused.getBoundingClientRect();
   return { x: box.x + 24, y: box.y + Math.min(box.height, 32) };
 }
 
-function middleOf(frame: HTMLElement | null): Position {
+function defaultMenuPoint(frame: HTMLElement | null): Position {
   const box = frame?.getBoundingClientRect();
   return box === undefined
     ? { x: 0, y: 0 }

@@ -20,7 +20,7 @@ function rectStyle({ x, y, width, height }: Rect): CSSProperties {
  */
 export function EmptyRows({ scene }: { scene: Scene }): ReactElement {
   const { pick } = useText();
-  // A phone has no margin, so the first slot has the name.
+  // A phone has no margin for row labels, so the first placeholder shows the layer's name.
   const hasMargin = !useNarrow();
   return (
     <ViewportPortal>
