@@ -21,7 +21,8 @@ import {
   type ClusterNodes,
 } from './nodes.ts';
 
-// Source: siderolabs/talos, pkg/machinery/config/types/{v1alpha1,network,cri}.
+// Paths of the patches that several nodes share. Source of their fields: siderolabs/talos,
+// pkg/machinery/config/types/{v1alpha1,network,cri}.
 
 export const talosPatches = {
   all: 'tools/talos/all.yaml',
@@ -43,15 +44,15 @@ export function talosFiles(nodes: ClusterNodes): BundleFile[] {
     return { path, content: printYaml(documents), mode: 0o644, syntax: 'yaml' };
   };
   return [
-    patchFile(talosPatches.all, 'all nodes', commonPatch(nodes)),
-    patchFile(talosPatches.masters, 'the masters', [mastersPatch(nodes)]),
+    patchFile(talosPatches.all, 'all nodes', talosCommonPatch(nodes)),
+    patchFile(talosPatches.masters, 'the masters', [talosMastersPatch(nodes)]),
     ...[...nodes.masters, ...nodes.workers].map((at) =>
-      patchFile(talosHostPatch(at), at.name, hostPatch(nodes, at)),
+      patchFile(talosHostPatch(at), at.name, talosNodePatch(nodes, at)),
     ),
   ];
 }
 
-function commonPatch(nodes: ClusterNodes): YamlValue[] {
+function talosCommonPatch(nodes: ClusterNodes): YamlValue[] {
   const { cluster, index, site } = nodes;
   return [
     {
@@ -81,7 +82,7 @@ function commonPatch(nodes: ClusterNodes): YamlValue[] {
   ];
 }
 
-function mastersPatch(nodes: ClusterNodes): YamlValue {
+function talosMastersPatch(nodes: ClusterNodes): YamlValue {
   const { cluster } = nodes;
   return {
     machine: { type: 'controlplane' },
@@ -109,7 +110,7 @@ const servesLoadBalancers = {
  * Returns the patch documents for one host. They have no `LinkConfig`, because configuring one
  * interface turns off DHCP on all others.
  */
-function hostPatch(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
+function talosNodePatch(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
   const vip = mastersVip(nodes);
   const link = at.host.interface.trim();
   const { name, ips, labels, runsWorkloads } = describeNode(nodes.index, at);

@@ -8,7 +8,7 @@ import { downloadsOf, type Downloader } from './list.ts';
 
 export const downloadCheckPath = 'checks/downloads.sh';
 
-/** The arguments of `checks/downloads.sh` for a host. */
+/** Returns a host's roles that need downloads. They are the arguments of `checks/downloads.sh`. */
 export function downloadersOn({ site }: ExportContext, at: SiteHost): Downloader[] {
   const isMember =
     at.etcd !== undefined &&
@@ -29,7 +29,7 @@ export const downloadCheckExporter: Exporter = {
   title: { en: 'Download check' },
   export: (context) => {
     if (context.site.hosts.length === 0) return { files: [], notes: [] };
-    const content = downloadCheck(context);
+    const content = downloadCheckScript(context);
     return {
       files: [{ path: downloadCheckPath, content, mode: 0o755, syntax: 'shell' }],
       notes: [],
@@ -70,7 +70,7 @@ const checkFunctions: Readonly<Record<string, readonly string[]>> = {
   reach_etcd: ['[ -x /usr/local/bin/etcd ] || reach -fL "$1"'],
 };
 
-function downloadCheck(context: ExportContext): string {
+function downloadCheckScript(context: ExportContext): string {
   const { index, site, header } = context;
   const checks = downloadsOf(context).flatMap(({ by, check }) => {
     if (check === undefined) return [];

@@ -22,9 +22,9 @@ export function dockerSource(cluster: Cluster): string | undefined {
 }
 
 /**
- * Shell code that the installation and its check share. It sets `manager` (apt, dnf or nothing),
- * `docker` (the folder of this system in Docker's source, or nothing) and `no_containerd` (what to
- * say), and defines `has_containerd` and `offered_containerd`.
+ * Returns shell code that the installation and its check share. It sets `manager` (apt, dnf or
+ * empty), `docker` (Docker's repository for this OS, or empty) and the error message
+ * `no_containerd`, and defines `has_containerd` and `offered_containerd`.
  */
 export function findContainerd(cluster: Cluster): string[] {
   const source = dockerSource(cluster);

@@ -87,7 +87,7 @@ export function downloadsOf(context: ExportContext): readonly Download[] {
       check: 'reach_own_sources',
     },
     ...(hasNodes ? [...packageDownloads(cluster), ...imageDownloads(context)] : []),
-    ...etcdArchives(context),
+    ...etcdDownloads(context),
     ...(site.controlPlanes.length === 0 ? [] : podNetworkDownloads(cluster)),
   ];
 }
@@ -180,10 +180,10 @@ function imageDownloads({ index: { topology } }: ExportContext): Download[] {
   ];
 }
 
-function etcdArchives(context: ExportContext): Download[] {
+function etcdDownloads(context: ExportContext): Download[] {
   const { cluster } = context.index.topology;
   const source = sourceIn(cluster, 'etcdSource');
-  const archive = (version: string, what: Localized, by: Downloader): Download => ({
+  const archiveDownload = (version: string, what: Localized, by: Downloader): Download => ({
     what,
     names: [`v${version}/etcd-v${version}-linux-ARCH.tar.gz`, `v${version}/SHA256SUMS`],
     by,
@@ -199,11 +199,11 @@ function etcdArchives(context: ExportContext): Download[] {
   const stacked = isStacked ? stackedEtcd(cluster.kubernetesVersion) : undefined;
   return [
     ...Array.from(external, (version) => ({
-      ...archive(version, texts.etcd, 'etcd'),
+      ...archiveDownload(version, texts.etcd, 'etcd'),
       check: command('reach_etcd', `${source}/v${version}/SHA256SUMS`),
     })),
     ...(stacked !== undefined && isOlder(stacked, firstImageWithEtcdutl)
-      ? [archive(releaseText(stacked), texts.etcdutl, 'masters')]
+      ? [archiveDownload(releaseText(stacked), texts.etcdutl, 'masters')]
       : []),
   ];
 }

@@ -52,12 +52,12 @@ export const mirrorPageExporter: Exporter = {
   title: texts.title,
   export: (context) => {
     if (context.site.hosts.length === 0) return { files: [], notes: [] };
-    const content = printMarkdown(mirrorBlocks(context), context.language);
+    const content = printMarkdown(mirrorPageBlocks(context), context.language);
     return { files: [{ path: mirrorPage, content, mode: 0o644, syntax: 'markdown' }], notes: [] };
   },
 };
 
-function mirrorBlocks(context: ExportContext): BlockPart {
+function mirrorPageBlocks(context: ExportContext): BlockPart {
   const { topology } = context.index;
   const downloads = downloadsOf(context);
   const proxy = proxyUrl(topology.cluster.httpProxy ?? '');
@@ -70,7 +70,7 @@ function mirrorBlocks(context: ExportContext): BlockPart {
     proxy === undefined ? texts.noProxy : message(texts.proxy, { proxy: inlineCode(proxy) }),
     tableBlock(
       [texts.what, texts.names, texts.by, texts.from, texts.setting, texts.proof],
-      downloads.map(rowOf),
+      downloads.map(downloadTableRow),
     ),
     downloads.some(({ settings }) => settings.includes('etcdSource')) &&
       message(texts.architecture, { arch: inlineCode('ARCH') }),
@@ -81,7 +81,7 @@ function mirrorBlocks(context: ExportContext): BlockPart {
   ];
 }
 
-function rowOf({ what, names, by, from, settings, proof }: Download): Inline[] {
+function downloadTableRow({ what, names, by, from, settings, proof }: Download): Inline[] {
   return [
     what,
     names.map(inlineCode),

@@ -11,7 +11,7 @@ export function stackedMasters(
   context: ExportContext,
   written: readonly BundleFile[],
 ): readonly SiteHost[] {
-  const file = stackedMasterFile(context);
+  const file = joinConfigPathIfStacked(context);
   if (file === undefined) return [];
   return context.site.hosts.filter((at) => pathsOn(at, written).has(file));
 }
@@ -25,14 +25,14 @@ export function absentOnMembers(
   paths: readonly `/${string}`[],
   remarks: Remarks,
 ): Note[] {
-  const cause = stackedMasterFile(context);
+  const cause = joinConfigPathIfStacked(context);
   return context.site.hosts.flatMap((at) => [
     ...dependentFileNotes(at, etcdEnvPath, paths, remarks),
     ...(cause === undefined ? [] : dependentFileNotes(at, cause, paths, remarks)),
   ]);
 }
 
-function stackedMasterFile(context: ExportContext): `/${string}` | undefined {
+function joinConfigPathIfStacked(context: ExportContext): `/${string}` | undefined {
   if (clusterEtcd(context).placement === 'external') return undefined;
   return `${kubeadmFolder}/join.yaml`;
 }

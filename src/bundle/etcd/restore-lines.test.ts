@@ -50,17 +50,17 @@ esac
 }
 
 /** The revision after a restore. */
-function revisionAfter(time: number, revision: number): number {
+function revisionAfterRestore(time: number, revision: number): number {
   const { options } = runRestore(String(time), { revision });
   return revision + Number(/--bump-revision (\d+)/.exec(options)?.[1]);
 }
 
 it('never lowers the revision, whichever snapshot is restored', () => {
-  const newest = revisionAfter(now, 5_000_000);
+  const newest = revisionAfterRestore(now, 5_000_000);
   // Ten minutes later, an older snapshot turns out to be the right one.
-  expect(revisionAfter(now + 600, 1_000)).toBeGreaterThan(newest);
-  // A snapshot of the restored cluster has a high revision itself.
-  expect(revisionAfter(now + 1200, newest + 3_000_000)).toBeGreaterThan(newest + 3_000_000);
+  expect(revisionAfterRestore(now + 600, 1_000)).toBeGreaterThan(newest);
+  // Restores a snapshot of the restored cluster, whose revision is already high.
+  expect(revisionAfterRestore(now + 1200, newest + 3_000_000)).toBeGreaterThan(newest + 3_000_000);
 });
 
 it('gives all members the same revision and a new cluster token', () => {

@@ -5,7 +5,7 @@ import type { EtcdCluster } from '../../design/model/topology.ts';
 import { hasUsableQuota } from '../../design/site/usable.ts';
 
 export interface EtcdSettings extends EtcdTimers {
-  /** 0 leaves the flag unset, so etcd uses its default. */
+  /** The size limit of the database. 0 leaves the flag unset, so etcd uses its default. */
   readonly quotaBackendBytes: number;
 }
 

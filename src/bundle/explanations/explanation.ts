@@ -1,6 +1,6 @@
 import type { WrittenText } from '../../design/model/message.ts';
 
-/** Explains a non-obvious line. */
+/** The explanation that users see for one line of an exported file. */
 export interface LineReason {
   /** Matches the line, its indent taken off. The first line that matches is the one explained. */
   readonly line: RegExp;
