@@ -22,7 +22,7 @@ export function groupByCluster<Each extends FactSource>(
 ): (readonly Each[])[] {
   const linked = mergeBySharedKey(
     sources.map((source) => [source]),
-    addressesOf,
+    clusterAddressesOf,
   );
   const aliases = new Map(
     factsOf(sources).flatMap((fact) =>
@@ -32,7 +32,7 @@ export function groupByCluster<Each extends FactSource>(
     ),
   );
   const complete = mergeGroupsIf(linked.filter(listsAllMasters), (one, other) =>
-    isSameByNames(one, other, aliases),
+    isSameClusterByNames(one, other, aliases),
   );
   const partial = mergeBySharedKey(
     linked.filter((group) => !listsAllMasters(group) && mastersOf(group).length > 0),
@@ -141,7 +141,7 @@ const endpointsOf = (group: Group): string[] =>
  * Returns the IP addresses that identify the cluster of a group. Hosts without a role, as in
  * /etc/hosts, are ignored, because several clusters can share that file.
  */
-const addressesOf = memoizeWeak((group: Group): readonly string[] =>
+const clusterAddressesOf = memoizeWeak((group: Group): readonly string[] =>
   factsOf(group)
     .flatMap((fact): readonly (string | undefined)[] => {
       switch (fact.kind) {
@@ -171,7 +171,7 @@ const addressesOf = memoizeWeak((group: Group): readonly string[] =>
  * balancer can use different addresses for one host. Two files of the same kind, such as two
  * inventories, stay separate clusters.
  */
-function isSameByNames(
+function isSameClusterByNames(
   one: Group,
   other: Group,
   aliases: ReadonlyMap<string, readonly string[]>,
@@ -200,8 +200,8 @@ function proximityScore(group: Group, cluster: Group): number {
       return differs < 0 ? own.length : differs;
     }),
   );
-  const [master = ''] = addressesOf(cluster);
-  const isNear = addressesOf(group).some((address) => cidrContains(`${master}/24`, address));
+  const [master = ''] = clusterAddressesOf(cluster);
+  const isNear = clusterAddressesOf(group).some((address) => cidrContains(`${master}/24`, address));
   return 2 * depths.reduce((most, depth) => Math.max(most, depth), 0) + Number(isNear);
 }
 

@@ -8,13 +8,13 @@ import { checkDesign } from '../../../verdict/diagnostics/run.ts';
 import { applyClaimCommand, isUndecided, type Disagreement } from '../../disagreement.ts';
 import { importConfigs } from '../read-configs.ts';
 
-const kubeadm = (lines = '', port = 6443): string => `apiVersion: kubeadm.k8s.io/v1beta4
+const kubeadmConfig = (lines = '', port = 6443): string => `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 controlPlaneEndpoint: 10.0.0.10:${port}
 ${lines}
 `;
 
-const haproxy = (port: number): string => `frontend api
+const haproxyConfig = (port: number): string => `frontend api
   bind 10.0.0.10:${port}
   mode tcp
   default_backend masters
@@ -47,12 +47,12 @@ function withAnswer(
   return result.topology;
 }
 
-const apiOf = (topology: Topology) => computeVerdict(indexTopology(topology)).intact.api;
+const intactApiStateOf = (topology: Topology) => computeVerdict(indexTopology(topology)).intact.api;
 
 it.each([6443, 8443])('asks for the port of the load balancer, and %i settles it', async (port) => {
   const { topology, disagreements } = await importDesign({
-    'kubeadm.yaml': kubeadm(),
-    'haproxy.cfg': haproxy(8443),
+    'kubeadm.yaml': kubeadmConfig(),
+    'haproxy.cfg': haproxyConfig(8443),
   });
   expect(disagreements).toMatchObject([
     {
@@ -62,10 +62,10 @@ it.each([6443, 8443])('asks for the port of the load balancer, and %i settles it
       ],
     },
   ]);
-  expect(apiOf(topology)).toBe('unavailable');
+  expect(intactApiStateOf(topology)).toBe('unavailable');
   const after = withAnswer(topology, disagreements[0], String(port));
   expect(indexTopology(after).loadBalancers).toMatchObject([{ port }]);
-  expect(apiOf(after)).not.toBe('unavailable');
+  expect(intactApiStateOf(after)).not.toBe('unavailable');
 });
 
 it.each([
@@ -75,10 +75,10 @@ it.each([
   ['imageRegistry', 'imageRepository: X', 'registry.example/a', 'registry.example/b'],
 ] as const)('asks once for %s, with each value once', async (about, line, first, second) => {
   const { topology, disagreements, notes } = await importDesign({
-    'a.yaml': kubeadm(line.replace('X', first)),
-    'b.yaml': kubeadm(line.replace('X', second)),
-    'c.yaml': kubeadm(line.replace('X', second)),
-    'haproxy.cfg': haproxy(6443),
+    'a.yaml': kubeadmConfig(line.replace('X', first)),
+    'b.yaml': kubeadmConfig(line.replace('X', second)),
+    'c.yaml': kubeadmConfig(line.replace('X', second)),
+    'haproxy.cfg': haproxyConfig(6443),
   });
   expect(disagreements).toMatchObject([{ about, claims: [{ text: first }, { text: second }] }]);
   expect(notes).toEqual(expect.arrayContaining([...(disagreements[0]?.notes ?? [])]));
@@ -86,7 +86,7 @@ it.each([
 });
 
 it('asks nothing if the files agree', async () => {
-  const files = { 'kubeadm.yaml': kubeadm('', 8443), 'haproxy.cfg': haproxy(8443) };
+  const files = { 'kubeadm.yaml': kubeadmConfig('', 8443), 'haproxy.cfg': haproxyConfig(8443) };
   expect((await importDesign(files)).disagreements).toEqual([]);
 });
 
@@ -96,12 +96,16 @@ it.each([
   ['a load balancer of others', '10.0.0.10', false],
 ])('says if nothing is known to listen on the port of %s', async (_, endpoint, isSaid) => {
   const { topology } = await importDesign({
-    'kubeadm.yaml': kubeadm('', 8443).replace('10.0.0.10', endpoint),
+    'kubeadm.yaml': kubeadmConfig('', 8443).replace('10.0.0.10', endpoint),
     'hosts.ini': '[kube_control_plane]\nm1 ansible_host=10.0.0.21\nm2 ansible_host=10.0.0.22\n',
   });
   // The port problem is at most conditional, because a load balancer that no file shows may listen
   // on that port.
   const { diagnostics, conditional } = checkDesign(indexTopology(topology));
-  const isPort = ({ rule }: { rule: string }): boolean => rule === 'control-plane/endpoint-port';
-  expect([diagnostics.some(isPort), conditional.some(isPort)]).toEqual([false, isSaid]);
+  const isPortProblem = ({ rule }: { rule: string }): boolean =>
+    rule === 'control-plane/endpoint-port';
+  expect([diagnostics.some(isPortProblem), conditional.some(isPortProblem)]).toEqual([
+    false,
+    isSaid,
+  ]);
 });

@@ -26,7 +26,7 @@ const keywords = {
   imageRegistry: 'imageRepository',
 } as const;
 
-function claimOf(value: unknown, at: FileLine): Claim {
+function valueWithSource(value: unknown, at: FileLine): Claim {
   return { value, text: [value].flat().join(','), place: placeText(at) };
 }
 
@@ -34,7 +34,7 @@ function claimOf(value: unknown, at: FileLine): Claim {
 export function differingSettings(evidence: Evidence): Disagreement[] {
   return (Object.keys(keywords) as (keyof typeof keywords)[]).flatMap((about) => {
     const all = evidence.clusters.flatMap(({ settings: { [about]: value = '' }, at }) =>
-      value === '' ? [] : [claimOf(value, at)],
+      value === '' ? [] : [valueWithSource(value, at)],
     );
     const claims = all.filter((claim) => all.find(({ text }) => text === claim.text) === claim);
     const [first, ...others] = claims;
@@ -74,17 +74,17 @@ export function unusedPort(
   }
   const address = canonicalIp(endpointAddress ?? settings.endpoint ?? '');
   const master = address === undefined ? undefined : evidence.findHost(address);
-  // An endpoint that is a master's address bypasses the load balancer.
+  // Reports nothing if the endpoint is a master's address, which bypasses the load balancer.
   if (master !== undefined && !balancers.some(({ machine }) => machine === master))
     return undefined;
   const [stated] = balancers.flatMap(({ places, settings: { port } }) =>
-    port === undefined ? [] : places.map((place) => claimOf(port, place)),
+    port === undefined ? [] : places.map((place) => valueWithSource(port, place)),
   );
   const isServed =
     balancers.some(({ settings: { port } }) => port === endpointPort) ||
     evidence.proxies.some(({ otherPorts = [] }) => otherPorts.includes(endpointPort));
   if (stated === undefined || isServed) return undefined;
-  const used = claimOf(endpointPort, at);
+  const used = valueWithSource(endpointPort, at);
   const said = { place: `${used.place}, ${stated.place}`, about: used.text };
   return {
     used: endpointPort,

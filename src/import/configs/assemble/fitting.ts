@@ -14,7 +14,10 @@ const leftOut: Localized = {
 
 type Path = readonly PropertyKey[];
 
-/** Each pass fixes one nesting level: a list, one of its items, a property of that item. */
+/**
+ * The maximum number of passes that remove invalid values. Each fixes one nesting level: a list,
+ * one of its items, a property of that item.
+ */
 const mostRounds = 8;
 
 /** Removes values that the schema rejects, such as a port of 99999, and truncates long names. */

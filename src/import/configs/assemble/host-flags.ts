@@ -23,12 +23,12 @@ export function withSharedFlags(facts: readonly Fact[]): {
 } {
   const own = facts.filter((fact): fact is ClusterFact => fact.kind === 'cluster' && !!fact.ofHost);
   const notes = new Map<string, ConfigNote>();
-  const isShared = (fact: ClusterFact, list: List, option: ProgramOption): boolean => {
+  const isFlagOnAllHosts = (fact: ClusterFact, list: List, option: ProgramOption): boolean => {
     const others = own.filter(({ settings }) => settings[list] !== undefined);
     const alike = others.filter(({ settings }) =>
       settings[list]?.some(({ name, value }) => name === option.name && value === option.value),
     );
-    if (isOwnAddress(option)) {
+    if (isHostAddressFlag(option)) {
       return new Set(alike.flatMap((each) => each.ofHost?.names.slice(0, 1) ?? [])).size > 1;
     }
     if (alike.length === others.length) return true;
@@ -40,24 +40,28 @@ export function withSharedFlags(facts: readonly Fact[]): {
     if (fact.kind !== 'cluster' || fact.ofHost === undefined) return fact;
     const settings = { ...fact.settings };
     for (const list of lists) {
-      const options = settings[list]?.filter((option) => isShared(fact, list, option)) ?? [];
+      const options =
+        settings[list]?.filter((option) => isFlagOnAllHosts(fact, list, option)) ?? [];
       if (options.length > 0) settings[list] = options;
       else delete settings[list];
     }
     const bound = fact.settings.apiServerOptions?.find(({ name }) => name === 'bind-address');
-    const isOwn = bound && isOwnAddress(bound) && !settings.apiServerOptions?.includes(bound);
+    const isOwn = bound && isHostAddressFlag(bound) && !settings.apiServerOptions?.includes(bound);
     return { ...fact, settings, ...(isOwn === true && { bindsOwnAddress: true }) };
   });
-  return { facts: withServerPort(shared), notes: [...notes.values(), ...etcdDifferences(facts)] };
+  return {
+    facts: withDefaultEndpointPort(shared),
+    notes: [...notes.values(), ...etcdFlagConflictNotes(facts)],
+  };
 }
 
-function isOwnAddress({ name, value }: ProgramOption): boolean {
+function isHostAddressFlag({ name, value }: ProgramOption): boolean {
   const { host } = readAddressPort(value);
   return ofHost.test(name) && host !== '' && !isLoopback(canonicalIp(host) ?? host);
 }
 
 /** Gives an endpoint without a port the API server's port, which may come from another file. */
-function withServerPort(facts: readonly Fact[]): readonly Fact[] {
+function withDefaultEndpointPort(facts: readonly Fact[]): readonly Fact[] {
   const [endpointPort] = facts.flatMap((fact) =>
     fact.kind === 'cluster' ? (fact.settings.apiServerPort ?? []) : [],
   );
@@ -78,7 +82,7 @@ const etcdFlags = {
  * Returns notes about etcd flags that differ between members. A design stores one value for all
  * members, taken from the first file.
  */
-function etcdDifferences(facts: readonly Fact[]): ConfigNote[] {
+function etcdFlagConflictNotes(facts: readonly Fact[]): ConfigNote[] {
   const members = facts.filter((fact) => fact.kind === 'etcd');
   return (Object.keys(etcdFlags) as (keyof typeof etcdFlags)[]).flatMap((key) => {
     const [first, ...others] = members.flatMap(({ at, settings: { [key]: value } }) =>

@@ -28,7 +28,7 @@ export function withHostStates(
 ): Topology {
   const index = indexTopology(topology);
   const faults = new Map<string, HostFault[]>();
-  for (const states of [evidence.states, statesOfFolders(evidence)]) {
+  for (const states of [evidence.states, hostStatesFromManifests(evidence)]) {
     const usual = new Set(states.flatMap(({ programs }) => [...(programs?.keys() ?? [])]));
     for (const state of states) {
       const { at, fault, programs } = state;
@@ -79,7 +79,7 @@ export function withHostStates(
  * Infers the running programs of each master from the static pod manifests in its folder. Used only
  * if `collect.sh` recorded no programs.
  */
-function statesOfFolders(evidence: Evidence): StateFact[] {
+function hostStatesFromManifests(evidence: Evidence): StateFact[] {
   const folderOf = ({ file }: FileLine): string | undefined =>
     folderOfHost(file, ['pods', 'configs', 'unit']) ??
     /^(.*\/)(?<!server\/)manifests\/[^/]+$/.exec(file)?.[1];

@@ -11,10 +11,10 @@ const texts = localizedTexts({
 
 /** One host, combined from all files. */
 export interface KnownHost {
-  /** As written, the most specific first. */
+  /** The host's names as the files spell them, the most specific first. */
   readonly names: string[];
   readonly addresses: string[];
-  /** Locations that mention it, in file order. */
+  /** The file lines that mention the host, in file order. */
   readonly places: FileLine[];
 }
 
@@ -47,7 +47,10 @@ export class KnownHosts {
     this.#shared = shared;
   }
 
-  /** Returns the host of a clue, and adds the clue's names and addresses to it. */
+  /**
+   * Returns the host that the reference `clue` means, and adds its names and addresses to that
+   * host.
+   */
   add(clue: HostReference, at: FileLine): KnownHost {
     const shared = clue.addresses.filter((address) => this.#shared.has(address));
     if (shared.length === 0 || clue.names.length === 0) return this.#addOrMerge(clue, at);
@@ -68,7 +71,7 @@ export class KnownHosts {
   #addOrMerge(clue: HostReference, at: FileLine): KnownHost {
     const byAddress = this.#findByKeys(clue.addresses);
     const byName = this.#findByKeys(clue.names.map(nameKey));
-    const machine = byAddress ?? this.#nameless.get(clue) ?? byName ?? newMachine();
+    const machine = byAddress ?? this.#nameless.get(clue) ?? byName ?? newKnownHost();
     if (clue.names.length + clue.addresses.length === 0) this.#nameless.set(clue, machine);
     const [known] = machine.places;
     if (known !== undefined && byName === machine)
@@ -90,7 +93,7 @@ export class KnownHosts {
     return machine;
   }
 
-  /** Returns the final host after all clues have been added, because hosts can be merged. */
+  /** Returns the host that `machine` was merged into, or `machine` itself. */
   resolveMerged(machine: KnownHost): KnownHost {
     const into = this.#joined.get(machine);
     return into === undefined ? machine : this.resolveMerged(into);
@@ -168,7 +171,7 @@ export function shortNameClues(clues: readonly PlacedClue[]): PlacedClue[] {
   );
 }
 
-function newMachine(): KnownHost {
+function newKnownHost(): KnownHost {
   return { names: [], addresses: [], places: [] };
 }
 

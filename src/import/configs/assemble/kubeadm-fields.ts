@@ -58,7 +58,7 @@ export function withoutDerivedFields(topology: Topology): {
 } {
   const { kubeadm, noProxy, ...cluster } = topology.cluster;
   const exceptions = noProxy && withoutDefaultNoProxy(noProxy, topology);
-  const left = kubeadm && withoutDerivedLists(kubeadm, topology);
+  const left = kubeadm && withoutDerivedSansAndVolumes(kubeadm, topology);
   const all = [left, ...topology.hosts.map((host) => host.kubeadm)].flatMap(fieldLines);
   const fields = [...new Set(all.map(({ name }) => name))];
   return {
@@ -87,7 +87,7 @@ function withoutDefaultNoProxy(exceptions: readonly string[], topology: Topology
   return exceptions.filter((each) => !usual.has(proxyException(each) ?? each));
 }
 
-function withoutDerivedLists(
+function withoutDerivedSansAndVolumes(
   kubeadm: KubeadmFields,
   topology: Topology,
 ): KubeadmFields | undefined {
@@ -106,8 +106,8 @@ function withoutDerivedLists(
     if (!isRecord(value) || !Object.hasOwn(written, part)) return [[part, value]];
     const { certSANs, extraVolumes: volumes, ...rest } = value;
     const lists = {
-      certSANs: itemsOf(certSANs).filter((name) => !sans.includes(String(name).toLowerCase())),
-      extraVolumes: itemsOf(volumes).filter(
+      certSANs: arrayOrEmpty(certSANs).filter((name) => !sans.includes(String(name).toLowerCase())),
+      extraVolumes: arrayOrEmpty(volumes).filter(
         (each) => !written[part]?.includes(comparisonKey(each)),
       ),
     };
@@ -124,7 +124,7 @@ function withoutDerivedLists(
   return Object.keys(left).length === 0 ? undefined : left;
 }
 
-function itemsOf(value: unknown): readonly unknown[] {
+function arrayOrEmpty(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 

@@ -9,7 +9,7 @@ import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 const designOf = async (files: Readonly<Record<string, string>>): Promise<Topology> =>
   (await importedDesign(Object.entries(files).map(([file, text]) => ({ file, text }))))!;
 
-const rulesOf = (design: Topology): string[] => [
+const reportedRulesOf = (design: Topology): string[] => [
   ...new Set(
     runDiagnostics(indexTopology(design)).flatMap(({ rule, isGap }) => (isGap ? [] : rule)),
   ),
@@ -25,7 +25,7 @@ const nodeTable = (version: string, image = 'Ubuntu 24.04'): string =>
 const hosts = threeLines((n) => `m${n} ansible_host=10.0.0.1${n}`);
 const balancers = '[haproxy]\nlb1 ansible_host=10.0.0.5\nlb2 ansible_host=10.0.0.6\n';
 const kubespray = `[kube_control_plane]\n${hosts}[etcd]\n${hosts}[kube_node]\nw1 ansible_host=10.0.0.21\n`;
-const keepalived = (priority: number, program: string): string => `vrrp_script check {
+const keepalivedConfig = (priority: number, program: string): string => `vrrp_script check {
   script "killall -0 ${program}"
 }
 vrrp_instance api {
@@ -42,10 +42,10 @@ vrrp_instance api {
 }
 `;
 const keepalivedPair = (program: string) => ({
-  'lb1/keepalived.conf': keepalived(110, program),
-  'lb2/keepalived.conf': keepalived(100, program),
+  'lb1/keepalived.conf': keepalivedConfig(110, program),
+  'lb2/keepalived.conf': keepalivedConfig(100, program),
 });
-const haproxy = (bind: string): string =>
+const haproxyConfig = (bind: string): string =>
   `listen api\n  bind ${bind}\n  mode tcp\n${threeLines((n) => `  server m${n} 10.0.0.1${n}:6443 check`)}`;
 
 /**
@@ -80,7 +80,7 @@ it.each([
 ])('reports no setting that no file shows: %s', async (_, files) => {
   const design = await designOf(files);
   expect(design.components.length).toBeGreaterThan(5);
-  expect(rulesOf(design).filter((rule) => !decided.test(rule))).toEqual([]);
+  expect(reportedRulesOf(design).filter((rule) => !decided.test(rule))).toEqual([]);
   expect(isUnknown(design, 'etcd-quota')).toBe(true);
 });
 
@@ -90,7 +90,7 @@ it('knows the quota if a file has all options of etcd', async () => {
     'kubeadm.yaml':
       'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.34.1\n',
   });
-  expect(rulesOf(design)).toContain('etcd/quota-default');
+  expect(reportedRulesOf(design)).toContain('etcd/quota-default');
 });
 
 it.each([
@@ -104,7 +104,7 @@ it.each([
 it('keeps the error that a load balancer lacks the port of RKE2’s supervisor', async () => {
   const design = await designOf({
     'nodes.txt': nodeTable('v1.34.1+rke2r1'),
-    'lb1/haproxy.cfg': haproxy('*:6443'),
+    'lb1/haproxy.cfg': haproxyConfig('*:6443'),
   });
   const found = runDiagnostics(indexTopology(design)).filter(
     ({ severity }) => severity === 'error',
@@ -114,13 +114,13 @@ it('keeps the error that a load balancer lacks the port of RKE2’s supervisor',
 
 it('lists a setting of the proxy on each node that its config does not show', async () => {
   const isOpen = async (port: string): Promise<boolean> =>
-    isUnknown(await designOf({ 'haproxy.cfg': haproxy(`127.0.0.1:${port}`) }), 'settings');
+    isUnknown(await designOf({ 'haproxy.cfg': haproxyConfig(`127.0.0.1:${port}`) }), 'settings');
   expect([await isOpen('6443'), await isOpen('<unknown>')]).toEqual([false, true]);
 });
 
 it('invents no load balancer at the loopback address of the proxy on each node', async () => {
   const { endpoints } = await designOf({
-    'haproxy.cfg': haproxy('127.0.0.1:8443'),
+    'haproxy.cfg': haproxyConfig('127.0.0.1:8443'),
     'kubeadm.yaml':
       'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncontrolPlaneEndpoint: 127.0.0.1:8443\n',
   });

@@ -23,11 +23,12 @@ export function withOnlyHosts(given: readonly FactSource[]): {
     given.flatMap(({ facts }) => facts),
   );
   const pods = clusters.flatMap(({ settings }) => settings.podSubnets ?? []);
-  const isOfPod = (address: string): boolean => pods.some((cidr) => cidrContains(cidr, address));
+  const isPodAddress = (address: string): boolean =>
+    pods.some((cidr) => cidrContains(cidr, address));
   // Addresses are kept if the pod network covers all masters, or if a named host has the VIP as its
   // first address. Both are real faults that rules must report.
   const arePodsApart = [...masters].some(
-    ({ addresses }) => addresses.length > 0 && !addresses.some(isOfPod),
+    ({ addresses }) => addresses.length > 0 && !addresses.some(isPodAddress),
   );
   const listed = new Set(
     machines.flatMap(({ machine }) =>
@@ -42,7 +43,7 @@ export function withOnlyHosts(given: readonly FactSource[]): {
   ): boolean => {
     // Drops OpenShift's `bootstrap` backend, which only serves until the masters run.
     const isPassing = kind === 'backend' && masters.size > 3 && names.includes('bootstrap');
-    const isOther = isPassing || virtual.has(address) || (arePodsApart && isOfPod(address));
+    const isOther = isPassing || virtual.has(address) || (arePodsApart && isPodAddress(address));
     if (listed.has(address) || !isOther) return true;
     notes.push(leftOutNote(at, kind, address));
     return false;

@@ -19,8 +19,8 @@ interface Sorted {
  * that the inventory does not list.
  */
 export function withoutOtherHolders(given: readonly Fact[]): Sorted {
-  const ofApi = withoutOtherVips(given);
-  const listed = assignToListedHosts(ofApi.facts);
+  const ofApi = withoutNonApiVips(given);
+  const listed = assignConfigsToBalancers(ofApi.facts);
   return { facts: listed.facts, notes: [...ofApi.notes, ...listed.notes] };
 }
 
@@ -36,7 +36,7 @@ const addressesOf = ({ settings, alongside = [] }: VirtualAddressFact): string[]
  * Drops VIPs that are not the API's and are held by other hosts, such as an ingress VIP on the
  * workers.
  */
-function withoutOtherVips(facts: readonly Fact[]): Sorted {
+function withoutNonApiVips(facts: readonly Fact[]): Sorted {
   const evidence = new Evidence(facts);
   const { proxies, clusters, virtualAddresses: vips, virtual } = evidence;
   const named = [
@@ -51,16 +51,16 @@ function withoutOtherVips(facts: readonly Fact[]): Sorted {
   const served = vips.filter((vip) => holdersOf(vip).some((host) => balancers.has(host)));
   const wanted = named.filter((address) => virtual.has(address));
   const ofApi = new Set(wanted.length > 0 ? wanted : served.flatMap(addressesOf));
-  const isOfApi = (vip: VirtualAddressFact): boolean =>
+  const isApiVip = (vip: VirtualAddressFact): boolean =>
     addressesOf(vip).some((address) => ofApi.has(address));
   if (ofApi.size === 0) return withoutVipsOfOtherPrograms(facts, evidence);
-  const holders = new Set([...balancers, ...vips.filter(isOfApi).flatMap(holdersOf)]);
+  const holders = new Set([...balancers, ...vips.filter(isApiVip).flatMap(holdersOf)]);
   const others = new Set<Fact>(
     vips.filter(
       (vip) =>
         isVrrp(vip) &&
         vip.machine !== undefined &&
-        !isOfApi(vip) &&
+        !isApiVip(vip) &&
         !holdersOf(vip).some((host) => holders.has(host)),
     ),
   );
@@ -79,7 +79,8 @@ function withoutOtherVips(facts: readonly Fact[]): Sorted {
  */
 function withoutVipsOfOtherPrograms(facts: readonly Fact[], evidence: Evidence): Sorted {
   const others = facts.filter(isVrrp).filter(({ command = '', software, machine }) => {
-    // A command without arguments, or a script, does not show what it tests.
+    // A script or a command without arguments may test the API, because it does not show its
+    // target.
     const mayTestApi =
       !command.includes(' ') || /\.(?:sh|py)\b|\/etc\/|api|kube|443|healthz|readyz/.test(command);
     const isOnMaster = machine !== undefined && evidence.masters.has(evidence.machineOf(machine));
@@ -99,19 +100,19 @@ function withoutVipsOfOtherPrograms(facts: readonly Fact[], evidence: Evidence):
  * If an inventory lists the load balancers, assigns proxy and keepalived configs with an unknown
  * host to them. A folder name or a copied file then creates no extra host.
  */
-function assignToListedHosts(facts: readonly Fact[]): Sorted {
+function assignConfigsToBalancers(facts: readonly Fact[]): Sorted {
   const evidence = new Evidence(facts);
-  const hostsWith = (has: (roles: readonly string[]) => boolean) =>
+  const hostsWithRoles = (has: (roles: readonly string[]) => boolean) =>
     new Set(
       evidence.machines.flatMap(({ machine, roles }) =>
         has(roles) ? [evidence.machineOf(machine)] : [],
       ),
     );
-  const listed = hostsWith((roles) => roles.includes('load-balancer'));
+  const listed = hostsWithRoles((roles) => roles.includes('load-balancer'));
   if (listed.size === 0) return { facts, notes: [] };
-  const known = new Set([...hostsWith((roles) => roles.length > 0), ...evidence.masters]);
+  const known = new Set([...hostsWithRoles((roles) => roles.length > 0), ...evidence.masters]);
   const areAllPlaced = [...listed].every(({ addresses }) => addresses.length > 0);
-  const isUnplaced = (clue: HostReference): boolean => {
+  const isUnmatchedHost = (clue: HostReference): boolean => {
     const host = evidence.machineOf(clue);
     return !known.has(host) && (host.addresses.length === 0 || !areAllPlaced);
   };
@@ -120,7 +121,9 @@ function assignToListedHosts(facts: readonly Fact[]): Sorted {
     return fact.kind === 'proxy' && fact.machine ? [fact.machine] : [];
   });
   const named = new Set(clues.map((clue) => evidence.machineOf(clue)));
-  const unplaced = [...new Set(clues.filter(isUnplaced).map((clue) => evidence.machineOf(clue)))];
+  const unplaced = [
+    ...new Set(clues.filter(isUnmatchedHost).map((clue) => evidence.machineOf(clue))),
+  ];
   const referenceOf = (host: ReturnType<Evidence['machineOf']>): HostReference | undefined =>
     evidence.machines.find(({ machine }) => evidence.machineOf(machine) === host)?.machine;
   // Listed load balancers without a config. Configs with an unknown host are assigned to them in
@@ -129,7 +132,7 @@ function assignToListedHosts(facts: readonly Fact[]): Sorted {
     .filter((host) => !named.has(host))
     .flatMap((host) => referenceOf(host) ?? []);
   const hostOf = (clue: HostReference): HostReference | undefined =>
-    isUnplaced(clue) ? free[unplaced.indexOf(evidence.machineOf(clue))] : clue;
+    isUnmatchedHost(clue) ? free[unplaced.indexOf(evidence.machineOf(clue))] : clue;
   const notes: ConfigNote[] = [];
   const moved = facts.flatMap((fact): Fact[] => {
     if (!(isVrrp(fact) || fact.kind === 'proxy') || fact.machine === undefined) return [fact];

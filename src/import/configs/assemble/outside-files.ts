@@ -83,8 +83,8 @@ function withBalancerZones({ cloudBalancers: [fact] }: Evidence, topology: Topol
 }
 
 /**
- * The open file limit is in the unit of a load balancer, not in its config. If Quorate's default is too
- * low for the connections, the design assumes one that is enough.
+ * Raises `fileLimit` if Quorate's default is too low for a load balancer's connections, and marks
+ * it as unknown. The real limit is in the systemd unit, not in the config.
  */
 function withFileLimits(topology: Topology): Settled {
   const unknown: UnknownFact[] = [];
@@ -130,14 +130,17 @@ function withPortClashWaivers(evidence: Evidence, topology: Topology): Topology 
 function withKubeVipWaivers({ virtualAddresses }: Evidence, topology: Topology): Topology {
   const { cluster, endpoints, checks } = topology;
   if (installerOf(cluster).outlivedByKubeVip !== true) return topology;
-  const isLocal = (address: string): boolean => {
+  const vipUsesLocalApi = (address: string): boolean => {
     const answers = virtualAddresses
       .filter(({ settings }) => settings.address === address)
       .map(({ usesLocalApi }) => usesLocalApi);
     return answers.includes(true) && !answers.includes(false);
   };
   const waivers = endpoints
-    .filter((each) => each.kind === 'kube-vip' && each.members.length > 1 && isLocal(each.address))
+    .filter(
+      (each) =>
+        each.kind === 'kube-vip' && each.members.length > 1 && vipUsesLocalApi(each.address),
+    )
     .map(({ id }) => ({
       rule: 'lb/kube-vip-stays',
       element: id,

@@ -6,7 +6,7 @@ const threeFiles = (make: (n: number) => readonly [string, string]): Record<stri
   Object.fromEntries([1, 2, 3].map(make));
 const nodeTable = (address: (n: number) => string): string =>
   `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${[1, 2, 3].map((n) => `m${n}  Ready  control-plane  1d  v1.35.1  ${address(n)}\n`).join('')}`;
-const apiServer = (address: string): string => `kind: Pod
+const apiServerManifest = (address: string): string => `kind: Pod
 spec:
   containers:
   - command: [kube-apiserver, --advertise-address=${address}, "--etcd-servers=https://127.0.0.1:2379"]
@@ -112,7 +112,7 @@ spec: {template: {spec: {containers: [{args: ["etcd --name=calico --advertise-cl
   it('adds the master that a load balancer lacks', async () => {
     const design = await importFiles({
       'haproxy.cfg': haproxyFile({ servers: ['m1 10.0.0.11:6443', 'm2 10.0.0.12:6443'] }),
-      ...threeFiles((n) => [`m${n}/${manifest}`, apiServer(`10.0.0.1${n}`)]),
+      ...threeFiles((n) => [`m${n}/${manifest}`, apiServerManifest(`10.0.0.1${n}`)]),
     });
     expect(design).toMatchObject({ masters: threeMasters, leftOut: [] });
     expect(design.alarms).toContain('lb/backends-incomplete');
@@ -221,7 +221,7 @@ describe('an address that several hosts have', () => {
   it('does not join masters that advertise their load balancer', async () => {
     const { masters } = await importFiles({
       'nodes.txt': nodeTable((n) => `10.0.0.1${n}`),
-      ...threeFiles((n) => [`m${n}/${manifest}`, apiServer('10.0.0.100')]),
+      ...threeFiles((n) => [`m${n}/${manifest}`, apiServerManifest('10.0.0.100')]),
     });
     expect(masters).toEqual(threeMasters);
   });
@@ -240,8 +240,8 @@ describe('an etcd that the files do not settle', () => {
   it('is incomplete if they say both stacked and external', async () => {
     const { leftOut } = await importFiles({
       'nodes.txt': nodeTable((n) => `10.0.0.1${n}`),
-      [`m1/${manifest}`]: apiServer('10.0.0.11'),
-      [`m2/${manifest}`]: apiServer('10.0.0.12').replace('127.0.0.1', '10.0.0.31'),
+      [`m1/${manifest}`]: apiServerManifest('10.0.0.11'),
+      [`m2/${manifest}`]: apiServerManifest('10.0.0.12').replace('127.0.0.1', '10.0.0.31'),
     });
     expect(leftOut.join()).toContain('etcd');
   });

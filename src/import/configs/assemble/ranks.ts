@@ -32,7 +32,7 @@ const guesses: ReadonlySet<Rank> = new Set(['planned', 'certificate', 'pattern']
  */
 const clientsOfEtcd = new Set(['kubeadm', 'kube-apiserver', 'k3s']);
 
-function rankOf(fact: Fact, reader: string): Rank {
+function reliabilityRankOf(fact: Fact, reader: string): Rank {
   if (fact.kind === 'etcd') {
     if (fact.placement === 'external' && clientsOfEtcd.has(reader)) return 'backends';
     if (reader === 'etcdctl') return 'members';
@@ -95,7 +95,7 @@ class Ranking {
 
   constructor(sources: readonly FactSource[]) {
     this.#given = sources.flatMap(({ facts, reader }) =>
-      facts.map((fact) => [fact, rankOf(fact, reader)] as const),
+      facts.map((fact) => [fact, reliabilityRankOf(fact, reader)] as const),
     );
     this.#evidence = new Evidence(this.#given.map(([fact]) => fact));
     const placements = this.#evidence.etcd.map(({ placement }) => placement);
@@ -180,7 +180,7 @@ class Ranking {
   #acceptOrRejectHosts(role: 'control-plane' | 'etcd' | 'worker', given: readonly Entry[]): void {
     const hosts = this.#hosts[role];
     const list = given.filter(({ host }) => !this.#doubles.has(host));
-    const higher = compareWithHigher(list, [...hosts.values()]);
+    const higher = compareWithHigherLists(list, [...hosts.values()]);
     for (const entry of list) {
       const { host, rank } = entry;
       if (hosts.has(host) || this.#isJoinFileOnMaster(entry)) continue;
@@ -189,7 +189,7 @@ class Ranking {
         continue;
       }
       const hasRole = Object.values(this.#hosts).some((each) => each.has(host));
-      const isDistinct = hasRole || differsFromHigher(host, higher);
+      const isDistinct = hasRole || isCertainlyNewHost(host, higher);
       const isTaken =
         rank === 'pattern'
           ? [...hosts.values()].every((first) => joinsFirstServer(entry, first)) &&
@@ -250,9 +250,9 @@ class Ranking {
           return [{ ...fact, backends: this.#matchBackendsToMasters(fact.backends) }];
         case 'cloud-balancer': {
           const { targets = [], ...others } = fact;
-          const isLost = (clue: HostReference): boolean =>
+          const isRejected = (clue: HostReference): boolean =>
             this.#refused.some((each) => each.clue === clue);
-          return [targets.some(isLost) ? others : fact];
+          return [targets.some(isRejected) ? others : fact];
         }
         default:
           return [fact];
@@ -314,11 +314,14 @@ interface HigherLists {
   readonly shareHost: boolean;
   /** Whether all hosts that only the higher lists contain have an address. */
   readonly othersHaveAddresses: boolean;
-  /** Whether a higher list ranks above `own`, as an inventory does. */
+  /**
+   * Whether a more reliable list covers the whole cluster, as an inventory does. Rank `own` is only
+   * a host's own file.
+   */
   readonly haveRealList: boolean;
 }
 
-function compareWithHigher(list: readonly Entry[], higher: readonly Entry[]): HigherLists {
+function compareWithHigherLists(list: readonly Entry[], higher: readonly Entry[]): HigherLists {
   const listed = new Set(list.map(({ host }) => host));
   const others = higher.filter(({ host }) => !listed.has(host));
   return {
@@ -334,7 +337,7 @@ function compareWithHigher(list: readonly Entry[], higher: readonly Entry[]): Hi
  * may be the inventory's `cp-3` if that has no address. `cp-4` is new if both lists also have
  * `cp-1`.
  */
-function differsFromHigher(host: KnownHost, higher: HigherLists): boolean {
+function isCertainlyNewHost(host: KnownHost, higher: HigherLists): boolean {
   return hasAddress(host) ? higher.othersHaveAddresses : higher.shareHost;
 }
 
@@ -349,14 +352,15 @@ function isAcceptedAsHost(
 ): boolean {
   const isFirstList = higher.topRank === undefined;
   if (isFirstList) return true;
-  // A certificate can have a spare name, such as `cp-4`, that the inventory rightly lacks.
+  // Rejects a guessed host that a real list lacks: a certificate can have a spare name such as
+  // `cp-4`.
   const isUnconfirmedGuess = guesses.has(rank) && higher.haveRealList && !host.hasRole;
   if (isUnconfirmedGuess || !host.isDistinct) return false;
   // For example, HAProxy has `cp-1` to `cp-4`, and the inventory only the first three.
   const extendsHigherList = higher.shareHost;
-  // No list needs to have all workers: each pool can have its own.
+  // Accepts a worker from any list, because each pool can have its own.
   const mayBeListedAnywhere = role === 'worker';
-  // One inventory can have several files, such as one for each site.
+  // Accepts another file of the top rank, because an inventory can have one file for each site.
   const isPartOfTopList = rank === higher.topRank;
   return extendsHigherList || mayBeListedAnywhere || isPartOfTopList;
 }

@@ -14,7 +14,7 @@ const three = [1, 2, 3];
 const filePerMaster = (path: string, text: (n: number) => string): Record<string, string> =>
   Object.fromEntries(three.map((n) => [`m${n}/${path}`, text(n)]));
 const masters = `name,ip,role\n${three.map((n) => `m${n},10.0.0.1${n},master\n`).join('')}`;
-const kubeadm = (version = '1.35.1'): string => `apiVersion: kubeadm.k8s.io/v1beta4
+const kubeadmConfig = (version = '1.35.1'): string => `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: v${version}
 controlPlaneEndpoint: 10.0.0.100:6443
@@ -29,18 +29,18 @@ async function importWithVerdict(files: Readonly<Record<string, string>>) {
   return { ...found, index, verdict, software: index.loadBalancers.map((each) => each.software) };
 }
 
-const unit = (flags: string): string => `[Service]
+const apiServerUnit = (flags: string): string => `[Service]
 ExecStart=/usr/local/bin/kube-apiserver --etcd-servers=https://127.0.0.1:2379 ${flags}
 `;
-const units = (flags: (n: number) => string): Record<string, string> =>
+const apiServerUnits = (flags: (n: number) => string): Record<string, string> =>
   filePerMaster('etc/systemd/system/kube-apiserver.service', (n) =>
-    unit(`--advertise-address=10.0.0.1${n} ${flags(n)}`),
+    apiServerUnit(`--advertise-address=10.0.0.1${n} ${flags(n)}`),
   );
 
 describe('the flags of one host', () => {
   it('are no settings of the cluster if they hold its own address', async () => {
     const { alarms, topology } = await importWithVerdict(
-      units((n) => `--bind-address=10.0.0.1${n}`),
+      apiServerUnits((n) => `--bind-address=10.0.0.1${n}`),
     );
     expect(topology.cluster.apiServerOptions).toEqual([]);
     expect(topology.cluster.installer).toBe('manual');
@@ -48,13 +48,13 @@ describe('the flags of one host', () => {
   });
 
   it('are an error if all masters bind the address of the first', async () => {
-    const { alarms } = await importWithVerdict(units(() => '--bind-address=10.0.0.11'));
+    const { alarms } = await importWithVerdict(apiServerUnits(() => '--bind-address=10.0.0.11'));
     expect(alarms).toContain('control-plane/bind-address');
   });
 
   it('are named if the masters differ', async () => {
     const { topology } = await importWithVerdict(
-      units((n) => `--profiling=false --max-requests-inflight=${n}00`),
+      apiServerUnits((n) => `--profiling=false --max-requests-inflight=${n}00`),
     );
     expect(topology.cluster.apiServerOptions).toEqual([{ name: 'profiling', value: 'false' }]);
     expect(topology.checks.leftOut).toMatchObject([
@@ -64,7 +64,7 @@ describe('the flags of one host', () => {
 
   it('leave the port of the VIP to a load balancer', async () => {
     const files = (bind: (n: number) => string) => ({
-      ...units(bind),
+      ...apiServerUnits(bind),
       ...filePerMaster('haproxy.cfg', () => haproxyFile({ bind: '10.0.0.100:6443 transparent' })),
       ...filePerMaster('keepalived.conf', (n) => keepalivedFile({ priority: `${110 - n}` })),
     });
@@ -103,7 +103,7 @@ it('takes the port of the API servers for an endpoint without one', async () => 
     'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint:\n  bindPort: 8443\n';
   const { alarms, index } = await importWithVerdict({
     'hosts.csv': masters,
-    'kubeadm.yaml': `${init}---\n${kubeadm().replace(':6443', '')}`,
+    'kubeadm.yaml': `${init}---\n${kubeadmConfig().replace(':6443', '')}`,
   });
   expect(index.topology.endpoints).toMatchObject([{ port: 8443 }]);
   expect(alarms).toEqual([]);
@@ -120,7 +120,7 @@ describe('etcd', () => {
     runDiagnostics((await importWithVerdict(files)).index).map(({ rule }) => rule);
 
   it('has an unknown quota if only its clients are imported', async () => {
-    const clients = units(() => '');
+    const clients = apiServerUnits(() => '');
     expect((await importWithVerdict(clients)).unknown).toContain('etcd-quota');
     expect(await rulesOf(clients)).not.toContain('etcd/quota-default');
     expect(await rulesOf({ ...clients, ...members(() => '') })).toContain('etcd/quota-default');
@@ -152,7 +152,7 @@ describe('HAProxy', () => {
     const text = haproxyFile().replace(/ +bind.*\n/, '');
     const { unknown, alarms } = await importWithVerdict({
       ...filePerMaster('haproxy.cfg', () => text),
-      'kubeadm.yaml': kubeadm(),
+      'kubeadm.yaml': kubeadmConfig(),
     });
     expect(unknown).toContain('port');
     expect(alarms).not.toContain('lb/port-clash');
@@ -173,7 +173,7 @@ describe('LVS', () => {
     `  real_server 10.0.0.1${n} 6443 {\n    SSL_GET {\n      url {\n        path /healthz\n      }\n    }\n  }\n`;
   const lvs = (kind: string) => ({
     'hosts.csv': masters,
-    'kubeadm.yaml': kubeadm(),
+    'kubeadm.yaml': kubeadmConfig(),
     ...filePerMaster(
       'keepalived.conf',
       (n) =>
@@ -209,7 +209,7 @@ describe('keepalived alone on the masters', () => {
   const direct = (text: (n: number) => string) =>
     importWithVerdict({
       'hosts.csv': masters,
-      'kubeadm.yaml': kubeadm(),
+      'kubeadm.yaml': kubeadmConfig(),
       ...filePerMaster('keepalived.conf', text),
     });
   const checked = (script: string) => (n: number) =>
@@ -256,7 +256,11 @@ spec:
     ['1.31.4', true],
     ['1.35.1', false],
   ])('runs on all masters as a DaemonSet, with Kubernetes %s', async (version, needsVip) => {
-    const files = { 'hosts.csv': masters, 'kubeadm.yaml': kubeadm(version), 'ds.yaml': daemonSet };
+    const files = {
+      'hosts.csv': masters,
+      'kubeadm.yaml': kubeadmConfig(version),
+      'ds.yaml': daemonSet,
+    };
     const { topology, balancers, alarms } = await importWithVerdict(files);
     expect([topology.hosts.length, balancers.length]).toEqual([3, 3]);
     expect(alarms.includes('started-by-api')).toBe(needsVip);

@@ -18,8 +18,8 @@ export function settleFacts(given: readonly Fact[]): {
   readonly notes: readonly ConfigNote[];
 } {
   const flags = withSharedFlags(withoutAdvertised(given));
-  const named = withRolesOfNames(withPublishedPorts(withoutDisabledIpv6(flags.facts)));
-  const facts = withProxiesOfVips(
+  const named = withRolesFromNames(withPublishedPorts(withoutDisabledIpv6(flags.facts)));
+  const facts = flagLoopbackBalancers(
     withEndpointFromSans(withVipHolders(withDaemonSets(named.facts))),
   );
   return { facts, notes: [...flags.notes, ...named.notes] };
@@ -66,7 +66,7 @@ function withPublishedPorts(facts: readonly Fact[]): readonly Fact[] {
  * Infers a role from the name of each host without one, such as `master1` in /etc/hosts, unless
  * another file lists the hosts of that role.
  */
-function withRolesOfNames(facts: readonly Fact[]): ReturnType<typeof settleFacts> {
+function withRolesFromNames(facts: readonly Fact[]): ReturnType<typeof settleFacts> {
   const isHostWithoutRole = (fact: Fact): fact is HostFact =>
     fact.kind === 'machine' && fact.roles.length === 0;
   if (!facts.some(isHostWithoutRole)) return { facts, notes: [] };
@@ -165,7 +165,7 @@ function withVipHolders(facts: readonly Fact[]): readonly Fact[] {
  * Sets `isForVip` if the only proxy on a VIP holder binds 127.0.0.1. It is then a load balancer
  * with a wrong bind address, not a node-local proxy.
  */
-function withProxiesOfVips(facts: readonly Fact[]): readonly Fact[] {
+function flagLoopbackBalancers(facts: readonly Fact[]): readonly Fact[] {
   if (!facts.some((fact) => fact.kind === 'proxy' && isNodeLocal(fact))) return facts;
   const evidence = new Evidence(facts);
   const holders = evidence.virtualAddresses.flatMap(({ by, machine }) =>
@@ -178,7 +178,7 @@ function withProxiesOfVips(facts: readonly Fact[]): readonly Fact[] {
     const host = evidence.machineOfProxy(fact);
     if (host === undefined || !holders.includes(host)) return fact;
     if (others.some((other) => (evidence.machineOfProxy(other) ?? host) === host)) return fact;
-    // A master can serve the VIP itself, at the port of its API server.
+    // The proxy stays node-local on a master that can serve the VIP at the port of its API server.
     const isDirect =
       evidence.masters.has(host) && [undefined, evidence.apiServerPort].includes(port);
     const isAtPort = port === undefined || port === fact.settings.port;

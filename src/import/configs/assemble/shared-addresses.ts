@@ -25,9 +25,9 @@ export function addressesSharedByHosts(facts: readonly Fact[]): ReadonlySet<stri
         ? [machine]
         : [],
     ),
-  ].map((list) => new Set(list.flatMap((each) => nameOf(each) ?? [])));
+  ].map((list) => new Set(list.flatMap((each) => shortNameOf(each) ?? [])));
   const areDistinctHosts = (one: HostFact, other: HostFact): boolean => {
-    const [a = '', b = ''] = [nameOf(one.machine), nameOf(other.machine)];
+    const [a = '', b = ''] = [shortNameOf(one.machine), shortNameOf(other.machine)];
     return (
       a !== b &&
       // The roles must overlap, because an inventory can list one host as both `master-1` and
@@ -65,6 +65,6 @@ export function withoutAdvertised(facts: readonly Fact[]): readonly Fact[] {
   });
 }
 
-function nameOf({ names }: HostReference): string | undefined {
+function shortNameOf({ names }: HostReference): string | undefined {
   return names[0]?.toLowerCase().split('.')[0];
 }

@@ -32,10 +32,10 @@ async function importAndCheck(files: Files) {
   };
 }
 
-const servers = (addresses: readonly string[]): string[] =>
+const serverAddresses = (addresses: readonly string[]): string[] =>
   addresses.map((address) => (address.includes(':') ? `[${address}]:6443` : `${address}:6443`));
 
-const haproxy = (...addresses: readonly string[]): string => `frontend kube-api
+const haproxyConfig = (...addresses: readonly string[]): string => `frontend kube-api
   bind :::6443 v4v6
   mode tcp
   timeout client 4h
@@ -44,14 +44,14 @@ backend masters
   mode tcp
   timeout server 4h
   option httpchk GET /readyz
-${servers(addresses)
+${serverAddresses(addresses)
   .map((server, at) => `  server cp${at} ${server} check check-ssl verify none\n`)
   .join('')}`;
 
-const nginx = (...addresses: readonly string[]): string => `events {}
+const nginxConfig = (...addresses: readonly string[]): string => `events {}
 stream {
   upstream kube-apiserver {
-${servers(addresses)
+${serverAddresses(addresses)
   .map((server) => `    server ${server};\n`)
   .join('')}  }
   server { listen [::]:6443; proxy_timeout 4h; proxy_pass kube-apiserver; }
@@ -61,7 +61,7 @@ ${servers(addresses)
 const v6 = ['2001:db8:7::a1', '2001:db8:7::a2', '2001:db8:7::a3'];
 const v4 = ['192.0.2.31', '192.0.2.32', '192.0.2.33'];
 
-const nodes = (...names: readonly string[]): string =>
+const nodeListJson = (...names: readonly string[]): string =>
   JSON.stringify({
     apiVersion: 'v1',
     kind: 'List',
@@ -74,7 +74,7 @@ const nodes = (...names: readonly string[]): string =>
     })),
   });
 
-const members = (...names: readonly string[]): string =>
+const memberListJson = (...names: readonly string[]): string =>
   JSON.stringify({
     header: { member_id: 1 },
     members: names.map((name, at) => ({
@@ -95,10 +95,10 @@ etcd:
 
 describe('values that no file contains are not wrong', () => {
   it.each<[string, Files]>([
-    ['IPv6 masters behind HAProxy', { 'haproxy.cfg': haproxy(...v6) }],
-    ['IPv6 masters behind NGINX', { 'nginx.conf': nginx(...v6) }],
-    ['IPv4 masters behind HAProxy', { 'haproxy.cfg': haproxy(...v4) }],
-    ['IPv4 masters behind NGINX, in another order', { 'lb.conf': nginx(...v4.toReversed()) }],
+    ['IPv6 masters behind HAProxy', { 'haproxy.cfg': haproxyConfig(...v6) }],
+    ['IPv6 masters behind NGINX', { 'nginx.conf': nginxConfig(...v6) }],
+    ['IPv4 masters behind HAProxy', { 'haproxy.cfg': haproxyConfig(...v4) }],
+    ['IPv4 masters behind NGINX, in another order', { 'lb.conf': nginxConfig(...v4.toReversed()) }],
     [
       'an Ansible inventory with IPv6 addresses',
       {
@@ -116,7 +116,7 @@ describe('values that no file contains are not wrong', () => {
   it('but what a file contains still is', async () => {
     const { rules } = await importAndCheck({
       'kubeadm.yaml': stacked.replace('v1.36.2', 'v1.33.1'),
-      'nodes.json': nodes('cp1', 'cp2').replaceAll('v1.36.2', 'v1.33.1'),
+      'nodes.json': nodeListJson('cp1', 'cp2').replaceAll('v1.36.2', 'v1.33.1'),
     });
     expect(rules).toContain('control-plane/support-ended');
     expect(rules).toContain('control-plane/two-masters-stacked');
@@ -124,13 +124,13 @@ describe('values that no file contains are not wrong', () => {
 
   it.each([2, 4])('nor is etcd on %i masters, if no file says where it runs', async (count) => {
     const names = ['m1', 'm2', 'm3', 'm4'].slice(0, count);
-    const { rules, unknown } = await importAndCheck({ 'nodes.json': nodes(...names) });
+    const { rules, unknown } = await importAndCheck({ 'nodes.json': nodeListJson(...names) });
     expect([rules, unknown]).toEqual([[], expect.arrayContaining(['etcd-placement'])]);
   });
 
   it('but a health check that misses lost masters still is, wherever etcd runs', async () => {
     const { problems } = await importAndCheck({
-      'haproxy.cfg': haproxy(...v4).replace('  option httpchk GET /readyz\n', ''),
+      'haproxy.cfg': haproxyConfig(...v4).replace('  option httpchk GET /readyz\n', ''),
     });
     expect(problems).toEqual([expect.stringContaining('If one master cannot reach etcd, 33%')]);
   });
@@ -164,23 +164,23 @@ ${stacked}`;
     const { rules, unknown } = await importAndCheck({ 'kubeadm.yaml': own });
     expect(rules).not.toContain('control-plane/single-master');
     expect(unknown).toContain('masters');
-    expect((await importAndCheck({ 'nodes.json': nodes('cp1') })).rules).toContain(
+    expect((await importAndCheck({ 'nodes.json': nodeListJson('cp1') })).rules).toContain(
       'control-plane/single-master',
     );
   });
 });
 
 it.each<[string, Files, string]>([
-  ['one load balancer', { 'haproxy.cfg': haproxy(...v4) }, 'there is a second load balancer'],
-  ['one NGINX', { 'nginx.conf': nginx(...v6) }, 'there is a second load balancer'],
+  ['one load balancer', { 'haproxy.cfg': haproxyConfig(...v4) }, 'there is a second load balancer'],
+  ['one NGINX', { 'nginx.conf': nginxConfig(...v6) }, 'there is a second load balancer'],
   [
     'one load balancer on another port',
-    { 'haproxy.cfg': haproxy(...v4).replace(':::6443', ':::8443') },
+    { 'haproxy.cfg': haproxyConfig(...v4).replace(':::6443', ':::8443') },
     'there is a second load balancer',
   ],
   [
     'masters alone',
-    { 'nodes.json': nodes('m1', 'm2', 'm3') },
+    { 'nodes.json': nodeListJson('m1', 'm2', 'm3') },
     'there is a load balancer in front of the masters',
   ],
 ])('names what the verdict of %s rests on', async (_, files, condition) => {
@@ -199,9 +199,9 @@ it.each<[string, Files, string]>([
 
 describe('a host that is not a node any longer counts as failed', () => {
   it.each<[string, string, Files]>([
-    ['in the list of etcd members', 'm3', { 'members.json': members('m1', 'm2', 'm3') }],
-    ['in another order', 'm3', { 'a-members.json': members('m3', 'm1', 'm2') }],
-    ['under another name', 'old-master', { 'etcd.json': members('m1', 'old-master', 'm2') }],
+    ['in the list of etcd members', 'm3', { 'members.json': memberListJson('m1', 'm2', 'm3') }],
+    ['in another order', 'm3', { 'a-members.json': memberListJson('m3', 'm1', 'm2') }],
+    ['under another name', 'old-master', { 'etcd.json': memberListJson('m1', 'old-master', 'm2') }],
     [
       'in the unit of an etcd member, with IPv6',
       'm3',
@@ -214,7 +214,7 @@ describe('a host that is not a node any longer counts as failed', () => {
   ])('%s', async (_, gone, files) => {
     const { problems, unknown, without } = await importAndCheck({
       'kubeadm.yaml': stacked,
-      'nodes.json': nodes('m1', 'm2'),
+      'nodes.json': nodeListJson('m1', 'm2'),
       ...files,
     });
     const [file = ''] = Object.keys(files);
@@ -231,18 +231,18 @@ describe('a host that is not a node any longer counts as failed', () => {
   });
 
   it('in the backends of a load balancer', async () => {
-    const config = haproxy(...v4).replaceAll(' cp', ' m');
+    const config = haproxyConfig(...v4).replaceAll(' cp', ' m');
     const { problems } = await importAndCheck({
       'haproxy.cfg': config,
-      'nodes.json': nodes('m0', 'm1'),
+      'nodes.json': nodeListJson('m0', 'm1'),
     });
     expect(problems).toContainEqual(expect.stringContaining('“m2” is in the first one'));
   });
 
   it('but not an external etcd, whose hosts never are nodes', async () => {
     const { problems } = await importAndCheck({
-      'members.json': members('db1', 'db2', 'db3'),
-      'nodes.json': nodes('m1', 'm2', 'm3'),
+      'members.json': memberListJson('db1', 'db2', 'db3'),
+      'nodes.json': nodeListJson('m1', 'm2', 'm3'),
     });
     expect(problems.filter((text) => text.includes('contradict'))).toEqual([]);
   });
@@ -257,7 +257,7 @@ it.each([
   const file = (priority: number, addresses: string): string =>
     `vrrp_instance api {\n  interface eth0\n  virtual_router_id 61\n  priority ${priority}\n  virtual_ipaddress {\n    ${addresses}\n  }\n}\n`;
   const { without } = await importAndCheck({
-    'haproxy.cfg': haproxy(...v4),
+    'haproxy.cfg': haproxyConfig(...v4),
     'lb1/keepalived.conf': file(150, `${vip}\n    ${second}`),
     'lb2/keepalived.conf': file(100, partner),
   });

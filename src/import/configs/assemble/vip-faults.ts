@@ -12,7 +12,7 @@ export function missingCertificateNames(
   evidence: Evidence,
   address: string,
 ): Fault<'not-in-certificate'>[] {
-  const own = uncertifiedServers(evidence, address);
+  const own = missingTlsSanFaults(evidence, address);
   if (own.length > 0) return own;
   const configs = evidence.clusters.filter(
     ({ certificateNames }) => certificateNames !== undefined,
@@ -30,7 +30,7 @@ export function missingCertificateNames(
  * Returns a fault for each k3s or RKE2 server whose `tls-san` lacks `address`. A server's entries
  * can be spread over several files.
  */
-function uncertifiedServers(evidence: Evidence, address: string): Fault<'not-in-certificate'>[] {
+function missingTlsSanFaults(evidence: Evidence, address: string): Fault<'not-in-certificate'>[] {
   const servers = [...evidence.masters].flatMap((master) => {
     const files = evidence.machines.filter(
       (fact) => fact.certificateNames && evidence.machineOf(fact.machine) === master,
@@ -62,7 +62,7 @@ export function notOnVip(
   );
   const mayBeVip =
     !isForVip && boundTo.map(canonicalIp).some((ip) => !ip || evidence.virtual.has(ip));
-  // LVS can forward from the VIP to the host's own address.
+  // No fault with LVS, which can forward from the VIP to the host's own address.
   const hasLvs = evidence.proxies.some(({ settings }) => settings.software === 'lvs');
   const [about] = boundTo;
   const isKnown = evidence.virtualAddresses.every(({ settings }) =>

@@ -17,7 +17,7 @@ export interface CheckedHost {
   readonly seesProcesses: boolean;
 }
 
-/** What works while the check runs. */
+/** Which processes are healthy during a simulated keepalived health check. */
 export interface HostState {
   /** The process of the load balancer runs. */
   readonly balancer: boolean;

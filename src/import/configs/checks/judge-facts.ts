@@ -23,21 +23,21 @@ export type JudgedFacts = ReadonlyMap<Fact, JudgedCommands>;
 /** Runs the health checks and notify scripts of all keepalived files. */
 export async function judgeFacts(facts: readonly Fact[]): Promise<JudgedFacts> {
   const judged = new Map<Fact, JudgedCommands>();
-  const isChecked = (fact: Fact): fact is VirtualAddressFact =>
+  const hasCheckOrNotify = (fact: Fact): fact is VirtualAddressFact =>
     fact.kind === 'virtual-address' && (fact.command ?? fact.onBackup) !== undefined;
-  const checked = facts.filter(isChecked);
+  const checked = facts.filter(hasCheckOrNotify);
   if (checked.length === 0) return judged;
   const evidence = new Evidence(facts);
   const balancers = balancersOf(evidence);
   // Caches results, because many hosts have the same check.
   const known = new Map<string, Promise<JudgedCheck>>();
   for (const fact of checked) {
-    const host = hostOf(evidence, fact, balancers);
+    const host = checkedHostOf(evidence, fact, balancers);
     const { command, onBackup = [], onMaster = [], at } = fact;
     const faults: Fault<VipFault>[] = [];
     let check: VrrpCheck | undefined;
     if (command !== undefined) {
-      const files = scriptsFor(command, at, evidence.scripts);
+      const files = scriptsCalledBy(command, at, evidence.scripts);
       const key = JSON.stringify([command, files, host]);
       const answer = known.get(key) ?? judgeCheck(command, files, host);
       known.set(key, answer);
@@ -46,12 +46,12 @@ export async function judgeFacts(facts: readonly Fact[]): Promise<JudgedFacts> {
       if (fault !== undefined) faults.push({ ...fault, place: placeText(at) });
     }
     for (const { line, option, command: notify } of onBackup) {
-      const files = scriptsFor(notify, at, evidence.scripts);
+      const files = scriptsCalledBy(notify, at, evidence.scripts);
       if ((await stopsBalancer(notify, files, host)) !== true) continue;
       const place = placeText({ ...at, line });
       const starts = await Promise.all(
         [...onMaster, ...(command === undefined ? [] : [command])].map((each) =>
-          mayStartBalancer(each, scriptsFor(each, at, evidence.scripts), host),
+          mayStartBalancer(each, scriptsCalledBy(each, at, evidence.scripts), host),
         ),
       );
       const isStopped = !starts.includes(true) && hasStandbyWithNotify(fact, facts);
@@ -77,7 +77,7 @@ function hasStandbyWithNotify(fact: VirtualAddressFact, facts: readonly Fact[]):
   return (standbys.length > 0 ? standbys : [first]).some((each) => each?.onBackup !== undefined);
 }
 
-function hostOf(
+function checkedHostOf(
   evidence: Evidence,
   { machine, settings }: VirtualAddressFact,
   balancers: readonly FoundBalancer[],
@@ -96,19 +96,19 @@ function hostOf(
       : undefined,
     software: isDescribed ? balancer.settings.software : undefined,
     apiServerPort: isMaster ? evidence.apiServerPort : undefined,
-    needsLogin: needsLogin(evidence),
-    seesProcesses: !isIsolated(evidence, machine),
+    needsLogin: readyzNeedsLogin(evidence),
+    seesProcesses: !isKeepalivedIsolated(evidence, machine),
   };
 }
 
-function needsLogin({ clusters }: Evidence): boolean {
+function readyzNeedsLogin({ clusters }: Evidence): boolean {
   const installer = clusters.find(({ settings }) => settings.installer)?.settings.installer;
   const apiServerOptions = clusters.flatMap(({ settings }) => settings.apiServerOptions ?? []);
   return answersReadyz({ ...clusterSchema.parse({}), installer, apiServerOptions }) === false;
 }
 
 /** Whether keepalived on a host runs in a container without the processes of the host. */
-function isIsolated(evidence: Evidence, machine: HostReference | undefined): boolean {
+function isKeepalivedIsolated(evidence: Evidence, machine: HostReference | undefined): boolean {
   const holder = machine === undefined ? undefined : evidence.machineOf(machine);
   return evidence.isolated.some(
     ({ machine: own }) => own === undefined || evidence.machineOf(own) === holder,
@@ -116,7 +116,7 @@ function isIsolated(evidence: Evidence, machine: HostReference | undefined): boo
 }
 
 /** The imported scripts that a command runs, directly or from another script, by their path. */
-function scriptsFor(
+function scriptsCalledBy(
   command: string,
   at: FileLine,
   scripts: Evidence['scripts'],

@@ -4,7 +4,7 @@ import { requestPrograms } from './request-programs.ts';
 
 const done: ProgramResult = { status: 0 };
 
-function statusOf(works: boolean | undefined, failure = 1): ProgramResult | undefined {
+function exitStatusOf(works: boolean | undefined, failure = 1): ProgramResult | undefined {
   return works === undefined ? undefined : { status: works ? 0 : failure };
 }
 
@@ -25,12 +25,12 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
   const findProcess: Program = (args) => {
     const text = args.join(' ');
     const isRunning = host.isRunning(text);
-    if (isRunning !== true) return statusOf(isRunning);
+    if (isRunning !== true) return exitStatusOf(isRunning);
     const id = idOf(processIn(text) ?? 'balancer');
     return { status: 0, output: args.includes('-c') ? '1\n' : `${id}\n` };
   };
   const killByName: Program = (args) => {
-    if (args.includes('-0')) return statusOf(host.isRunning(args.join(' ')));
+    if (args.includes('-0')) return exitStatusOf(host.isRunning(args.join(' ')));
     host.stop(args.join(' '));
     return done;
   };
@@ -38,7 +38,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     const ids = first.startsWith('-') ? rest : [first, ...rest];
     const [id = ''] = ids.filter((each) => /^\d+$/.test(each));
     if (id === '') return { status: 1 };
-    if (first === '-0') return statusOf(host.isPidRunning(id));
+    if (first === '-0') return exitStatusOf(host.isPidRunning(id));
     host.stop(
       {
         balancer: host.host.software ?? 'haproxy',
@@ -48,7 +48,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     );
     return done;
   };
-  const service: Program = (args) => {
+  const fakeSystemctl: Program = (args) => {
     const text = args.join(' ');
     if (/\b(?:stop|kill|mask)\b|\bdisable\b.*--now|--now.*\bdisable\b/.test(text)) {
       host.stop(text);
@@ -60,7 +60,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     if (isRunning === undefined || /\b(?:is-failed|show)\b/.test(text)) return undefined;
     return { status: isRunning ? 0 : 3, output: isRunning ? 'active\n' : 'inactive\n' };
   };
-  const container: Program = (args) => {
+  const fakeContainerCli: Program = (args) => {
     const text = args.join(' ');
     if (/\b(?:stop|kill|pause)\b|\brm\b.*-f/.test(text)) {
       host.stop(text);
@@ -99,7 +99,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     const lines = held.map((each) => `    inet${each.includes(':') ? '6' : ''} ${each}/32 eth0\n`);
     return { status: 0, output: `2: eth0: <UP>\n${lines.join('')}` };
   };
-  const proxyProgram =
+  const fakeProxyBinary =
     (name: string): Program =>
     (args) => {
       // `nginx -s quit` stops the server. A call without a signal, test or version flag starts it.
@@ -117,13 +117,13 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     pkill: killByName,
     kill,
     ps: listProcesses,
-    systemctl: service,
-    service,
-    'rc-service': service,
-    docker: container,
-    podman: container,
-    nerdctl: container,
-    crictl: container,
+    systemctl: fakeSystemctl,
+    service: fakeSystemctl,
+    'rc-service': fakeSystemctl,
+    docker: fakeContainerCli,
+    podman: fakeContainerCli,
+    nerdctl: fakeContainerCli,
+    crictl: fakeContainerCli,
     ss: listSockets,
     netstat: listSockets,
     lsof: (args) => {
@@ -132,8 +132,8 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     },
     ip: listAddresses,
     ifconfig: listAddresses,
-    nginx: proxyProgram('nginx'),
-    haproxy: proxyProgram('haproxy'),
+    nginx: fakeProxyBinary('nginx'),
+    haproxy: fakeProxyBinary('haproxy'),
   };
 }
 

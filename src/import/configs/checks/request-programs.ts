@@ -12,7 +12,7 @@ interface Answer {
 
 /** Stand-ins for programs that connect to a port. */
 export function requestPrograms(host: SimulatedHost): Readonly<Record<string, Program>> {
-  const request = (url: string): Answer | undefined => {
+  const simulateRequest = (url: string): Answer | undefined => {
     const [, scheme = 'http', bracketed, plain = '', port, page = '/'] =
       /^(?:(https?):\/\/)?(?:[^/@]*@)?(?:\[([^\]]+)\]|([^:/?#\s]+))(?::(\d+))?([/?#]\S*)?$/i.exec(
         url,
@@ -34,7 +34,7 @@ export function requestPrograms(host: SimulatedHost): Readonly<Record<string, Pr
   return {
     curl: (args) => {
       const url = urlIn(args);
-      const answer = url === undefined ? undefined : request(url);
+      const answer = url === undefined ? undefined : simulateRequest(url);
       if (answer === undefined) return undefined;
       const { code, isRefused } = answer;
       const hasFlag = (letter: string, word: string): boolean =>
@@ -55,7 +55,7 @@ export function requestPrograms(host: SimulatedHost): Readonly<Record<string, Pr
     },
     wget: (args) => {
       const url = urlIn(args);
-      const answer = url === undefined ? undefined : request(url);
+      const answer = url === undefined ? undefined : simulateRequest(url);
       if (answer === undefined) return undefined;
       const { code } = answer;
       return {

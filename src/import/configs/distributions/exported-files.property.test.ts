@@ -16,7 +16,7 @@ import { computeVerdict } from '../../../verdict/analysis/compute-verdict.ts';
  * @param hasName whether a file shows that clients use the endpoint name, not only that the
  * certificate has it
  */
-function essenceOf(design: Topology, hasName: boolean) {
+function roundTripSummary(design: Topology, hasName: boolean) {
   const index = indexTopology(design);
   const { hosts, endpoint } = buildSite(index);
   const { intact, tolerates } = computeVerdict(index);
@@ -76,7 +76,10 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
         // The address is reported as left out, because no file says that the endpoint name resolves
         // to it.
         const leftOut = isOutside && setting === 'company' ? ['address 10.0.0.100'] : [];
-        expect(essenceOf(topology, hasName)).toEqual({ ...essenceOf(design, hasName), leftOut });
+        expect(roundTripSummary(topology, hasName)).toEqual({
+          ...roundTripSummary(design, hasName),
+          leftOut,
+        });
       }),
       {
         numRuns: 25,

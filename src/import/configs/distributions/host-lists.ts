@@ -70,7 +70,8 @@ const lists: readonly HostList[] = [
           labels: itemsAt(host, 'installFlags').flatMap(
             (flag) => /^--labels[= ]["']?([^"' ]+)/.exec(flag.text() ?? '')?.[1]?.split(',') ?? [],
           ),
-          // Source: k0sproject/k0sctl, README.md, “spec.hosts[*].reset”.
+          // `reset: true` makes k0sctl remove the host. Source: k0sproject/k0sctl, README.md,
+          // “spec.hosts[*].reset”.
           isRemoved: textAt(host, 'reset') === 'true',
           roles: [
             ...(/controller|single/.test(role) ? (['control-plane'] as const) : []),
@@ -109,7 +110,8 @@ const lists: readonly HostList[] = [
     version: (document) => textAt(document, 'kubernetes_version'),
     endpoint: () => undefined,
     isStacked: false,
-    // Source: rancher/rke-tools, templates/nginx.tmpl.
+    // Adds the NGINX proxy that RKE runs on its nodes. Source: rancher/rke-tools,
+    // templates/nginx.tmpl.
     more: (_document, at) => {
       const proxy = builtInProxyFact(at);
       return [
@@ -174,7 +176,8 @@ const lists: readonly HostList[] = [
       return image?.text()?.split(':').at(-1);
     },
     endpoint: () => undefined,
-    // Each worker forwards `defaultVIP` to the masters itself. Source: sealos, “LVScare User Guide”.
+    // Adds a node proxy, because each worker forwards `defaultVIP` to the masters itself. Source:
+    // sealos, “LVScare User Guide”.
     more: (document, at, notes) => {
       const explained = itemsAt(document, 'spec', 'env').flatMap(
         (each) => /^defaultVIP=(.+)/.exec(each.text() ?? '')?.[1] ?? [],
@@ -195,7 +198,7 @@ function vipsInPatch(patch: ConfigValue): string[] {
 
 const k0sConfig = /^apiVersion: *["']?k0s\.k0sproject\.io\//m;
 
-const listIn = (text: string): HostList | undefined =>
+const detectInstallerFormat = (text: string): HostList | undefined =>
   lists.find(({ marks }) => marks.every((mark) => mark.test(text)));
 
 /** The files of installers that list all hosts of a cluster. */
@@ -203,12 +206,13 @@ export const hostListReader: ConfigReader = {
   id: 'host-list',
   name: { en: 'k0sctl, RKE, talhelper and sealos' },
   canRead: (text) =>
-    !/^[ \t]*```/m.test(text) && (listIn(text) !== undefined || k0sConfig.test(text)),
+    !/^[ \t]*```/m.test(text) &&
+    (detectInstallerFormat(text) !== undefined || k0sConfig.test(text)),
   read: (text, file) => {
     const notes = new FileNotes(file);
     const read = readYamlFile(text, notes);
     if (!read.ok) return read;
-    const list = listIn(text);
+    const list = detectInstallerFormat(text);
     // A k0s ClusterConfig is not read, but can select another datastore. So it is reported, also as
     // an extra document in k0sctl.yaml.
     if (k0sConfig.test(text)) {
@@ -222,13 +226,18 @@ export const hostListReader: ConfigReader = {
     const more = list.more?.(document, { file, line: document.line }, notes) ?? [];
     return {
       ok: true,
-      facts: [...factsOf(list, document, file, notes), ...more],
+      facts: [...installerFileFacts(list, document, file, notes), ...more],
       notes: notes.all,
     };
   },
 };
 
-function factsOf(list: HostList, document: ConfigValue, file: string, notes: FileNotes): Fact[] {
+function installerFileFacts(
+  list: HostList,
+  document: ConfigValue,
+  file: string,
+  notes: FileNotes,
+): Fact[] {
   const hosts = list.hosts(document);
   for (const { line, at, name, isRemoved } of hosts)
     if (isRemoved)

@@ -4,7 +4,7 @@ import type { ConfigReader } from '../facts.ts';
 /**
  * Builds a regex that matches an inventory group or variable with one of `names`, in INI or YAML.
  */
-const inventoryKey = (names: string): RegExp =>
+const inventoryKeyPattern = (names: string): RegExp =>
   new RegExp(String.raw`^[ \t]*(?:\[(?:${names})(?::\w+)?\]|(?:${names})[ \t]*[:=])`, 'm');
 
 /**
@@ -16,21 +16,29 @@ const marks: readonly (readonly [InstallerId, ...RegExp[]])[] = [
   ['k3s', /\bv1\.\d+\.\d+\+k3s\d/],
   ['k0s', /\bv1\.\d+\.\d+\+k0s\b/],
   ['talos', /\bTalos \(v\d/],
-  ['rke2', inventoryKey(String.raw`rke2_\w+`)],
-  ['k3s', inventoryKey(String.raw`k3s_\w+`)],
-  ['kubeasz', inventoryKey('ex_lb|ex-lb|CLUSTER_NETWORK'), inventoryKey('CLUSTER_CIDR')],
-  ['kubeasz', inventoryKey('K8S_VER'), inventoryKey('MASTER_CERT_HOSTS|SANDBOX_IMAGE')],
+  ['rke2', inventoryKeyPattern(String.raw`rke2_\w+`)],
+  ['k3s', inventoryKeyPattern(String.raw`k3s_\w+`)],
+  [
+    'kubeasz',
+    inventoryKeyPattern('ex_lb|ex-lb|CLUSTER_NETWORK'),
+    inventoryKeyPattern('CLUSTER_CIDR'),
+  ],
+  [
+    'kubeasz',
+    inventoryKeyPattern('K8S_VER'),
+    inventoryKeyPattern('MASTER_CERT_HOSTS|SANDBOX_IMAGE'),
+  ],
   [
     'kubespray',
-    inventoryKey(
+    inventoryKeyPattern(
       'loadbalancer_apiserver(?:_localhost)?|apiserver_loadbalancer_domain_name|kube_(?:service_addresses|pods_subnet|network_plugin)|etcd_deployment_type',
     ),
   ],
   [
     'kubespray',
-    inventoryKey('kube_control_plane'),
-    inventoryKey('kube_node'),
-    inventoryKey('etcd'),
+    inventoryKeyPattern('kube_control_plane'),
+    inventoryKeyPattern('kube_node'),
+    inventoryKeyPattern('etcd'),
   ],
 ];
 

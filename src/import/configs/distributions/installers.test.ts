@@ -7,10 +7,10 @@ import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 
 const verdictOf = ({ topology }: { readonly topology: Topology }): string =>
   renderMessage(sayVerdict(indexTopology(topology)).sentence, 'en');
-const kindsIn = ({ topology }: { readonly topology: Topology }): string[] =>
+const endpointKindsIn = ({ topology }: { readonly topology: Topology }): string[] =>
   topology.endpoints.map(({ kind }) => kind);
 
-const servers = (url: string): Record<string, string> =>
+const rke2ServerFiles = (url: string): Record<string, string> =>
   Object.fromEntries(
     [1, 2, 3].map((n) => [
       `m${n}/etc/rancher/rke2/config.yaml`,
@@ -18,7 +18,7 @@ const servers = (url: string): Record<string, string> =>
     ]),
   );
 
-const nodes = (version: string, system = 'Ubuntu 24.04'): string =>
+const nodeTable = (version: string, system = 'Ubuntu 24.04'): string =>
   [
     'NAME   STATUS   ROLES           AGE   VERSION            INTERNAL-IP   OS-IMAGE',
     ...[1, 2, 3].map(
@@ -29,21 +29,21 @@ const nodes = (version: string, system = 'Ubuntu 24.04'): string =>
 
 describe('RKE2', () => {
   it('does not depend on the server at which the others registered', async () => {
-    const design = await importFiles(servers('10.0.0.11'));
-    expect(kindsIn(design)).toEqual(['node-proxy']);
+    const design = await importFiles(rke2ServerFiles('10.0.0.11'));
+    expect(endpointKindsIn(design)).toEqual(['node-proxy']);
     expect(verdictOf(design)).toMatch(/^Survives any one host/);
     expect(design.unknown).not.toContain('endpoint');
   });
 
   it('assumes its own networks, and does not take them for facts', async () => {
-    const design = await importFiles(servers('10.0.0.11'));
+    const design = await importFiles(rke2ServerFiles('10.0.0.11'));
     expect(design.topology.cluster.serviceSubnets).toEqual(['10.43.0.0/16']);
     expect(design.unknown).toContain('service-network');
   });
 
   const behind = (check: string, options?: string) =>
     importFiles({
-      ...servers('10.0.0.100'),
+      ...rke2ServerFiles('10.0.0.100'),
       'haproxy.cfg': haproxyFile({ check, ...(options && { options }) }),
       'keepalived.conf': keepalivedFile(),
     });
@@ -78,7 +78,7 @@ ${[1, 2, 3].map((n) => `    - {role: controller, ssh: {address: 10.0.0.1${n}}}`)
   it('has its VIP and the proxy on each node', async () => {
     const design = await k0s(`{network: {nodeLocalLoadBalancing: {enabled: true},
       controlPlaneLoadBalancing: {enabled: true, keepalived: {vrrpInstances: [{virtualIPs: [10.0.0.100/24]}]}}}}`);
-    expect(kindsIn(design)).toEqual(['kube-vip', 'node-proxy']);
+    expect(endpointKindsIn(design)).toEqual(['kube-vip', 'node-proxy']);
     expect(verdictOf(design)).toMatch(/^Survives any one host/);
   });
 
@@ -118,16 +118,16 @@ cluster: {controlPlane: {endpoint: "https://10.0.0.11:6443"}}
 `,
   ];
   const design = await importFiles(Object.fromEntries([1, 2, 3].map(file)));
-  expect(kindsIn(design)).toEqual(['node-proxy']);
+  expect(endpointKindsIn(design)).toEqual(['node-proxy']);
   expect(design.alarms).toEqual([]);
 });
 
 it.each([
-  ['k3s', nodes('v1.36.2+k3s1')],
-  ['rke2', nodes('v1.36.2+rke2r1')],
-  ['k0s', nodes('v1.36.2+k0s')],
-  ['talos', nodes('v1.36.2', 'Talos (v1.13.0)')],
-  [undefined, nodes('v1.36.2')],
+  ['k3s', nodeTable('v1.36.2+k3s1')],
+  ['rke2', nodeTable('v1.36.2+rke2r1')],
+  ['k0s', nodeTable('v1.36.2+k0s')],
+  ['talos', nodeTable('v1.36.2', 'Talos (v1.13.0)')],
+  [undefined, nodeTable('v1.36.2')],
   ['k3s', '[k3s_servers]\n10.0.0.11\n'],
   ['kubespray', '[kube_control_plane]\n10.0.0.11\n[etcd]\n10.0.0.11\n[kube_node]\n10.0.0.21\n'],
   ['kubeasz', '[kube_master]\n10.0.0.11\n[ex_lb]\n[all:vars]\nCLUSTER_CIDR="172.20.0.0/16"\n'],

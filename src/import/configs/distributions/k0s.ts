@@ -43,12 +43,12 @@ export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes):
     textAt(spec, 'api', 'externalAddress') === undefined &&
     itemsAt(document, 'spec', 'hosts').some((host) => textAt(host, 'role') === 'worker');
   return [
-    apiFact(spec?.at('api'), at),
+    readK0sApiSettings(spec?.at('api'), at),
     ...(apiServerOptions.length > 0
       ? [{ kind: 'cluster', at, settings: { apiServerOptions } } as const]
       : []),
-    ...storageFacts(storage, lineOf(storage), notes),
-    ...(textAt(vip, 'enabled') === 'true' ? vipFacts(vip, lineOf(vip), notes, isBypassed) : []),
+    ...readK0sDatastore(storage, lineOf(storage), notes),
+    ...(textAt(vip, 'enabled') === 'true' ? readK0sVip(vip, lineOf(vip), notes, isBypassed) : []),
     ...(textAt(proxy, 'enabled') === 'true' ? [builtInProxyFact(lineOf(proxy))] : []),
   ];
 }
@@ -56,7 +56,7 @@ export function k0sFacts(document: ConfigValue, at: FileLine, notes: FileNotes):
 /**
  * Reads the API port. Without `externalAddress`, the `sans` become candidates for the API endpoint.
  */
-function apiFact(api: ConfigValue | undefined, at: FileLine): Fact {
+function readK0sApiSettings(api: ConfigValue | undefined, at: FileLine): Fact {
   const possibleEndpoints = itemsAt(api, 'sans')
     .flatMap((each) => each.text() ?? [])
     .filter((each) => !isLoopback(each) && !isAddressPlaceholder(each));
@@ -74,7 +74,11 @@ function apiFact(api: ConfigValue | undefined, at: FileLine): Fact {
  */
 const plainKeys = /^(?:type|etcd|kine|peerAddress|extraArgs|rawArgs|ca|externalCluster)$/;
 
-function storageFacts(storage: ConfigValue | undefined, at: FileLine, notes: FileNotes): Fact[] {
+function readK0sDatastore(
+  storage: ConfigValue | undefined,
+  at: FileLine,
+  notes: FileNotes,
+): Fact[] {
   const type = textAt(storage, 'type') ?? 'etcd';
   if (type === 'kine') return [{ kind: 'cluster', at, settings: {}, datastore: 'SQL (kine)' }];
   const external = storage?.at('etcd', 'externalCluster');
@@ -101,7 +105,7 @@ function storageFacts(storage: ConfigValue | undefined, at: FileLine, notes: Fil
   ];
 }
 
-function vipFacts(
+function readK0sVip(
   balancing: ConfigValue | undefined,
   at: FileLine,
   notes: FileNotes,

@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
 
-const server = (n: number, more = 'server: https://10.0.0.100:9345'): string =>
+const serverConfig = (n: number, more = 'server: https://10.0.0.100:9345'): string =>
   `${more}\ntoken: hunter2\nnode-name: cp-${n}\nnode-ip: 10.0.0.1${n}\ntls-san: [10.0.0.100, api.example.com]\n`;
 
 describe('config.yaml of k3s and RKE2', () => {
   it('gives one host and its installer, and asks for the others', async () => {
-    const design = await importFiles({ 'config.yaml': `${server(2)}cluster-cidr: 10.42.0.0/16\n` });
+    const design = await importFiles({
+      'config.yaml': `${serverConfig(2)}cluster-cidr: 10.42.0.0/16\n`,
+    });
     expect(design).toMatchObject({ masters: ['cp-2 10.0.0.12'], alarms: [] });
     expect(design.unknown).toContain('masters');
     expect(design.topology.cluster).toMatchObject({
@@ -19,9 +21,9 @@ describe('config.yaml of k3s and RKE2', () => {
 
   it('gives the cluster from the files of all hosts', async () => {
     const design = await importFiles({
-      'cp-1/etc/rancher/k3s/config.yaml': server(1, 'cluster-init: true'),
-      'cp-2/etc/rancher/k3s/config.yaml': server(2, 'server: https://10.0.0.11:6443'),
-      'cp-3/etc/rancher/k3s/config.yaml': server(3, 'server: https://10.0.0.11:6443'),
+      'cp-1/etc/rancher/k3s/config.yaml': serverConfig(1, 'cluster-init: true'),
+      'cp-2/etc/rancher/k3s/config.yaml': serverConfig(2, 'server: https://10.0.0.11:6443'),
+      'cp-3/etc/rancher/k3s/config.yaml': serverConfig(3, 'server: https://10.0.0.11:6443'),
       'agent-1/etc/rancher/k3s/config.yaml': 'server: https://10.0.0.11:6443\nnode-ip: 10.0.0.21\n',
     });
     expect(design.members).toEqual(['cp-1 10.0.0.11', 'cp-2 10.0.0.12', 'cp-3 10.0.0.13']);
@@ -32,7 +34,7 @@ describe('config.yaml of k3s and RKE2', () => {
   });
 
   it('keeps servers apart that advertise the address of their load balancer', async () => {
-    const file = (n: number): string => `${server(n)}advertise-address: 10.0.0.100\n`;
+    const file = (n: number): string => `${serverConfig(n)}advertise-address: 10.0.0.100\n`;
     const design = await importFiles({
       'cp-1/config.yaml': file(1),
       'cp-2/config.yaml': file(2),
@@ -63,7 +65,7 @@ describe('config.yaml of k3s and RKE2', () => {
 
   it('reads an external etcd, and names another database without its password', async () => {
     const store = (url: string) =>
-      importFiles({ 'config.yaml': server(1, `datastore-endpoint: ${url}`) });
+      importFiles({ 'config.yaml': serverConfig(1, `datastore-endpoint: ${url}`) });
     const etcd = await store(
       'https://10.0.0.31:2379,https://10.0.0.32:2379,https://10.0.0.33:2379',
     );
