@@ -7,14 +7,14 @@ import { topology, type TopologyBuilder } from '../../testing/topology-builder.t
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { frontMenu } from './front-menu.ts';
 
-const masters = () => topology().stacked(3);
-const marksOf = (design: TopologyBuilder) =>
+const threeStackedMasters = () => topology().stacked(3);
+const colourByOption = (design: TopologyBuilder) =>
   Object.fromEntries(
     frontMenu(indexTopology(design.build())).fronts.map(({ front, mark }) => [front, mark.colour]),
   );
 
 it('does not blame a front for a lost quorum', () => {
-  expect(marksOf(topology().zones(2).stacked(3).oneSegment())).toMatchObject({
+  expect(colourByOption(topology().zones(2).stacked(3).oneSegment())).toMatchObject({
     pair: 'green',
     kubeVip: 'green',
     dns: 'green',
@@ -34,11 +34,11 @@ it('blames load balancers that fail together, although the quorum fails with the
     .with(({ hosts }) => {
       for (const host of hosts.slice(3)) host.failureDomain = hosts[0]!.failureDomain;
     });
-  expect(marksOf(design)).toMatchObject({ dns: 'red', kubeVip: 'green' });
+  expect(colourByOption(design)).toMatchObject({ dns: 'red', kubeVip: 'green' });
 });
 
 it('doubts each VIP in another cloud', () => {
-  expect(marksOf(masters().cluster({ environment: 'other' }))).toMatchObject({
+  expect(colourByOption(threeStackedMasters().cluster({ environment: 'other' }))).toMatchObject({
     pair: 'amber',
     kubeVip: 'amber',
     cloud: 'green',
@@ -46,15 +46,15 @@ it('doubts each VIP in another cloud', () => {
 });
 
 it.each([
-  ['another cloud', masters().cluster({ environment: 'other' }), 'other'],
+  ['another cloud', threeStackedMasters().cluster({ environment: 'other' }), 'other'],
   [
     'one load balancer there',
-    masters().cluster({ environment: 'other' }).loadBalancers(1),
+    threeStackedMasters().cluster({ environment: 'other' }).loadBalancers(1),
     'other',
   ],
   [
     'a doubtful VIP there',
-    masters().cluster({ environment: 'other' }).kubeVip('10.0.0.100'),
+    threeStackedMasters().cluster({ environment: 'other' }).kubeVip('10.0.0.100'),
     'other',
   ],
   [
@@ -74,9 +74,9 @@ it.each([
 });
 
 const designs = [
-  ['masters alone', masters().build()],
-  ['a VIP', masters().loadBalancers(2).vip('10.0.0.100').build()],
-  ['AWS on premises', masters().cloudLoadBalancer('aws').build()],
+  ['masters alone', threeStackedMasters().build()],
+  ['a VIP', threeStackedMasters().loadBalancers(2).vip('10.0.0.100').build()],
+  ['AWS on premises', threeStackedMasters().cloudLoadBalancer('aws').build()],
 ] as const;
 
 it.each(designs)('writes the chosen cloud into both fields, without an error: %s', (_, design) => {
@@ -110,7 +110,10 @@ it.each(designs)('has a DNS name for each position of the switches: %s', (_, des
 });
 
 it('gives up the address of a VIP only for clouds that have one address in each zone', () => {
-  const design = masters().cluster({ endpoint: '10.0.0.100' }).kubeVip('10.0.0.100').build();
+  const design = threeStackedMasters()
+    .cluster({ endpoint: '10.0.0.100' })
+    .kubeVip('10.0.0.100')
+    .build();
   const without = frontMenu(indexTopology(design)).clouds.filter(
     ({ commands }) => !JSON.stringify(runCommands(design, ...commands)).includes('10.0.0.100'),
   );

@@ -6,7 +6,7 @@ import { templateById, templates } from '../../design/model/templates/registry.t
 import type { Topology } from '../../design/model/topology.ts';
 import { recommendedChanges, type NextChange } from './next-changes.ts';
 
-function changesOf(design: Topology): readonly NextChange[] {
+function recommendationsFor(design: Topology): readonly NextChange[] {
   const steps = recommendedChanges(indexTopology(design));
   let step = steps.next();
   for (let last = 0; !step.done; step = steps.next()) {
@@ -27,7 +27,7 @@ describe('suggested changes', () => {
       .stacked(3)
       .loadBalancers(2, { in: ['zone-a'] })
       .vip('');
-    const changes = changesOf(design.build());
+    const changes = recommendationsFor(design.build());
     const [move] = changes;
     expect(renderMessage(move!.label, 'en')).toBe('Move lb-2 to zone-b');
     expect(move).toMatchObject({ hosts: 0, tolerates: { zone: 1, rack: null } });
@@ -38,12 +38,12 @@ describe('suggested changes', () => {
 
   it('move one voter from two zones into a third', () => {
     const design = topology().zones(2).stacked(3).loadBalancers(2).vip('').build();
-    expect(labels(changesOf(design))[0]).toBe('Move master-3 to zone-c');
+    expect(labels(recommendationsFor(design))[0]).toBe('Move master-3 to zone-c');
   });
 
   it('add a voter if their number is even', () => {
     const design = topology().zones(2).stacked(4).loadBalancers(2).vip('').build();
-    expect(labels(changesOf(design))).toEqual(['Expand to 5 masters']);
+    expect(labels(recommendationsFor(design))).toEqual(['Expand to 5 masters']);
   });
 
   it('repair a design that is down even without a failure', () => {
@@ -54,13 +54,13 @@ describe('suggested changes', () => {
       .with((document) => {
         document.links = [];
       });
-    const changes = changesOf(design.build());
+    const changes = recommendationsFor(design.build());
     expect(changes[0]).toMatchObject({ hosts: 0, verdict: { state: 'survives' } });
   });
 
   it('never buy hosts for a few minutes, or because of a refund threshold', () => {
     const bought = templates.flatMap(({ id, build }) =>
-      changesOf(build())
+      recommendationsFor(build())
         .filter(({ hosts }) => hosts > 0)
         .map(({ minutesSaved }) => ({ id, minutesSaved })),
     );
@@ -69,12 +69,15 @@ describe('suggested changes', () => {
   });
 
   it('are empty for an empty design', () => {
-    expect(changesOf(topology().build())).toEqual([]);
+    expect(recommendationsFor(topology().build())).toEqual([]);
   });
 
   it('follow the goal of the design instead of its profile', () => {
     const strict = templateById('cloud-3-zones')!.build();
     strict.checks.goal = { hosts: 2, zones: 1 };
-    expect(changesOf(strict)[0]).toMatchObject({ id: 'goal', tolerates: { host: 2, zone: 1 } });
+    expect(recommendationsFor(strict)[0]).toMatchObject({
+      id: 'goal',
+      tolerates: { host: 2, zone: 1 },
+    });
   });
 });

@@ -13,7 +13,9 @@ import { needsOtherFront } from './moves.ts';
 export function recommendedFront(index: TopologyIndex): FrontKind | undefined {
   const repair = bestRepair(index);
   const isNeeded =
-    lacksFront(index) || needsOtherFront(index) || (repair === undefined && hasDoubtfulVip(index));
+    lacksFront(index) ||
+    needsOtherFront(index) ||
+    (repair === undefined && hasUnconfirmedCloudVip(index));
   return repair?.front ?? (isNeeded ? fittingFronts(index)[0] : undefined);
 }
 
@@ -21,7 +23,7 @@ export function recommendedFront(index: TopologyIndex): FrontKind | undefined {
  * Whether the design is probably in a cloud, and it is still an open question whether its VIP can
  * move between hosts.
  */
-function hasDoubtfulVip(index: TopologyIndex): boolean {
+function hasUnconfirmedCloudVip(index: TopologyIndex): boolean {
   return (
     isLikelyInCloud(index.topology) &&
     sayVerdict(index).facts.some(({ fact }) => fact === 'movable-address' || fact === 'subnet')

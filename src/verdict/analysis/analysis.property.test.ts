@@ -62,7 +62,7 @@ function comparableState(state: ClusterState) {
   };
 }
 
-function expectSame(
+function expectMatchesNaive(
   topology: Topology,
   failed: readonly string[],
   states: ClusterState[],
@@ -107,7 +107,7 @@ describe('evaluateScenario against the naive evaluator', () => {
         const some = new Set<string>();
         for (const pick of picks.take(6)) some.add(all[pick % all.length]!);
         for (const failed of subsets([...some])) {
-          expectSame(topology, failed, [...evaluateScenario(index, { failed })]);
+          expectMatchesNaive(topology, failed, [...evaluateScenario(index, { failed })]);
         }
       }),
       { numRuns: Math.max(150, fc.readConfigureGlobal().numRuns ?? 0) },
@@ -135,7 +135,7 @@ describe('evaluateScenario against the naive evaluator', () => {
           const expected = [group(0), group(1), group(2)].filter((hosts) => hosts.length > 0);
           expect(states.map(({ hosts }) => hosts)).toEqual(expected);
           states.forEach((state, i) => {
-            expectSame(topology, failed, [state], new Set(expected[i]));
+            expectMatchesNaive(topology, failed, [state], new Set(expected[i]));
           });
         },
       ),

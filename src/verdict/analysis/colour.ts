@@ -1,8 +1,8 @@
 import type { ClusterState } from './verdict.ts';
 
 /**
- * `green`: every request is answered. `amber`: some requests fail, or the answer depends on an open
- * question. `red`: the API stops.
+ * The colour of a verdict. `green`: every request is answered. `amber`: some requests fail, or the
+ * result depends on an open question. `red`: the API stops.
  */
 export type VerdictColour = 'green' | 'amber' | 'red';
 

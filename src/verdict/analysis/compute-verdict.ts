@@ -8,7 +8,10 @@ import { neededWithoutZone } from './needed-hosts.ts';
 import { failureModelOf, type FailureModel } from './structure/failure-model.ts';
 import { toleranceKinds, type Tolerance, type Verdict } from './verdict.ts';
 
-/** Limits the size of `Verdict.single`, which grows with the square of the number of elements. */
+/**
+ * Work limit for `Verdict.single`: its entries times the number of elements, because each entry
+ * lists the elements that are still up.
+ */
 const singleWork = 4_000_000;
 
 /**

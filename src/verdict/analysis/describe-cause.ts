@@ -20,7 +20,7 @@ const causeTexts = localizedTexts({
   'no-space': 'etcd is out of space (NOSPACE alarm)',
 });
 
-/** The VIP is up, but nothing works behind it, and keepalived is not set to release it. */
+/** Cause text for a VIP whose load balancer has failed, if keepalived is not set to release it. */
 const keptByFailed: Localized = { en: 'a failed load balancer still holds the VIP' };
 
 const keptByMaster: Localized = { en: '{name} keeps {vip} without a working API server' };
@@ -81,7 +81,10 @@ export function isVipHeldButUnusable(
   return cause === 'no-endpoint' && isKept;
 }
 
-/** The cluster to name for a lost quorum: one with voters, preferably one that a master uses. */
+/**
+ * Returns the etcd cluster that has lost its quorum. If there are several, prefers one that a
+ * master uses.
+ */
 export function clusterWithoutQuorum(
   index: TopologyIndex,
   { etcd }: ClusterState,

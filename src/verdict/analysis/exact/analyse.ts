@@ -21,9 +21,12 @@ import { importanceOf, computeProbabilities } from './probability.ts';
 export interface AnalysisOptions {
   /** Largest number of nodes of a decision diagram. Each takes about 50 bytes. */
   readonly mostNodes?: number;
-  /** Highest order of cut sets to list, subject to {@link mostListed}. By default 6. */
+  /** Size of the largest cut sets to list, subject to {@link mostListed}. By default 6. */
   readonly maxOrder?: number;
-  /** If an order has more minimal cut sets than this, they are only counted. */
+  /**
+   * Maximum number of minimal cut sets of one size to list. If there are more, they are only
+   * counted.
+   */
   readonly mostListed?: number;
 }
 
@@ -59,14 +62,14 @@ export function* analyseExactly(
     yield 0.05 + 0.1 * availability.length;
   }
 
-  const diagram = yield* diagramOf(plan, events, mostNodes);
+  const diagram = yield* analyseWithBdd(plan, events, mostNodes);
   let source: CutSetSource;
   if (diagram === undefined) {
     limits.add('bdd-budget');
-    source = yield* boundedSearch(plan, events);
+    source = yield* searchCutSetsWithinBudget(plan, events);
   } else if (diagram.source === undefined) {
     limits.add('cut-set-budget');
-    source = yield* boundedSearch(plan, events);
+    source = yield* searchCutSetsWithinBudget(plan, events);
   } else source = diagram.source;
   yield 0.9;
 
@@ -77,7 +80,7 @@ export function* analyseExactly(
     events: events.map(plainEvent),
     availability,
     cutSets: { countByOrder: source.countByOrder, completeUpTo: source.completeUpTo },
-    groups: groupsOf(source, events, maxOrder, mostListed),
+    groups: rankedCutSetGroups(source, events, maxOrder, mostListed),
     importance: diagram?.importance ?? null,
     limits: [...limits],
   };
@@ -85,11 +88,11 @@ export function* analyseExactly(
 
 interface Diagram {
   readonly importance: Analysis['importance'];
-  /** Undefined if there are too many cut sets for a diagram. */
+  /** The minimal cut sets. Undefined if their diagram exceeds the node limit. */
   readonly source: CutSetSource | undefined;
 }
 
-function* diagramOf(
+function* analyseWithBdd(
   plan: FailureModel,
   events: readonly PlannedEvent[],
   mostNodes: number,
@@ -109,7 +112,7 @@ function* diagramOf(
   return { importance, source };
 }
 
-function* boundedSearch(
+function* searchCutSetsWithinBudget(
   plan: FailureModel,
   events: readonly PlannedEvent[],
 ): Generator<number, CutSetSource> {
@@ -130,7 +133,7 @@ function plainEvent({ id, kind, unavailability, overridden }: PlannedEvent): Fai
   return { id, kind, unavailability, overridden };
 }
 
-function groupsOf(
+function rankedCutSetGroups(
   source: CutSetSource,
   events: readonly PlannedEvent[],
   maxOrder: number,
@@ -142,14 +145,17 @@ function groupsOf(
     if (source.countByOrder[order - 1]! > BigInt(mostListed)) continue;
     const sets = source.ofOrder(order, 0, mostListed);
     const found = groupCutSets(sets, (event) => events[event]!.id);
-    const weights = weightsOf(found, events);
+    const weights = groupProbabilities(found, events);
     groups.push(...found.toSorted((a, b) => weights.get(b)! - weights.get(a)!));
   }
   return groups;
 }
 
-/** Approximate total probability of the sets in each group (first order). */
-function weightsOf(
+/**
+ * Returns the approximate probability of each group of cut sets: that of its `example`, times its
+ * `count`.
+ */
+function groupProbabilities(
   groups: readonly CutSetGroup[],
   events: readonly PlannedEvent[],
 ): ReadonlyMap<CutSetGroup, number> {

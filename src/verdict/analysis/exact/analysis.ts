@@ -23,7 +23,9 @@ export interface FailureEvent {
   readonly kind: string;
   /** Probability that the part itself is down, more than 0. */
   readonly unavailability: number;
-  /** The figure was set for this element, not assumed for its kind. */
+  /**
+   * Whether the user set this element's availability, instead of using the default for its kind.
+   */
   readonly overridden: boolean;
 }
 
@@ -75,7 +77,7 @@ export interface CutSetGroup {
   /** Number of sets in the group. */
   readonly count: number;
   readonly parts: readonly CutSetPart[];
-  /** One of the sets. */
+  /** One cut set of the group, as event IDs. */
   readonly example: readonly string[];
 }
 
@@ -119,7 +121,10 @@ export interface Analysis {
    * order, then by share of the downtime, largest first.
    */
   readonly groups: readonly CutSetGroup[];
-  /** Most important first. `null` if the budget was exceeded. */
+  /**
+   * How much each event contributes to the downtime, most important first. `null` if the budget was
+   * exceeded.
+   */
   readonly importance: readonly Importance[] | null;
   readonly limits: readonly Limit[];
 }

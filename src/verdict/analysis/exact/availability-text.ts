@@ -6,7 +6,7 @@ import {
 } from '../../../design/model/message.ts';
 import { minutesPerYear, type OwnDowntime } from './analysis.ts';
 
-/** Smaller unavailabilities are not shown, because they are meaningless: 0.03 seconds a year. */
+/** The smallest unavailability that is shown, 0.03 seconds a year. Smaller ones are meaningless. */
 const leastShown = 1e-9;
 
 /** Minutes per year below which downtimes do not differ noticeably: 0.1 seconds. */
@@ -109,7 +109,7 @@ export function availabilityAndDowntime(unavailability: number): Message {
   return message(bothText, { percent, time });
 }
 
-/** Formats a share, for example `34 %` or `2.5 %`. Only exact values appear as 0 or 100. */
+/** Formats a share, such as `34%` or `2.5%`. Only exact values appear as 0 or 100. */
 export function shareText(share: number): string {
   if (share < 0) return `−${shareText(-share)}`;
   const percent = share * 100;
@@ -132,7 +132,7 @@ function withOneDecimal(percent: number): string {
 function roundToDigits(number: number, digits: number): string {
   const before = Math.floor(Math.log10(number) + 1e-9) + 1;
   const text = number.toFixed(Math.max(0, Math.min(digits - before, digits - 1)));
-  // 9.96 with two digits is 10, not 10.0.
+  // Drop a decimal if rounding adds a digit: 9.96 with two digits is `10`, not `10.0`.
   return Number(text) >= 10 ** before && before > 0 && before < digits
     ? number.toFixed(digits - before - 1)
     : text;

@@ -18,7 +18,7 @@ function evaluateBdd(bdds: BddManager, root: Bdd, set: number): boolean {
 }
 
 /** A function that is true for exactly these sets of failures. */
-function functionOf(bdds: BddManager, members: ReadonlySet<number>): Bdd {
+function bddOfSets(bdds: BddManager, members: ReadonlySet<number>): Bdd {
   const build = (event: number, set: number): Bdd =>
     event === events
       ? members.has(set)
@@ -35,7 +35,7 @@ describe('BddManager', () => {
     fc.assert(
       fc.property(anyFunction, anyFunction, anyFunction, (a, b, c) => {
         const bdds = new BddManager(10_000);
-        const [f, g, h] = [a, b, c].map((members) => functionOf(bdds, members)) as [Bdd, Bdd, Bdd];
+        const [f, g, h] = [a, b, c].map((members) => bddOfSets(bdds, members)) as [Bdd, Bdd, Bdd];
         for (const set of sets) {
           expect(evaluateBdd(bdds, bdds.and(f, g), set)).toBe(a.has(set) && b.has(set));
           expect(evaluateBdd(bdds, bdds.or(f, g), set)).toBe(a.has(set) || b.has(set));
@@ -53,8 +53,8 @@ describe('BddManager', () => {
     fc.assert(
       fc.property(anyFunction, anyFunction, (a, b) => {
         const bdds = new BddManager(10_000);
-        const [f, g] = [functionOf(bdds, a), functionOf(bdds, b)];
-        const both = functionOf(bdds, new Set([...a].filter((set) => b.has(set))));
+        const [f, g] = [bddOfSets(bdds, a), bddOfSets(bdds, b)];
+        const both = bddOfSets(bdds, new Set([...a].filter((set) => b.has(set))));
         expect(bdds.and(f, g)).toBe(both);
         expect(bdds.not(bdds.or(bdds.not(f), bdds.not(g)))).toBe(both);
       }),
@@ -80,7 +80,7 @@ describe('BddManager', () => {
 
   it('ends at its budget', () => {
     const bdds = new BddManager(8);
-    expect(() => functionOf(bdds, new Set([3, 5, 6, 9, 17, 34]))).toThrow(BudgetExceeded);
+    expect(() => bddOfSets(bdds, new Set([3, 5, 6, 9, 17, 34]))).toThrow(BudgetExceeded);
   });
 });
 
@@ -90,7 +90,7 @@ describe('MinimalSolutions', () => {
       fc.property(anyFunction, (members) => {
         const bdds = new BddManager(10_000);
         const solutions = new MinimalSolutions(bdds, 10_000);
-        const family = solutions.solve(functionOf(bdds, members));
+        const family = solutions.solve(bddOfSets(bdds, members));
         const found: number[] = [];
         const walk = (node: number, set: number): void => {
           if (node === 1) found.push(set);
@@ -113,7 +113,9 @@ describe('atLeastFailed', () => {
   const failedIn = (chain: Chain, set: number): boolean =>
     chain.some((event) => (set >> event) % 2 === 1);
 
-  /** Sets of failures for which the diagram is wrong, up to the given number. */
+  /**
+   * For each `count`, returns the sets of failures for which `atLeastFailed` gives a wrong result.
+   */
   function wronglyEvaluatedSets(chains: readonly Chain[]): number[][] {
     const bdds = new BddManager(100_000);
     return Array.from({ length: chains.length + 2 }, (_, count) => {

@@ -176,7 +176,7 @@ describe('the exact analysis against every set of failures', () => {
         const { cutSets, groups } = runToEnd(analyseExactly(index));
         const orders = [...cutSets.countByOrder.keys()].map((at) => at + 1);
         const listing = listCutSets(index, usualNodes)!;
-        // Page by page, as users browse them.
+        // Read the cut sets page by page, as the user does.
         const found = orders.flatMap((order) =>
           Array.from(
             { length: Math.ceil(Number(listing.countByOrder[order - 1]) / 7) },

@@ -24,16 +24,22 @@ export interface Cause<Kind> {
   readonly minutes: number;
 }
 
-/** The minutes of the causes and `otherMinutes` add up to the downtime. */
+/**
+ * The downtime of the API, split by cause. The minutes of `causes` and `otherMinutes` add up to
+ * `downtime`.
+ */
 export interface DowntimeByCause<Kind> {
   readonly downtime: OwnDowntime;
-  /** The largest first. Empty if the API is down without a failure. */
+  /** The causes, with the most minutes first. Empty if the API is down without a failure. */
   readonly causes: readonly Cause<Kind>[];
   /** Minutes per year of larger combinations, which are not listed. */
   readonly otherMinutes: number;
 }
 
-/** Larger combinations are listed until less than this share of the downtime is unexplained. */
+/**
+ * The share of the downtime that may stay unexplained. Larger combinations of failures are listed
+ * until less is left.
+ */
 const negligible = 0.01;
 /** Maximum number of cut sets of one size to group into causes. More would be too slow. */
 const mostSets = 30_000;

@@ -38,7 +38,7 @@ export class Compiler {
     this.#bdds = bdds;
     this.#broken = new Set(plan.structure.broken);
     this.#structure = redirectBrokenLinks(plan.structure, this.#broken);
-    this.#chains = chainsOf(plan.structure, events);
+    this.#chains = eventsByUnit(plan.structure, events);
     const used = new Set(plan.structure.masters.flatMap((master) => master.cluster));
     used.delete(-1);
     this.#onlyCluster = used.size === 1 ? [...used][0]! : -1;
@@ -98,7 +98,8 @@ export class Compiler {
     if (cluster !== this.#onlyCluster || route === undefined || more.length > 0) return undefined;
     const parts = [this.#chains[apiserver]!, this.#chains[route.link]!];
     const { voters } = this.#structure.clusters[cluster]!;
-    // With quorum, at least one voter is up, and this master reaches all voters.
+    // If the master can use all voters, their failures can be ignored, because quorum implies that
+    // one is up.
     if (route.voters.length === voters.length) return joinChains(...parts);
     const [voter] = route.voters;
     if (voter === undefined || route.voters.length > 1) return undefined;
@@ -321,7 +322,8 @@ export class Compiler {
     );
     let some = this.#someUpButUnusable(Int32Array.from(masters));
     for (const target of targets) {
-      // Only a load balancer can answer some requests and fail others.
+      // Skip targets that are masters. Only a load balancer can answer some requests and fail
+      // others.
       if (target.balancer < 0) continue;
       const serves = this.#bdds.not(this.#targetServesNothing(target));
       some = this.#bdds.or(some, this.#bdds.and(serves, this.#targetFailsSomeRequests(target)));
@@ -404,7 +406,7 @@ function redirectBrokenLinks(structure: Structure, broken: ReadonlySet<number>):
   };
 }
 
-function chainsOf({ unitCount, broken }: Structure, events: readonly Failing[]): number[][] {
+function eventsByUnit({ unitCount, broken }: Structure, events: readonly Failing[]): number[][] {
   const chains = Array.from({ length: unitCount }, (): number[] => []);
   for (const unit of broken) chains[unit] = [always];
   events.forEach(({ kills }, event) => {

@@ -8,7 +8,7 @@ import type { CutSetGroup, CutSetPart } from './analysis.ts';
 import { groupCutSets } from './cut-set-groups.ts';
 
 /** Every set in a group. */
-function setsOf({ parts }: CutSetGroup): string[] {
+function expandGroup({ parts }: CutSetGroup): string[] {
   const choose = <T>(items: readonly T[], many: number): T[][] =>
     many === 0
       ? [[]]
@@ -83,11 +83,11 @@ describe('groupCutSets', () => {
     fc.assert(
       fc.property(anySets, (sets) => {
         const groups = groupCutSets(sets, nameOf);
-        const told = groups.flatMap(setsOf);
+        const told = groups.flatMap(expandGroup);
         expect(told.toSorted()).toEqual(
           sets.map((set) => set.map(nameOf).sort().join(' ')).toSorted(),
         );
-        for (const group of groups) expect(setsOf(group)).toHaveLength(group.count);
+        for (const group of groups) expect(expandGroup(group)).toHaveLength(group.count);
       }),
       { numRuns: 500 },
     );

@@ -33,7 +33,7 @@ export function groupCutSets(
     count: members.length,
     parts: [...parts].map(([own, choose]) => ({ own, choose })),
   }));
-  return mergeBlocks(groups, membersOf).map(({ example, count, parts }) => ({
+  return mergeCutSetGroups(groups, membersOf).map(({ example, count, parts }) => ({
     order: example.length,
     count,
     parts: parts.map((part): CutSetPart => ({
@@ -47,7 +47,7 @@ export function groupCutSets(
 interface Group {
   readonly example: CutSet;
   readonly count: number;
-  /** Number of elements from each class. */
+  /** How many events (`choose`) each cut set takes from each equivalence class (`own`). */
   readonly parts: readonly { readonly own: number; readonly choose: number }[];
 }
 
@@ -115,7 +115,7 @@ function replaceEvent(set: CutSet, one: number, other: number): number[] {
  * Treats the classes that contribute one element as blocks. Merges groups that are otherwise equal,
  * if every choice of the same number of blocks exists.
  */
-function mergeBlocks(
+function mergeCutSetGroups(
   groups: readonly Group[],
   membersOf: ReadonlyMap<number, readonly number[]>,
 ): readonly MergedGroup[] {
@@ -142,14 +142,14 @@ function mergeBlocks(
     merged.push({
       example: group.example,
       count,
-      parts: blocks.length === 0 ? parts : [...parts, ...simplifyPart(blockPart)],
+      parts: blocks.length === 0 ? parts : [...parts, ...splitIntoOneOfParts(blockPart)],
     });
   }
   return merged;
 }
 
 /** Simplifies a part that takes an element from every block into one “one of …” part per block. */
-function simplifyPart(part: {
+function splitIntoOneOfParts(part: {
   choose: number;
   blocks: readonly (readonly number[])[];
 }): MergedGroup['parts'] {
@@ -162,7 +162,10 @@ function simplifyPart(part: {
   return part.blocks.map((block) => ({ choose: 1, blocks: block.map((event) => [event]) }));
 }
 
-/** Returns the largest superset of the group's blocks in which every choice is a group. */
+/**
+ * Adds more equivalence classes to `blocks`, as long as every choice of `blocks.length` of them is
+ * still a group in `open`.
+ */
 function extendBlocks(
   group: Group,
   blocks: readonly number[],

@@ -13,15 +13,15 @@ import { withinBudget } from './node-store.ts';
 /** All minimal cut sets of a design, for browsing page by page. */
 export interface CutSetListing {
   readonly countByOrder: readonly bigint[];
-  /** Sets of one order in lexicographic order, as ids. */
+  /** Returns one page of the cut sets with `order` elements, as IDs, sorted lexicographically. */
   readonly sets: (order: number, skip: number, most: number) => readonly (readonly string[])[];
-  /** The same sets in groups, separately for each page. */
+  /** Returns the same page as `sets`, with similar cut sets grouped. */
   readonly groups: (order: number, skip: number, most: number) => readonly CutSetGroup[];
 }
 
 /**
- * Creates the listing of a design. This is the expensive part, and pages are cheap afterwards. Null
- * if the diagram needs more nodes than allowed.
+ * Computes all minimal cut sets of a design, so that reading a page of them is cheap. Null if the
+ * diagram needs more than `mostNodes` nodes.
  */
 export function listCutSets(index: TopologyIndex, mostNodes: number): CutSetListing | null {
   const plan = failureModelOf(index);

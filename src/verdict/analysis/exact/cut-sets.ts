@@ -21,14 +21,14 @@ const exact = Number.MAX_SAFE_INTEGER;
 
 /** All minimal cut sets, from a decision diagram. */
 export function cutSetsOfFamily(solutions: MinimalSolutions, root: Family): CutSetSource {
-  const counts = countsBelow(solutions, root);
+  const counts = cutSetCountsByNode(solutions, root);
   const countByOrder = countsByOrder(counts, solutions, root).slice(1);
   return {
     countByOrder,
     completeUpTo: null,
     ofOrder: (order, skip, most) => {
       const page: Page = { skip, most, found: [] };
-      collectPage(solutions, counts, root, order, [], page);
+      collectCutSetPage(solutions, counts, root, order, [], page);
       return page.found;
     },
   };
@@ -41,7 +41,7 @@ type Counts = readonly (Float64Array | undefined)[];
  * Counts the sets of each size below every node. The counts are inexact beyond 2^53, but still show
  * where sets exist.
  */
-function countsBelow({ nodes }: MinimalSolutions, root: Family): Counts {
+function cutSetCountsByNode({ nodes }: MinimalSolutions, root: Family): Counts {
   const counts: (Float64Array | undefined)[] = [];
   counts[noSet] = new Float64Array(0);
   counts[emptySet] = Float64Array.of(1);
@@ -63,10 +63,10 @@ function countsByOrder(
 ): readonly bigint[] {
   const whole = counts[root]!;
   if (whole.every((count) => count <= exact)) return Array.from(whole, (count) => BigInt(count));
-  return exactCounts(solutions, root);
+  return bigintCountsByOrder(solutions, root);
 }
 
-function exactCounts({ nodes }: MinimalSolutions, root: Family): readonly bigint[] {
+function bigintCountsByOrder({ nodes }: MinimalSolutions, root: Family): readonly bigint[] {
   const counts: (readonly bigint[])[] = [];
   counts[noSet] = [];
   counts[emptySet] = [1n];
@@ -107,7 +107,7 @@ interface Page {
  * Collects the cut sets with `left` more events below `node` into `page`. Uses `counts` to skip
  * whole branches.
  */
-function collectPage(
+function collectCutSetPage(
   solutions: MinimalSolutions,
   counts: Counts,
   node: Family,
@@ -127,9 +127,9 @@ function collectPage(
   }
   const { event, low, high } = solutions.nodes;
   chosen.push(event[node]!);
-  collectPage(solutions, counts, high[node]!, left - 1, chosen, page);
+  collectCutSetPage(solutions, counts, high[node]!, left - 1, chosen, page);
   chosen.pop();
-  collectPage(solutions, counts, low[node]!, left, chosen, page);
+  collectCutSetPage(solutions, counts, low[node]!, left, chosen, page);
 }
 
 /**
@@ -147,7 +147,7 @@ export function* searchCutSets(
 ): Generator<number, CutSetSource> {
   const fn = new StructureFunction(plan.structure);
   const byOrder: CutSet[][] = [];
-  const works = affordableOrders(events.length, evaluationCost(plan), mostWork);
+  const works = costsOfAffordableSizes(events.length, evaluationCost(plan), mostWork);
   const total = works.reduce((sum, work) => sum + work, 0);
   let done = 0;
   for (const [at, work] of works.entries()) {
@@ -173,7 +173,10 @@ export function* searchCutSets(
   };
 }
 
-/** Cost of one evaluation of the structure. */
+/**
+ * Estimates the cost of evaluating one set of failures, as the number of masters, voters, backends
+ * and targets.
+ */
 function evaluationCost({ structure }: FailureModel): number {
   const { clusters, masters, balancers, endpointTargets } = structure;
   let parts = 1 + masters.length;
@@ -183,8 +186,11 @@ function evaluationCost({ structure }: FailureModel): number {
   return parts;
 }
 
-/** Returns the cost of each order, for as many orders as the work limit allows. */
-function affordableOrders(events: number, parts: number, mostWork: number): number[] {
+/**
+ * Returns the cost of trying all sets of 1, 2, 3 … failures, for as many sizes as fit in
+ * `mostWork`.
+ */
+function costsOfAffordableSizes(events: number, parts: number, mostWork: number): number[] {
   const works: number[] = [];
   let left = mostWork;
   for (let order = 1; order <= events; order += 1) {

@@ -34,7 +34,7 @@ const limitTexts: Readonly<Record<Limit, Localized>> = {
 
 /** Maximum number of names in a block, or of blocks in a part. Further ones are only counted. */
 const mostNames = 6;
-/** Up to this number, elements that must all fail are named individually. */
+/** Maximum number of names joined as “a and b and c”. More become “all 5 of …”. */
 const fewNames = 4;
 const mostBlocks = 12;
 
@@ -44,7 +44,7 @@ const mostBlocks = 12;
  */
 export function describeCutSetGroup(index: TopologyIndex, group: CutSetGroup): Message {
   if (group.parts.length === 0) return message(texts.asDrawn);
-  const phrases = group.parts.flatMap((part) => describePart(index, part));
+  const phrases = group.parts.flatMap((part) => describeCutSetPart(index, part));
   const joinPhrases = (among: readonly Phrase[]): Message =>
     joinMessagesWith(
       texts.and,
@@ -66,13 +66,13 @@ interface Phrase {
   readonly list: boolean;
 }
 
-function describePart(index: TopologyIndex, { choose, blocks }: CutSetPart): Phrase[] {
+function describeCutSetPart(index: TopologyIndex, { choose, blocks }: CutSetPart): Phrase[] {
   const every = choose >= blocks.length;
   const single = blocks.every((block) => block.length === 1);
   if (every && !(single && choose > fewNames))
-    return blocks.map((block) => describeBlock(index, block));
+    return blocks.map((block) => describeOneOf(index, block));
   const shown = blocks.slice(0, mostBlocks).map((block) => {
-    const names = joinMessagesWith(texts.or, namesOf(index, block));
+    const names = joinMessagesWith(texts.or, truncatedEventNames(index, block));
     return block.length === 1 ? names : message(texts.block, { list: names });
   });
   const more = blocks.length - shown.length;
@@ -82,14 +82,14 @@ function describePart(index: TopologyIndex, { choose, blocks }: CutSetPart): Phr
 }
 
 /** Returns “one of a, b, c”, or only the name if the block has one element. */
-function describeBlock(index: TopologyIndex, block: readonly string[]): Phrase {
-  const list = namesOf(index, block);
+function describeOneOf(index: TopologyIndex, block: readonly string[]): Phrase {
+  const list = truncatedEventNames(index, block);
   return block.length === 1
     ? { text: verbatim(list), list: false }
     : { text: message(texts.oneOf, { list }), list: true };
 }
 
-function namesOf(index: TopologyIndex, ids: readonly string[]): readonly Message[] {
+function truncatedEventNames(index: TopologyIndex, ids: readonly string[]): readonly Message[] {
   // If only one name is left, it is shown instead of "1 more".
   const shown = ids.length <= mostNames + 1 ? ids : ids.slice(0, mostNames);
   const names = shown.map((id) => distinctEventName(index, id));

@@ -6,14 +6,14 @@ import { failureModelOf } from '../structure/failure-model.ts';
 import { planEvents } from './events.ts';
 import { inLocationOrder } from './location-order.ts';
 
-function idsOf(document: Topology): string[] {
+function eventIdsOf(document: Topology): string[] {
   return planEvents(failureModelOf(indexTopology(document))).map(({ id }) => id);
 }
 
 describe('planEvents', () => {
   it('sorts by location and omits what does not affect the API', () => {
     const document = topology().zones(2).stacked(2).workers(2).loadBalancers(1).vip('').build();
-    expect(idsOf(document)).toEqual([
+    expect(eventIdsOf(document)).toEqual([
       'zone-a',
       'host-m1',
       'm1',
@@ -29,12 +29,12 @@ describe('planEvents', () => {
 
   it('includes processes, etcd space and a cloud load balancer if they have a value', () => {
     const document = topology().stacked(1).kubeVip('').cloudLoadBalancer().build();
-    expect(idsOf(document)).toEqual(['cloud', 'host-m1', 'm1', 'm1:kube-vip', 'e1']);
+    expect(eventIdsOf(document)).toEqual(['cloud', 'host-m1', 'm1', 'm1:kube-vip', 'e1']);
     const { availability } = document.assumptions;
     availability['kube-scheduler'] = 0.9;
     availability['etcd-space'] = 0.9;
     availability.host = 1;
-    expect(idsOf(document)).toEqual([
+    expect(eventIdsOf(document)).toEqual([
       'cloud',
       'etcd:space',
       'm1',

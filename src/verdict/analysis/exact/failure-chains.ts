@@ -40,8 +40,8 @@ export function atLeastFailed(bdds: BddManager, chains: readonly Chain[], count:
   const sorted = chains.toSorted(compareChains);
   const tree = prefixTreeOf(sorted);
   return tree === undefined
-    ? buildByCombining(bdds, sorted, count)
-    : buildDirectly(bdds, sorted, tree, count);
+    ? thresholdBddByCombining(bdds, sorted, count)
+    : thresholdBddFromTree(bdds, sorted, tree, count);
 }
 
 interface Tree {
@@ -63,7 +63,8 @@ function prefixTreeOf(chains: readonly Chain[]): Tree | undefined {
     let common = 0;
     while (common < chain.length && chain[common] === before[common]) common += 1;
     const fresh = chain[common];
-    // Equal chains fail together. The second one has no event of its own.
+    // In a tree, the first unshared event (`fresh`) comes after all events of the previous chain. A
+    // duplicate chain has no unshared event.
     const last = before.at(-1);
     if (fresh !== undefined && last !== undefined && fresh <= last) return undefined;
     if (fresh === undefined && at > 0 && before.length > chain.length) return undefined;
@@ -77,7 +78,7 @@ function prefixTreeOf(chains: readonly Chain[]): Tree | undefined {
   return { shared, end };
 }
 
-function buildDirectly(
+function thresholdBddFromTree(
   bdds: BddManager,
   chains: readonly Chain[],
   { shared, end }: Tree,
@@ -114,7 +115,7 @@ function buildDirectly(
 }
 
 /** Adds one chain at a time: `reached[n]` means that at least n chains so far have failed. */
-function buildByCombining(bdds: BddManager, chains: readonly Chain[], count: number): Bdd {
+function thresholdBddByCombining(bdds: BddManager, chains: readonly Chain[], count: number): Bdd {
   const reached = new Int32Array(count + 1).fill(no);
   reached[0] = yes;
   for (const chain of chains.toReversed()) {
