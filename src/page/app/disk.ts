@@ -188,7 +188,7 @@ function guardUnloadWhileSaving(session: SessionStore, saveNow: () => void): voi
   });
 }
 
-/** Milliseconds that `isStored` waits at most for a pending save to the browser's storage. */
+/** Longest wait for a pending save to the browser's storage, in milliseconds. */
 const storageLimit = 2_000;
 
 async function isDesignInStorage({ document, session, designs }: DiskParts): Promise<boolean> {

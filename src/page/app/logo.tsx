@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-/** Three members, two of which form the quorum. */
+/** The logo: three linked circles for three etcd members. Two share a colour, as the quorum. */
 export function Logo(): ReactNode {
   return (
     <svg width="22" height="22" viewBox="0 0 24 24" aria-hidden="true">

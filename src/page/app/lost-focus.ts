@@ -17,7 +17,8 @@ export function catchLostFocus(): void {
     if (target instanceof HTMLElement && target.matches('.react-flow__node')) shape = target;
   };
   const restoreFocus = (): void => {
-    // A hidden element keeps the focus until the next frame.
+    // Also treat the focus as lost if `last` is hidden but still active, as it is until the next
+    // frame.
     const { activeElement, body } = document;
     if (last === null || isShown(last) || (activeElement !== body && activeElement !== last))
       return;

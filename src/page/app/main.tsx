@@ -30,7 +30,8 @@ if (root === null) throw new Error('index.html has no #root');
 // Loads the canvas code early, for a page that opens a design. A failure is ignored, because
 // rendering tries again.
 const preloadCanvas = (): Promise<unknown> => loadCanvas().catch(() => undefined);
-// The prerendered start page is absent for a link, and for a user who has drawn before.
+// Without a prerendered start page, a design is about to open: from a link, or from an earlier
+// visit.
 if (firstLook() === null) void preloadCanvas();
 
 const preferences = createPreferencesStore(preferenceStorage);

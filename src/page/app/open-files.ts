@@ -67,7 +67,7 @@ export async function openFiles(
   for (const file of files) {
     const { name } = file;
     const reading = await readSingleFile(file);
-    const rows = files.length === 1 ? rowsIn(file, reading) : undefined;
+    const rows = files.length === 1 ? hostTableTextOf(file, reading) : undefined;
     if (rows !== undefined && !(await opensAsDesign(workspace, file))) {
       session.set({ dialog: { id: 'paste-rows', text: rows } });
       return;
@@ -78,8 +78,8 @@ export async function openFiles(
       const handle = reading.text === undefined ? undefined : (handles.get(file) ?? undefined);
       designs.push({ file: name, topology: reading.topology, origin: { handle } });
     } else {
-      const whole = wholeDesign(reading.candidates);
-      const failure = failureOf(reading.candidates);
+      const whole = soleCompleteDesign(reading.candidates);
+      const failure = importFailureOf(reading.candidates);
       if (failure !== undefined) refused.push({ file: name, message: failure });
       else if (whole === undefined) candidates.push(...reading.candidates);
       else designs.push({ file: name, ...whole });
@@ -87,7 +87,7 @@ export async function openFiles(
   }
   // If every file was refused on its own, try to import them together as one project.
   const isProject = files.length > 1 && refused.length === files.length;
-  const configs = known.length > 0 || isProject ? await configsIn(files) : [];
+  const configs = known.length > 0 || isProject ? await readConfigTexts(files) : [];
   const clusters = configs.length > 0 ? await importClusters(configs) : [];
   for (const cluster of clusters) {
     const { title, line, result } = cluster;
@@ -118,7 +118,7 @@ export async function openFiles(
       'error',
       others.length === 0
         ? first.message
-        : message(texts.refused, { first: first.message, files: namesOf(others) }),
+        : message(texts.refused, { first: first.message, files: shortFileNameList(others) }),
     );
   }
   const [only] = designs;
@@ -192,7 +192,7 @@ export async function readCompared(design: Topology, files: readonly File[]): Pr
       candidates.push(...(await candidatesOf(reading, name)));
   }
   if (hasConfigs) {
-    const configs = await configsIn(files);
+    const configs = await readConfigTexts(files);
     const cluster = await importConfigs(configs);
     const running =
       candidates.length > 0 ? undefined : await runningStateOf(design, cluster, configs);
@@ -212,7 +212,7 @@ export async function readCompared(design: Topology, files: readonly File[]): Pr
  * The error message, with file and line, if no diagram of a file gives even a partial design that
  * the user could correct.
  */
-function failureOf(candidates: readonly ImportCandidate[]): Message | undefined {
+function importFailureOf(candidates: readonly ImportCandidate[]): Message | undefined {
   const [first] = candidates;
   if (first?.result.ok !== false || candidates.some(({ result }) => result.design))
     return undefined;
@@ -221,13 +221,13 @@ function failureOf(candidates: readonly ImportCandidate[]): Message | undefined 
   return message(texts.config, { place, reason });
 }
 
-function namesOf(files: readonly { readonly file: string }[]): string {
+function shortFileNameList(files: readonly { readonly file: string }[]): string {
   const names = files.slice(0, maxNamedFiles).map(({ file }) => file);
   return names.join(', ') + (files.length > maxNamedFiles ? ' …' : '');
 }
 
 /** The design of a file that contains one design and nothing to review. Undefined otherwise. */
-function wholeDesign(
+function soleCompleteDesign(
   candidates: readonly ImportCandidate[],
 ): { readonly topology: Topology; readonly origin: Origin } | undefined {
   const [only, ...others] = candidates;
@@ -239,16 +239,16 @@ function wholeDesign(
 
 /** Reads a single file. Returns the reason if it cannot be read. */
 export async function readSingleFile(file: File): Promise<FileReading> {
-  const content = await readContent(file);
+  const content = await readFileBytes(file);
   return content.ok ? readAnyFile(content.bytes, file.name, parseFlowchart) : content;
 }
 
 /** The texts of all files, as the command line reads them. */
-async function configsIn(files: readonly File[]): Promise<readonly GivenConfig[]> {
+async function readConfigTexts(files: readonly File[]): Promise<readonly GivenConfig[]> {
   const configs: GivenConfig[] = [];
   for (const file of files) {
     const bytesOf = async () => {
-      const content = await readContent(file);
+      const content = await readFileBytes(file);
       return content.ok ? content.bytes : undefined;
     };
     // Size 0 exempts a directly chosen file from the size limit for files in folders, because a
@@ -257,13 +257,13 @@ async function configsIn(files: readonly File[]): Promise<readonly GivenConfig[]
     configs.push(...(await configTextsAmongOthers(file.name, size, bytesOf)));
   }
   return withEnvValues(
-    configs.map((each) => ({ ...each, isInFolder: !isChosenAlone(each.file) })),
-    isChosenAlone,
+    configs.map((each) => ({ ...each, isInFolder: !isChosenDirectly(each.file) })),
+    isChosenDirectly,
   );
 }
 
 /** Whether a file was chosen directly. Files from a folder have their path as their name. */
-const isChosenAlone = (file: string): boolean => !file.includes('/');
+const isChosenDirectly = (file: string): boolean => !file.includes('/');
 
 /**
  * Whether a host table is imported directly as a design, as on the command line. It goes to the
@@ -271,7 +271,7 @@ const isChosenAlone = (file: string): boolean => !file.includes('/');
  */
 async function opensAsDesign({ document }: Workspace, file: File): Promise<boolean> {
   if (document.getState().topology.hosts.length > 0) return false;
-  const [{ result }, second] = await importClusters(await configsIn([file]));
+  const [{ result }, second] = await importClusters(await readConfigTexts([file]));
   // Pasted rows go to the paste dialog, unless they have several clusters, which its preview cannot
   // show.
   if (!result.ok || (file.name === pastedFile && second === undefined)) return false;
@@ -284,18 +284,18 @@ async function opensAsDesign({ document }: Workspace, file: File): Promise<boole
 }
 
 /** The text for the paste dialog, if the file is a table or list of hosts. */
-function rowsIn(file: File, reading: FileReading): string | undefined {
+function hostTableTextOf(file: File, reading: FileReading): string | undefined {
   if (reading.ok) {
     const list = 'config' in reading && file.name === pastedFile && hostsFileAsList(reading.config);
     if (list) return list.text;
     const isTable = 'config' in reading && isConfig(reading.config, 'table');
-    // Pasted text has a final line break by now, which the dialog would show as an empty row.
+    // Strip the final line break that pasting has added. The dialog would show it as an empty row.
     return isTable ? reading.config.text.replace(/\n$/, '') : undefined;
   }
   return reading.list?.text;
 }
 
-async function readContent(
+async function readFileBytes(
   file: File,
 ): Promise<{ ok: true; bytes: Uint8Array } | { ok: false; message: Message }> {
   if (file.size > maxFileBytes) {

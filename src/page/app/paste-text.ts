@@ -21,7 +21,7 @@ interface PastedKind {
 }
 
 const pastedKinds: readonly PastedKind[] = [
-  { looksRight: looksLikePart, take: pastePart },
+  { looksRight: looksLikePart, take: pasteCopiedElements },
   // Designs, diagrams and config files are handled like opened files.
   {
     looksRight: (text) => isKnownText(text, pastedFile),
@@ -47,7 +47,7 @@ export async function pasteText(workspace: Workspace, text: string): Promise<voi
   else await kind.take(workspace, text);
 }
 
-function pastePart({ document, session }: Workspace, text: string): void {
+function pasteCopiedElements({ document, session }: Workspace, text: string): void {
   const { notify, select, requestView, pointer } = session.getState();
   const reading = readPart(text, pastedFile);
   if (!reading.ok) {

@@ -21,7 +21,7 @@ export function preloadPanels({ document, session }: Workspace): Promise<void> {
       () => import('../ui/code-view/highlight.ts'),
       async () => (await import('../ui/code-view/code-view.tsx')).preloadCodeEditor(),
       () => import('mermaid'),
-      // Mermaid loads its flowcharts and their layout only when it draws one.
+      // Draw a tiny flowchart, because only then does Mermaid load its flowchart and layout code.
       async () =>
         (await import('../platform/mermaid-renderer.ts')).renderDiagram(
           'flowchart TD\na --> b',

@@ -12,7 +12,7 @@ import { shortcutTexts } from './shortcut-texts.ts';
 
 type Key = TextKey<typeof shortcutTexts>;
 
-/** Keys that only a part of the page uses, with what they do. */
+/** Keys that work only in one area of the page, such as the canvas, with what they do. */
 const partKeys: readonly (readonly [
   part: Key,
   keys: readonly (readonly [what: Key, keys: readonly string[]])[],
@@ -99,7 +99,7 @@ export function ShortcutsDialog(): ReactNode {
                   </th>
                 </tr>
                 {inGroup.map(({ id }) => (
-                  <Row key={id} id={id} />
+                  <ActionShortcutRow key={id} id={id} />
                 ))}
               </tbody>
             )
@@ -122,7 +122,7 @@ export function ShortcutsDialog(): ReactNode {
   );
 }
 
-function Row({ id }: { id: ActionId }): ReactNode {
+function ActionShortcutRow({ id }: { id: ActionId }): ReactNode {
   const t = useTexts(actionTexts);
   // Leave the placeholders empty, so that the label is “Undo” without the name of the current step.
   const label = t(`actions.${id}`, { step: '', what: '', to: '' }).trim();

@@ -16,14 +16,15 @@ export function matchesShortcut(press: KeyPress, shortcut: string, apple: boolea
   const parts = shortcut.split('+');
   // Splitting `Mod++` removes the `+` key itself.
   const key = shortcut.endsWith('++') ? '+' : (parts.at(-1) ?? '');
-  const wants = (name: string): boolean => parts.slice(0, -1).includes(name);
+  const requiresModifier = (name: string): boolean => parts.slice(0, -1).includes(name);
   const mod = apple ? press.metaKey : press.ctrlKey;
   const otherMod = apple ? press.ctrlKey : press.metaKey;
-  if (mod !== wants('Mod') || otherMod || press.altKey !== wants('Alt')) return false;
+  if (mod !== requiresModifier('Mod') || otherMod || press.altKey !== requiresModifier('Alt'))
+    return false;
   const digit = /^\d$/.test(key);
   // Shift changes which sign a key types, so compare Shift only for letters, digits and named keys.
-  const shiftMatters = wants('Shift') || /^\w+$/.test(key);
-  if (shiftMatters && press.shiftKey !== wants('Shift')) return false;
+  const shiftMatters = requiresModifier('Shift') || /^\w+$/.test(key);
+  if (shiftMatters && press.shiftKey !== requiresModifier('Shift')) return false;
   // Shift changes the character of a digit key, but not its code.
   if (digit) return press.code === `Digit${key}`;
   return press.key.toLowerCase() === key.toLowerCase();

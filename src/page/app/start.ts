@@ -59,7 +59,7 @@ export async function startWorkspace(
   language: () => Language,
 ): Promise<Started> {
   const session = createSessionStore();
-  // On a narrow page, the panel would cover half of the canvas.
+  // Start with no panel on a narrow page, where it would cover half of the canvas.
   if (isNarrow()) session.getState().set({ panel: null });
   const storage = openDesignStorage(({ name }) =>
     session.getState().notify('warning', message(texts.parted, { name })),
@@ -82,7 +82,7 @@ export async function startWorkspace(
     await (await import('./receive-design.ts')).receiveDesign(workspace, storage, next, origin);
   };
   const workspace: Workspace = { document, session, preferences, openDesign };
-  rememberInTab(document);
+  rememberDesignOfTab(document);
   const { flush, losesEdits } = setUpAutosave(workspace, storage, stored);
   askBeforeClosing(workspace, losesEdits);
   const saveNow = async (): Promise<boolean> => {
@@ -102,7 +102,7 @@ export async function startWorkspace(
  * Remembers the open design of this tab, so that a reload restores it even if other tabs edit
  * others.
  */
-function rememberInTab(document: DocumentStore): void {
+function rememberDesignOfTab(document: DocumentStore): void {
   const remember = (): void => tabDesignStorage.write(document.getState().designId);
   remember();
   document.subscribe((state, previous) => {

@@ -25,7 +25,7 @@ const ChangesNote = lazyFeature(
 );
 
 export function TopBar(): ReactNode {
-  return useDocument((state) => state.readOnly) ? <ReaderBar /> : <EditorBar />;
+  return useDocument((state) => state.readOnly) ? <ReadOnlyTopBar /> : <EditorTopBar />;
 }
 
 function Brand(): ReactNode {
@@ -37,7 +37,7 @@ function Brand(): ReactNode {
   );
 }
 
-function ReaderBar(): ReactNode {
+function ReadOnlyTopBar(): ReactNode {
   const t = useTexts(texts);
   const workspace = useWorkspace();
   const name = useDocument((state) => state.topology.metadata.name);
@@ -53,7 +53,7 @@ function ReaderBar(): ReactNode {
   );
 }
 
-function EditorBar(): ReactNode {
+function EditorTopBar(): ReactNode {
   const t = useTexts(texts);
   const narrow = useNarrow();
   const menu = (

@@ -2,7 +2,10 @@ import { hasContent } from '../../design/model/has-content.ts';
 import type { DocumentStore } from '../store/document-store.ts';
 import { isPartPending } from '../ui/lazy-part.tsx';
 
-/** Consecutive frames without a pending part. One part can ask for another when it appears. */
+/**
+ * The page counts as loaded after this many frames in a row without a pending lazy component. One
+ * is too few, because a component can request another when it appears.
+ */
 const quietFrames = 3;
 /** Milliseconds after which the page is shown even if it is still loading. */
 const timeout = 10_000;

@@ -51,7 +51,7 @@ export function badgesOf(
   for (const [id, severity] of severityOf) {
     const area = areas.get(id);
     if (area === undefined) continue;
-    // A host with one component has the same shape as the component.
+    // Key by position, so that a host and its only component, which share a shape, get one badge.
     const key = `${area.x} ${area.y}`;
     const known = badges.get(key)?.severity;
     if (known === undefined || severities.indexOf(severity) < severities.indexOf(known)) {

@@ -18,20 +18,20 @@ export function usePan(
     const { current: element } = frame;
     if (element === null) return undefined;
     const down = new Map<number, { x: number; y: number }>();
-    const inFrame = ({ clientX, clientY }: { clientX: number; clientY: number }) => {
+    const pointInFrame = ({ clientX, clientY }: { clientX: number; clientY: number }) => {
       const { left, top } = element.getBoundingClientRect();
       return { x: clientX - left, y: clientY - top };
     };
     const onDown = (event: PointerEvent): void => {
       if (event.button !== 0) return;
       element.setPointerCapture(event.pointerId);
-      down.set(event.pointerId, inFrame(event));
+      down.set(event.pointerId, pointInFrame(event));
       setDragging(true);
     };
     const onMove = (event: PointerEvent): void => {
       const before = down.get(event.pointerId);
       if (before === undefined) return;
-      const now = inFrame(event);
+      const now = pointInFrame(event);
       down.set(event.pointerId, now);
       const other = [...down].find(([id]) => id !== event.pointerId)?.[1];
       if (other === undefined) {
@@ -52,7 +52,7 @@ export function usePan(
     const onWheel = (event: WheelEvent): void => {
       if (!event.ctrlKey && !event.metaKey) return;
       event.preventDefault();
-      zoom(Math.exp(-event.deltaY * wheelPower), inFrame(event));
+      zoom(Math.exp(-event.deltaY * wheelPower), pointInFrame(event));
     };
     element.addEventListener('pointerdown', onDown);
     element.addEventListener('pointermove', onMove);

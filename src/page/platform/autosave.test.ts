@@ -69,7 +69,7 @@ const rename = (name: string): Command => ({
 });
 const pages: Page[] = [];
 
-function open(storage: DesignStorage, id = 'one', name = 'start'): Page {
+function openAutosavingPage(storage: DesignStorage, id = 'one', name = 'start'): Page {
   const store = createDocumentStore(id, emptyTopology(name));
   const states: string[] = [];
   const parted: string[] = [];
@@ -103,7 +103,7 @@ afterEach(() => {
 describe('one tab', () => {
   it('saves the first edit at once, the following ones after a pause, and later ones over them', async () => {
     const shared = new Shared();
-    const page = open(shared.page());
+    const page = openAutosavingPage(shared.page());
     edit(page, 'first');
     await vi.advanceTimersByTimeAsync(0);
     expect(shared.names()).toEqual(['first']);
@@ -124,7 +124,7 @@ describe('one tab', () => {
 
   it('reports a failure, and continues once there is space', async () => {
     const shared = new Shared();
-    const page = open(shared.page());
+    const page = openAutosavingPage(shared.page());
     shared.full = true;
     edit(page, 'lost?');
     await waitForAutosave();
@@ -138,7 +138,7 @@ describe('one tab', () => {
 
   it('saves without another edit once there is space', async () => {
     const shared = new Shared();
-    const page = open(shared.page());
+    const page = openAutosavingPage(shared.page());
     shared.full = true;
     edit(page, 'waiting');
     await vi.advanceTimersByTimeAsync(3 * retryDelay);
@@ -152,7 +152,7 @@ describe('one tab', () => {
 
   it('knows if closing the page would lose edits', async () => {
     const shared = new Shared();
-    const page = open(shared.page());
+    const page = openAutosavingPage(shared.page());
     const { losesEdits } = page.autosave;
     edit(page, 'pending');
     expect(losesEdits()).toBe(false);
@@ -169,7 +169,7 @@ describe('one tab', () => {
   it('loses nothing if a design was opened and not edited', async () => {
     const shared = new Shared();
     shared.full = true;
-    const page = open(shared.page());
+    const page = openAutosavingPage(shared.page());
     page.store.getState().open('two', emptyTopology('a template'));
     await waitForAutosave();
     expect([page.states.at(-1), page.autosave.losesEdits()]).toEqual(['failed', false]);
@@ -177,7 +177,7 @@ describe('one tab', () => {
 
   it('saves at once when the page closes, including pending edits', () => {
     const shared = new Shared();
-    const page = open(shared.page());
+    const page = openAutosavingPage(shared.page());
     edit(page, 'edited');
     void page.autosave.flush();
     edit(page, 'and left');
@@ -187,7 +187,7 @@ describe('one tab', () => {
 
   it('saves what a field hands over only when it loses the focus', () => {
     const shared = new Shared();
-    const page = open(shared.page());
+    const page = openAutosavingPage(shared.page());
     const field = document.body.appendChild(document.createElement('input'));
     field.addEventListener('blur', () => edit(page, 'typed'));
     field.focus();
@@ -198,7 +198,7 @@ describe('one tab', () => {
 
   it('saves the last edit of a design before another one is opened', async () => {
     const shared = new Shared();
-    const page = open(shared.page());
+    const page = openAutosavingPage(shared.page());
     edit(page, 'left');
     page.store.getState().open('two', emptyTopology('next'));
     await waitForAutosave();
@@ -207,7 +207,7 @@ describe('one tab', () => {
 
   it('saves a new design only after its first edit', async () => {
     const shared = new Shared();
-    const page = open(shared.page(), 'one', 'old');
+    const page = openAutosavingPage(shared.page(), 'one', 'old');
     page.store.getState().open('new', blankTopology());
     await waitForAutosave();
     expect([shared.names(), page.states.at(-1)]).toEqual([[], 'saved']);
@@ -226,7 +226,7 @@ describe('one tab', () => {
     const stored = { id: 'one', name: 'start', savedAt: 0, text };
     shared.records.set('one', stored);
     const reading = await readStoredDesign(stored);
-    const page = open(shared.page(), 'two');
+    const page = openAutosavingPage(shared.page(), 'two');
     if (reading.ok) page.store.getState().open('one', reading.topology);
     edit(page, 'edited');
     await waitForAutosave();
@@ -235,7 +235,7 @@ describe('one tab', () => {
 
   it('continues when the browser restores the closed page', async () => {
     const shared = new Shared();
-    const page = open(shared.page());
+    const page = openAutosavingPage(shared.page());
     edit(page, 'left');
     dispatchEvent(new Event('pagehide'));
     edit(page, 'back');
@@ -247,14 +247,13 @@ describe('one tab', () => {
 describe('two tabs with the same design', () => {
   it('follow each other while only one is edited', async () => {
     const shared = new Shared();
-    const [a, b] = [open(shared.page()), open(shared.page())];
+    const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
     edit(a, 'by a');
     await waitForAutosave();
     expect([nameOf(b), b.followed]).toEqual(['by a', 1]);
     edit(a, 'by a again');
     await waitForAutosave();
-    // The changes of the other page can be undone here as one step, even after that page was
-    // closed.
+    // The other tab's changes can be undone here as one step, even after that tab was closed.
     expect(b.store.getState().history.past).toHaveLength(1);
     b.store.getState().undo();
     await waitForAutosave();
@@ -269,7 +268,7 @@ describe('two tabs with the same design', () => {
 
   it('keep both states if both are edited at once', async () => {
     const shared = new Shared();
-    const [a, b] = [open(shared.page()), open(shared.page())];
+    const [a, b] = [openAutosavingPage(shared.page()), openAutosavingPage(shared.page())];
     edit(a, 'by a');
     edit(b, 'by b');
     await waitForAutosave();
@@ -287,7 +286,10 @@ describe('two tabs with the same design', () => {
 
   it('keep both states if one tab missed a change', async () => {
     const shared = new Shared();
-    const [a, b] = [open(shared.page()), open(shared.page({ deaf: true }))];
+    const [a, b] = [
+      openAutosavingPage(shared.page()),
+      openAutosavingPage(shared.page({ deaf: true })),
+    ];
     edit(a, 'by a');
     await waitForAutosave();
     expect(nameOf(b)).toBe('start');
@@ -299,7 +301,7 @@ describe('two tabs with the same design', () => {
 
   it('report a deletion in the other tab, which the next edit reverts', async () => {
     const shared = new Shared();
-    const [page, other] = [open(shared.page()), shared.page()];
+    const [page, other] = [openAutosavingPage(shared.page()), shared.page()];
     edit(page, 'mine');
     await waitForAutosave();
     await other.change('one', (design) => ({ ...design, trashedAt: 1 }));
@@ -318,7 +320,7 @@ describe('two tabs with the same design', () => {
 
   it('ignore the deletion of a design that is no longer open', async () => {
     const shared = new Shared();
-    const [page, other] = [open(shared.page()), shared.page()];
+    const [page, other] = [openAutosavingPage(shared.page()), shared.page()];
     edit(page, 'mine');
     await waitForAutosave();
     // The design is trashed and this page opens another one before it learns of that.
@@ -330,7 +332,10 @@ describe('two tabs with the same design', () => {
 
   it('ignore each other if their designs differ', async () => {
     const shared = new Shared();
-    const [a, b] = [open(shared.page()), open(shared.page(), 'two', 'other')];
+    const [a, b] = [
+      openAutosavingPage(shared.page()),
+      openAutosavingPage(shared.page(), 'two', 'other'),
+    ];
     edit(a, 'by a');
     await waitForAutosave();
     expect([nameOf(b), b.followed]).toEqual(['other', 0]);

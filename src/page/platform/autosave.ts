@@ -89,7 +89,7 @@ export function startAutosave(
     clearTimeout(retry);
     timer = undefined;
   };
-  // Does not wait for earlier writes, because the storage keeps their order.
+  // Saves `state`. It does not wait for earlier writes, because the storage keeps their order.
   const write = async (state: DocumentState): Promise<void> => {
     stopTimer();
     written = performance.now();
@@ -142,7 +142,7 @@ export function startAutosave(
       documentStore.getState().designId === id && timer === undefined && inFlight === 0;
     if (!isIdle()) return;
     const theirs = await storage.load(id);
-    // If there are unsaved edits, the next save detects the conflict.
+    // Stop if the user has edited in the meantime. The next save detects the conflict.
     if (!isIdle()) return;
     // A design that was never saved cannot have been deleted.
     if (theirs === undefined ? known.size > 0 : theirs.trashedAt !== undefined) {

@@ -14,10 +14,10 @@ let ofThisPage: readonly string[] = [];
  * The key of one placement. It includes the design, because host ids repeat across designs, and the
  * location, so that it stops matching once the user moves the host.
  */
-const keyOf = (design: string, { id, failureDomain = '' }: Host): string =>
+const placementKey = (design: string, { id, failureDomain = '' }: Host): string =>
   `${design} ${id} ${failureDomain}`;
 
-function knownKeys(): ReadonlySet<string> {
+function storedPlacementKeys(): ReadonlySet<string> {
   return new Set([...(placeStorage.read()?.split('\n') ?? []), ...ofThisPage]);
 }
 
@@ -27,7 +27,7 @@ function knownKeys(): ReadonlySet<string> {
  */
 export function chosenPlacesOf(design: string): (host: Host) => boolean {
   let keys: ReadonlySet<string> | undefined;
-  return (host) => (keys ??= knownKeys()).has(keyOf(design, host));
+  return (host) => (keys ??= storedPlacementKeys()).has(placementKey(design, host));
 }
 
 /** Remembers the locations of the hosts that an edit has added or moved. */
@@ -36,8 +36,8 @@ export function keepChosenPlaces(
   before: readonly Host[],
   after: readonly Host[],
 ): void {
-  const old = new Set(before.map((host) => keyOf(design, host)));
-  const added = after.map((host) => keyOf(design, host)).filter((key) => !old.has(key));
-  ofThisPage = [...knownKeys(), ...added].slice(-mostPlaces);
+  const old = new Set(before.map((host) => placementKey(design, host)));
+  const added = after.map((host) => placementKey(design, host)).filter((key) => !old.has(key));
+  ofThisPage = [...storedPlacementKeys(), ...added].slice(-mostPlaces);
   placeStorage.write(ofThisPage.join('\n'));
 }

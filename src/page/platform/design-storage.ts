@@ -72,7 +72,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
   const database = lazyDatabase<DesignSchema>('quorate', (db) => {
     db.createObjectStore('designs', { keyPath: 'id' }).createIndex('savedAt', 'savedAt');
   });
-  const channel = openChannel();
+  const channel = openTabChannel();
   const notifyOtherTabs = (ids: readonly string[]): void => channel?.postMessage(ids);
   const listeners = new Set<(id: string) => void>();
   const notifyListeners = (ids: readonly unknown[]): void => {
@@ -195,7 +195,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
  * The channel between the tabs. It does not receive its own messages. Undefined if the browser blocks
  * site data: Firefox then refuses it, too.
  */
-function openChannel(): BroadcastChannel | undefined {
+function openTabChannel(): BroadcastChannel | undefined {
   try {
     return new BroadcastChannel('quorate');
   } catch {
@@ -216,7 +216,8 @@ export function planAdditions(
   for (const design of designs) {
     const other = taken.get(design.id);
     // Look first at the design with the same id, then for a copy made by an earlier import.
-    const same = other && [other, ...taken.values()].find((kept) => isSame(kept, design));
+    const same =
+      other && [other, ...taken.values()].find((kept) => isDuplicateDesign(kept, design));
     if (same !== undefined) {
       counts.known += 1;
       ids.push(same.id);
@@ -231,7 +232,7 @@ export function planAdditions(
   return { puts, added: { ...counts, ids } };
 }
 
-function isSame(kept: StoredDesign, design: StoredDesign): boolean {
+function isDuplicateDesign(kept: StoredDesign, design: StoredDesign): boolean {
   return (
     kept.trashedAt === undefined &&
     kept.name === design.name &&

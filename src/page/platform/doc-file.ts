@@ -7,7 +7,7 @@ import { writeDrawn, type DrawnFormat } from '../../picture/files/drawn/write-dr
 import { browserPainter } from './browser-painter.ts';
 
 export interface PageDocFile extends DocFile {
-  /** What the file lacks, and why. */
+  /** Notes on anything that is missing from the exported file, and why. */
   readonly lacks: readonly Message[];
 }
 

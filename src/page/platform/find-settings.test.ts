@@ -3,7 +3,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { findSettings } from './find-settings.ts';
 
 const design = topology().cluster({ kubernetesVersion: '1.35.1' }).stacked(3).build();
-const names = (query: string): string[] =>
+const foundLabels = (query: string): string[] =>
   findSettings(design, query, 'en').map(({ label }) => label);
 
 it('finds settings by name, the best match first, with their values', () => {
@@ -11,19 +11,19 @@ it('finds settings by name, the best match first, with their values', () => {
     setting: { part: 'cluster', name: 'kubernetesVersion' },
     value: '1.35.1',
   });
-  expect(names('dns name')[0]).toBe('DNS name of the API');
-  expect(names('firewall')).toEqual(
+  expect(foundLabels('dns name')[0]).toBe('DNS name of the API');
+  expect(foundLabels('firewall')).toEqual(
     expect.arrayContaining(['Firewalls', 'Firewall rules on hosts']),
   );
 });
 
 it('finds settings in Chinese, and by other words', () => {
-  expect(names('防火墙')).toContain('Firewalls');
-  expect(names('packet filter')).toContain('Firewalls');
+  expect(foundLabels('防火墙')).toContain('Firewalls');
+  expect(foundLabels('packet filter')).toContain('Firewalls');
 });
 
 it('lists none without a query, and none that has no field', () => {
-  expect(names('')).toEqual([]);
-  expect(names('waivers')).toEqual([]);
-  expect(names('other kubeadm settings')).toEqual([]);
+  expect(foundLabels('')).toEqual([]);
+  expect(foundLabels('waivers')).toEqual([]);
+  expect(foundLabels('other kubeadm settings')).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { endpointKinds } from '../../../design/model/schema/endpoints.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { arbitraryDrop, LineUser, type PaletteDrop } from './line-user.ts';
 
-const drops = (least: number, most: number) =>
+const arbitraryDrops = (least: number, most: number) =>
   fc.array(arbitraryDrop, { minLength: least, maxLength: most, size: 'max' });
 
 const usualCards = (
@@ -17,7 +17,7 @@ const green = /^Survives /;
 
 it('the main button leads to green after any drops, and never raises the number of errors', () => {
   fc.assert(
-    fc.property(drops(1, 12), (all) => {
+    fc.property(arbitraryDrops(1, 12), (all) => {
       expect(new LineUser().dropFromPalette(all).reachGreen()).toMatch(green);
     }),
   );
@@ -25,7 +25,7 @@ it('the main button leads to green after any drops, and never raises the number 
 
 it('the main button leads to green after any deletions too', () => {
   fc.assert(
-    fc.property(drops(3, 12), fc.array(fc.nat(), { maxLength: 3 }), (all, deletions) => {
+    fc.property(arbitraryDrops(3, 12), fc.array(fc.nat(), { maxLength: 3 }), (all, deletions) => {
       const user = new LineUser().dropFromPalette(all);
       for (const at of deletions) {
         const { links, components, endpoints } = user.index.topology;
@@ -57,7 +57,7 @@ it('two load balancers and three masters in any order are green after one click'
 it('the main button leads to green with each kind of API address', () => {
   const kinds = fc.constantFrom(...endpointKinds);
   fc.assert(
-    fc.property(drops(0, 8), kinds, drops(0, 4), (before, kind, after) => {
+    fc.property(arbitraryDrops(0, 8), kinds, arbitraryDrops(0, 4), (before, kind, after) => {
       const user = new LineUser().dropFromPalette([
         ...before,
         { item: { make: 'endpoint', kind: 'vip' } },

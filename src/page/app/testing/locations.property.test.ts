@@ -34,7 +34,7 @@ const arbitraryGesture = fc.record({
 });
 type Gesture = typeof arbitraryGesture extends fc.Arbitrary<infer Value> ? Value : never;
 
-function drawWith(kind: FailureDomainKind, gestures: readonly Gesture[]): LineUser {
+function drawWithLocationKind(kind: FailureDomainKind, gestures: readonly Gesture[]): LineUser {
   const user = new LineUser();
   for (const { action, layer, on } of gestures) {
     const { index } = user;
@@ -81,7 +81,7 @@ it('the same gestures with zones, racks or hypervisors give the same placement a
   fc.assert(
     fc.property(fc.array(arbitraryGesture, { minLength: 6, maxLength: 16 }), (gestures) => {
       const [zones, ...others] = (['zone', 'rack', 'hypervisor'] as const).map((kind) => {
-        const user = drawWith(kind, gestures);
+        const user = drawWithLocationKind(kind, gestures);
         return { hosts: hostsByLocation(user), frames: gridOf(user.index).frames.length };
       });
       expect(others).toEqual([zones, zones]);

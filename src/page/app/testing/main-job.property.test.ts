@@ -119,7 +119,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
  * Fills in the cells of Hosts that still need a value (shown in blue), consistently with the
  * design's other values.
  */
-function fillIn(user: LineUser, isAfresh: boolean): void {
+function fillOpenHostCells(user: LineUser, isAfresh: boolean): void {
   const isIpv6 = parseCidr(user.index.topology.cluster.serviceSubnets[0] ?? '')?.family === 'IPv6';
   const usual = (zone: number): string => (isIpv6 ? `fd00:5${zone}::/64` : `172.31.${zone}.0/24`);
   const byZone = hasSeparateSubnets(user.index);
@@ -150,10 +150,10 @@ function fixAllProblems(user: LineUser): void {
       corrections += 1;
       for (const cell of corrections > 2 ? [...red, ...addressCells(user)] : red)
         typeInCell(user, cell, '');
-      if (corrections > 2) fillIn(user, true);
+      if (corrections > 2) fillOpenHostCells(user, true);
     } else if (fix !== undefined) {
       user.edit({ type: 'batch', label: fix.label, commands: fix.commands }, 'fix');
-    } else if (user.assessment.toFill > 0) fillIn(user, false);
+    } else if (user.assessment.toFill > 0) fillOpenHostCells(user, false);
     else if (user.errors.length > 0) user.fail('An error has neither a fix nor a cell');
     else return;
   }

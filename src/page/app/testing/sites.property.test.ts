@@ -46,7 +46,7 @@ const userAfterPasting = async (list: string): Promise<LineUser> =>
   new LineUser(withListedHosts(blankTopology(), await listedDesign(list)));
 
 /** Whether several sites have addresses, and each has its own subnet. */
-function shareNoSubnet(design: TopologyIndex): boolean {
+function hasSubnetPerSite(design: TopologyIndex): boolean {
   const subnets = [...subnetsByZone(statedIndex(design)).values()].flatMap((own) => [
     ...new Set(own),
   ]);
@@ -81,7 +81,7 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
         }
         isVipDenied ||= fact === 'subnet' && english(edit.label) === 'They don’t';
         const isJoined = user.index.topology.network.hostSubnets.some(({ stretched }) => stretched);
-        if (!isJoined && shareNoSubnet(before) && !shareNoSubnet(user.index))
+        if (!isJoined && hasSubnetPerSite(before) && !hasSubnetPerSite(user.index))
           user.fail('A host takes the address of its site along');
         const gone = before.topology.hosts.filter(({ id }) => !user.index.hosts.has(id));
         expect(gone.filter(({ name }) => !english(edit.label).includes(name))).toEqual([]);

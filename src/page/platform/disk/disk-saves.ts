@@ -100,27 +100,27 @@ export function startDiskSaves(
   let memory: Memory = { earlier: new EarlierTexts() };
 
   const onState = (state: DiskState | null): void => events.onState((told = state));
-  const remember = async (file: DiskFile): Promise<void> => {
+  const storeFileRecord = async (file: DiskFile): Promise<void> => {
     current = file;
     // Without browser storage, the file is remembered only until the page closes.
     await storage.save(file).catch(() => undefined);
   };
   const fileOf = async (designId: string): Promise<DiskFile | undefined> => {
     const known = current?.designId === designId ? current : undefined;
-    // Another tab may have written to it since then.
+    // Prefer the stored record to `current`, because another tab may have written the file since.
     return (await storage.load(designId).catch(() => undefined)) ?? known;
   };
   const write = async (file: DiskFile, { text, tag }: FileText, next: string): Promise<void> => {
     // Remember both texts: after a crash, the file can contain either.
-    await remember({ ...file, texts: [text, next] });
+    await storeFileRecord({ ...file, texts: [text, next] });
     try {
       await writeHandle(file.handle, next, tag);
     } catch (error) {
       // After a network error, keep both texts, because the write may have succeeded.
-      if (!isFault(error, 'NetworkError')) await remember({ ...file, texts: [text] });
+      if (!isFault(error, 'NetworkError')) await storeFileRecord({ ...file, texts: [text] });
       throw error;
     }
-    await remember({ ...file, texts: [next] });
+    await storeFileRecord({ ...file, texts: [next] });
   };
   /**
    * Loads the file's content into the design. Waits for autosave before remembering the text, or
@@ -129,7 +129,7 @@ export function startDiskSaves(
   const loadFromFile = async (file: DiskFile, text: string, topology: Topology): Promise<void> => {
     documentStore.getState().dispatch(loadFileCommand(file.handle.name, topology));
     await isStored();
-    await remember({ ...file, texts: [text] });
+    await storeFileRecord({ ...file, texts: [text] });
   };
 
   const sync = async (designId: string): Promise<void> => {
@@ -161,7 +161,7 @@ export function startDiskSaves(
       onState({ file: name, ...problem });
     };
     if (found.text === undefined) {
-      const problem = problemOf(
+      const problem = unreadableFileState(
         handle,
         found.error,
         own.synced !== undefined && own.synced.topology !== topology,
@@ -188,7 +188,7 @@ export function startDiskSaves(
     if (standing.kind === 'unreadable')
       return report({ state: 'unreadable', reason: standing.message });
     if (standing.kind === 'same') {
-      if (!sameValue(file.texts, [text])) await remember({ ...file, texts: [text] });
+      if (!sameValue(file.texts, [text])) await storeFileRecord({ ...file, texts: [text] });
       // Report an external change here too if another tab loaded it first and passed it on to this
       // one.
       const { synced } = own;
@@ -268,7 +268,8 @@ export function startDiskSaves(
   const syncNow = (): void => {
     if (current !== undefined) void run();
   };
-  // On return, the file may have changed. On leaving, the last edits must be saved.
+  // Events that trigger a sync. On return, the file may have changed. On leaving, the last edits
+  // must be saved.
   const moments = [
     [window, 'focus'],
     [window, 'blur'],
@@ -281,7 +282,7 @@ export function startDiskSaves(
   }, watchDelay);
   void run();
 
-  const applyChoice = async (
+  const applyConflictChoice = async (
     file: DiskFile,
     choice: 'mine' | 'theirs',
   ): Promise<ReadResult | undefined> => {
@@ -299,13 +300,13 @@ export function startDiskSaves(
       // the edits into it.
       const whole = file.texts.findLast((text) => readDocument(text, name).ok);
       if (whole !== undefined) await writeHandle(file.handle, whole, found?.tag);
-      await remember({ ...file, texts: [whole ?? found?.text ?? ''] });
+      await storeFileRecord({ ...file, texts: [whole ?? found?.text ?? ''] });
     } else if (choice === 'theirs') {
       await onReplace(name, topology);
       await loadFromFile(file, found.text, result.topology);
     } else {
       await onReplace(name, result.topology);
-      await remember({ ...file, texts: [found.text] });
+      await storeFileRecord({ ...file, texts: [found.text] });
     }
     delete memory.synced;
     return result;
@@ -315,7 +316,7 @@ export function startDiskSaves(
     async saveTo(handle, text) {
       const { designId } = documentStore.getState();
       const texts = [text ?? (await readHandle(handle)).text];
-      await oneTabAtATime(designId, () => remember({ designId, handle, texts }));
+      await oneTabAtATime(designId, () => storeFileRecord({ designId, handle, texts }));
       memory = { earlier: new EarlierTexts() };
       await run();
     },
@@ -332,7 +333,7 @@ export function startDiskSaves(
       const { designId } = documentStore.getState();
       const result = await oneTabAtATime(designId, async () => {
         const file = await fileOf(designId);
-        return file && applyChoice(file, choice);
+        return file && applyConflictChoice(file, choice);
       });
       await run();
       return result;
@@ -351,7 +352,7 @@ function loadFileCommand(file: string, topology: Topology): Command {
 }
 
 /** The state of a file that cannot be read. */
-function problemOf(
+function unreadableFileState(
   { kind }: FileHandle,
   error: unknown,
   hasEdits: boolean,

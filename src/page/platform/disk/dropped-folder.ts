@@ -33,7 +33,7 @@ export function filesInChosenFolder(chosen: readonly File[]): readonly File[] {
     .map(({ file, parts }) => new File([file], parts.join('/'), { type: file.type }));
 }
 
-/** `readEntries` returns a folder in parts and ends with an empty one. */
+/** Lists a folder by name. It loops, because `readEntries` returns batches until an empty one. */
 async function entriesOf(folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
   const reader = folder.createReader();
   const entries: FileSystemEntry[] = [];

@@ -41,7 +41,10 @@ export type FilesOnDisk = ReadonlyMap<File, FileSystemFileHandle | null>;
  * an empty map if the user cancels.
  */
 export async function pickFiles(): Promise<FilesOnDisk | undefined> {
-  const handles = await orCancelled(filePickers()?.showOpenFilePicker({ multiple: true }), []);
+  const handles = await defaultIfCancelled(
+    filePickers()?.showOpenFilePicker({ multiple: true }),
+    [],
+  );
   if (handles === undefined) return undefined;
   const files = new Map<File, FileSystemFileHandle>();
   for (const handle of handles) files.set(await handle.getFile(), handle);
@@ -78,10 +81,10 @@ export function pickTarget(suggestedName: string): Promise<FileSystemFileHandle 
     { description: 'JSON', accept: { 'application/json': ['.json'] } },
     { description: 'YAML', accept: { 'application/yaml': ['.yaml', '.yml'] } },
   ];
-  return orCancelled(filePickers()?.showSaveFilePicker({ suggestedName, types }), undefined);
+  return defaultIfCancelled(filePickers()?.showSaveFilePicker({ suggestedName, types }), undefined);
 }
 
-async function orCancelled<T, U>(
+async function defaultIfCancelled<T, U>(
   choice: Promise<T> | undefined,
   cancelled: U,
 ): Promise<T | U | undefined> {

@@ -10,11 +10,11 @@ export function leaveFirstLook(whenLoaded: () => Promise<unknown>): void {
   const look = firstLook();
   if (look === null) return;
   const heard = new AbortController();
-  const leave = (): void => {
+  const removeOverlay = (): void => {
     look.remove();
     heard.abort();
   };
   for (const type of ['pointerdown', 'keydown', 'wheel', 'dragenter', 'beforeprint'])
-    addEventListener(type, leave, { capture: true, passive: true, signal: heard.signal });
-  void whenLoaded().then(leave, leave);
+    addEventListener(type, removeOverlay, { capture: true, passive: true, signal: heard.signal });
+  void whenLoaded().then(removeOverlay, removeOverlay);
 }
