@@ -38,12 +38,14 @@ export function chooseAmong(name: string, text: string, values: readonly string[
  * Quorate's output.
  */
 export function plainMessage({ text, data = {} }: Message): Message {
-  const entries = Object.entries(data).map(([key, value]) => [key, plainValue(value)] as const);
+  const entries = Object.entries(data).map(
+    ([key, value]) => [key, singleLineValue(value)] as const,
+  );
   return { text, data: Object.fromEntries(entries) };
 }
 
-function plainValue(value: MessageValue): MessageValue {
+function singleLineValue(value: MessageValue): MessageValue {
   if (typeof value === 'string') return plainPart(value);
   if (typeof value === 'number' || 'en' in value) return value;
-  return 'text' in value ? plainMessage(value) : value.map(plainValue);
+  return 'text' in value ? plainMessage(value) : value.map(singleLineValue);
 }

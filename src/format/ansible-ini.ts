@@ -27,8 +27,8 @@ const FORMAT = 'ansible inventory';
 const GROUP = /^[A-Za-z_][A-Za-z0-9_]*$/;
 const VARIABLE = /^[A-Za-z_][A-Za-z0-9_]*$/;
 const HOST = /^[A-Za-z0-9](?:[A-Za-z0-9.:-]*[A-Za-z0-9])?$/;
-// No quotes, braces, percent signs, hashes or spaces: INI, shlex or Jinja could read them as
-// syntax.
+// Matches a safe value: no quotes, braces, percent signs, hashes or spaces, which INI, shlex or
+// Jinja could read as syntax.
 const WORD = /^[A-Za-z0-9._:/,-]*$/;
 
 /**
@@ -44,7 +44,7 @@ export function printAnsibleIni(inventory: AnsibleIni): string {
     lines.push(...commentBlock(section.comment === undefined ? [] : [section.comment], '#'));
     const group = requireMatch(FORMAT, section.group, GROUP, 'group name');
     if ('hosts' in section) {
-      lines.push(`[${group}]`, ...section.hosts.map(hostLine));
+      lines.push(`[${group}]`, ...section.hosts.map(inventoryHostLine));
       continue;
     }
     lines.push(`[${group}:vars]`);
@@ -56,7 +56,7 @@ export function printAnsibleIni(inventory: AnsibleIni): string {
   return fileText(lines);
 }
 
-function hostLine({ name, variables = [] }: AnsibleHost): string {
+function inventoryHostLine({ name, variables = [] }: AnsibleHost): string {
   const host = requireMatch(FORMAT, name, HOST, 'host name');
   return [host, ...variables.map((variable) => printAssignment(variable, "'"))].join(' ');
 }

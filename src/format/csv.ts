@@ -17,7 +17,8 @@ export function printCsv(head: readonly string[], rows: readonly (readonly strin
 
 function csvCell(text: string): string {
   const plain = plainText(text);
-  // In some locales, full-width forms are formulas too.
+  // Prefixes `'` so that spreadsheets do not run the cell as a formula. In some locales, full-width
+  // signs start one too.
   const harmless = /^[=+\-@＝＋－＠]/u.test(plain) ? `'${plain}` : plain;
   return /[",]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
 }

@@ -147,7 +147,7 @@ export class DrawioPageWriter {
       ([key, value]) =>
         value === undefined ? [] : [value === '' ? `${key};` : `${key}=${value};`],
     );
-    const value = label.map(htmlOf).join('<br>');
+    const value = label.map(labelLineHtml).join('<br>');
     const ties = more['edge'] === undefined ? [more['parent']] : [more['source'], more['target']];
     const tiedTo = ties.map((each) => String(each ?? ''));
     if (this.#layer === '1') this.#meanings.push({ id, value, tiedTo });
@@ -157,7 +157,7 @@ export class DrawioPageWriter {
 }
 
 /** One label line as HTML. The text is escaped here, and again when it becomes an XML attribute. */
-function htmlOf({ text, bold = false, size }: LabelLine): string {
+function labelLineHtml({ text, bold = false, size }: LabelLine): string {
   const quoted = bold ? `<b>${xmlText(text)}</b>` : xmlText(text);
   return size === undefined ? quoted : `<span style="font-size:${size}px">${quoted}</span>`;
 }

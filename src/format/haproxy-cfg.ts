@@ -15,7 +15,10 @@ export interface HaproxyDirective {
 
 export interface HaproxySection {
   readonly kind: 'global' | 'defaults' | 'frontend' | 'backend' | 'listen' | 'peers' | 'resolvers';
-  /** Absent for `global`, optional for `defaults`. Letters, digits and `-_.:`, see `identifierSlug`. */
+  /**
+   * The section's name, of letters, digits and `-_.:`. Absent for `global`, optional for
+   * `defaults`.
+   */
   readonly name?: string;
   readonly comment?: string;
   readonly directives: readonly HaproxyDirective[];
@@ -27,8 +30,8 @@ export interface HaproxyCfg {
 }
 
 const FORMAT = 'haproxy';
-// A keyword never starts with a dot, because `.if`, `.notice` and others belong to HAProxy's
-// preprocessor.
+// Matches a directive's keyword. It never starts with a dot, because `.if`, `.notice` and others
+// belong to HAProxy's preprocessor.
 const KEYWORD = /^[a-z][a-z0-9_-]*$/;
 const NAME = /^[A-Za-z0-9_.:-]+$/;
 const BARE = /^[A-Za-z0-9_.:/*@%+=,!<>()[\]{}-]+$/;

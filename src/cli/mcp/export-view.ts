@@ -70,7 +70,7 @@ export async function exportView(
       // Omits the embedded design from returned text, because it is long and an agent may not copy
       // it exactly.
       ...(to === undefined && view !== 'connections' && format !== 'csv' && { 'no-design': true }),
-      ...flagsOf(given, renderCommand.options, voice),
+      ...toRenderFlags(given, renderCommand.options, voice),
       view,
       format: asked.format,
       output: to,
@@ -88,7 +88,7 @@ export async function exportView(
   return [...notes, voice.tell(briefVerdict(indexTopology(topology)))];
 }
 
-function flagsOf(
+function toRenderFlags(
   given: AskedView['options'],
   all: CliCommand['options'],
   { refuse }: Voice,

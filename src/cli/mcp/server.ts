@@ -23,7 +23,8 @@ const tools: Readonly<Record<string, Tool>> = {
 /** The server for one connection. Its tools use the files below the working folder. */
 export function agentServer(outer: CliEnvironment, language: Language): McpServer {
   const server = new McpServer({ name: 'quorate', version: toolVersion }, { instructions });
-  // Standard input and output carry the protocol, so no tool may touch them.
+  // Gives tools an empty input and sends their output to standard error, because standard input and
+  // output carry the MCP protocol.
   const environment = {
     ...outer,
     readStandardInput: async () => new Uint8Array(),
@@ -68,7 +69,7 @@ async function callTool(tool: Tool, input: unknown, context: ToolContext): Promi
 
 /** Adds the JSON Schema that the MCP SDK needs, because zod/mini schemas do not provide one. */
 function withJsonSchema(schema: z.ZodMiniType) {
-  const asJson = (): Record<string, unknown> => {
+  const toJsonSchema = (): Record<string, unknown> => {
     const { $schema: _, ...rest } = z.toJSONSchema(schema, {
       io: 'input',
       // Omits limits that ordinary calls never reach, to keep the schema short. They are still
@@ -82,5 +83,10 @@ function withJsonSchema(schema: z.ZodMiniType) {
     });
     return rest;
   };
-  return { '~standard': { ...schema['~standard'], jsonSchema: { input: asJson, output: asJson } } };
+  return {
+    '~standard': {
+      ...schema['~standard'],
+      jsonSchema: { input: toJsonSchema, output: toJsonSchema },
+    },
+  };
 }

@@ -20,5 +20,5 @@ export function formatNamedBy(path: string): string | undefined {
   return formatsByExtension.get(/\.(\w+)$/.exec(path)?.[1]?.toLowerCase() ?? '');
 }
 
-/** What `export` and `plan` write. */
+/** The kinds of `-o` output that `quorate export` and `quorate plan` accept. */
 export const bundleOutputs: readonly WrittenText[] = ['zip', { en: 'a folder' }];

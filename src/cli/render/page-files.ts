@@ -24,7 +24,7 @@ export function blockFormat(format: FormatId): FormatId {
  */
 export function asPage(format: FileFormat, page: string, title: string, piece: string): string {
   if (format === 'hugo') return `${hugoFrontMatter(title)}\n${piece}`;
-  return format === 'asciidoc' && antoraPages(page) !== undefined
+  return format === 'asciidoc' && antoraPagesFolder(page) !== undefined
     ? `${asciidocTitle(title)}\n\n${piece}`
     : piece;
 }
@@ -35,11 +35,11 @@ export function pictureOfPage(
   page: string,
 ): { readonly path: string; readonly link: string } {
   const { dir, name } = parse(page);
-  const pages = format === 'asciidoc' ? antoraPages(page) : undefined;
+  const pages = format === 'asciidoc' ? antoraPagesFolder(page) : undefined;
   if (pages === undefined) {
     // Avoids characters that AsciiDoc cannot escape for both browsers and PDF converters.
     const isUnsafe = format === 'asciidoc' && /[[\]{}:#?%&<>"]|^\s|\s\s/.test(name);
-    const path = join(dir, `${isUnsafe ? plainName(name) : name}.svg`);
+    const path = join(dir, `${isUnsafe ? urlSafeName(name) : name}.svg`);
     return { path, link: pathFrom(format, page, path) };
   }
   // Antora reads the link as a resource id and not as a URL, so its parts must need no escaping.
@@ -49,7 +49,7 @@ export function pictureOfPage(
       .filter((part) => part !== ''),
     name,
   ];
-  const link = `${parts.map(plainName).join('/')}.svg`;
+  const link = `${parts.map(urlSafeName).join('/')}.svg`;
   return { path: join(dir, relative(resolve(dir), pages), '..', 'images', link), link };
 }
 
@@ -57,7 +57,7 @@ export function pictureOfPage(
  * Removes the characters that would need escaping, and then appends a hash to keep different names
  * distinct.
  */
-function plainName(name: string): string {
+function urlSafeName(name: string): string {
   if (/^[\w.-]+$/.test(name)) return name;
   const kept = name.replace(/[^\w.-]+/g, '') || 'page';
   return `${kept}-${createHash('sha256').update(name).digest('hex').slice(0, 6)}`;
@@ -66,7 +66,7 @@ function plainName(name: string): string {
 /** Returns the path from a page to the picture next to it. */
 export function pathFrom(format: FileFormat, page: string, picture: string): string {
   const name = basename(picture);
-  return format === 'hugo' ? `${urlToSourceFolder(page, hugoSettings(page))}${name}` : name;
+  return format === 'hugo' ? `${urlToSourceFolder(page, readHugoConfig(page))}${name}` : name;
 }
 
 /**
@@ -74,7 +74,7 @@ export function pathFrom(format: FileFormat, page: string, picture: string): str
  * picture then needs Hugo's shortcode, because some themes change the paths of Markdown pictures.
  */
 export function needsHugoLink(page: string): boolean {
-  const settings = /\.(?:md|markdown)$/i.test(page) ? hugoSettings(page) : undefined;
+  const settings = /\.(?:md|markdown)$/i.test(page) ? readHugoConfig(page) : undefined;
   return settings !== undefined && urlToSourceFolder(page, settings) !== '';
 }
 
@@ -98,20 +98,21 @@ const hugoFiles = ['.', 'config/_default'].flatMap((folder) =>
 );
 
 /** The text of the config file of the Hugo site that has the page in its folder `content`. */
-function hugoSettings(page: string): string | undefined {
+function readHugoConfig(page: string): string | undefined {
   for (let folder = dirname(resolve(page)); folder !== dirname(folder); folder = dirname(folder)) {
     if (basename(folder) !== 'content') continue;
     const file = hugoFiles.map((name) => join(dirname(folder), name)).find(existsSync);
     if (file === undefined) continue;
     const text = readFileSync(file, 'utf8');
-    // `base_url` marks a Zola site, which has the same layout but not Hugo's shortcodes.
+    // Ignores a config with `base_url`. It marks a Zola site, which has the same layout but not
+    // Hugo's shortcodes.
     return /^base_url\b/m.test(text) ? undefined : text;
   }
   return undefined;
 }
 
 /** The folder `modules/NAME/pages` of an Antora component that has the page. */
-function antoraPages(page: string): string | undefined {
+function antoraPagesFolder(page: string): string | undefined {
   for (let folder = dirname(resolve(page)); folder !== dirname(folder); folder = dirname(folder)) {
     const modules = dirname(dirname(folder));
     const fits = basename(folder) === 'pages' && basename(modules) === 'modules';

@@ -15,7 +15,7 @@ afterEach(() => {
 });
 
 /** The picture file names for `designs`, if one new page shows them in this order. */
-async function namesFor(...designs: string[]): Promise<string[]> {
+async function pictureNamesFor(...designs: string[]): Promise<string[]> {
   const page = join(folder, 'page.md');
   const blocks = designs.map((each) => `<!-- quorate: ${each} view=canvas -->\n<!-- /quorate -->`);
   writeFileSync(page, blocks.join('\n\n'));
@@ -24,11 +24,11 @@ async function namesFor(...designs: string[]): Promise<string[]> {
 }
 
 it('puts a folder in front of the name, but leaves the design next to the page its own', async () => {
-  expect(await namesFor('../other/topology.json', 'topology.json')).toEqual([
+  expect(await pictureNamesFor('../other/topology.json', 'topology.json')).toEqual([
     'other-topology.svg',
     'topology.svg',
   ]);
-  expect(await namesFor('prod/cluster.json', 'staging/cluster.json')).toEqual([
+  expect(await pictureNamesFor('prod/cluster.json', 'staging/cluster.json')).toEqual([
     'cluster.svg',
     'staging-cluster.svg',
   ]);

@@ -4,7 +4,7 @@ import { markedBlocks } from '../../picture/files/marked-blocks.ts';
 import { pictureFileName, readBlockWords, type BlockWords } from './block-words.ts';
 import { markdownPagePattern } from '../input/files-below.ts';
 
-/** A picture that the pages of a folder need. */
+/** A picture file that a Markdown page in the folder asks for. */
 interface WantedPicture {
   /** The path of its design, relative to the folder. */
   readonly design: string;
@@ -25,18 +25,19 @@ export class PictureNames {
   /** The picture's file name for the marker in `page` that has these `words`. */
   async nameFor(page: string, words: readonly string[]): Promise<string> {
     const folder = resolve(dirname(page));
-    const names = this.#folders.get(folder) ?? wantedPictures(folder).then(chooseNames);
+    const names =
+      this.#folders.get(folder) ?? picturesUsedInFolder(folder).then(assignPictureNames);
     this.#folders.set(folder, names);
-    const { design, plain } = pictureOfBlock(folder, readBlockWords(words), '');
-    return (await names).get(keyOf(design, plain)) ?? plain;
+    const { design, plain } = pictureOfMarker(folder, readBlockWords(words), '');
+    return (await names).get(pictureKey(design, plain)) ?? plain;
   }
 }
 
-function keyOf(design: string, plain: string): string {
+function pictureKey(design: string, plain: string): string {
   return JSON.stringify([design, plain]);
 }
 
-async function wantedPictures(folder: string): Promise<WantedPicture[]> {
+async function picturesUsedInFolder(folder: string): Promise<WantedPicture[]> {
   const pages = (await readdir(folder)).filter((name) => markdownPagePattern.test(name));
   const wanted: WantedPicture[] = [];
   for (const name of pages.toSorted()) {
@@ -44,15 +45,15 @@ async function wantedPictures(folder: string): Promise<WantedPicture[]> {
     const page = markedBlocks(text);
     // Skips pages with invalid markers. Their errors are reported when they are updated themselves.
     for (const block of page.ok ? page.blocks : []) {
-      const words = tryReadBlockWords(block.words);
+      const words = tryParseMarker(block.words);
       if (words?.values.view === 'canvas')
-        wanted.push(pictureOfBlock(folder, words, block.content));
+        wanted.push(pictureOfMarker(folder, words, block.content));
     }
   }
   return wanted;
 }
 
-function pictureOfBlock(folder: string, words: BlockWords, content: string): WantedPicture {
+function pictureOfMarker(folder: string, words: BlockWords, content: string): WantedPicture {
   const [named = ''] = words.positionals;
   const design = relative(folder, resolve(folder, named)).split(sep).join('/');
   const plain = pictureFileName(words);
@@ -65,7 +66,7 @@ function pictureOfBlock(folder: string, words: BlockWords, content: string): Wan
   return { design, plain, isShown };
 }
 
-function tryReadBlockWords(words: readonly string[]): BlockWords | undefined {
+function tryParseMarker(words: readonly string[]): BlockWords | undefined {
   try {
     return readBlockWords(words);
   } catch {
@@ -73,9 +74,9 @@ function tryReadBlockWords(words: readonly string[]): BlockWords | undefined {
   }
 }
 
-function chooseNames(wanted: readonly WantedPicture[]): ReadonlyMap<string, string> {
-  // Orders by who gets the default name: first a picture that a page already shows, then the design
-  // with the fewest folders that could serve as a prefix.
+function assignPictureNames(wanted: readonly WantedPicture[]): ReadonlyMap<string, string> {
+  // Sorts by priority for the default file name: first pictures that a page already shows, then
+  // designs with the shortest path.
   const depth = ({ design }: WantedPicture): number => design.split('/').length;
   const inOrder = wanted.toSorted(
     (a, b) =>
@@ -87,7 +88,7 @@ function chooseNames(wanted: readonly WantedPicture[]): ReadonlyMap<string, stri
   const taken = new Set<string>();
   const others: WantedPicture[] = [];
   for (const picture of inOrder) {
-    const key = keyOf(picture.design, picture.plain);
+    const key = pictureKey(picture.design, picture.plain);
     if (names.has(key)) continue;
     if (taken.has(picture.plain)) others.push(picture);
     else {
@@ -96,9 +97,9 @@ function chooseNames(wanted: readonly WantedPicture[]): ReadonlyMap<string, stri
     }
   }
   for (const { design, plain } of others) {
-    const key = keyOf(design, plain);
+    const key = pictureKey(design, plain);
     if (names.has(key)) continue;
-    const name = freeName(design, plain, taken);
+    const name = unusedPictureName(design, plain, taken);
     taken.add(name);
     names.set(key, name);
   }
@@ -109,7 +110,7 @@ function chooseNames(wanted: readonly WantedPicture[]): ReadonlyMap<string, stri
  * Makes `plain` unique by prefixing the design's folders, as in `staging-cluster.svg`, or else by
  * appending a number.
  */
-function freeName(design: string, plain: string, taken: ReadonlySet<string>): string {
+function unusedPictureName(design: string, plain: string, taken: ReadonlySet<string>): string {
   const folders = design
     .split('/')
     .slice(0, -1)
@@ -120,7 +121,7 @@ function freeName(design: string, plain: string, taken: ReadonlySet<string>): st
     if (!taken.has(name)) return name;
   }
   let number = 2;
-  const numbered = (): string => plain.replace(/\.\w+$/, `-${number}$&`);
-  while (taken.has(numbered())) number += 1;
-  return numbered();
+  const numberedName = (): string => plain.replace(/\.\w+$/, `-${number}$&`);
+  while (taken.has(numberedName())) number += 1;
+  return numberedName();
 }

@@ -45,16 +45,16 @@ export async function startDesigner(
       if (error.code !== 'EADDRINUSE')
         throw new CliError(message(texts.noPort, { port, problem: fileProblem(error) }));
       if (chosen === undefined && port < usualPort + morePorts) return listen(port + 1);
-      const data = { port, url: addressOf(port) };
+      const data = { port, url: localhostUrl(port) };
       throw new CliError(message(texts.portInUse, data));
     });
   const server = await listen(chosen ?? usualPort);
   const { port } = server.address() as AddressInfo;
   const closed = new Promise<0>((resolve) => server.once('close', () => resolve(0)));
-  return { port, url: addressOf(port), closed };
+  return { port, url: localhostUrl(port), closed };
 }
 
-function addressOf(port: number): string {
+function localhostUrl(port: number): string {
   return `http://localhost:${port}/`;
 }
 

@@ -24,12 +24,12 @@ export function printMatrix(
   const condition = format === 'csv' && matrixCondition(index);
   if (condition) environment.log(renderMessage(condition, language));
   return {
-    text: formatMatrix(index, matrix, format, language),
+    text: formatFailureMatrix(index, matrix, format, language),
     available: matrix.intact.api !== 'unavailable',
   };
 }
 
-function formatMatrix(
+function formatFailureMatrix(
   index: TopologyIndex,
   matrix: FailureMatrix,
   format: 'text' | 'markdown' | 'csv' | 'json',
@@ -44,7 +44,7 @@ function formatMatrix(
     case 'csv':
       return matrixCsv(index, matrix, language);
     case 'json':
-      return `${JSON.stringify(asJson(index, matrix, language))}\n`;
+      return `${JSON.stringify(failureMatrixJson(index, matrix, language))}\n`;
     case 'text':
       return printTerminal(
         [matrixTable(index, matrix, language), matrixCondition(index)],
@@ -53,7 +53,11 @@ function formatMatrix(
   }
 }
 
-function asJson(index: TopologyIndex, { intact, rows }: FailureMatrix, language: Language) {
+function failureMatrixJson(
+  index: TopologyIndex,
+  { intact, rows }: FailureMatrix,
+  language: Language,
+) {
   return {
     condition: conditionJson(index, language),
     intact: outcomeJson(index, intact),

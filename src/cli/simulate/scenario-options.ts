@@ -45,8 +45,8 @@ export function scenarioFromOptions(
   const failed = commaListOption(options, 'fail').map((argument) =>
     resolveElement(index, argument),
   );
-  const cuts = cutsFrom(index, options);
-  const partition = partitionFrom(index, textOption(options, 'partition'));
+  const cuts = parseNetworkCuts(index, options);
+  const partition = parseNetworkPartition(index, textOption(options, 'partition'));
   const saved = textOption(options, 'scenario');
   if (saved === undefined) {
     const scenario = {
@@ -67,8 +67,8 @@ export function scenarioFromOptions(
   return { scenario: scenarioAfter(steps), steps };
 }
 
-function cutsFrom(index: TopologyIndex, options: OptionValues): (readonly string[])[] {
-  const pairs = valuesOf(options, 'cut').map((pair) => {
+function parseNetworkCuts(index: TopologyIndex, options: OptionValues): (readonly string[])[] {
+  const pairs = repeatedOption(options, 'cut').map((pair) => {
     const places = splitAtCommas(pair).map((name) => resolvePlace(index, name));
     if (places.length !== 2) {
       throw new CliError(message(texts.cut, { pair }));
@@ -79,7 +79,7 @@ function cutsFrom(index: TopologyIndex, options: OptionValues): (readonly string
   return [...pairs, ...alone];
 }
 
-function partitionFrom(
+function parseNetworkPartition(
   index: TopologyIndex,
   text: string | undefined,
 ): readonly (readonly string[])[] | undefined {
@@ -89,10 +89,10 @@ function partitionFrom(
 }
 
 function commaListOption(options: OptionValues, name: string): string[] {
-  return valuesOf(options, name).flatMap(splitAtCommas);
+  return repeatedOption(options, name).flatMap(splitAtCommas);
 }
 
-function valuesOf(options: OptionValues, name: string): string[] {
+function repeatedOption(options: OptionValues, name: string): string[] {
   const value = options[name];
   return Array.isArray(value) ? value.map(String) : [];
 }

@@ -81,11 +81,14 @@ export function scenarioText(
         scenarioBlocks(index, report, undefined, isVerbose),
       ),
     );
-    return printTerminal([told, doubtfulResult(index, played), betterCaseLine(other)], language);
+    return printTerminal(
+      [told, doubtfulResult(index, played), optimisticResultLine(other)],
+      language,
+    );
   }
   const headline = sayFailure(index, played);
-  // Omits `effect` from the headline if a side still works, because that side's section reports how
-  // long requests hang.
+  // Omits `effect` from the headline if the API still works on a side of the network partition,
+  // because that side's section reports how long requests hang.
   const first =
     headline &&
     message(texts.headline, {
@@ -112,7 +115,7 @@ export function scenarioBlocks(
     groupBlock(
       side.sentence,
       isApiWorkingOn(side) ? describeHanging([side]) : undefined,
-      side.moves.map((move) => describeMove(index, move, isVerbose)),
+      side.moves.map((move) => describeVipMove(index, move, isVerbose)),
       side.unmoved.map(({ endpoint, holder }) =>
         message(texts.stays, {
           endpoint: printedName(index, endpoint),
@@ -125,7 +128,7 @@ export function scenarioBlocks(
       side.consequences,
     ),
   );
-  return [groups, betterCaseLine(other)];
+  return [groups, optimisticResultLine(other)];
 }
 
 /**
@@ -139,13 +142,13 @@ export function doubtfulResult(index: TopologyIndex, played: PlayedScenario): Bl
     : undefined;
 }
 
-function betterCaseLine(other: OtherResult | undefined): BlockPart {
+function optimisticResultLine(other: OtherResult | undefined): BlockPart {
   return (
     other && message(texts.other, { condition: other.condition, sentence: other.report.sentence })
   );
 }
 
-function describeMove(index: TopologyIndex, move: AddressMove, isVerbose: boolean): Message {
+function describeVipMove(index: TopologyIndex, move: AddressMove, isVerbose: boolean): Message {
   const { endpoint, from, to, takes, why } = move;
   const [moved, appears] = isVerbose
     ? [texts.moves, texts.appears]
@@ -174,15 +177,15 @@ export function scenarioJson(
   other?: OtherResult,
 ) {
   return {
-    ...sideJson(index, worstSide(report), language),
+    ...partitionSideJson(index, worstPartitionSide(report), language),
     heldTwice: report.heldTwice.map((id) => printedName(index, id)),
     condition: conditionJson(index, language),
-    assumes: other === undefined ? null : betterCaseJson(other, language),
+    assumes: other === undefined ? null : optimisticResultJson(other, language),
     ...(report.sides.length > 1 && {
       sides: report.sides.map((side) => ({
         hosts: side.state.hosts.map((id) => printedName(index, id)),
         place: side.place === null ? null : renderMessage(side.place, language),
-        ...sideJson(index, side, language),
+        ...partitionSideJson(index, side, language),
       })),
     }),
     ...(steps.length > 0 && {
@@ -193,15 +196,15 @@ export function scenarioJson(
         api: told.api,
         sentence: renderMessage(told.sentence, language),
         moves: told.sides.flatMap(({ moves }) =>
-          moves.map((move) => moveJson(index, move, language)),
+          moves.map((move) => vipMoveJson(index, move, language)),
         ),
       })),
     }),
   };
 }
 
-function betterCaseJson({ report, ...dependence }: OtherResult, language: Language) {
-  const { state } = worstSide(report);
+function optimisticResultJson({ report, ...dependence }: OtherResult, language: Language) {
+  const { state } = worstPartitionSide(report);
   return {
     ...assumedFacts(dependence, language),
     api: state.api,
@@ -211,7 +214,7 @@ function betterCaseJson({ report, ...dependence }: OtherResult, language: Langua
   };
 }
 
-function worstSide({ sides }: ScenarioReport): SideReport {
+function worstPartitionSide({ sides }: ScenarioReport): SideReport {
   const [worst] = sides.toSorted(
     (a, b) => worstFirst.indexOf(a.state.api) - worstFirst.indexOf(b.state.api),
   );
@@ -219,7 +222,7 @@ function worstSide({ sides }: ScenarioReport): SideReport {
   return worst;
 }
 
-function moveJson(index: TopologyIndex, move: AddressMove, language: Language) {
+function vipMoveJson(index: TopologyIndex, move: AddressMove, language: Language) {
   const { endpoint, from, to, takes, why } = move;
   return {
     endpoint: printedName(index, endpoint),
@@ -230,7 +233,7 @@ function moveJson(index: TopologyIndex, move: AddressMove, language: Language) {
   };
 }
 
-function sideJson(index: TopologyIndex, side: SideReport, language: Language) {
+function partitionSideJson(index: TopologyIndex, side: SideReport, language: Language) {
   const { state, sentence, moves, unmoved, interruptions, consequences } = side;
   const name = (id: string): string => printedName(index, id);
   const nameOrNull = (id: string | null): string | null => (id === null ? null : name(id));
@@ -258,7 +261,7 @@ function sideJson(index: TopologyIndex, side: SideReport, language: Language) {
     })),
     controllers: state.controllers,
     sentence: renderMessage(sentence, language),
-    moves: moves.map((move) => moveJson(index, move, language)),
+    moves: moves.map((move) => vipMoveJson(index, move, language)),
     unmoved: unmoved.map(({ endpoint, holder }) => ({
       endpoint: name(endpoint),
       holder: name(holder),
