@@ -15,7 +15,10 @@ const stackedWith: Partial<Record<ComponentKind, ComponentKind>> = {
   'control-plane': 'etcd',
 };
 
-/** Host and component names must differ, because a host created for a component takes its name. */
+/**
+ * Returns the names that a new host or component must avoid. They share one namespace, because a
+ * host created for a component takes its name.
+ */
 function hostAndComponentNames(topology: Topology): string[] {
   return [...topology.hosts, ...topology.components].map((element) => element.name);
 }

@@ -6,7 +6,7 @@ import { indexTopology } from '../graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../model/topology.ts';
 
 /** One load balancer with `bond0`, and masters with `ens192`. */
-function design(masters: number): Topology {
+function designWithInterfaces(masters: number): Topology {
   const built = topology().stacked(masters).loadBalancers(1).vip('10.0.0.250').build();
   const [balancer] = indexTopology(built).loadBalancers;
   for (const host of built.hosts) host.interface = host.id === balancer?.host ? 'bond0' : 'ens192';
@@ -17,14 +17,14 @@ it.each([
   ['load-balancer', 'bond0'],
   ['control-plane', 'ens192'],
 ] as const)('gives the host of a new %s the interface of its peers', (kind, expected) => {
-  expect(run(design(3), dropCommand(kind)).hosts.at(-1)?.interface).toBe(expected);
+  expect(run(designWithInterfaces(3), dropCommand(kind)).hosts.at(-1)?.interface).toBe(expected);
 });
 
 it.each([
   ['lb/single-host', 3, 'bond0'],
   ['control-plane/two-masters-stacked', 2, 'ens192'],
 ])('does so in the fix of %s', (id, masters, expected) => {
-  const before = design(masters);
+  const before = designWithInterfaces(masters);
   const fix = runDiagnostics(indexTopology(before)).find(({ rule }) => rule === id)?.fix;
   const added = run(before, ...(fix?.commands ?? [])).hosts.slice(before.hosts.length);
   expect(added.map((host) => host.interface)).toEqual([expected]);

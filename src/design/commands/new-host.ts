@@ -21,18 +21,19 @@ export function newHost(topology: Topology, wanted: Wanted): Host {
     topology.components.flatMap((each) => (each.kind === kind ? each.host : [])),
   );
   const peers = topology.hosts.filter(({ id }) => withKind.has(id));
-  const isNear = (host: Host): boolean => host.failureDomain === failureDomain;
-  const likeness = (host: Host): number => (isNear(host) ? 2 : 0) + (withKind.has(host.id) ? 1 : 0);
+  const isInSameDomain = (host: Host): boolean => host.failureDomain === failureDomain;
+  const likeness = (host: Host): number =>
+    (isInSameDomain(host) ? 2 : 0) + (withKind.has(host.id) ? 1 : 0);
   const alike = topology.hosts.toSorted((a, b) => likeness(a) - likeness(b));
-  const around = (): string[] =>
+  const enclosingDomainIds = (): string[] =>
     domainChain(indexTopology(topology), failureDomain).map(({ id }) => id);
   return parseOrRefuse(hostSchema, {
     id: idSource(topology)('host'),
     name,
     // The address preferably follows hosts in the same location, and the interface hosts with the
     // same role.
-    addresses: addresses ?? addressesAfter(topology, alike, around()),
-    interface: (peers.findLast(isNear) ?? peers.at(-1) ?? alike.at(-1))?.interface,
+    addresses: addresses ?? addressesAfter(topology, alike, enclosingDomainIds()),
+    interface: (peers.findLast(isInSameDomain) ?? peers.at(-1) ?? alike.at(-1))?.interface,
     failureDomain,
   });
 }

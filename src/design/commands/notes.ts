@@ -36,8 +36,8 @@ export const updateNote: CommandDefinition<'update-note'> = {
     const notes = topology.notes ?? [];
     const note = notes.find((each) => each.id === id) ?? refuseCommand(texts.gone);
     const changed = applyPatch(note, {
-      ...(text !== undefined && { text: checkedText(text) }),
-      ...(on !== undefined && { on: checkedOwner(topology, on ?? undefined) }),
+      ...(text !== undefined && { text: requireNoteText(text) }),
+      ...(on !== undefined && { on: requireNoteOwner(topology, on ?? undefined) }),
     }) as DesignNote;
     if (changed.text === note.text && changed.on === note.on) return topology;
     return withDesignNotes(topology, notes.with(notes.indexOf(note), changed));
@@ -75,7 +75,7 @@ export function withNewNotes(
   const made = added.map(({ text, on }) => {
     const id = freeId('note', used);
     used.add(id);
-    return applyPatch({ id, text: checkedText(text) }, { on: checkedOwner(topology, on) });
+    return applyPatch({ id, text: requireNoteText(text) }, { on: requireNoteOwner(topology, on) });
   });
   return withDesignNotes(topology, [...notes, ...(made as DesignNote[])]);
 }
@@ -91,13 +91,13 @@ function withDescription(topology: Topology, description: string, edit: Edit): T
   return edit(topology, { type: 'update-settings', part: 'metadata', patch: { description } });
 }
 
-function checkedText(text: string): string {
+function requireNoteText(text: string): string {
   const trimmed = text.trim();
   if (trimmed === '') refuseCommand(texts.empty);
   const { length: limit } = noteLimits;
   return trimmed.length > limit ? refuseCommand(texts.tooLong, { limit }) : trimmed;
 }
 
-function checkedOwner(topology: Topology, id: string | undefined): string | undefined {
+function requireNoteOwner(topology: Topology, id: string | undefined): string | undefined {
   return id === undefined || canHaveNote(topology, id) ? id : refuseCommand(texts.noOwner, { id });
 }

@@ -12,18 +12,20 @@ const dropped = run(
   dropCommand('etcd'),
 );
 
-function hostsAfter(design: Topology, target: DropTarget): readonly (readonly unknown[])[] {
+function hostsAfterEtcdMove(design: Topology, target: DropTarget): readonly (readonly unknown[])[] {
   const after = run(design, planComponentMove(indexTopology(design), 'etcd-1', target));
   return after.hosts.map(({ id, name, failureDomain }) => [id, name, failureDomain]);
 }
 
 describe('a component that is moved', () => {
   it('leaves no empty host behind that a drop made', () => {
-    expect(hostsAfter(dropped, { host: 'host-1' })).toEqual([['host-1', 'master-1', undefined]]);
+    expect(hostsAfterEtcdMove(dropped, { host: 'host-1' })).toEqual([
+      ['host-1', 'master-1', undefined],
+    ]);
   });
 
   it('takes such a host along to another place', () => {
-    const hosts = hostsAfter(dropped, { failureDomain: 'zone-1' });
+    const hosts = hostsAfterEtcdMove(dropped, { failureDomain: 'zone-1' });
     expect(hosts[1]).toEqual(['host-2', 'etcd-1', 'zone-1']);
     expect(hosts).toHaveLength(2);
   });
@@ -37,7 +39,7 @@ describe('a component that is moved', () => {
         id: 'host-2',
         patch,
       });
-      expect(hostsAfter(known, { host: 'host-1' })).toHaveLength(2);
+      expect(hostsAfterEtcdMove(known, { host: 'host-1' })).toHaveLength(2);
     },
   );
 });

@@ -3,7 +3,7 @@ import { emptyTopology, type Topology } from '../model/topology.ts';
 import { applyCommand } from './apply.ts';
 import type { Command } from './command.ts';
 
-function run(topology: Topology, ...commands: readonly Command[]): Topology {
+function applyOrThrow(topology: Topology, ...commands: readonly Command[]): Topology {
   return commands.reduce((before, command) => {
     const result = applyCommand(before, command);
     if (!result.ok) throw new Error(result.reason.text.en);
@@ -12,7 +12,7 @@ function run(topology: Topology, ...commands: readonly Command[]): Topology {
 }
 
 it('removes a domain with its contents if requested', () => {
-  const topology = run(
+  const topology = applyOrThrow(
     emptyTopology('one'),
     { type: 'add-failure-domain', kind: 'region' },
     { type: 'add-failure-domain', kind: 'zone', parent: 'region-1' },
@@ -25,7 +25,7 @@ it('removes a domain with its contents if requested', () => {
       patch: { hostSubnets: [{ cidr: '10.0.0.0/24', failureDomain: 'zone-1' }] },
     },
   );
-  const left = run(topology, { type: 'remove', ids: ['zone-1'], contents: true });
+  const left = applyOrThrow(topology, { type: 'remove', ids: ['zone-1'], contents: true });
   expect(left).toMatchObject({
     failureDomains: [{ id: 'region-1' }, { id: 'zone-2' }],
     hosts: [{ id: 'host-2' }],
@@ -33,6 +33,6 @@ it('removes a domain with its contents if requested', () => {
     etcdClusters: [{ members: [{ component: 'etcd-2' }] }],
     network: { hostSubnets: [] },
   });
-  const none = run(topology, { type: 'remove', ids: ['region-1'], contents: true });
+  const none = applyOrThrow(topology, { type: 'remove', ids: ['region-1'], contents: true });
   expect(none).toMatchObject({ failureDomains: [], hosts: [], etcdClusters: [], layout: {} });
 });

@@ -33,7 +33,7 @@ export const remove: CommandDefinition<'remove'> = {
         refuseCommand(texts.gone, { id });
     }
     if (contents !== true) return withoutElements(topology, index, withDependants(index, ids));
-    const all = withContents(withDeviceCards(index), ids);
+    const all = withDescendantIds(withDeviceCards(index), ids);
     const { network } = topology;
     const hostSubnets = network.hostSubnets.filter(
       ({ failureDomain }) => failureDomain === undefined || !all.has(failureDomain),
@@ -57,7 +57,7 @@ export const remove: CommandDefinition<'remove'> = {
 };
 
 /** The elements and all domains, hosts and devices inside them. */
-function withContents(index: TopologyIndex, ids: readonly string[]): ReadonlySet<string> {
+function withDescendantIds(index: TopologyIndex, ids: readonly string[]): ReadonlySet<string> {
   const all = new Set(ids);
   // Iterating a set also visits ids added during the loop.
   for (const id of all) {
@@ -147,7 +147,7 @@ function withoutElements(
       ),
     },
     scenarios: withoutTargets(topology.scenarios, removed),
-    layout: layoutWithout(topology, withDeviceCards(index), removed),
+    layout: layoutAfterRemoval(topology, withDeviceCards(index), removed),
   };
 }
 
@@ -167,7 +167,7 @@ function nearestRemainingDomain(
  * on the canvas if the removed domain had a stored placement. Otherwise the automatic layout places
  * them.
  */
-function layoutWithout(
+function layoutAfterRemoval(
   topology: Topology,
   index: TopologyIndex,
   removed: ReadonlySet<string>,
@@ -175,13 +175,13 @@ function layoutWithout(
   const entries = Object.entries(topology.layout).flatMap(([id, placement]) => {
     if (removed.has(id)) return [];
     const parent = index.hosts.get(id)?.failureDomain ?? index.domains.get(id)?.parent;
-    const lifted = liftedPlacement(topology, index, removed, parent, placement);
+    const lifted = placementInRemainingParent(topology, index, removed, parent, placement);
     return lifted === undefined ? [] : [[id, lifted] as const];
   });
   return Object.fromEntries(entries);
 }
 
-function liftedPlacement(
+function placementInRemainingParent(
   topology: Topology,
   index: TopologyIndex,
   removed: ReadonlySet<string>,

@@ -10,7 +10,10 @@ const texts = localizedTexts({
   otherList: '{name} can only be moved next to another element of the same kind.',
 });
 
-/** Changes only the document order, which lists, files and the automatic layout follow. */
+/**
+ * Moves an element within its list in the document. Lists, files and the automatic layout follow
+ * that order.
+ */
 export const reorder: CommandDefinition<'reorder'> = {
   apply(topology, { id, next, side }) {
     const device = devicesIn(topology).get(id);

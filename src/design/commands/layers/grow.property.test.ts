@@ -35,21 +35,23 @@ const designs: fc.Arbitrary<Topology> = fc
     return design;
   });
 
-const idsOf = ({ topology: { components } }: TopologyIndex, kind: ComponentKind): string[] =>
-  components.flatMap((each) => (each.kind === kind ? each.id : []));
+const componentIdsOf = (
+  { topology: { components } }: TopologyIndex,
+  kind: ComponentKind,
+): string[] => components.flatMap((each) => (each.kind === kind ? each.id : []));
 
-const kindsOn = (index: TopologyIndex, host: string): string =>
+const componentKindsOn = (index: TopologyIndex, host: string): string =>
   (index.componentsOnHost.get(host) ?? [])
     .map(({ kind }) => kind)
     .toSorted()
     .join();
 
 /** Everything that fixes, advice, the goal, the page and `edit` can do to a design. */
-function changesOf(index: TopologyIndex): (readonly [string, readonly Command[]])[] {
+function possibleEditsOf(index: TopologyIndex): (readonly [string, readonly Command[]])[] {
   const offers = familiesWithFixes.flatMap((family) => [...possibleOffers(index, family(index))]);
   const buttons = index.topology.components.flatMap((each) => [
     addAnother(index, each),
-    planGrowLayer(index, idsOf(index, each.kind)),
+    planGrowLayer(index, componentIdsOf(index, each.kind)),
   ]);
   return [
     ...offers.map(({ id, commands }) => [id, commands] as const),
@@ -65,11 +67,11 @@ it('makes every new host like its peers, whoever adds it', () => {
   fc.assert(
     fc.property(designs, (design) => {
       const before = indexTopology(design);
-      for (const [way, commands] of changesOf(before)) {
+      for (const [way, commands] of possibleEditsOf(before)) {
         const after = indexTopology(runCommands(design, ...commands));
         const addresses = after.topology.hosts.flatMap((host) => host.addresses);
         expect({ way, addresses }).toEqual({ way, addresses: [...new Set(addresses)] });
-        const peer = kindsOn(before, before.controlPlanes[0]?.host ?? '');
+        const peer = componentKindsOn(before, before.controlPlanes[0]?.host ?? '');
         for (const component of after.topology.components) {
           const { id, host, kind } = component;
           if (before.components.has(id) || before.hosts.has(host)) continue;
@@ -78,7 +80,7 @@ it('makes every new host like its peers, whoever adds it', () => {
             way,
             host: after.hosts.get(host),
             component,
-            kinds: kindsOn(after, host),
+            kinds: componentKindsOn(after, host),
           };
           expect(found).toMatchObject({
             host: hardware,
@@ -96,7 +98,7 @@ it('leaves no part of a master behind when its layer shrinks', () => {
   fc.assert(
     fc.property(designs, (design) => {
       const before = indexTopology(design);
-      const command = planShrinkLayer(before, idsOf(before, 'control-plane'));
+      const command = planShrinkLayer(before, componentIdsOf(before, 'control-plane'));
       fc.pre(command !== undefined);
       const after = indexTopology(runCommands(design, command));
       const gone = before.controlPlanes.filter(({ id }) => !after.components.has(id));

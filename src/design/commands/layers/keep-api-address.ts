@@ -17,19 +17,21 @@ import { freeAddress } from '../parts/proposed-addresses.ts';
 export function keepApiAddress(draft: DesignDraft, before: TopologyIndex): void {
   const vip = endpointTargetOf(draft.index);
   if (vip?.kind !== 'vip' || before.endpoints.has(vip.id)) return;
-  if (vipObstacleOf(draft.index, vip) !== undefined || mayShareVip(before)) return;
+  if (vipObstacleOf(draft.index, vip) !== undefined || mayHaveUnlistedVip(before)) return;
   const address = clientAddressOf(before);
-  const isKept = (each: string): boolean => canonicalIp(each) === address;
-  const host = holdersOf(draft.index, vip).find(({ addresses }) => addresses.some(isKept));
+  const isClientAddress = (each: string): boolean => canonicalIp(each) === address;
+  const host = holdersOf(draft.index, vip).find(({ addresses }) => addresses.some(isClientAddress));
   if (host === undefined || draft.index.componentsOnHost.get(host.id)?.length !== 1) return;
   draft.patch('endpoints', vip.id, { address });
   const free = freeAddress(draft.index, subnetOf(before, address)?.cidr ?? '', before) ?? [];
-  const patch = { addresses: host.addresses.flatMap((each) => (isKept(each) ? free : each)) };
+  const patch = {
+    addresses: host.addresses.flatMap((each) => (isClientAddress(each) ? free : each)),
+  };
   draft.run({ type: 'update-element', collection: 'hosts', id: host.id, patch, example: true });
 }
 
 /** Whether the load balancers may already share a VIP that the imported host list does not show. */
-function mayShareVip(index: TopologyIndex): boolean {
+function mayHaveUnlistedVip(index: TopologyIndex): boolean {
   const isOpen = isUnknown(index.topology, 'load-balancers') && apiNameOf(index) === '';
   return isOpen && index.loadBalancers.length > 1;
 }

@@ -35,7 +35,7 @@ export function addMissingLinks(draft: DesignDraft): void {
   const { index } = draft;
   for (const front of [...index.loadBalancers, ...index.topology.endpoints]) {
     if (hasTargets(index, front)) continue;
-    for (const { id } of targetsFor(index, front))
+    for (const { id } of defaultBackendsFor(index, front))
       draft.run({ type: 'connect', from: front.id, to: id });
   }
 }
@@ -44,7 +44,7 @@ function hasTargets(index: TopologyIndex, front: LoadBalancer | Endpoint): boole
   return hasHolders(front) ? front.members.length > 0 : backendsOf(index, front.id).length > 0;
 }
 
-function targetsFor(
+function defaultBackendsFor(
   { loadBalancers, controlPlanes }: TopologyIndex,
   { kind }: LoadBalancer | Endpoint,
 ): readonly { readonly id: string }[] {

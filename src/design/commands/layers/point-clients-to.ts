@@ -16,7 +16,7 @@ export function pointClientsTo(draft: DesignDraft, id: string): void {
   }
   if (endpointTargetOf(draft.index)?.id === id && !isUnknown(draft.index.topology, 'endpoint'))
     return;
-  // Without a name in the settings, clients use the address of the first endpoint.
+  // Clear `cluster.endpoint`, so that clients use the address of the first endpoint.
   draft.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });
 }
 

@@ -34,7 +34,7 @@ function indexAfterEdit(index: TopologyIndex, edit: Edit): TopologyIndex {
   return draft.refused ? index : draft.index;
 }
 
-const editsOf = (index: TopologyIndex): (readonly [string, Edit])[] => [
+const endpointEditsOf = (index: TopologyIndex): (readonly [string, Edit])[] => [
   ...frontKinds.map((front): [string, Edit] => [front, (draft) => switchFront(draft, front)]),
   ...endpointKinds.map((kind): [string, Edit] => [
     kind,
@@ -56,7 +56,7 @@ it('proposes no address that has another owner before or after the edit', () => 
     fc.property(designs, (design) => {
       for (const front of frontKinds) {
         const before = indexAfterEdit(indexTopology(design), (draft) => switchFront(draft, front));
-        for (const [id, edit] of editsOf(before)) {
+        for (const [id, edit] of endpointEditsOf(before)) {
           const now = indexAfterEdit(before, edit);
           const hosts = hostAddresses(now);
           const added = hosts.filter((each) => !hostAddresses(before).includes(each));

@@ -38,7 +38,7 @@ function componentsToRemove(
   count: number,
 ): Component[] {
   const { groups, outside } = groupByDomain(index, layer, mainLocationKind(index));
-  // A component outside all main locations forms its own pile.
+  // Group the components by location. Each component without a location is its own group.
   const piles = [...groups.map(({ members }) => [...members]), ...outside.map((each) => [each])];
   return Array.from({ length: count }).flatMap(() => {
     const most = Math.max(...piles.map((pile) => pile.length));

@@ -44,7 +44,7 @@ export function nextSketchStep(index: TopologyIndex): SketchStep | undefined {
       return {
         sentence: message(texts.masters),
         choices: [
-          ...mastersOnFreeHosts(index),
+          ...freeHostMasterChoices(index),
           ...buildChoice(texts.threeMasters, texts.threeMasters, (draft) =>
             growMastersTo(draft, 3),
           ),
@@ -55,11 +55,11 @@ export function nextSketchStep(index: TopologyIndex): SketchStep | undefined {
         sentence: message(texts.etcd),
         choices: [
           ...buildChoice(texts.stacked, texts.stackedStep, (draft) => {
-            setPlacement(draft, 'stacked');
+            setEtcdPlacement(draft, 'stacked');
             giveMastersEtcd(draft);
           }),
           ...buildChoice(texts.external, texts.externalStep, (draft) => {
-            setPlacement(draft, 'external');
+            setEtcdPlacement(draft, 'external');
             for (let left = 3; left > 0; left -= 1) growLayer(draft, 'etcd');
             giveMastersEtcd(draft);
           }),
@@ -69,12 +69,12 @@ export function nextSketchStep(index: TopologyIndex): SketchStep | undefined {
 }
 
 /** Makes masters of up to three hosts without a role, as far apart as possible. */
-function mastersOnFreeHosts(index: TopologyIndex): SketchStep['choices'] {
+function freeHostMasterChoices(index: TopologyIndex): SketchStep['choices'] {
   const free = index.topology.hosts.filter(({ id }) => !index.componentsOnHost.get(id)?.length);
   const chosen: Host[] = [];
-  const placesOf = (host: Host) => domainChain(index, host.failureDomain);
+  const domainsOfHost = (host: Host) => domainChain(index, host.failureDomain);
   const countSharedDomains = (host: Host): number =>
-    chosen.flatMap(placesOf).filter((place) => placesOf(host).includes(place)).length;
+    chosen.flatMap(domainsOfHost).filter((place) => domainsOfHost(host).includes(place)).length;
   while (chosen.length < Math.min(3, free.length)) {
     const left = free.filter((host) => !chosen.includes(host));
     chosen.push(
@@ -95,7 +95,7 @@ function mastersOnFreeHosts(index: TopologyIndex): SketchStep['choices'] {
  * Sets `placement` on existing etcd clusters. A cluster whose members were deleted is reused for
  * the new ones, with its settings.
  */
-function setPlacement(draft: DesignDraft, placement: EtcdCluster['placement']): void {
+function setEtcdPlacement(draft: DesignDraft, placement: EtcdCluster['placement']): void {
   for (const { id } of draft.index.topology.etcdClusters)
     draft.patch('etcdClusters', id, { placement });
 }

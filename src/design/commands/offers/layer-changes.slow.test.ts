@@ -36,7 +36,7 @@ describe('changes of topology', () => {
     const worse: string[] = [];
     // The template's own problems are allowed, because a second change can undo the first.
     const own = countProblems(build());
-    const tryAll = (design: Topology, path: string, more: number): void => {
+    const checkAllLayerChanges = (design: Topology, path: string, more: number): void => {
       const before = countProblems(design);
       for (const change of layerChanges(indexTopology(design), usedIds(design))) {
         const after = run(design, change.command);
@@ -45,10 +45,10 @@ describe('changes of topology', () => {
           if (count > Math.max(before.get(rule) ?? 0, own.get(rule) ?? 0))
             worse.push(`${name}: ${rule}`);
         }
-        if (more > 0) tryAll(after, name, more - 1);
+        if (more > 0) checkAllLayerChanges(after, name, more - 1);
       }
     };
-    tryAll(build(), id, 1);
+    checkAllLayerChanges(build(), id, 1);
     expect(worse).toEqual([]);
   });
 });

@@ -10,20 +10,20 @@ import { planPlacement } from '../layers/etcd-placement.ts';
 import type { LayerChangeId } from './layer-change-ids.ts';
 import { layerChanges, type LayerChange } from './layer-changes.ts';
 
-function template(id: string): Topology {
+function buildTemplate(id: string): Topology {
   const found = templateById(id);
   if (found === undefined) throw new Error(`no template ${id}`);
   return found.build();
 }
 
-function changesOf(design: Topology, ids?: Iterable<string>): readonly LayerChange[] {
+function layerChangesOf(design: Topology, ids?: Iterable<string>): readonly LayerChange[] {
   const index = indexTopology(design);
   return layerChanges(index, ids ?? index.elements.keys());
 }
 
 function applyChanges(design: Topology, ...ids: readonly LayerChangeId[]): Topology {
   return ids.reduce((before, id) => {
-    const change = changesOf(before).find((each) => each.id === id);
+    const change = layerChangesOf(before).find((each) => each.id === id);
     if (change === undefined) throw new Error(`${id} is not offered`);
     return run(before, change.command);
   }, design);
@@ -46,30 +46,32 @@ function describeHosts(design: Topology, pattern: RegExp): readonly string[] {
 
 describe('changes of topology', () => {
   it('are offered where the layer is', () => {
-    const design = template('stacked-3-zones');
-    expect(labels(changesOf(design, ['etcd-cluster-1']))).toEqual([
+    const design = buildTemplate('stacked-3-zones');
+    expect(labels(layerChangesOf(design, ['etcd-cluster-1']))).toEqual([
       'Move etcd to its own hosts',
       'Expand to 5 masters',
     ]);
-    expect(labels(changesOf(design, ['master-1', 'master-2']))).toEqual(['Expand to 5 masters']);
-    expect(labels(changesOf(design, ['vip-1']))).toEqual([
+    expect(labels(layerChangesOf(design, ['master-1', 'master-2']))).toEqual([
+      'Expand to 5 masters',
+    ]);
+    expect(labels(layerChangesOf(design, ['vip-1']))).toEqual([
       'Use a proxy on each node',
       'Use an external load balancer',
     ]);
     const rented = { ...design, cluster: { ...design.cluster, environment: 'aws' as const } };
-    expect(labels(changesOf(rented, ['vip-1']))).toEqual([
+    expect(labels(layerChangesOf(rented, ['vip-1']))).toEqual([
       'Use a proxy on each node',
       'Use a cloud load balancer',
     ]);
-    expect(labels(changesOf(design, ['zone-b']))).toEqual(['Add 2 zones like zone-b']);
-    expect(labels(changesOf(design, ['region-1']))).toEqual(['Add 2 zones like zone-c']);
-    expect(changesOf(design, ['worker-1'])).toEqual([]);
+    expect(labels(layerChangesOf(design, ['zone-b']))).toEqual(['Add 2 zones like zone-b']);
+    expect(labels(layerChangesOf(design, ['region-1']))).toEqual(['Add 2 zones like zone-c']);
+    expect(layerChangesOf(design, ['worker-1'])).toEqual([]);
   });
 });
 
 describe('etcd', () => {
   it('moves to its own hosts and back, with its names, and in its zones', () => {
-    const design = template('stacked-3-zones');
+    const design = buildTemplate('stacked-3-zones');
     const external = applyChanges(design, 'external-etcd');
     expect(describeHosts(external, /etcd|master/)).toEqual([
       'zone-a/master-1 10.0.0.21: master-1',
@@ -124,7 +126,7 @@ describe('etcd', () => {
 
 describe('masters', () => {
   it('grow from one to three, with load balancers, and to five', () => {
-    const three = applyChanges(template('single-master'), 'more-masters');
+    const three = applyChanges(buildTemplate('single-master'), 'more-masters');
     expect(describeHosts(three, /./)).toEqual([
       '/master-1 10.0.0.21: master-1 etcd-1',
       '/master-2 10.0.0.22: master-2 etcd-2',
@@ -139,7 +141,7 @@ describe('masters', () => {
   });
 
   it('keep a load balancer on each if all have one', () => {
-    const five = applyChanges(template('lb-on-masters'), 'more-masters');
+    const five = applyChanges(buildTemplate('lb-on-masters'), 'more-masters');
     expect(describeHosts(five, /master-5/)).toEqual([
       'zone-b/master-5 10.0.0.25: lb-5 master-5 etcd-5',
     ]);
@@ -148,7 +150,7 @@ describe('masters', () => {
 
 describe('load balancers', () => {
   it('are replaced by an external load balancer and back', () => {
-    const design = template('stacked-3-zones');
+    const design = buildTemplate('stacked-3-zones');
     const external = applyChanges(design, 'external-load-balancer');
     expect(describeHosts(external, /lb/)).toEqual([]);
     expect(external.endpoints.map(({ kind }) => kind)).toEqual(['external-lb']);
@@ -160,7 +162,7 @@ describe('load balancers', () => {
   });
 
   it('are replaced by a proxy on each node and back', () => {
-    const design = template('stacked-3-zones');
+    const design = buildTemplate('stacked-3-zones');
     const proxies = applyChanges(design, 'node-proxy');
     expect(describeHosts(proxies, /lb/)).toEqual([]);
     expect(proxies.endpoints.map(({ kind }) => kind)).toEqual(['node-proxy']);
@@ -193,14 +195,14 @@ describe('load balancers', () => {
   });
 
   it('get a second one and a VIP', () => {
-    const pair = applyChanges(template('stacked'), 'vip');
+    const pair = applyChanges(buildTemplate('stacked'), 'vip');
     expect(pair.endpoints).toMatchObject([{ kind: 'vip', members: ['LB', 'lb-1'] }]);
   });
 });
 
 describe('zones', () => {
   it('are added with everything in them', () => {
-    const five = applyChanges(template('stacked-3-zones'), 'zone-like');
+    const five = applyChanges(buildTemplate('stacked-3-zones'), 'zone-like');
     expect(describeHosts(five, /[45]$/)).toEqual([
       'zone-d/master-4 10.0.0.24: master-4 etcd-4',
       'zone-d/worker-4 10.0.0.44: worker-4',
@@ -211,7 +213,7 @@ describe('zones', () => {
   });
 
   it('share all hosts evenly', () => {
-    const spread = applyChanges(template('stacked'), 'vip', 'spread');
+    const spread = applyChanges(buildTemplate('stacked'), 'vip', 'spread');
     expect(describeHosts(spread, /./).map((host) => host.split(' ')[0])).toEqual([
       'zone-a/lb',
       'zone-a/node1',
@@ -223,7 +225,7 @@ describe('zones', () => {
 });
 
 it('another load balancer joins the VIP and goes into the emptiest zone', () => {
-  const design = template('stacked-3-zones');
+  const design = buildTemplate('stacked-3-zones');
   const index = indexTopology(design);
   const command = addAnother(index, index.loadBalancers[0]!);
   const after = run(design, command!);

@@ -11,7 +11,7 @@ const mostPlaces = 12;
  */
 export function placesForMove(index: TopologyIndex, host: Host): readonly string[] {
   if (host.failureDomain === undefined) return [];
-  return distinctPlaces(index, enclosingKinds(index, host.failureDomain), host.failureDomain);
+  return distinctLocations(index, enclosingKinds(index, host.failureDomain), host.failureDomain);
 }
 
 /**
@@ -27,7 +27,7 @@ export function placesForNew(
   );
   const [first = new Set<FailureDomainKind>(['zone'])] = around;
   const shared = [...first].filter((kind) => around.every((kinds) => kinds.has(kind)));
-  const places = distinctPlaces(index, new Set(shared));
+  const places = distinctLocations(index, new Set(shared));
   return places.length > 0 ? places : [undefined];
 }
 
@@ -36,7 +36,7 @@ export function placeName(index: TopologyIndex, place: string | undefined): stri
   return place === undefined ? '' : (index.domains.get(place)?.name ?? '');
 }
 
-function distinctPlaces(
+function distinctLocations(
   index: TopologyIndex,
   kinds: ReadonlySet<FailureDomainKind>,
   except?: string,
@@ -45,7 +45,7 @@ function distinctPlaces(
   const seen = new Set<string>();
   return domainsForHosts(index, kinds)
     .filter(({ id }) => id !== except)
-    .map(({ id }) => ({ id, ...placeKeyAndLoad(index, held, id) }))
+    .map(({ id }) => ({ id, ...locationKeyAndLoad(index, held, id) }))
     .filter(({ key }) => !seen.has(key) && seen.add(key))
     .toSorted((a, b) => a.count - b.count)
     .slice(0, mostPlaces)
@@ -73,7 +73,7 @@ function componentKeysByDomain(
   return held;
 }
 
-function placeKeyAndLoad(
+function locationKeyAndLoad(
   index: TopologyIndex,
   held: ReadonlyMap<FailureDomain, readonly string[]>,
   place: string,

@@ -20,7 +20,7 @@ function copySelection(design: Topology, ids: Iterable<string>): CopiedPart {
   return copyPart(index, ids);
 }
 
-function run(design: Topology, command: Command | undefined): Topology {
+function applyOrThrow(design: Topology, command: Command | undefined): Topology {
   if (command === undefined) throw new Error('no command');
   const result = applyCommand(design, command);
   if (!result.ok) throw new Error(result.reason.text.en);
@@ -29,12 +29,12 @@ function run(design: Topology, command: Command | undefined): Topology {
 
 function afterPaste(design: Topology, part: CopiedPart, place: PastePlace = {}): Topology {
   const index = indexTopology(design);
-  return run(design, planPaste(index, part, place));
+  return applyOrThrow(design, planPaste(index, part, place));
 }
 
 function afterDuplicate(design: Topology, ids: Iterable<string>): Topology {
   const index = indexTopology(design);
-  return run(design, planDuplicate(index, ids));
+  return applyOrThrow(design, planDuplicate(index, ids));
 }
 
 const stackedDesign = (): Topology => {
@@ -210,9 +210,9 @@ describe('copies in the design of their originals', () => {
     const design = stackedDesign();
     for (const cut of [['zone-a'], ['host-lb1'], ['vip']]) {
       const part = copySelection(design, cut);
-      const left = run(design, { type: 'remove', ids: cut, contents: true });
+      const left = applyOrThrow(design, { type: 'remove', ids: cut, contents: true });
       const index = indexTopology(left);
-      const back = run(left, planPaste(index, part, {}, design));
+      const back = applyOrThrow(left, planPaste(index, part, {}, design));
       expect(ends(back)).toEqual(ends(design));
     }
   });
@@ -270,7 +270,7 @@ describe('any part of any design', () => {
         const id = all[n % Math.max(1, all.length)] ?? '';
         const command = planDuplicate(index, [id]);
         fc.pre(command !== undefined);
-        const after = run(design, command);
+        const after = applyOrThrow(design, command);
         expect(parseTopology(JSON.parse(JSON.stringify(after))).ok).toBe(true);
         expect(pastedRoots(design, after)).not.toEqual([]);
       }),

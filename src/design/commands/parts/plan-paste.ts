@@ -26,7 +26,7 @@ export function planPaste(
   cutFrom?: Topology,
 ): Command {
   const containers = Object.fromEntries(
-    rootsOf(part).map((id) => [id, containerFor(index, part, id, domain) ?? null]),
+    rootsOf(part).map((id) => [id, pasteContainerFor(index, part, id, domain) ?? null]),
   );
   const onto = host === undefined ? {} : { host };
   return { type: 'paste', verb: 'paste', part, containers, ...onto, cutFrom };
@@ -112,7 +112,7 @@ export function pastedRoots(before: Topology, after: Topology): readonly string[
   ].map(({ id }) => id);
 }
 
-function containerFor(
+function pasteContainerFor(
   index: TopologyIndex,
   part: CopiedPart,
   id: string,

@@ -44,9 +44,9 @@ export function locateHost(
     // Otherwise two hosts in different zones that both get a new rack “r1” would end up in one
     // zone.
     const isShared = kind !== 'zone' && !before.domains.has(id) && !isInside(editor, place, id);
-    const around = isShared ? containerFor(editor, kind, place) : outer;
-    if (around !== undefined) nestIn(editor, id, around);
-    if (!isInside(editor, place, id) && !tryMoveInto(editor, place, id)) place = id;
+    const around = isShared ? allowedParentFor(editor, kind, place) : outer;
+    if (around !== undefined) nestLocationOrRefuse(editor, id, around);
+    if (!isInside(editor, place, id) && !tryNestLocation(editor, place, id)) place = id;
     outer = id;
   }
   return place;
@@ -88,7 +88,7 @@ function findLocation(
 }
 
 /** The innermost location around `place` that can contain one of this kind. */
-function containerFor(
+function allowedParentFor(
   { index }: RequestEditor,
   kind: FailureDomainKind,
   place: string | undefined,
@@ -104,13 +104,13 @@ function addLocation(
   name: string,
   place: string | undefined,
 ): string {
-  const parent = containerFor(editor, kind, place);
+  const parent = allowedParentFor(editor, kind, place);
   editor.run({ type: 'add-failure-domain', kind, name, ...(parent !== undefined && { parent }) });
   return editor.index.topology.failureDomains.at(-1)!.id;
 }
 
-function nestIn(editor: RequestEditor, id: string, outer: string): void {
-  if (isInside(editor, id, outer) || tryMoveInto(editor, id, outer)) return;
+function nestLocationOrRefuse(editor: RequestEditor, id: string, outer: string): void {
+  if (isInside(editor, id, outer) || tryNestLocation(editor, id, outer)) return;
   const { domains } = editor.index;
   const { name, parent = '' } = domains.get(id)!;
   const [actual = '', wanted = ''] = [parent, outer].map((each) => domains.get(each)?.name);
@@ -121,7 +121,7 @@ function nestIn(editor: RequestEditor, id: string, outer: string): void {
  * Moves `place` or one of its ancestors into `outer`, but only if it then stays inside its current
  * parent. Returns whether anything moved.
  */
-function tryMoveInto(editor: RequestEditor, place: string | undefined, outer: string): boolean {
+function tryNestLocation(editor: RequestEditor, place: string | undefined, outer: string): boolean {
   const { index } = editor;
   const moved = domainChain(index, place).find(
     ({ id, kind, parent }) =>

@@ -7,7 +7,8 @@ import type { Offer } from '../offer.ts';
 import { placeName, placesForNew } from '../places-to-try.ts';
 
 /**
- * etcd recommends at most seven members, and usually five (FAQ, "What is maximum cluster size?").
+ * The largest etcd cluster to offer. etcd recommends at most seven members (FAQ, "What is maximum
+ * cluster size?").
  */
 const mostVoters = 7;
 /** Limits the offers of two new voters: only this many locations are tried for the first voter. */
@@ -37,12 +38,12 @@ export function* moreVoters(index: TopologyIndex): Iterable<Offer> {
     const count = votersOf(index, cluster).length;
     const even = count % 2 === 0;
     if (count === 0 || count + (even ? 1 : 2) > mostVoters) continue;
-    const places = placesForNewVoter(index, cluster);
+    const places = locationsForNewVoter(index, cluster);
     if (even) for (const place of places) yield addVotersOffer(index, cluster, [place]);
     for (const first of even ? [] : places.slice(0, mostPairs)) {
       const then = new DesignDraft(index);
       addVoter(then, cluster, first);
-      for (const second of placesForNewVoter(then.index, cluster))
+      for (const second of locationsForNewVoter(then.index, cluster))
         yield addVotersOffer(index, cluster, [first, second]);
     }
   }
@@ -50,7 +51,7 @@ export function* moreVoters(index: TopologyIndex): Iterable<Offer> {
 
 type Place = string | undefined;
 
-function placesForNewVoter(index: TopologyIndex, { id }: EtcdCluster): readonly Place[] {
+function locationsForNewVoter(index: TopologyIndex, { id }: EtcdCluster): readonly Place[] {
   const cluster = index.clusters.get(id);
   return cluster === undefined ? [] : placesForNew(index, votersOf(index, cluster));
 }

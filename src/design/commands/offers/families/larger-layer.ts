@@ -15,13 +15,13 @@ const texts = localizedTexts({
  */
 const sizes = [3, 5];
 
-const nextSize = (now: number): number | undefined =>
+const nextLayerSize = (now: number): number | undefined =>
   now === 0 ? undefined : sizes.find((size) => size > now);
 
 /** Expands the masters, or an external etcd, to the next usual size. */
 export function* largerLayer(index: TopologyIndex): Iterable<Offer> {
   const { controlPlanes, topology } = index;
-  const masters = nextSize(controlPlanes.length);
+  const masters = nextLayerSize(controlPlanes.length);
   const stacked = topology.etcdClusters.filter(({ placement }) => placement === 'stacked');
   if (masters !== undefined && controlPlanes.every((each) => etcdAccessOf(index, each))) {
     yield {
@@ -36,7 +36,7 @@ export function* largerLayer(index: TopologyIndex): Iterable<Offer> {
     };
   }
   for (const cluster of controlPlanes.length === 0 ? [] : topology.etcdClusters) {
-    const count = nextSize(votersOf(index, cluster).length);
+    const count = nextLayerSize(votersOf(index, cluster).length);
     if (count === undefined || cluster.placement === 'stacked') continue;
     yield {
       id: `more-etcd:${cluster.id}`,
