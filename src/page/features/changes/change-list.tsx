@@ -49,7 +49,7 @@ export function ChangeList(props: {
     <>
       <ul ref={list} aria-busy={result === null && error === null}>
         {rows.map((row, at) => (
-          <Row
+          <ChangeRow
             key={row.key}
             change={row}
             effect={result?.get(row.key)}
@@ -84,7 +84,7 @@ interface RowProps {
   readonly onDecide: ((decision: ChangeDecision) => void) | undefined;
 }
 
-function Row({ change, effect, waiting, onDecide }: RowProps): ReactNode {
+function ChangeRow({ change, effect, waiting, onDecide }: RowProps): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const { session } = useWorkspace();

@@ -53,11 +53,11 @@ export function ChangesLine({ versions }: { readonly versions: VersionStorage })
         <>
           {say(result.before.sentence) !== say(result.after.sentence) && (
             <>
-              <Verdict stance={result.before} side="before" />
+              <VerdictLabel stance={result.before} side="before" />
               <ArrowRight size={16} className={styles['arrow']} aria-label={t('becomes')} />
             </>
           )}
-          <Verdict stance={result.after} side="after" />
+          <VerdictLabel stance={result.after} side="after" />
         </>
       )}
       {!narrow && (
@@ -67,7 +67,7 @@ export function ChangesLine({ versions }: { readonly versions: VersionStorage })
   );
 }
 
-function Verdict({ stance, side }: { stance: Stance; side: 'before' | 'after' }): ReactNode {
+function VerdictLabel({ stance, side }: { stance: Stance; side: 'before' | 'after' }): ReactNode {
   const { say } = useText();
   const tone = verdictColour(stance);
   const sentence = say(stance.sentence);
@@ -86,7 +86,10 @@ function Verdict({ stance, side }: { stance: Stance; side: 'before' | 'after' })
 interface DecideAllProps {
   readonly compared: ComparedStates;
   readonly versions: VersionStorage;
-  /** Accepting is suggested only if the design is known to be no worse. */
+  /**
+   * Whether the changes are known not to make the design worse. “Accept” is then the primary
+   * button.
+   */
   readonly isSafe?: boolean;
 }
 

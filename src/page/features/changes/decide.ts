@@ -62,7 +62,7 @@ export function decideChanges(
       notify('warning', result.reason);
       return;
     }
-    if (!hasEdited(comparison)) {
+    if (!hasDecisionEditedDesign(comparison)) {
       const title = message(accepts ? texts.beforeAccept : texts.beforeUndo, { name });
       const words = { name: renderMessage(title, language), note: '', origin: 'restore' } as const;
       versions.add(newVersion(designId, design, words)).catch((error: unknown) => {
@@ -80,6 +80,6 @@ export function decideChanges(
   enter({ kind: 'compare', comparison: { ...comparison, [side]: state, decided } });
 }
 
-function hasEdited({ decided }: ShownComparison): boolean {
-  return decided !== undefined && (decided.isEdit || hasEdited(decided.previous));
+function hasDecisionEditedDesign({ decided }: ShownComparison): boolean {
+  return decided !== undefined && (decided.isEdit || hasDecisionEditedDesign(decided.previous));
 }

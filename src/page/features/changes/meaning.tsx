@@ -44,7 +44,7 @@ export function Meaning({ compared }: { readonly compared: ComparedStates }): Re
   const names = { a: say(before.name), b: say(after.name) };
   return (
     <>
-      <Table first={t('ifLost')}>
+      <BeforeAfterTable first={t('ifLost')}>
         {losses.map((loss, at) => (
           // oxlint-disable-next-line react/no-array-index-key -- two zones can have the same name
           <tr key={at} data-differs={loss.before !== loss.after || undefined}>
@@ -53,9 +53,9 @@ export function Meaning({ compared }: { readonly compared: ComparedStates }): Re
             <OutcomeCell outcome={loss.after} />
           </tr>
         ))}
-        <MeasureRows comparison={comparison} />
-      </Table>
-      <Problems comparison={comparison} />
+        <ComparedMetricRows comparison={comparison} />
+      </BeforeAfterTable>
+      <ChangedProblemsTable comparison={comparison} />
       <div className={styles['section']}>
         {[
           ...verdictSentences(comparison, names).map((each) => renderMessage(each, language)),
@@ -76,8 +76,12 @@ export function Meaning({ compared }: { readonly compared: ComparedStates }): Re
   );
 }
 
-/** @param props.counts whether the cells have only small numbers */
-function Table(props: { first: string; counts?: true; children: ReactNode }): ReactNode {
+/**
+ * A table with a “From” and a “To” column.
+ *
+ * @param props.counts whether the cells have only small numbers
+ */
+function BeforeAfterTable(props: { first: string; counts?: true; children: ReactNode }): ReactNode {
   const { first, counts, children } = props;
   const t = useTexts(texts);
   return (
@@ -113,7 +117,7 @@ function OutcomeCell({ outcome }: { readonly outcome: ApiOutcome }): ReactNode {
  * Table rows that compare the two designs: always downtime and host count, other measures only if
  * they differ.
  */
-function MeasureRows({ comparison }: { readonly comparison: DesignComparison }): ReactNode {
+function ComparedMetricRows({ comparison }: { readonly comparison: DesignComparison }): ReactNode {
   const t = useTexts(texts);
   const { say, pick } = useText();
   const downtime = (summary: DesignSummary): string => {
@@ -134,13 +138,17 @@ function MeasureRows({ comparison }: { readonly comparison: DesignComparison }):
   });
 }
 
-function Problems({ comparison }: { readonly comparison: DesignComparison }): ReactNode {
+function ChangedProblemsTable({
+  comparison,
+}: {
+  readonly comparison: DesignComparison;
+}): ReactNode {
   const t = useTexts(texts);
   const { pick } = useText();
   const rows = comparison.rules.filter(({ trend }) => trend !== 'equal');
   if (rows.length === 0) return null;
   return (
-    <Table first={t('problems')} counts>
+    <BeforeAfterTable first={t('problems')} counts>
       {rows.map(({ rule, title, severity, a, b, trend }) => {
         const name = (
           <>
@@ -150,7 +158,7 @@ function Problems({ comparison }: { readonly comparison: DesignComparison }): Re
         );
         return <ComparisonRow key={rule} name={name} a={a} b={b} trend={trend} />;
       })}
-    </Table>
+    </BeforeAfterTable>
   );
 }
 

@@ -74,7 +74,7 @@ function StepSection({
       <h4>{pick(title)}</h4>
       {items.map((item, at) => (
         // oxlint-disable-next-line react/no-array-index-key -- items have no identity but their place
-        <StepItem key={at} item={item} />
+        <PlanTextOrCommands key={at} item={item} />
       ))}
     </section>
   );
@@ -82,7 +82,7 @@ function StepSection({
 
 const copied: Localized = { en: 'The commands were copied.' };
 
-function StepItem({ item }: { item: PlanItem }): ReactNode {
+function PlanTextOrCommands({ item }: { item: PlanItem }): ReactNode {
   const t = useTexts(texts);
   const copy = useCopyText();
   if ('text' in item) return <Paragraph text={item.text} />;

@@ -36,12 +36,12 @@ export function PlanView({ from, plan: found, dead, onDead }: PlanViewProps): Re
   const t = useTexts(texts);
   return (
     <>
-      <DeadHosts design={from} dead={dead} onDead={onDead} />
+      <LostHostsPicker design={from} dead={dead} onDead={onDead} />
       <div aria-live="polite">
         {found === null ? (
           <Spinner label={t('plan.planning')} showLabel />
         ) : (
-          <Summary plan={found} />
+          <PlanSummary plan={found} />
         )}
       </div>
       {found !== null && found.steps.length > 0 && (
@@ -56,7 +56,7 @@ export function PlanView({ from, plan: found, dead, onDead }: PlanViewProps): Re
   );
 }
 
-function Summary({ plan: found }: { plan: CheckedPlan }): ReactNode {
+function PlanSummary({ plan: found }: { plan: CheckedPlan }): ReactNode {
   const t = useTexts(texts);
   const { say, pick, language } = useText();
   const { steps, obstacles, problems, notes, start, files } = found;
@@ -93,8 +93,11 @@ function Summary({ plan: found }: { plan: CheckedPlan }): ReactNode {
           </div>
         </div>
       )}
-      <Errors title={planTexts.obstacles} messages={obstacles.map(({ message }) => message)} />
-      <Errors title={planTexts.problems} messages={problems.map(problemText)} />
+      <PlanErrorList
+        title={planTexts.obstacles}
+        messages={obstacles.map(({ message }) => message)}
+      />
+      <PlanErrorList title={planTexts.problems} messages={problems.map(problemText)} />
       {notes.map((note) => (
         <p key={say(note)} className={styles['note']}>
           {say(note)}
@@ -114,7 +117,7 @@ function Summary({ plan: found }: { plan: CheckedPlan }): ReactNode {
   );
 }
 
-function Errors({
+function PlanErrorList({
   title,
   messages,
 }: {
@@ -146,7 +149,7 @@ function joinNames(names: readonly string[], language: Language): string {
  * Lets the user mark hosts as permanently lost. Only hosts that matter to the API are listed. A
  * lost worker can simply be deleted from the design.
  */
-function DeadHosts({
+function LostHostsPicker({
   design,
   dead,
   onDead,

@@ -19,7 +19,7 @@ export function SaveVersionDialog(props: { versions: VersionStorage }): ReactEle
   const set = useSession((state) => state.set);
   const { document } = useWorkspace();
   const versions = useVersions(props.versions);
-  const suggested = useSuggestion(versions);
+  const suggested = useSuggestedVersionName(versions);
   const [typed, setTyped] = useState<string | null>(null);
   const [note, setNote] = useState('');
   const [problem, setProblem] = useState<string | null>(null);
@@ -93,7 +93,7 @@ export function SaveVersionDialog(props: { versions: VersionStorage }): ReactEle
 }
 
 /** Suggests a name from the changes since the latest version, or since the design was opened. */
-function useSuggestion({ list }: Versions): string {
+function useSuggestedVersionName({ list }: Versions): string {
   const t = useTexts(texts);
   const { language } = useText();
   const topology = useDocument((state) => state.topology);

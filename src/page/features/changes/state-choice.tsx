@@ -34,7 +34,10 @@ type Reading = Awaited<ReturnType<ComparisonSource['read']>>;
 
 const chooser = 'choose a file';
 
-/** “From” and “To”: each is the open design, a version, an earlier state, another design or a file. */
+/**
+ * The “From” and “To” selectors of a comparison. Each offers the open design, its versions and
+ * earlier states, other designs and files.
+ */
 export function StateChoice(props: {
   comparison: ShownComparison;
   places: DesignOrigins;
@@ -65,7 +68,11 @@ export function StateChoice(props: {
     setProblem(null);
     session.getState().compare({ before, after, tab, notes, [side]: { ...state, topology } });
   };
-  const applyReading = (side: Side, { id, name }: ComparisonSource, reading: Reading): void => {
+  const applyLoadedSource = (
+    side: Side,
+    { id, name }: ComparisonSource,
+    reading: Reading,
+  ): void => {
     if (reading.ok) setSide(side, { id, name, topology: reading.topology });
     else setProblem(reading.message);
   };
@@ -81,7 +88,7 @@ export function StateChoice(props: {
     const first = known?.[1];
     const isUnchosen = sides.every((side) => comparison[side] === now);
     if (first === undefined || first.isOnlyOnRequest || !isUnchosen) return;
-    void first.read().then((reading) => applyReading('before', first, reading));
+    void first.read().then((reading) => applyLoadedSource('before', first, reading));
   });
   const isRead = known !== null;
   useEffect(() => {
@@ -120,7 +127,7 @@ export function StateChoice(props: {
               onChange={(id) => {
                 const source = all.find((each) => each.id === id);
                 if (source === undefined) void addFiles(side);
-                else void source.read().then((reading) => applyReading(side, source, reading));
+                else void source.read().then((reading) => applyLoadedSource(side, source, reading));
               }}
             />
           </div>

@@ -61,7 +61,7 @@ export function useVersions(storage: VersionStorage): Versions {
       )
       .then(reload);
   };
-  const keep: Versions['keep'] = async (topology, words) => {
+  const saveVersion: Versions['keep'] = async (topology, words) => {
     try {
       await storage.add(newVersion(designId, topology, { ...words, origin: 'user' }));
       await reload();
@@ -75,7 +75,7 @@ export function useVersions(storage: VersionStorage): Versions {
   return {
     list,
     problem,
-    keep,
+    keep: saveVersion,
     describe: ({ id }, words) => reloadAfter(storage.describe(id, words)),
     remove: ({ id }) => reloadAfter(storage.remove(id)),
     putBack: (version) => reloadAfter(storage.add(version)),

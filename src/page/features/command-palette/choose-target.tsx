@@ -31,11 +31,11 @@ interface Special {
   readonly targets: readonly string[];
 }
 
-export const ConnectTo = (): ReactElement => <ChooseTarget verb="connect" />;
-export const MoveTo = (): ReactElement => <ChooseTarget verb="move" />;
+export const ConnectTo = (): ReactElement => <TargetPickerDialog verb="connect" />;
+export const MoveTo = (): ReactElement => <TargetPickerDialog verb="move" />;
 
 /** Connects or moves the selected elements by keyboard: the user chooses the target from a list. */
-function ChooseTarget({ verb }: { verb: 'connect' | 'move' }): ReactElement {
+function TargetPickerDialog({ verb }: { verb: 'connect' | 'move' }): ReactElement {
   const t = useTexts(texts);
   const { language } = useText();
   const index = useTopologyIndex();
@@ -56,7 +56,7 @@ function ChooseTarget({ verb }: { verb: 'connect' | 'move' }): ReactElement {
     const offered = new Set(targets);
     return elementEntries(index, [], language).filter(({ id }) => offered.has(id));
   }, [index, targets, language]);
-  const together = useEveryKindChoices(index, targets);
+  const together = useAllOfKindChoices(index, targets);
   const specials = (
     verb === 'connect' ? together : targets.includes(null) ? [noDomainChoice(t)] : []
   ).filter(({ label }) => query.trim() === '' || fuzzyMatch(query, label) !== undefined);
@@ -70,7 +70,7 @@ function ChooseTarget({ verb }: { verb: 'connect' | 'move' }): ReactElement {
   const [only] = from;
   const name =
     only !== undefined && from.length === 1
-      ? entryName(index, only)
+      ? elementName(index, only)
       : t('several', { count: from.length });
   const title = t(`${verb}.title`, { name });
   const close = (): void => set({ dialog: null });
@@ -120,7 +120,7 @@ function ChooseTarget({ verb }: { verb: 'connect' | 'move' }): ReactElement {
 }
 
 /** For each kind with several targets, one choice that includes all of them. */
-function useEveryKindChoices(
+function useAllOfKindChoices(
   index: TopologyIndex,
   targets: readonly (string | null)[],
 ): readonly Special[] {
@@ -150,7 +150,7 @@ function noDomainChoice(t: Translate<typeof texts>): Special {
   return { id: 'outside:', label: t('move.outside'), icon: LogOut, targets: [] };
 }
 
-function entryName(index: TopologyIndex, id: string): string {
+function elementName(index: TopologyIndex, id: string): string {
   const element = index.elements.get(id);
   return element !== undefined && 'name' in element ? String(element.name) : id;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { findActions, type ActionEntry } from './find-actions.ts';
 
-const entry = (
+const actionEntry = (
   id: ActionEntry['id'],
   group: ActionEntry['group'],
   label: string,
@@ -10,10 +10,10 @@ const entry = (
 ): ActionEntry => ({ id, group, label, otherLabels: [other], groupLabels: [group, '组'], enabled });
 
 const entries = [
-  entry('undo', 'edit', 'Undo', '撤销', false),
-  entry('delete-selection', 'edit', 'Delete selection', '删除所选'),
-  entry('zoom-to-selection', 'view', 'Zoom to selection', '缩放到所选'),
-  entry('fit-view', 'view', 'Fit to view', '适应窗口'),
+  actionEntry('undo', 'edit', 'Undo', '撤销', false),
+  actionEntry('delete-selection', 'edit', 'Delete selection', '删除所选'),
+  actionEntry('zoom-to-selection', 'view', 'Zoom to selection', '缩放到所选'),
+  actionEntry('fit-view', 'view', 'Fit to view', '适应窗口'),
 ];
 const foundIds = (query: string, recent: readonly string[] = []): string[] =>
   findActions(entries, query, recent).flatMap((group) =>

@@ -55,7 +55,7 @@ export function findActions(
     ].filter((group) => group.entries.length > 0);
   }
   const scored = entries.flatMap((entry) => {
-    const found = scoreOf(entry, query);
+    const found = matchAction(entry, query);
     if (found === undefined) return [];
     const score =
       found.score +
@@ -73,7 +73,7 @@ export function findActions(
     .sort((a, b) => b.score - a.score);
 }
 
-function scoreOf(
+function matchAction(
   entry: ActionEntry,
   query: string,
 ): { score: number; ranges: readonly TextRange[] } | undefined {

@@ -7,8 +7,8 @@ import { withOtherWords } from '../../platform/synonyms.ts';
 export interface FoundTerm {
   readonly term: Term;
   /**
-   * Lower than for an action or element that matches equally well, because most users want to do
-   * something.
+   * The match score. It is lower than for an equally matching action or element, because most users
+   * want to do something.
    */
   readonly score: number;
   /** Parts of the question that match the query. */

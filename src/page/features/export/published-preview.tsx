@@ -10,11 +10,11 @@ import type { PictureChoices } from '../../platform/react/drawn-options.ts';
 /** A preview of the exported picture. */
 export function PublishedPreview({ options }: { readonly options: PictureChoices }): ReactNode {
   const t = useTexts(texts);
-  const url = useImageUrl(useDrawing(options));
+  const url = useImageUrl(usePictureSvg(options));
   return url !== null && <img src={url} alt={t('picture.preview')} />;
 }
 
-function useDrawing(options: PictureChoices): string {
+function usePictureSvg(options: PictureChoices): string {
   const index = useTopologyIndex();
   const known = useSession((state) => state.assessment?.statement);
   return useMemo(() => {

@@ -24,18 +24,21 @@ interface FileLinesProps {
  */
 const mostLines = 2000;
 
-/** The lines of a file, each explanation beside its line. Examples are marked. */
+/**
+ * Renders the lines of a file, each with its explanation next to it. Example values are
+ * highlighted.
+ */
 export function FileLines({ file, explained, examples, query }: FileLinesProps): ReactNode {
   const t = useTexts(texts);
   const { pick } = useText();
   const set = useSession((state) => state.set);
   const all = useMemo(() => file.content.replace(/\n$/, '').split('\n'), [file]);
-  const isFound = (line: string): boolean =>
+  const matchesQuery = (line: string): boolean =>
     query !== '' && line.toLowerCase().includes(query.toLowerCase());
   const [wantsAll, setWantsAll] = useState(false);
-  const showsAll = wantsAll || all.findIndex(isFound) >= mostLines;
+  const showsAll = wantsAll || all.findIndex(matchesQuery) >= mostLines;
   const lines = useMemo(() => (showsAll ? all : all.slice(0, mostLines)), [all, showsAll]);
-  const tokens = useTokens(lines, file.syntax);
+  const tokens = useSyntaxTokens(lines, file.syntax);
   const marks = useMemo(() => {
     const values = new Set(examples.flatMap(({ example }) => example ?? []));
     return all.map((line) => findExamples(line, values));
@@ -53,7 +56,7 @@ export function FileLines({ file, explained, examples, query }: FileLinesProps):
   // block, and stretches it if necessary.
   const told = new Set([...explained.map(({ line }) => line - 1), firstExample]);
   const starts = lines.flatMap((_, at) => (at === 0 || told.has(at) ? at : []));
-  const row = (at: number): ReactNode => {
+  const renderLine = (at: number): ReactNode => {
     const line = lines[at] ?? '';
     return (
       <div
@@ -61,7 +64,7 @@ export function FileLines({ file, explained, examples, query }: FileLinesProps):
         className={styles['line']}
         data-number={at + 1}
         data-told={told.has(at) || undefined}
-        data-found={isFound(line) || undefined}
+        data-found={matchesQuery(line) || undefined}
       >
         <code>{highlightLine(tokens?.[at] ?? [{ text: line }], marks[at] ?? [])}</code>
       </div>
@@ -75,7 +78,7 @@ export function FileLines({ file, explained, examples, query }: FileLinesProps):
     >
       {starts.map((start, part) => (
         <div key={start} className={styles['part']}>
-          {row(start)}
+          {renderLine(start)}
           {told.has(start) && (
             <div className={styles['told']} role="note">
               {explained
@@ -99,7 +102,7 @@ export function FileLines({ file, explained, examples, query }: FileLinesProps):
             </div>
           )}
           <div className={styles['rest']}>
-            {lines.slice(start + 1, starts[part + 1]).map((_, at) => row(start + 1 + at))}
+            {lines.slice(start + 1, starts[part + 1]).map((_, at) => renderLine(start + 1 + at))}
           </div>
         </div>
       ))}
@@ -116,7 +119,7 @@ export function FileLines({ file, explained, examples, query }: FileLinesProps):
  * The syntax highlighting tokens of each line. Undefined until the highlighter has loaded, or if it
  * fails to load.
  */
-function useTokens(
+function useSyntaxTokens(
   lines: readonly string[],
   syntax: BundleFile['syntax'],
 ): readonly (readonly Token[])[] | undefined {
@@ -159,7 +162,10 @@ function highlightLine(
   ));
 }
 
-/** Longer words must break, or they would leave a phone's screen. */
+/**
+ * The longest word, in characters, that is kept on one line. A longer one would overflow a phone's
+ * screen.
+ */
 const longestUnbroken = 30;
 
 /** Prevents line breaks inside hyphenated words. A wrapped `--dry-run` would read as two words. */

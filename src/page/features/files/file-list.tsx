@@ -37,21 +37,21 @@ export function FileList(props: FileListProps): ReactNode {
   const groups = useMemo(() => fileGroups(bundle, query), [bundle, query]);
   const absent = new Set(bundle.absent.map(({ path }) => path));
   const withExamples = new Set(bundle.examples.map(({ element }) => element));
-  const leaf = (path: string, hint?: string, label = baseName(path)): TreeItem => ({
+  const fileTreeItem = (path: string, hint?: string, label = baseName(path)): TreeItem => ({
     id: path,
     label,
     title: path,
     isMuted: absent.has(path),
     badge: absent.has(path) ? t('list.absent') : hint,
   });
-  const group = (id: string, label: string, children: readonly TreeItem[]): TreeItem => ({
+  const folderTreeItem = (id: string, label: string, children: readonly TreeItem[]): TreeItem => ({
     id,
     label,
     children,
     badge: t('list.count', { count: children.filter((each) => each.isMuted !== true).length }),
   });
   /** A badge with the folder or program that a file belongs to, if its name does not show it. */
-  const hintOf = (path: string): string | undefined => {
+  const fileBadgeOf = (path: string): string | undefined => {
     const [folder = '', name = ''] = path.split('/').slice(-2);
     const kind = fileKind(path);
     if (folder.endsWith('.service.d')) return folder;
@@ -66,14 +66,14 @@ export function FileList(props: FileListProps): ReactNode {
   ]);
   const sections = {
     start: groups.start.map((path) => ({
-      ...leaf(path, startHints.get(path)),
+      ...fileTreeItem(path, startHints.get(path)),
       icon: path.endsWith('.sh') ? Terminal : FileText,
     })),
     hosts: groups.hosts.map(({ id, name, folder, paths }) => ({
-      ...group(
+      ...folderTreeItem(
         folder,
         name,
-        paths.map((path) => leaf(path, hintOf(path))),
+        paths.map((path) => fileTreeItem(path, fileBadgeOf(path))),
       ),
       isStrong: true,
       mark: withExamples.has(id) && (
@@ -85,11 +85,11 @@ export function FileList(props: FileListProps): ReactNode {
     rest: (['docs', 'others'] as const).flatMap((id) =>
       groups[id].length === 0
         ? []
-        : group(
+        : folderTreeItem(
             `${id}/`,
             t(`list.${id}`),
             groups[id].map((path) =>
-              leaf(path, path.split('/').slice(0, -1).slice(0, 2).join('/')),
+              fileTreeItem(path, path.split('/').slice(0, -1).slice(0, 2).join('/')),
             ),
           ),
     ),

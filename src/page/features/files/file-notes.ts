@@ -6,7 +6,10 @@ export interface FileRemarks {
   readonly limits: readonly Remark[];
 }
 
-/** The limits of a tool or cloud provider are shown for each file in its folder. */
+/**
+ * The remarks on the file at `path`. A limit of a tool or cloud provider applies to every file in
+ * its folder.
+ */
 export function notesOf({ notes, limits }: Bundle, path: string): FileRemarks {
   const folder = /^(?:tools|cloud)\/[^/]+\//.exec(path)?.[0];
   const isAbout = ({ paths }: Remark): boolean => paths.includes(path);

@@ -37,7 +37,8 @@ export function FilesPanel(): ReactNode {
   const hasExtras = useSession((state) => state.zipHasExtras);
   const input = isEmpty ? null : { topology, language, hasExtras };
   const { latest, error, progress } = useJob('bundle', input);
-  if (!isEmpty && error === null && latest !== null) return <Files bundle={latest.result} />;
+  if (!isEmpty && error === null && latest !== null)
+    return <BundleBrowser bundle={latest.result} />;
   return (
     <PanelFrame title={t('title')}>
       {isEmpty ? (
@@ -53,7 +54,7 @@ export function FilesPanel(): ReactNode {
   );
 }
 
-function Files({ bundle }: { readonly bundle: DesignBundle }): ReactNode {
+function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode {
   const t = useTexts(texts);
   const { path: chosen } = useStore(choices);
   const language = useLanguage();

@@ -1,9 +1,9 @@
 import { isExampleName } from '../../../design/model/examples.ts';
 
-/** Addresses, names and interfaces. A colon belongs to a word only in an IPv6 address. */
+/** Matches addresses, names and interfaces. A colon is part of a match only in an IPv6 address. */
 const words = /[\da-f]{0,4}(?::[\da-f]{0,4}){2,7}|[\w-]+(?:\.[\w-]+)*/gi;
 
-/** Where a line has an example as a whole word, so that 192.0.2.1 is not found in 192.0.2.10. */
+/** Finds example values in a line as whole words, so that 192.0.2.1 is not found in 192.0.2.10. */
 export function findExamples(
   line: string,
   examples: ReadonlySet<string>,

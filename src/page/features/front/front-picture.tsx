@@ -33,7 +33,10 @@ const vip = shapeRow([68], 19, 'endpoint', 'VIP');
 const dns = shapeRow([68], 19, 'endpoint', 'DNS');
 const proxies = shapeRow([48, 88], 37, 'load-balancer', kindIcons['load-balancer']);
 
-/** Joins each shape with each target. Targets after the first `active` ones stand by. */
+/**
+ * Draws a line from each source to each target. Lines to targets after the first `active` ones are
+ * standby lines.
+ */
 function linesBetween(
   sources: readonly PictureShape[],
   targets: readonly PictureShape[],

@@ -15,7 +15,7 @@ export function OwnHosts({ goal, onChange }: QuestionProps): ReactElement {
   const { say } = useText();
   const [text, setText] = useState('');
   const [problem, setProblem] = useState<Message | null>(null);
-  const read = (next: string): void => {
+  const applyHostList = (next: string): void => {
     setText(next);
     if (next.trim() === '') {
       setProblem(null);
@@ -37,7 +37,7 @@ export function OwnHosts({ goal, onChange }: QuestionProps): ReactElement {
         mono
         placeholder="ber-01  10.4.0.11  berlin"
         value={text}
-        onChange={read}
+        onChange={applyHostList}
       />
     </details>
   );

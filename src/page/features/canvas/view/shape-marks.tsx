@@ -27,7 +27,7 @@ export function ShapeMarks({ data }: { data: CanvasNode['data'] }): ReactElement
   return (
     <>
       {played?.cutFrom !== undefined && <PlayedCut cutFrom={played.cutFrom} />}
-      {mark !== undefined && <PreviewMark mark={mark} data={data} />}
+      {mark !== undefined && <ChangeBadge mark={mark} data={data} />}
       {severity !== undefined && (
         <SeverityBadge
           severity={severity}
@@ -107,7 +107,7 @@ const markIcons = {
 };
 
 /** How a shape changes in a preview, or between two compared states. */
-function PreviewMark({
+function ChangeBadge({
   mark,
   data,
 }: {
@@ -117,7 +117,8 @@ function PreviewMark({
   const t = useTexts(texts);
   const comparing = useSession((state) => state.mode.kind === 'compare');
   if (mark === 'former') return null;
-  // Rows inside a card and labels in the margin have no room for words.
+  // A comparison shows the change in words. Component rows and cluster labels have no room, so they
+  // get an icon.
   if (comparing && !('shared' in data) && !('needs' in data)) {
     const { formerly: value } = data;
     const said = mark === 'changed' && value !== undefined ? t('was', { value }) : undefined;

@@ -10,7 +10,7 @@ import styles from './empty-canvas.module.css';
 import { texts } from '../texts.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 
-/** Designs that survive failures, one for each way to run etcd and to reach the API. */
+/** The templates on the start page: one for each way to run etcd and to reach the API. */
 const starters = ['stacked-3-zones', 'external-5-5-3-zones', 'cloud-3-zones'] as const;
 
 /** Previews of a few templates. A click opens one. */
@@ -27,14 +27,14 @@ export function TemplateTiles(): ReactElement {
       </div>
       <ul className={styles['tiles']} aria-label={t('empty.template')}>
         {starters.map((starter) => (
-          <Tile key={starter} starter={starter} />
+          <TemplateTile key={starter} starter={starter} />
         ))}
       </ul>
     </>
   );
 }
 
-function Tile({ starter }: { starter: (typeof starters)[number] }): ReactElement | null {
+function TemplateTile({ starter }: { starter: (typeof starters)[number] }): ReactElement | null {
   const t = useTexts(texts);
   const { pick } = useText();
   const { openDesign } = useWorkspace();
