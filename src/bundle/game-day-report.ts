@@ -62,7 +62,7 @@ const texts = localizedTexts({
 });
 
 interface Drill {
-  /** The host or failure domain. */
+  /** The name of the host or failure domain that the drill affects. */
   readonly name: string;
   /** The template for the drill's title, such as “{name} isolated”. */
   readonly what: Localized;
@@ -82,13 +82,13 @@ interface Drill {
 export function gameDayReport(index: TopologyIndex, language: Language): string | undefined {
   if (index.controlPlanes.length === 0) return undefined;
   const heads = [texts.what, texts.run, texts.expected, texts.time, texts.undo];
-  const section = (title: Localized, drills: readonly Drill[]): BlockPart => {
+  const drillSection = (title: Localized, drills: readonly Drill[]): BlockPart => {
     const shown = drills.filter(({ repeats }) => repeats !== true).slice(0, mostDrills);
     const more = drills.length - shown.length;
     return (
       drills.length > 0 && [
         heading(2, title),
-        tableBlock(heads, rowsOf(index, shown, language)),
+        tableBlock(heads, drillTableRows(index, shown, language)),
         more > 0 && message(texts.more, { count: more }),
       ]
     );
@@ -99,9 +99,9 @@ export function gameDayReport(index: TopologyIndex, language: Language): string 
     texts.client,
     isPlainKubeadm(index.topology.cluster) && nodeOfStoppedMaster,
     vipResetNotes(index),
-    section(texts.programs, programDrills(index)),
-    section(texts.hosts, hostDrills(index)),
-    section(texts.zones, domainDrills(index)),
+    drillSection(texts.programs, stopProcessDrills(index)),
+    drillSection(texts.hosts, hostDrills(index)),
+    drillSection(texts.zones, failureDomainDrills(index)),
   ];
   return printMarkdown(report, language);
 }
@@ -121,7 +121,11 @@ function vipResetNotes(index: TopologyIndex): Message[] {
 }
 
 /** One row for all drills with the same action and result. */
-function rowsOf(index: TopologyIndex, drills: readonly Drill[], language: Language): Inline[][] {
+function drillTableRows(
+  index: TopologyIndex,
+  drills: readonly Drill[],
+  language: Language,
+): Inline[][] {
   const rows = new Map<string, { drill: Drill; names: string[]; results: readonly string[] }>();
   for (const drill of drills) {
     const results = outcomeCells(index, drill.scenario, language);
@@ -151,7 +155,7 @@ function outcomeCells(index: TopologyIndex, scenario: Scenario, language: Langua
   return [renderMessage(sentence, language), renderMessage(time, language)];
 }
 
-function programDrills(index: TopologyIndex): Drill[] {
+function stopProcessDrills(index: TopologyIndex): Drill[] {
   const stopServiceDrill = (at: SiteHost, name: string, failed: string): Drill => ({
     name: at.name,
     what: texts.program,
@@ -168,7 +172,7 @@ function programDrills(index: TopologyIndex): Drill[] {
     undo: inlineCode(`mv /root/${name}.yaml /etc/kubernetes/manifests/`),
     scenario: { failed: [failed] },
   });
-  return drilledHosts(index).flatMap((at) => {
+  return hostsForDrills(index).flatMap((at) => {
     const { loadBalancer } = at;
     // Drills that stop kube-apiserver or etcd exist only for kubeadm, because other installers
     // start them differently.
@@ -195,7 +199,7 @@ function programDrills(index: TopologyIndex): Drill[] {
 }
 
 function hostDrills(index: TopologyIndex): Drill[] {
-  return drilledHosts(index).map(({ host, name }) => ({
+  return hostsForDrills(index).map(({ host, name }) => ({
     name,
     what: texts.host,
     run: texts.powerOff,
@@ -204,13 +208,13 @@ function hostDrills(index: TopologyIndex): Drill[] {
   }));
 }
 
-function drilledHosts(index: TopologyIndex): SiteHost[] {
+function hostsForDrills(index: TopologyIndex): SiteHost[] {
   return buildSite(index).hosts.filter(
     ({ loadBalancer, controlPlane, etcd }) => (loadBalancer ?? controlPlane ?? etcd) !== undefined,
   );
 }
 
-function domainDrills(index: TopologyIndex): Drill[] {
+function failureDomainDrills(index: TopologyIndex): Drill[] {
   let ofWorkers = 0;
   return index.topology.failureDomains.flatMap(({ id, name }): Drill[] => {
     const inside = hostsBelow(index, id);

@@ -16,7 +16,7 @@ export const hostChecksExporter: Exporter = {
   title: { en: 'Host checks' },
   export: (context) => {
     if (context.site.hosts.length === 0) return { files: [], notes: [] };
-    const content = hostChecks(context);
+    const content = hostChecksScript(context);
     return {
       files: [{ path: hostChecksPath, content, mode: 0o755, syntax: 'shell' }],
       notes: [],
@@ -68,9 +68,10 @@ echo "\${problems:-ready$note}"
 /** Runs a command on several hosts in parallel, and continues if it fails on one. */
 const askAll = './on --each --together --input';
 
-const namesOf = (hosts: readonly SiteHost[]): string => hosts.map(({ name }) => name).join(',');
+const joinHostNames = (hosts: readonly SiteHost[]): string =>
+  hosts.map(({ name }) => name).join(',');
 
-function hostChecks(context: ExportContext): string {
+function hostChecksScript(context: ExportContext): string {
   const { site, index, header } = context;
   const proxied = new Set(nodeProxyHosts(context));
   const groups = groupBy(site.hosts, (at) =>
@@ -99,9 +100,9 @@ function hostChecks(context: ExportContext): string {
       '}',
       ...Array.from(
         groups,
-        ([needs, hosts]) => `${command('check', namesOf(hosts))} ${needs} || failed=1`,
+        ([needs, hosts]) => `${command('check', joinHostNames(hosts))} ${needs} || failed=1`,
       ),
-      ...downloadChecks(context),
+      ...downloadCheckCommands(context),
       ...(manifest === undefined ? [] : [`${manifest} >/dev/null || failed=1`]),
       'exit "$failed"',
     ],
@@ -112,10 +113,10 @@ function hostChecks(context: ExportContext): string {
  * Returns the commands that run `checks/downloads.sh`, one for each group of hosts with the same
  * roles.
  */
-function downloadChecks(context: ExportContext): string[] {
+function downloadCheckCommands(context: ExportContext): string[] {
   const byRoles = groupBy(context.site.hosts, (at) => downloadersOn(context, at).join(' '));
   return Array.from(byRoles, ([roles, hosts]) => {
     const remote = sh(`sh -s -- ${roles}`.trim());
-    return `${askAll} ${sh(namesOf(hosts))} ${remote} <${downloadCheckPath} || failed=1`;
+    return `${askAll} ${sh(joinHostNames(hosts))} ${remote} <${downloadCheckPath} || failed=1`;
   });
 }

@@ -84,13 +84,13 @@ function requirementVariables({ index, site }: ExportContext, at: SiteHost): str
     address: at.address,
     interface: holdsVip && !findsInterface(index, at) ? interfaceOf(at) : undefined,
     kubelet: node && !takesV1 ? 'cgroup2' : undefined,
-    needs_cpus: hasMasterCheck(site, at, 'numcpu') ? 'yes' : undefined,
-    needs_memory: hasMasterCheck(site, at, 'mem') ? 'yes' : undefined,
+    needs_cpus: enforcesPreflightCheck(site, at, 'numcpu') ? 'yes' : undefined,
+    needs_memory: enforcesPreflightCheck(site, at, 'mem') ? 'yes' : undefined,
   }).flatMap(([name, value]) => (value === undefined ? [] : assignment(name, value)));
 }
 
 /** Whether kubeadm enforces a preflight check for masters on a host. An imported host can turn it off. */
-function hasMasterCheck({ controlPlanes }: Site, at: SiteHost, check: string): boolean {
+function enforcesPreflightCheck({ controlPlanes }: Site, at: SiteHost, check: string): boolean {
   if (at.controlPlane === undefined) return false;
   const kind = at === controlPlanes[0] ? 'InitConfiguration' : 'JoinConfiguration';
   const registration = keptHostFields(kind, at.host.kubeadm)['nodeRegistration'];

@@ -42,7 +42,7 @@ export function ignoredSettingNotes(id: InstallerId, context: ExportContext): Me
     ...ignoredClusterKeys(id, context).map((key) => propertyLabels('cluster', [key])),
     ...ignoredEtcdKeys(id, context).map((key) => propertyLabels('etcd-cluster', [key])),
   ];
-  const noteOnHosts = (key: string, all: readonly SiteHost[]): Message | false =>
+  const ignoredHostSettingNote = (key: string, all: readonly SiteHost[]): Message | false =>
     all.length > 0 &&
     message(all.length > mostNames ? texts.ofMany : texts.ofHosts, {
       installer,
@@ -56,8 +56,8 @@ export function ignoredSettingNotes(id: InstallerId, context: ExportContext): Me
   const fixed = alwaysOn[id];
   return [
     settings.length > 0 && message(texts.ignored, { installer, settings: verbatim(settings) }),
-    noteOnHosts('interface', hostsWithIgnoredInterface(id, context)),
-    noteOnHosts(
+    ignoredHostSettingNote('interface', hostsWithIgnoredInterface(id, context)),
+    ignoredHostSettingNote(
       'kubeadm',
       withoutKubeadm.filter(({ host }) => isSet(host.kubeadm)),
     ),
@@ -106,7 +106,8 @@ function hostsWithIgnoredInterface(id: InstallerId, { index, site }: ExportConte
     virtualIps(index).flatMap((vip) => {
       const holders = holdersOf(index, vip);
       if (vip.kind === 'vip' || id === 'kubeadm' || id === 'talos') return holders;
-      // The other installers take one interface for all masters, or none.
+      // With the other installers, the interface takes effect only if all VIP holders have the same
+      // one, and never with KubeKey or kubeasz.
       const isCommon = new Set(holders.map((host) => host.interface)).size === 1;
       return isCommon && id !== 'kubekey' && id !== 'kubeasz' ? holders : [];
     }),

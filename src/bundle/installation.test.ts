@@ -135,7 +135,7 @@ it('lets the company sign the authorities before kubeadm looks for them', () => 
 it('encrypts Secrets with a key that only the masters have', () => {
   const { file } = bundleOf(designWith({ encryptSecrets: true }));
   expect(file('kubeadm/init.yaml')).toContain('value: /etc/kubernetes/pki/encryption.yaml');
-  // kubeadm mounts this folder itself.
+  // No extra mount is needed, because kubeadm mounts `/etc/kubernetes/pki` itself.
   expect(file('kubeadm/init.yaml')).not.toContain('mountPath: /etc/kubernetes/pki');
   expect(file('master-2/etc/kubernetes/kubeadm/join-values.sh')).toContain('encryption=%s');
   expect(file('master-2/etc/kubernetes/kubeadm/join.sh')).toContain('base64 -d >/etc/kubernetes');

@@ -19,7 +19,7 @@ export const inventoryExporter: Exporter = {
       context.site.hosts.some(({ host }) => of(host) !== ''),
     );
     const rows = context.site.hosts.map((at) => [
-      ...hostRow(context, at),
+      ...inventoryRow(context, at),
       ...known.map(({ of }) => of(at.host) || '-'),
     ]);
     const head = [
@@ -51,7 +51,7 @@ export const inventoryExporter: Exporter = {
           syntax: 'text',
         },
       ],
-      notes: nameNotes(context),
+      notes: renamedOrSkippedNotes(context),
     };
   },
 };
@@ -66,8 +66,11 @@ const hardware: readonly { readonly head: string; readonly of: (host: Host) => s
   },
 ];
 
-/** One word per cell, so that columns stay separate. */
-function hostRow({ index }: ExportContext, at: SiteHost): string[] {
+/**
+ * Returns a host's row in `inventory.txt`. Each cell is one word, so that `awk` can split the
+ * columns.
+ */
+function inventoryRow({ index }: ExportContext, at: SiteHost): string[] {
   const zone = domainOfKind(index, at.host, 'zone')?.name ?? '';
   return [
     at.name,
@@ -96,7 +99,7 @@ const renamed = {
 } as const;
 
 /** Notes on hosts that are renamed in the files, and on components that are missing there. */
-function nameNotes({ index, site }: ExportContext): Note[] {
+function renamedOrSkippedNotes({ index, site }: ExportContext): Note[] {
   return site.hosts.flatMap((at) => {
     const counted: unknown[] = [at.loadBalancer, at.controlPlane, at.etcd, at.worker];
     const extra = (index.componentsOnHost.get(at.host.id) ?? []).filter(

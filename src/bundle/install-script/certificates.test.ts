@@ -6,7 +6,7 @@ import { installFunctions } from './install-functions.ts';
  * Runs the certificate staging of install.sh from a folder without certificates, on a host that
  * lacks the file `missing`. Returns the exit status.
  */
-function statusWithout(missing: string): number | null {
+function exitStatusWithoutFile(missing: string): number | null {
   const host = [
     installFunctions,
     'die() { exit 3; }; stage() { exit 4; }; say() { :; }; run() { :; }',
@@ -16,5 +16,5 @@ function statusWithout(missing: string): number | null {
 }
 
 it('keeps the certificates of a host only if it has all of them', () => {
-  expect(['nothing', 'peer.key', 'ca.crt'].map(statusWithout)).toEqual([0, 3, 3]);
+  expect(['nothing', 'peer.key', 'ca.crt'].map(exitStatusWithoutFile)).toEqual([0, 3, 3]);
 });

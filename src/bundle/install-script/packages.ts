@@ -14,7 +14,7 @@ interface Program {
   readonly rpm: string;
 }
 
-const onPath = (name: string, deb: string, rpm = deb): Program => ({
+const programOnPath = (name: string, deb: string, rpm = deb): Program => ({
   found: `command -v ${name} >/dev/null`,
   deb,
   rpm,
@@ -32,15 +32,15 @@ const serviceProgram = (name: string): Program => ({
  * contain the program, such as `curl-minimal`.
  */
 const programs = {
-  cmp: onPath('cmp', 'diffutils'),
-  ip: onPath('ip', 'iproute2', 'iproute'),
-  sysctl: onPath('sysctl', 'procps', 'procps-ng'),
-  modprobe: onPath('modprobe', 'kmod'),
-  useradd: onPath('useradd', 'passwd', 'shadow-utils'),
-  tar: onPath('tar', 'tar'),
-  curl: onPath('curl', 'curl', '/usr/bin/curl'),
-  semanage: onPath('semanage', 'policycoreutils-python-utils'),
-  // The firewall unit starts nft by this path.
+  cmp: programOnPath('cmp', 'diffutils'),
+  ip: programOnPath('ip', 'iproute2', 'iproute'),
+  sysctl: programOnPath('sysctl', 'procps', 'procps-ng'),
+  modprobe: programOnPath('modprobe', 'kmod'),
+  useradd: programOnPath('useradd', 'passwd', 'shadow-utils'),
+  tar: programOnPath('tar', 'tar'),
+  curl: programOnPath('curl', 'curl', '/usr/bin/curl'),
+  semanage: programOnPath('semanage', 'policycoreutils-python-utils'),
+  // Tests the full path, because the firewall unit starts nft by that path.
   nft: { found: '[ -x /usr/sbin/nft ]', deb: 'nftables', rpm: 'nftables' },
   keepalived: serviceProgram('keepalived'),
   haproxy: serviceProgram('haproxy'),

@@ -104,7 +104,10 @@ const stage: readonly string[] = [
   'new() { if [ "$dry_run" = yes ]; then given "$1"; else echo "$1.new"; fi; }',
 ];
 
-/** The end of a run with `--check`, after all files are compared. */
+/**
+ * Defines the shell function that ends `install.sh --check` after the files are compared. It fails
+ * if any differ.
+ */
 const endOfCheck = defineFunction('exit_if_only_checking', [
   'if [ "$only_check" = yes ]; then',
   '    [ "$differs" = no ] || die "this host does not have the files of this folder"',

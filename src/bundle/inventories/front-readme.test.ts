@@ -5,7 +5,10 @@ import { withAddressesByName } from '../../testing/planned.ts';
 import { TopologyBuilder, topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 
-function filesOf(installer: InstallerId, builder: TopologyBuilder): (path: string) => string {
+function bundleFileReader(
+  installer: InstallerId,
+  builder: TopologyBuilder,
+): (path: string) => string {
   const design = installedBy(installer, withTcpChecks(withAddressesByName(builder.build())));
   const { files } = buildDesignBundle(design, 'en');
   return (end) => files.find(({ path }) => path.endsWith(end))?.content ?? '';
@@ -19,7 +22,7 @@ const withBalancerPair = (software: 'haproxy' | 'nginx' = 'haproxy') =>
     .vip('10.0.0.100', { check: 'vip' });
 
 it('forwards the port of RKE2’s supervisor, and checks it on that of the API', () => {
-  const file = filesOf('rke2', withBalancerPair());
+  const file = bundleFileReader('rke2', withBalancerPair());
   expect(file('haproxy.cfg')).toContain('bind *:9345');
   expect(file('haproxy.cfg')).toMatch(/server (\S+) \S+:9345 track kube-apiservers\/\1\n/);
   expect(file('haproxy.cfg')).not.toContain('/readyz');
@@ -28,7 +31,7 @@ it('forwards the port of RKE2’s supervisor, and checks it on that of the API',
 });
 
 it('forwards both ports of k0s with NGINX', () => {
-  const conf = filesOf('k0s', withBalancerPair('nginx'))('nginx.conf');
+  const conf = bundleFileReader('k0s', withBalancerPair('nginx'))('nginx.conf');
   expect(conf.match(/listen \d+/g)).toEqual([
     'listen 6443',
     'listen 8132',
@@ -38,26 +41,32 @@ it('forwards both ports of k0s with NGINX', () => {
 });
 
 it('leaves the further ports to the masters if the load balancers run there', () => {
-  const file = filesOf('rke2', topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100'));
+  const file = bundleFileReader(
+    'rke2',
+    topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100'),
+  );
   expect(file('haproxy.cfg')).toContain('bind *:8443');
   expect(file('haproxy.cfg')).not.toContain('9345');
   expect(file('k8s-ha-master.nft')).toBe('');
 });
 
 it('does not let keepalived fail on a 401', () => {
-  expect(filesOf('k3s', withBalancerPair())('chk_lb.sh')).toContain('curl -sSk ');
-  expect(filesOf('kubespray', withBalancerPair())('chk_lb.sh')).toContain('curl -fsSk ');
+  expect(bundleFileReader('k3s', withBalancerPair())('chk_lb.sh')).toContain('curl -sSk ');
+  expect(bundleFileReader('kubespray', withBalancerPair())('chk_lb.sh')).toContain('curl -fsSk ');
 });
 
 it('orders a TCP check and the further port from the network team', () => {
-  const page = filesOf('rke2', topology().stacked(3).externalLoadBalancer())('network-team.md');
+  const page = bundleFileReader(
+    'rke2',
+    topology().stacked(3).externalLoadBalancer(),
+  )('network-team.md');
   expect(page).toContain('The nodes also need `tcp/9345`');
   expect(page).toContain('Do not check `/readyz`');
   expect(page).not.toContain('GET /readyz');
 });
 
 it('names the VIP of Talos, and has nothing that needs ssh', () => {
-  const file = filesOf(
+  const file = bundleFileReader(
     'talos',
     topology()
       .stacked(3)
@@ -70,7 +79,7 @@ it('names the VIP of Talos, and has nothing that needs ssh', () => {
 });
 
 it('has the files of Kubespray, and says that those of plain kubeadm are not for its hosts', () => {
-  const file = filesOf('kubespray', withBalancerPair());
+  const file = bundleFileReader('kubespray', withBalancerPair());
   expect(file('README.md')).toContain('ansible-playbook -i');
   expect(file('README.md')).toContain('Do not use them on hosts of Kubespray');
   expect(file('RUNBOOK.md')).toContain('Do not follow it on hosts of Kubespray');
@@ -78,7 +87,7 @@ it('has the files of Kubespray, and says that those of plain kubeadm are not for
 });
 
 it('installs nothing of kubeadm with a load balancer on a master of Kubespray', () => {
-  const file = filesOf(
+  const file = bundleFileReader(
     'kubespray',
     topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100'),
   );
@@ -87,14 +96,16 @@ it('installs nothing of kubeadm with a load balancer on a master of Kubespray', 
 });
 
 it('lets the nodes of Talos reach each other’s API', () => {
-  expect(filesOf('talos', withBalancerPair())('firewall.csv')).toMatch(/,50000,TCP[^]*,50001,TCP/);
+  expect(bundleFileReader('talos', withBalancerPair())('firewall.csv')).toMatch(
+    /,50000,TCP[^]*,50001,TCP/,
+  );
 });
 
 it.each(['aws', 'gcp', 'azure', 'alibaba', 'tencent'] as const)(
   'has Terraform for RKE2 at %s, with the further port',
   (provider) => {
     const cloud = topology().zones(3).stacked(3).cloudLoadBalancer(provider);
-    const file = filesOf('rke2', cloud);
+    const file = bundleFileReader('rke2', cloud);
     expect(file('main.tf')).toMatch(/(?:port +=|ports +=.*) "?9345/);
     expect(file('main.tf')).not.toContain('"/readyz"');
     expect(file('README.md')).toContain(`cloud/${provider}/README.md`);
@@ -103,7 +114,7 @@ it.each(['aws', 'gcp', 'azure', 'alibaba', 'tencent'] as const)(
 );
 
 it('sends clients to the VIP if the nodes have the installer’s proxy', () => {
-  const file = filesOf(
+  const file = bundleFileReader(
     'k0s',
     topology().cluster({ endpoint: '' }).stacked(3).nodeProxy().kubeVip('10.0.0.100'),
   );
@@ -118,5 +129,7 @@ it('gives the verdict of the design too, if that of the files differs', () => {
     .with(({ checks }) => {
       checks.unknown = [{ fact: 'load-balancers' }];
     });
-  expect(filesOf('k3s', open)('README.md')).toContain('This is the verdict of these files.');
+  expect(bundleFileReader('k3s', open)('README.md')).toContain(
+    'This is the verdict of these files.',
+  );
 });

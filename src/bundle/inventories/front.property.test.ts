@@ -27,7 +27,7 @@ const sharedFunctions = Array.from(
 );
 
 /** A shared function counts as part of each install.sh that calls it, and not of the file that defines it. */
-function usedText(path: string, content: string): string {
+function textWithCalledFunctions(path: string, content: string): string {
   if (content === installFunctions)
     return sharedFunctions.reduce((rest, [body]) => rest.replace(body, ''), content);
   if (!path.endsWith('/install.sh')) return content;
@@ -50,8 +50,9 @@ it('has no command of kubeadm and no script for a node in the bundle of another 
         commands: files.flatMap(({ path, content }) =>
           isExempt(path)
             ? []
-            : (kubeadmCommand.exec(usedText(path, content))?.map((found) => `${path}: ${found}`) ??
-              []),
+            : (kubeadmCommand
+                .exec(textWithCalledFunctions(path, content))
+                ?.map((found) => `${path}: ${found}`) ?? []),
         ),
         nodes: hosts.filter(
           ({ id, folder }) =>

@@ -2,7 +2,7 @@ import type { InstallerId } from '../../design/model/installer.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { identifierSlug } from '../../format/slug.ts';
 
-/** The file of each tool that holds its hosts. */
+/** The path of each installer's inventory file in the bundle. */
 export const hostFiles = {
   kubespray: 'tools/kubespray/inventory/hosts.yaml',
   kubekey: 'tools/kubekey/inventory.yaml',

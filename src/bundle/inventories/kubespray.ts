@@ -89,10 +89,10 @@ function inventoryEntries(
         hosts: new YamlMapping(
           nodes.map((node) => ({
             key: node.name,
-            value: hostVariables(node, memberNames.get(node), kubernetes.has(node)),
+            value: ansibleHostVariables(node, memberNames.get(node), kubernetes.has(node)),
           })),
         ),
-        vars: loginVariables(site.access),
+        vars: ansibleSshVariables(site.access),
         children: {
           kube_control_plane: hostGroup(controlPlanes),
           kube_node: hostGroup(workers),
@@ -108,7 +108,7 @@ function inventoryEntries(
  * Returns the Ansible ssh variables that differ from the defaults. `user` and `jumpHost` cannot
  * inject a Jinja template, because the schema allows no braces in them.
  */
-function loginVariables({ user, port, jumpHost }: Access): YamlValue | undefined {
+function ansibleSshVariables({ user, port, jumpHost }: Access): YamlValue | undefined {
   const variables = {
     ansible_user: user === usualAccess.sshUser ? undefined : user,
     ansible_port: port === usualAccess.sshPort ? undefined : port,
@@ -117,7 +117,7 @@ function loginVariables({ user, port, jumpHost }: Access): YamlValue | undefined
   return Object.values(variables).every((value) => value === undefined) ? undefined : variables;
 }
 
-function hostVariables(
+function ansibleHostVariables(
   { at, address, labels }: ToolNode,
   memberName: string | undefined,
   isNode: boolean,
@@ -249,10 +249,10 @@ function clusterVariables(context: ExportContext): YamlEntry[] {
     { key: 'kube_owner', value: namedPluginOf(cluster) === 'cilium' ? 'root' : undefined },
     { key: 'kube_service_addresses', value: serviceCidr('IPv4') },
     { key: 'kube_pods_subnet', value: podCidr('IPv4')?.text },
-    { key: 'kube_network_node_prefix', value: nodePrefix(podCidr('IPv4')) },
+    { key: 'kube_network_node_prefix', value: nodeCidrPrefixLength(podCidr('IPv4')) },
     { key: 'kube_service_addresses_ipv6', value: serviceCidr('IPv6') },
     { key: 'kube_pods_subnet_ipv6', value: podCidr('IPv6')?.text },
-    { key: 'kube_network_node_prefix_ipv6', value: nodePrefix(podCidr('IPv6')) },
+    { key: 'kube_network_node_prefix_ipv6', value: nodeCidrPrefixLength(podCidr('IPv6')) },
     { key: 'supplementary_addresses_in_ssl_keys', value: apiServerSans(context) },
     ...kubeVipVariables(context),
   ];
@@ -268,7 +268,7 @@ function firstCidrOf(texts: readonly string[], family: IpFamily): Cidr | undefin
  * within its limits (at most 16 bits longer than the network), or 120 for the small IPv6 networks
  * of kubespray.
  */
-function nodePrefix(pods: Cidr | undefined): number | undefined {
+function nodeCidrPrefixLength(pods: Cidr | undefined): number | undefined {
   if (pods === undefined) return undefined;
   const usual = pods.family === 'IPv4' ? 24 : pods.prefixLength <= 64 ? 64 : 120;
   return Math.min(Math.max(usual, pods.prefixLength), pods.prefixLength + 16);

@@ -12,7 +12,10 @@ import { describeNode } from '../../design/site/node-description.ts';
 /** A host that an installer sets up. */
 export interface ToolNode {
   readonly at: SiteHost;
-  /** Like `SiteHost.name`, but never a reserved group name of Ansible. */
+  /**
+   * The host name in the inventory. It gets the prefix `host-` if Ansible reserves it, such as
+   * `all`.
+   */
   readonly name: string;
   readonly address: string;
   /** Labels `topology.kubernetes.io/…` for the host's zone and region. Can be empty. */
@@ -29,12 +32,12 @@ export interface NodeGroups {
   /** Every host in the other lists, without duplicates. */
   readonly nodes: readonly ToolNode[];
   readonly controlPlanes: readonly ToolNode[];
-  /** Includes the masters that are also workers. */
+  /** All workers, including masters that are also workers. */
   readonly workers: readonly ToolNode[];
   /** Voters of the etcd that the masters use. */
   readonly etcd: readonly ToolMember[];
   readonly placement: EtcdCluster['placement'];
-  /** Undefined if the masters have no etcd. */
+  /** The etcd cluster that the masters use, if they have one. */
   readonly cluster: EtcdCluster | undefined;
 }
 
@@ -152,7 +155,10 @@ export function releaseComment(tool: ReleasedInstaller, { index }: ExportContext
   return said === undefined ? [] : [renderMessage(said, 'en')];
 }
 
-/** Notes on parts of the design that no installer supports. Returned only once for all tools. */
+/**
+ * Returns notes on the parts of the design that the files for Kubespray, KubeKey and kubeasz leave
+ * out. One call covers all three.
+ */
 export function nodeGroupRemarks(context: ExportContext, groups: NodeGroups): Remarks {
   const { index, site } = context;
   const { cluster } = index.topology;

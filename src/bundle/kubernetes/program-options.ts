@@ -48,7 +48,10 @@ export function extraArgument({ name, value, comment }: Argument): YamlMapping {
   ]);
 }
 
-/** Notes on flags for which the files of the bundle are not enough. */
+/**
+ * Returns notes on control plane flags that need the user's action, such as a flag that names a
+ * file that the bundle does not create.
+ */
 export function optionNotes(cluster: Cluster): Message[] {
   const overrides = cluster.apiServerOptions.some(({ name }) => name === 'etcd-servers-overrides');
   const events = cluster.eventsEtcd === true && !overrides ? [message(texts.events)] : [];
