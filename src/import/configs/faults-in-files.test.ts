@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 
-const kubeadm = (lines: string, version = '1.35.2'): string =>
+const kubeadmConfig = (lines: string, version = '1.35.2'): string =>
   `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v${version}\n${lines}\n`;
 const pair = {
   'lb1/haproxy.cfg': haproxyFile(),
@@ -142,7 +142,9 @@ describe('kubeadm', () => {
     ['controlPlaneEndpoint: api.example.com:6443\napiServer: { certSANs: [10.0.0.100] }', []],
     ['controlPlaneEndpoint: 10.0.0.100:6443', []],
   ])('with %j and a VIP has the problems %j', async (lines, alarms) => {
-    expect((await importFiles({ ...pair, 'kubeadm.yaml': kubeadm(lines) })).alarms).toEqual(alarms);
+    expect((await importFiles({ ...pair, 'kubeadm.yaml': kubeadmConfig(lines) })).alarms).toEqual(
+      alarms,
+    );
   });
 
   it.each([
@@ -156,18 +158,18 @@ describe('kubeadm', () => {
     ['etcd:\n  external:\n    endpoints:\n    caFile:', 'etcd.external has no endpoints'],
     ['---\napiVersion: kubeadm.k8s.io/v1beta3\nkind: InitConfiguration', 'the file mixes'],
   ])('with %j gets a note', async (lines, note) => {
-    expect((await importFiles({ 'kubeadm.yaml': kubeadm(lines) })).notes).toContain(note);
+    expect((await importFiles({ 'kubeadm.yaml': kubeadmConfig(lines) })).notes).toContain(note);
   });
 
   it('of an old cluster is out of support, but not impossible to install', async () => {
     const { alarms } = await importFiles({
-      'kubeadm.yaml': kubeadm('controlPlaneEndpoint: 10.0.0.100', '1.23.0'),
+      'kubeadm.yaml': kubeadmConfig('controlPlaneEndpoint: 10.0.0.100', '1.23.0'),
     });
     expect(alarms).toEqual(['control-plane/support-ended']);
   });
 
   it('shows the problems of its plain lines, also as a template', async () => {
-    const text = kubeadm(
+    const text = kubeadmConfig(
       'controlPlaneEndpoint: {{ vip }}\nkubernetesVersion: v1.34.1\napiServer: { timeoutForControlPlane: 4m }',
     );
     const { notes } = await importFiles({ 'kubeadm.j2': text, 'haproxy.cfg': haproxyFile() });
@@ -188,7 +190,7 @@ spec:
             - { name: address, value: 10.0.0.100 }
 `;
   const proxy = (lines: string): string =>
-    kubeadm(
+    kubeadmConfig(
       `controlPlaneEndpoint: 10.0.0.100\n---\napiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\n${lines}`,
     );
 

@@ -12,11 +12,12 @@ import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { importClusters } from './read-configs.ts';
 
 const three = [1, 2, 3];
-const lines = (line: (n: number) => string): string => three.map((n) => `${line(n)}\n`).join('');
-const onEach = (path: string, text: (n: number) => string) =>
+const linePerMaster = (line: (n: number) => string): string =>
+  three.map((n) => `${line(n)}\n`).join('');
+const filePerMaster = (path: string, text: (n: number) => string) =>
   Object.fromEntries(three.map((n) => [`m${n}/etc/${path}`, text(n)]));
-const nodes = `NAME  STATUS  ROLES               AGE  VERSION  INTERNAL-IP\n${lines((n) => `m${n}    Ready   control-plane,etcd  1d   v1.34.2  10.0.0.1${n}`)}`;
-const inventory = `[kube_control_plane]\n${lines((n) => `m${n} ansible_host=10.0.0.1${n}`)}`;
+const nodes = `NAME  STATUS  ROLES               AGE  VERSION  INTERNAL-IP\n${linePerMaster((n) => `m${n}    Ready   control-plane,etcd  1d   v1.34.2  10.0.0.1${n}`)}`;
+const inventory = `[kube_control_plane]\n${linePerMaster((n) => `m${n} ansible_host=10.0.0.1${n}`)}`;
 const kubeadm =
   'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncontrolPlaneEndpoint: 10.0.0.100:6443\nnetworking:\n  podSubnet: 10.244.0.0/16\n';
 
@@ -38,11 +39,11 @@ it('judges the founder, each certificate and keepalived from the files of all se
       fc.boolean(),
       async (installer, servers, runs) => {
         const { topology, alarms, unknown } = await importFiles({
-          ...onEach(`rancher/${installer}/config.yaml`, (n) => {
+          ...filePerMaster(`rancher/${installer}/config.yaml`, (n) => {
             const { start, hasVip } = servers[n - 1]!;
             return `node-ip: 10.0.0.1${n}\ntls-san: [${hasVip ? '10.0.0.100' : ''}]\n${starts[start]}\n`;
           }),
-          ...onEach('keepalived/keepalived.conf', (n) =>
+          ...filePerMaster('keepalived/keepalived.conf', (n) =>
             keepalivedFile({
               priority: `10${n}`,
               script: '"curl -ks https://127.0.0.1:6443/healthz"',
@@ -75,14 +76,14 @@ it.each([
     'k0sctl.yaml': `apiVersion: k0sctl.k0sproject.io/v1beta1
 spec:
   hosts:
-${lines((n) => `  - {role: controller, ssh: {address: 10.0.0.1${n}}}`)}  - {role: worker, ssh: {address: 10.0.0.21}}
+${linePerMaster((n) => `  - {role: controller, ssh: {address: 10.0.0.1${n}}}`)}  - {role: worker, ssh: {address: 10.0.0.21}}
   k0s: {config: {spec: {network: {${more} controlPlaneLoadBalancing: {enabled: true, keepalived: {vrrpInstances: [{virtualIPs: [10.0.0.100/24]}]}}}}}}`,
   });
   expect(alarms.includes('unused-by-nodes')).toBe(asks);
   expect(printedVerdict(topology).includes('the workers use')).toBe(asks);
 });
 
-const kubeVip = (mode: string, version = 'v1') => ({
+const kubeVipFiles = (mode: string, version = 'v1') => ({
   'nodes.txt': nodes,
   'kube-vip.yaml': `kind: Pod
 spec:
@@ -93,24 +94,24 @@ spec:
 });
 
 it('shows a VIP by BGP as a load balancer run by others', async () => {
-  const { topology, endpoints } = await importFiles(kubeVip('bgp_enable'));
+  const { topology, endpoints } = await importFiles(kubeVipFiles('bgp_enable'));
   expect(endpoints).toEqual(['external-lb 10.0.0.100']);
   expect(printedVerdict(topology)).toMatch(/^Survives.*routers drop a failed master/);
 });
 
 it('knows the version of kube-vip that never fails over', async () => {
-  const { topology, alarms } = await importFiles(kubeVip('vip_arp', kubeVipWithoutFailover));
+  const { topology, alarms } = await importFiles(kubeVipFiles('vip_arp', kubeVipWithoutFailover));
   expect(alarms).toContain('lease-through-vip');
   expect(printedVerdict(topology)).toMatch(/^Fails if m1/);
 });
 
-const talconfig = `clusterName: lab\nendpoint: https://10.0.0.100:6443\nnodes:\n${lines((n) => `- {hostname: m${n}, ipAddress: 10.0.0.1${n}, controlPlane: true}`)}controlPlane:
+const talconfig = `clusterName: lab\nendpoint: https://10.0.0.100:6443\nnodes:\n${linePerMaster((n) => `- {hostname: m${n}, ipAddress: 10.0.0.1${n}, controlPlane: true}`)}controlPlane:
   patches: ["machine: {network: {interfaces: [{vip: {ip: 10.0.0.100}}]}}"]`;
-const backends = (last: string): string =>
+const haproxyWithExtraBackend = (last: string): string =>
   haproxyFile({ servers: [...three.map((n) => `m${n} 10.0.0.1${n}:6443`), `x ${last}:6443`] });
 
 it.each<[string, Record<string, string>, object]>([
-  ['an unknown mode', kubeVip('vip_wireguard'), { leftOut: ['setting vip_wireguard'] }],
+  ['an unknown mode', kubeVipFiles('vip_wireguard'), { leftOut: ['setting vip_wireguard'] }],
   [
     'Cilium on one master',
     { inventory, 'cilium.yaml': 'k8sServiceHost: 10.0.0.11' },
@@ -118,17 +119,17 @@ it.each<[string, Record<string, string>, object]>([
   ],
   [
     'the VIP as a backend',
-    { 'haproxy.cfg': backends('10.0.0.100'), 'keepalived.conf': keepalivedFile() },
+    { 'haproxy.cfg': haproxyWithExtraBackend('10.0.0.100'), 'keepalived.conf': keepalivedFile() },
     { leftOut: ['backend 10.0.0.100'] },
   ],
   [
     'the bootstrap server of OpenShift',
-    { 'haproxy.cfg': backends('10.0.0.9').replace(' x ', ' bootstrap ') },
+    { 'haproxy.cfg': haproxyWithExtraBackend('10.0.0.9').replace(' x ', ' bootstrap ') },
     { leftOut: ['backend 10.0.0.9'] },
   ],
   [
     'a pod as a backend',
-    { 'haproxy.cfg': backends('10.244.1.5'), kubeadm },
+    { 'haproxy.cfg': haproxyWithExtraBackend('10.244.1.5'), kubeadm },
     { leftOut: ['backend 10.244.1.5'] },
   ],
   [
@@ -139,7 +140,7 @@ it.each<[string, Record<string, string>, object]>([
   [
     'RKE',
     {
-      'cluster.yml': `nodes:\n${lines((n) => `- {address: 10.0.0.1${n}, role: [controlplane, etcd]}`)}`,
+      'cluster.yml': `nodes:\n${linePerMaster((n) => `- {address: 10.0.0.1${n}, role: [controlplane, etcd]}`)}`,
     },
     { endpoints: ['node-proxy'], leftOut: [] },
   ],
@@ -175,7 +176,10 @@ it.each<[string, Record<string, string>, object]>([
   ],
   [
     'short and full names',
-    { inventory: `[masters]\n${lines((n) => `m${n}.lab.example`)}`, 'haproxy.cfg': haproxyFile() },
+    {
+      inventory: `[masters]\n${linePerMaster((n) => `m${n}.lab.example`)}`,
+      'haproxy.cfg': haproxyFile(),
+    },
     { leftOut: [], masters: three.map((n) => `m${n} 10.0.0.1${n}`) },
   ],
   ['servers and agents', { inventory: '[servers]\nm[1:3]\n[agents]\nw1' }, { workers: ['w1'] }],

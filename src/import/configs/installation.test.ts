@@ -5,7 +5,7 @@ import type { Cluster } from '../../design/model/topology.ts';
 import { buildBundle } from '../../bundle/bundle.ts';
 import { importConfigs } from './read-configs.ts';
 
-async function clusterOf(file: string, text: string): Promise<Cluster> {
+async function importClusterSettings(file: string, text: string): Promise<Cluster> {
   const { result } = await importConfigs([{ file, text }]);
   if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
   return result.design.topology.cluster;
@@ -30,7 +30,7 @@ it.each([
     .stacked(3)
     .build();
   const file = buildBundle(design, { language: 'en' }).files.find((each) => path.test(each.path));
-  expect(await clusterOf(file?.path ?? '', file?.content ?? '')).toMatchObject(found);
+  expect(await importClusterSettings(file?.path ?? '', file?.content ?? '')).toMatchObject(found);
 });
 
 it.each([
@@ -43,7 +43,9 @@ it.each([
     const [indent = '', rest] = line.split('kube_version:');
     return rest === undefined ? [line] : [`${indent}${key}: ${imageRegistry}`, line];
   });
-  expect(await clusterOf(file?.path ?? '', lines.join('\n'))).toMatchObject({ imageRegistry });
+  expect(await importClusterSettings(file?.path ?? '', lines.join('\n'))).toMatchObject({
+    imageRegistry,
+  });
 });
 
 const login = { sshUser: 'ops', sshPort: 2222 };
@@ -61,7 +63,7 @@ it.each([
     .stacked(3)
     .build();
   const file = buildBundle(design, { language: 'en' }).files.find((each) => path.test(each.path));
-  expect(await clusterOf(file?.path ?? '', file?.content ?? '')).toMatchObject(found);
+  expect(await importClusterSettings(file?.path ?? '', file?.content ?? '')).toMatchObject(found);
 });
 
 it.each([
@@ -80,14 +82,14 @@ it.each([
   ["ansible_user=ops ansible_port=2222 ansible_ssh_common_args='-o ControlMaster=auto'", undefined],
 ])('reads the login of Ansible: %s', async (variables, sshJumpHost) => {
   const text = `[kube_control_plane]\nn1 ansible_host=10.0.0.11\n[all:vars]\n${variables.replaceAll(/ (?=ansible)/g, '\n')}\n`;
-  const cluster = await clusterOf('hosts.ini', text);
+  const cluster = await importClusterSettings('hosts.ini', text);
   expect(cluster).toMatchObject(login);
   expect(cluster.sshJumpHost).toBe(sshJumpHost);
 });
 
 it('reads no login that differs between the hosts, is usual or is no name', async () => {
   const of = (one: string, two: string): Promise<Cluster> =>
-    clusterOf(
+    importClusterSettings(
       'hosts.ini',
       `[kube_control_plane]\nn1 ansible_host=10.0.0.11 ${one}\nn2 ansible_host=10.0.0.12 ${two}\n`,
     );
@@ -104,7 +106,7 @@ it.each([
   ['harbor.example.com', 'harbor.example.com'],
 ])('reads imageRepository %s', async (repository, registry) => {
   const text = `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nimageRepository: ${repository}\n`;
-  const cluster = await clusterOf('kubeadm.yaml', text);
+  const cluster = await importClusterSettings('kubeadm.yaml', text);
   expect([cluster.imageRegistry, cluster.kubeadm]).toEqual([registry, undefined]);
 });
 
@@ -113,13 +115,13 @@ it('reads the proxy and the registry of containerd', async () => {
 Environment="HTTP_PROXY=http://me:geheim@proxy.example.com:3128"
 Environment="NO_PROXY=localhost,127.0.0.1,.svc,.cluster.local,.example.com"
 `;
-  const cluster = await clusterOf('containerd.service.d/http-proxy.conf', dropIn);
+  const cluster = await importClusterSettings('containerd.service.d/http-proxy.conf', dropIn);
   expect(cluster).toMatchObject({ httpProxy: proxy.httpProxy, noProxy: ['.example.com'] });
   const config = `version = 2
 [plugins."io.containerd.grpc.v1.cri"]
   sandbox_image = "registry.example.com:5000/k8s/pause:3.10"
 `;
-  expect(await clusterOf('config.toml', config)).toMatchObject({ imageRegistry });
+  expect(await importClusterSettings('config.toml', config)).toMatchObject({ imageRegistry });
 });
 
 it('reads the private registry of kubekey 3', async () => {
@@ -130,7 +132,7 @@ spec:
   roleGroups: { master: [n1] }
   registry: { privateRegistry: harbor.example.com, namespaceOverride: "" }
 `;
-  expect(await clusterOf('kk.yaml', text)).toMatchObject({
+  expect(await importClusterSettings('kk.yaml', text)).toMatchObject({
     imageRegistry: 'harbor.example.com/kubesphere',
   });
 });
@@ -142,7 +144,7 @@ it.each([
   ['{{ registry }}/pause:3.10', undefined],
 ])('reads the variables of kubeasz with the image %s', async (image, registry) => {
   const text = `SANDBOX_IMAGE: "${image}"\nENABLE_CLUSTER_AUDIT: true\nCLUSTER_NETWORK: calico\n`;
-  const cluster = await clusterOf('config.yml', text);
+  const cluster = await importClusterSettings('config.yml', text);
   expect(cluster).toMatchObject({ auditLog: true, podNetwork: 'none' });
   expect(cluster.imageRegistry).toBe(registry);
 });
@@ -150,7 +152,7 @@ it.each([
 it('keeps Flannel of kubeasz, whose default is Calico', async () => {
   const text =
     'ENABLE_CLUSTER_AUDIT: true\nCLUSTER_CIDR: 172.20.0.0/16\nCLUSTER_NETWORK: flannel\n';
-  expect((await clusterOf('config.yml', text)).podNetwork).toBe('flannel');
+  expect((await importClusterSettings('config.yml', text)).podNetwork).toBe('flannel');
 });
 
 it('reads the mirrors of every registry', async () => {

@@ -43,7 +43,7 @@ export function sharedOptionsOf(
   return Object.fromEntries(
     keys
       .filter((key) => Object.hasOwn(k3sDefaults, key))
-      .map((key) => [key, key === 'token' ? digestOf(valueOf(key)) : valueOf(key)]),
+      .map((key) => [key, key === 'token' ? hashJoinToken(valueOf(key)) : valueOf(key)]),
   );
 }
 
@@ -51,7 +51,7 @@ export function sharedOptionsOf(
  * Hashes a join token, so that tokens can be compared without storing the secret. The long `K10…`
  * form hashes like the short one. Empty if collect.sh replaced the token with “removed”.
  */
-function digestOf(token: string): string {
+function hashJoinToken(token: string): string {
   const secret = token.replace(/^K10[^:]*::[^:]*:/, '');
   return secret === '' || secret === 'removed' ? '' : bytesToHex(sha256(utf8ToBytes(secret)));
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
 
-const config = (type: string, network = '{}'): string => `version: v1alpha1
+const talosConfig = (type: string, network = '{}'): string => `version: v1alpha1
 machine:
   type: ${type}
   token: hunter2
@@ -12,20 +12,20 @@ cluster:
   controlPlane: { endpoint: 'https://10.0.0.100:6443' }
   network: { podSubnets: [10.244.0.0/16], serviceSubnets: [10.96.0.0/12] }
 `;
-const master = (n: number): string =>
-  config(
+const masterConfig = (n: number): string =>
+  talosConfig(
     'controlplane',
     `{ hostname: cp-${n}, interfaces: [{ addresses: [10.0.0.1${n}/24], vip: { ip: 10.0.0.100 } }] }`,
   );
 
 it('reads the hosts of a folder, without the files that they were made from', async () => {
   const design = await importFiles({
-    'controlplane.yaml': config('controlplane'),
-    'worker.yaml': config('worker'),
-    'a.yaml': master(1),
-    'b.yaml': master(2),
-    'c.yaml': master(3),
-    'd.yaml': config('worker', '{ hostname: w-1 }'),
+    'controlplane.yaml': talosConfig('controlplane'),
+    'worker.yaml': talosConfig('worker'),
+    'a.yaml': masterConfig(1),
+    'b.yaml': masterConfig(2),
+    'c.yaml': masterConfig(3),
+    'd.yaml': talosConfig('worker', '{ hostname: w-1 }'),
   });
   expect(design).toMatchObject({
     masters: ['cp-1 10.0.0.11', 'cp-2 10.0.0.12', 'cp-3 10.0.0.13'],
@@ -42,10 +42,10 @@ it('reads the hosts of a folder, without the files that they were made from', as
 });
 
 it.each([
-  ['the whole configuration', master(1)],
+  ['the whole configuration', masterConfig(1)],
   [
     'documents of their own kinds',
-    `${config('controlplane')}---
+    `${talosConfig('controlplane')}---
 kind: HostnameConfig
 hostname: cp-1
 ---
@@ -82,7 +82,7 @@ name: 10.0.0.100
 
 it('takes an endpoint without a port as 443, where a load balancer on 6443 does not listen', async () => {
   const alarms = async (port: string) => {
-    const file = config('controlplane').replace(':6443', port);
+    const file = talosConfig('controlplane').replace(':6443', port);
     return (
       await importFiles({
         'a.yaml': file,

@@ -46,7 +46,7 @@ export const talosReader: ConfigReader = {
     const facts =
       printed.length > 0
         ? printed.flatMap((each) => talosctlOutputFacts(each, file, notes))
-        : factsOf(read.documents.flatMap(fromJsonPatch), file);
+        : talosHostFacts(read.documents.flatMap(fromJsonPatch), file);
     const [first] = facts;
     return first === undefined
       ? (templateFault(text) ?? { ok: false, message: message(nothing) })
@@ -61,7 +61,7 @@ function talosctlOutputFacts(resource: ConfigValue, file: string, notes: FileNot
   // Skips the `persistent` config, the on-disk copy that is printed next to the active one.
   if (spec === undefined || textAt(resource, 'metadata', 'id') === 'persistent') return [];
   const read = readYamlFile(spec.text() ?? '', notes, spec.line);
-  if (read.ok) return factsOf([spec, ...read.documents], file, node);
+  if (read.ok) return talosHostFacts([spec, ...read.documents], file, node);
   notes.leaveOut(spec.line, 'host', node);
   return [];
 }
@@ -70,7 +70,7 @@ function talosctlOutputFacts(resource: ConfigValue, file: string, notes: FileNot
  * Reads the facts of one Talos host. It searches all `documents`, because newer versions move
  * settings into separate kinds such as `HostnameConfig`.
  */
-function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fact[] {
+function talosHostFacts(documents: readonly ConfigValue[], file: string, node = ''): Fact[] {
   const ofKind = (kind: RegExp): ConfigValue[] =>
     documents.filter((document) => kind.test(textAt(document, 'kind') ?? ''));
   const main = documents.find((document) => document.at('machine') !== undefined);
@@ -88,7 +88,7 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
   // With DHCP, takes the host's address from a /32 or /128 in `validSubnets`.
   if (addresses.length === 0) {
     const subnets = itemsAt(main, 'machine', 'kubelet', 'nodeIP', 'validSubnets');
-    addresses.push(...subnets.flatMap((each) => onlyAddressIn(each.text() ?? '')));
+    addresses.push(...subnets.flatMap((each) => addressOfSingleIpSubnet(each.text() ?? '')));
   }
   const [vip] = [
     ...devices.map((device) => textAt(device, 'vip', 'ip')),
@@ -104,7 +104,7 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
     addresses.push(...clueOf(node).addresses);
     names.push(...clueOf(node).names);
   }
-  const roles = rolesOf(textAt(main, 'machine', 'type'), vip, names[0]);
+  const roles = talosRolesOf(textAt(main, 'machine', 'type'), vip, names[0]);
   const isPattern = names.length + addresses.length === 0;
   const isForAll = isPattern && roles.length === 0;
   if (isForAll && main?.at('cluster', 'controlPlane', 'endpoint') === undefined) return [];
@@ -195,7 +195,7 @@ function factsOf(documents: readonly ConfigValue[], file: string, node = ''): Fa
   ];
 }
 
-function onlyAddressIn(subnet: string): string[] {
+function addressOfSingleIpSubnet(subnet: string): string[] {
   const [text = '', length] = subnet.split('/');
   const address = canonicalIp(text);
   return address !== undefined && length === (text.includes(':') ? '128' : '32') ? [address] : [];
@@ -205,7 +205,11 @@ function onlyAddressIn(subnet: string): string[] {
  * Returns the role for `machine.type`. A patch has no type, so a VIP implies a master, and
  * otherwise the host name decides.
  */
-function rolesOf(type: string | undefined, vip: string | undefined, name = ''): HostFact['roles'] {
+function talosRolesOf(
+  type: string | undefined,
+  vip: string | undefined,
+  name = '',
+): HostFact['roles'] {
   if (type === 'controlplane' || type === 'init') return ['control-plane'];
   if (type === 'worker' || type === 'join') return ['worker'];
   if (vip !== undefined) return ['control-plane'];

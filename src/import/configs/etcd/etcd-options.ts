@@ -40,10 +40,10 @@ export function etcdFacts(
 ): (EtcdFact | HostFact)[] {
   // If an option is repeated, the last one counts.
   const options = new Map(given.map((option) => [option.name, option]));
-  const value = (name: string): string | undefined => options.get(name)?.value;
+  const optionValue = (name: string): string | undefined => options.get(name)?.value;
   const list = options.get('initial-cluster');
-  const members = membersOf(list?.value ?? '');
-  const name = value('name');
+  const members = parseInitialCluster(list?.value ?? '');
+  const name = optionValue('name');
   const self = ownMemberOf(options);
   const found = members.find(
     (member) =>
@@ -69,7 +69,7 @@ export function etcdFacts(
       at: { file, line },
       members: members.length === 0 && isKnown ? [self] : members,
       hasAllOptions: true,
-      ...(value('initial-cluster-state') === 'existing' && { hasJoined: true }),
+      ...(optionValue('initial-cluster-state') === 'existing' && { hasJoined: true }),
       settings: readEtcdSettings(options),
     },
     // Adds a host named after the file's folder, because etcd's flags only name the member.
@@ -114,7 +114,7 @@ export function etcdEndpoints(urls: readonly string[]): Omit<EtcdFact, 'at'> {
     kind: 'etcd',
     members: urls.map((url) => clueOf(hostOfUrl(url))),
     settings: urls.some((url) => url.startsWith('http:'))
-      ? { options: [plainHttp('listen-client-urls', 2379)] }
+      ? { options: [plainHttpFlag('listen-client-urls', 2379)] }
       : {},
   };
 }
@@ -123,13 +123,13 @@ export function etcdEndpoints(urls: readonly string[]): Omit<EtcdFact, 'at'> {
  * Parses `initial-cluster` (`name=url,name=url`). A member with several URLs is listed several
  * times.
  */
-function membersOf(list: string): HostReference[] {
+function parseInitialCluster(list: string): HostReference[] {
   const byName = new Map<string, HostReference>();
   for (const entry of list.split(',')) {
     const at = entry.indexOf('=');
     const name = entry.slice(0, at).trim();
     if (name === '' || hasPlaceholder(name)) continue;
-    const { names, addresses } = machineAt(entry.slice(at + 1).trim());
+    const { names, addresses } = hostReferenceOfUrl(entry.slice(at + 1).trim());
     const known = byName.get(name) ?? { names: [name], addresses: [] };
     byName.set(name, {
       names: [...new Set([...known.names, ...names])],
@@ -139,7 +139,7 @@ function membersOf(list: string): HostReference[] {
   return [...byName.values()];
 }
 
-function machineAt(url: string): HostReference {
+function hostReferenceOfUrl(url: string): HostReference {
   const host = hostOfUrl(url);
   return host === '' || isLoopback(host) || hasPlaceholder(host)
     ? { names: [], addresses: [] }
@@ -159,7 +159,7 @@ function ownMemberOf(options: ReadonlyMap<string, GivenOption>): HostReference {
   const name = options.get('name')?.value;
   const urls = ['initial-advertise-peer-urls', 'advertise-client-urls', 'listen-peer-urls'];
   const clues = urls.flatMap((option) =>
-    (options.get(option)?.value ?? '').split(',').map(machineAt),
+    (options.get(option)?.value ?? '').split(',').map(hostReferenceOfUrl),
   );
   const names = name === undefined || name === 'default' || hasPlaceholder(name) ? [] : [name];
   return {
@@ -170,15 +170,15 @@ function ownMemberOf(options: ReadonlyMap<string, GivenOption>): HostReference {
 
 /** Returns the settings that apply to all members, from options by name. */
 export function readEtcdSettings(options: ReadonlyMap<string, GivenOption>): EtcdFact['settings'] {
-  const number = (name: string): number | undefined => wholeNumber(options.get(name)?.value);
+  const numericOption = (name: string): number | undefined => wholeNumber(options.get(name)?.value);
   const kept = [
     ...optionsToKeep([...options.values()].filter(isClusterWideFlag)),
-    ...problemFlags(options),
+    ...riskyEtcdFlags(options),
   ];
   const settings = omitUndefined({
-    heartbeatInterval: number('heartbeat-interval'),
-    electionTimeout: number('election-timeout'),
-    quotaBackendBytes: number('quota-backend-bytes'),
+    heartbeatInterval: numericOption('heartbeat-interval'),
+    electionTimeout: numericOption('election-timeout'),
+    quotaBackendBytes: numericOption('quota-backend-bytes'),
     version: /^v?(3\.\d+\.\d+)/.exec(options.get('version')?.value ?? '')?.[1],
     options: kept.length === 0 ? undefined : kept,
   });
@@ -205,28 +205,28 @@ function isClusterWideFlag({ name, value }: GivenOption): boolean {
  * Returns flags that record plain HTTP, missing client authentication and advertised loopback URLs,
  * in a form that applies to every member.
  */
-function problemFlags(options: ReadonlyMap<string, GivenOption>): ProgramOption[] {
-  const value = (name: string): string => options.get(name)?.value ?? '';
+function riskyEtcdFlags(options: ReadonlyMap<string, GivenOption>): ProgramOption[] {
+  const optionValue = (name: string): string => options.get(name)?.value ?? '';
   const usesPlainHttp = (name: string): boolean =>
-    value(name)
+    optionValue(name)
       .split(',')
       .some((url) => url.trim().startsWith('http:') && !isLoopback(hostOfUrl(url)));
   // Whether TLS is on without client authentication. With a trusted CA file, etcd requires client
   // certificates regardless of `client-cert-auth`.
   const lacksClientAuth = (certificate: string, guard: string, authority: string): boolean =>
-    value(certificate) !== '' &&
-    value(authority) === '' &&
-    !hasPlaceholder(value(guard)) &&
-    !/^(?:1|t|true)$/i.test(value(guard));
+    optionValue(certificate) !== '' &&
+    optionValue(authority) === '' &&
+    !hasPlaceholder(optionValue(guard)) &&
+    !/^(?:1|t|true)$/i.test(optionValue(guard));
   const unreachable = ['advertise-client-urls', 'initial-advertise-peer-urls'].flatMap((name) =>
-    loopbackUrl(name, value(name).split(',')),
+    loopbackUrl(name, optionValue(name).split(',')),
   );
   return [
     ...(usesPlainHttp('listen-client-urls') || usesPlainHttp('advertise-client-urls')
-      ? [plainHttp('listen-client-urls', 2379)]
+      ? [plainHttpFlag('listen-client-urls', 2379)]
       : []),
     ...(usesPlainHttp('listen-peer-urls') || usesPlainHttp('initial-advertise-peer-urls')
-      ? [plainHttp('listen-peer-urls', 2380)]
+      ? [plainHttpFlag('listen-peer-urls', 2380)]
       : []),
     ...(lacksClientAuth('cert-file', 'client-cert-auth', 'trusted-ca-file')
       ? [{ name: 'client-cert-auth', value: 'false' }]
@@ -244,6 +244,6 @@ export function loopbackUrl(name: string, urls: readonly string[]): ProgramOptio
   return found === undefined ? [] : [{ name, value: found.trim() }];
 }
 
-function plainHttp(name: string, port: number): ProgramOption {
+function plainHttpFlag(name: string, port: number): ProgramOption {
   return { name, value: `http://0.0.0.0:${port}` };
 }

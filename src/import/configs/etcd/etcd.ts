@@ -50,7 +50,7 @@ export const etcdReader: ConfigReader = {
   read: (text, file) => {
     if (isMemberList(text)) return readMemberList(text, file);
     if (configFile.test(text)) {
-      return readConfigFile(
+      return readEtcdConfigFile(
         withoutShell(text, (body) => configFile.test(body)),
         file,
       );
@@ -73,11 +73,11 @@ export const etcdReader: ConfigReader = {
         'Docker Compose',
       ]);
     }
-    return readOptions(commands, text, notes, file);
+    return readEtcdOptions(commands, text, notes, file);
   },
 };
 
-function readOptions(
+function readEtcdOptions(
   commands: readonly (readonly GivenOption[])[],
   text: string,
   notes: FileNotes,
@@ -105,7 +105,7 @@ function readOptions(
   return fault ?? unfilledValue(values) ?? { ok: false, message: message(texts.nothing) };
 }
 
-function readConfigFile(text: string, file: string): ConfigReading {
+function readEtcdConfigFile(text: string, file: string): ConfigReading {
   const notes = new FileNotes(file);
   const read = readYamlFile(text, notes);
   if (!read.ok) return read;
@@ -120,7 +120,7 @@ function readConfigFile(text: string, file: string): ConfigReading {
       });
     }),
   );
-  return readOptions([options], text, notes, file);
+  return readEtcdOptions([options], text, notes, file);
 }
 
 function readMemberList(text: string, file: string): ConfigReading {
@@ -153,7 +153,7 @@ function readMemberList(text: string, file: string): ConfigReading {
     members,
     settings: unreachable.length === 0 ? {} : { options: unreachable },
   };
-  // A member gets its name when it first starts.
+  // Members without a name count as unstarted, because etcd names a member when it first starts.
   const unstarted = members.filter((_, at) => !list?.items()?.[at]?.at('name')?.text());
   const facts = [fact, ...unstarted.map((each) => unstartedFact(fact.at, each))];
   return { ok: true, facts, notes: notes.all };

@@ -24,8 +24,8 @@ export const etcdctlReader: ConfigReader = {
   id: 'etcdctl',
   name: 'etcdctl',
   canRead: (text) =>
-    linesOf(text, 400).some((line) => {
-      const found = memberIn(line);
+    normalizedMemberLines(text, 400).some((line) => {
+      const found = parseEtcdctlLine(line);
       return found?.id !== undefined || found?.isHealthy === false;
     }),
   read: (text, file) => {
@@ -33,25 +33,25 @@ export const etcdctlReader: ConfigReader = {
     const printed: Row[] = [];
     const alarms = new Map<string, number>();
     let isWhole = true;
-    for (const [at, line] of linesOf(text).entries()) {
-      const found = memberIn(line) ?? healthById(line, printed);
+    for (const [at, line] of normalizedMemberLines(text).entries()) {
+      const found = parseEtcdctlLine(line) ?? parseV2HealthLine(line, printed);
       const alarm = /\balarm:(NOSPACE|CORRUPT)\b/.exec(line)?.[1];
       if (alarm !== undefined) alarms.set(alarm, at + 1);
       if (found !== undefined)
-        printed.push({ ...found, of: hostOf(found), at: { file, line: at + 1 } });
+        printed.push({ ...found, of: hostOfMemberRow(found), at: { file, line: at + 1 } });
       else if (/^[| ]*[0-9a-f]{12,16}\b.*:2380\b/.test(line)) {
         notes.leaveOut(at + 1, 'row', /[0-9a-f]{12,16}/.exec(line)?.[0]);
         isWhole = false;
       }
     }
     const rows = splitSameNameMembers(printed, notes);
-    // Talos runs etcd only on its masters.
+    // Output of talosctl implies stacked etcd, because Talos runs etcd only on its masters.
     const isTalos = talosHeader.test(text);
     const listed = rows.filter(({ isHealthy }) => isHealthy === undefined).length;
     const members = rows
       // If there is a member list, rows without an ID are ignored: they may be health checks of a
       // removed member.
-      .filter(({ id, of }) => (listed === 0 || id !== undefined) && keyOf(of) !== undefined)
+      .filter(({ id, of }) => (listed === 0 || id !== undefined) && hostKeyOf(of) !== undefined)
       .map(({ of, learner }) => ({ ...of, ...(learner && { learner }) }));
     // Sorts learners last. Without an API endpoint, clients use the first master, which must not be
     // one that is still joining.
@@ -61,15 +61,15 @@ export const etcdctlReader: ConfigReader = {
     if (members.length === 1) notes.add(at.line, texts.one);
     // Keeps the last row of each host, because pasted output can contain several runs of a command.
     const lastRowPerHost = (some: Row[]) => [
-      ...new Map(some.map((row) => [keyOf(row.of), row])).values(),
+      ...new Map(some.map((row) => [hostKeyOf(row.of), row])).values(),
     ];
-    const answers = rows.filter(({ isHealthy, of }) => isHealthy !== undefined && keyOf(of));
+    const answers = rows.filter(({ isHealthy, of }) => isHealthy !== undefined && hostKeyOf(of));
     const leaders = lastRowPerHost(answers.filter(({ id, isHealthy }) => id ?? !isHealthy));
     if (leaders.filter(({ leads }) => leads).length > 1) notes.leaveOut(at.line, 'leaders');
     const raised = [...alarms].flatMap(([about, line]): Fact[] => {
       // An alarm is a fault only if it is still active. `alarm disarm` also prints the alarms that
       // it clears.
-      if (!text.includes('alarm disarm') && !isHealthyAfter(line, answers))
+      if (!text.includes('alarm disarm') && !isHealthyAfterLine(line, answers))
         return members.map((of) => ({
           kind: 'state',
           at: { file, line },
@@ -118,15 +118,15 @@ function splitSameNameMembers(rows: readonly Row[], notes: FileNotes): Row[] {
     const isOtherMember = (other: Row): boolean => other.id !== id && other.urls[0] !== urls[0];
     if (!name || !byName.get(name)?.some(isOtherMember)) return row;
     notes.leaveOut(at.line, 'same-member', name);
-    return { ...row, of: hostOf({ urls }) };
+    return { ...row, of: hostOfMemberRow({ urls }) };
   });
 }
 
 /** Whether a member that was queried up to `line` reports healthy again later in the output. */
-function isHealthyAfter(line: number, answers: readonly Row[]): boolean {
-  const asked = new Set(answers.filter(({ at }) => at.line <= line).map(({ of }) => keyOf(of)));
+function isHealthyAfterLine(line: number, answers: readonly Row[]): boolean {
+  const asked = new Set(answers.filter(({ at }) => at.line <= line).map(({ of }) => hostKeyOf(of)));
   return answers.some(
-    ({ at, of, isHealthy }) => isHealthy && at.line > line && asked.has(keyOf(of)),
+    ({ at, of, isHealthy }) => isHealthy && at.line > line && asked.has(hostKeyOf(of)),
   );
 }
 
@@ -141,16 +141,20 @@ interface Printed {
   readonly learner?: boolean;
   readonly leads?: boolean;
   readonly unstarted?: boolean;
-  /** Undefined in `member list` output, which shows even a failed member as “started”. */
+  /**
+   * Whether the member is healthy. Undefined in `member list` output, which shows even a failed
+   * member as “started”.
+   */
   readonly isHealthy?: boolean;
   readonly version?: string;
 }
 
 type Row = Printed & { readonly of: HostReference; readonly at: FileLine };
 
-const keyOf = ({ names, addresses }: HostReference): string | undefined => addresses[0] ?? names[0];
+const hostKeyOf = ({ names, addresses }: HostReference): string | undefined =>
+  addresses[0] ?? names[0];
 
-function hostOf({ name, urls }: Printed): HostReference {
+function hostOfMemberRow({ name, urls }: Printed): HostReference {
   const clues = [...new Set(urls.map(hostOfUrl))]
     .filter((host) => host !== '' && !isLoopback(host))
     .map((host) => clueOf(host));
@@ -161,7 +165,7 @@ function hostOf({ name, urls }: Printed): HostReference {
 }
 
 /** Parses a line of the v2 command `cluster-health`, and looks up its member ID in `rows`. */
-function healthById(line: string, rows: readonly Row[]): Printed | undefined {
+function parseV2HealthLine(line: string, rows: readonly Row[]): Printed | undefined {
   const [, id, state] = /^member ([0-9a-f]+) is (healthy|unhealthy|unreachable)/.exec(line) ?? [];
   const row = id === undefined ? undefined : rows.find((each) => each.id === id);
   return row && { urls: row.urls, isHealthy: state === 'healthy' };
@@ -172,7 +176,7 @@ function healthById(line: string, rows: readonly Row[]): Printed | undefined {
  * list`. Without the header, a row needs both peer and client URL, because other lines also have a
  * hex word and a URL.
  */
-function linesOf(text: string, most?: number): string[] {
+function normalizedMemberLines(text: string, most?: number): string[] {
   let isBelowHeader = false;
   return text.split('\n', most).map((line) => {
     isBelowHeader ||= talosHeader.test(line);
@@ -199,8 +203,8 @@ function cellsOf(line: string): string[] {
   return (boxed?.split('|') ?? line.split(/[,;\t]/)).map((cell) => cell.trim());
 }
 
-function memberIn(printed: string): Printed | undefined {
-  // Text from a web page can have no-break spaces.
+function parseEtcdctlLine(printed: string): Printed | undefined {
+  // Normalises no-break spaces, which text from a web page can have.
   const line = printed.normalize('NFKC').trim();
   const [, asked = '', state] =
     /^(\S+) is (healthy|unhealthy): (?:successfully|failed to) /.exec(line) ??

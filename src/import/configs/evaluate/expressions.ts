@@ -12,7 +12,7 @@ import {
 } from './values.ts';
 import type { Work } from './work.ts';
 
-/** The value of a name. Undefined if nothing defines it. */
+/** Looks up a Jinja variable. Undefined if nothing defines it. */
 export type JinjaScope = (name: string) => unknown;
 
 /** A macro, or a function of Ansible such as `lookup`. */
@@ -33,7 +33,7 @@ const logicalNot = (value: unknown): unknown =>
 export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work): unknown {
   work.spend(1);
   const evaluate = (inner: JinjaNode): unknown => valueOfExpression(inner, scope, work);
-  const argumentsOf = (all: readonly JinjaNode[]): [unknown[], Named] => [
+  const evaluateArguments = (all: readonly JinjaNode[]): [unknown[], Named] => [
     all.filter(({ type }) => type !== 'KeywordArgumentExpression').map(evaluate),
     Object.fromEntries(
       all.flatMap((each) =>
@@ -43,7 +43,7 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
   ];
   const runFilter = (name: string, operand: JinjaNode, all: readonly JinjaNode[] = []): unknown => {
     const plain = name.replace(/^isnot_/, 'is_');
-    const result = applyFilter(plain, evaluate(operand), ...argumentsOf(all), work);
+    const result = applyFilter(plain, evaluate(operand), ...evaluateArguments(all), work);
     return plain === name ? result : logicalNot(result);
   };
   switch (node.type) {
@@ -66,7 +66,7 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       const { object, property, computed } = node;
       const owner = evaluate(object);
       if (property.type !== 'SliceExpression')
-        return memberOf(owner, computed ? evaluate(property) : nameOf(property));
+        return memberOf(owner, computed ? evaluate(property) : identifierTextOf(property));
       const [from, to] = [property.start, property.stop].map(
         (x) => x && Number(formatAsPython(evaluate(x))),
       );
@@ -77,10 +77,10 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
     case 'CallExpression': {
       const { callee, args } = node;
       if (callee.type === 'MemberExpression')
-        return runFilter(nameOf(callee.property), callee.object, args);
-      const [given, named] = argumentsOf(args);
-      const name = nameOf(callee);
-      if (name === 'range') return rangeOf(given, work);
+        return runFilter(identifierTextOf(callee.property), callee.object, args);
+      const [given, named] = evaluateArguments(args);
+      const name = identifierTextOf(callee);
+      if (name === 'range') return evaluateRange(given, work);
       if (name === 'namespace' || name === 'dict')
         return given.length === 0 ? work.spendOnValue(named) : unknownValue;
       const own = scope(name);
@@ -88,8 +88,8 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
     }
     case 'FilterExpression':
       return node.filter.type === 'CallExpression'
-        ? runFilter(nameOf(node.filter.callee), node.operand, node.filter.args)
-        : runFilter(nameOf(node.filter), node.operand);
+        ? runFilter(identifierTextOf(node.filter.callee), node.operand, node.filter.args)
+        : runFilter(identifierTextOf(node.filter), node.operand);
     case 'TestExpression':
       return runFilter(`${node.negate ? 'isnot' : 'is'}_${node.test.value}`, node.operand);
     case 'UnaryExpression':
@@ -119,10 +119,10 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
   }
 }
 
-const nameOf = (node: JinjaNode): string =>
+const identifierTextOf = (node: JinjaNode): string =>
   node.type === 'Identifier' || node.type === 'IntegerLiteral' ? String(node.value) : '';
 
-function rangeOf(given: readonly unknown[], work: Work): unknown {
+function evaluateRange(given: readonly unknown[], work: Work): unknown {
   const [from, to, step = 1] = given.length > 1 ? given : [0, ...given];
   if (typeof from !== 'number' || typeof to !== 'number' || typeof step !== 'number' || step === 0)
     return unknownValue;

@@ -21,9 +21,9 @@ type Filter = (value: unknown, given: readonly unknown[], named: Named, work: Wo
 
 const valueAt = (value: unknown, path: unknown): unknown =>
   path === undefined ? value : formatAsPython(path).split('.').reduce(memberOf, value);
-const keyOf = (value: unknown): string => formatAsPython(value, true);
+const equalityKeyOf = (value: unknown): string => formatAsPython(value, true);
 const uniqueValues = (all: readonly unknown[]): unknown[] => [
-  ...new Map(all.map((each) => [keyOf(each), each])).values(),
+  ...new Map(all.map((each) => [equalityKeyOf(each), each])).values(),
 ];
 const toInteger = (value: unknown): number => Math.trunc(Number(value)) || 0;
 const collator = new Intl.Collator('en', { numeric: true });
@@ -55,8 +55,10 @@ function containsValue(all: unknown, one: unknown): unknown {
 const membershipFilter =
   (isWanted: boolean): Filter =>
   (all, [other]) => {
-    const keys = new Set(elementsOf(other).map(keyOf));
-    return uniqueValues(elementsOf(all).filter((each) => keys.has(keyOf(each)) === isWanted));
+    const keys = new Set(elementsOf(other).map(equalityKeyOf));
+    return uniqueValues(
+      elementsOf(all).filter((each) => keys.has(equalityKeyOf(each)) === isWanted),
+    );
   };
 
 const selectFilter =

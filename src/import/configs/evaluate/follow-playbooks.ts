@@ -88,14 +88,24 @@ export function followPlaybooks(given: readonly GivenConfig[]): FollowedProject[
       if (!(error instanceof TooMuchWork)) throw error;
       open.push(leftOutNote({ file: run.modules.current || file, line: 1 }, 'loops'));
     }
-    return resultOf({ project, file, folder, inventory, rivals, hosts, run, addresses, open });
+    return collectPlaybookResults({
+      project,
+      file,
+      folder,
+      inventory,
+      rivals,
+      hosts,
+      run,
+      addresses,
+      open,
+    });
   });
   // If no playbook gave useful results, returns nothing, so the inventories are read as ordinary
   // files.
   return all.some((each) => each?.isInformative) ? all.flatMap((each) => each ?? []) : [];
 }
 
-function resultOf(
+function collectPlaybookResults(
   played: PlayedProject,
 ): (FollowedProject & { isInformative: boolean }) | undefined {
   const { file, inventory, run } = played;
@@ -142,7 +152,7 @@ function resultOf(
   };
   const notes = new FileNotes(file);
   const { reading, clues } = readInventory(
-    withAddresses(played, rendered, installs),
+    inventoryWithAddresses(played, rendered, installs),
     file,
     notes,
     ({ name }) => rolesOf(name),
@@ -256,7 +266,7 @@ function proxiesIn({ text, file, kinds }: Rendered): ProxyFact[] {
 }
 
 /** The inventory with the names and addresses that the hosts get from variables and tasks. */
-function withAddresses(
+function inventoryWithAddresses(
   played: PlayedProject,
   rendered: readonly Rendered[],
   installs: boolean,

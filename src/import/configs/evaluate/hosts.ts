@@ -47,7 +47,7 @@ const mostAlike = 10;
 
 const interfaces = /^ansible_(?:default_ipv4|eth|en[opsx]|bond|em\d|br|wl|vlan|\uFFFC)/;
 
-const valuesOf = (variables: Variables): Named =>
+const variablesAsRecord = (variables: Variables): Named =>
   Object.fromEntries([...variables].map(([name, value]) => [name, value.data()]));
 
 /** The hosts of an inventory with their groups and variables, which tasks can change. */
@@ -83,7 +83,7 @@ export class PlayedHosts {
     const alike = groupBy(
       inventory.hosts,
       ({ name, groups, own }) =>
-        JSON.stringify([name, valuesOf(own)]).replace(/\d+/g, '') + [...groups].join(),
+        JSON.stringify([name, variablesAsRecord(own)]).replace(/\d+/g, '') + [...groups].join(),
     );
     for (const hosts of alike.values())
       for (const { name } of hosts.slice(mostAlike))
@@ -198,9 +198,9 @@ export class PlayedHosts {
       [this.#folder, base].map((folder) => this.#project.variablesIn(folder + path));
     const groups = [...(host?.groups ?? [])].filter((group) => group !== 'all').toReversed();
     const own = asMapping([
-      valuesOf(host?.variables ?? this.#inventory.variables),
+      variablesAsRecord(host?.variables ?? this.#inventory.variables),
       ...['all', ...groups].flatMap((group) => variablesInFiles(`group_vars/${group}`)),
-      valuesOf(host?.own ?? new Map()),
+      variablesAsRecord(host?.own ?? new Map()),
       ...variablesInFiles(`host_vars/${name}`),
     ]);
     this.#work.spend(Object.keys(own).length / 2);
@@ -223,11 +223,11 @@ export class PlayedHosts {
       );
     }
     if (name === 'groups') {
-      const members = (group: string): unknown =>
+      const hostsOfGroup = (group: string): unknown =>
         group.includes(hole)
           ? unknownValue
           : this.#work.spendOnValue(this.#groups.get(group)?.slice());
-      return new LazyMapping(members, [...this.#groups.keys()]);
+      return new LazyMapping(hostsOfGroup, [...this.#groups.keys()]);
     }
     if (name === 'group_names') {
       this.#work.spendOnText(this.#groups.size * this.#hosts.size);

@@ -13,10 +13,10 @@ const variables: Record<string, unknown> = {
   ],
   fact: unknownValue,
 };
-const scope = (name: string): unknown =>
+const lookUpVariable = (name: string): unknown =>
   Object.hasOwn(variables, name) ? variables[name] : undefined;
-const rendered = (text: string): string | undefined =>
-  new Jinja(new Work()).render(text, scope)?.replaceAll(hole, '?');
+const renderTemplate = (text: string): string | undefined =>
+  new Jinja(new Work()).render(text, lookUpVariable)?.replaceAll(hole, '?');
 
 describe('a template', () => {
   it.each([
@@ -44,7 +44,7 @@ describe('a template', () => {
     ['{% raw %}{{ kept }}{% endraw %}{# not #}', '{{ kept }}'],
     ['{{ "10.0.0.1/24" | ansible.utils.ipaddr("address") }}', '10.0.0.1'],
   ])('renders %s', (text, result) => {
-    expect(rendered(text)).toBe(result);
+    expect(renderTemplate(text)).toBe(result);
   });
 
   it.each([
@@ -61,18 +61,18 @@ describe('a template', () => {
     ['{{ hosts.constructor }} {{ ports.__proto__ }} {{ hosts | toString }}', '? ? ?'],
     [`{{ "${'a'.repeat(40)}!" is match("(a+)+$") }}`, '?'],
   ])('leaves open what only a host can tell: %s', (text, result) => {
-    expect(rendered(text)).toBe(result);
+    expect(renderTemplate(text)).toBe(result);
   });
 
   it('keeps the type of a single expression, and of a text that is a list', () => {
     const jinja = new Jinja(new Work());
-    expect(jinja.renderValue({ all: '{{ hosts }}' }, scope)).toEqual({ all: ['a', 'b', 'c'] });
-    expect(jinja.renderValue("[{% for h in hosts %}'{{ h }}',{% endfor %}]", scope)).toEqual([
-      'a',
-      'b',
-      'c',
-    ]);
-    expect(jinja.renderValue('[{{ hosts[0] }}]', scope)).toBe('[a]');
+    expect(jinja.renderValue({ all: '{{ hosts }}' }, lookUpVariable)).toEqual({
+      all: ['a', 'b', 'c'],
+    });
+    expect(
+      jinja.renderValue("[{% for h in hosts %}'{{ h }}',{% endfor %}]", lookUpVariable),
+    ).toEqual(['a', 'b', 'c']);
+    expect(jinja.renderValue('[{{ hosts[0] }}]', lookUpVariable)).toBe('[a]');
   });
 
   it.each([
@@ -84,6 +84,6 @@ describe('a template', () => {
     ['replacements', `{{ "xxxxxxxxxx"${' | replace("x", "xxxxxxxxxx")'.repeat(12)} }}`],
     ['a macro that calls itself', '{% macro m() %}{{ m() }}{{ m() }}{% endmacro %}{{ m() }}'],
   ])('ends at the limit of its work: %s', (_, text) => {
-    expect(() => rendered(text)).toThrow(TooMuchWork);
+    expect(() => renderTemplate(text)).toThrow(TooMuchWork);
   });
 });

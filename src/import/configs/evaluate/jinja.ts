@@ -91,7 +91,7 @@ export class Jinja {
     try {
       return compute();
     } catch (error) {
-      // A `RangeError` is a stack overflow.
+      // Reports a stack overflow (`RangeError`) as `TooMuchWork`.
       throw error instanceof RangeError ? new TooMuchWork() : error;
     } finally {
       this.#depth -= 1;

@@ -138,22 +138,22 @@ export class Modules {
   run(task: Named, context: TaskContext): Named | void {
     const [module = '', raw] = moduleOf(task) ?? [];
     const scope = this.scopeFor(context);
-    const fill = (value: unknown): unknown => this.#jinja.renderValue(value, scope);
-    const host = formatAsPython(fill(task['delegate_to']) ?? context.host);
+    const renderInScope = (value: unknown): unknown => this.#jinja.renderValue(value, scope);
+    const host = formatAsPython(renderInScope(task['delegate_to']) ?? context.host);
     const origin = { source: context.file, playbook: context.playbook, isUnsure: context.isUnsure };
     if (/^(?:shell|command|raw)$/.test(module)) {
       const line = isRecord(raw) ? (raw['cmd'] ?? raw['argv']) : raw;
-      const words = asList(fill(line)).map((each) => formatAsPython(each));
+      const words = asList(renderInScope(line)).map((each) => formatAsPython(each));
       // Treats an unknown command such as `{{ join_command }}` as `kubeadm join`. The first master
       // generates it at run time, so only the variable's name is known.
       const isJoin = words[0]?.trim().startsWith(hole) && /join/i.test(formatAsPython(line));
       const text = `${isJoin ? 'kubeadm join ' : ''}${words.join(' ').trim()}`;
       return this.#filesOn(host).run({ ...origin, text });
     }
-    const options = asMapping(fill({ ...asMapping(task['args']), ...optionsOf(raw) }));
+    const options = asMapping(renderInScope({ ...asMapping(task['args']), ...optionsOf(raw) }));
     const fileArgument = (): string =>
       formatAsPython(
-        isRecord(raw) ? (options['file'] ?? options['cmd'] ?? options['dir']) : fill(raw),
+        isRecord(raw) ? (options['file'] ?? options['cmd'] ?? options['dir']) : renderInScope(raw),
       ).split(' ')[0] ?? '';
     const path = formatAsPython(options['dest'] ?? options['path'] ?? options['name']);
     if (this.#isRepeatedHostsFile(path, host)) return;

@@ -270,7 +270,8 @@ export class DryRun {
       }
       const files = this.modules.findFiles('tasks', name, context);
       if (files.length === 0) this.missing.set(name, context.file);
-      // A name such as `{{ ansible_os_family }}.yml` can be that of several files.
+      // An unresolved name such as `{{ ansible_os_family }}.yml` can match several files. Each
+      // runs, unless it already ran or is for maintenance.
       const isGuess = isUnresolved(name);
       for (const file of files)
         if (!isGuess || (!this.reached.has(file) && !isMaintenancePlaybook(file)))

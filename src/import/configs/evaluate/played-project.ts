@@ -79,7 +79,7 @@ export function restOfProject(
     .filter((each) => !own.startsWith(each) && each !== folder);
   // Whether the simulation used the file, or it belongs to another inventory. An unused file of a
   // reached role or task counts too, because it is disabled.
-  const isAccounted = (file: string): boolean =>
+  const isCoveredByPlaybooks = (file: string): boolean =>
     run.modules.used.has(file) ||
     run.reached.has(file) ||
     rivals.includes(file) ||
@@ -87,7 +87,7 @@ export function restOfProject(
     (file !== inventory &&
       !/(?:group|host)_vars\//.test(file) &&
       tasks.includes(`src: ${lastPartOf(file)}`));
-  const rest = project.files.filter(({ file }) => !isAccounted(file));
+  const rest = project.files.filter(({ file }) => !isCoveredByPlaybooks(file));
   const kindsOf = (given: GivenConfig): readonly string[] =>
     given.file === inventory ? [] : kindsOfFile(given);
   const isUnrenderedKind = (kind: string): boolean => kindsOnHosts.test(kind) && !found.has(kind);

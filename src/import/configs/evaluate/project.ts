@@ -21,7 +21,7 @@ export const isMaintenancePlaybook = (file: string): boolean =>
 export const includedPlaybook = (play: unknown): unknown =>
   pairsOf(play).find(([key]) => /(?:import_playbook|^include)$/.test(key))?.[1];
 
-/** Longer YAML files are not parsed, because they are manifests or data. */
+/** The maximum length of a YAML file that is parsed. Longer ones are manifests or data. */
 const longestYaml = 200_000;
 
 /** The imported files of an Ansible project, by path. No other file can be read. */

@@ -56,9 +56,9 @@ const balancers = ['edge1 10.0.0.11', 'edge2 10.0.0.12'];
 const tasks = 'roles/balancer/tasks/main.yml';
 
 type Seen = ReturnType<typeof summarizeImport>;
-const portsOf = ({ topology }: Seen): unknown[] =>
+const balancerPortsOf = ({ topology }: Seen): unknown[] =>
   topology.components.flatMap((each) => (each.kind === 'load-balancer' ? [each.port] : []));
-const leftOut = ({ topology }: Seen): string[] =>
+const leftOutLabels = ({ topology }: Seen): string[] =>
   (topology.checks.leftOut ?? []).map(({ kind, about = '' }) => `${kind} ${about}`.trim());
 
 describe('an Ansible project', () => {
@@ -67,9 +67,9 @@ describe('an Ansible project', () => {
     expect(design.masters.toSorted()).toEqual(masters);
     expect(design.members.toSorted()).toEqual(masters);
     expect(design).toMatchObject({ balancers, endpoints: ['vip 10.0.0.10'] });
-    expect(portsOf(design)).toEqual([8443, 8443]);
+    expect(balancerPortsOf(design)).toEqual([8443, 8443]);
     expect(design.alarms).toContain('lb/check-missing');
-    expect(leftOut(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual([]);
   });
 
   it.each([
@@ -94,7 +94,7 @@ describe('an Ansible project', () => {
       6,
     ],
   ])('gives %s the precedence that Ansible gives', async (_, more, port) => {
-    expect(portsOf(await importFiles({ ...project, ...more }))).toEqual([port, port]);
+    expect(balancerPortsOf(await importFiles({ ...project, ...more }))).toEqual([port, port]);
   });
 
   it('runs each task on all hosts before the next, so that hosts see each other’s facts', async () => {
@@ -109,7 +109,7 @@ describe('an Ansible project', () => {
       'roles/balancer/templates/haproxy.cfg.j2': haproxy.replace('.ansible_host', '.own'),
     });
     expect(design.balancers).toEqual(balancers);
-    expect(leftOut(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual([]);
   });
 
   it('takes the roles from the commands, whatever the groups are called', async () => {
@@ -140,7 +140,7 @@ describe('an Ansible project', () => {
         '- hosts: fleet\n  tasks:\n  - command: kubeadm join {{ item }}\n    loop: "{{ range(200) }}"\n',
     });
     expect(design.workers).toHaveLength(400);
-    expect(leftOut(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual([]);
   });
 
   it('makes no masters of a group such as not_masters', async () => {
@@ -165,7 +165,7 @@ describe('an Ansible project', () => {
     const file = 'roles/balancer/templates/haproxy.cfg.j2';
     const design = await importFiles({ ...project, [file]: haproxy.replace("'masters'", "'all'") });
     expect(design.masters.toSorted()).toEqual(masters);
-    expect(leftOut(design)).toEqual(['backend 10.0.0.11', 'backend 10.0.0.12']);
+    expect(leftOutLabels(design)).toEqual(['backend 10.0.0.11', 'backend 10.0.0.12']);
   });
 
   it('is incomplete if a task starts a program whose config is not found', async () => {
@@ -173,7 +173,7 @@ describe('an Ansible project', () => {
       ...project,
       'roles/etcd/tasks/main.yml': `${project['roles/etcd/tasks/main.yml']}- shell: helm install kube-vip charts/kube-vip\n`,
     });
-    expect(leftOut(design)).toEqual(['task kube-vip']);
+    expect(leftOutLabels(design)).toEqual(['task kube-vip']);
   });
 
   it('is incomplete if its playbooks use different installers', async () => {
@@ -183,7 +183,7 @@ describe('an Ansible project', () => {
       'a.yml': play('kubeadm init'),
       'b.yml': play('k3s server'),
     });
-    expect(leftOut(design)).toEqual(['installers kubeadm', 'installers k3s']);
+    expect(leftOutLabels(design)).toEqual(['installers kubeadm', 'installers k3s']);
   });
 
   it('is incomplete if a template includes itself', async () => {
@@ -192,14 +192,14 @@ describe('an Ansible project', () => {
       ...project,
       [file]: `${haproxy}{% include 'haproxy.cfg.j2' %}`,
     });
-    expect(leftOut(design)).toContain('loops');
+    expect(leftOutLabels(design)).toContain('loops');
   });
 
   it('finds a template by its path on the computer of the author', async () => {
     const far = project[tasks].replace('src: ', 'src: /home/me/k8s/roles/balancer/templates/');
     const design = await importFiles({ ...project, [tasks]: far });
-    expect(portsOf(design)).toEqual([8443, 8443]);
-    expect(leftOut(design)).toEqual([]);
+    expect(balancerPortsOf(design)).toEqual([8443, 8443]);
+    expect(leftOutLabels(design)).toEqual([]);
   });
 
   it('knows the registered results of set_fact', async () => {
@@ -217,7 +217,7 @@ ${project[tasks]}`,
 `,
     });
     expect(design.topology.links.filter(({ kind }) => kind === 'forwards')).toHaveLength(6);
-    expect(leftOut(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual([]);
   });
 
   it('takes the address of a worker from the variable that the masters use', async () => {
@@ -245,7 +245,7 @@ ${project[tasks]}`,
       'group_vars/all.yml': '',
     });
     expect(design.balancers).toEqual([]);
-    expect(leftOut(design)).toEqual([]);
+    expect(leftOutLabels(design)).toEqual([]);
   });
 
   it('gives one design for each inventory', async () => {
@@ -271,7 +271,7 @@ ${project[tasks]}`,
       ),
     });
     expect(design.balancers).toEqual([]);
-    expect(leftOut(design)).not.toContain('file');
+    expect(leftOutLabels(design)).not.toContain('file');
   });
 
   it.each([
@@ -323,7 +323,7 @@ ${project[tasks]}`,
   ])('is incomplete with %s', async (_, more, entry) => {
     const design = await importFiles({ ...project, ...more });
     expect(design.masters).toHaveLength(3);
-    expect(leftOut(design)).toContain(entry);
+    expect(leftOutLabels(design)).toContain(entry);
   });
 });
 
@@ -352,8 +352,8 @@ describe('a template without its project', () => {
       masters: ['m1', 'm2 10.0.0.12'],
       endpoints: ['vip 10.0.0.100'],
     });
-    expect(portsOf(design)).toEqual([8443]);
-    expect(leftOut(design)).toContain('template');
+    expect(balancerPortsOf(design)).toEqual([8443]);
+    expect(leftOutLabels(design)).toContain('template');
   });
 
   it('makes no host of a loop', async () => {
@@ -364,7 +364,7 @@ describe('a template without its project', () => {
     });
     expect(design.masters).toHaveLength(3);
     expect(design.members).toHaveLength(3);
-    expect(leftOut(design)).toContain('template');
+    expect(leftOutLabels(design)).toContain('template');
   });
 });
 
@@ -376,9 +376,9 @@ describe('a project that Quorate does not run', () => {
     ['setup.sh', script],
     ['Vagrantfile', vagrant],
   ])('offers collect.sh: %s', async (file, text) => {
-    expect(leftOut(await importFiles({ [file]: text, 'haproxy.cfg': haproxyFile() }))).toContain(
-      'program',
-    );
+    expect(
+      leftOutLabels(await importFiles({ [file]: text, 'haproxy.cfg': haproxyFile() })),
+    ).toContain('program');
     await expect(importFiles({ [file]: text })).rejects.toThrow('collect.sh');
   });
 });

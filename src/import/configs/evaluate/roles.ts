@@ -62,9 +62,10 @@ export function inferHostRoles(
     }),
   );
   // A script with an `if` is uncertain, because it can do different things on masters and workers.
-  const isSure = ({ isUnsure, text }: PlayedText): boolean =>
+  const isCertainToRun = ({ isUnsure, text }: PlayedText): boolean =>
     !isUnsure && !/^[ \t]*if /m.test(text);
-  const installer = installs.find(isSure) ?? (called.has('worker') ? undefined : installs[0]);
+  const installer =
+    installs.find(isCertainToRun) ?? (called.has('worker') ? undefined : installs[0]);
   const isWorker = [...groups].some((group) => roleOfGroup(group) === 'worker');
   if (namesMasters && isWorker && !called.has('control-plane'))
     return { roles: [...called], installer: undefined, doubt: installer };
@@ -76,6 +77,6 @@ export function inferHostRoles(
   return {
     roles: isNew ? [...called, role] : [...called],
     installer,
-    doubt: isNew && !isSure(reason) ? reason : undefined,
+    doubt: isNew && !isCertainToRun(reason) ? reason : undefined,
   };
 }

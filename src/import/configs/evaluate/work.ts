@@ -1,7 +1,10 @@
 /** Thrown when the simulation of a project exceeds its budget or a nesting limit. */
 export class TooMuchWork extends Error {}
 
-/** The budget of one import. A large project needs about a quarter of it for one inventory. */
+/**
+ * The number of evaluation steps that one import may take. A large Ansible project needs about a
+ * quarter for one inventory.
+ */
 const mostSteps = 1_500_000;
 const charactersInStep = 16;
 

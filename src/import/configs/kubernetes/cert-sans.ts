@@ -22,7 +22,7 @@ export function mastersOfCertificate(
 ): (HostFact | ClusterFact)[] {
   const lists = [
     document.at('apiServer', 'certSANs') ?? document.at('apiServerCertSANs'),
-    // Stacked members run on the masters.
+    // The certificates of stacked etcd also name the masters.
     document.at('etcd', 'local', 'serverCertSANs'),
     document.at('etcd', 'local', 'peerCertSANs'),
   ].filter((each) => each !== undefined);

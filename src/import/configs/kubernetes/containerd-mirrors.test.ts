@@ -5,7 +5,7 @@ import { buildBundle } from '../../../bundle/bundle.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import { containerdReader } from './containerd.ts';
 
-function read(file: string, text: string) {
+function readMirrors(file: string, text: string) {
   expect(containerdReader.canRead(text, file)).toBe(true);
   const reading = containerdReader.read(text, file);
   if (!reading.ok) return { notes: [renderMessage(reading.message, 'en')] };
@@ -31,7 +31,7 @@ ${table}.mirrors."*"]
 ${table}.configs."one.example.com".tls]
   ca_file = "/etc/ca.crt"
 `;
-  expect(read('config.toml', text)).toEqual({
+  expect(readMirrors('config.toml', text)).toEqual({
     mirrors: [
       'docker.io=https://one.example.com',
       'docker.io=https://two.example.com:5000',
@@ -49,11 +49,15 @@ it.each([
   ['_default/hosts.toml', '', '_default'],
   ['hosts.toml', 'server = "https://registry-1.docker.io"\n', 'docker.io'],
 ])('finds the registry of %s', (file, server, registry) => {
-  expect(read(file, server + host).mirrors).toEqual([`${registry}=https://mirror.example.com`]);
+  expect(readMirrors(file, server + host).mirrors).toEqual([
+    `${registry}=https://mirror.example.com`,
+  ]);
 });
 
 it('says if the registry is unknown', () => {
-  expect(read('hosts.toml', host)).toEqual({ notes: [expect.stringContaining('is unknown')] });
+  expect(readMirrors('hosts.toml', host)).toEqual({
+    notes: [expect.stringContaining('is unknown')],
+  });
 });
 
 it('reads what the bundle has, which leaves out what is no mirror', () => {
@@ -64,7 +68,7 @@ it('reads what the bundle has, which leaves out what is no mirror', () => {
   const design = topology().cluster({ registryMirrors }).stacked(1).build();
   const { files } = buildBundle(design, { language: 'en' });
   const written = files.filter(({ path }) => path.endsWith('hosts.toml'));
-  expect(written.map(({ path, content }) => read(path, content).mirrors)).toEqual([valid]);
+  expect(written.map(({ path, content }) => readMirrors(path, content).mirrors)).toEqual([valid]);
   const said = problemTexts(design).join();
   expect(said).toContain(`Registry mirrors ${valid.length + 1}, ${valid.length + 2} must`);
   expect(said + files.map(({ content }) => content).join()).not.toContain('geheim');
