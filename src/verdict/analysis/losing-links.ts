@@ -21,10 +21,13 @@ export function losingLinks(plan: FailureModel, fn: StructureFunction): LosingLi
       // A node proxy has no separate load balancer ID, so it falls back to the endpoint's.
       const to = plan.masterIds[master] ?? plan.balancerIds[balancer] ?? from;
       if (fn.targetServes(target)) {
-        return lostBackends(fn, balancer).map((each) => ({ from: to, to: plan.masterIds[each]! }));
+        return failedBackendsInUse(fn, balancer).map((each) => ({
+          from: to,
+          to: plan.masterIds[each]!,
+        }));
       }
       const targets = endpoint.targets.toSpliced(position, 1);
-      const without = runWith(fn, {
+      const without = evaluateWithChange(fn, {
         endpointTargets: endpointTargets.with(at, { ...endpoint, targets }),
       });
       return without.endpointTargetShare[at]! < share ? [{ from, to }] : [];
@@ -33,7 +36,7 @@ export function losingLinks(plan: FailureModel, fn: StructureFunction): LosingLi
 }
 
 /** Returns the indexes of the failed masters to which load balancer `at` still sends requests. */
-function lostBackends(fn: StructureFunction, at: number): number[] {
+function failedBackendsInUse(fn: StructureFunction, at: number): number[] {
   const { balancers } = fn.structure;
   const [balancer, share = 0] = [balancers[at], fn.balancerShare[at]];
   if (balancer === undefined || share === 0) return [];
@@ -46,12 +49,14 @@ function lostBackends(fn: StructureFunction, at: number): number[] {
       links: links.filter((_, each) => each !== position),
       actives: position < actives ? actives - 1 : actives,
     };
-    return runWith(fn, { balancers: balancers.with(at, others) }).balancerShare[at]! < share;
+    return (
+      evaluateWithChange(fn, { balancers: balancers.with(at, others) }).balancerShare[at]! < share
+    );
   });
 }
 
 /** Evaluates the current failures of `fn` on a copy of its structure with `change` applied. */
-function runWith(fn: StructureFunction, change: Partial<Structure>): StructureFunction {
+function evaluateWithChange(fn: StructureFunction, change: Partial<Structure>): StructureFunction {
   const other = new StructureFunction({ ...fn.structure, ...change });
   other.dead.set(fn.dead);
   other.run();

@@ -15,7 +15,7 @@ export function readState(
   intact: Redundancy,
   up: readonly string[],
 ): ClusterState {
-  const causes = causesOf(fn);
+  const causes = unavailabilityCausesOf(fn);
   const lost = fn.writable ? lostSpares(intact, redundancyOf(fn)) : [];
   const isServing = (at: number): boolean =>
     fn.endpointTargetServes[at] === 1 && fn.isUsedByClients(fn.structure.endpointTargets[at]!);
@@ -39,7 +39,7 @@ export function readState(
     })),
     up,
     usableControlPlanes: ids(plan.masterIds, (at) => fn.usable[at] === 1),
-    servingLoadBalancers: ids(plan.balancerIds, servingBalancers(fn)),
+    servingLoadBalancers: ids(plan.balancerIds, servingBalancerPredicate(fn)),
     servingEndpoints: ids(plan.endpointTargetIds, isServing),
     vipHolders: vipHolders(plan, fn),
     controllers: { controllerManager: fn.controllerManager, scheduler: fn.scheduler },
@@ -59,13 +59,13 @@ function isOutOfSpace(fn: StructureFunction, at: number): boolean {
 }
 
 /** Returns why reads or writes fail. Empty if both work. */
-function causesOf(fn: StructureFunction): UnavailabilityCause[] {
+function unavailabilityCausesOf(fn: StructureFunction): UnavailabilityCause[] {
   const noSpace: UnavailabilityCause[] = fn.outOfSpace ? ['no-space'] : [];
-  return fn.serves ? noSpace : [...serviceCauses(fn), ...noSpace];
+  return fn.serves ? noSpace : [...apiOutageCauses(fn), ...noSpace];
 }
 
 /** Why no endpoint works. */
-function serviceCauses(fn: StructureFunction): UnavailabilityCause[] {
+function apiOutageCauses(fn: StructureFunction): UnavailabilityCause[] {
   const causes: UnavailabilityCause[] = [];
   const anyUp = fn.structure.endpointTargets.some(
     (endpointTarget, at) =>
@@ -84,7 +84,7 @@ function serviceCauses(fn: StructureFunction): UnavailabilityCause[] {
  * Returns a predicate: does the load balancer at this index serve clients? A VIP member also needs
  * its keepalived, unless another endpoint points to its own address.
  */
-function servingBalancers(fn: StructureFunction): (at: number) => boolean {
+function servingBalancerPredicate(fn: StructureFunction): (at: number) => boolean {
   const inVip = new Set<number>();
   const addressed = new Set<number>();
   for (const { kind, targets } of fn.structure.endpointTargets) {

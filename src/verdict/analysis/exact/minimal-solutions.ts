@@ -52,8 +52,7 @@ export class MinimalSolutions {
     const { event, low, high } = this.nodes;
     const leftEvent = event[left]!;
     let other = right;
-    // A set of the right family cannot be inside a left one if it has an event that none of them
-    // has.
+    // Skip the sets of `right` with an event that no set of `left` has. They cannot be subsets.
     while (event[other]! < leftEvent) other = low[other]!;
     if (other === noSet) return left;
     if (other === emptySet || left === other) return noSet;

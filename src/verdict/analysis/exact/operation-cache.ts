@@ -3,10 +3,10 @@ import { BudgetExceeded, hashTriple } from './node-store.ts';
 /** Maximum number of computed operations for each allowed node. */
 export const operationsPerNode = 2;
 
-/** Three operands and the result. */
+/** Number of integers in one cache line: three operands and the result. */
 const lineLength = 4;
 const firstLines = 1 << 12;
-/** Limits the cache to 64 MB. */
+/** Maximum number of cache lines, which take 64 MB. */
 const mostLines = 1 << 22;
 
 /**
@@ -24,7 +24,7 @@ export class OperationCache {
     this.#left = mostResults;
   }
 
-  /** The result, or -1 if it is unknown. The first operand is never 0. */
+  /** Returns the cached result, or -1. `a` must not be 0, which marks an empty line. */
   get(a: number, b: number, c: number): number {
     const lines = this.#lines;
     const at = hashTriple(a, b, c) & (lines.length / lineLength - 1);

@@ -5,7 +5,7 @@ import type { Importance } from './analysis.ts';
 /** Probability that each node of a function is true. */
 export interface Probabilities {
   readonly root: Bdd;
-  /** Children before their parents. */
+  /** The nodes of the diagram, children before their parents. */
   readonly nodes: Int32Array;
   /** Probability for each node, by node number. */
   readonly holds: Float64Array;

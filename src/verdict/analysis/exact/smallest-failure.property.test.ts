@@ -12,7 +12,10 @@ import { toleranceKinds } from '../verdict.ts';
 import { smallestFailure } from './smallest-failure.ts';
 
 /** The first of the smallest fatal sets, found by trying every set. */
-function plainSearch(plan: FailureModel, elements: readonly string[]): readonly string[] | null {
+function bruteForceCutSet(
+  plan: FailureModel,
+  elements: readonly string[],
+): readonly string[] | null {
   const fn = new StructureFunction(plan.structure);
   const chosen: string[] = [];
   const extend = (from: number, missing: number): boolean => {
@@ -44,7 +47,7 @@ it.each([
       for (const kind of toleranceKinds) {
         const elements = elementsOfKind(plan, kind);
         const { counterExample, exhaustive } = smallestFailure(plan, elements, mostNodes);
-        expect(counterExample).toEqual(plainSearch(plan, elements));
+        expect(counterExample).toEqual(bruteForceCutSet(plan, elements));
         expect(exhaustive).toBe(true);
       }
     }),
@@ -61,7 +64,7 @@ it('finds how many of 51 voters in five zones may fail', () => {
 
 it('finds a lower bound if neither the diagram nor the search ends', () => {
   const design = topology().stacked(40).loadBalancers(40).vip('').build();
-  // Every load balancer uses other masters, so a diagram would have to keep them apart.
+  // Give each load balancer different masters, so that the decision diagram exceeds its node limit.
   design.links = design.links.filter((_, at) => (at * at * 7) % 11 < 5);
   const plan = failureModelOf(indexTopology(design));
   expect(smallestFailure(plan, elementsOfKind(plan, 'component'))).toEqual({

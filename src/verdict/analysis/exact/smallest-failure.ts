@@ -10,8 +10,8 @@ import { inLocationOrder } from './location-order.ts';
 import { BudgetExceeded, withinBudget } from './node-store.ts';
 
 /**
- * Limits that keep the search interactive: nodes of a decision diagram, and structure parts to
- * evaluate.
+ * Maximum number of decision diagram nodes. With `searchWork`, the limit of the fallback search, it
+ * keeps the page responsive.
  */
 const mostNodes = 200_000;
 const searchWork = 20_000_000;
@@ -28,13 +28,13 @@ export function smallestFailure(
   elements: readonly string[],
   nodes = mostNodes,
 ): SmallestFailure {
-  const found = withinBudget(() => smallestByDiagram(plan, elements, nodes));
-  if (found === undefined) return smallestBySearch(plan, elements);
+  const found = withinBudget(() => smallestCutSetByBdd(plan, elements, nodes));
+  if (found === undefined) return smallestCutSetBySearch(plan, elements);
   const tolerated = found === null ? elements.length : Math.max(0, found.length - 1);
   return { tolerated, counterExample: found, exhaustive: true };
 }
 
-function smallestByDiagram(
+function smallestCutSetByBdd(
   plan: FailureModel,
   elements: readonly string[],
   nodes: number,
@@ -43,16 +43,16 @@ function smallestByDiagram(
   const known = new Set(elements);
   const ordered = inLocationOrder(plan).filter((id) => known.has(id));
   const bdds = new BddManager(nodes);
-  const root = new Compiler(bdds, plan, failureEventsOf(plan, ordered)).failureOf('api-readable');
+  const root = new Compiler(bdds, plan, eventsForElements(plan, ordered)).failureOf('api-readable');
   return new Cheapest(bdds, root, ordered).firstSmallestCutSet(elements);
 }
 
-function smallestBySearch(plan: FailureModel, elements: readonly string[]): SmallestFailure {
+function smallestCutSetBySearch(plan: FailureModel, elements: readonly string[]): SmallestFailure {
   const fn = new StructureFunction(plan.structure);
   fn.run();
   if (!fn.survives) return { tolerated: 0, counterExample: [], exhaustive: true };
   const { countByOrder, completeUpTo, ofOrder } = runToEnd(
-    searchCutSets(plan, failureEventsOf(plan, elements), ({ survives }) => !survives, searchWork),
+    searchCutSets(plan, eventsForElements(plan, elements), ({ survives }) => !survives, searchWork),
   );
   const tolerated = countByOrder.findIndex((count) => count > 0n);
   if (tolerated < 0) {
@@ -63,7 +63,7 @@ function smallestBySearch(plan: FailureModel, elements: readonly string[]): Smal
   return { tolerated, counterExample: first.map((at) => elements[at]!), exhaustive: true };
 }
 
-function failureEventsOf({ units }: FailureModel, ids: readonly string[]): Failing[] {
+function eventsForElements({ units }: FailureModel, ids: readonly string[]): Failing[] {
   return ids.map((id) => ({ kills: units.unitsFailingWith(id) }));
 }
 
@@ -95,7 +95,8 @@ class Cheapest {
       if (failed.length === size) break;
       const at = this.#events.indexOf(id);
       this.#choices[at] = 'failed';
-      // Elements already decided to fail no longer count in the cost, so they are added here.
+      // Keep `id` as failed if a cut set of the smallest `size` is still possible with it and the
+      // earlier choices.
       if (this.#fewestFailuresNeeded() + failed.length + 1 === size) failed.push(id);
       else this.#choices[at] = 'up';
     }

@@ -4,9 +4,9 @@ import { planEvents } from './events.ts';
 import { figureInfos, type FigureInfo } from './figures.ts';
 
 export interface UsedFigures {
-  /** The assumptions behind the availability of the design. */
+  /** The default availabilities that apply to this design. */
   readonly figures: readonly FigureInfo[];
-  /** Elements with their own figure. */
+  /** Number of elements for which the user has set an availability. */
   readonly overrides: number;
 }
 

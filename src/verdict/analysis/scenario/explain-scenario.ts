@@ -50,7 +50,7 @@ export function explainScenario(
   before?: Scenario,
 ): ScenarioReport {
   const earlier = before === undefined ? intactSituation(index) : new Situation(index, before);
-  return buildReport(earlier, new Situation(index, scenario, earlier));
+  return buildScenarioReport(earlier, new Situation(index, scenario, earlier));
 }
 
 /**
@@ -63,21 +63,21 @@ export function* explainSteps(
   let before = intactSituation(index);
   for (const [at] of steps.entries()) {
     const now = new Situation(index, scenarioAfter(steps.slice(0, at + 1)), before);
-    yield buildReport(before, now);
+    yield buildScenarioReport(before, now);
     before = now;
   }
 }
 
 /** {@link explainScenario} without the consequences, which take a third of the time with many nodes. */
 export function explainOutcome(index: TopologyIndex, scenario: Scenario): ScenarioOutcome {
-  return buildOutcome(
+  return buildScenarioOutcome(
     intactSituation(index),
     new Situation(index, scenario, intactSituation(index)),
   );
 }
 
-function buildReport(earlier: Situation, now: Situation): ScenarioReport {
-  const found = buildOutcome(earlier, now);
+function buildScenarioReport(earlier: Situation, now: Situation): ScenarioReport {
+  const found = buildScenarioOutcome(earlier, now);
   const sides = found.sides.map((side) => ({
     ...side,
     consequences: describeConsequences(now, side.state),
@@ -85,7 +85,7 @@ function buildReport(earlier: Situation, now: Situation): ScenarioReport {
   return { ...found, sides };
 }
 
-function buildOutcome(earlier: Situation, now: Situation): ScenarioOutcome {
+function buildScenarioOutcome(earlier: Situation, now: Situation): ScenarioOutcome {
   const { index } = now;
   const sides = now.sides.map((state): SideOutcome => {
     const place = sideLocation(now, state);

@@ -21,7 +21,7 @@ function runMatrix(index: TopologyIndex): { matrix: FailureMatrix; shares: numbe
 }
 
 const indexOf = (builder: TopologyBuilder): TopologyIndex => indexTopology(builder.build());
-/** zone-a: m1, lb1 · zone-b: m2, lb2. */
+/** Two zones: zone-a has m1 and lb1, zone-b has m2 and lb2. */
 const twoZoneDesign = (): TopologyBuilder =>
   topology().zones(2).stacked(2).loadBalancers(2).workers(2).vip('10.0.0.100');
 

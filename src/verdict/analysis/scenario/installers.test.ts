@@ -14,13 +14,13 @@ const scenarioJson = (builder: TopologyBuilder, ...failed: string[]): string =>
   JSON.stringify(scenarioTexts(builder, { failed }));
 
 it('keeps the nodes of k3s working without the endpoint', () => {
-  const behindOne = (installer: InstallerId) =>
+  const loseOnlyBalancer = (installer: InstallerId) =>
     scenarioJson(designFor(installer).loadBalancers(1, { healthCheck: 'tcp' }), 'host-lb1');
-  expect(behindOne('k3s')).toContain('The nodes keep working');
-  expect(behindOne('k3s')).not.toContain('NotReady');
-  expect(behindOne('talos')).toMatch(/keep working.*turned KubePrism off/);
-  expect(behindOne('k0s')).toMatch(/NotReady.*on which Envoy is turned on/);
-  expect(behindOne('kubeadm')).toContain('NotReady');
+  expect(loseOnlyBalancer('k3s')).toContain('The nodes keep working');
+  expect(loseOnlyBalancer('k3s')).not.toContain('NotReady');
+  expect(loseOnlyBalancer('talos')).toMatch(/keep working.*turned KubePrism off/);
+  expect(loseOnlyBalancer('k0s')).toMatch(/NotReady.*on which Envoy is turned on/);
+  expect(loseOnlyBalancer('kubeadm')).toContain('NotReady');
 });
 
 it('loses the VIP of kube-vip with a stopped server of an imported RKE2, but not the nodes', () => {

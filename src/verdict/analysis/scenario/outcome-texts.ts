@@ -1,7 +1,7 @@
 import { renderMessage, type Language, type Localized } from '../../../design/model/message.ts';
 import type { ApiState, ClusterState, UnavailabilityCause } from '../verdict.ts';
 
-/** Outcomes in one or two words, for tables. */
+/** Short labels of the API states, for table cells. */
 
 const api: Readonly<Record<ApiState, Localized>> = {
   available: { en: 'available' },

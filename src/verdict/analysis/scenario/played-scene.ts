@@ -43,7 +43,8 @@ export interface PlayedShape {
   /** Time that the takeover needs. */
   readonly takes?: Duration;
   /**
-   * Names of the locations it is disconnected from. Empty if it is disconnected from everything.
+   * Names of the locations that this element cannot reach. An empty string if it is completely
+   * isolated.
    */
   readonly cutFrom?: string;
 }
@@ -63,7 +64,7 @@ export interface PlayedMove {
 }
 
 export interface PlayedScene {
-  /** By element ID. Elements without a simulated state are omitted. */
+  /** The simulated state of each element, by ID. Unaffected elements are omitted. */
   readonly shapes: ReadonlyMap<string, PlayedShape>;
   /** The colour of the result. Absent if no failure is simulated. */
   readonly colour?: VerdictColour;

@@ -1,7 +1,10 @@
 import type { Message } from '../../../design/model/message.ts';
 import type { ApiState, Scenario, SideState } from '../verdict.ts';
 
-/** Seconds from the failure to the change, from the timers of the configs. */
+/**
+ * The shortest and longest time that a failover or delay takes, in seconds, according to the
+ * configured timers.
+ */
 export interface Duration {
   readonly min: number;
   readonly max: number;
@@ -12,13 +15,13 @@ export interface AddressMove {
   readonly endpoint: string;
   readonly from: string | null;
   readonly to: string | null;
-  /** `null` if nothing takes over, or nothing automatically. */
+  /** Duration of the failover. `null` if no host takes the VIP over automatically. */
   readonly takes: Duration | null;
   /** Explains how `takes` follows from the timers. */
   readonly why: Message;
 }
 
-/** Something that does not work for a while. */
+/** A temporary disruption after a failure, such as an etcd leader election. */
 export interface Interruption {
   readonly what: Message;
   /** The duration. Null if it is unknown. */

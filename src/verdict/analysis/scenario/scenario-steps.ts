@@ -20,7 +20,7 @@ export function scenarioAfter(steps: readonly ScenarioStep[]): Scenario {
         break;
       case 'cut':
         if (targets.length > 0 && !cuts.has(cutKey(targets))) {
-          cuts.set(cutKey(targets), placesOf(targets));
+          cuts.set(cutKey(targets), endsOfCut(targets));
         }
         break;
       case 'join':
@@ -33,10 +33,10 @@ export function scenarioAfter(steps: readonly ScenarioStep[]): Scenario {
     : { failed: [...failed], cuts: [...cuts.values()] };
 }
 
-function placesOf(targets: readonly string[]): readonly string[] {
+function endsOfCut(targets: readonly string[]): readonly string[] {
   return [...new Set(targets)].slice(0, 2);
 }
 
 function cutKey(targets: readonly string[]): string {
-  return placesOf(targets).toSorted().join(' ');
+  return endsOfCut(targets).toSorted().join(' ');
 }

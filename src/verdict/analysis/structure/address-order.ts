@@ -20,10 +20,12 @@ export function holdingOrder(
   }
   return [...byPriority]
     .toSorted(([a], [b]) => b - a)
-    .flatMap(([, equals]) => (equals.length === 1 ? equals : byAddress(index, equals)));
+    .flatMap(([, equals]) =>
+      equals.length === 1 ? equals : sortByAddressDescending(index, equals),
+    );
 }
 
-function byAddress(
+function sortByAddressDescending(
   index: TopologyIndex,
   members: readonly LoadBalancer[],
 ): readonly LoadBalancer[] {

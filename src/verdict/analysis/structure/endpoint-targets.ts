@@ -45,7 +45,7 @@ export interface Positions {
   readonly master: ReadonlyMap<string, number>;
   readonly balancer: ReadonlyMap<string, number>;
   readonly link: (link: ForwardsLink) => number;
-  /** Units of the kube-vip that masters run, by id of the master. */
+  /** By master ID: the number of the failure unit of its kube-vip process. */
   readonly kubeVip: ReadonlyMap<string, number>;
 }
 
@@ -71,10 +71,10 @@ export function planEndpointTargets(
   const { endpoints } = index.topology;
   const plans = endpoints.map((endpoint) => planEndpoint(index, units, positions, endpoint));
   const ids = endpoints.map(({ id }) => id);
-  const component = componentForClients(index);
+  const component = directlyAddressedComponent(index);
   if (component === undefined) return { plans, ids };
   const targets = [targetOf(positions, component, neverFails)].flatMap((target) => target ?? []);
-  const clients = clientsUnit(index, units, component);
+  const clients = clientAccessUnit(index, units, component);
   const direct = { kind: 'direct', unit: neverFails, clients, homes: none, targets } as const;
   return { plans: [...plans, direct], ids: [...ids, component.id] };
 }
@@ -82,7 +82,7 @@ export function planEndpointTargets(
 const none: Numbers = new Int32Array(0);
 
 /** The load balancer or master that clients connect to instead of an endpoint. */
-function componentForClients(index: TopologyIndex): Component | undefined {
+function directlyAddressedComponent(index: TopologyIndex): Component | undefined {
   const { endpoints } = index.topology;
   const endpointTarget = endpointTargetOf(index);
   const component =
@@ -93,7 +93,7 @@ function componentForClients(index: TopologyIndex): Component | undefined {
   return endpoints.every((each) => isStopped(index, clientsPartId(each))) ? component : undefined;
 }
 
-function clientsUnit(
+function clientAccessUnit(
   index: TopologyIndex,
   units: UnitTable,
   endpointTarget: { id: string },
@@ -119,8 +119,8 @@ function planEndpoint(
   const isForOutsiders =
     endpoint.kind !== 'node-proxy' && nodeProxyOf(index.topology.endpoints) !== undefined;
   const base = {
-    unit: units.addInAnyDomain(fatalZones(index, endpoint), endpoint.id),
-    clients: clientsUnit(index, units, endpoint),
+    unit: units.addInAnyDomain(possiblyFatalZones(index, endpoint), endpoint.id),
+    clients: clientAccessUnit(index, units, endpoint),
     homes: none,
     ...(isForOutsiders && { isForOutsiders }),
   };
@@ -184,7 +184,7 @@ function planEndpoint(
         kind: 'cloud-lb',
         checksPort,
         ...(endpoint.devices.length > 0
-          ? { homes: planDevices(index, units, endpoint), hasDevices: true }
+          ? { homes: addDeviceUnits(index, units, endpoint), hasDevices: true }
           : { homes: targetZoneUnits(index, units, linked) }),
         targets: linked.map(({ target }) => target),
       };
@@ -208,7 +208,7 @@ function planEndpoint(
  * Returns the zones whose loss may take an external load balancer down, because all its devices
  * could be there. Only for devices with unknown locations.
  */
-function fatalZones(index: TopologyIndex, endpoint: Endpoint): readonly string[] {
+function possiblyFatalZones(index: TopologyIndex, endpoint: Endpoint): readonly string[] {
   if (!hasDevices(endpoint) || !isStopped(index, deviceZonesPartId(endpoint))) return [];
   const known = deviceZones(index, endpoint);
   return masterZones(index).flatMap((zone) =>
@@ -216,7 +216,7 @@ function fatalZones(index: TopologyIndex, endpoint: Endpoint): readonly string[]
   );
 }
 
-function planDevices(
+function addDeviceUnits(
   index: TopologyIndex,
   units: UnitTable,
   endpoint: ExternalLoadBalancer,
@@ -274,7 +274,10 @@ function targetOf(
   return { balancer, master, link, kubeVip: neverFails };
 }
 
-/** A cloud load balancer with given zones sends requests only to targets in them. */
+/**
+ * Whether `component` is in one of the cloud load balancer's `zones`, the only ones that it sends
+ * requests to. True if none are set.
+ */
 function isInZones(
   index: TopologyIndex,
   { zones }: CloudLoadBalancer,
@@ -286,7 +289,10 @@ function isInZones(
   return domainChain(index, host?.failureDomain).some(({ id }) => named.has(id));
 }
 
-/** Returns the locations of a cloud load balancer: its zones, or otherwise those of its targets. */
+/**
+ * Returns one failure unit for each zone of a cloud load balancer. Without `zones`, uses those of
+ * its targets.
+ */
 function cloudZoneUnits(
   index: TopologyIndex,
   units: UnitTable,

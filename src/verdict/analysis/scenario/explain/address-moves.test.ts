@@ -32,7 +32,8 @@ describe('VIPs', () => {
       .vip('10.0.0.100', { check: 'backends' });
     const cuts = ['host-m1', 'host-m2', 'host-m3'].map((master) => ['host-lb1', master]);
     const told = scenarioTexts(checked, { cuts }).find(({ moves }) => moves.length > 0);
-    // HAProxy 2–10 s, then the check: 4–6 s and skew 0.6 s.
+    // HAProxy drops the masters in 2–10 s. Then keepalived's check fails in 4–6 s, and the VRRP
+    // skew adds 0.6 s.
     expect(told?.moves).toEqual(['vip: lb1 > lb2, 6.6–16.6 s']);
     expect(told?.why).toEqual([
       'HAProxy on lb-1 no longer reaches a master (3 failed checks). Then keepalived’s check there fails 3 times, 2 s apart, and lb-2 takes over',

@@ -170,7 +170,8 @@ function vrrpMoveTiming(
   if (takes === undefined) return { takes: null, why: message(texts.stuck, names) };
   if (holder?.kind === 'load-balancer' && hasProxy(holder) && now.isRunning(from, 'proxy')) {
     const pace = haproxyPace(holder);
-    // A master that does not respond takes longest to detect, one that refuses connections least.
+    // Time until HAProxy detects the failed masters: shortest if they refuse connections, longest
+    // if they do not respond.
     const [min, max] = [timeToNotice('refused', pace).min, timeToNotice('silent', pace).max];
     return {
       takes: { min: min + takes.min, max: max + takes.max },

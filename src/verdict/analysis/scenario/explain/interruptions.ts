@@ -51,9 +51,9 @@ export function interruptionsBetween(
   if (side.api === 'unavailable') return found;
   return [
     ...killedKeepalivedDelays(before, now, side),
-    ...etcdElections(before, now, side),
+    ...etcdElectionDelays(before, now, side),
     ...etcdClientTimeouts(before, now),
-    ...backendRemovals(before, now, side),
+    ...backendRemovalDelays(before, now, side),
     ...proxyWaits(before, now, side),
     ...dnsWaits(before, now, side),
     ...endpointDelays(before, now, side),
@@ -124,7 +124,7 @@ function etcdClientTimeouts(before: Situation, now: Situation): Interruption[] {
   }));
 }
 
-function etcdElections(before: Situation, now: Situation, side: SideState): Interruption[] {
+function etcdElectionDelays(before: Situation, now: Situation, side: SideState): Interruption[] {
   return side.etcd.flatMap(({ cluster: id, quorum }): Interruption[] => {
     const cluster = now.index.clusters.get(id);
     if (cluster === undefined || !quorum || !hadQuorum(before, side, id)) return [];
@@ -159,7 +159,7 @@ function isInQuorum(situation: Situation, voter: string, host: string, cluster: 
   return situation.isRunning(voter) && etcd?.quorum === true;
 }
 
-function backendRemovals(before: Situation, now: Situation, side: SideState): Interruption[] {
+function backendRemovalDelays(before: Situation, now: Situation, side: SideState): Interruption[] {
   const groups = new Map<
     string,
     { notice: FailureDetection; pace: HaproxyPace; masters: readonly string[]; balancers: string[] }

@@ -2,7 +2,8 @@ import type { LeaseTimers } from '../../../../design/model/timers.ts';
 import type { Duration } from '../scenario-report.ts';
 
 /**
- * Candidates wait up to this many retry periods longer (client-go leaderelection, JitterFactor).
+ * `JitterFactor` of client-go's leader election: a candidate waits up to this many retry periods
+ * longer.
  */
 const jitter = 1.2;
 

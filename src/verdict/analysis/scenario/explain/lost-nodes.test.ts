@@ -4,8 +4,8 @@ import { inEnglish, scenarioTexts } from '../../../../testing/tell-scenario.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { describeLostNodes } from './lost-nodes.ts';
 
-/** The first six of ten nodes are in the first zone. */
-function afterLossOf(count: number, zones: readonly string[]): string {
+/** Describes the loss of the first `count` of ten nodes. The first six are in the first zone. */
+function nodeLossText(count: number, zones: readonly string[]): string {
   const design = topology().zones(2).stacked(3).workers(7).build();
   const domains = design.failureDomains.filter(({ kind }) => kind === 'zone');
   for (const [at, zone] of domains.entries()) zone.name = zones[at] ?? '';
@@ -17,24 +17,24 @@ function afterLossOf(count: number, zones: readonly string[]): string {
 }
 
 it('keeps a CoreDNS pod, and evicts, when a labelled zone is lost', () => {
-  expect(afterLossOf(6, ['fra', 'muc'])).toMatch(
+  expect(nodeLossText(6, ['fra', 'muc'])).toMatch(
     /start elsewhere\. If a CoreDNS pod ran there, .* up to 72 s\.$/,
   );
 });
 
 it('promises neither for zones that setup.sh does not label by itself', () => {
-  const said = afterLossOf(6, ['zone-a', 'zone-b']);
+  const said = nodeLossText(6, ['zone-a', 'zone-b']);
   expect(said).toContain('That eviction needs zone labels');
   expect(said).toContain('every lookup fails until one starts elsewhere, after about 350 s');
 });
 
 it('can lose all CoreDNS pods with hosts of two zones', () => {
-  expect(afterLossOf(7, ['fra', 'muc'])).toContain('every lookup fails');
+  expect(nodeLossText(7, ['fra', 'muc'])).toContain('every lookup fails');
 });
 
 it('evicts nothing from a zone of which 55 % or more, but not all, is down', () => {
-  expect(afterLossOf(3, ['fra', 'muc'])).toContain('are evicted');
-  expect(afterLossOf(4, ['fra', 'muc'])).toContain('does not evict');
+  expect(nodeLossText(3, ['fra', 'muc'])).toContain('are evicted');
+  expect(nodeLossText(4, ['fra', 'muc'])).toContain('does not evict');
 });
 
 it('loses all lookups with the only worker of k0s, whose controllers run no pods', () => {

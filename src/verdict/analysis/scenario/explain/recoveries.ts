@@ -24,10 +24,10 @@ export function recoverySteps(
 ): readonly Interruption[] {
   const hadNone = before.statesOf(side).some(({ api }) => api === 'unavailable');
   if (!hadNone || side.api === 'unavailable') return [];
-  return [...etcdElections(before, now, side), ...backendRecoveries(before, now, side)];
+  return [...etcdElectionDelays(before, now, side), ...backendRecoveryDelays(before, now, side)];
 }
 
-function etcdElections(before: Situation, now: Situation, side: SideState): Interruption[] {
+function etcdElectionDelays(before: Situation, now: Situation, side: SideState): Interruption[] {
   return side.etcd.flatMap(({ cluster: id, quorum }): Interruption[] => {
     const cluster = now.index.clusters.get(id);
     const had = before
@@ -45,7 +45,7 @@ function etcdElections(before: Situation, now: Situation, side: SideState): Inte
   });
 }
 
-function backendRecoveries(before: Situation, now: Situation, side: SideState): Interruption[] {
+function backendRecoveryDelays(before: Situation, now: Situation, side: SideState): Interruption[] {
   const groups = new Map<
     string,
     { pace: HaproxyPace; balancers: string[]; masters: Set<string> }

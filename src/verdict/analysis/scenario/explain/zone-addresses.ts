@@ -31,8 +31,8 @@ export function awsZoneInterruptions(
   return now.index.topology.endpoints.flatMap((endpoint): SideReport['interruptions'] => {
     if (endpoint.kind !== 'cloud-lb' || endpoint.provider !== 'aws') return [];
     if (endpoint.crossZone !== false || !side.servingEndpoints.includes(endpoint.id)) return [];
-    const left = zonesInUse(now, endpoint);
-    const zones = [...zonesInUse(before, endpoint)].filter((zone) => !left.has(zone));
+    const left = zonesWithUsableMaster(now, endpoint);
+    const zones = [...zonesWithUsableMaster(before, endpoint)].filter((zone) => !left.has(zone));
     if (zones.length === 0) return [];
     const names = {
       endpoint: spokenName(now.index, endpoint.id),
@@ -48,7 +48,10 @@ export function awsZoneInterruptions(
 }
 
 /** Zones in which the load balancer has a usable master. */
-function zonesInUse(situation: Situation, endpoint: CloudLoadBalancer): ReadonlySet<string> {
+function zonesWithUsableMaster(
+  situation: Situation,
+  endpoint: CloudLoadBalancer,
+): ReadonlySet<string> {
   const { index } = situation;
   return new Set(
     controlPlaneBackendsOf(index, endpoint.id).flatMap(({ component, link }) => {
