@@ -52,7 +52,7 @@ export function printHcl(heading: readonly string[], blocks: readonly HclBlock[]
 }
 
 function printBlock({ type, labels = [], body, comment }: HclBlock, indent: string): string[] {
-  const head = [validName(type), ...labels.map(quoteString), '{'].join(' ');
+  const head = [requireValidName(type), ...labels.map(quoteString), '{'].join(' ');
   const inner = `${indent}  `;
   const lines: Line[] = [];
   let previous: HclAttribute | HclBlock | undefined;
@@ -81,10 +81,10 @@ function commentAbove(comment: string | undefined, indent: string): string[] {
 
 function attributeLines(key: string, value: HclValue, indent: string): Line[] {
   if (!isMap(value) || value.size === 0)
-    return [{ name: validName(key), value: inlineValue(value) }];
+    return [{ name: requireValidName(key), value: printInlineValue(value) }];
   const inner = `${indent}  `;
   const entries = [...value].flatMap(([entry, of]) => attributeLines(entry, of, inner));
-  return [`${indent}${validName(key)} = {`, ...alignEquals(entries, inner), `${indent}}`];
+  return [`${indent}${requireValidName(key)} = {`, ...alignEquals(entries, inner), `${indent}}`];
 }
 
 /** Aligns the `=` of neighbouring lines, like `terraform fmt`. */
@@ -112,16 +112,18 @@ function isMap(value: HclValue): value is ReadonlyMap<string, HclValue> {
   return value instanceof Map;
 }
 
-function inlineValue(value: HclValue): string {
+function printInlineValue(value: HclValue): string {
   if (typeof value === 'string') return quoteString(value);
   if (typeof value === 'number') return formatDecimal(FORMAT, value);
   if (typeof value === 'boolean') return String(value);
   if (value instanceof HclExpression) return requirePrintable(FORMAT, value.code);
   if (isMap(value)) {
-    const entries = [...value].map(([key, of]) => `${validName(key)} = ${inlineValue(of)}`);
+    const entries = [...value].map(
+      ([key, of]) => `${requireValidName(key)} = ${printInlineValue(of)}`,
+    );
     return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
   }
-  return `[${(value as readonly HclValue[]).map(inlineValue).join(', ')}]`;
+  return `[${(value as readonly HclValue[]).map(printInlineValue).join(', ')}]`;
 }
 
 /** Quotes a string and doubles `${` and `%{`, so that no part of it is read as a template. */
@@ -135,6 +137,6 @@ function quoteString(text: string): string {
   return `"${escaped}"`;
 }
 
-function validName(text: string): string {
+function requireValidName(text: string): string {
   return requireMatch(FORMAT, text, NAME, 'name');
 }

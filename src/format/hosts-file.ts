@@ -4,7 +4,10 @@ import { commentBlock, fileText, requireMatch, UnprintableError } from './text.t
 export interface HostsEntry {
   /** IPv4 or IPv6 without prefix length. The caller has parsed it. */
   readonly address: string;
-  /** At least one. `hostnameSlug` turns each into a host name, and duplicates are dropped. */
+  /**
+   * The names for the address, at least one. `hostnameSlug` turns each into a host name, and
+   * duplicates are dropped.
+   */
   readonly names: readonly string[];
   readonly comment?: string;
 }

@@ -25,12 +25,12 @@ export interface KeepalivedConf {
 }
 
 const FORMAT = 'keepalived';
-// The first word can change how keepalived reads a line: `@host` makes it conditional, `$NAME=`
-// defines a macro, `~SEQ` repeats, and `include` reads another file. This pattern allows none of
-// them.
+// Matches a safe first word of a line. It excludes keepalived's special prefixes: `@host`
+// (condition), `$NAME=` (macro) and `~SEQ` (repetition).
 const FIRST_WORD = /^(?:::)?[A-Za-z0-9][A-Za-z0-9_.:/-]*$|^::\/\d+$/;
 const BARE = /^[A-Za-z0-9_.:/*+=,-]+$/;
-// keepalived reads lines into 1024 bytes with fgets(). The rest would become a separate line.
+// The longest line allowed. keepalived reads lines into 1024 bytes with fgets(), and the rest would
+// become a separate line.
 const MAX_LINE_BYTES = 1000;
 
 /**

@@ -165,11 +165,11 @@ export function markdownTable(
     }
   }
   const printRow = (cells: readonly MarkdownLine[]): string =>
-    `| ${cells.map((cell) => escapeLineStart(printInline(cell, codeInCell))).join(' | ')} |`;
+    `| ${cells.map((cell) => escapeLineStart(printInline(cell, codeSpanInTable))).join(' | ')} |`;
   return [printRow(head), `|${' --- |'.repeat(head.length)}`, ...rows.map(printRow)].join('\n');
 }
 
-function codeInCell(code: string): string {
+function codeSpanInTable(code: string): string {
   // Code with a `|` becomes HTML, because GFM splits a row at `|` even in a code span, and
   // renderers disagree about `\|`.
   if (!code.includes('|')) return markdownCode(code);

@@ -1,6 +1,6 @@
 /**
- * If one shape represents many hosts, a Mermaid comment lists them: `%% hosts of workers-2 in rack
- * R1 hypervisor kvm3: w[01-30] gpu=10.0.0.9`
+ * One of several hosts that a single Mermaid shape represents. A comment lists them: `%% hosts of
+ * workers-2 in rack R1 hypervisor kvm3: w[01-30] gpu=10.0.0.9`
  */
 
 export interface CountedHost {
@@ -29,25 +29,25 @@ function unescapeWord(word: string): string {
   );
 }
 
-const addPadded = (first: string, by: number): string =>
+const addToPaddedNumber = (first: string, by: number): string =>
   String(Number(first) + by).padStart(first.length, '0');
 
 /**
  * One word per host, with three or more consecutive names compressed to a range such as `w[01-30]`.
  */
-function compressNames(hosts: readonly CountedHost[]): string[] {
+function compressHostRanges(hosts: readonly CountedHost[]): string[] {
   const words: string[] = [];
   for (let at = 0; at < hosts.length;) {
     const { name, address } = hosts[at]!;
     const runs = Array.from(name.matchAll(/\d{1,9}/g), ({ 0: first, index }) => {
       const [head, tail] = [name.slice(0, index), name.slice(index + first.length)];
       const continuesRange = (n: number, host = hosts[at + n]): boolean =>
-        host?.name === head + addPadded(first, n) + tail && host.address === undefined;
+        host?.name === head + addToPaddedNumber(first, n) + tail && host.address === undefined;
       let length = 0;
       while (continuesRange(length)) length += 1;
       return {
         length,
-        word: `${escapeWord(head)}[${first}-${addPadded(first, length - 1)}]${escapeWord(tail)}`,
+        word: `${escapeWord(head)}[${first}-${addToPaddedNumber(first, length - 1)}]${escapeWord(tail)}`,
       };
     });
     const run = runs.find(({ length }) => length > 2);
@@ -71,7 +71,7 @@ export function printCountedHosts(id: string, hosts: readonly CountedHost[]): st
   }
   return [...groups].flatMap(([head, own]) => {
     const lines: string[] = [];
-    for (const word of compressNames(own)) {
+    for (const word of compressHostRanges(own)) {
       const hasRoom = (lines.at(-1)?.length ?? lineWidth) + word.length < lineWidth;
       lines.push(`${hasRoom ? lines.pop() : ''} ${word}`);
     }
@@ -103,7 +103,8 @@ export function readCountedHosts(text: string): ReadonlyMap<string, readonly Cou
       const [names = '', address] = word.slice(0, 2_000).split('=');
       const [range, first = '', last = ''] = /\[(\d{1,10})-(\d{1,10})\]/.exec(names) ?? [];
       for (let n = 0; n <= Number(last) - Number(first) && room > 0; n += 1) {
-        const name = range === undefined ? names : names.replace(range, addPadded(first, n));
+        const name =
+          range === undefined ? names : names.replace(range, addToPaddedNumber(first, n));
         hosts.push({ name: unescapeWord(name), address: address && unescapeWord(address), places });
         found.set(id, hosts);
         room -= 1;

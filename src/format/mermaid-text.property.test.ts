@@ -36,7 +36,7 @@ function expectedText(label: string): string {
     .trim();
 }
 
-async function expectFaithful(
+async function expectMermaidRoundTrip(
   id: string,
   label: string,
   shape: 'rect' | 'round' | 'stadium' | 'cylinder' | 'hexagon',
@@ -78,14 +78,14 @@ async function expectFaithful(
 
 it('keeps any label as a label, whatever ids and comments contain', async () => {
   const shape = fc.constantFrom('rect', 'round', 'stadium', 'cylinder', 'hexagon');
-  await fc.assert(fc.asyncProperty(awkwardText(), awkwardText(), shape, expectFaithful));
+  await fc.assert(fc.asyncProperty(awkwardText(), awkwardText(), shape, expectMermaidRoundTrip));
 });
 
 it('keeps every awkward text, alone and between words', async () => {
   expect.hasAssertions();
   for (const piece of AWKWARD_PIECES) {
-    await expectFaithful(piece, piece, 'rect');
-    await expectFaithful(`a ${piece} b`, `a ${piece} b`, 'round');
+    await expectMermaidRoundTrip(piece, piece, 'rect');
+    await expectMermaidRoundTrip(`a ${piece} b`, `a ${piece} b`, 'round');
   }
   for (const label of [
     'style: #fff; "x"',
@@ -97,6 +97,6 @@ it('keeps every awkward text, alone and between words', async () => {
     '- x',
     'xfa:fa-ban',
   ]) {
-    await expectFaithful(label, label, 'stadium');
+    await expectMermaidRoundTrip(label, label, 'stadium');
   }
 });

@@ -145,7 +145,7 @@ export function printMermaidFlowchart(chart: MermaidFlowchart): string {
   for (const className of new Set(subgraphs.flatMap((each) => each.className ?? []))) {
     const list = subgraphs
       .filter((each) => each.className === className)
-      .map(({ id }) => idOf(id, ids))
+      .map(({ id }) => printedIdOf(id, ids))
       .join(',');
     lines.push(`    class ${list} ${mermaidClassName(className)}`);
   }
@@ -210,7 +210,7 @@ function printStatements(
         lines.push(`${indent}${edgeText(statement, ids)}`);
         break;
       case 'sequence':
-        lines.push(`${indent}${statement.ids.map((id) => idOf(id, ids)).join(' ~~~ ')}`);
+        lines.push(`${indent}${statement.ids.map((id) => printedIdOf(id, ids)).join(' ~~~ ')}`);
         break;
       case 'note':
         lines.push(`${indent}${noteText(statement, ids)}`);
@@ -231,7 +231,7 @@ function printSubgraph(
   ids: ReadonlyMap<string, string>,
   lines: string[],
 ): void {
-  const id = idOf(subgraph.id, ids);
+  const id = printedIdOf(subgraph.id, ids);
   const title = subgraph.title ?? subgraph.id;
   lines.push(`${indent}subgraph ${bareLabel(title) === id ? id : `${id}[${mermaidLabel(title)}]`}`);
   if (subgraph.direction !== undefined) lines.push(`${indent}    direction ${subgraph.direction}`);
@@ -240,7 +240,7 @@ function printSubgraph(
 }
 
 function vertexText(vertex: MermaidVertex, ids: ReadonlyMap<string, string>): string {
-  const id = idOf(vertex.id, ids);
+  const id = printedIdOf(vertex.id, ids);
   const label = vertex.label ?? vertex.id;
   const shape = vertex.shape ?? 'rect';
   const [open, close] = BRACKETS[shape];
@@ -251,9 +251,9 @@ function vertexText(vertex: MermaidVertex, ids: ReadonlyMap<string, string>): st
 }
 
 function noteText(note: MermaidNote, ids: ReadonlyMap<string, string>): string {
-  const line = note.on === undefined ? '' : `${idOf(note.on, ids)} -.- `;
+  const line = note.on === undefined ? '' : `${printedIdOf(note.on, ids)} -.- `;
   const style = mermaidClassName(note.className);
-  return `${line}${idOf(note.id, ids)}>${quotedLabel(note.text)}]:::${style}`;
+  return `${line}${printedIdOf(note.id, ids)}>${quotedLabel(note.text)}]:::${style}`;
 }
 
 function edgeText(edge: MermaidEdge, ids: ReadonlyMap<string, string>): string {
@@ -261,7 +261,7 @@ function edgeText(edge: MermaidEdge, ids: ReadonlyMap<string, string>): string {
     throw new UnprintableError(FORMAT, edge.label ?? '', 'an edge without ends');
   }
   const joinIds = (names: readonly string[]): string =>
-    names.map((name) => idOf(name, ids)).join(' & ');
+    names.map((name) => printedIdOf(name, ids)).join(' & ');
   const label =
     edge.label === undefined || edge.label === '' ? '' : `|${mermaidLabel(edge.label)}|`;
   return `${joinIds(edge.from)} ${arrowText(edge)}${label} ${joinIds(edge.to)}`;
@@ -294,7 +294,7 @@ function styleText(property: string, value: string): string {
   return `${property}:${value}`;
 }
 
-function idOf(name: string, ids: ReadonlyMap<string, string>): string {
+function printedIdOf(name: string, ids: ReadonlyMap<string, string>): string {
   const id = ids.get(name);
   if (id === undefined) throw new UnprintableError(FORMAT, name, 'an id that was not collected');
   return id;

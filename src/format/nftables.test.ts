@@ -4,7 +4,7 @@ import { awkwardText } from '../testing/awkward-text.ts';
 import { nftComment, printNftables, type NftRule } from './nftables.ts';
 import { isPrintable, plainText, UnprintableError, utf8Length } from './text.ts';
 
-function withRule(rule: NftRule, comment = 'x'): string {
+function printTableWithRule(rule: NftRule, comment = 'x'): string {
   return printNftables({
     heading: [comment],
     table: {
@@ -69,7 +69,7 @@ describe('printNftables', () => {
   });
 
   it('keeps any comment in its string and its lines', () => {
-    const frame = withRule({ words: ['accept'], comment: '' }, '').split('\n');
+    const frame = printTableWithRule({ words: ['accept'], comment: '' }, '').split('\n');
     fc.assert(
       fc.property(awkwardText(), (comment) => {
         const quoted = nftComment(comment);
@@ -79,7 +79,7 @@ describe('printNftables', () => {
         const plain = plainText(comment).replaceAll('"', "'");
         expect(`"${plain}`.startsWith(quoted.replace(/\\?\.?"$/u, ''))).toBe(true);
         expect(utf8Length(quoted)).toBeGreaterThan(Math.min(utf8Length(plain) + 1, 125));
-        const lines = withRule({ words: ['accept'], comment }, comment)
+        const lines = printTableWithRule({ words: ['accept'], comment }, comment)
           .split('\n')
           .filter((line, index) => index === 0 || !line.trim().startsWith('#'))
           .map((line) => line.replace(/comment ".*"$/u, 'comment ""'));
@@ -91,8 +91,8 @@ describe('printNftables', () => {
   it.each(['a b', 'x;', '"q"', '{', '}', '$x', 'a\nb', '', '#', '`', "'"])(
     'refuses the word %j',
     (word) => {
-      expect(() => withRule({ words: [word] })).toThrow(UnprintableError);
-      expect(() => withRule({ words: [['10.0.0.1', word]] })).toThrow(UnprintableError);
+      expect(() => printTableWithRule({ words: [word] })).toThrow(UnprintableError);
+      expect(() => printTableWithRule({ words: [['10.0.0.1', word]] })).toThrow(UnprintableError);
     },
   );
 });

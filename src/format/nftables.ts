@@ -20,13 +20,18 @@ export interface NftSet {
 /** A rule, as words that `nft` reads. A nested array is an anonymous set `{ a, b }`. */
 export interface NftRule {
   readonly words: readonly (string | number | readonly (string | number)[])[];
-  /** The kernel stores it with the rule, and `nft list` shows it. At most 128 bytes are kept. */
+  /**
+   * The rule's comment, which the kernel stores and `nft list` shows. At most 128 bytes are kept.
+   */
   readonly comment?: string;
 }
 
 export interface NftChain {
   readonly name: string;
-  /** Absent for a chain that is only a jump target. */
+  /**
+   * Makes this a base chain, attached to a netfilter hook. Absent for a chain that is only a jump
+   * target.
+   */
   readonly base?: {
     readonly hook: 'input' | 'forward' | 'output';
     readonly priority: number;
@@ -70,7 +75,7 @@ export function nftComment(text: string): string {
  */
 export function printNftables(file: NftFile): string {
   const { table } = file;
-  const title = `table ${table.family} ${validName(table.name)}`;
+  const title = `table ${table.family} ${requireValidName(table.name)}`;
   const lines = ['#!/usr/sbin/nft -f', ...commentBlock(file.heading ?? [], '#')];
   lines.push(title, `delete ${title}`, `${title} {`);
   for (const set of table.sets) printSet(set, lines);
@@ -81,15 +86,15 @@ export function printNftables(file: NftFile): string {
 
 function printSet(set: NftSet, lines: string[]): void {
   if (set.comment !== undefined) lines.push(...commentBlock([set.comment], '  #'));
-  lines.push(`  set ${validName(set.name)} {`, `    type ${set.type}`);
+  lines.push(`  set ${requireValidName(set.name)} {`, `    type ${set.type}`);
   if (set.interval === true) lines.push('    flags interval');
-  if (set.elements.length > 0) lines.push(`    elements = ${printElements(set.elements)}`);
+  if (set.elements.length > 0) lines.push(`    elements = ${printSetElements(set.elements)}`);
   lines.push('  }');
 }
 
 function printChain(chain: NftChain, lines: string[]): void {
   if (chain.comment !== undefined) lines.push(...commentBlock([chain.comment], '  #'));
-  lines.push(`  chain ${validName(chain.name)} {`);
+  lines.push(`  chain ${requireValidName(chain.name)} {`);
   if (chain.base !== undefined) {
     const { hook, priority, policy } = chain.base;
     const level = formatDecimal(FORMAT, priority);
@@ -97,7 +102,7 @@ function printChain(chain: NftChain, lines: string[]): void {
   }
   for (const rule of chain.rules) {
     const words = rule.words.map((word) =>
-      typeof word === 'object' ? printElements(word) : plainWord(word, WORD),
+      typeof word === 'object' ? printSetElements(word) : requirePlainWord(word, WORD),
     );
     if (rule.comment !== undefined) words.push('comment', nftComment(rule.comment));
     lines.push(`    ${words.join(' ')}`);
@@ -105,15 +110,15 @@ function printChain(chain: NftChain, lines: string[]): void {
   lines.push('  }');
 }
 
-function printElements(values: readonly (string | number)[]): string {
-  return `{ ${values.map((value) => plainWord(value, ELEMENT)).join(', ')} }`;
+function printSetElements(values: readonly (string | number)[]): string {
+  return `{ ${values.map((value) => requirePlainWord(value, ELEMENT)).join(', ')} }`;
 }
 
-function plainWord(value: string | number, pattern: RegExp): string {
+function requirePlainWord(value: string | number, pattern: RegExp): string {
   if (typeof value === 'number') return formatDecimal(FORMAT, value);
   return requireMatch(FORMAT, value, pattern, 'plain word');
 }
 
-function validName(text: string): string {
+function requireValidName(text: string): string {
   return requireMatch(FORMAT, text, NAME, 'name');
 }

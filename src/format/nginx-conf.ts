@@ -31,7 +31,8 @@ export interface NginxConf {
 const FORMAT = 'nginx';
 const KEYWORD = /^[a-z][a-z0-9_]*$/;
 const BARE = /^[A-Za-z0-9_.:/*@%+=,[\]-]+$/;
-// nginx reads a word into a buffer of 4096 bytes. Escapes may double the length.
+// The longest word allowed before escaping, which may double its length. nginx reads a word into a
+// buffer of 4096 bytes.
 const MAX_WORD_BYTES = 2000;
 
 /**
@@ -47,7 +48,7 @@ export function nginxArgument(value: string | number): string {
   return quoteWord(requirePrintable(FORMAT, value));
 }
 
-function codeArgument(code: string): string {
+function quoteWithVariables(code: string): string {
   requirePrintable(FORMAT, code.replace(/[\n\t]/g, ''));
   return quoteWord(code);
 }
@@ -83,7 +84,7 @@ function printDirectives(
     const [keyword, ...args] = directive.words;
     const words = [requireMatch(FORMAT, keyword, KEYWORD, 'directive')];
     for (const arg of args) {
-      words.push(typeof arg === 'object' ? codeArgument(arg.code) : nginxArgument(arg));
+      words.push(typeof arg === 'object' ? quoteWithVariables(arg.code) : nginxArgument(arg));
     }
     const text = `${indent}${words.join(' ')}`;
     if (directive.block === undefined) {

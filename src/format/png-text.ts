@@ -21,7 +21,7 @@ export function withPngText(
 ): Uint8Array<ArrayBuffer> {
   // The five zeros: end of the keyword, compression flag, compression method, empty language, empty
   // translated keyword.
-  return withChunk(png, 'iTXt', [...strToU8(keyword), 0, 0, 0, 0, 0, ...strToU8(text)]);
+  return insertPngChunk(png, 'iTXt', [...strToU8(keyword), 0, 0, 0, 0, 0, ...strToU8(text)]);
 }
 
 /** CSS pixels per metre, at 96 dpi. */
@@ -39,13 +39,13 @@ export function withPngDensity(png: Uint8Array, scale: number): Uint8Array<Array
   view.setUint32(0, density);
   view.setUint32(4, density);
   data[8] = 1;
-  return withChunk(withoutChunk(png, 'pHYs'), 'pHYs', data);
+  return insertPngChunk(removePngChunk(png, 'pHYs'), 'pHYs', data);
 }
 
 /**
  * Removes the first chunk of this type. Safari writes its own `pHYs`, and a PNG may have only one.
  */
-function withoutChunk(png: Uint8Array, type: string): Uint8Array {
+function removePngChunk(png: Uint8Array, type: string): Uint8Array {
   if (!isPng(png)) return png;
   const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
   for (let at = signature.length; at + frame <= png.length;) {
@@ -62,7 +62,7 @@ function withoutChunk(png: Uint8Array, type: string): Uint8Array {
 }
 
 /** The PNG with a chunk after its header. */
-function withChunk(
+function insertPngChunk(
   png: Uint8Array,
   type: string,
   data: ArrayLike<number>,
@@ -97,14 +97,14 @@ export function pngText(png: Uint8Array, keyword: string): string | undefined {
     const data = png.subarray(at + 8, at + 8 + length);
     if (type === 'iTXt' || type === 'tEXt') {
       const head = String.fromCharCode(...data.subarray(0, start.length));
-      if (head === start) return bodyOf(type, data.subarray(start.length));
+      if (head === start) return decodeTextChunk(type, data.subarray(start.length));
     }
     at += frame + length;
   }
   return undefined;
 }
 
-function bodyOf(type: 'iTXt' | 'tEXt', rest: Uint8Array): string | undefined {
+function decodeTextChunk(type: 'iTXt' | 'tEXt', rest: Uint8Array): string | undefined {
   if (type === 'tEXt') return strFromU8(rest, true);
   if (rest[0] !== 0) return undefined;
   const language = rest.indexOf(0, 2);

@@ -1,7 +1,7 @@
 import { commentBlock, formatDecimal, fileText, requireMatch } from './text.ts';
 
 export interface SysctlSetting {
-  /** With dots, for example `net.ipv4.ip_forward`. */
+  /** The kernel parameter, such as `net.ipv4.ip_forward`. */
   readonly key: string;
   readonly value: number | string;
   readonly comment?: string;

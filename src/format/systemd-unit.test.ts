@@ -6,19 +6,19 @@ import { printSystemdUnit } from './systemd-unit.ts';
 import { isPrintable, UnprintableError } from './text.ts';
 
 /** Unescapes `%%`. Throws for a single `%`, which systemd would read as a specifier. */
-function withoutSpecifiers(text: string): string {
+function unescapePercentSigns(text: string): string {
   if (text.replaceAll('%%', '').includes('%')) throw new Error('a specifier');
   return text.replaceAll('%%', '%');
 }
 
 /** Words of an ExecStart= line by systemd.service(5), "Command lines". */
-function commandWords(line: string): string[] {
+function splitExecStart(line: string): string[] {
   return [...line.matchAll(/"((?:[^"\\]|\\.)*)"(?=\s|$)|([^\s"'\\$;]+)(?=\s|$)|(\S)/gu)].map(
     (match) => {
       if (match[3] !== undefined) throw new Error(`stray ${match[3]}`);
       const word = (match[1] ?? match[2] ?? '').replace(/\\(["\\])/g, '$1');
       if (word.replaceAll('$$', '').includes('$')) throw new Error('a variable');
-      return withoutSpecifiers(word.replaceAll('$$', '$'));
+      return unescapePercentSigns(word.replaceAll('$$', '$'));
     },
   );
 }
@@ -76,7 +76,7 @@ describe('printSystemdUnit', () => {
           const [section, line, ...rest] = nonCommentLines(
             print({ command: ['/bin/true', text, 'end'] }),
           );
-          return [section, commandWords(line?.slice(2) ?? ''), rest];
+          return [section, splitExecStart(line?.slice(2) ?? ''), rest];
         });
         const printed = isPrintable(text);
         expect(command).toEqual(
@@ -84,7 +84,7 @@ describe('printSystemdUnit', () => {
         );
         const plain = resultOrRefusal(() => {
           const [, line, ...rest] = nonCommentLines(print(text));
-          return [withoutSpecifiers(line?.slice(2) ?? ''), rest];
+          return [unescapePercentSigns(line?.slice(2) ?? ''), rest];
         });
         const whole = printed && text === text.trim() && !text.endsWith('\\');
         expect(plain).toEqual(whole ? [text, []] : 'refused');

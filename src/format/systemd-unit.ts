@@ -78,13 +78,13 @@ export function printSystemdUnit(unit: SystemdUnit): string {
     lines.push(`[${requireMatch(FORMAT, section.name, NAME, 'section name')}]`);
     for (const { key, value, comment } of section.entries) {
       if (comment !== undefined) lines.push(...commentBlock([comment], '#'));
-      lines.push(`${requireMatch(FORMAT, key, NAME, 'setting')}=${valueText(value)}`);
+      lines.push(`${requireMatch(FORMAT, key, NAME, 'setting')}=${printSettingValue(value)}`);
     }
   }
   return fileText(lines);
 }
 
-function valueText(value: SystemdEntry['value']): string {
+function printSettingValue(value: SystemdEntry['value']): string {
   if (typeof value === 'number') return formatDecimal(FORMAT, value);
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (typeof value === 'string') return systemdValue(value);

@@ -7,7 +7,10 @@ import {
 
 export type TranslationFile = () => Promise<{ readonly default: Translations }>;
 
-/** English texts are in the code. Every other language is one file. */
+/**
+ * The loader of each language's translation file. English has none, because its texts are in the
+ * code.
+ */
 const files: Readonly<Partial<Record<Language, TranslationFile>>> = {
   zh: () => import('./zh.json'),
 };

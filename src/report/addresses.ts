@@ -49,19 +49,20 @@ export function addressTable(
   { language, addresses = true, workers = true, mostOthers = Infinity }: AddressOptions,
 ): TableBlock<string> {
   const localize = (text: Localized): string => inLanguage(text, language);
-  const kindsOn = ({ id }: Host) =>
+  const componentKindsOn = ({ id }: Host) =>
     componentKinds.filter((kind) =>
       index.componentsOnHost.get(id)?.some((each) => each.kind === kind),
     );
-  const layerOf = (host: Host): number => {
-    const kinds = kindsOn(host);
+  const roleSortRank = (host: Host): number => {
+    const kinds = componentKindsOn(host);
     const main = kinds.includes('control-plane') ? 'control-plane' : kinds[0];
     return main === undefined ? componentKinds.length : componentKinds.indexOf(main);
   };
-  const isWorkerOrEmpty = (host: Host): boolean => kindsOn(host).every((kind) => kind === 'worker');
+  const isWorkerOrEmpty = (host: Host): boolean =>
+    componentKindsOn(host).every((kind) => kind === 'worker');
   const hosts = index.topology.hosts
-    .filter((host) => workers || kindsOn(host).join() !== 'worker')
-    .toSorted((a, b) => layerOf(a) - layerOf(b));
+    .filter((host) => workers || componentKindsOn(host).join() !== 'worker')
+    .toSorted((a, b) => roleSortRank(a) - roleSortRank(b));
   const others = hosts.filter(isWorkerOrEmpty).length;
   const listed = others > mostOthers ? hosts.filter((host) => !isWorkerOrEmpty(host)) : hosts;
   const front = endpointRows(index, language);
@@ -70,8 +71,8 @@ export function addressTable(
     ...listed.map((host) => [
       pictureName(host),
       host.addresses.join(', '),
-      locationOf(index, host),
-      kindsOn(host)
+      hostLocationText(index, host),
+      componentKindsOn(host)
         .map((kind) => localize(kindNames[kind]))
         .join(localize(comma)),
     ]),
@@ -93,7 +94,7 @@ export function addressTable(
  * A host's failure domains as text, the innermost first. A design's only region is omitted, unless
  * the host has no other location.
  */
-function locationOf(index: TopologyIndex, host: Host): string {
+function hostLocationText(index: TopologyIndex, host: Host): string {
   const regions = index.topology.failureDomains.filter(({ kind }) => kind === 'region').length;
   const chain = domainChain(index, host.failureDomain);
   return chain
@@ -106,9 +107,9 @@ function endpointRows(index: TopologyIndex, language: Language): string[][] {
   const { endpoints, cluster } = index.topology;
   const endpointTarget = endpointTargetOf(index);
   const api = inLanguage(texts.api, language);
-  const rowOf = (endpoint: Endpoint): string[] => {
+  const endpointRow = (endpoint: Endpoint): string[] => {
     const hosts = hasHolders(endpoint) ? holdersOf(index, endpoint) : [];
-    const places = [...new Set(hosts.map((host) => locationOf(index, host)))].filter(
+    const places = [...new Set(hosts.map((host) => hostLocationText(index, host)))].filter(
       (each) => each !== '',
     );
     const kind = inLanguage(kindNames[shownKind(cluster, endpoint.kind)], language);
@@ -121,7 +122,7 @@ function endpointRows(index: TopologyIndex, language: Language): string[][] {
   };
   const rows = endpoints
     .toSorted((a, b) => Number(b === endpointTarget) - Number(a === endpointTarget))
-    .map(rowOf);
+    .map(endpointRow);
   // Adds a first row for the name or address that clients use, unless an endpoint's row already has
   // it.
   const known = apiNameOf(index);

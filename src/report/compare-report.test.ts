@@ -4,12 +4,12 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import { compareDesigns } from '../verdict/advice/compare.ts';
 import { compareReport } from './compare-report.ts';
 
-const withBalancersIn = (name: string, in_: readonly string[]) =>
+const designWithBalancersIn = (name: string, in_: readonly string[]) =>
   indexTopology(
     topology(name).zones(3).stacked(3).loadBalancers(2, { in: in_ }).vip('10.0.0.9').build(),
   );
-const balancersInOneZone = (name: string) => withBalancersIn(name, ['zone-a']);
-const balancersInTwoZones = (name: string) => withBalancersIn(name, ['zone-a', 'zone-b']);
+const balancersInOneZone = (name: string) => designWithBalancersIn(name, ['zone-a']);
+const balancersInTwoZones = (name: string) => designWithBalancersIn(name, ['zone-a', 'zone-b']);
 
 describe('the comparison as Markdown', () => {
   it('lists what got worse first, then every measure', () => {

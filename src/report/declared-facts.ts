@@ -15,7 +15,10 @@ import {
 } from '../design/model/properties.ts';
 import type { Topology } from '../design/model/topology.ts';
 
-/** An optional fact that the design states. */
+/**
+ * An optional property that the user has set in the design, such as a round-trip time, for the
+ * design review.
+ */
 export interface DeclaredFact {
   readonly name: string;
   readonly value: string;
@@ -26,7 +29,7 @@ export interface DeclaredFact {
 export interface DeclaredFacts {
   /** One entry for each property and distinct value, in the order of `properties`. */
   readonly stated: readonly DeclaredFact[];
-  /** Names of facts that rules need, but that no element has. */
+  /** Names of the optional properties that rules need, but that are set on no element. */
   readonly open: readonly string[];
 }
 
@@ -43,20 +46,24 @@ export function declaredFacts(topology: Topology, language: Language): DeclaredF
   const { hosts, components, endpoints, etcdClusters, cluster, network, failureDomains } = topology;
   const names = new Map([...failureDomains, ...hosts].map(({ id, name }) => [id, name]));
   const nameOf = (id: string): string => names.get(id) ?? id;
-  const ofKind = (...kinds: readonly PropertyOwner[]) =>
+  const elementsOfKinds = (...kinds: readonly PropertyOwner[]) =>
     [...components, ...endpoints].filter(({ kind }) => kinds.includes(kind));
   const tables = [
-    collectFacts('host', hosts, language),
-    collectFacts('load-balancer', ofKind('load-balancer'), language),
+    collectDeclaredProperties('host', hosts, language),
+    collectDeclaredProperties('load-balancer', elementsOfKinds('load-balancer'), language),
     // Workers are included, because they have the same properties as masters.
-    collectFacts('control-plane', ofKind('control-plane', 'worker'), language),
-    collectFacts('etcd-cluster', etcdClusters, language),
-    collectFacts('vip', ofKind('vip'), language),
-    collectFacts('cloud-lb', ofKind('cloud-lb'), language),
-    collectFacts('external-lb', ofKind('external-lb'), language),
-    collectFacts('node-proxy', ofKind('node-proxy'), language),
-    collectFacts('cluster', [cluster], language),
-    collectFacts('network', [network], language),
+    collectDeclaredProperties(
+      'control-plane',
+      elementsOfKinds('control-plane', 'worker'),
+      language,
+    ),
+    collectDeclaredProperties('etcd-cluster', etcdClusters, language),
+    collectDeclaredProperties('vip', elementsOfKinds('vip'), language),
+    collectDeclaredProperties('cloud-lb', elementsOfKinds('cloud-lb'), language),
+    collectDeclaredProperties('external-lb', elementsOfKinds('external-lb'), language),
+    collectDeclaredProperties('node-proxy', elementsOfKinds('node-proxy'), language),
+    collectDeclaredProperties('cluster', [cluster], language),
+    collectDeclaredProperties('network', [network], language),
   ];
   const trips = network.roundTripTimes.map(({ from, to, milliseconds }) => ({
     name: inLanguage(roundTrip, language),
@@ -78,7 +85,7 @@ export function declaredFacts(topology: Topology, language: Language): DeclaredF
   };
 }
 
-function collectFacts(
+function collectDeclaredProperties(
   owner: PropertyOwner,
   elements: readonly Readonly<Record<string, unknown>>[],
   language: Language,

@@ -81,7 +81,7 @@ export interface DesignPage {
 export function designPage(index: TopologyIndex, language: Language): DesignPage {
   const caption = captionOf(index, { language });
   const statement = sayVerdict(index);
-  const section = (title: Localized, table: TableBlock, note?: BlockPart): BlockPart =>
+  const tableSection = (title: Localized, table: TableBlock, note?: BlockPart): BlockPart =>
     table.rows.length > 0 && [heading(2, title), table, note];
   const works = apiLikelyWorks(statement);
   const downtime = sayDowntime(index);
@@ -97,29 +97,29 @@ export function designPage(index: TopologyIndex, language: Language): DesignPage
       caption.verdict !== '' &&
         joinWithSpaces(strongText(caption.verdict), joinMessagesWith(texts.sentences, more)),
     ),
-    picture: pictureOf(index, caption, language),
+    picture: drawSummaryPicture(index, caption, language),
     diagram: drawShortView(index, firstViewOf(index), { language, components: false }).text,
     tables: blocksOf(
       ownedNoteBlocks(index.topology),
       works &&
-        section(
+        tableSection(
           texts.whatIf,
           whatIfTable(likelyCase(index)),
           statement.facts.length > 0 && texts.tableAssumes,
         ),
-      section(texts.addresses, addressTable(index, { language, mostOthers: mostWorkers })),
-      section(
+      tableSection(texts.addresses, addressTable(index, { language, mostOthers: mostWorkers })),
+      tableSection(
         texts.connections,
         connectionTable(index, { language, addresses: false, mostNames: mostWorkers }),
         connectionLimits,
       ),
-      section(texts.sources, sourcesTable(index.topology, language)),
+      tableSection(texts.sources, sourcesTable(index.topology, language)),
     ),
-    problems: blocksOf(heading(2, texts.problems), problemsOf(index)),
+    problems: blocksOf(heading(2, texts.problems), openProblemBlocks(index)),
   };
 }
 
-function pictureOf(
+function drawSummaryPicture(
   index: TopologyIndex,
   { scene }: Caption,
   language: Language,
@@ -141,7 +141,7 @@ function pictureOf(
   };
 }
 
-function problemsOf(index: TopologyIndex): BlockPart {
+function openProblemBlocks(index: TopologyIndex): BlockPart {
   const { diagnostics: all, waived, conditional, unknown } = checkDesign(index);
   const diagnostics = all.filter(({ isGap }) => !isGap);
   const toFill = describeToFill(index);

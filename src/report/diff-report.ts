@@ -54,15 +54,15 @@ export function diffReport(
   language: Language,
 ): string {
   const told = describeDiff(compared.diff, compared.before, compared.after);
-  const listSection = (title: Localized, lines: readonly Message[]) => [
+  const titledList = (title: Localized, lines: readonly Message[]) => [
     heading(2, title),
     listBlock(lines),
   ];
   const report = [
     heading(1, message(texts.title, { ...names })),
-    summaryOf(told, compared),
-    sectionsByKind(told, (kind, lines) => listSection(changeNames[kind], lines)),
-    hostSections(compared, listSection),
+    diffSummaryLine(told, compared),
+    sectionsByChangeKind(told, (kind, lines) => titledList(changeNames[kind], lines)),
+    hostDifferenceSections(compared, titledList),
   ];
   return printMarkdown(report, language);
 }
@@ -70,23 +70,23 @@ export function diffReport(
 /** Line prefixes, as in other diffs. */
 const signs = { added: '+', removed: '-', moved: '>', changed: '~' } as const;
 
-/** Returns the same changes for the terminal. */
+/** Formats the differences between two designs for the terminal. */
 export function diffText(compared: ComparedDesigns, language: Language): string {
   const told = describeDiff(compared.diff, compared.before, compared.after);
   const report = [
-    sectionsByKind(told, (kind, lines) =>
+    sectionsByChangeKind(told, (kind, lines) =>
       groupBlock(
         changeNames[kind],
         listBlock(lines.map((line) => joinWithSpaces(signs[kind], line))),
       ),
     ),
-    hostSections(compared, (title, lines) => groupBlock(title, listBlock(lines))),
-    summaryOf(told, compared),
+    hostDifferenceSections(compared, (title, lines) => groupBlock(title, listBlock(lines))),
+    diffSummaryLine(told, compared),
   ];
   return printTerminal(closeTogether(report), language);
 }
 
-function hostSections(
+function hostDifferenceSections(
   { hosts, limits = [] }: ComparedDesigns,
   part: (title: Localized, lines: readonly Message[]) => BlockPart,
 ): BlockPart {
@@ -99,7 +99,7 @@ function hostSections(
 }
 
 /** The summary line of a diff. It says “No differences” only if every host was compared. */
-function summaryOf(
+function diffSummaryLine(
   told: readonly ChangeDescription[],
   { diff, hosts }: ComparedDesigns,
 ): BlockPart {
@@ -110,7 +110,7 @@ function summaryOf(
   return isOpen ? texts.partly : diffSummary(told, diff.drawnElsewhere.length);
 }
 
-function sectionsByKind(
+function sectionsByChangeKind(
   told: readonly ChangeDescription[],
   part: (kind: DiffKind, lines: readonly Message[]) => BlockPart,
 ): BlockPart {

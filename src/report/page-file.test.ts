@@ -7,26 +7,30 @@ import { designPageFile, type PageFormat } from './page-file.ts';
 const template = templates.find(({ id }) => id === 'stacked-3-zones')!.build();
 const foot = { date: '1 May 2026', link: { label: 'Open', url: 'https://example.org/#q' } };
 
-function fileOf(format: PageFormat, description = ''): string {
+function printSummaryPage(format: PageFormat, description = ''): string {
   const topology = { ...template, metadata: { ...template.metadata, description } };
   return designPageFile(format, designPage(indexTopology(topology), 'en'), foot);
 }
 
 it.each(['markdown', 'html', 'asciidoc', 'hugo'] as const)('has the whole page as %s', (format) => {
-  expect(fileOf(format)).toMatch(
+  expect(printSummaryPage(format)).toMatch(
     /Survives any one host or zone[^]*What if[^]*10\.0\.0\.10:6443[^]*Open problems[^]*1 May 2026.*example\.org/,
   );
-  expect(fileOf(format).includes('data:image/svg+xml;base64,')).toBe(format !== 'markdown');
+  expect(printSummaryPage(format).includes('data:image/svg+xml;base64,')).toBe(
+    format !== 'markdown',
+  );
 });
 
 it('draws the design in Markdown with Mermaid, which GitHub shows', () => {
-  expect(fileOf('markdown')).toMatch(/^```mermaid\nflowchart TD\n[^`]*master-1[^`]*\n```$/m);
+  expect(printSummaryPage('markdown')).toMatch(
+    /^```mermaid\nflowchart TD\n[^`]*master-1[^`]*\n```$/m,
+  );
 });
 
 it('lets no note become a shortcode, a directive or an element', () => {
-  expect(fileOf('hugo', '{{< readfile "x" >}} {{% x %}}')).not.toContain('{{');
-  expect(fileOf('html', '<script>alert(1)</script>')).not.toContain('<script');
+  expect(printSummaryPage('hugo', '{{< readfile "x" >}} {{% x %}}')).not.toContain('{{');
+  expect(printSummaryPage('html', '<script>alert(1)</script>')).not.toContain('<script');
   for (const note of ['include::/etc/passwd[]', ':allow-uri-read: yes', 'WARNING: no', 'a:: b']) {
-    expect(fileOf('asciidoc', note)).not.toMatch(/^(?:include::|:allow|WARNING)|:: /m);
+    expect(printSummaryPage('asciidoc', note)).not.toMatch(/^(?:include::|:allow|WARNING)|:: /m);
   }
 });

@@ -16,18 +16,18 @@ const step = (action: ScenarioStep['action'], ...targets: string[]): ScenarioSte
   targets,
 });
 
-function designWith(...scenarios: Topology['scenarios']): Topology {
+function designWithScenarios(...scenarios: Topology['scenarios']): Topology {
   const builder = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100');
   return builder.with((document) => document.scenarios.push(...scenarios)).build();
 }
 
-const reportOf = (document: Topology): string =>
+const scenariosMarkdown = (document: Topology): string =>
   scenariosReport(indexTopology(document), 'en') ?? '';
 
 describe('scenariosReport', () => {
   it('describes each step relative to the previous one', () => {
-    const text = reportOf(
-      designWith({
+    const text = scenariosMarkdown(
+      designWithScenarios({
         id: 's',
         name: 'Lost balancer',
         steps: [
@@ -50,17 +50,22 @@ describe('scenariosReport', () => {
   });
 
   it('describes the rest of a scenario whose elements were deleted', () => {
-    const text = reportOf(
-      designWith({ id: 'a', name: '', steps: [] }, { id: 'b', name: 'b', steps: [step('fail')] }),
+    const text = scenariosMarkdown(
+      designWithScenarios(
+        { id: 'a', name: '', steps: [] },
+        { id: 'b', name: 'b', steps: [step('fail')] },
+      ),
     );
     expect(text).toContain('## a\n\nNo steps.');
     expect(text).toContain('### 1. Nothing happens\n\nThe API serves reads and writes.');
-    expect(scenariosReport(indexTopology(designWith()), 'en')).toBeUndefined();
+    expect(scenariosReport(indexTopology(designWithScenarios()), 'en')).toBeUndefined();
   });
 
   it('limits the number of steps', () => {
     const steps = Array.from({ length: 2000 }, () => step('fail', 'm1'));
-    const text = reportOf(designWith({ id: 'a', name: 'a', steps }, { id: 'b', name: 'b', steps }));
+    const text = scenariosMarkdown(
+      designWithScenarios({ id: 'a', name: 'a', steps }, { id: 'b', name: 'b', steps }),
+    );
     expect(text).toContain('1500 more steps are not shown');
     expect(text).toContain('2000 more steps are not shown');
   });
@@ -80,7 +85,7 @@ describe('scenariosReport', () => {
 
   it('does not let names become markup', () => {
     const name = '<script>x</script> [a](javascript:b) | `c`\n# d';
-    const document = designWith({ id: 'a', name, steps: [step('fail', 'm1')] });
+    const document = designWithScenarios({ id: 'a', name, steps: [step('fail', 'm1')] });
     document.components[0]!.name = name;
     const { files } = buildDesignBundle(document, 'en');
     for (const path of ['docs/scenarios.md', 'README.md']) {
@@ -95,12 +100,12 @@ describe('scenariosReport', () => {
 describe('the README', () => {
   it('lists saved scenarios with their verdicts', () => {
     const steps = [step('fail', 'zone-a'), step('fail', 'zone-b')];
-    const saved = designWith({ id: 's', name: 'Two zones', steps });
+    const saved = designWithScenarios({ id: 's', name: 'Two zones', steps });
     const readme = (document: Topology): string =>
       buildDesignBundle(document, 'en').files.find(({ path }) => path === 'README.md')?.content ??
       '';
     expect(readme(saved)).toMatch(/\| Two zones \| 2 \| The API is unavailable: nothing answers/);
     expect(readme(saved)).toContain('See `docs/scenarios.md` for each step.');
-    expect(readme(designWith())).not.toContain('Scenario');
+    expect(readme(designWithScenarios())).not.toContain('Scenario');
   });
 });

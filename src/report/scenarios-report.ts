@@ -8,7 +8,7 @@ import { localizedTexts, message, type Language, type Message } from '../design/
 import { heading, listBlock, type BlockPart } from './blocks/block.ts';
 import { printMarkdown } from './blocks/print-markdown.ts';
 
-/** Maximum number of steps on the page, because every step must be simulated. */
+/** The most scenario steps in one report, because every step must be simulated. */
 const mostSteps = 500;
 
 const texts = localizedTexts({
@@ -48,7 +48,7 @@ export function scenarioParts(index: TopologyIndex, place: keyof typeof levels):
       steps.length === 0 && texts.noSteps,
       shown.map((step, at) => [
         heading(ofStep, message(texts.step, { number: at + 1, what: stepClause(index, step) })),
-        reports[at]?.sides.map((side) => sideParts(index, side)),
+        reports[at]?.sides.map((side) => partitionSideBlocks(index, side)),
       ]),
       more > 0 && message(texts.more, { count: more }),
     ];
@@ -56,10 +56,10 @@ export function scenarioParts(index: TopologyIndex, place: keyof typeof levels):
   return told.length > 0 && [heading(ofTitle, texts.title), texts.model, told];
 }
 
-function sideParts(index: TopologyIndex, side: SideReport): BlockPart {
+function partitionSideBlocks(index: TopologyIndex, side: SideReport): BlockPart {
   const { sentence, moves, interruptions, consequences } = side;
   const items = [
-    ...moves.map((move) => describeMove(index, move)),
+    ...moves.map((move) => describeVipMove(index, move)),
     ...interruptions.map(({ what, takes }) =>
       message(texts.interrupted, { time: durationText(takes), what }),
     ),
@@ -68,7 +68,7 @@ function sideParts(index: TopologyIndex, side: SideReport): BlockPart {
   return [sentence, listBlock(items)];
 }
 
-function describeMove(
+function describeVipMove(
   index: TopologyIndex,
   { endpoint, from, to, takes, why }: AddressMove,
 ): Message {

@@ -10,7 +10,7 @@ export type HeadingLevel = 1 | 2 | 3 | 4;
 
 export interface TableBlock<Cell extends Inline = Inline> {
   readonly kind: 'table';
-  /** Empty if the columns need no names. */
+  /** The header cells. Empty for a table without a header. */
   readonly head: readonly Cell[];
   readonly rows: readonly (readonly Cell[])[];
   /** How many rows at the top are emphasised. */
@@ -88,7 +88,6 @@ export function numberedGroup(
   return { kind: 'group', number, title, blocks: blocksOf(parts) };
 }
 
-/** A group without a title. */
 export function closeTogether(...parts: readonly BlockPart[]): Block {
   return { kind: 'group', blocks: blocksOf(parts) };
 }

@@ -23,7 +23,7 @@ import { printMarkdown } from './print-markdown.ts';
 import { printTerminal } from './print-terminal.ts';
 
 /** A report that has `name`, with every kind of markup, in every kind of text block. */
-function reportOf(name: string): BlockPart {
+function sampleReportWith(name: string): BlockPart {
   const line = message(
     { en: '**Look** at {name}{link} and `{file}` or {nested} now' },
     {
@@ -52,11 +52,11 @@ describe.each([
   ['HTML', (report: BlockPart) => parseHtml(printHtml(report, 'en'))],
 ])('%s', (_, shown) => {
   it('shows data as it is, and makes no markup of it', () => {
-    const plain = shown(reportOf('NAME'));
+    const plain = shown(sampleReportWith('NAME'));
     expect(tagsIn(plain).filter((tag) => tag === 'CODE' || tag === 'A')).toHaveLength(10);
     fc.assert(
       fc.property(names, (name) => {
-        const page = shown(reportOf(name));
+        const page = shown(sampleReportWith(name));
         expect(tagsIn(page)).toEqual(tagsIn(plain));
         expect(textWithoutSpaces(page)).toBe(
           textWithoutSpaces(plain).replaceAll('NAME', () => plainPart(name).replace(/\s+/g, '')),
@@ -73,10 +73,10 @@ describe.each([
 
 describe('the terminal', () => {
   it('gets no further line and no control character from data', () => {
-    const lines = printTerminal(reportOf('NAME'), 'en').split('\n');
+    const lines = printTerminal(sampleReportWith('NAME'), 'en').split('\n');
     fc.assert(
       fc.property(names, (name) => {
-        const printed = printTerminal(reportOf(name), 'en').split('\n');
+        const printed = printTerminal(sampleReportWith(name), 'en').split('\n');
         expect(printed).toHaveLength(lines.length);
         expect(isPrintable(printed.join(''))).toBe(true);
       }),
