@@ -62,7 +62,7 @@ export function EmbeddedPicture({ index, theme, severities, speech }: PicturePro
   const elements = useMemo(() => listedElements(index), [index]);
   const badges = useMemo(() => badgesOf(areas, severities), [areas, severities]);
   const dragging = usePan(frame, move, zoom);
-  const press = (event: KeyboardEvent): void => {
+  const handlePanZoomKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const act = {
       ArrowLeft: () => move(panStep, 0),
@@ -92,7 +92,7 @@ export function EmbeddedPicture({ index, theme, severities, speech }: PicturePro
         aria-describedby="keys"
         tabIndex={0}
         style={{ background: pictureColours[theme].ground }}
-        onKeyDown={press}
+        onKeyDown={handlePanZoomKey}
       >
         <div
           className={styles['world']}

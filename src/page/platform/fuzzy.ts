@@ -19,18 +19,18 @@ interface Folded {
 const known = new Map<string, Folded>();
 const mostKnown = 20_000;
 
-function foldText(text: string): Folded {
+function foldCaseAndWidth(text: string): Folded {
   let folded = known.get(text);
   if (folded === undefined) {
     if (known.size >= mostKnown) known.clear();
-    folded = foldUncached(text);
+    folded = foldCaseUncached(text);
     known.set(text, folded);
   }
   return folded;
 }
 
 /** Normalises case and width (ｈａ → ha) and keeps the original positions. */
-function foldUncached(text: string): Folded {
+function foldCaseUncached(text: string): Folded {
   let folded = '';
   const from: number[] = [];
   const to: number[] = [];
@@ -63,12 +63,12 @@ function beginsWord(text: string, at: number): boolean {
  * also match, so `zts` finds “Zoom to selection”.
  */
 export function fuzzyMatch(query: string, text: string): FuzzyMatch | undefined {
-  const phrase = foldText(query).text.trim();
+  const phrase = foldCaseAndWidth(query).text.trim();
   if (phrase === '') return undefined;
-  const folded = foldText(text);
+  const folded = foldCaseAndWidth(text);
   const whole = matchSubstring(phrase, folded.text);
   if (whole !== undefined) {
-    return { score: whole.score, ranges: rangesOf(folded, new Set(whole.units)) };
+    return { score: whole.score, ranges: originalTextRanges(folded, new Set(whole.units)) };
   }
   const words = phrase.split(/\s+/);
   let score = 0;
@@ -79,7 +79,7 @@ export function fuzzyMatch(query: string, text: string): FuzzyMatch | undefined 
     score += found.score;
     for (const unit of found.units) units.add(unit);
   }
-  return { score: score / words.length, ranges: rangesOf(folded, units) };
+  return { score: score / words.length, ranges: originalTextRanges(folded, units) };
 }
 
 interface WordMatch {
@@ -135,7 +135,7 @@ function matchAbbreviationAt(word: string, text: string, start: number): WordMat
   return { score: 20 + 20 / (1 + jumps), units };
 }
 
-function rangesOf({ from, to }: Folded, units: ReadonlySet<number>): TextRange[] {
+function originalTextRanges({ from, to }: Folded, units: ReadonlySet<number>): TextRange[] {
   const ranges: [number, number][] = [];
   for (const unit of [...units].sort((a, b) => a - b)) {
     const [start, end] = [from[unit] ?? 0, to[unit] ?? 0];

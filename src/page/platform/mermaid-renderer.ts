@@ -35,7 +35,7 @@ export async function renderDiagram(text: string, theme: DiagramTheme): Promise<
   const id = `quorate-drawing-${pictures}-`;
   try {
     const svg = await withMermaid(mermaidLook(fontFamily), async (mermaid) => {
-      const result = await withWholeWords(() => mermaid.render(id, hideCodes(text)));
+      const result = await runWithoutWordBreaks(() => mermaid.render(id, hideCodes(text)));
       return result.svg;
     });
     return { ok: true, svg: plainSvg(svg, theme, fontFamily) };
@@ -52,7 +52,7 @@ export async function renderDiagram(text: string, theme: DiagramTheme): Promise<
  * Runs `draw` with `getComputedTextLength` patched to return 0 for text that must not wrap, so that
  * Mermaid keeps words whole. Only Mermaid calls that method.
  */
-async function withWholeWords<T>(draw: () => Promise<T>): Promise<T> {
+async function runWithoutWordBreaks<T>(draw: () => Promise<T>): Promise<T> {
   const { prototype } = SVGTextContentElement;
   // oxlint-disable-next-line typescript/unbound-method -- called with its element below
   const measure = prototype.getComputedTextLength;

@@ -35,7 +35,7 @@ export async function adoptOldExports(
     ? await database.getAll('exports')
     : [];
   for (const row of rows) {
-    const text = designIn(row);
+    const text = unpackTopologyText(row);
     const { designId, exportedAt: savedAt } = row;
     // The id is deterministic, so that two tabs that migrate at once write the same version.
     const id = `export-${designId}-${savedAt}`;
@@ -48,7 +48,7 @@ export async function adoptOldExports(
 }
 
 /** The text of `topology.json` in an old export. Undefined if the bundle is damaged. */
-function designIn({ packed }: OldExport): string | undefined {
+function unpackTopologyText({ packed }: OldExport): string | undefined {
   try {
     const text = strFromU8(gunzipSync(new Uint8Array(packed)));
     const files = JSON.parse(text) as readonly { path: string; content: string }[];

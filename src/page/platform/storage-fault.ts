@@ -28,14 +28,14 @@ const knownFaults: ReadonlyMap<string, Localized> = new Map([
 
 /** Explains why a browser did not store something, as part of a sentence about that browser. */
 export function storageFault(error: unknown): Message {
-  const known = knownFault(error);
+  const known = knownErrorText(error);
   return known === undefined ? message(texts.other, { error: String(error) }) : message(known);
 }
 
 export function isStorageFull(error: unknown): boolean {
-  return knownFault(error) === texts.full;
+  return knownErrorText(error) === texts.full;
 }
 
-function knownFault(error: unknown): Localized | undefined {
+function knownErrorText(error: unknown): Localized | undefined {
   return knownFaults.get(error instanceof Error || error instanceof DOMException ? error.name : '');
 }

@@ -54,7 +54,7 @@ export function unsavedDesigns(): UnsavedDesign[] {
   try {
     return Object.keys(localStorage)
       .filter((key) => key.startsWith(prefix))
-      .flatMap((key) => parseRecord(key.slice(prefix.length), localStorage.getItem(key)))
+      .flatMap((key) => parseUnsavedDesign(key.slice(prefix.length), localStorage.getItem(key)))
       .toSorted((a, b) => a.design.savedAt - b.design.savedAt);
   } catch {
     return [];
@@ -70,7 +70,7 @@ export function watchUnsaved(onLeft: () => void, onWritten: (id: string) => void
   addEventListener('storage', ({ key, oldValue, newValue }) => {
     if (key?.startsWith(prefix) !== true) return;
     if (newValue !== null) onLeft();
-    else for (const { design } of parseRecord(key, oldValue)) onWritten(design.id);
+    else for (const { design } of parseUnsavedDesign(key, oldValue)) onWritten(design.id);
   });
 }
 
@@ -88,7 +88,7 @@ export function recoverDesign(
   return { ...design, id: key };
 }
 
-function parseRecord(key: string, text: string | null): UnsavedDesign[] {
+function parseUnsavedDesign(key: string, text: string | null): UnsavedDesign[] {
   try {
     const { over, ...design } = JSON.parse(text ?? '') as StoredDesign & { over?: string[] };
     const isWhole = typeof design.id === 'string' && typeof design.text === 'string';

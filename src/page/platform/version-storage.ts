@@ -39,7 +39,7 @@ export interface VersionStorage {
   /** The versions of one design, newest first. */
   list(designId: string): Promise<StoredVersion[]>;
   /**
-   * Adds a version. An automatic one replaces the oldest automatic version at the limit. Rejects
+   * Adds a version. At the limit, an automatic one replaces the oldest of the same origin. Rejects
    * with {@link TooManyVersionsError}, or with the browser's error if the storage is full.
    */
   add(version: StoredVersion): Promise<void>;

@@ -1,4 +1,4 @@
-/** Enough entries for the open design, the one it is compared with, and a preview. */
+/** The cache size: enough for the open design, the one it is compared with, and a preview. */
 const most = 8;
 
 /**

@@ -6,9 +6,9 @@ import type { Simulation } from './simulation.ts';
 /** What the canvas shows. A new mode replaces the last one. */
 export type Mode =
   | { readonly kind: 'edit' }
-  /** The design is read-only. */
+  /** Failures are being simulated. The design is read-only. */
   | { readonly kind: 'simulate'; readonly simulation: Simulation }
-  /** The design is read-only. */
+  /** Two states are being compared. The design is read-only. */
   | { readonly kind: 'compare'; readonly comparison: ShownComparison }
   /** Edits that the canvas shows until the user accepts them. */
   | {

@@ -55,7 +55,7 @@ export function shownSize(state: Panels): PanelSize | null {
   return shown === 'inspector' || shown === 'changes' ? 'slim' : panelSizes[shown];
 }
 
-/** Below this width, the tabs and forms of a wide panel do not fit. */
+/** The minimum width of a wide panel in CSS pixels. Below it, its tabs and forms do not fit. */
 const leastWide = 450;
 
 /**

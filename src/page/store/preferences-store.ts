@@ -6,7 +6,7 @@ import { languages } from '../../design/model/message.ts';
 
 export const themes = ['system', 'light', 'dark'] as const;
 
-/** Number of actions that are remembered. */
+/** How many recently used actions the command palette remembers. */
 export const mostRecent = 6;
 
 /** Milliseconds between two reminders to back up. */
@@ -51,7 +51,7 @@ const preferencesSchema = z.object({
   backupDue: z.catch(z.nullable(z.number()), null),
   /** The options of the Mermaid panel. A view without a direction has its own default. */
   mermaidComponents: z.catch(z.boolean(), false),
-  /** Releases up to 0.4 stored `true` for all addresses. */
+  /** Which addresses Mermaid diagrams show. Releases up to 0.4 stored `true` for `all`. */
   mermaidAddresses: z.catch(z.enum(shownAddresses), ({ value }) =>
     value === true ? 'all' : 'api',
   ),

@@ -53,7 +53,7 @@ export function toggleFailed(simulation: Simulation, id: string): Simulation {
 export function toggleAllFailed(simulation: Simulation, ids: readonly string[]): Simulation {
   const failed = new Set(scenarioOf(simulation).failed);
   const running = ids.filter((id) => !failed.has(id));
-  return withStep(
+  return appendScenarioStep(
     simulation,
     running.length > 0
       ? { action: 'fail', targets: running }
@@ -66,7 +66,7 @@ export function toggleCut(simulation: Simulation, places: CutPlaces): Simulation
   const [first, second] = places;
   if (first === second) return { ...simulation, firstCutLocation: null };
   const cut = cutBetween(scenarioOf(simulation), places);
-  return withStep(simulation, {
+  return appendScenarioStep(simulation, {
     action: cut === undefined ? 'cut' : 'join',
     targets: [...(cut ?? places)],
   });
@@ -125,7 +125,7 @@ export function withoutMissing(simulation: Simulation, topology: Topology): Simu
   };
 }
 
-function withStep({ steps, cursor, saved }: Simulation, step: ScenarioStep): Simulation {
+function appendScenarioStep({ steps, cursor, saved }: Simulation, step: ScenarioStep): Simulation {
   return {
     steps: [...steps.slice(0, cursor), step],
     cursor: cursor + 1,

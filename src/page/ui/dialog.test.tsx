@@ -10,7 +10,7 @@ import { TooltipProvider } from './tooltip.tsx';
 let page: Mounted;
 afterEach(() => page.unmount());
 
-function open(onCancel?: () => void): Mock<() => void> {
+function mountDialog(onCancel?: () => void): Mock<() => void> {
   const onClose = vi.fn<() => void>();
   page = mount(
     <TooltipProvider>
@@ -23,7 +23,7 @@ function open(onCancel?: () => void): Mock<() => void> {
 }
 
 it('has a name and a description, and focuses its content first', () => {
-  open();
+  mountDialog();
   const dialog = page.get('[role=dialog]');
   const text = (attribute: string): string | null | undefined =>
     document.getElementById(dialog.getAttribute(attribute) ?? '')?.textContent;
@@ -33,7 +33,7 @@ it('has a name and a description, and focuses its content first', () => {
 });
 
 it('closes on Escape', () => {
-  const onClose = open();
+  const onClose = mountDialog();
   press(page.get('input'), 'Escape');
   expect(onClose).toHaveBeenCalledOnce();
 });
@@ -63,14 +63,14 @@ it('hands the focus on to a dialog that takes its place, and back at the end', a
 
 it('leaves Escape to a field that has a use for it', () => {
   const onCancel = vi.fn<() => void>();
-  const onClose = open(onCancel);
+  const onClose = mountDialog(onCancel);
   press(page.get('input'), 'Escape');
   expect(onCancel).toHaveBeenCalledOnce();
   expect(onClose).not.toHaveBeenCalled();
 });
 
 it('stays open for a click on a toast, and closes for a click outside', async () => {
-  const onClose = open();
+  const onClose = mountDialog();
   const messages = document.body.appendChild(document.createElement('ol'));
   messages.setAttribute('aria-live', 'polite');
   const message = messages.appendChild(document.createElement('li'));
@@ -95,7 +95,7 @@ it('stays open for a click on a toast, and closes for a click outside', async ()
 
 it('adds no style element, as a strict content security policy requires', () => {
   const before = document.querySelectorAll('style').length;
-  open();
+  mountDialog();
   expect(document.querySelectorAll('style')).toHaveLength(before);
 });
 

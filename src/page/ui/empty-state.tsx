@@ -9,7 +9,7 @@ export interface EmptyStateProps {
   text?: ReactNode;
   /** Buttons for the next step. */
   actions?: ReactNode;
-  /** `l` for a whole page. */
+  /** Use `l` if the placeholder fills a whole page. */
   size?: 'm' | 'l' | undefined;
 }
 

@@ -59,7 +59,7 @@ function LeadingIcon({ icon: Icon }: { icon: IconComponent | undefined }): React
   return <span className={styles['lead']}>{Icon && <Icon size={15} aria-hidden />}</span>;
 }
 
-function Action({ item }: { item: MenuAction }): ReactElement {
+function ActionMenuItem({ item }: { item: MenuAction }): ReactElement {
   return (
     <DropdownMenu.Item
       className={cx(styles['item'], item.destructive && styles['destructive'])}
@@ -80,7 +80,7 @@ function Action({ item }: { item: MenuAction }): ReactElement {
   );
 }
 
-function Checkbox({ item }: { item: MenuCheckbox }): ReactElement {
+function CheckboxMenuItem({ item }: { item: MenuCheckbox }): ReactElement {
   return (
     <DropdownMenu.CheckboxItem
       className={styles['item']}
@@ -171,13 +171,13 @@ export function MenuItems({ items }: { items: readonly MenuItem[] }): ReactEleme
               </DropdownMenu.Label>
             );
           case 'checkbox':
-            return <Checkbox key={item.id} item={item} />;
+            return <CheckboxMenuItem key={item.id} item={item} />;
           case 'radio-group':
             return <RadioGroup key={item.id} item={item} />;
           case 'submenu':
             return <Submenu key={item.id} item={item} />;
           default:
-            return <Action key={item.id} item={item} />;
+            return <ActionMenuItem key={item.id} item={item} />;
         }
       })}
     </>

@@ -24,7 +24,7 @@ export const MenuEntries = lazyMenuPart((content) => content.MenuItems);
  * Rethrows as an unhandled rejection, which the page reports. The UI components have no error
  * texts.
  */
-const leaveUncaught = (error: unknown): void => void Promise.reject(error);
+const throwUnhandled = (error: unknown): void => void Promise.reject(error);
 
 /** Preloads the code for menus. */
 export function prepareMenu(): void {
@@ -73,7 +73,7 @@ export function Menu({ trigger, menu, align = 'start', side = 'bottom' }: MenuPr
         <PartBoundary
           onMissing={(error) => {
             setOpened(undefined);
-            leaveUncaught(error);
+            throwUnhandled(error);
           }}
         >
           <ButtonMenu
@@ -106,7 +106,7 @@ export function PlacedMenu({ point, ...menu }: PlacedMenuProps): ReactElement | 
       key={`${point.x} ${point.y}`}
       onMissing={(error) => {
         menu.onClose();
-        leaveUncaught(error);
+        throwUnhandled(error);
       }}
     >
       <PointMenu point={point} {...menu} />

@@ -7,23 +7,25 @@ afterEach(() => {
 });
 
 /** Starts the code of the worker in this thread. Returns its replies and a way to ask it. */
-async function start() {
+async function startWorkerInThread() {
   const replies: unknown[] = [];
   let listener: ((event: { data: unknown }) => void) | undefined;
   vi.stubGlobal('postMessage', (reply: unknown) => replies.push(reply));
   vi.stubGlobal('addEventListener', (_: string, added: typeof listener) => (listener = added));
   vi.resetModules();
   await import('./worker.ts');
-  /** Loading a job can take seconds here. */
-  const settled = (count: number) =>
+  /**
+   * Waits for `count` replies. The timeout is long, because loading a job can take seconds here.
+   */
+  const waitForReplies = (count: number) =>
     vi.waitFor(() => expect(replies).toHaveLength(count), { timeout: 300_000 });
-  return { replies, settled, ask: (data: unknown) => listener?.({ data }) };
+  return { replies, settled: waitForReplies, ask: (data: unknown) => listener?.({ data }) };
 }
 
 const design = topology().zones(3).stacked(3).build();
 
 it('answers with the result of a job, or with its error', async () => {
-  const { replies, settled, ask } = await start();
+  const { replies, settled, ask } = await startWorkerInThread();
   // Freeze the clock, or the job would also report progress on a slow computer.
   vi.spyOn(performance, 'now').mockReturnValue(0);
   ask({ name: 'failures', input: design });
@@ -35,7 +37,7 @@ it('answers with the result of a job, or with its error', async () => {
 });
 
 it('reports the progress of a long job, and stops it on request', async () => {
-  const { replies, settled, ask } = await start();
+  const { replies, settled, ask } = await startWorkerInThread();
   // Every step takes a second.
   let now = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (now += 1000));

@@ -17,11 +17,11 @@ addEventListener('message', ({ data }: MessageEvent<JobQuestion<JobName> | 'stop
 
 async function handleRequest({ name, input }: JobQuestion<JobName>): Promise<void> {
   try {
-    // The compiler cannot see that the input belongs to this job.
+    // The cast is needed because the compiler cannot match `input` to this job.
     const run = (await jobs[name]()) as (input: unknown) => unknown;
     if ('language' in input) await Promise.all(languagesIn(input).map(loadTranslations));
     const work = run(input);
-    postMessage({ result: isGenerator(work) ? await runSteps(work) : work });
+    postMessage({ result: isGenerator(work) ? await runGeneratorInSlices(work) : work });
   } catch (error) {
     postMessage({ error: String(error) });
   }
@@ -32,7 +32,7 @@ function isGenerator(work: unknown): work is Generator<unknown> {
 }
 
 /** Runs the steps and returns their result, or undefined if it is no longer needed. */
-async function runSteps(steps: Generator<unknown>): Promise<unknown> {
+async function runGeneratorInSlices(steps: Generator<unknown>): Promise<unknown> {
   let paused = performance.now();
   let told = paused + firstProgress - nextProgress;
   for (;;) {

@@ -49,7 +49,7 @@ class Container extends EventTarget {
 const ENTRY = 'https://tools.example/quorate/assets/index-1.js';
 
 /** A page with or without a worker from an earlier visit, after all its work is done. */
-async function open({ visited = true, refuses = false, failures = 0 } = {}) {
+async function openPageWithUpdates({ visited = true, refuses = false, failures = 0 } = {}) {
   const container = new Container(visited ? new Worker() : null);
   if (refuses) container.register = () => Promise.reject(new Error('SecurityError'));
   const reload = vi.fn<() => void>();
@@ -85,7 +85,9 @@ async function open({ visited = true, refuses = false, failures = 0 } = {}) {
 
 describe('app updates', () => {
   it('offers none on the first visit', async () => {
-    const { container, registration, updates, reload } = await open({ visited: false });
+    const { container, registration, updates, reload } = await openPageWithUpdates({
+      visited: false,
+    });
     registration.ready(registration.find());
     registration.waiting = null;
     container.taken(new Worker());
@@ -94,7 +96,7 @@ describe('app updates', () => {
   });
 
   it('offers a build after it was fully downloaded, and loads it on request', async () => {
-    const { container, registration, updates, reload, heard } = await open();
+    const { container, registration, updates, reload, heard } = await openPageWithUpdates();
     const worker = registration.find();
     expect(updates.offers()).toBe(0);
     registration.ready(worker);
@@ -110,7 +112,7 @@ describe('app updates', () => {
   });
 
   it('does not offer a build with failed downloads', async () => {
-    const { registration, updates } = await open();
+    const { registration, updates } = await openPageWithUpdates();
     const worker = registration.find();
     registration.installing = null;
     worker.become('redundant');
@@ -118,19 +120,19 @@ describe('app updates', () => {
   });
 
   it('tells once that updates keep failing, and can do without the installed build', async () => {
-    const fail = ({ registration }: Awaited<ReturnType<typeof open>>): void =>
+    const fail = ({ registration }: Awaited<ReturnType<typeof openPageWithUpdates>>): void =>
       registration.find().become('redundant');
-    const second = await open({ failures: 1 });
+    const second = await openPageWithUpdates({ failures: 1 });
     fail(second);
     expect(second.updates.isStuck()).toBe(false);
-    const third = await open({ failures: 2 });
+    const third = await openPageWithUpdates({ failures: 2 });
     fail(third);
     expect(third.updates.isStuck()).toBe(true);
     expect(third.heard).toHaveBeenCalledOnce();
     third.updates.leaveInstalled();
     await vi.waitFor(() => expect(third.reload).toHaveBeenCalledOnce(), { timeout: 300_000 });
     expect(third.registration.unregister).toHaveBeenCalledOnce();
-    const fourth = await open({ failures: 3 });
+    const fourth = await openPageWithUpdates({ failures: 3 });
     fail(fourth);
     expect(fourth.updates.isStuck()).toBe(false);
   });
@@ -150,7 +152,7 @@ describe('app updates', () => {
   });
 
   it('offers to reload, but does not do so, if another tab did', async () => {
-    const { container, registration, updates, reload } = await open();
+    const { container, registration, updates, reload } = await openPageWithUpdates();
     const worker = registration.find();
     registration.ready(worker);
     registration.waiting = null;
@@ -162,7 +164,7 @@ describe('app updates', () => {
   });
 
   it('reloads even if the new worker does not take over', async () => {
-    const { registration, updates, reload } = await open();
+    const { registration, updates, reload } = await openPageWithUpdates();
     registration.ready(registration.find());
     vi.useFakeTimers();
     updates.apply();
@@ -172,13 +174,13 @@ describe('app updates', () => {
   });
 
   it('reports the running build while the page is open, and removes others', async () => {
-    const { container, held } = await open();
+    const { container, held } = await openPageWithUpdates();
     expect(runningEntries(held.map((name) => ({ name })))).toEqual([ENTRY]);
     expect(container.controller?.heard).toEqual(['tidy']);
   });
 
   it('looks for a newer build from time to time, also without a network', async () => {
-    const { registration, look, updates } = await open();
+    const { registration, look, updates } = await openPageWithUpdates();
     registration.update.mockRejectedValueOnce(new TypeError('Failed to fetch'));
     look();
     look();
@@ -190,7 +192,7 @@ describe('app updates', () => {
     ['refuses a worker', { refuses: true }],
     ['refuses a worker on the first visit', { refuses: true, visited: false }],
   ])('does nothing if the browser %s', async (_, how) => {
-    const { updates, reload } = await open(how);
+    const { updates, reload } = await openPageWithUpdates(how);
     expect(updates.offers()).toBe(0);
     updates.apply();
     expect(reload).toHaveBeenCalledOnce();

@@ -44,7 +44,10 @@ const maxFailures = 3;
  * @param entry URL of the script that started the page. The service worker keeps the build that
  *   contains it.
  */
-export function followUpdates(entry: string, page: UpdateBrowser = browserPage()): AppUpdates {
+export function followUpdates(
+  entry: string,
+  page: UpdateBrowser = realUpdateBrowser(),
+): AppUpdates {
   const { workers } = page;
   const listeners = new Set<() => void>();
   let offers = 0;
@@ -55,7 +58,7 @@ export function followUpdates(entry: string, page: UpdateBrowser = browserPage()
   const notifyListeners = (): void => {
     for (const listener of listeners) listener();
   };
-  const offer = (): void => {
+  const offerUpdate = (): void => {
     offers += 1;
     page.failures.write(0);
     notifyListeners();
@@ -67,15 +70,15 @@ export function followUpdates(entry: string, page: UpdateBrowser = browserPage()
     stuck = true;
     notifyListeners();
   };
-  const offerWaiting = (): void => {
-    if (registration?.waiting && workers?.controller) offer();
+  const offerWaitingWorker = (): void => {
+    if (registration?.waiting && workers?.controller) offerUpdate();
   };
-  const watch = (worker: ServiceWorker | null): void => {
+  const watchInstallation = (worker: ServiceWorker | null): void => {
     let installed = false;
     worker?.addEventListener('statechange', () => {
       if (worker.state === 'installed') {
         installed = true;
-        offerWaiting();
+        offerWaitingWorker();
       } else if (worker.state === 'redundant' && !installed && workers?.controller) countFailure();
     });
   };
@@ -86,7 +89,7 @@ export function followUpdates(entry: string, page: UpdateBrowser = browserPage()
     let controlled = container.controller !== null;
     container.addEventListener('controllerchange', () => {
       if (applying) page.reload();
-      else if (controlled) offer(); // another tab applied the update
+      else if (controlled) offerUpdate(); // another tab applied the update
       controlled = true;
     });
     await holdSharedLock(page.locks, runningLock(entry));
@@ -94,13 +97,13 @@ export function followUpdates(entry: string, page: UpdateBrowser = browserPage()
     await page.settled();
     const found = await container.register(workerFile, { updateViaCache: 'none' });
     registration = found;
-    found.addEventListener('updatefound', () => watch(found.installing));
-    watch(found.installing);
-    offerWaiting();
+    found.addEventListener('updatefound', () => watchInstallation(found.installing));
+    watchInstallation(found.installing);
+    offerWaitingWorker();
     page.nowAndThen(() => void found.update().catch(ignoreFailure));
   };
-  // Service workers can be forbidden (private mode, blocked storage). The app then needs the
-  // network.
+  // Ignore a failure, because service workers can be forbidden (private mode, blocked storage). The
+  // app then needs the network.
   if (workers !== undefined) void start(workers).catch(ignoreFailure);
 
   return {
@@ -147,7 +150,7 @@ const failuresKey = 'quorate.failed-updates';
 /** Milliseconds after the page load before the service worker may use the network. */
 const REST = 3000;
 
-function browserPage(): UpdateBrowser {
+function realUpdateBrowser(): UpdateBrowser {
   return {
     workers: navigator.serviceWorker as ServiceWorkerContainer | undefined,
     locks: navigator.locks as LockManager | undefined,

@@ -66,12 +66,16 @@ const fetchFromServer: typeof fetch = async (input, init) => {
   return response;
 };
 
-const hashed = (files: Files): Record<string, string> =>
+const hashesByPath = (files: Files): Record<string, string> =>
   Object.fromEntries(Object.entries(files).map(([path, text]) => [path, sha256(text)]));
 
-function build(version: string, files: Files, onUse: Files = {}): OfflineCache {
+function deployBuild(version: string, files: Files, onUse: Files = {}): OfflineCache {
   Object.assign(served, files, onUse);
-  const manifest: OfflineManifest = { version, files: hashed(files), onUse: hashed(onUse) };
+  const manifest: OfflineManifest = {
+    version,
+    files: hashesByPath(files),
+    onUse: hashesByPath(onUse),
+  };
   return createOfflineCache(manifest, {
     scope: SCOPE,
     caches: caches as unknown as CacheStorage,
@@ -90,7 +94,7 @@ interface Asked {
  * The response that a page gets for a path below the scope. Undefined if the browser sends the
  * request itself.
  */
-async function get(
+async function requestThroughCache(
   cache: OfflineCache,
   path: string,
   { method = 'GET', mode = 'cors' }: Asked = {},
@@ -104,26 +108,28 @@ const second = { 'index.html': 'page 2', 'assets/a-1.js': 'a', 'assets/b-2.js': 
 
 describe('a cached build', () => {
   it('serves all of its files without the server', async () => {
-    const cache = build('1', first);
+    const cache = deployBuild('1', first);
     await cache.install();
     served = {};
-    expect(await get(cache, 'assets/b-1.js')).toBe('b1');
-    expect(await get(cache, '', { mode: 'navigate' })).toBe('page 1');
-    expect(await get(cache, '?from=mail#design', { mode: 'navigate' })).toBe('page 1');
-    expect(await get(cache, 'index.html', { mode: 'navigate' })).toBe('page 1');
+    expect(await requestThroughCache(cache, 'assets/b-1.js')).toBe('b1');
+    expect(await requestThroughCache(cache, '', { mode: 'navigate' })).toBe('page 1');
+    expect(await requestThroughCache(cache, '?from=mail#design', { mode: 'navigate' })).toBe(
+      'page 1',
+    );
+    expect(await requestThroughCache(cache, 'index.html', { mode: 'navigate' })).toBe('page 1');
   });
 
   it('opens pages at URLs without an extension', async () => {
-    const cache = build('1', { ...first, 'embed.html': 'embedded' });
+    const cache = deployBuild('1', { ...first, 'embed.html': 'embedded' });
     await cache.install();
     served = {};
-    expect(await get(cache, 'embed', { mode: 'navigate' })).toBe('embedded');
-    expect(await get(cache, 'embed.html', { mode: 'navigate' })).toBe('embedded');
+    expect(await requestThroughCache(cache, 'embed', { mode: 'navigate' })).toBe('embedded');
+    expect(await requestThroughCache(cache, 'embed.html', { mode: 'navigate' })).toBe('embedded');
   });
 
   it('redirects unknown URLs to the page if the server is unreachable', async () => {
     const down = createOfflineCache(
-      { version: '1', files: hashed(first), onUse: {} },
+      { version: '1', files: hashesByPath(first), onUse: {} },
       {
         scope: SCOPE,
         caches: caches as unknown as CacheStorage,
@@ -147,48 +153,50 @@ describe('a cached build', () => {
     ['something sent', 'index.html', { method: 'POST' }],
     ['a file of no build', 'schema/topology-v1.schema.json', {}],
   ] as const)('leaves %s to the browser', async (_, url, init) => {
-    const cache = build('1', first);
+    const cache = deployBuild('1', first);
     await cache.install();
     asked = [];
-    expect(await get(cache, url, init)).toBeUndefined();
+    expect(await requestThroughCache(cache, url, init)).toBeUndefined();
     expect(asked).toEqual([]);
   });
 
   it('caches rarely needed files after their first use', async () => {
-    const cache = build('1', first, { 'assets/gantt-1.js': 'gantt' });
+    const cache = deployBuild('1', first, { 'assets/gantt-1.js': 'gantt' });
     await cache.install();
     expect(asked).not.toContain('assets/gantt-1.js');
-    expect(await get(cache, 'assets/gantt-1.js')).toBe('gantt');
+    expect(await requestThroughCache(cache, 'assets/gantt-1.js')).toBe('gantt');
     served = {};
-    expect(await get(cache, 'assets/gantt-1.js')).toBe('gantt');
+    expect(await requestThroughCache(cache, 'assets/gantt-1.js')).toBe('gantt');
   });
 
   it('returns the response even if the disk is full', async () => {
-    const cache = build('1', first, { 'assets/gantt-1.js': 'gantt' });
+    const cache = deployBuild('1', first, { 'assets/gantt-1.js': 'gantt' });
     await cache.install();
     caches.full = true;
-    expect(await get(cache, 'assets/gantt-1.js')).toBe('gantt');
+    expect(await requestThroughCache(cache, 'assets/gantt-1.js')).toBe('gantt');
   });
 
   it('asks the server if the browser has deleted the files', async () => {
-    const cache = build('1', first);
+    const cache = deployBuild('1', first);
     await cache.install();
     caches.kept.clear();
-    expect(await get(cache, '', { mode: 'navigate' })).toBe('page 1');
+    expect(await requestThroughCache(cache, '', { mode: 'navigate' })).toBe('page 1');
     caches.kept.clear();
     served['index.html'] = 'page 2, which is newer';
-    expect(await get(cache, '', { mode: 'navigate' })).toBe('page 2, which is newer');
+    expect(await requestThroughCache(cache, '', { mode: 'navigate' })).toBe(
+      'page 2, which is newer',
+    );
   });
 
   it("asks the server if the browser's own copy is damaged", async () => {
     inBrowser = { 'assets/a-1.js': 'half of' };
-    const cache = build('1', first);
+    const cache = deployBuild('1', first);
     await cache.install();
-    expect(await get(cache, 'assets/a-1.js')).toBe('a');
+    expect(await requestThroughCache(cache, 'assets/a-1.js')).toBe('a');
   });
 
   it('removes a redirect from the response for the page', async () => {
-    const cache = build('1', first);
+    const cache = deployBuild('1', first);
     elsewhere = new Set(['index.html']);
     await cache.install();
     const request = { url: SCOPE, method: 'GET', mode: 'navigate' } as Request;
@@ -200,9 +208,9 @@ describe('a cached build', () => {
 
 describe('the next build', () => {
   it('downloads only changed files', async () => {
-    await build('1', first).install();
+    await deployBuild('1', first).install();
     asked = [];
-    await build('2', second).install();
+    await deployBuild('2', second).install();
     expect(asked.toSorted()).toEqual(['assets/b-2.js', 'index.html']);
   });
 
@@ -210,34 +218,34 @@ describe('the next build', () => {
     ['is missing on the server', undefined, 'assets/b-2.js: status 404'],
     ['is another than the build has', 'half of b', 'Failed to fetch'],
   ])('is discarded completely if a file %s', async (_, text, error) => {
-    const old = build('1', first);
+    const old = deployBuild('1', first);
     await old.install();
-    const next = build('2', second);
+    const next = deployBuild('2', second);
     if (text === undefined) delete served['assets/b-2.js'];
     else served['assets/b-2.js'] = text;
     await expect(next.install()).rejects.toThrow(error);
     expect([...caches.kept.keys()]).toEqual([`quorate ${SCOPE} 1`]);
     served = {};
-    expect(await get(old, '', { mode: 'navigate' })).toBe('page 1');
+    expect(await requestThroughCache(old, '', { mode: 'navigate' })).toBe('page 1');
   });
 
   it('serves old files to pages that run the old build, then removes them', async () => {
-    await build('1', first).install();
-    const next = build('2', second);
+    await deployBuild('1', first).install();
+    const next = deployBuild('2', second);
     await next.install();
     served = {};
     running = [`${SCOPE}assets/b-1.js`, `${SCOPE}assets/b-2.js`];
     await next.tidy();
-    expect(await get(next, 'assets/b-1.js')).toBe('b1');
+    expect(await requestThroughCache(next, 'assets/b-1.js')).toBe('b1');
     running = [`${SCOPE}assets/b-2.js`];
     await next.tidy();
     expect([...caches.kept.keys()]).toEqual([`quorate ${SCOPE} 2`]);
   });
 
   it('is not removed by the previous build while it waits', async () => {
-    const old = build('1', first);
+    const old = deployBuild('1', first);
     await old.install();
-    await build('2', second).install();
+    await deployBuild('2', second).install();
     updating = true;
     await old.tidy();
     expect(caches.kept.size).toBe(2);
@@ -246,7 +254,7 @@ describe('the next build', () => {
   it('keeps the builds in other folders of the origin', async () => {
     await caches.open(`quorate ${SCOPE}beta/ 1`);
     await caches.open('something else');
-    const cache = build('2', second);
+    const cache = deployBuild('2', second);
     await cache.install();
     await cache.tidy();
     expect([...caches.kept.keys()].toSorted()).toEqual([

@@ -37,7 +37,8 @@ export function createOfflineCache(
   { version, files, onUse }: OfflineManifest,
   { scope, caches, fetch, running, updating }: ServiceWorkerContext,
 ): OfflineCache {
-  // Several Quorate installations can share an origin and therefore its caches.
+  // Cache names include `scope`, because several Quorate installations can share an origin and its
+  // caches.
   const prefix = `quorate ${scope} `;
   const name = prefix + version;
   const hashes = new Map([...Object.entries(files), ...Object.entries(onUse)]);

@@ -1,6 +1,9 @@
 /** Names and messages that the page and its service worker share. */
 
-/** Next to index.html, because a service worker controls only its own folder. */
+/**
+ * The service worker's file. It must be next to index.html, because it controls only its own
+ * folder.
+ */
 export const workerFile = 'service-worker.js';
 
 /** `activate`: replace the previous build. `tidy`: remove builds that no page uses. */

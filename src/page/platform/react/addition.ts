@@ -66,9 +66,9 @@ export function addItem(
  */
 export function markChosenPlaces({ document }: Stores, before: Topology, except?: string): void {
   const { topology, designId } = document.getState();
-  const cards = (design: Topology): readonly Host[] =>
+  const hostsAndDevicesOf = (design: Topology): readonly Host[] =>
     withDeviceCards(topologyIndex(design)).topology.hosts.filter(({ id }) => id !== except);
-  keepChosenPlaces(designId, cards(before), cards(topology));
+  keepChosenPlaces(designId, hostsAndDevicesOf(before), hostsAndDevicesOf(topology));
 }
 
 /**

@@ -23,7 +23,7 @@ interface FileChoices {
   readonly carry: boolean;
 }
 
-/** Creates a file of the current design, even if the picture on the page is older. */
+/** Creates an export file from `topology`, not from the picture on the page, which may be older. */
 type MakeFile<Format> = (
   topology: Topology,
   format: Format,
@@ -47,7 +47,7 @@ export function useDocFiles<Format extends FileFormat>(
   const { document, session, preferences } = useWorkspace();
   const [busy, setBusy] = useState<Format | 'png' | null>(null);
 
-  const make = async (format: Format | 'png'): Promise<PageDocFile | undefined> => {
+  const createFile = async (format: Format | 'png'): Promise<PageDocFile | undefined> => {
     const { notify } = session.getState();
     const { carryDesign } = preferences.getState();
     setBusy(format);
@@ -57,7 +57,7 @@ export function useDocFiles<Format extends FileFormat>(
       for (const lack of file.lacks) notify('warning', lack);
       return file;
     } catch (error) {
-      notify('error', reasonOf(error));
+      notify('error', exportErrorMessage(error));
       return undefined;
     } finally {
       setBusy(null);
@@ -65,7 +65,7 @@ export function useDocFiles<Format extends FileFormat>(
   };
   /** Content for the clipboard. Throws if there is none, after `make` has shown the reason. */
   const contentOf = async (format: Format | 'png'): Promise<PageDocFile['content']> => {
-    const file = await make(format);
+    const file = await createFile(format);
     if (file === undefined) throw new Error('told already');
     return file.content;
   };
@@ -80,7 +80,7 @@ export function useDocFiles<Format extends FileFormat>(
       });
     },
     async download(format) {
-      const file = await make(format);
+      const file = await createFile(format);
       if (file === undefined) return;
       const { extension, mediaType } = fileTypeOf(format);
       const name = fileSlug(document.getState().topology.metadata.name, 'design');
@@ -89,7 +89,7 @@ export function useDocFiles<Format extends FileFormat>(
   };
 }
 
-function reasonOf(error: unknown): Message {
+function exportErrorMessage(error: unknown): Message {
   if (error instanceof PictureError) return error.reason;
   const detail = error instanceof Error ? error.message : String(error);
   return message(texts.failed, { detail: detail.replace(/\s+/g, ' ').slice(0, 200) });

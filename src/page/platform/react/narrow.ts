@@ -1,8 +1,8 @@
 import { useMedia } from './media.ts';
 
 /**
- * Pages too small for columns, including a phone in landscape. Panels, palette and inspector are
- * then sheets, one at a time. `app.module.css` uses the same query.
+ * The media query for a page too small for columns, including a phone in landscape. Panels, palette
+ * and inspector are then sheets, one at a time. `app.module.css` uses the same query.
  */
 export const narrowQuery = '(width < 900px), (height < 500px) and (pointer: coarse)';
 

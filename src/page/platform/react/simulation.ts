@@ -16,7 +16,7 @@ export async function loadSimulator(): Promise<void> {
 
 const loadedSimulator = (): Player | null => player;
 
-function onLoaded(tell: () => void): () => void {
+function subscribeToSimulatorLoad(tell: () => void): () => void {
   waiting.add(tell);
   return () => waiting.delete(tell);
 }
@@ -24,7 +24,7 @@ function onLoaded(tell: () => void): () => void {
 /** What happens if only this element fails. Null before the simulator loads. */
 export function useSingleFailure(id: string): ReturnType<Player['failOnly']> | null {
   const index = useCalmPositionFreeIndex();
-  const loaded = useSyncExternalStore(onLoaded, () => player);
+  const loaded = useSyncExternalStore(subscribeToSimulatorLoad, () => player);
   return useMemo(() => loaded?.failOnly(index, id) ?? null, [loaded, index, id]);
 }
 
@@ -34,7 +34,7 @@ export function useSimulationResult(): SimulationResult | null {
   // Subscribe to the topology only during a simulation. Otherwise the canvas would re-render on
   // every keystroke.
   const design = useDocument((state) => simulation && state.topology);
-  const loaded = useSyncExternalStore(onLoaded, loadedSimulator, loadedSimulator);
+  const loaded = useSyncExternalStore(subscribeToSimulatorLoad, loadedSimulator, loadedSimulator);
   if (simulation === null || design === null || loaded === null) return null;
   return loaded.runSimulation(topologyIndex(design), simulation);
 }

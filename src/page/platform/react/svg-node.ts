@@ -8,7 +8,7 @@ export function svgNode(drawn: SvgElement | string, key?: number): ReactNode {
   return createElement(name, { key, ...propsOf(drawn) }, ...children.map(svgNode));
 }
 
-/** React has its own names for attributes: `strokeWidth` for `stroke-width`. */
+/** Converts SVG attributes to React props, such as `stroke-width` to `strokeWidth`. */
 function propsOf({ attributes }: SvgElement): Readonly<Record<string, string | number>> {
   return Object.fromEntries(
     Object.entries(attributes).map(([name, value]) => [

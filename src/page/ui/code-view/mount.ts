@@ -93,7 +93,8 @@ function settingsExtension({ labels, ariaLabel, readOnly, marks }: CodeSettings)
   return [
     EditorState.readOnly.of(readOnly),
     marks,
-    // An editable element is always in the tab order, but some accessibility checkers miss that.
+    // Set `tabindex` for accessibility checkers, some of which miss that editable elements are
+    // always focusable.
     EditorView.contentAttributes.of({ 'aria-label': ariaLabel, tabindex: '0' }),
     EditorState.phrases.of({
       Find: labels.find,
@@ -144,8 +145,8 @@ export function mountCode(host: HTMLElement, extension: Extension): MountedCode 
   return {
     view,
     setText(text) {
-      // The document contains only "\n", so comparing with other line ends would always find a
-      // difference.
+      // Normalise line ends first. CodeMirror stores only LF, so CRLF would always count as a
+      // change.
       const changes = smallestTextEdit(view.state.doc.toString(), text.replace(/\r\n?/g, '\n'));
       if (!changes) return;
       view.dispatch({
