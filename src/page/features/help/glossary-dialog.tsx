@@ -50,8 +50,8 @@ export function GlossaryDialog(): ReactNode {
       onClose={() => set({ dialog: null })}
       footer={
         <>
-          <MoreHelp id="show-rules" />
-          <MoreHelp id="show-licences" />
+          <HelpActionButton id="show-rules" />
+          <HelpActionButton id="show-licences" />
         </>
       }
     >
@@ -60,7 +60,7 @@ export function GlossaryDialog(): ReactNode {
   );
 }
 
-function MoreHelp({ id }: { id: ActionId }): ReactNode {
+function HelpActionButton({ id }: { id: ActionId }): ReactNode {
   const { icon, label, run } = useAction(id);
   return (
     <Button icon={icon} onClick={run}>

@@ -27,14 +27,14 @@ const icons: Readonly<Record<Exclude<TermId, ElementKind>, IconComponent>> = {
   availability: Clock4,
 };
 
-function isDrawn(id: TermId): id is TermId & ElementKind {
+function isElementKind(id: TermId): id is TermId & ElementKind {
   return id in kindIcons;
 }
 
 export function TermIcon({ id }: { id: TermId }): ReactNode {
-  const Icon = isDrawn(id) ? kindIcons[id] : icons[id];
+  const Icon = isElementKind(id) ? kindIcons[id] : icons[id];
   return (
-    <span className={styles['icon']} data-family={isDrawn(id) ? kindFamilyOf(id) : undefined}>
+    <span className={styles['icon']} data-family={isElementKind(id) ? kindFamilyOf(id) : undefined}>
       <Icon size={13} aria-hidden />
     </span>
   );

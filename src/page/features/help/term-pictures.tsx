@@ -43,13 +43,13 @@ export function TermPictures({ id }: { id: TermId }): ReactNode {
   return (
     <div className={styles['pictures']}>
       {shown.map((example) => (
-        <Example key={example.starter} {...example} />
+        <TemplateFigure key={example.starter} {...example} />
       ))}
     </div>
   );
 }
 
-function Example({ starter, marked }: { starter: string; marked: string }): ReactNode {
+function TemplateFigure({ starter, marked }: { starter: string; marked: string }): ReactNode {
   const t = useTexts(texts);
   const { pick } = useText();
   const template = templateById(starter);

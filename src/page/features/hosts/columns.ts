@@ -19,10 +19,10 @@ export function columnWidths(
   index: TopologyIndex,
   rows: readonly HostRow[],
 ): ReadonlyMap<Column, number> {
-  const longest = (column: 'name' | 'address' | 'interface'): number =>
+  const longestValueLength = (column: 'name' | 'address' | 'interface'): number =>
     rows.reduce((most, { cells }) => Math.max(most, cells[column]?.value.length ?? 0), 0);
   const width = (column: 'name' | 'address' | 'interface', least: number, beside: number): number =>
-    Math.max(least, Math.min(longest(column), mostLetters) * letter + beside);
+    Math.max(least, Math.min(longestValueLength(column), mostLetters) * letter + beside);
   const longestPath = Math.max(
     0,
     ...Array.from(index.hostsIn.keys(), (id) => locationPath(index, id).length),

@@ -73,7 +73,9 @@ export function FillForm({ onPreview, onClose }: FillFormProps): ReactElement {
   usePreview(
     useMemo(
       () =>
-        addresses.size === 0 || addresses.size > mostOnCanvas ? undefined : [asExamples(command)],
+        addresses.size === 0 || addresses.size > mostOnCanvas
+          ? undefined
+          : [markAsExamples(command)],
       [addresses, command],
     ),
   );
@@ -144,8 +146,9 @@ export function FillForm({ onPreview, onClose }: FillFormProps): ReactElement {
 /**
  * Marks the values that `command` writes as examples, so that the preview styles them as not final.
  */
-function asExamples(command: Command): Command {
-  if (command.type === 'batch') return { ...command, commands: command.commands.map(asExamples) };
+function markAsExamples(command: Command): Command {
+  if (command.type === 'batch')
+    return { ...command, commands: command.commands.map(markAsExamples) };
   return command.type === 'update-element' ? { ...command, example: true } : command;
 }
 
@@ -176,7 +179,7 @@ function NetworkFields({
     result.problem?.field === 'from' ? /(?:\.\d+){3}|:\w+$/.test(from) : /\/\d\d/.test(network);
   const problem = wasSent || isWhole ? result.problem : undefined;
   const isMissing = wasSent && isFirst && network.trim() === '';
-  const shared = (field: keyof Typed) => ({
+  const commonInputProps = (field: keyof Typed) => ({
     type: 'text',
     spellCheck: false,
     autoComplete: 'off',
@@ -189,7 +192,7 @@ function NetworkFields({
       <label>
         <span>{name ?? t('fill.network')}</span>
         <input
-          {...shared('network')}
+          {...commonInputProps('network')}
           // Takes the focus, because the form replaces the button that had it.
           // oxlint-disable-next-line jsx-a11y/no-autofocus
           autoFocus={isFirst}
@@ -203,7 +206,7 @@ function NetworkFields({
       <label>
         <span>{t('fill.from')}</span>
         <input
-          {...shared('from')}
+          {...commonInputProps('from')}
           className={styles['from']}
           placeholder={result.from}
           value={from}

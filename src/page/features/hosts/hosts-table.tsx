@@ -37,7 +37,10 @@ export interface HostsTableProps {
   readonly scroller: RefObject<HTMLElement | null>;
 }
 
-/** The endpoints and hosts. Only the rows near the view and near the caret are drawn. */
+/**
+ * The table of endpoints and hosts. Only the rows near the viewport and near the focused cell are
+ * rendered.
+ */
 export function HostsTable({ rows, scroller }: HostsTableProps): ReactElement {
   const t = useTexts(texts);
   const { caret } = useTable();

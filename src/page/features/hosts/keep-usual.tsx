@@ -28,7 +28,7 @@ export function KeepUsual(): ReactNode {
     open.example === undefined ? (acceptValue(index.topology, open) ?? []) : [],
   );
   if (readOnly || commands.length < 2) return null;
-  const keep = (): void => {
+  const acceptDefaults = (): void => {
     if (!edit({ type: 'batch', label: message(undoStep), commands }).ok) return;
     const next = nextOpenCell(rowsNow(), '');
     if (next === undefined) onComplete('');
@@ -36,7 +36,7 @@ export function KeepUsual(): ReactNode {
   };
   return (
     <div className={styles['tools']}>
-      <Button onClick={keep}>{t('keepUsual', { count: commands.length })}</Button>
+      <Button onClick={acceptDefaults}>{t('keepUsual', { count: commands.length })}</Button>
     </div>
   );
 }

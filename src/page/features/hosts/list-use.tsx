@@ -57,7 +57,7 @@ export function useListUse(
 } {
   const t = useTexts(texts);
   const [chosen, setChosen] = useState<Use>();
-  const alone = useDesignOfList(pasted);
+  const alone = useHostListAsDesign(pasted);
   const listed = alone?.listed;
   const isEmpty = topology.hosts.length + topology.failureDomains.length === 0;
   const isReplacing =
@@ -67,7 +67,7 @@ export function useListUse(
     [pasted, isReplacing, topology],
   );
   const plan = useMemo(
-    () => list && (isReplacing ? planOfReplacement(list) : planTable(topology, list.rows)),
+    () => list && (isReplacing ? hostReplacementPlan(list) : planTable(topology, list.rows)),
     [isReplacing, list, topology],
   );
   const taken =
@@ -119,7 +119,7 @@ export function useListUse(
  * The plan for a list that replaces the hosts. Its rows have no commands, because the importer
  * builds the hosts.
  */
-function planOfReplacement(list: TypedList): TablePlan {
+function hostReplacementPlan(list: TypedList): TablePlan {
   const rows = list.rows.map(
     ({ isUnusable, problems }) =>
       ({ change: isUnusable ? 'wrong' : 'add', commands: [], problems }) as const,
@@ -131,7 +131,7 @@ function planOfReplacement(list: TypedList): TablePlan {
  * Imports the pasted list as a separate design. Keeps the previous result until the next is ready,
  * to avoid flicker.
  */
-function useDesignOfList(pasted: PastedList | undefined) {
+function useHostListAsDesign(pasted: PastedList | undefined) {
   const [alone, setAlone] = useState<{ pasted: PastedList; listed: Topology | undefined }>();
   useEffect(() => {
     if (pasted === undefined) return undefined;

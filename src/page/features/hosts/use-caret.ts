@@ -3,11 +3,11 @@ import { cellKey } from '../../store/hosts-cell.ts';
 import { topologyIndex, useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 
 export interface Caret {
-  /** Key of the cell that has the caret, or had it last. Its row is always drawn. */
+  /** The key of the focused cell, or of the last focused one. Its row is always rendered. */
   readonly at: string | undefined;
-  /** Moves the caret, also to a row that is not drawn yet. */
+  /** Focuses a cell, even in a row that is not rendered yet. */
   readonly goTo: (key: string) => void;
-  /** Notes that a cell has got the caret, and selects the card of its row. */
+  /** Records that a cell has the focus, and selects its row's element (`card`) on the canvas. */
   readonly arrive: (key: string, card: string | undefined) => void;
 }
 

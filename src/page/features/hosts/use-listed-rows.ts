@@ -3,9 +3,10 @@ import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 import type { HostRow } from './rows.ts';
 
 /**
- * The rows of the stack that was clicked, or all rows. All come back when the caret goes to another
- * row, such as that of a new host, and when the panel closes.
- * @param caret key of the cell that has the caret
+ * Filters the rows to the hosts of the stacked card that was clicked, if any. The filter is cleared
+ * when the focus moves to another row, such as a new host's, or the panel closes.
+ *
+ * @param caret key of the focused cell
  */
 export function useListedRows(all: readonly HostRow[], caret: string | undefined) {
   const { session } = useWorkspace();

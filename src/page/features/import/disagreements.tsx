@@ -11,7 +11,7 @@ import { useDocument, useSession, useText, useWorkspace } from '../../platform/r
 import styles from './import.module.css';
 import { texts } from './texts.ts';
 
-/** The disagreements that neither an answer nor an edit has settled. */
+/** The conflicts between imported files that neither an answer nor an edit has resolved. */
 export function useOpenDisagreements(all: readonly Disagreement[] = []): readonly Disagreement[] {
   const topology = useDocument((state) => state.topology);
   const confirmed = useSession((state) => state.imported?.confirmed);
@@ -26,13 +26,13 @@ export function Disagreements({ open }: { open: readonly Disagreement[] }): Reac
     <section>
       <h3>{t('disagree')}</h3>
       {open.map((each) => (
-        <Question key={each.about} disagreement={each} />
+        <DisagreementQuestion key={each.about} disagreement={each} />
       ))}
     </section>
   );
 }
 
-function Question({ disagreement }: { disagreement: Disagreement }): ReactNode {
+function DisagreementQuestion({ disagreement }: { disagreement: Disagreement }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const { document, session } = useWorkspace();

@@ -59,7 +59,7 @@ export function ImportPanel({ leftOut, questions, onAdd }: ImportPanelProps): Re
             </Button>
           )}
         </div>
-        {!result.ok && <NotReadable failure={result.failure} />}
+        {!result.ok && <ImportFailureMessage failure={result.failure} />}
       </section>
       {leftOut}
       <Disagreements open={open} />
@@ -91,7 +91,7 @@ export function ImportPanel({ leftOut, questions, onAdd }: ImportPanelProps): Re
           }
         />
       ) : (
-        <Evidence design={design} />
+        <ImportEvidenceList design={design} />
       )}
     </div>
   );
@@ -116,7 +116,7 @@ function DesignSelect({ imported, chosen }: { imported: Imported; chosen: number
   const t = useTexts(texts);
   const workspace = useWorkspace();
   const [failure, setFailure] = useState<ImportFailure | null>(null);
-  const noteOf = ({ line, result }: ImportCandidate): string =>
+  const describeCandidate = ({ line, result }: ImportCandidate): string =>
     [
       line > 1 ? t('line', { line }) : '',
       result.ok ? describeCounts(result.design, t) : t('notReadable'),
@@ -136,16 +136,16 @@ function DesignSelect({ imported, chosen }: { imported: Imported; chosen: number
         options={imported.candidates.map((candidate, at) => ({
           value: String(at),
           label: candidate.title,
-          note: noteOf(candidate),
+          note: describeCandidate(candidate),
         }))}
         onChange={(at) => choose(Number(at))}
       />
-      {failure !== null && <NotReadable failure={failure} />}
+      {failure !== null && <ImportFailureMessage failure={failure} />}
     </>
   );
 }
 
-/** Component counts of a design, for example “3 masters, 2 load balancers”. */
+/** Component counts of a design, for example “2 load balancers, 3 masters”. */
 function describeCounts({ topology }: ImportedDesign, t: Translate<typeof texts>): string {
   const kinds = ['load-balancer', 'control-plane', 'etcd', 'worker'] as const;
   const counts = kinds.flatMap((kind) => {
@@ -155,7 +155,7 @@ function describeCounts({ topology }: ImportedDesign, t: Translate<typeof texts>
   return counts.length === 0 ? t('nothing') : counts.join(t('separator', {}));
 }
 
-function NotReadable({ failure }: { failure: ImportFailure }): ReactNode {
+function ImportFailureMessage({ failure }: { failure: ImportFailure }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   return (
@@ -171,7 +171,7 @@ function NotReadable({ failure }: { failure: ImportFailure }): ReactNode {
  * Lists each element with its source file and line. The list can be long, so it renders only while
  * expanded.
  */
-function Evidence({ design }: { design: ImportedDesign }): ReactNode {
+function ImportEvidenceList({ design }: { design: ImportedDesign }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const [isOpen, setOpen] = useState(design.elements.length <= 40);

@@ -11,7 +11,7 @@ import { TextField } from '../../ui/text-field.tsx';
 import styles from './import.module.css';
 import { texts } from './texts.ts';
 
-/** Asks for a text or a link, and names the place of an error in it. */
+/** A dialog for pasting a text or link to import. An error is shown with its line and column. */
 export function ImportSource({ onText }: { onText: (text: string) => void }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
@@ -23,7 +23,7 @@ export function ImportSource({ onText }: { onText: (text: string) => void }): Re
   const read = async (): Promise<void> => {
     setReading(true);
     setError(null);
-    const problem = await problemIn(text, t('pasted'));
+    const problem = await importErrorOf(text, t('pasted'));
     setReading(false);
     setError(problem);
     if (problem !== null) return;
@@ -73,7 +73,7 @@ export function ImportSource({ onText }: { onText: (text: string) => void }): Re
 }
 
 /** Why a text gives no design. Null if it gives one, or can be corrected until it does. */
-async function problemIn(given: string, name: string): Promise<ImportFailure | 'none' | null> {
+async function importErrorOf(given: string, name: string): Promise<ImportFailure | 'none' | null> {
   // Copied text often lacks the final line break, which some programs require.
   const text = `${given.trimEnd()}\n`;
   if (!isKnownText(text, '')) {

@@ -1,14 +1,17 @@
 import type { Translate } from '../../../locales/text-table.ts';
 import { texts } from './texts.ts';
 
-/** How a shape was read: `master + etcd`. An unknown kind keeps its own name. */
+/**
+ * The display name of the kinds that an imported shape was recognised as: `Master + etcd member`.
+ * An unknown kind is shown unchanged.
+ */
 export function readingName(reading: string, t: Translate<typeof texts>): string {
   return reading
     .split('+')
-    .map((kind) => (isKnown(kind) ? t(`kind.${kind}`) : kind))
+    .map((kind) => (hasKindLabel(kind) ? t(`kind.${kind}`) : kind))
     .join(' + ');
 }
 
-function isKnown(kind: string): kind is keyof typeof texts.kind {
+function hasKindLabel(kind: string): kind is keyof typeof texts.kind {
   return Object.hasOwn(texts.kind, kind);
 }

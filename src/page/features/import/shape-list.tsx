@@ -158,7 +158,7 @@ function ShapeRow(props: {
           />
         )}
         {places && isHostOrComponent(readAs) && (
-          <PlaceSelect
+          <HostOrZoneSelect
             label={t('hostOf', { name })}
             none={t('ownHost')}
             value={shape.host ?? ''}
@@ -168,7 +168,7 @@ function ShapeRow(props: {
           />
         )}
         {zoned && isHostOrComponent(readAs) && (
-          <PlaceSelect
+          <HostOrZoneSelect
             label={t('zoneOf', { name })}
             none={t('noZone')}
             value={shape.zone ?? ''}
@@ -195,7 +195,7 @@ function ShapeRow(props: {
   );
 }
 
-function PlaceSelect(props: {
+function HostOrZoneSelect(props: {
   label: string;
   none: string;
   value: string;

@@ -17,9 +17,10 @@ export function uneditedReading({ document, session }: Workspace): ChosenReading
 }
 
 /**
- * Shows a design from files on the canvas, and beside it how the files were read.
- * @param again replaces the last reading of the files as one undo step. A design that was edited since
- * is never replaced.
+ * Opens an imported design on the canvas, together with the import panel.
+ *
+ * @param again replaces the previous import of the files as one undo step. A design that was edited
+ * since is never replaced.
  */
 export function showReading(
   workspace: Workspace,

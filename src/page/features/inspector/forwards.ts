@@ -12,7 +12,10 @@ export function forwardsOf(index: TopologyIndex, id: string): ReadonlyMap<string
   );
 }
 
-/** Possible targets: masters, and for a load balancer outside or a DNS name also load balancers. */
+/**
+ * The possible backends of `id`: the masters and, for a cloud or external load balancer or a DNS
+ * name, also the load balancers.
+ */
 export function forwardTargets(
   index: TopologyIndex,
   id: string,

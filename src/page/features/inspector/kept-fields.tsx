@@ -11,7 +11,7 @@ import { useCommonFieldProps, type ControlProps } from './controls.tsx';
 import styles from './inspector.module.css';
 import { texts } from './texts.ts';
 
-/** Fields of kubeadm's documents that an import kept. They can only be removed. */
+/** Lists the kubeadm config fields that an import preserved. They can only be removed. */
 export function KeptFields(props: ControlProps): ReactElement | null {
   const t = useTexts(texts);
   const { label, hint } = useCommonFieldProps(props);
