@@ -13,7 +13,10 @@ const designFor = (installer: InstallerId) =>
     topology().cluster({ installer }).stacked(3).loadBalancers(2).vip('10.0.0.100').build(),
   );
 
-function adviceAfter(scenario: Scenario, installer: InstallerId = 'kubeadm'): string | undefined {
+function snapshotAdviceAfter(
+  scenario: Scenario,
+  installer: InstallerId = 'kubeadm',
+): string | undefined {
   return explainScenario(indexTopology(designFor(installer)), scenario)
     .sides.flatMap(({ consequences }) => consequences.map((each) => renderMessage(each, 'en')))
     .find((text) => text.includes('snapshot'));
@@ -24,13 +27,13 @@ it.each([
   ['k3s', 'README.md', '--cluster-reset'],
   ['rke2', 'README.md', '--cluster-reset'],
 ] as const)('a lost quorum of %s points to steps that %s has', (installer, page, steps) => {
-  expect(adviceAfter({ failed: ['host-m1', 'host-m2'] }, installer)).toContain(page);
+  expect(snapshotAdviceAfter({ failed: ['host-m1', 'host-m2'] }, installer)).toContain(page);
   const { files } = buildBundle(designFor(installer), { language: 'en' });
   expect(files.find(({ path }) => path === page)?.content).toContain(steps);
 });
 
 it('needs a backup if no member is left', () => {
-  expect(adviceAfter({ failed: ['host-m1', 'host-m2', 'host-m3'] })).toContain(
+  expect(snapshotAdviceAfter({ failed: ['host-m1', 'host-m2', 'host-m3'] })).toContain(
     'keys from your backup',
   );
 });
@@ -40,5 +43,5 @@ it.each<Scenario>([
   { failed: ['host-lb1', 'host-lb2'] },
   { failed: ['host-m1'], cuts: [['host-m2']] },
 ])('advises no restore after %j', (scenario) => {
-  expect(adviceAfter(scenario)).toBeUndefined();
+  expect(snapshotAdviceAfter(scenario)).toBeUndefined();
 });

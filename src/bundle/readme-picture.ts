@@ -11,7 +11,10 @@ const texts = localizedTexts({ alternative: 'The hosts of the cluster and their 
 
 const path = 'docs/picture.svg';
 
-/** For larger designs, the picture would make the export noticeably slower. */
+/**
+ * The most hosts for which the README gets a picture. With more, drawing it would noticeably slow
+ * the export.
+ */
 export const mostHostsInPicture = 200;
 
 /** The picture for the README. None for an empty or a very large design. */

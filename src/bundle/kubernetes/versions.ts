@@ -6,7 +6,7 @@ import type { Cluster } from '../../design/model/topology.ts';
 
 export interface KubernetesRelease {
   readonly minor: number;
-  /** As kubeadm wants it, with `v` and a patch number. */
+  /** The version as kubeadm expects it, such as `v1.34.0`. */
   readonly tag: string;
   readonly notes: readonly Message[];
 }

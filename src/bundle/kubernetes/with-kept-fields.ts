@@ -67,7 +67,7 @@ function mergedValue(written: YamlValue | undefined, kept: unknown): YamlValue |
   if (typeof written !== 'object' || written === null) {
     return typeof kept === 'object' ? written : (kept as YamlValue);
   }
-  return isRecord(kept) ? mergedMapping(mappingOf(written), kept) : written;
+  return isRecord(kept) ? mergedMapping(toYamlMapping(written), kept) : written;
 }
 
 /**
@@ -75,11 +75,11 @@ function mergedValue(written: YamlValue | undefined, kept: unknown): YamlValue |
  * are compared in canonical form.
  */
 function mergedList(written: readonly YamlValue[], kept: readonly unknown[]): YamlValue[] {
-  const ids = new Set(kept.map(idOf));
-  return [...written.filter((item) => !ids.has(idOf(item))), ...kept.map(toYamlValue)];
+  const ids = new Set(kept.map(mergeKeyOf));
+  return [...written.filter((item) => !ids.has(mergeKeyOf(item))), ...kept.map(toYamlValue)];
 }
 
-function idOf(item: unknown): string {
+function mergeKeyOf(item: unknown): string {
   const name =
     item instanceof YamlMapping
       ? item.entries.find(({ key }) => key === 'name')?.value
@@ -92,7 +92,7 @@ function idOf(item: unknown): string {
     : JSON.stringify(item);
 }
 
-function mappingOf(value: Exclude<YamlValue, null | boolean | number | string>): YamlMapping {
+function toYamlMapping(value: Exclude<YamlValue, null | boolean | number | string>): YamlMapping {
   return value instanceof YamlMapping
     ? value
     : new YamlMapping(Object.entries(value).map(([key, child]) => ({ key, value: child })));

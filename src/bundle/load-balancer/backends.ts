@@ -9,7 +9,7 @@ export interface ApiServer {
   readonly name: string;
   readonly address: string;
   readonly port: number;
-  /** Used only while no other one is up. */
+  /** Whether this server is used only while all active servers are down. */
   readonly backup: boolean;
 }
 

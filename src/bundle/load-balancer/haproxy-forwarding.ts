@@ -75,14 +75,14 @@ export function haproxyForwarding(
           comment:
             'Connections stay open for hours. With round robin, a restarted master would stay idle.',
         },
-        ...(checks ? healthCheck(loadBalancer, must) : []),
-        ...servers.map(serverLine),
+        ...(checks ? healthCheckDirectives(loadBalancer, must) : []),
+        ...servers.map(haproxyServerLine),
       ],
     },
   ];
 }
 
-function healthCheck(loadBalancer: LoadBalancer, must: Requirements): HaproxyDirective[] {
+function healthCheckDirectives(loadBalancer: LoadBalancer, must: Requirements): HaproxyDirective[] {
   const { fast, whileDown } = haproxyPace(loadBalancer);
   const pace = [
     ...must.interval.haproxy,
@@ -120,7 +120,7 @@ function healthCheck(loadBalancer: LoadBalancer, must: Requirements): HaproxyDir
   ];
 }
 
-function serverLine({ name, address, port, backup }: ApiServer): HaproxyDirective {
+function haproxyServerLine({ name, address, port, backup }: ApiServer): HaproxyDirective {
   return {
     words: ['server', name, `${urlHost(address)}:${port}`, ...(backup ? ['backup'] : [])],
   };

@@ -230,7 +230,8 @@ describe('keepalived', () => {
         '10.0.0.100/24 dev eth0',
       ]),
     );
-    // Together with nopreempt a weight would leave the VIP on the dead load balancer.
+    // The check has no `weight`, because with `nopreempt` that would leave the VIP on a failed load
+    // balancer.
     expect(lines.some((line) => line.startsWith('weight'))).toBe(false);
   });
 

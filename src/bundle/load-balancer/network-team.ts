@@ -50,7 +50,7 @@ export const networkTeamExporter: Exporter = {
       names.map((name) => checkedNameRequest(context, name)),
     ];
     const content = printMarkdown(
-      [hiddenComment(context.header), draftWarning(context, orders), orders],
+      [hiddenComment(context.header), exampleValuesWarning(context, orders), orders],
       context.language,
     );
     return {
@@ -64,7 +64,7 @@ export const networkTeamExporter: Exporter = {
  * Returns a warning that lists the example values in `orders`. The README has one too, but the
  * network team gets only this page.
  */
-function draftWarning({ index, language }: ExportContext, orders: BlockPart): BlockPart {
+function exampleValuesWarning({ index, language }: ExportContext, orders: BlockPart): BlockPart {
   const words = new Set(printMarkdown(orders, language).split('`'));
   const values = [...words]
     .filter((word) => /^[\w.:-]+$/.test(word) && isExample(index.topology, word))
@@ -79,11 +79,11 @@ function missingAddressNotes({ name, address, sourceAddresses }: ExternalLoadBal
   });
   return [
     ...(address.trim() === '' ? [pageNote(texts.noAddress)] : []),
-    ...(networksOf(sourceAddresses).length === 0 ? [pageNote(texts.noSources)] : []),
+    ...(validIpsAndCidrs(sourceAddresses).length === 0 ? [pageNote(texts.noSources)] : []),
   ];
 }
 
-function networksOf(texts: readonly string[]): string[] {
+function validIpsAndCidrs(texts: readonly string[]): string[] {
   return texts.flatMap((text) => canonicalIp(text.trim()) ?? parseCidr(text.trim())?.text ?? []);
 }
 
@@ -204,19 +204,20 @@ class Page {
 
   #firewallTable(): Block {
     const { address, port, sourceAddresses, name } = this.#balancer;
-    const sources = networksOf(sourceAddresses);
+    const sources = validIpsAndCidrs(sourceAddresses);
     const front = address.trim() === '' ? name : address.trim();
     const from = sources.length === 0 ? texts.askSources : sources.join(', ');
     const further = furtherPortNames(this.#context.index);
-    const ports = (first: number): Inline => inlineCode([`tcp/${first}`, ...further].join(', '));
+    const portsCell = (first: number): Inline =>
+      inlineCode([`tcp/${first}`, ...further].join(', '));
     return tableBlock(
       [texts.from, texts.to, texts.port],
       [
-        [texts.clients, front, ports(port)],
+        [texts.clients, front, portsCell(port)],
         ...this.#members.map((member): Inline[] => [
           from,
           member.address ?? member.name,
-          ports(member.port),
+          portsCell(member.port),
         ]),
       ],
     );

@@ -44,7 +44,7 @@ export function nginxForwarding(
           words: ['zone', upstream, '64k'],
           comment: 'All workers share what they know about the servers.',
         },
-        ...servers.map(serverLine),
+        ...servers.map(upstreamServerLine),
       ],
     },
     {
@@ -69,7 +69,7 @@ export function nginxForwarding(
   ];
 }
 
-function serverLine({ name, address, port, backup }: ApiServer): NginxDirective {
+function upstreamServerLine({ name, address, port, backup }: ApiServer): NginxDirective {
   return {
     words: [
       'server',

@@ -29,7 +29,10 @@ export const usualTimes: RequiredTimes = { ...haproxyTimers, idle: 4 * 3_600 };
 
 const probe = { method: 'GET', path: '/readyz', version: 'HTTP/1.1', host: 'kubernetes' } as const;
 
-/** kube-apiserver answers 400 to a request without a version or without `Host`. */
+/**
+ * The raw HTTP request of the health check. kube-apiserver answers 400 if it lacks the HTTP version
+ * or `Host`.
+ */
 const probeText = [
   `${probe.method} ${probe.path} ${probe.version}`,
   `Host: ${probe.host}`,
@@ -60,9 +63,13 @@ const texts = localizedTexts({
   rise: 'Successful checks until it is up again',
 });
 
-const timeInWords = (seconds: number): string => formatDuration(seconds).replace(/(?=[a-z])/, ' ');
+const readableDuration = (seconds: number): string =>
+  formatDuration(seconds).replace(/(?=[a-z])/, ' ');
 
-/** The one list from which `haproxy.cfg` and the page for the network team are printed. */
+/**
+ * Returns the settings that every API load balancer needs. Both `haproxy.cfg` and the page for the
+ * network team are printed from them.
+ */
 export function requirementsFor({ idle, connect, interval, rise, fall }: RequiredTimes) {
   const requirementFactory =
     (part: BalancerRequirement['part']) =>
@@ -87,10 +94,10 @@ export function requirementsFor({ idle, connect, interval, rise, fall }: Require
   return {
     mode: server(texts.mode, texts.passThrough, 'mode', 'tcp'),
     balance: server(texts.balancing, texts.leastConnections, 'balance', 'leastconn'),
-    idle: server(texts.idle, timeInWords(idle), 'timeout', 'tunnel', formatDuration(idle)),
+    idle: server(texts.idle, readableDuration(idle), 'timeout', 'tunnel', formatDuration(idle)),
     connect: server(
       texts.connect,
-      timeInWords(connect),
+      readableDuration(connect),
       'timeout',
       'connect',
       formatDuration(connect),
@@ -99,10 +106,10 @@ export function requirementsFor({ idle, connect, interval, rise, fall }: Require
     request: check(texts.request, request, 'http-check', ...send),
     status: check(texts.expected, inlineCode('200'), 'http-check', 'expect', 'status', '200'),
     login: check(texts.login, texts.noLogin, 'check-ssl', 'verify', 'none'),
-    interval: check(texts.interval, timeInWords(interval), 'inter', formatDuration(interval)),
+    interval: check(texts.interval, readableDuration(interval), 'inter', formatDuration(interval)),
     timeout: check(
       texts.timeout,
-      timeInWords(timeout),
+      readableDuration(timeout),
       'timeout',
       'check',
       formatDuration(timeout),

@@ -9,7 +9,7 @@ import { isCheckedName } from '../../design/model/dns-settings.ts';
  * Returns the endpoint for clients outside the cluster. They cannot use a node-local proxy, so they
  * get another endpoint with the same port, or else the masters.
  */
-function endpointOutside({ topology }: TopologyIndex, { endpoint }: Site): Site['endpoint'] {
+function externalClientEndpoint({ topology }: TopologyIndex, { endpoint }: Site): Site['endpoint'] {
   const endpoints = topology.endpoints.filter(({ kind }) => kind !== 'node-proxy');
   if (endpoint.endpoint?.kind !== 'node-proxy' || endpoints.length === 0) return endpoint;
   const other = buildSite(indexTopology({ ...topology, endpoints })).endpoint;
@@ -23,7 +23,7 @@ export const adminHostsExporter: Exporter = {
   export: ({ site, index, header }) => {
     const entries: HostsEntry[] = [];
     const { host } = site.endpoint;
-    const outside = endpointOutside(index, site);
+    const outside = externalClientEndpoint(index, site);
     const name = host === undefined ? undefined : dnsName(host);
     // Skips a DNS name with health checks, because an entry in `/etc/hosts` would bypass them.
     if (name !== undefined && !isCheckedName(outside.endpoint)) {

@@ -12,7 +12,7 @@ const promises = [
     'tokens at known keys. Check scripts can contain others, so it names them at the end.',
 ];
 
-const linesOf = (text: string): string[] => text.replaceAll('@{', '${').split('\n');
+const shellTemplateLines = (text: string): string[] => text.replaceAll('@{', '${').split('\n');
 
 /** Returns the standalone `collect.sh`, which takes ssh logins (`USER@HOST`) as arguments. */
 export function collectScript(): string {
@@ -25,7 +25,7 @@ export function collectScript(): string {
       ...promises,
       'Then drop FOLDER on the page of Quorate, or run: quorate import FOLDER',
     ],
-    [...linesOf(withLogins), ...collectFunctions(), 'collect_all "$@"'],
+    [...shellTemplateLines(withLogins), ...collectorShellFunctions(), 'collect_all "$@"'],
   );
 }
 
@@ -39,9 +39,9 @@ export function bundledCollectScript(header: string, hosts: readonly string[]): 
       'Then compare the hosts with the design: quorate diff topology.json running',
     ],
     [
-      ...linesOf(throughOn),
+      ...shellTemplateLines(throughOn),
       `[ $# -gt 0 ] || ${command('set', '--', ...hosts)}`,
-      ...collectFunctions(),
+      ...collectorShellFunctions(),
       'collect_all "$@"',
     ],
   );
@@ -81,14 +81,14 @@ const throughOn = String.raw`folder=@{1:-running}
 reach() { "$(dirname -- "$0")/../on" "$1"; }
 name_of() { case $1 in *[!0-9.]*) printf %s "$1" ;; *) printf %s "@{2:-$1}" ;; esac; }`;
 
-function collectFunctions(): string[] {
+function collectorShellFunctions(): string[] {
   return [
     'on_host() {',
     '    echo "salt=$salt"',
     hereDocument('cat', collectOnHost),
     '}',
     ...shellComments('Reads what a host has printed, and writes it to the folder $to.'),
-    ...linesOf(store),
+    ...shellTemplateLines(store),
   ];
 }
 

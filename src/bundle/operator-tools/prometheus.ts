@@ -64,7 +64,7 @@ export const prometheusExporter: Exporter = {
     const alerts: Readonly<Record<keyof typeof sources, readonly Alert[]>> = {
       'quorate-etcd': [...index.clusters.values()].flatMap((each) => etcdAlerts(context, each)),
       'quorate-failure-domains': [...index.domains.values()].flatMap((each) =>
-        domainAlerts(context, each),
+        failureDomainAlerts(context, each),
       ),
       'quorate-vips': [...index.endpoints.values()].flatMap((each) =>
         each.kind === 'vip' ? vipAlerts(context, each) : [],
@@ -201,7 +201,7 @@ function etcdAlerts(context: ExportContext, cluster: EtcdCluster): Alert[] {
   ];
 }
 
-function domainAlerts(context: ExportContext, { id, kind, name }: FailureDomain): Alert[] {
+function failureDomainAlerts(context: ExportContext, { id, kind, name }: FailureDomain): Alert[] {
   const { index, site } = context;
   const below = new Set(hostsBelow(index, id));
   const masters = site.controlPlanes.filter(
@@ -238,7 +238,7 @@ function vipAlerts(
   const ip = canonicalIp(address);
   const matchers = [
     `vrid=${promqlString(String(virtualRouterId))}`,
-    // An IPv4 and an IPv6 VIP can have the same virtual router ID.
+    // Matches the address too, because an IPv4 and an IPv6 VIP can have the same virtual router ID.
     ...(ip === undefined ? [] : [`ip_address=~${promqlString(`${regexpText(ip)}(/[0-9]+)?`)}`]),
     holders,
   ];

@@ -24,8 +24,9 @@ const cilium = 'https://helm.cilium.io';
 const calico = 'https://docs.tigera.io/calico/charts';
 
 /**
- * Sources: cilium/cilium, Documentation/network/concepts/ipam; projectcalico/calico,
- * charts/tigera-operator/values.yaml. From Calico 3.32 on, the CRDs have their own chart.
+ * The Helm charts of Cilium and Calico. From Calico 3.32 on, the CRDs have their own chart.
+ * Sources: cilium/cilium, Documentation/network/concepts/ipam, and projectcalico/calico,
+ * charts/tigera-operator/values.yaml.
  */
 export const pluginCharts: Readonly<Record<'cilium' | 'calico', PluginChart>> = {
   cilium: {
@@ -52,13 +53,16 @@ export const pluginCharts: Readonly<Record<'cilium' | 'calico', PluginChart>> = 
 /** The registry of the images of both charts. Sources: their values, and `CalicoRegistry` of Calico’s operator. */
 export const chartImageRegistry = 'quay.io';
 
-const subnetsOf = ({ index }: ExportContext) =>
+const podSubnetsOf = ({ index }: ExportContext) =>
   index.topology.cluster.podSubnets.flatMap((subnet) => parseCidr(subnet) ?? []);
 
 const hasPodFamily = (context: ExportContext, wanted: IpFamily): boolean =>
-  subnetsOf(context).some(({ family }) => family === wanted);
+  podSubnetsOf(context).some(({ family }) => family === wanted);
 
-/** Talos lets no pod load kernel modules, and mounts the cgroups itself. Source: its hack/test/e2e.sh. */
+/**
+ * Extra Cilium values for Talos, which lets no pod load kernel modules, and mounts the cgroups
+ * itself. Source: Talos, hack/test/e2e.sh.
+ */
 const ciliumOnTalos: readonly YamlEntry[] = [
   {
     key: 'securityContext',
@@ -78,7 +82,7 @@ const ciliumOnTalos: readonly YamlEntry[] = [
 
 function ciliumValues(context: ExportContext): YamlValue {
   const { host, port } = context.site.endpoint;
-  const subnets = subnetsOf(context).map(({ text }) => text);
+  const subnets = podSubnetsOf(context).map(({ text }) => text);
   const { installer } = context.index.topology.cluster;
   const endpoint = [
     {
@@ -118,13 +122,14 @@ function calicoValues(context: ExportContext): YamlValue {
   return {
     ...(host !== undefined && { kubernetesServiceEndpoint: { host, port: String(port) } }),
     installation: {
-      // Sources: the guides to Calico of Talos and k3s. Talos has a read-only /usr.
+      // Turns FlexVolume off on Talos, whose /usr is read-only. The settings for Talos and k3s come
+      // from their guides to Calico.
       ...(installer === 'talos' && { flexVolumePath: 'None' }),
       calicoNetwork: {
         ...(installer === 'talos' && { linuxDataplane: 'Nftables' }),
         ...(installer === 'k3s' && { containerIPForwarding: 'Enabled' }),
         bgp: 'Disabled',
-        ipPools: subnetsOf(context).map(({ text }) => ({
+        ipPools: podSubnetsOf(context).map(({ text }) => ({
           cidr: text,
           encapsulation: 'VXLAN',
           natOutgoing: 'Enabled',

@@ -11,12 +11,12 @@ export const podNetworkExporter: Exporter = {
   id: 'pod-network',
   title: { en: 'Pod network' },
   export: (context) => ({
-    files: context.site.controlPlanes.length === 0 ? [] : filesOf(context),
+    files: context.site.controlPlanes.length === 0 ? [] : networkPluginFiles(context),
     notes: [],
   }),
 };
 
-function filesOf(context: ExportContext): BundleFile[] {
+function networkPluginFiles(context: ExportContext): BundleFile[] {
   const { cluster } = context.index.topology;
   const { kind } = networkPluginOf(cluster);
   if (kind === 'flannel') {

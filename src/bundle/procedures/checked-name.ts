@@ -25,7 +25,10 @@ export function checkedNameResolves(
   return stepCommands(onAll(nodes, `${look}${has} || ${fail}`));
 }
 
-/** @param page the path of the page for the network team */
+/**
+ * Returns the manual step that asks the network team for a DNS name with health checks.
+ * @param page the path of the page for the network team
+ */
 export function requestCheckedName(
   front: ApiEndpoint,
   page: string,

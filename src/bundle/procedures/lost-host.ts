@@ -20,7 +20,10 @@ export function hostInVariable(
   return { ...like, name: `$${variable}`, folder: `hosts/$${variable}` };
 }
 
-/** The first block of a chapter. It has one line for each variable, and nothing else. */
+/**
+ * Returns a block of shell assignments, such as `lost=cp-1`, which the operator edits at the start
+ * of a runbook chapter.
+ */
 export function setVariables(values: Readonly<Record<string, string>>): StepCommands {
   return { commands: Object.entries(values).map(([name, value]) => assignment(name, value)) };
 }
@@ -52,7 +55,7 @@ export function isOneOf(
 
 /** One line that runs a command on each host that `$lost` does not list, and stops at a failure. */
 export function onRemaining(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
-  return hostLoop(
+  return shellLoopOverHosts(
     hosts,
     (at) => `case " $lost " in (*" $host "*) ;; (*) ${line(at)} || exit ;; esac`,
   );
@@ -62,7 +65,10 @@ export function onRemaining(hosts: readonly SiteHost[], line: (at: SiteHost) => 
  * Returns a shell loop that runs `line` for each host listed in `$lost`, and stops at a failure.
  */
 export function onLost(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
-  return hostLoop(hosts, (at) => `case " $lost " in *" $host "*) { ${line(at)}; } || exit ;; esac`);
+  return shellLoopOverHosts(
+    hosts,
+    (at) => `case " $lost " in *" $host "*) { ${line(at)}; } || exit ;; esac`,
+  );
 }
 
 /**
@@ -111,7 +117,7 @@ export function lostHost(
 
 /** Returns a shell loop that runs `line` for each of `hosts`, and stops at a failure. */
 export function onEveryOne(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
-  return hostLoop(hosts, (at) => `${line(at)} || exit`);
+  return shellLoopOverHosts(hosts, (at) => `${line(at)} || exit`);
 }
 
 /** A block that runs commands for one node after the other, and stops at a failure. */
@@ -135,7 +141,7 @@ export function forEachNode(
  * Returns a `for host in …` loop. It runs in a subshell, so that `exit` does not close the
  * operator's shell.
  */
-function hostLoop(hosts: readonly SiteHost[], body: (at: SiteHost) => string): string {
+function shellLoopOverHosts(hosts: readonly SiteHost[], body: (at: SiteHost) => string): string {
   const [first] = hosts;
   if (first === undefined) return 'true';
   const names = hosts.map(({ name }) => sh(name)).join(' ');

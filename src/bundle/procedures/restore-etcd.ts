@@ -16,7 +16,7 @@ export const chosenSnapshot = `${backupFolder}/restore.db`;
  */
 export type OnHosts = (line: (at: SiteHost) => string) => string;
 
-const runOnEach = (hosts: OnHosts, remote: string): string => hosts((at) => onHost(at, remote));
+const runOnEachHost = (hosts: OnHosts, remote: string): string => hosts((at) => onHost(at, remote));
 
 /**
  * Returns a command that copies a snapshot from the host `from` to `chosenSnapshot` on all
@@ -30,14 +30,20 @@ export function chooseSnapshot(from: SiteHost, file: string, members: OnHosts): 
   return members((at) => `${source} | ${onHost(at, take)}`);
 }
 
-/** Runs on the operator's machine, because the time must be the same on all hosts. */
+/**
+ * Sets `$time` for the restore. It runs once on the operator's computer, because all hosts need the
+ * same value.
+ */
 const setTime = 'time=$(date +%s)';
 
 const restore = `${restoreScript} ${chosenSnapshot} "$time"`;
 
 /** Stops every kube-apiserver, so that the data no longer changes. */
 export function stopAllApiServers(masters: OnHosts): string[] {
-  return [masters((at) => onHost(at, stopApiServer(at))), runOnEach(masters, apiServerHasEnded)];
+  return [
+    masters((at) => onHost(at, stopApiServer(at))),
+    runOnEachHost(masters, apiServerHasEnded),
+  ];
 }
 
 /**
@@ -49,10 +55,10 @@ export function restoreStacked(masters: OnHosts, names = ''): StepCommands {
   const line = `${restore} ${names}`.trim();
   return stepCommands(
     setTime,
-    runOnEach(masters, `${etcdInstallScript} && ${line} --dry-run`),
+    runOnEachHost(masters, `${etcdInstallScript} && ${line} --dry-run`),
     ...stopAllApiServers(masters),
-    runOnEach(masters, line),
-    runOnEach(masters, startMaster),
+    runOnEachHost(masters, line),
+    runOnEachHost(masters, startMaster),
   );
 }
 
@@ -60,14 +66,14 @@ export function restoreStacked(masters: OnHosts, names = ''): StepCommands {
 export function restoreExternal(members: OnHosts, masters: OnHosts | undefined): StepCommands {
   return stepCommands(
     setTime,
-    runOnEach(members, `${restore} --dry-run`),
+    runOnEachHost(members, `${restore} --dry-run`),
     ...(masters
-      ? [runOnEach(masters, 'crictl ps --quiet >/dev/null'), ...stopAllApiServers(masters)]
+      ? [runOnEachHost(masters, 'crictl ps --quiet >/dev/null'), ...stopAllApiServers(masters)]
       : []),
-    runOnEach(members, 'systemctl stop etcd'),
-    runOnEach(members, restore),
-    runOnEach(members, 'systemctl start --no-block etcd'),
-    ...(masters ? [runOnEach(masters, startMaster)] : []),
+    runOnEachHost(members, 'systemctl stop etcd'),
+    runOnEachHost(members, restore),
+    runOnEachHost(members, 'systemctl start --no-block etcd'),
+    ...(masters ? [runOnEachHost(masters, startMaster)] : []),
   );
 }
 

@@ -8,8 +8,8 @@ import { byHand, stepCommands, stepText, stepReminder } from '../shell/step.ts';
 import { destroysCreatedKeys, firstMaster, type MakeStep } from './step.ts';
 
 /**
- * Keeps the CA keys and signing requests outside /etc/kubernetes/pki, which `kubeadm reset`
- * empties.
+ * The folder for the CA keys and signing requests. It is outside /etc/kubernetes/pki, which
+ * `kubeadm reset` empties.
  */
 const folder = '/root/kubernetes-ca';
 
@@ -22,7 +22,7 @@ const authorities = { kubernetes: 'ca', 'front-proxy': 'front-proxy-ca', etcd: '
 /** The file with the company's root CA and the intermediate CAs above the cluster's own. */
 const chain = 'company-chain.crt';
 
-function authoritiesOf(context: ExportContext) {
+function caFilesToSign(context: ExportContext) {
   return Object.entries(authorities).filter(
     ([name]) => name !== 'etcd' || clusterEtcd(context).placement === 'stacked',
   );
@@ -35,7 +35,7 @@ function authoritiesOf(context: ExportContext) {
  */
 export function placeAuthorities(context: ExportContext, first: SiteHost): readonly string[] {
   if (context.index.topology.cluster.companyCa !== true) return [];
-  const pairs = authoritiesOf(context).map((pair) => pair.join(':'));
+  const pairs = caFilesToSign(context).map((pair) => pair.join(':'));
   return [
     onHost(
       first,
@@ -43,8 +43,8 @@ export function placeAuthorities(context: ExportContext, first: SiteHost): reado
         `cd ${folder} || exit`,
         'die() { echo "$*"; exit 1; }',
         `for pair in ${pairs.join(' ')}; do ca=\${pair%%:*}`,
-        // If the file also had the company's CAs, the API would accept every company certificate as
-        // a login.
+        // Requires exactly one certificate per file. With the company's CAs in it, the API would
+        // accept every company certificate as a login.
         '[ "$(grep -c "BEGIN CERTIFICATE" $ca.crt)" = 1 ] || die "$ca.crt must have exactly one certificate, in PEM format"',
         '[ "$(openssl x509 -in $ca.crt -noout -pubkey)" = "$(openssl pkey -in $ca.key -pubout)" ] || die "$ca.crt does not belong to $ca.key"',
         'openssl x509 -in $ca.crt -noout -text | grep -q CA:TRUE || die "$ca.crt is not an authority"',
@@ -66,7 +66,7 @@ export function placeAuthorities(context: ExportContext, first: SiteHost): reado
 export const authorityStep: MakeStep = (context, written) => {
   const first = firstMaster(context, written);
   if (first === undefined || context.index.topology.cluster.companyCa !== true) return undefined;
-  const names = authoritiesOf(context);
+  const names = caFilesToSign(context);
   const answers = [...names.map(([name]) => `${name}.crt`), chain];
   const all = names.map(([name]) => name).join(' ');
   return {

@@ -43,7 +43,7 @@ export const loadBalancerStep: MakeStep = (context, written) => {
   if (hosts.length === 0) return undefined;
   const [holder] = guarded;
   const others = hosts.filter((at) => at !== holder);
-  const stop = (at: SiteHost): string[] =>
+  const stopCommands = (at: SiteHost): string[] =>
     at.loadBalancer === undefined
       ? []
       : [stopUnits(at, balancerUnits(at.loadBalancer, guarded.includes(at)))];
@@ -70,7 +70,7 @@ export const loadBalancerStep: MakeStep = (context, written) => {
               en: 'Stop the standby first, then the VIP holder. After that, no host holds the VIP.',
             }),
           ]),
-      stepCommands(...hosts.toReversed().flatMap(stop)),
+      stepCommands(...hosts.toReversed().flatMap(stopCommands)),
     ],
   };
 };
@@ -97,12 +97,12 @@ function vipChecks(context: ExportContext, guarded: readonly SiteHost[]): StepIt
     ifItFails({
       en: 'If several hosts have the VIP, allow VRRP (IP protocol 112) between them. If none has it, see `journalctl -u keepalived`.',
     }),
-    stepCommands(...untilOneHolder(context, guarded)),
+    stepCommands(...waitForOneVipHolder(context, guarded)),
   ];
 }
 
 /** Returns commands that wait until exactly one of `hosts` holds each of their VIPs. */
-function untilOneHolder({ index, site }: ExportContext, hosts: readonly SiteHost[]): string[] {
+function waitForOneVipHolder({ index, site }: ExportContext, hosts: readonly SiteHost[]): string[] {
   return heldAddresses(index, site)
     .map((vip) => ({ ...vip, holders: vip.holders.filter((at) => hosts.includes(at)) }))
     .filter(({ holders }) => holders.length > 0)
@@ -141,7 +141,7 @@ export const failoverStep: MakeStep = (context, written) => {
       stepCommands(
         onHost(holder, `systemctl stop ${softwareOf(holder)}`),
         `sleep ${seconds + 1}`,
-        ...untilOneHolder(context, guarded.slice(1)),
+        ...waitForOneVipHolder(context, guarded.slice(1)),
         start,
       ),
       ...(returns
@@ -158,7 +158,7 @@ export const failoverStep: MakeStep = (context, written) => {
     ],
     check: [
       stepText({ en: 'Exactly one host has the VIP.' }),
-      stepCommands(...untilOneHolder(context, guarded)),
+      stepCommands(...waitForOneVipHolder(context, guarded)),
     ],
     undo: [stepCommands(start)],
   };
