@@ -32,7 +32,7 @@ export const updateScenario: CommandDefinition<'update-scenario'> = {
       : { ...topology, scenarios: topology.scenarios.with(at, changed) };
   },
   label(before, { id, name }) {
-    const known = nameOf(before.scenarios, id);
+    const known = scenarioNameOf(before.scenarios, id);
     return name === undefined || name === known
       ? message({ en: 'Change scenario {name}' }, { name: known })
       : message({ en: 'Rename scenario {before} to {name}' }, { before: known, name });
@@ -46,7 +46,7 @@ export const removeScenario: CommandDefinition<'remove-scenario'> = {
     return { ...topology, scenarios };
   },
   label: (before, { id }) =>
-    message({ en: 'Delete scenario {name}' }, { name: nameOf(before.scenarios, id) }),
+    message({ en: 'Delete scenario {name}' }, { name: scenarioNameOf(before.scenarios, id) }),
 };
 
 /**
@@ -77,6 +77,6 @@ function parseNamedScenario(input: Readonly<Record<string, unknown>>): SavedScen
   return scenario.name.trim() === '' ? refuseCommand(texts.unnamed) : scenario;
 }
 
-function nameOf(scenarios: readonly SavedScenario[], id: string): string {
+function scenarioNameOf(scenarios: readonly SavedScenario[], id: string): string {
   return scenarios.find((each) => each.id === id)?.name ?? id;
 }

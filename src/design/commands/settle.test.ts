@@ -13,7 +13,7 @@ const unknown = [
   { fact: 'fact-of-a-later-version' },
 ];
 
-function design(): Topology {
+function designWithUnknownFacts(): Topology {
   const built = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
   return { ...built, checks: { ...built.checks, unknown } };
 }
@@ -23,7 +23,7 @@ function designAfter(...commands: readonly Command[]): Topology {
     const result = applyCommand(before, command);
     if (!result.ok) throw new Error(result.reason.text.en);
     return result.topology;
-  }, design());
+  }, designWithUnknownFacts());
 }
 
 const unknownFactsOf = (edited: Topology): string[] =>
@@ -61,7 +61,7 @@ it.each<[string, Command]>([
 });
 
 it('counts an assumed value as said once somebody enters it', () => {
-  const { kubernetesVersion } = design().cluster;
+  const { kubernetesVersion } = designWithUnknownFacts().cluster;
   const patch = { kubernetesVersion };
   expect(unknownFactsOf(designAfter({ type: 'update-settings', part: 'cluster', patch }))).toEqual(
     allFactsExcept('kubernetes-version'),
@@ -69,7 +69,7 @@ it('counts an assumed value as said once somebody enters it', () => {
 });
 
 it('has no list when nothing is unknown any longer', () => {
-  const built = design();
+  const built = designWithUnknownFacts();
   const checks = { ...built.checks, unknown: [{ fact: 'kubernetes-version' }] };
   const patch = { kubernetesVersion: '1.36.1' };
   const result = applyCommand(
@@ -80,7 +80,7 @@ it('has no list when nothing is unknown any longer', () => {
 });
 
 it('reads only facts that this version knows', () => {
-  expect(listedUnknown(design()).map(({ fact }) => fact)).toEqual(
+  expect(listedUnknown(designWithUnknownFacts()).map(({ fact }) => fact)).toEqual(
     allFactsExcept('fact-of-a-later-version'),
   );
 });

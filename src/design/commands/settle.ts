@@ -20,9 +20,9 @@ export function withoutAnsweredFacts(
   after: Topology,
   command: Command,
 ): Topology {
-  // A restored version brings its own `checks.unknown`.
+  // Skip a restored version, which brings its own `checks.unknown`.
   if (command.type === 'restore-version') return after;
-  const listed = pruneLeftOut(after);
+  const listed = pruneSkippedImports(after);
   if (after.checks.unknown === undefined) return listed;
   return filterUnknownFacts(
     listed,
@@ -30,7 +30,7 @@ export function withoutAnsweredFacts(
       (each.element === undefined || hasElement(after, each.element)) &&
       !isAnsweredByEdit(before, after, each) &&
       !isDecidedByInstaller(after, each) &&
-      !confirmsFact(command, after, each),
+      !answersUnknownFact(command, after, each),
   );
 }
 
@@ -38,7 +38,7 @@ export function withoutAnsweredFacts(
  * Removes from `checks.leftOut` the addresses and hosts that an import skipped but the design now
  * has.
  */
-function pruneLeftOut(topology: Topology): Topology {
+function pruneSkippedImports(topology: Topology): Topology {
   const { leftOut, ...checks } = topology.checks;
   if (leftOut === undefined) return topology;
   const entered = new Set<unknown>([
@@ -69,7 +69,7 @@ function hasElement(topology: Topology, id: string): boolean {
  * Whether `command` sets the property of an unknown `fact`. This answers the fact even if the value
  * equals the assumed one.
  */
-function confirmsFact(command: Command, topology: Topology, fact: UnknownFact): boolean {
+function answersUnknownFact(command: Command, topology: Topology, fact: UnknownFact): boolean {
   const place = placeOfFact(fact);
   const isThere =
     (command.type === 'update-settings' && command.part === place?.list) ||

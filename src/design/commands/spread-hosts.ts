@@ -40,8 +40,8 @@ export function planSpread(
     );
     const share = Math.floor(alike.length / locations.length);
     const over = alike.length % locations.length;
-    // The remainder stays in the locations that already have the most, then goes to those with the
-    // fewest hosts.
+    // Order the locations that get one extra host: first those that already have more than `share`,
+    // then the least loaded.
     const order = locations.toSorted(
       (a, b) =>
         Math.min(1, (there.get(b.id)?.length ?? 0) - share) -

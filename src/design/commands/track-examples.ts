@@ -9,10 +9,11 @@ import type { Command } from './command.ts';
  * user entered. It runs after every command, so no command has to update the list.
  */
 export function withTrackedExamples(before: Topology, after: Topology, command: Command): Topology {
-  // Each command of a batch was already tracked, and a restored version brings its own list.
+  // Skip a batch, whose commands were already tracked, and a restored version, which brings its own
+  // list.
   if (command.type === 'batch' || command.type === 'restore-version') return after;
   const { examples = [] } = after.checks;
-  const madeUp = generatedValues(command, before, after);
+  const madeUp = generatedExampleValues(command, before, after);
   const entered = new Set(userEnteredValues(command));
   const isSame =
     after.hosts === before.hosts &&
@@ -26,7 +27,11 @@ export function withTrackedExamples(before: Topology, after: Topology, command: 
   return withExamples(after, [...examples.filter((each) => !isConfirmed(each)), ...madeUp]);
 }
 
-function generatedValues(command: Command, before: Topology, after: Topology): readonly string[] {
+function generatedExampleValues(
+  command: Command,
+  before: Topology,
+  after: Topology,
+): readonly string[] {
   const newAddressesExcept = (given: readonly string[]): string[] => {
     const old = possibleExamples(before);
     const addresses = [

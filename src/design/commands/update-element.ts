@@ -57,7 +57,7 @@ export const updateElement: CommandDefinition<'update-element'> = {
       refuseBrokenReferences(edited);
     }
     if (collection === 'endpoints') return syncClusterEndpoint(topology, edited, at);
-    return finishContainerChange(topology, edited, collection, id);
+    return checkNestingAndResetPosition(topology, edited, collection, id);
   },
   label(before, { collection, id, patch }) {
     const element = before[collection].find((each) => each.id === id);
@@ -85,18 +85,18 @@ function syncClusterEndpoint(before: Topology, after: Topology, at: number): Top
   return { ...after, cluster: { ...after.cluster, endpoint: at === 0 ? '' : now } };
 }
 
-function finishContainerChange(
+function checkNestingAndResetPosition(
   before: Topology,
   after: Topology,
   collection: ElementCollection,
   id: string,
 ): Topology {
   if (collection !== 'hosts' && collection !== 'failureDomains') return after;
-  const containerIn = (topology: Topology): string | undefined =>
+  const parentDomainIn = (topology: Topology): string | undefined =>
     collection === 'hosts'
       ? topology.hosts.find((host) => host.id === id)?.failureDomain
       : topology.failureDomains.find((domain) => domain.id === id)?.parent;
-  if (containerIn(before) === containerIn(after)) return after;
+  if (parentDomainIn(before) === parentDomainIn(after)) return after;
   const domain = after.failureDomains.find((each) => each.id === id);
   if (domain !== undefined) {
     const problem = nestingProblem(indexTopology(after), domain.kind, domain.parent);

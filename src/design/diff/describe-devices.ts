@@ -6,7 +6,7 @@ const texts = localizedTexts({ device: 'Device {name}', name: 'Device name', non
 
 type StoredDevice = ExternalLoadBalancer['devices'][number];
 
-const byNumber = (list: unknown): ReadonlyMap<number, StoredDevice> =>
+const devicesByNumber = (list: unknown): ReadonlyMap<number, StoredDevice> =>
   new Map((list as StoredDevice[]).map((device, at) => [device.number ?? at + 1, device]));
 
 /**
@@ -16,7 +16,7 @@ export function deviceChanges(
   change: FieldChange,
   placeName: (side: 'before' | 'after', id: string | undefined) => MessageValue,
 ): readonly { field: Message; before: MessageValue; after: MessageValue }[] {
-  const [old, now] = [byNumber(change.before ?? []), byNumber(change.after ?? [])];
+  const [old, now] = [devicesByNumber(change.before ?? []), devicesByNumber(change.after ?? [])];
   return [...new Set([...old.keys(), ...now.keys()])].flatMap((number) => {
     const [was, is] = [old.get(number), now.get(number)];
     const place = {

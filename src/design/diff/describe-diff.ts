@@ -113,8 +113,8 @@ export class DiffDescriber {
   constructor(before: Topology, after: Topology) {
     this.#clusters = { before: before.cluster, after: after.cluster };
     this.#checks = { before: before.checks, after: after.checks };
-    this.#before = elementsOf(before);
-    this.#after = elementsOf(after);
+    this.#before = elementsById(before);
+    this.#after = elementsById(after);
   }
 
   /**
@@ -169,7 +169,7 @@ export class DiffDescriber {
       id,
       group: collection === 'links' ? 'links' : 'elements',
       change,
-      title: element === null ? verbatim(id) : titleOf(collection, element, names, cluster),
+      title: element === null ? verbatim(id) : elementTitle(collection, element, names, cluster),
       details: [
         ...moved,
         ...fields.flatMap((field) => this.describeProperty(owner, field)).map(formatChange),
@@ -312,7 +312,7 @@ export class DiffDescriber {
     const element = names.get(id);
     if (element === undefined) return verbatim(id);
     const collection = 'addresses' in element ? 'hosts' : 'failureDomains';
-    return titleOf(collection, element, names, this.#clusters.after);
+    return elementTitle(collection, element, names, this.#clusters.after);
   }
 }
 
@@ -320,7 +320,7 @@ function formatChange({ field, before, after }: ValueChange): Message {
   return message(texts.arrow, { field: field ?? '', before, after });
 }
 
-function titleOf(
+function elementTitle(
   collection: ElementCollection,
   element: TopologyElement,
   names: ReadonlyMap<string, TopologyElement>,
@@ -356,7 +356,7 @@ function kindWithName(kind: Localized, name: string): Message {
   return message(texts.named, { kind, name });
 }
 
-function elementsOf(stored: Topology): ReadonlyMap<string, TopologyElement> {
+function elementsById(stored: Topology): ReadonlyMap<string, TopologyElement> {
   // Include devices, so that a note on a device can show its name.
   const { topology } = withDeviceCards(indexTopology(stored));
   return new Map<string, TopologyElement>(

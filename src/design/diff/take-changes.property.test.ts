@@ -17,7 +17,8 @@ it('reaches the other design by changes in any order, through designs that can b
       expect(describeChanges(changes, now, goal)).toHaveLength(changes.length);
       const keys = (list: typeof changes): string[] => list.map(({ key }) => key).toSorted();
       expect(keys(listChanges(goal, now))).toEqual(keys(changes));
-      // Taking a change can uncover another one, such as the order of two new hosts.
+      // Allow twice as many rounds as changes: applying one can uncover another, such as the order
+      // of two new hosts.
       for (let left = changes.length * 2; changes.length > 0; left -= 1) {
         expect(left).toBeGreaterThan(0);
         const key = changes[(picks.next().value as number) % changes.length]?.key ?? '';

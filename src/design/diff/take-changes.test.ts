@@ -22,7 +22,7 @@ function changeRows(before: Topology, after: Topology): string[] {
   );
 }
 
-function takeMatching(target: Topology, source: Topology, row: RegExp) {
+function applyMatchingChange(target: Topology, source: Topology, row: RegExp) {
   const at = changeRows(target, source).findIndex((each) => row.test(each));
   return takeChange(target, source, listChanges(target, source)[at]?.key ?? 'missing');
 }
@@ -41,7 +41,7 @@ describe('a change', () => {
       'lb-2 | zone-b | zone-c',
       'lb-2 | IP addresses | 10.0.0.15 | 10.0.0.77',
     ]);
-    const { topology: moved, isAll } = takeMatching(mine, theirs, /zone-c/);
+    const { topology: moved, isAll } = applyMatchingChange(mine, theirs, /zone-c/);
     expect(isAll).toBe(false);
     expect(changeRows(mine, moved)).toEqual(['lb-2 | zone-b | zone-c']);
   });
@@ -56,8 +56,8 @@ describe('a change', () => {
       'master-3 | Removed: master, etcd member',
       'lb-2 | Removed: load balancer',
     ]);
-    const back = takeMatching(
-      takeMatching(theirs, mine, /^master-3/).topology,
+    const back = applyMatchingChange(
+      applyMatchingChange(theirs, mine, /^master-3/).topology,
       mine,
       /^lb-2/,
     ).topology;
@@ -70,9 +70,9 @@ describe('a change', () => {
   it('links two new hosts when the second one is taken', () => {
     const grown = runCommands(mine, dropCommand('load-balancer'), dropCommand('control-plane'));
     const theirs = runCommands(grown, setAddress('host-m1', '10.0.0.77'));
-    const first = takeMatching(mine, theirs, /New: load balancer/);
+    const first = applyMatchingChange(mine, theirs, /New: load balancer/);
     expect(first.along).toBe(0);
-    const both = takeMatching(first.topology, theirs, /New: master/).topology;
+    const both = applyMatchingChange(first.topology, theirs, /New: master/).topology;
     expect(linksOf(both).toSorted()).toEqual(linksOf(grown).toSorted());
   });
 
@@ -84,10 +84,10 @@ describe('a change', () => {
       { type: 'move-host', host: 'host-lb2', failureDomain },
       setAddress('host-m1', '10.0.0.77'),
     );
-    const accepted = takeMatching(mine, theirs, /^lb-2/);
+    const accepted = applyMatchingChange(mine, theirs, /^lb-2/);
     expect(accepted.along).toBe(1);
     expect(changeRows(accepted.topology, theirs)).toEqual([expect.stringMatching(/^master-1/)]);
-    const undone = takeMatching(theirs, mine, /^new/);
+    const undone = applyMatchingChange(theirs, mine, /^new/);
     expect(undone.along).toBe(1);
     expect(changeRows(mine, undone.topology)).toEqual([expect.stringMatching(/^master-1/)]);
   });
@@ -97,7 +97,9 @@ describe('a change', () => {
     const unknown = [{ fact: 'address', element: grown.hosts.at(-1)?.id ?? '' }];
     const theirs = { ...grown, checks: { ...grown.checks, unknown } };
     expect(changeRows(mine, theirs)).toHaveLength(2);
-    expect(takeMatching(mine, theirs, /New: worker/).topology.checks.unknown).toEqual(unknown);
+    expect(applyMatchingChange(mine, theirs, /New: worker/).topology.checks.unknown).toEqual(
+      unknown,
+    );
   });
 });
 

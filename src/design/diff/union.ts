@@ -37,7 +37,7 @@ export function unionOf(before: Topology, after: Topology, diff: TopologyDiff): 
     components: [...after.components, ...onlyRemoved(before.components)],
     etcdClusters: [...after.etcdClusters, ...onlyRemoved(before.etcdClusters)],
     endpoints: [
-      ...withFormerMembers(before.endpoints, after.endpoints),
+      ...withFormerVipMembers(before.endpoints, after.endpoints),
       ...onlyRemoved(before.endpoints),
     ],
     links: [...after.links, ...onlyRemoved<Link>(before.links)],
@@ -45,8 +45,11 @@ export function unionOf(before: Topology, after: Topology, diff: TopologyDiff): 
   };
   // Removing an element can invalidate others, so the union is checked again.
   for (;;) {
-    const faults = invalidEntries(union);
-    const next = faults.reduceRight((kept, fault) => withoutInvalid(kept, after, fault), union);
+    const faults = findInvalidElements(union);
+    const next = faults.reduceRight(
+      (kept, fault) => withoutInvalidElement(kept, after, fault),
+      union,
+    );
     if (next === union) return union;
     union = next;
   }
@@ -62,7 +65,7 @@ interface Fault {
 /**
  * Returns the elements and VIP members that fail the integrity check, each once and in list order.
  */
-function invalidEntries(union: Topology): Fault[] {
+function findInvalidElements(union: Topology): Fault[] {
   const faults = new Map<string, Fault>();
   for (const { path } of findIntegrityIssues(union)) {
     const [key, list, at, member] = /^(\w+)\[(\d+)\](?:\.members\[(\d+)\](?=$))?/.exec(path) ?? [];
@@ -78,7 +81,7 @@ function invalidEntries(union: Topology): Fault[] {
 }
 
 /** Removes an invalid element or VIP member that the union took from the old design. */
-function withoutInvalid(
+function withoutInvalidElement(
   union: Topology,
   after: Topology,
   { collection, at, member }: Fault,
@@ -92,7 +95,7 @@ function withoutInvalid(
   return { ...union, endpoints: union.endpoints.with(at, { ...endpoint, members } as Endpoint) };
 }
 
-function withFormerMembers(before: readonly Endpoint[], after: readonly Endpoint[]): Endpoint[] {
+function withFormerVipMembers(before: readonly Endpoint[], after: readonly Endpoint[]): Endpoint[] {
   const old = new Map(before.map((endpoint) => [endpoint.id, endpoint]));
   return after.map((endpoint) => {
     const former = holderIds(old.get(endpoint.id)).filter(

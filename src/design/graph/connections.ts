@@ -5,7 +5,10 @@ import { membersUsedBy, vipMembers, type TopologyIndex } from './topology-index.
 /** One hop of a request, from an endpoint or component to the next component. */
 export interface Connection {
   readonly id: string;
-  /** The link or membership that it belongs to. A link to etcd has a connection to each member. */
+  /**
+   * The id of the link or VIP membership behind this connection. One link to an etcd cluster gives
+   * a connection to each member.
+   */
   readonly element: string;
   /** `vrrp` and `kube-vip` lead from an endpoint to a component that can hold its address. */
   readonly kind: 'forwards' | 'stores-in' | 'vrrp' | 'kube-vip';

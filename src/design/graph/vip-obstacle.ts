@@ -21,17 +21,19 @@ export function spansSubnets(index: TopologyIndex, vip: VirtualIp): boolean {
   const anyAddress = { ...vip, address: '' };
   const strays = holdersOutsideSubnet(index, anyAddress);
   if (!strays.some(({ subnet }) => subnet.declared)) return false;
-  // An empty `cidr` records the user's answer that the zones share no subnet.
+  // Certain if a subnet has an empty `cidr`, which records the user's answer that the zones share
+  // no subnet.
   if (index.topology.network.hostSubnets.some(({ cidr, stretched }) => cidr === '' && !stretched))
     return true;
   const subnets = holdersOf(index, vip).flatMap(
     (host) => subnetOf(index, holderAddress(index, anyAddress, host) ?? '') ?? [],
   );
-  // A host address outside all declared subnets is more likely a typo than proof of another subnet.
+  // Require that all these subnets are declared. An address outside them is more likely a typo than
+  // proof of another subnet.
   return subnets.every(({ declared }) => declared);
 }
 
-/** Why a VIP of the design cannot work. Undefined if nothing that the user said is against it. */
+/** Returns why a VIP cannot work, or undefined. Values that Quorate only assumed are ignored. */
 export function vipObstacleOf(index: TopologyIndex, vip: VirtualIp): VipObstacle | undefined {
   if (canAddressMove(index.topology.cluster) === false) return 'cloud';
   return spansSubnets(statedIndex(index), vip) ? 'subnets' : undefined;

@@ -6,16 +6,25 @@ export interface Bus {
 }
 
 export interface BusPlace {
-  /** The vertical level of the bus in its gap. 0 is the top. */
+  /**
+   * The position of this horizontal line among those stacked between two rows of cards. 0 is the
+   * top.
+   */
   readonly level: number;
-  /** Horizontal shift of the bus's vertical lines from the centres of the cards. */
+  /** Horizontal shift of the links' vertical segments from the centres of the cards, in pixels. */
   readonly offset: number;
 }
 
-/** Buses that are horizontally closer than this many pixels get different levels. */
+/**
+ * Minimum gap in pixels between two horizontal link lines (buses) at the same height. Closer ones
+ * are drawn at different heights.
+ */
 const apart = 14;
 const widestStep = 12;
-/** All permutations are tried only up to this many buses, because more would take too long. */
+/**
+ * Maximum number of horizontal link lines (buses) for which every stacking order is tried. More
+ * would take too long.
+ */
 const mostTried = 5;
 
 /**
@@ -24,19 +33,24 @@ const mostTried = 5;
  */
 export function stackBuses<T extends Bus>(buses: readonly T[]): ReadonlyMap<T, BusPlace> {
   const orders = buses.length > mostTried ? [buses] : permutationsOf(buses);
-  const tries = orders.flatMap((order) => [assignLevels(order, 1), assignLevels(order, -1)]);
+  const tries = orders.flatMap((order) => [
+    assignLineLevels(order, 1),
+    assignLineLevels(order, -1),
+  ]);
   const costs = tries.map((places) => countCrossings(places));
   return tries[costs.indexOf(Math.min(...costs))] ?? new Map();
 }
 
-const leftOf = ({ ups, downs }: Bus): number => Math.min(...ups, ...downs);
-const rightOf = ({ ups, downs }: Bus): number => Math.max(...ups, ...downs);
+const leftEndOf = ({ ups, downs }: Bus): number => Math.min(...ups, ...downs);
+const rightEndOf = ({ ups, downs }: Bus): number => Math.max(...ups, ...downs);
 
-function assignLevels<T extends Bus>(order: readonly T[], side: 1 | -1): Map<T, BusPlace> {
+function assignLineLevels<T extends Bus>(order: readonly T[], side: 1 | -1): Map<T, BusPlace> {
   const levels = new Map<T, number>();
   for (const bus of order) {
     const above = [...levels].flatMap(([other, level]) =>
-      leftOf(other) < rightOf(bus) + apart && leftOf(bus) < rightOf(other) + apart ? [level] : [],
+      leftEndOf(other) < rightEndOf(bus) + apart && leftEndOf(bus) < rightEndOf(other) + apart
+        ? [level]
+        : [],
     );
     levels.set(bus, 1 + Math.max(-1, ...above));
   }
@@ -71,7 +85,7 @@ function countLinesCrossing(
   [, own]: Placed,
   [other, { offset }]: Placed,
 ): number {
-  const [left, right] = [leftOf(other) + offset, rightOf(other) + offset];
+  const [left, right] = [leftEndOf(other) + offset, rightEndOf(other) + offset];
   return lines.filter((x) => x + own.offset > left && x + own.offset < right).length;
 }
 

@@ -32,14 +32,15 @@ export function lanesBetween(
   table?: TableLayout,
 ): Layout['lanes'] {
   const rects = new Map(shapes.map(({ id, rect }) => [id, rect]));
-  const isInSlot = (id: string): boolean => {
+  const isAtAutoPosition = (id: string): boolean => {
     const [rect, slot] = [rects.get(id), table?.rects.get(id)];
     return rect?.x === slot?.x && rect?.y === slot?.y;
   };
   return new Map(
     links.flatMap((link) => {
       const { id, from, to } = link;
-      const inTable = isInSlot(from) && isInSlot(to) ? table?.lanes.get(link) : undefined;
+      const inTable =
+        isAtAutoPosition(from) && isAtAutoPosition(to) ? table?.lanes.get(link) : undefined;
       const lane = inTable ?? laneBelowSource(rects.get(from), rects.get(to));
       return lane === undefined ? [] : [[id, lane] as const];
     }),

@@ -73,7 +73,7 @@ export function layoutInColumn(design: TopologyIndex): Layout {
   }
 
   const placed: Shape[] = [];
-  const place = (parent: string, area: Rect, depth: number): void => {
+  const placeRows = (parent: string, area: Rect, depth: number): void => {
     const { top, side } = insets(parent);
     let y = area.y + top;
     for (const { shapes, height } of rows.get(parent) ?? []) {
@@ -85,10 +85,10 @@ export function layoutInColumn(design: TopologyIndex): Layout {
       y += height + gap;
     }
   };
-  place('', { x: 0, y: 0, width: columnWidth, height: 0 }, 0);
-  // `place` appends to `placed`, so this loop also visits nested domains.
+  placeRows('', { x: 0, y: 0, width: columnWidth, height: 0 }, 0);
+  // `placeRows` appends to `placed`, so this loop also visits nested domains.
   for (const { id, kind, rect, depth } of placed) {
-    if (kind === 'failure-domain') place(id, rect, depth + 1);
+    if (kind === 'failure-domain') placeRows(id, rect, depth + 1);
   }
   const lanes = lanesBetween(cardLinksOf(index), placed);
   return { ...completeLayout(index, placed, lanes), isColumn: true };

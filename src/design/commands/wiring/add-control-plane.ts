@@ -20,7 +20,7 @@ export function addControlPlane(topology: Topology, host: string, name: string):
     name,
   });
   let edited = appendElement(topology, 'components', controlPlane);
-  const loneCluster = unusedClusterOn(topology, host);
+  const loneCluster = unusedEtcdClusterOnHost(topology, host);
   if (loneCluster !== undefined) {
     edited = replaceElement(edited, 'etcdClusters', loneCluster.id, (cluster) => ({
       ...cluster,
@@ -35,7 +35,7 @@ export function addControlPlane(topology: Topology, host: string, name: string):
   return forwardToNewControlPlane(edited, controlPlane.id);
 }
 
-function unusedClusterOn(topology: Topology, host: string): EtcdCluster | undefined {
+function unusedEtcdClusterOnHost(topology: Topology, host: string): EtcdCluster | undefined {
   const index = indexTopology(topology);
   return topology.etcdClusters.find((cluster) => {
     const [only, ...others] = cluster.members;

@@ -11,11 +11,8 @@ import {
 import { addLinks, appendElement, parseOrRefuse, idSource, replaceElement } from '../edit.ts';
 
 /**
- * Adds an etcd member. A Kubernetes cluster has one etcd, so the member joins the existing cluster
- * wherever it is dropped. On a master, a member of an external cluster is still an external member,
- * but it fails together with the master. On its own host, a member of a stacked cluster still needs
- * a master there. Rules report both. No second cluster is ever created, because no master would use
- * it. If there are several clusters, the member joins one whose placement suits the host.
+ * Adds an etcd member to the existing etcd cluster, preferring one whose placement suits the host.
+ * Rules report a mismatch. It never creates a second cluster, which no master would use.
  *
  * The first member creates the cluster: stacked if the host has a master, otherwise external.
  * Masters without etcd are then linked to it.
@@ -35,7 +32,7 @@ export function addEtcdMember(topology: Topology, host: string, name: string): T
   }
   const founded = parseOrRefuse(etcdClusterSchema, {
     id: newId('etcd-cluster'),
-    name: clusterName(topology),
+    name: newEtcdClusterName(topology),
     placement,
     version: newEtcdVersion,
     ...usualEtcdTimers(topology.cluster),
@@ -61,7 +58,7 @@ function hasControlPlane(index: TopologyIndex, host: string): boolean {
   return (index.componentsOnHost.get(host) ?? []).some(({ kind }) => kind === 'control-plane');
 }
 
-function clusterName({ hosts, components }: Topology): string {
+function newEtcdClusterName({ hosts, components }: Topology): string {
   const taken = [...hosts, ...components].map((element) => element.name.toLowerCase());
   return taken.includes('etcd-cluster') ? freeName('etcd-cluster', taken) : 'etcd-cluster';
 }
