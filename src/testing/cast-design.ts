@@ -15,11 +15,11 @@ export type CastRole =
  * designs share hosts, so a plan between them changes roles. Any `etcd` role makes etcd external.
  */
 export function castDesign(roles: readonly (CastRole | undefined)[], port = 6443): Topology {
-  const withRole = (...wanted: readonly CastRole[]): number[] =>
+  const hostNumbersWithRole = (...wanted: readonly CastRole[]): number[] =>
     roles.flatMap((role, at) => (role !== undefined && wanted.includes(role) ? [at + 1] : []));
-  const masters = withRole('master', 'balancing master');
-  const balancers = withRole('balancer', 'balancing worker', 'balancing master');
-  const separate = withRole('etcd');
+  const masters = hostNumbersWithRole('master', 'balancing master');
+  const balancers = hostNumbersWithRole('balancer', 'balancing worker', 'balancing master');
+  const separate = hostNumbersWithRole('etcd');
   const isExternal = separate.length > 0;
   const members = isExternal ? separate : masters;
   const endpoint = balancers.length > 0 ? 'vip' : 'api';
@@ -58,7 +58,7 @@ export function castDesign(roles: readonly (CastRole | undefined)[], port = 6443
         host: `h${n}`,
       })),
       ...members.map((n) => ({ kind: 'etcd', id: `e${n}`, name: `e-${n}`, host: `h${n}` })),
-      ...withRole('worker', 'balancing worker').map((n) => ({
+      ...hostNumbersWithRole('worker', 'balancing worker').map((n) => ({
         kind: 'worker',
         id: `w${n}`,
         name: `w-${n}`,

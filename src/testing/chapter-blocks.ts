@@ -2,8 +2,8 @@ import type { BundleFile } from '../bundle/exporter.ts';
 import { assignment } from '../format/shell.ts';
 
 /**
- * The blocks of commands in one part of a chapter of the English runbook.
- * @param values for the variables that the chapter begins with
+ * The shell code blocks in one part of a chapter of the English RUNBOOK.md.
+ * @param values replaces the values in lines such as `NAME=…`
  */
 export function chapterBlocks(
   files: readonly BundleFile[],

@@ -5,7 +5,7 @@ import { flowchartLimits, type Flowchart, type FlowchartParser } from '../import
 
 keepFlowchartSettings(mermaid.mermaidAPI.defaultConfig);
 
-/** Reads with Mermaid itself, so a test that calls it needs a DOM. */
+/** Parses a flowchart with the real Mermaid library, so a test that calls it needs a DOM. */
 export const readWithMermaid: FlowchartParser = createFlowchartParser(() => {
   mermaid.initialize({
     startOnLoad: false,

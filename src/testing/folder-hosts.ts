@@ -146,13 +146,13 @@ export class FolderHosts {
       if (text !== undefined)
         this.addToHost(address, { [`/etc/kubernetes/manifests/${pod}.yaml`]: text });
     }
-    this.addToHost(address, { '/answers/members': memberList(at, design, site) });
+    this.addToHost(address, { '/answers/members': etcdMemberListOutput(at, design, site) });
     const init = files['/etc/kubernetes/kubeadm/init.yaml'];
     if (init === undefined) return;
     const config = parseAllDocuments(init)[1]?.toJS() as ClusterConfiguration & {
       kubernetesVersion: string;
     };
-    for (const command of commandsOf(at, config, design)) {
+    for (const command of staticPodCommands(at, config, design)) {
       const [program = ''] = command;
       const tag = program === 'etcd' ? '3.6.5-0' : config.kubernetesVersion;
       const containers = [{ command, image: `registry.k8s.io/${program}:${tag}`, name: program }];
@@ -169,7 +169,7 @@ export class FolderHosts {
     this.addToHost(address, {
       '/etc/kubernetes/admin.conf': 'users:\n- user:\n    client-key-data: a2V5\n',
       '/answers/kubeadm-config': toYaml({ apiVersion: 'v1', data, kind: 'ConfigMap', metadata }),
-      '/answers/nodes': nodeList(design, site),
+      '/answers/nodes': kubectlNodesYaml(design, site),
     });
   }
 }
@@ -180,7 +180,11 @@ const toYaml = (value: unknown): string => stringify(value, { indentSeq: false, 
  * The static pod commands of a master, plus the etcd flags that kubeadm 1.33 adds regardless of the
  * design.
  */
-function commandsOf(at: SiteHost, config: ClusterConfiguration, { cluster }: Topology): string[][] {
+function staticPodCommands(
+  at: SiteHost,
+  config: ClusterConfiguration,
+  { cluster }: Topology,
+): string[][] {
   const { name, address } = at;
   const ofEtcd = [
     '--experimental-initial-corrupt-check=true',
@@ -192,7 +196,7 @@ function commandsOf(at: SiteHost, config: ClusterConfiguration, { cluster }: Top
   );
 }
 
-function nodeList({ cluster }: Topology, { controlPlanes, workers }: Site): string {
+function kubectlNodesYaml({ cluster }: Topology, { controlPlanes, workers }: Site): string {
   const role = 'node-role.kubernetes.io/control-plane';
   const items = [...controlPlanes, ...workers].map(({ name, address, controlPlane, worker }) => ({
     apiVersion: 'v1',
@@ -212,7 +216,11 @@ function nodeList({ cluster }: Topology, { controlPlanes, workers }: Site): stri
   return toYaml({ apiVersion: 'v1', items, kind: 'List' });
 }
 
-function memberList({ etcd }: SiteHost, { etcdClusters }: Topology, { hosts }: Site): string {
+function etcdMemberListOutput(
+  { etcd }: SiteHost,
+  { etcdClusters }: Topology,
+  { hosts }: Site,
+): string {
   const own = etcdClusters.find(({ members }) => members.some((a) => a.component === etcd?.id));
   const lines = (own?.members ?? []).map(({ component, learner = false }, at) => {
     const { name, address = '' } = hosts.find((each) => each.etcd?.id === component) ?? {};

@@ -14,7 +14,7 @@ import type { ComponentKind } from '../design/model/topology.ts';
 export function summarizeImport({ result }: ImportCandidate) {
   if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
   const { topology, notes } = result.design;
-  const hostsWith = (kind: ComponentKind): string[] =>
+  const hostsWithRole = (kind: ComponentKind): string[] =>
     topology.components
       .filter((component) => component.kind === kind)
       .flatMap(({ host }) => topology.hosts.filter(({ id }) => id === host))
@@ -22,10 +22,10 @@ export function summarizeImport({ result }: ImportCandidate) {
   const problems = runDiagnostics(indexTopology(topology), { today: '2026-12-01' });
   return {
     topology,
-    masters: hostsWith('control-plane'),
-    members: hostsWith('etcd'),
-    balancers: hostsWith('load-balancer'),
-    workers: hostsWith('worker'),
+    masters: hostsWithRole('control-plane'),
+    members: hostsWithRole('etcd'),
+    balancers: hostsWithRole('load-balancer'),
+    workers: hostsWithRole('worker'),
     endpoints: topology.endpoints.map((each) =>
       'address' in each ? `${each.kind} ${String(each.address)}`.trim() : each.kind,
     ),

@@ -28,12 +28,12 @@ export function isReflectedInVerdict(
   if (verdict.intact.api === 'unavailable') return true;
   const solved = found.fix && applyFix(design, found.fix);
   return solved
-    ? outcomeOf(verdict) !== outcomeOf(computeVerdict(indexTopology(solved)))
+    ? verdictFingerprint(verdict) !== verdictFingerprint(computeVerdict(indexTopology(solved)))
     : Object.values(verdict.tolerates).some((each) => each?.tolerated === 0);
 }
 
 /** A string for comparing verdicts: the tolerances, and the state after each single failure. */
-function outcomeOf({ intact, tolerates, single }: Verdict): string {
+function verdictFingerprint({ intact, tolerates, single }: Verdict): string {
   const tolerated = Object.values(tolerates).map((each) => each?.tolerated);
   const left = [intact, ...single.map(({ state }) => state)].map(
     ({ api, etcd, usableControlPlanes }) =>

@@ -5,7 +5,7 @@ import { indexTopology, type TopologyIndex } from '../design/graph/topology-inde
 import { renderMessage } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 
-/** An offer with its texts and the design that it produces. */
+/** A change that Quorate offers for a design, with its label and the design that it produces. */
 export interface Made {
   readonly id: string;
   readonly choice: string;
@@ -14,8 +14,8 @@ export interface Made {
 }
 
 /**
- * Applies each offer of a family to the design, except those marked `onRequest`. Throws if one is
- * refused.
+ * Applies each change that `family` offers to the original design, except those marked `onRequest`.
+ * Throws if one is refused.
  */
 export function offersOf(family: OfferFamily, topology: Topology): Made[] {
   const index = indexTopology(topology);

@@ -13,52 +13,52 @@ export interface PictureShapes {
 
 export function shapesOf(picture: SvgElement): PictureShapes {
   const layers = new Map(
-    everyElement(picture).flatMap((element) =>
+    descendantsOf(picture).flatMap((element) =>
       element.name === 'g' && 'class' in element.attributes
-        ? [[String(element.attributes['class']), everyElement(element)] as const]
+        ? [[String(element.attributes['class']), descendantsOf(element)] as const]
         : [],
     ),
   );
   return {
-    lines: (layers.get('links') ?? []).flatMap(linesOf),
+    lines: (layers.get('links') ?? []).flatMap(pathSegments),
     cards: (layers.get('cards') ?? []).flatMap((each) =>
-      each.name === 'rect' ? [rectArea(each)] : [],
+      each.name === 'rect' ? [rectBounds(each)] : [],
     ),
     texts: [...layers].flatMap(([layer, elements]) =>
       elements.flatMap((element) =>
         element.name === 'text'
-          ? [{ text: String(element.children[0]), area: textArea(element), layer }]
+          ? [{ text: String(element.children[0]), area: textBounds(element), layer }]
           : [],
       ),
     ),
   };
 }
 
-function everyElement(element: SvgElement): readonly SvgElement[] {
+function descendantsOf(element: SvgElement): readonly SvgElement[] {
   return element.children.flatMap((child) =>
-    typeof child === 'string' ? [] : [child, ...everyElement(child)],
+    typeof child === 'string' ? [] : [child, ...descendantsOf(child)],
   );
 }
 
-const numberOf = ({ attributes }: SvgElement, name: string): number =>
+const numericAttribute = ({ attributes }: SvgElement, name: string): number =>
   Number(attributes[name] ?? 0);
 
-function rectArea(rect: SvgElement): Area {
-  const [x, y] = [numberOf(rect, 'x'), numberOf(rect, 'y')];
-  return [x, y, x + numberOf(rect, 'width'), y + numberOf(rect, 'height')];
+function rectBounds(rect: SvgElement): Area {
+  const [x, y] = [numericAttribute(rect, 'x'), numericAttribute(rect, 'y')];
+  return [x, y, x + numericAttribute(rect, 'width'), y + numericAttribute(rect, 'height')];
 }
 
-function textArea(text: SvgElement): Area {
-  const size = numberOf(text, 'font-size') || 12;
+function textBounds(text: SvgElement): Area {
+  const size = numericAttribute(text, 'font-size') || 12;
   const bold = text.attributes['font-weight'] === 'bold';
   const width = widthOf(String(text.children[0]), { size, bold });
   const share = { middle: 0.5, end: 1 }[String(text.attributes['text-anchor'])] ?? 0;
-  const [x, y] = [numberOf(text, 'x') - width * share, numberOf(text, 'y')];
+  const [x, y] = [numericAttribute(text, 'x') - width * share, numericAttribute(text, 'y')];
   return [x, y - 0.72 * size, x + width, y];
 }
 
 /** The straight lines of a path, without arrow heads. */
-function linesOf({ name, attributes }: SvgElement): Area[] {
+function pathSegments({ name, attributes }: SvgElement): Area[] {
   const d = String(attributes['d'] ?? '');
   if (name !== 'path' || d.includes('l')) return [];
   const lines: Area[] = [];

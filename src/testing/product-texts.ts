@@ -101,8 +101,8 @@ export function textsInCode(file: string, code: string): TextInCode[] {
   };
   const visit = (node: ts.Node, key: string, inTable: boolean): void => {
     if (ts.isObjectLiteralExpression(node)) {
-      const [english, as] = ['en', 'as'].map((name) => valueOf(node, name));
-      if (english !== undefined && valueOf(node, 'zh') === undefined) {
+      const [english, as] = ['en', 'as'].map((name) => propertyInitializer(node, name));
+      if (english !== undefined && propertyInitializer(node, 'zh') === undefined) {
         for (const text of stringsIn(english)) add(node, key, text, as && stringsIn(as)[0]);
         return;
       }
@@ -131,7 +131,10 @@ export function textsInCode(file: string, code: string): TextInCode[] {
   return found;
 }
 
-function valueOf(node: ts.ObjectLiteralExpression, name: string): ts.Expression | undefined {
+function propertyInitializer(
+  node: ts.ObjectLiteralExpression,
+  name: string,
+): ts.Expression | undefined {
   for (const property of node.properties) {
     if (!ts.isPropertyAssignment(property) || !ts.isIdentifier(property.name)) continue;
     if (property.name.text === name) return property.initializer;

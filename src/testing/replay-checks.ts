@@ -99,9 +99,9 @@ export function failingLines(lines: readonly string[], state: ReplayState): stri
     const onHosts = remote.every(({ host, command }) =>
       command.includes('install.sh --check')
         ? state.hasFiles(host, sent)
-        : passesOnHost(host, command, state),
+        : checkPassesOnHost(host, command, state),
     );
-    return !onHosts || !passesLocally(line, hosts, state);
+    return !onHosts || !checkPassesLocally(line, hosts, state);
   });
 }
 
@@ -109,7 +109,11 @@ export function failingLines(lines: readonly string[], state: ReplayState): stri
  * Evaluates the part of a check that runs on the operator's computer: whether etcd lists a member,
  * or a host holds the VIP.
  */
-function passesLocally(line: string, hosts: readonly string[], { programs }: ReplayState): boolean {
+function checkPassesLocally(
+  line: string,
+  hosts: readonly string[],
+  { programs }: ReplayState,
+): boolean {
   const [, not, member] = /(! )?echo "\$members" \| grep -F "(\S+)"/.exec(line) ?? [];
   if (member !== undefined) return programs.hasMember(member) === (not === undefined);
   const [, vip, count] = /address show to ([^']+)'.* -eq (\d) /.exec(line) ?? [];
@@ -121,7 +125,7 @@ function passesLocally(line: string, hosts: readonly string[], { programs }: Rep
   return isHeld === (count === '1');
 }
 
-function passesOnHost(host: string, command: string, state: ReplayState): boolean {
+function checkPassesOnHost(host: string, command: string, state: ReplayState): boolean {
   const { nodes, programs, settings } = state;
   const listed = [...nodes].filter(([, { isListed }]) => isListed);
   const hostOfNode = (name: string): string | undefined =>

@@ -42,7 +42,8 @@ export function replayPlan(from: Topology, plan: ChangePlan): string[] {
   ];
 }
 
-const serverOf = ({ endpoint }: Site): string => `${urlHost(endpoint.host ?? '')}:${endpoint.port}`;
+const apiHostPort = ({ endpoint }: Site): string =>
+  `${urlHost(endpoint.host ?? '')}:${endpoint.port}`;
 
 /** The context of the step in which a command runs. */
 interface Moment {
@@ -93,32 +94,38 @@ class Replay {
 
   runStep(step: ChangeStep, before: Topology, folders: ReadonlyMap<string, Installed>): string[] {
     const unmet: string[] = [];
-    const need: ReplayNeed = (isMet, what) => {
+    const checkRequirement: ReplayNeed = (isMet, what) => {
       if (!isMet) unmet.push(what);
     };
     const { topology } = step;
     // A VIP handover starts the new endpoint first, so its commands see the design after the step.
     const answering = this.#apiProbeFor(step.kind === 'hand-over-vip' ? topology : before);
-    const moment: Moment = { need, answering, folders, topology };
+    const moment: Moment = { need: checkRequirement, answering, folders, topology };
     const failingChecks = (): string[] =>
-      failingLines(linesOf(step.check), this.#currentState(folders));
-    need(linesOf(step.check).length > 0, 'its check has commands');
-    need(step.looks === true || failingChecks().length > 0, 'its check fails before it');
+      failingLines(shellCommandsOf(step.check), this.#currentState(folders));
+    checkRequirement(shellCommandsOf(step.check).length > 0, 'its check has commands');
+    checkRequirement(
+      step.looks === true || failingChecks().length > 0,
+      'its check fails before it',
+    );
     for (const item of step.run) {
       const renumbered = 'byHand' in item && this.#own.applyManualTask(item);
       if (renumbered) this.#programs.changeAddress(...renumbered);
-      for (const line of linesOf([item])) this.#runLine(line, moment);
+      for (const line of shellCommandsOf([item])) this.#runLine(line, moment);
       for (const vip of this.#programs.startedVips()) {
-        need(!this.#own.has(vip), `no host has ${vip} as its own address`);
+        checkRequirement(!this.#own.has(vip), `no host has ${vip} as its own address`);
       }
     }
-    for (const line of failingChecks()) need(false, `its check passes: ${line}`);
-    this.#programs.checkVips(need);
+    for (const line of failingChecks()) checkRequirement(false, `its check passes: ${line}`);
+    this.#programs.checkVips(checkRequirement);
     const after = this.#apiProbeFor(step.topology);
     for (const { name, own, servers, isListed } of this.#nodes.values()) {
       if (!isListed) continue;
       for (const [file, server] of Object.entries(servers)) {
-        need(after(server) || server === own, `${name} finds the API by ${file} at ${server}`);
+        checkRequirement(
+          after(server) || server === own,
+          `${name} finds the API by ${file} at ${server}`,
+        );
       }
     }
     return unmet;
@@ -127,29 +134,32 @@ class Replay {
   /** Returns the ways in which the final state differs from the design `goal`. */
   checkFinalState(goal: Installed): string[] {
     const unmet: string[] = [];
-    const need: ReplayNeed = (isMet, what) => {
+    const checkRequirement: ReplayNeed = (isMet, what) => {
       if (!isMet) unmet.push(what);
     };
-    this.#programs.checkFinalState(goal, need);
+    this.#programs.checkFinalState(goal, checkRequirement);
     const { controlPlanes, loadBalancers, workers } = goal.site;
-    const mastersIn = ({ site }: Installed): string =>
+    const masterAddressesKey = ({ site }: Installed): string =>
       site.controlPlanes.map(addressOf).toSorted().join();
     for (const at of [...loadBalancers, ...controlPlanes]) {
       const files = this.#files.get(addressOf(at)) ?? this.#start;
-      need(mastersIn(files) === mastersIn(goal), `the files of ${at.name} have the final masters`);
+      checkRequirement(
+        masterAddressesKey(files) === masterAddressesKey(goal),
+        `the files of ${at.name} have the final masters`,
+      );
     }
     for (const at of [...controlPlanes, ...workers]) {
       const node = this.#nodes.get(addressOf(at));
       const isMaster = at.controlPlane !== undefined;
-      need(node?.isListed === true, `${at.name} is a node`);
-      need(
+      checkRequirement(node?.isListed === true, `${at.name} is a node`);
+      checkRequirement(
         (node?.own !== undefined) === isMaster,
         `${at.name} is a ${isMaster ? 'master' : 'worker'}`,
       );
     }
     const wanted = new Set([...controlPlanes, ...workers].map(addressOf));
     for (const [host, { name, isListed }] of this.#nodes) {
-      need(wanted.has(host) || !isListed, `${name} is no longer a node`);
+      checkRequirement(wanted.has(host) || !isListed, `${name} is no longer a node`);
     }
     return unmet;
   }
@@ -179,7 +189,7 @@ class Replay {
 
   #runLine(line: string, moment: Moment): void {
     const { need, folders } = moment;
-    const address = (name: string): string => {
+    const resolveAddress = (name: string): string => {
       need(
         name === everyWorker || this.#addresses.has(name) || canonicalIp(name) !== undefined,
         `the script on has ${name}`,
@@ -189,18 +199,18 @@ class Replay {
     for (const [, at = '', folder = ''] of line.matchAll(/\.\/on (\S+) --send (files-\d+)\//g)) {
       const found = folders.get(folder);
       need(found !== undefined, `${folder} is written`);
-      if (found !== undefined) this.#copied.set(address(at), found);
+      if (found !== undefined) this.#copied.set(resolveAddress(at), found);
     }
     const [, through = '', role, next = ''] =
       /\.\/on (\S+) '?\S+join-values\.sh( --worker)?'? \| \.\/on (?:--\w+ )*(\S+) \S+join\.sh/.exec(
         line,
       ) ?? [];
     for (const name of next === '' ? [] : next.split(',')) {
-      this.#joinThrough(address(through), address(name), role === undefined, moment);
+      this.#joinThrough(resolveAddress(through), resolveAddress(name), role === undefined, moment);
     }
     this.#changeMembers(line, need);
     for (const { name, command } of remoteCommands(line))
-      this.#runCommand(address(name), command, moment);
+      this.#runCommand(resolveAddress(name), command, moment);
   }
 
   #joinThrough(through: string, next: string, isMaster: boolean, moment: Moment): void {
@@ -212,8 +222,8 @@ class Replay {
     const own = files?.site.hosts.find((each) => addressOf(each) === next);
     need((own?.controlPlane !== undefined) === isMaster, `${next} has the files of its role`);
     for (const { site } of [files ?? this.#kubeadm, this.#kubeadm]) {
-      need(answering(serverOf(site)), `the API answers at ${serverOf(site)}`);
-      this.#requireInCertificates(serverOf(site), need);
+      need(answering(apiHostPort(site)), `the API answers at ${apiHostPort(site)}`);
+      this.#requireInCertificates(apiHostPort(site), need);
     }
     const at = installedState(topology).site.hosts.find((each) => addressOf(each) === next);
     if (at !== undefined) this.#addNode(topology, at, this.#kubeadm.sans, isMaster);
@@ -303,7 +313,7 @@ class Replay {
 
   /** Adds a node with the kubeconfigs and certificate names that kubeadm would give it. */
   #addNode({ cluster }: Topology, at: SiteHost, sans: readonly string[], isMaster: boolean): void {
-    const front = serverOf(this.#kubeadm.site);
+    const front = apiHostPort(this.#kubeadm.site);
     const own = `${urlHost(at.address ?? at.name)}:${cluster.apiServerPort}`;
     this.#nodes.set(addressOf(at), {
       name: at.name,
@@ -343,5 +353,5 @@ function apiAddressesOf(topology: Topology): ReadonlySet<string> {
   ]);
 }
 
-const linesOf = (items: readonly PlanItem[]): string[] =>
+const shellCommandsOf = (items: readonly PlanItem[]): string[] =>
   items.flatMap((item) => ('commands' in item ? item.commands : []));

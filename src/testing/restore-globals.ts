@@ -1,6 +1,7 @@
 import { afterAll, vi } from 'vitest';
 
-// Test files share their globals. Without this, a test that replaces `document` would break the next file.
+// Restores stubbed globals after each test file. Files share them, so a replaced `document` would
+// break the next one.
 afterAll(() => {
   vi.unstubAllGlobals();
 });

@@ -21,10 +21,10 @@ export interface RunnerSituation {
   readonly stopsHalfway?: true;
 }
 
-const withFile = (file: string, content?: string): RunnerSituation => ({
+const withHostFile = (file: string, content?: string): RunnerSituation => ({
   arrange: (hosts) => hosts.happen(file, content),
 });
-const withoutFiles = (...files: string[]): RunnerSituation => ({
+const withoutHostFiles = (...files: string[]): RunnerSituation => ({
   arrange: (hosts) => files.map(hosts.forget),
 });
 
@@ -33,56 +33,56 @@ function editScript({ folder }: SimulatedHosts, name: string, edit: (text: strin
   writeFileSync(file, edit(readFileSync(file, 'utf8')));
 }
 
-const beforeMain = (lines: string): RunnerSituation => ({
+const injectBeforeMain = (lines: string): RunnerSituation => ({
   arrange: (hosts) =>
     editScript(hosts, 'setup.sh', (text) => text.replace(/^main /m, () => `${lines}\nmain `)),
 });
 
 /** Runs a command whenever the script calls `on`, so that something happens during a run. */
-const duringRun = (command: string): RunnerSituation => ({
+const injectInRemoteCalls = (command: string): RunnerSituation => ({
   arrange: (hosts) => editScript(hosts, 'on', (text) => text.replace('\n', () => `\n${command}\n`)),
   stopsHalfway: true,
 });
 
-const interrupted = duringRun('kill -TERM "$(cat private/running)"');
+const interrupted = injectInRemoteCalls('kill -TERM "$(cat private/running)"');
 
 export const setupSituations: Readonly<Record<string, RunnerSituation>> = {
   'healthy cluster': {},
   'bare hosts': { start: 'bare', stopsHalfway: true },
   'unknown option': { options: '--force' },
-  'design with errors': beforeMain('errors=some'),
-  draft: beforeMain('examples=some'),
-  'second start': beforeMain('echo $$ >private/running'),
+  'design with errors': injectBeforeMain('errors=some'),
+  draft: injectBeforeMain('examples=some'),
+  'second start': injectBeforeMain('echo $$ >private/running'),
   interrupted,
-  'kubeadm never ends': duringRun(
+  'kubeadm never ends': injectInRemoteCalls(
     'mkdir -p "$HOSTS/lb-1/run"; : >"$HOSTS/lb-1/run/kubeadm-join.lock"',
   ),
-  'silent host': withFile('lb-2/off'),
-  'other host name': withFile('lb-2/hostname', 'db-1\n'),
-  'node with a new name': withFile('worker-1/hostname', 'worker-9\n'),
-  'also in the design': withFile(
+  'silent host': withHostFile('lb-2/off'),
+  'other host name': withHostFile('lb-2/hostname', 'db-1\n'),
+  'node with a new name': withHostFile('worker-1/hostname', 'worker-9\n'),
+  'also in the design': withHostFile(
     'worker-1/var/lib/kubelet/pki/kubelet-client-current.pem',
     'subject=O=system:nodes, CN=system:node:worker-0\n',
   ),
   'other copy runs': {
-    ...withFile('master-1/run/quorate/setup', 'laptop:/bundle\n'),
+    ...withHostFile('master-1/run/quorate/setup', 'laptop:/bundle\n'),
     input: 'shop\n',
   },
   'other copy has died': {
-    ...withFile('master-1/run/quorate/setup', 'laptop:/bundle\n'),
+    ...withHostFile('master-1/run/quorate/setup', 'laptop:/bundle\n'),
     input: 'yes\n',
   },
-  'foreign host': withFile('worker-1/etc/quorate/cluster', 'other\n'),
-  'unmarked host': withoutFiles('worker-1/etc/quorate'),
-  'two authorities': withFile('worker-1/etc/kubernetes/pki/ca.crt', 'BEGIN other'),
+  'foreign host': withHostFile('worker-1/etc/quorate/cluster', 'other\n'),
+  'unmarked host': withoutHostFiles('worker-1/etc/quorate'),
+  'two authorities': withHostFile('worker-1/etc/kubernetes/pki/ca.crt', 'BEGIN other'),
   'no quorum': { arrange: (hosts) => hosts.wipe('master-2'), step: 'First master' },
-  'no master is ready': { ...withoutFiles('cluster/api'), step: 'Add master' },
-  'damaged node': withoutFiles('master-2/etc/kubernetes/kubelet.conf'),
-  'unreadable journal': duringRun('case $* in *journal*) exit 255 ;; esac'),
-  'plan under way': withFile('master-2/etc/quorate/progress', '7 2 passed\n'),
-  'no record': withoutFiles('master-1/etc/quorate/settings', 'master-2/etc/quorate/settings'),
-  'other version': withFile('master-2/etc/release', 'v1.20.0\n'),
-  'other endpoint': withFile(
+  'no master is ready': { ...withoutHostFiles('cluster/api'), step: 'Add master' },
+  'damaged node': withoutHostFiles('master-2/etc/kubernetes/kubelet.conf'),
+  'unreadable journal': injectInRemoteCalls('case $* in *journal*) exit 255 ;; esac'),
+  'plan under way': withHostFile('master-2/etc/quorate/progress', '7 2 passed\n'),
+  'no record': withoutHostFiles('master-1/etc/quorate/settings', 'master-2/etc/quorate/settings'),
+  'other version': withHostFile('master-2/etc/release', 'v1.20.0\n'),
+  'other endpoint': withHostFile(
     'master-2/etc/kubernetes/kubeadm/init.yaml',
     'controlPlaneEndpoint: other:6443\n',
   ),
@@ -115,13 +115,13 @@ export const setupSituations: Readonly<Record<string, RunnerSituation>> = {
     step: 'First master',
   },
   'cluster appears': {
-    ...duringRun(
+    ...injectInRemoteCalls(
       '[ ! -e "$HOSTS/lb-2/balancer" ] || mkdir -p "$HOSTS/master-2/var/lib/etcd/member"',
     ),
     start: 'bare',
     step: 'Load balancers',
   },
-  'step fails': { ...duringRun('case $* in *kubectl*) exit 1 ;; esac'), input: 'shop\n' },
+  'step fails': { ...injectInRemoteCalls('case $* in *kubectl*) exit 1 ;; esac'), input: 'shop\n' },
   'etcd in use': { start: 'external', step: 'External' },
   'etcd lost its data': { start: 'external', arrange: (hosts) => hosts.wipe('etcd-1') },
   'empty etcd differs': {
@@ -142,12 +142,12 @@ interface SmallPlan {
   readonly asks?: true;
   readonly variables?: StepScript['variables'];
   readonly errors?: StepScript['errors'];
-  /** The options of an earlier run. */
+  /** If set, `change.sh` is first run once with these options, such as `--to 2`. */
   readonly ran?: string;
 }
 
 /** Writes a plan of three steps into the bundle. The second one makes the file `changed`. */
-function withPlan(plan: SmallPlan, later: RunnerSituation = {}): RunnerSituation {
+function withChangeScript(plan: SmallPlan, later: RunnerSituation = {}): RunnerSituation {
   const masters = 'master-1,master-2';
   const change = {
     run: [stepCommands(': >changed')],
@@ -195,34 +195,43 @@ function withPlan(plan: SmallPlan, later: RunnerSituation = {}): RunnerSituation
 
 const halfway = { stopsHalfway: true } as const;
 const fails = [stepCommands('false')];
-const otherRecord = withFile('master-1/etc/quorate/settings', 'setting other 1\n');
+const otherRecord = withHostFile('master-1/etc/quorate/settings', 'setting other 1\n');
 
 export const changeSituations: Readonly<Record<string, RunnerSituation>> = {
-  'new plan': withPlan({}),
-  'after step 2': withPlan({ ran: '--to 2' }),
-  'unknown option': withPlan({}, { options: '--reset' }),
-  'plan with errors': withPlan({ errors: [verbatim('No quorum')] }),
-  interrupted: withPlan({ second: { check: [stepCommands('./on lb-1 true')] } }, interrupted),
-  'silent masters': withPlan({}, duringRun('exit 255')),
-  'read-only masters': withPlan({}, duringRun('case $* in *noted*) exit 1 ;; esac')),
-  'other start': withPlan({}, otherRecord),
-  'lost host runs': withPlan({ variables: { lost_hosts: 'worker-1' } }),
-  'new host is in use': withPlan(
-    { variables: { new_hosts: 'worker-1' } },
-    withFile('worker-1/etc/quorate/cluster', 'other\n'),
+  'new plan': withChangeScript({}),
+  'after step 2': withChangeScript({ ran: '--to 2' }),
+  'unknown option': withChangeScript({}, { options: '--reset' }),
+  'plan with errors': withChangeScript({ errors: [verbatim('No quorum')] }),
+  interrupted: withChangeScript(
+    { second: { check: [stepCommands('./on lb-1 true')] } },
+    interrupted,
   ),
-  'setup.sh followed': withPlan({ ran: '' }, otherRecord),
-  'other plan followed': withPlan(
+  'silent masters': withChangeScript({}, injectInRemoteCalls('exit 255')),
+  'read-only masters': withChangeScript(
+    {},
+    injectInRemoteCalls('case $* in *noted*) exit 1 ;; esac'),
+  ),
+  'other start': withChangeScript({}, otherRecord),
+  'lost host runs': withChangeScript({ variables: { lost_hosts: 'worker-1' } }),
+  'new host is in use': withChangeScript(
+    { variables: { new_hosts: 'worker-1' } },
+    withHostFile('worker-1/etc/quorate/cluster', 'other\n'),
+  ),
+  'setup.sh followed': withChangeScript({ ran: '' }, otherRecord),
+  'other plan followed': withChangeScript(
     { ran: '--to 2' },
     { arrange: (hosts) => hosts.run('echo 7 2 end >>hosts/master-1/etc/quorate/progress') },
   ),
-  'step asks': withPlan({ asks: true }),
-  'task for a person': withPlan({ second: { run: [byHand({ en: 'Sign' })] } }, halfway),
-  'first look fails': withPlan({ first: { check: fails } }, halfway),
-  'step fails': withPlan({ second: { run: fails } }, halfway),
-  'change is gone': withPlan({ ran: '--to 2' }, { arrange: ({ run }) => run('rm bundle/changed') }),
-  'no rollback': withPlan({ ran: '--to 2', second: { undo: [] } }),
-  'useless rollback': withPlan(
+  'step asks': withChangeScript({ asks: true }),
+  'task for a person': withChangeScript({ second: { run: [byHand({ en: 'Sign' })] } }, halfway),
+  'first look fails': withChangeScript({ first: { check: fails } }, halfway),
+  'step fails': withChangeScript({ second: { run: fails } }, halfway),
+  'change is gone': withChangeScript(
+    { ran: '--to 2' },
+    { arrange: ({ run }) => run('rm bundle/changed') },
+  ),
+  'no rollback': withChangeScript({ ran: '--to 2', second: { undo: [] } }),
+  'useless rollback': withChangeScript(
     { ran: '--to 2', second: { undo: [stepCommands('true')] } },
     { ...halfway, input: 'shop\n' },
   ),

@@ -57,7 +57,7 @@ export function simulatedHosts(design: Topology, exported?: string) {
   };
   const known = new Map<string, SiteHost>();
   /** Resets a host to a freshly installed operating system. */
-  const wipe = (name: string): void => {
+  const wipeHost = (name: string): void => {
     const address = known.get(name)?.address ?? name;
     rmSync(path.join(root, 'hosts', name), { recursive: true, force: true });
     write(`hosts/addresses/${address}`, `${name}\n`);
@@ -74,7 +74,7 @@ export function simulatedHosts(design: Topology, exported?: string) {
     for (const at of buildSite(indexTopology(next)).hosts) {
       if (known.has(at.name)) continue;
       known.set(at.name, at);
-      wipe(at.name);
+      wipeHost(at.name);
     }
   };
   exportDesign(design, exported);
@@ -141,7 +141,7 @@ export function simulatedHosts(design: Topology, exported?: string) {
         .filter((entry) => entry.isFile())
         .map((entry) => path.join(entry.parentPath, entry.name))
         .map((file) => `${file}: ${readFileSync(file, 'utf8')}`),
-    wipe,
+    wipe: wipeHost,
     exportDesign,
     unpack,
     setup: (words: readonly string[] = [], circumstances?: Circumstances) =>

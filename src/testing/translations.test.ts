@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { chineseTexts, earlierChineseTexts, englishTexts } from './product-texts.ts';
 import { hasPlaceholdersOf } from './update-translations.ts';
 
-// `npm run translations` lists what is missing or has to be reviewed.
+// The translations that await review because their English text changed. `npm run translations`
+// lists them.
 const earlier = earlierChineseTexts();
 const chinese = Object.entries(chineseTexts()).filter(([name, text]) => text !== earlier[name]);
 const english = new Map(englishTexts().map(({ name, text }) => [name, text]));

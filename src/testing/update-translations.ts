@@ -30,7 +30,7 @@ export function updateTranslations(
 ): TranslationFiles {
   const used = new Map(now.map((text) => [text.name, text]));
   const removed = Object.keys(texts).filter((name) => !used.has(name) && texts[name] !== '');
-  const places = new Map(before.map((text) => [text.name, placeOf(text)]));
+  const places = new Map(before.map((text) => [text.name, sourceLocationOf(text)]));
 
   const updated: Record<string, string> = {};
   const toReview: Record<string, string> = {};
@@ -38,7 +38,8 @@ export function updateTranslations(
     const text = used.get(name);
     if (text === undefined) continue;
     updated[name] = texts[name] ?? '';
-    const earlier = name in texts ? review[name] : texts[earlierName(text, removed, places) ?? ''];
+    const earlier =
+      name in texts ? review[name] : texts[findReplacedKey(text, removed, places) ?? ''];
     if (earlier === undefined) continue;
     if (!(name in texts) && hasPlaceholdersOf(text.text, earlier)) updated[name] = earlier;
     if (updated[name] === '' || updated[name] === earlier) toReview[name] = earlier;
@@ -47,12 +48,12 @@ export function updateTranslations(
 }
 
 /** The removed text that a new one replaces: the one at its place in the code, or a similar one. */
-function earlierName(
+function findReplacedKey(
   text: TextInCode,
   removed: readonly string[],
   places: ReadonlyMap<string, string | undefined>,
 ): string | undefined {
-  const place = placeOf(text);
+  const place = sourceLocationOf(text);
   const rated = removed.map((name) => {
     const isThere = place !== undefined && places.get(name) === place;
     return { name, score: trigramSimilarity(name, text.name) + (isThere ? 0.5 : 0) };
@@ -65,7 +66,7 @@ function earlierName(
  * The file and property path of a text, without the line. Undefined if it has no path, as for a
  * function argument.
  */
-function placeOf({ file, key }: TextInCode): string | undefined {
+function sourceLocationOf({ file, key }: TextInCode): string | undefined {
   return key === '' ? undefined : `${file.replace(/:\d+$/, '')} ${key}`;
 }
 

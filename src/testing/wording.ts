@@ -4,7 +4,7 @@ import type { Language } from '../design/model/message.ts';
 export interface Wording {
   readonly say: string;
   readonly not: readonly string[];
-  /** Phrases in which a ruled-out word is right. */
+  /** Phrases in which a word of `not` is allowed. */
   readonly except?: readonly string[];
 }
 
