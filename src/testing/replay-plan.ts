@@ -111,7 +111,7 @@ class Replay {
     for (const item of step.run) {
       const renumbered = 'byHand' in item && this.#own.applyManualTask(item);
       if (renumbered) this.#programs.changeAddress(...renumbered);
-      for (const line of shellCommandsOf([item])) this.#runLine(line, moment);
+      for (const line of shellCommandsOf([item])) this.#simulateShellLine(line, moment);
       for (const vip of this.#programs.startedVips()) {
         checkRequirement(!this.#own.has(vip), `no host has ${vip} as its own address`);
       }
@@ -187,7 +187,7 @@ class Replay {
     };
   }
 
-  #runLine(line: string, moment: Moment): void {
+  #simulateShellLine(line: string, moment: Moment): void {
     const { need, folders } = moment;
     const resolveAddress = (name: string): string => {
       need(
@@ -206,14 +206,19 @@ class Replay {
         line,
       ) ?? [];
     for (const name of next === '' ? [] : next.split(',')) {
-      this.#joinThrough(resolveAddress(through), resolveAddress(name), role === undefined, moment);
+      this.#simulateKubeadmJoin(
+        resolveAddress(through),
+        resolveAddress(name),
+        role === undefined,
+        moment,
+      );
     }
-    this.#changeMembers(line, need);
+    this.#simulateEtcdMembership(line, need);
     for (const { name, command } of remoteCommands(line))
       this.#runCommand(resolveAddress(name), command, moment);
   }
 
-  #joinThrough(through: string, next: string, isMaster: boolean, moment: Moment): void {
+  #simulateKubeadmJoin(through: string, next: string, isMaster: boolean, moment: Moment): void {
     const { need, answering, topology } = moment;
     const files = this.#files.get(next);
     need(this.#nodes.get(through)?.runsApiServer === true, `${through} can let others join`);
@@ -284,7 +289,7 @@ class Replay {
     this.#programs.run(host, command, need);
   }
 
-  #changeMembers(line: string, need: ReplayNeed): void {
+  #simulateEtcdMembership(line: string, need: ReplayNeed): void {
     this.#member = / grep -F "(https:\S+)"/.exec(line)?.[1] ?? this.#member;
     const [, added] = / member add .* --peer-urls "(\S+)"/.exec(line) ?? [];
     if (added !== undefined) this.#programs.addMember(added, need);
