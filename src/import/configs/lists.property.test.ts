@@ -8,30 +8,30 @@ import { pasteRows } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importClusters } from './read-configs.ts';
 
-const numbers = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
-const address = (n: number): string => `10.0.0.${10 + n}`;
-const lines = (count: number, line: (n: number) => string): string =>
-  numbers(count)
+const numbersUpTo = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
+const masterAddress = (n: number): string => `10.0.0.${10 + n}`;
+const linePerMaster = (count: number, line: (n: number) => string): string =>
+  numbersUpTo(count)
     .map((n) => `${line(n)}\n`)
     .join('');
 
 /** Builders for each kind of file that lists masters. */
 const lists: readonly ((count: number, name: (n: number) => string) => Record<string, string>)[] = [
   (count, name) => ({
-    'nodes.txt': `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${lines(count, (n) => `${name(n)}  Ready  control-plane  1d  v1.35.1  ${address(n)}`)}`,
+    'nodes.txt': `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${linePerMaster(count, (n) => `${name(n)}  Ready  control-plane  1d  v1.35.1  ${masterAddress(n)}`)}`,
   }),
-  (count, name) => ({ 'hosts.ini': `[masters]\n${lines(count, name)}` }),
+  (count, name) => ({ 'hosts.ini': `[masters]\n${linePerMaster(count, name)}` }),
   (count, name) => ({
     'haproxy.cfg': haproxyFile({
-      servers: numbers(count).map((n) => `${name(n)} ${address(n)}:6443`),
+      servers: numbersUpTo(count).map((n) => `${name(n)} ${masterAddress(n)}:6443`),
     }),
   }),
   (count, name) => ({
-    'nginx.conf': `stream {\n  upstream apiserver {\n${lines(count, (n) => `    server ${name(n)}.example.com:6443;`)}  }\n  server {\n    listen 8443;\n    proxy_pass apiserver;\n  }\n}\n`,
+    'nginx.conf': `stream {\n  upstream apiserver {\n${linePerMaster(count, (n) => `    server ${name(n)}.example.com:6443;`)}  }\n  server {\n    listen 8443;\n    proxy_pass apiserver;\n  }\n}\n`,
   }),
   (count, name) =>
     Object.fromEntries(
-      numbers(count).map((n) => [
+      numbersUpTo(count).map((n) => [
         `${name(n)}/kubeadm.yaml`,
         'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n',
       ]),
@@ -72,13 +72,13 @@ it('has each master that a file mentions, or is incomplete', () =>
         (all: string[]) => all.map((each) => `ssh root@${each} install-master\n`).join(''),
       ),
       async (count, write) => {
-        const servers = numbers(count).map((n) => `m${n} ${address(n)}:6443`);
+        const servers = numbersUpTo(count).map((n) => `m${n} ${masterAddress(n)}:6443`);
         const { masters, leftOut } = await importFiles({
           'haproxy.cfg': haproxyFile({ servers }),
-          settings: write(numbers(5).map(address)),
+          settings: write(numbersUpTo(5).map(masterAddress)),
         });
         const accounted = [...masters, ...leftOut].map((each) => each.split(' ')[1]);
-        expect(accounted).toEqual(numbers(5).map(address));
+        expect(accounted).toEqual(numbersUpTo(5).map(masterAddress));
       },
     ),
   ));
@@ -109,7 +109,7 @@ it('gives an imported list the hosts, roles and locations of a pasted one', () =
   );
   // Summarises the hosts for comparison. etcd is optional, because a paste asks where it runs, but
   // an import marks that as unknown.
-  const hostsOf = (design: Topology, hasEtcd: boolean): string[] => {
+  const hostSummariesOf = (design: Topology, hasEtcd: boolean): string[] => {
     const { domains, componentsOnHost } = indexTopology(design);
     return design.hosts
       .map(({ id, name, addresses, failureDomain = '' }) => {
@@ -122,11 +122,11 @@ it('gives an imported list the hosts, roles and locations of a pasted one', () =
   return fc.assert(
     fc.asyncProperty(fc.array(row, { minLength: 1, maxLength: 6 }), async (rows) => {
       const all = [['master', 'zone-c'], ...rows];
-      const text = `name,ip,role,zone\n${all.map((cells, at) => `h-${at},${address(at)},${cells.join()}\n`).join('')}`;
+      const text = `name,ip,role,zone\n${all.map((cells, at) => `h-${at},${masterAddress(at)},${cells.join()}\n`).join('')}`;
       const pasted = pasteRows(topology().build(), text);
       const hasEtcd = rows.some(([role]) => role === 'etcd');
       const { topology: read } = await importFiles({ 'hosts.csv': text });
-      expect(hostsOf(read, hasEtcd)).toEqual(hostsOf(pasted, hasEtcd));
+      expect(hostSummariesOf(read, hasEtcd)).toEqual(hostSummariesOf(pasted, hasEtcd));
     }),
   );
 });

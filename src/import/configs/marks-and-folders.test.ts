@@ -3,20 +3,20 @@ import { renderMessage } from '../../design/model/message.ts';
 import { importConfigs, type GivenConfig } from './read-configs.ts';
 
 /** The hosts with their addresses, or why the files are refused. */
-async function hostsIn(...files: GivenConfig[]): Promise<readonly string[] | string> {
+async function importedHostsOrError(...files: GivenConfig[]): Promise<readonly string[] | string> {
   const { result } = await importConfigs(files);
   if (!result.ok) return renderMessage(result.failure.message, 'en');
   return result.design.topology.hosts.map(({ name, addresses }) => [name, ...addresses].join(' '));
 }
 
-const haproxy = (bind: string, ...servers: string[]): string =>
+const haproxyConfig = (bind: string, ...servers: string[]): string =>
   `frontend api
   bind ${bind}
   default_backend k8s-masters
 backend k8s-masters
 ${servers.map((server) => `  server ${server} check`).join('\n')}
 `;
-const keepalived = (address: string): string => `vrrp_instance api {
+const keepalivedConfig = (address: string): string => `vrrp_instance api {
   state MASTER
   interface eth0
   virtual_router_id 51
@@ -38,8 +38,8 @@ describe('a word that nobody has replaced', () => {
     'x.x.x.x',
     'MASTER_ADDR',
   ])('is no address that several masters share: %s', async (word) => {
-    const text = haproxy('*:6443', ...[1, 2, 3].map((n) => `master${n} ${word}:6443`));
-    expect(await hostsIn({ file: 'haproxy.cfg', text })).toEqual([
+    const text = haproxyConfig('*:6443', ...[1, 2, 3].map((n) => `master${n} ${word}:6443`));
+    expect(await importedHostsOrError({ file: 'haproxy.cfg', text })).toEqual([
       'lb-1',
       'master1',
       'master2',
@@ -50,16 +50,16 @@ describe('a word that nobody has replaced', () => {
   it.each(['ip-10-0-0-11', 'master-1.example.com', 'shipping-1', 'zip'])(
     'differs from a real name, which two servers can share: %s',
     async (name) => {
-      const text = haproxy('*:6443', `a ${name}:6443`, `b ${name}:6443`);
-      expect(await hostsIn({ file: 'haproxy.cfg', text })).toHaveLength(2);
+      const text = haproxyConfig('*:6443', `a ${name}:6443`, `b ${name}:6443`);
+      expect(await importedHostsOrError({ file: 'haproxy.cfg', text })).toHaveLength(2);
     },
   );
 
   it('is not imported beside an example on the same page', async () => {
-    const pattern = haproxy('lb_ip:6443', 'name1 ip1:6443', 'name2 master2_ip:6443');
-    const example = haproxy('10.0.0.5:6443', 'm1 10.0.0.11:6443', 'm2 10.0.0.12:6443');
+    const pattern = haproxyConfig('lb_ip:6443', 'name1 ip1:6443', 'name2 master2_ip:6443');
+    const example = haproxyConfig('10.0.0.5:6443', 'm1 10.0.0.11:6443', 'm2 10.0.0.12:6443');
     const text = `Add:\n\`\`\`\n${pattern}\`\`\`\nExample:\n\`\`\`\n${example}\`\`\`\n`;
-    expect(await hostsIn({ file: 'README.md', text })).toEqual([
+    expect(await importedHostsOrError({ file: 'README.md', text })).toEqual([
       'lb-1 10.0.0.5',
       'm1 10.0.0.11',
       'm2 10.0.0.12',
@@ -67,9 +67,9 @@ describe('a word that nobody has replaced', () => {
   });
 
   it.each([
-    ['keepalived.conf', keepalived('<VIP>/24'), '<VIP>/24'],
-    ['keepalived.conf', keepalived('__VIP__'), '__VIP__'],
-    ['keepalived.conf', keepalived('@VIP@'), '@VIP@'],
+    ['keepalived.conf', keepalivedConfig('<VIP>/24'), '<VIP>/24'],
+    ['keepalived.conf', keepalivedConfig('__VIP__'), '__VIP__'],
+    ['keepalived.conf', keepalivedConfig('@VIP@'), '@VIP@'],
     ['etcd.conf.erb', 'ETCD_NAME="<%= @name %>"\nETCD_INITIAL_CLUSTER="<%= @all %>"\n', '<%='],
     [
       'kube-vip.yaml',
@@ -85,33 +85,33 @@ spec:
       '$vip',
     ],
   ])('is the reason for a refusal: %s', async (file, text, mark) => {
-    const refusal = await hostsIn({ file, text });
+    const refusal = await importedHostsOrError({ file, text });
     expect(refusal).toContain('unrendered template');
     expect(refusal).toContain(mark);
   });
 });
 
 describe('files of one host', () => {
-  const balancer = haproxy('10.0.0.5:6443', 'm1 10.0.0.11:6443');
+  const balancer = haproxyConfig('10.0.0.5:6443', 'm1 10.0.0.11:6443');
 
   it.each(['', 'lb/', 'a/b/', 'C:\\lb\\'])('are joined in the folder “%s”', async (folder) => {
-    const found = await hostsIn(
+    const found = await importedHostsOrError(
       { file: `${folder}haproxy.cfg`, text: balancer },
-      { file: `${folder}keepalived.conf`, text: keepalived('10.0.0.100') },
+      { file: `${folder}keepalived.conf`, text: keepalivedConfig('10.0.0.100') },
     );
     expect(found).toEqual(['lb-1 10.0.0.5', 'm1 10.0.0.11']);
   });
 
   it('are not joined if their folders differ', async () => {
-    const found = await hostsIn(
+    const found = await importedHostsOrError(
       { file: 'one/haproxy.cfg', text: balancer },
-      { file: 'two/keepalived.conf', text: keepalived('10.0.0.100') },
+      { file: 'two/keepalived.conf', text: keepalivedConfig('10.0.0.100') },
     );
     expect(found).toHaveLength(3);
   });
 
   it('use only the first of two instances with the same name, as keepalived does', async () => {
-    const text = keepalived('10.0.0.100') + keepalived('10.0.0.200');
+    const text = keepalivedConfig('10.0.0.100') + keepalivedConfig('10.0.0.200');
     const { result } = await importConfigs([{ file: 'keepalived.conf', text }]);
     if (!result.ok) throw new Error('refused');
     expect(result.design.topology.endpoints).toMatchObject([{ address: '10.0.0.100' }]);
@@ -132,7 +132,7 @@ backend ${back}
   server m1 10.0.0.11:${port} check
   server m2 10.0.0.12:${port} check
 `;
-  const found = await hostsIn({ file: 'haproxy.cfg', text });
+  const found = await importedHostsOrError({ file: 'haproxy.cfg', text });
   expect(typeof found === 'string' ? 0 : found.length).toBe(hosts);
 });
 
@@ -149,7 +149,7 @@ controlPlaneEndpoint: 10.0.0.100:6443
 apiServer: {certSANs: [10.0.0.100, 10.0.0.11, 10.0.0.12, 10.0.0.13]}
 etcd: {local: {peerCertSANs: [node-1, node-2, node-3]}}
 `;
-  expect(await hostsIn({ file: 'kubeadm.yaml', text })).toEqual([
+  expect(await importedHostsOrError({ file: 'kubeadm.yaml', text })).toEqual([
     'node-1 10.0.0.11',
     'node-2 10.0.0.12',
     'node-3 10.0.0.13',

@@ -13,17 +13,18 @@ import { isForbiddenTrade } from '../../verdict/advice/never-traded.ts';
 
 const three = [1, 2, 3];
 const masters = three.map((n) => `m${n} 10.0.0.1${n}`);
-const lines = (line: (n: number) => string): string => three.map((n) => `${line(n)}\n`).join('');
-const servers = (more: (n: number) => string) =>
+const linePerMaster = (line: (n: number) => string): string =>
+  three.map((n) => `${line(n)}\n`).join('');
+const k3sServerFiles = (more: (n: number) => string) =>
   Object.fromEntries(
     three.map((n) => [
       `m${n}/etc/rancher/k3s/config.yaml`,
       `disable: traefik\nnode-ip: 10.0.0.1${n}\n${n === 1 ? 'cluster-init: true' : 'server: https://10.0.0.11:6443'}\n${more(n)}\n`,
     ]),
   );
-const table = (rows: string, head = '') =>
+const importHostTable = (rows: string, head = '') =>
   importFiles({ 'hosts.csv': `name,ip,role${head}\nlb1,10.0.0.2,lb\nlb2,10.0.0.3,lb\n${rows}` });
-const masterRows = lines((n) => `m${n},10.0.0.1${n},master`);
+const masterRows = linePerMaster((n) => `m${n},10.0.0.1${n},master`);
 const adviceOf = (design: Topology) =>
   runToEnd(recommendedChanges(indexTopology(design))).map(({ label }) => label.text.en);
 
@@ -35,9 +36,11 @@ it('loses no server or member that has the name of another', async () => {
       const twice = [...new Set(names.filter((each, at) => names.indexOf(each) < at))];
       (twice.length > 0 ? shared : own)(names);
       const files = {
-        'same-name': servers((n) => `node-name: ${names[n - 1]}`),
+        'same-name': k3sServerFiles((n) => `node-name: ${names[n - 1]}`),
         'same-member': {
-          'members.txt': lines((n) => `a${n}, started, ${names[n - 1]}, https://10.0.0.1${n}:2380`),
+          'members.txt': linePerMaster(
+            (n) => `a${n}, started, ${names[n - 1]}, https://10.0.0.1${n}:2380`,
+          ),
         },
       };
       for (const [kind, given] of Object.entries(files)) {
@@ -65,14 +68,14 @@ describe('k3s and RKE2', () => {
     [() => '10.0.0.100', ['unjudged advertise-address', 'address 10.0.0.100']],
     [(n: number) => `10.0.0.1${n}`, []],
   ])('is incomplete only if all servers advertise one address (%#)', async (address, leftOut) => {
-    const read = await importFiles(servers((n) => `advertise-address: ${address(n)}`));
+    const read = await importFiles(k3sServerFiles((n) => `advertise-address: ${address(n)}`));
     expect(read.leftOut).toEqual(leftOut);
   });
 
   it('reads the JSON of Rancher, but no kubeconfig', async () => {
     const server = 'https://10.0.0.11:6443';
     const { workers } = await importFiles({
-      ...servers(() => ''),
+      ...k3sServerFiles(() => ''),
       'worker1/etc/rancher/k3s/config.yaml.d/50-rancher.yaml': JSON.stringify({ server }),
       'worker2/config.json': JSON.stringify({ server }, null, 2),
       'worker3/config.json': JSON.stringify({ clusters: [{ cluster: { server } }] }, null, 2),
@@ -85,7 +88,7 @@ describe('k0s', () => {
   const config =
     'apiVersion: k0s.k0sproject.io/v1beta1\nkind: ClusterConfig\nspec: {storage: {type: kine}}\n';
   const hosts = (reset = 0) =>
-    `apiVersion: k0sctl.k0sproject.io/v1beta1\nspec:\n  hosts:\n${lines((n) => `    - {role: controller, hostname: m${n}, privateAddress: 10.0.0.1${n}, reset: ${n === reset}}`)}`;
+    `apiVersion: k0sctl.k0sproject.io/v1beta1\nspec:\n  hosts:\n${linePerMaster((n) => `    - {role: controller, hostname: m${n}, privateAddress: 10.0.0.1${n}, reset: ${n === reset}}`)}`;
 
   it('says that it does not read a ClusterConfig of its own', async () => {
     await expect(importFiles({ 'k0s.yaml': config })).rejects.toThrow('Import k0sctl.yaml');
@@ -105,12 +108,12 @@ describe('k0s', () => {
 
 it.each([
   ...['', ' |'].map((style) =>
-    lines(
+    linePerMaster(
       (n) =>
         `---\nnode: 192.0.2.${n}\nspec:${style}\n  machine:\n    type: controlplane\n    network: {hostname: m${n}, interfaces: [{addresses: [10.0.0.1${n}/24]}]}`,
     ),
   ),
-  `NODE  ID  HOSTNAME  PEER URLS  CLIENT URLS  LEARNER\n${lines((n) => `10.0.0.11  a${n}  m${n}  https://10.0.0.1${n}:2380  https://10.0.0.1${n}:2379  false`)}`,
+  `NODE  ID  HOSTNAME  PEER URLS  CLIENT URLS  LEARNER\n${linePerMaster((n) => `10.0.0.11  a${n}  m${n}  https://10.0.0.1${n}:2380  https://10.0.0.1${n}:2379  false`)}`,
 ])('finds the masters in the output of talosctl (%#)', async (text) => {
   expect(await importFiles({ 'output.txt': text })).toMatchObject({
     masters,
@@ -121,7 +124,7 @@ it.each([
 
 it('takes the address that talosctl asked only for a host without a name', async () => {
   const read = await importFiles({
-    'mc.yaml': lines(
+    'mc.yaml': linePerMaster(
       (n) =>
         `---\nnode: 10.0.0.1${n}\nspec:\n  machine: {type: controlplane, network: {hostname: ${n < 3 ? `m${n}` : 'null'}}}`,
     ),
@@ -136,8 +139,8 @@ describe('a table', () => {
     ['Status', 'standby', 1, ['Status']],
     ['Firewall status', 'off', 1, ['Firewall status']],
   ])('counts or asks about the %s “%s”', async (head, state, tolerated, asked) => {
-    const rows = lines((n) => `m${n},10.0.0.1${n},master,${n === 3 ? state : 'up'}`);
-    const read = await table(`${rows}vip,10.0.0.100,VIP,\n`, `,${head}`);
+    const rows = linePerMaster((n) => `m${n},10.0.0.1${n},master,${n === 3 ? state : 'up'}`);
+    const read = await importHostTable(`${rows}vip,10.0.0.100,VIP,\n`, `,${head}`);
     expect(computeVerdict(indexTopology(read.topology)).tolerates.host?.tolerated).toBe(tolerated);
     expect(read.leftOut).toEqual([]);
     expect(read.topology.checks.unknown?.flatMap(({ column }) => column ?? [])).toEqual(asked);
@@ -151,7 +154,7 @@ describe('a table', () => {
       ['guessed-vip 10.0.0.99', 'guessed-vip 10.0.0.100'],
     ],
   ])('gives no error for the second VIP %s', async (name, endpoints, leftOut) => {
-    const read = await table(`${masterRows}vip1,10.0.0.99,VIP\n${name},10.0.0.100,VIP\n`);
+    const read = await importHostTable(`${masterRows}vip1,10.0.0.99,VIP\n${name},10.0.0.100,VIP\n`);
     expect(read).toMatchObject({ endpoints, leftOut });
     expect(read.alarms).not.toContain('lb/vrid-collision');
   });
@@ -160,7 +163,7 @@ describe('a table', () => {
     [`${masterRows}x,10.0.0.20,old master\n`, 'guessed-role x'],
     ['m1,10.0.0.11,master\nx,10.0.0.20,\n', 'guessed-role x'],
     [
-      lines((n) => `${['Old', 'New', 'Planned'][n - 1]},,\nm${n},10.0.0.1${n},master`),
+      linePerMaster((n) => `${['Old', 'New', 'Planned'][n - 1]},,\nm${n},10.0.0.1${n},master`),
       'guessed-zone Planned',
     ],
   ])('is incomplete with a guess that can improve the verdict (%#)', async (rows, entry) => {
@@ -187,7 +190,7 @@ describe('advice', () => {
 
   it('adds no members beside a learner, which clients do not use', async () => {
     const { topology } = await importFiles({
-      'members.txt': `NODE  ID  HOSTNAME  PEER URLS\n${lines((n) => `m2  a${n}  m${n}  https://10.0.0.1${n}:2380  ${n === 1}`)}`,
+      'members.txt': `NODE  ID  HOSTNAME  PEER URLS\n${linePerMaster((n) => `m2  a${n}  m${n}  https://10.0.0.1${n}:2380  ${n === 1}`)}`,
     });
     expect(computeVerdict(indexTopology(topology)).intact.api).not.toBe('unavailable');
     expect(adviceOf(topology)).toEqual([]);
@@ -196,7 +199,7 @@ describe('advice', () => {
   it('adds no members beside one that never started', async () => {
     const { topology } = await importFiles({
       'haproxy.cfg': haproxyFile(),
-      'members.txt': lines(
+      'members.txt': linePerMaster(
         (n) => `a${n}, ${n === 3 ? 'un' : ''}started, m${n}, https://10.0.0.1${n}:2380`,
       ),
     });

@@ -15,20 +15,26 @@ import { wholeStatement } from '../../verdict/statement/statement.ts';
 type Line = (n: number) => string;
 
 const all = [1, 2, 3];
-const lines = (line: Line, some = all): string => some.map((n) => `${line(n)}\n`).join('');
-const url = (n: number, port = 2379): string => `https://10.0.0.1${n}:${port}`;
-const node: Line = (n) => `s${n}  Ready  control-plane,etcd  4d  v1.36.2+k3s1  10.0.0.1${n}`;
-const nodes = { 'nodes.txt': `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${lines(node)}` };
-const member: Line = (n) => `a${n}, started, s${n}, ${url(n, 2380)}, ${url(n)}, false`;
-const oldMember: Line = (n) => `a${n}: name=s${n} peerURLs=${url(n, 2380)} clientURLs=${url(n)}`;
-const status = (n: number, leads = n === 1): string =>
-  `${url(n)}, a${n}, 3.6.5, 2 MB, ${leads}, false, 6, 9, 9, `;
-const healthy: Line = (n) => `${url(n)} is healthy: successfully committed proposal: took = 9ms`;
-const unhealthy: Line = (n) => `${url(n)} is unhealthy: failed to commit proposal: timeout`;
-const withOutput = (text: string) => importFiles({ ...nodes, 'output.txt': text });
+const linePerServer = (line: Line, some = all): string => some.map((n) => `${line(n)}\n`).join('');
+const memberUrl = (n: number, port = 2379): string => `https://10.0.0.1${n}:${port}`;
+const nodeRow: Line = (n) => `s${n}  Ready  control-plane,etcd  4d  v1.36.2+k3s1  10.0.0.1${n}`;
+const nodes = {
+  'nodes.txt': `NAME  STATUS  ROLES  AGE  VERSION  INTERNAL-IP\n${linePerServer(nodeRow)}`,
+};
+const memberRow: Line = (n) =>
+  `a${n}, started, s${n}, ${memberUrl(n, 2380)}, ${memberUrl(n)}, false`;
+const v2MemberRow: Line = (n) =>
+  `a${n}: name=s${n} peerURLs=${memberUrl(n, 2380)} clientURLs=${memberUrl(n)}`;
+const statusRow = (n: number, leads = n === 1): string =>
+  `${memberUrl(n)}, a${n}, 3.6.5, 2 MB, ${leads}, false, 6, 9, 9, `;
+const healthyRow: Line = (n) =>
+  `${memberUrl(n)} is healthy: successfully committed proposal: took = 9ms`;
+const unhealthyRow: Line = (n) =>
+  `${memberUrl(n)} is unhealthy: failed to commit proposal: timeout`;
+const importWithEtcdctlOutput = (text: string) => importFiles({ ...nodes, 'output.txt': text });
 const verdictOf = (design: Topology): string =>
   renderMessage(wholeStatement(sayVerdict(indexTopology(design))), 'en');
-const servers = (more: Line, installer = 'k3s', port = 6443) =>
+const serverConfigFiles = (more: Line, installer = 'k3s', port = 6443) =>
   Object.fromEntries(
     all.map((n) => [
       `s${n}/etc/rancher/${installer}/config.yaml`,
@@ -40,14 +46,24 @@ const doubt = 'if the servers already form one cluster';
 
 describe('what etcd prints', () => {
   it.each<[string, Line, Line]>([
-    ['endpoint health', healthy, unhealthy],
-    ['its table', (n) => `| ${url(n)} | true | 9ms | |`, (n) => `| ${url(n)} | false | 5s | x |`],
-    ['endpoint status', status, (n) => `Failed to get the status of endpoint ${url(n)} (timeout)`],
-    ['cluster-health', oldMember, (n) => `${oldMember(n)}\nmember a${n} is unhealthy`],
+    ['endpoint health', healthyRow, unhealthyRow],
+    [
+      'its table',
+      (n) => `| ${memberUrl(n)} | true | 9ms | |`,
+      (n) => `| ${memberUrl(n)} | false | 5s | x |`,
+    ],
+    [
+      'endpoint status',
+      statusRow,
+      (n) => `Failed to get the status of endpoint ${memberUrl(n)} (timeout)`,
+    ],
+    ['cluster-health', v2MemberRow, (n) => `${v2MemberRow(n)}\nmember a${n} is unhealthy`],
   ])('fails exactly the members that %s calls failed', async (_name, good, bad) => {
     for (let set = 0; set < 8; set += 1) {
       const failed = all.filter((n) => set & (1 << (n - 1)));
-      const read = await withOutput(lines((n) => (failed.includes(n) ? bad(n) : good(n))));
+      const read = await importWithEtcdctlOutput(
+        linePerServer((n) => (failed.includes(n) ? bad(n) : good(n))),
+      );
       expect(read.topology.hosts.flatMap(({ name, faults }) => (faults ? name : []))).toEqual(
         failed.map((n) => `s${n}`),
       );
@@ -56,58 +72,73 @@ describe('what etcd prints', () => {
   });
 
   it('believes the later of two answers', async () => {
-    const text = lines(unhealthy) + lines(status) + lines((n) => status(n, n === 2));
-    expect(await withOutput(text)).toMatchObject({ alarms: [], leftOut: [] });
+    const text =
+      linePerServer(unhealthyRow) +
+      linePerServer(statusRow) +
+      linePerServer((n) => statusRow(n, n === 2));
+    expect(await importWithEtcdctlOutput(text)).toMatchObject({ alarms: [], leftOut: [] });
   });
 
   it('adds no member that the list lacks', async () => {
-    expect((await withOutput(lines(member) + unhealthy(4))).members).toHaveLength(3);
-    const read = await withOutput(lines(member, [1, 2]));
+    expect(
+      (await importWithEtcdctlOutput(linePerServer(memberRow) + unhealthyRow(4))).members,
+    ).toHaveLength(3);
+    const read = await importWithEtcdctlOutput(linePerServer(memberRow, [1, 2]));
     expect(verdictOf(read.topology)).toContain('Fails if s1 or s2');
-    expect((await withOutput(lines(status, [1, 2]))).members).toHaveLength(3);
+    expect((await importWithEtcdctlOutput(linePerServer(statusRow, [1, 2]))).members).toHaveLength(
+      3,
+    );
   });
 
   it.each([
     ['NOSPACE', 'etcd is out of space (NOSPACE alarm)'],
     ['CORRUPT', 'etcd on s1, s2, s3 does not work'],
   ])('counts the alarm %s, unless it may be cleared', async (alarm, why) => {
-    const text = lines((n) => `${status(n)}memberID:1 alarm:${alarm}`);
-    const read = await withOutput(text);
+    const text = linePerServer((n) => `${statusRow(n)}memberID:1 alarm:${alarm}`);
+    const read = await importWithEtcdctlOutput(text);
     expect(verdictOf(read.topology)).toBe(`No request reaches a working API: ${why}.`);
     expect([...new Set(read.alarms)]).toEqual(['etcd-alarm']);
-    for (const later of [lines(status), `$ etcdctl alarm disarm\nmemberID:1 alarm:${alarm}\n`])
-      expect(await withOutput(text + later)).toMatchObject({
+    for (const later of [
+      linePerServer(statusRow),
+      `$ etcdctl alarm disarm\nmemberID:1 alarm:${alarm}\n`,
+    ])
+      expect(await importWithEtcdctlOutput(text + later)).toMatchObject({
         alarms: [],
         leftOut: [`alarm ${alarm}`],
       });
   });
 
   it('doubts that several leaders are in one cluster', async () => {
-    const read = await withOutput(lines((n) => status(n, true)));
+    const read = await importWithEtcdctlOutput(linePerServer((n) => statusRow(n, true)));
     expect(read).toMatchObject({ alarms: [], leftOut: ['leaders output.txt:1'] });
     expect(verdictOf(read.topology)).toContain(doubt);
   });
 
   it('has the learners of Talos', async () => {
-    const row: Line = (n) => `10.0.0.11  a${n}  s${n}  ${url(n, 2380)}  ${url(n)}  ${n === 3}`;
-    expect(verdictOf((await withOutput(lines(row))).topology)).toContain('Fails if s1 or s2');
+    const row: Line = (n) =>
+      `10.0.0.11  a${n}  s${n}  ${memberUrl(n, 2380)}  ${memberUrl(n)}  ${n === 3}`;
+    expect(verdictOf((await importWithEtcdctlOutput(linePerServer(row))).topology)).toContain(
+      'Fails if s1 or s2',
+    );
   });
 });
 
 it('reads nodes without the first line of their table', async () => {
-  const { masters } = await importFiles({ 'nodes.txt': lines(node).replace(/ {2}10\..*/g, '') });
+  const { masters } = await importFiles({
+    'nodes.txt': linePerServer(nodeRow).replace(/ {2}10\..*/g, ''),
+  });
   expect(masters).toEqual(['s1', 's2', 's3']);
 });
 
 it('gives no server the address that several advertise', async () => {
-  const { masters } = await importFiles(servers(() => 'advertise-address: 10.0.0.100'));
+  const { masters } = await importFiles(serverConfigFiles(() => 'advertise-address: 10.0.0.100'));
   expect(masters).toEqual(['s1', 's2', 's3']);
 });
 
 it('gives no host the address of a forwarded ssh port', async () => {
   const host: Line = (n) =>
     `  - { role: controller, hostname: s${n}, ssh: { address: 127.0.0.1, port: 220${n} } }`;
-  const text = `apiVersion: k0sctl.k0sproject.io/v1beta1\nspec:\n  hosts:\n${lines(host)}`;
+  const text = `apiVersion: k0sctl.k0sproject.io/v1beta1\nspec:\n  hosts:\n${linePerServer(host)}`;
   expect((await importFiles({ 'k0sctl.yaml': text })).masters).toEqual(['s1', 's2', 's3']);
 });
 
@@ -116,20 +147,22 @@ it.each([
   ['secrets-encryption: true', ['unequal secrets-encryption']],
   ['cluster-cidr: 10.42.0.0/16', []],
 ])('compares servers of k3s if only one has %s', async (line, entries) => {
-  expect((await importFiles(servers((n) => (n === 3 ? line : '')))).leftOut).toEqual(entries);
+  expect((await importFiles(serverConfigFiles((n) => (n === 3 ? line : '')))).leftOut).toEqual(
+    entries,
+  );
 });
 
 it.each<[string[], Record<string, string>]>([
-  [['unequal token'], servers((n) => `token: hunter${n}`)],
-  [[], servers((n) => `token: ${n === 1 ? '' : 'K10ab::server:'}hunter`)],
-  [[], servers((n) => `token: ${['hunter', 'removed', '<token>'][n - 1]}`)],
+  [['unequal token'], serverConfigFiles((n) => `token: hunter${n}`)],
+  [[], serverConfigFiles((n) => `token: ${n === 1 ? '' : 'K10ab::server:'}hunter`)],
+  [[], serverConfigFiles((n) => `token: ${['hunter', 'removed', '<token>'][n - 1]}`)],
   [
     ['unequal cluster-cidr'],
-    servers((n) => (n === 3 ? 'cluster-cidr: 10.50.0.0/16' : ''), 'rke2', 9345),
+    serverConfigFiles((n) => (n === 3 ? 'cluster-cidr: 10.50.0.0/16' : ''), 'rke2', 9345),
   ],
-  [[], servers((n) => (n === 3 ? 'secrets-encryption: true' : ''), 'rke2', 9345)],
-  [['join-port 6443'], servers(() => '', 'rke2')],
-  [['reset cluster-reset'], servers((n) => `cluster-reset: ${n === 1}`)],
+  [[], serverConfigFiles((n) => (n === 3 ? 'secrets-encryption: true' : ''), 'rke2', 9345)],
+  [['join-port 6443'], serverConfigFiles(() => '', 'rke2')],
+  [['reset cluster-reset'], serverConfigFiles((n) => `cluster-reset: ${n === 1}`)],
 ])('doubts that servers have joined only for a reason: %j', async (entries, files) => {
   const read = await importFiles(files);
   expect([...new Set(read.leftOut)]).toEqual(entries);
@@ -141,7 +174,7 @@ it.each<[string[], Record<string, string>]>([
 it.each([[[2]], [[3]], [[2, 3]]])(
   'gives the servers %j with disable-etcd no member',
   async (off) => {
-    const read = await importFiles(servers((n) => `disable-etcd: ${off.includes(n)}`));
+    const read = await importFiles(serverConfigFiles((n) => `disable-etcd: ${off.includes(n)}`));
     expect(read.members).toEqual(all.filter((n) => !off.includes(n)).map((n) => `s${n}`));
     expect(verdictOf(read.topology)).toMatch(/^Fails if s1/);
   },
@@ -149,7 +182,7 @@ it.each([[[2]], [[3]], [[2, 3]]])(
 
 it('stops a member with its k3s, also if another server has none', async () => {
   const read = await importFiles({
-    ...servers((n) => `disable-etcd: ${n === 3}`),
+    ...serverConfigFiles((n) => `disable-etcd: ${n === 3}`),
     's2/etc/quorate/collected.txt': '# Collected by Quorate.\nhost s2\nstopped k3s\n',
   });
   expect(verdictOf(read.topology)).toContain('No request reaches a working API');
@@ -164,7 +197,7 @@ it('names a host once if several of its parts have stopped', async () => {
 });
 
 it('keeps the name of a VIP without holders, and asks what answers there', async () => {
-  const text = `10.0.0.10 k8s-api-vip\n${lines((n) => `10.0.0.1${n} mgmt-cp-0${n}`)}`;
+  const text = `10.0.0.10 k8s-api-vip\n${linePerServer((n) => `10.0.0.1${n} mgmt-cp-0${n}`)}`;
   const listed = await listedDesign(text);
   const pasted = withListedHosts(blankTopology(), listed);
   const again = withListedHosts(pasted, listed);

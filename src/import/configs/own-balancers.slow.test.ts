@@ -14,7 +14,7 @@ const optionalOf = <T>(...values: readonly T[]) => fc.constantFrom(undefined, ..
 const configured: fc.Arbitrary<Topology> = fc
   .record({
     design: arbitrarySoundDesign.filter(({ components, links }) =>
-      // A load balancer without masters has no config that mentions one.
+      // Skips designs with a load balancer without backends, whose config would name no master.
       components.every(
         ({ kind, id }) => kind !== 'load-balancer' || links.some(({ from }) => from === id),
       ),
@@ -93,7 +93,7 @@ function balancerSummaryOf({
             ...(isAddressed ? { addresses: host?.addresses } : {}),
             // Only keepalived contains an interface and a priority.
             ...(moves ? { interface: host?.interface, priority: balancer.priority } : {}),
-            ...settingsOf(balancer, moves),
+            ...comparableProxySettings(balancer, moves),
             masters: links
               .map(({ to, mode }) => `${hostOf(to)?.name} ${mixed ? mode : 'active'}`)
               .toSorted(),
@@ -105,7 +105,7 @@ function balancerSummaryOf({
       endpoint.kind === 'vip'
         ? [
             {
-              ...vipOf(endpoint, loadBalancers[0]!),
+              ...comparableVipSettings(endpoint, loadBalancers[0]!),
               members: endpoint.members.map((id) => hostOf(id)?.name).toSorted(),
             },
           ]
@@ -114,23 +114,24 @@ function balancerSummaryOf({
   };
 }
 
-function settingsOf(balancer: LoadBalancer, moves: boolean) {
+function comparableProxySettings(balancer: LoadBalancer, moves: boolean) {
   const { maxConnections, idleTimeout, checkInterval, checkFall, metrics, bindTo } =
     loadBalancerSettings(balancer);
   const { software, port, healthCheck } = balancer;
   const common = { software, port, maxConnections, idleTimeout, bindTo: moves ? bindTo : 'any' };
-  // NGINX neither checks masters nor reports its own state.
+  // Omits the health check and metrics for NGINX, which has neither.
   return software === 'nginx'
     ? common
     : { ...common, healthCheck, checkInterval, checkFall, metrics };
 }
 
-function vipOf(vip: VipEndpoint, { software }: LoadBalancer) {
+function comparableVipSettings(vip: VipEndpoint, { software }: LoadBalancer) {
   const { address, prefixLength, virtualRouterId, members } = vip;
   const settings = vrrpSettings(vip);
   const { preempt, initialState, advertInterval, vrrpVersion, strict } = settings;
   const { checkInterval, checkFall, checkWeight, checkUser } = settings;
-  // NGINX cannot report whether it reaches a master.
+  // Expects a `backends` check to return as `load-balancer` with NGINX, which cannot report whether
+  // it reaches a master.
   const isSimple = software === 'nginx' && settings.check === 'backends';
   const check = isSimple ? 'load-balancer' : settings.check;
   const told = { address, prefixLength, virtualRouterId, preempt, initialState, check };

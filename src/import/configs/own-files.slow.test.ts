@@ -39,7 +39,7 @@ const addressed: fc.Arbitrary<Topology> = fc
     return design;
   });
 
-function factsOf({ files }: Bundle, path: RegExp): Fact[] {
+function readFactsFromBundle({ files }: Bundle, path: RegExp): Fact[] {
   return files
     .filter((file) => path.test(file.path))
     .flatMap(({ path: file, content }) => {
@@ -51,7 +51,7 @@ function factsOf({ files }: Bundle, path: RegExp): Fact[] {
 }
 
 /** Returns sorted `role address` strings for the hosts in `facts`. */
-function rolesIn(facts: readonly Fact[]): string[] {
+function roleAddressesInFacts(facts: readonly Fact[]): string[] {
   const all = facts.flatMap((fact) =>
     fact.kind === 'machine'
       ? fact.roles.map((role) => `${role} ${fact.machine.addresses[0]}`)
@@ -62,7 +62,7 @@ function rolesIn(facts: readonly Fact[]): string[] {
   return [...new Set(all)].toSorted();
 }
 
-function rolesOf(design: Topology, ...kinds: string[]): string[] {
+function roleAddressesInDesign(design: Topology, ...kinds: string[]): string[] {
   const addresses = new Map(design.hosts.map(({ id, addresses: [own] }) => [id, own]));
   const all = design.components
     .filter(({ kind }) => kinds.includes(kind))
@@ -123,10 +123,13 @@ describe('exported files give the same design when imported', () => {
           placements: placement === undefined ? [] : [placement],
         };
         for (const [tool, path, ...untold] of tools) {
-          const facts = factsOf(bundle, path);
-          // kubeadm needs the members of an external etcd, and creates stacked ones itself.
+          const facts = readFactsFromBundle(bundle, path);
+          // Expects no etcd role from kubeadm's files: they list only external members, and kubeadm
+          // creates stacked ones itself.
           const kinds = [...node, ...(tool === 'kubeadm' ? [] : ['etcd'])];
-          const roles = rolesIn(facts).filter((role) => kinds.includes(role.split(' ')[0] ?? ''));
+          const roles = roleAddressesInFacts(facts).filter((role) =>
+            kinds.includes(role.split(' ')[0] ?? ''),
+          );
           const settings = facts.map((fact) => (fact.kind === 'cluster' ? fact.settings : {}));
           const placements = facts.flatMap((fact) =>
             fact.kind === 'etcd' ? (fact.placement ?? []) : [],
@@ -138,7 +141,7 @@ describe('exported files give the same design when imported', () => {
           const known = Object.entries(all).filter(([key]) => !(untold as string[]).includes(key));
           expect({ tool, roles, ...read }).toMatchObject({
             tool,
-            roles: rolesOf(design, ...kinds),
+            roles: roleAddressesInDesign(design, ...kinds),
             ...Object.fromEntries(known),
           });
         }
@@ -160,8 +163,8 @@ describe('exported files give the same design when imported', () => {
       })
       .build();
     const bundle = buildBundle(design, { language: 'en' });
-    const etcd = factsOf(bundle, /etcd\.env$/);
-    expect(rolesIn(etcd)).toEqual(rolesOf(design, 'etcd'));
+    const etcd = readFactsFromBundle(bundle, /etcd\.env$/);
+    expect(roleAddressesInFacts(etcd)).toEqual(roleAddressesInDesign(design, 'etcd'));
     const [cluster] = design.etcdClusters;
     expect(etcd[0]).toMatchObject({
       settings: {
@@ -171,7 +174,7 @@ describe('exported files give the same design when imported', () => {
         options: cluster?.options,
       },
     });
-    expect(factsOf(bundle, /kube-vip\.yaml$/)).toContainEqual(
+    expect(readFactsFromBundle(bundle, /kube-vip\.yaml$/)).toContainEqual(
       expect.objectContaining({ kind: 'virtual-address', settings: { address: '10.0.0.100' } }),
     );
   });

@@ -13,7 +13,10 @@ export interface ConfigPiece {
   readonly isQuoted?: true;
 }
 
-/** Source code files. Their configs are templates or test data. */
+/**
+ * Matches source code files, which are skipped because any configs in them are templates or test
+ * data.
+ */
 const program =
   /\.(?:[cm]?[jt]sx?|py|go|java|kt|rs|rb|php|c|h|cc|cpp|cs|css|html?|vue|svelte|lock|sum)$/i;
 
@@ -30,7 +33,7 @@ export function piecesOf(text: string, file: string, list?: ListChoices): readon
     const tables = whole.includes(hostTableReader) ? tablesByCluster(text, list) : undefined;
     return whole.flatMap((reader) => (tables ?? [text]).map((each) => ({ text: each, reader })));
   }
-  const quotedPieces = (block: Block, readers: readonly AnyReader[]): ConfigPiece[] =>
+  const configsOfCodeBlock = (block: Block, readers: readonly AnyReader[]): ConfigPiece[] =>
     readers.map((reader) => ({
       text: '\n'.repeat(block.line - 1) + block.text,
       reader,
@@ -38,17 +41,17 @@ export function piecesOf(text: string, file: string, list?: ListChoices): readon
     }));
   const pieces = blocks.flatMap((block) =>
     // Skips project readers such as Terraform's, because a code block is only a part of a project.
-    quotedPieces(
+    configsOfCodeBlock(
       block,
       block.mermaid ? [] : readersFor(block.text, file).filter((each) => 'read' in each),
     ),
   );
   const isInBlock = ({ line }: Block): boolean =>
     blocks.some((block) => line >= block.line && line < block.line + block.text.split('\n').length);
-  const tables = tablesIn(text).filter(
+  const tables = markdownTablesIn(text).filter(
     (each) => hostTableReader.canRead(each.text, file) && !isInBlock(each),
   );
-  return [...tables.flatMap((table) => quotedPieces(table, [hostTableReader])), ...pieces];
+  return [...tables.flatMap((table) => configsOfCodeBlock(table, [hostTableReader])), ...pieces];
 }
 
 interface Block {
@@ -57,7 +60,7 @@ interface Block {
 }
 
 /** The tables of a Markdown page. */
-function tablesIn(page: string): Block[] {
+function markdownTablesIn(page: string): Block[] {
   const tables: { text: string; line: number }[] = [];
   let isOpen = false;
   for (const [at, line] of page.split('\n').entries()) {

@@ -7,7 +7,7 @@ import {
 } from '../../testing/imported.ts';
 import { importClusters, isConfig } from './read-configs.ts';
 
-const page = (...blocks: string[]): string =>
+const markdownWithBlocks = (...blocks: string[]): string =>
   blocks.map((block) => `Next step:\n\n\`\`\`\n${block}\`\`\`\n`).join('\n');
 const haproxy = { 'haproxy.cfg': haproxyFile() };
 const init = 'kubeadm init --control-plane-endpoint 10.0.0.5:6443\n';
@@ -16,12 +16,18 @@ describe('a keepalived.conf that is shown twice', () => {
   const file = keepalivedFile();
 
   it.each([
-    ['in a guide', { 'keepalived.conf': file, 'README.md': page(file) }],
-    ['without its host', { 'lb-1/keepalived.conf': file, 'README.md': page(file) }],
-    ['in two languages', { 'README.md': page(file), 'README.zh.md': page(file) }],
+    ['in a guide', { 'keepalived.conf': file, 'README.md': markdownWithBlocks(file) }],
+    ['without its host', { 'lb-1/keepalived.conf': file, 'README.md': markdownWithBlocks(file) }],
+    [
+      'in two languages',
+      { 'README.md': markdownWithBlocks(file), 'README.zh.md': markdownWithBlocks(file) },
+    ],
     [
       'with a prefix length',
-      { 'keepalived.conf': keepalivedFile({ address: '10.0.0.100/24' }), 'a.md': page(file) },
+      {
+        'keepalived.conf': keepalivedFile({ address: '10.0.0.100/24' }),
+        'a.md': markdownWithBlocks(file),
+      },
     ],
     ['as a saved copy', { 'keepalived.conf': file, 'keepalived.conf.bak': file }],
     ['by an editor', { 'keepalived.conf~': file, 'keepalived.conf': file }],
@@ -36,7 +42,9 @@ describe('a keepalived.conf that is shown twice', () => {
     ['another state', file.replace('BACKUP', 'MASTER')],
     ['its own address', keepalivedFile({ more: 'unicast_src_ip 10.0.0.6' })],
   ])('is a second host if it has %s', async (_, other) => {
-    const { balancers } = await importFiles({ 'README.md': page(haproxyFile(), file, other) });
+    const { balancers } = await importFiles({
+      'README.md': markdownWithBlocks(haproxyFile(), file, other),
+    });
     expect(balancers).toHaveLength(2);
   });
 });
@@ -45,7 +53,7 @@ describe('a guide', () => {
   it('offers its examples after the cluster of real files', async () => {
     const inventory = (network: string): string => `[masters]\nm1 ansible_host=${network}.11\n`;
     const all = await importClusters([
-      { file: 'docs/example.md', text: page(inventory('192.0.2')) },
+      { file: 'docs/example.md', text: markdownWithBlocks(inventory('192.0.2')) },
       { file: 'inventory/hosts.ini', text: inventory('10.0.0') },
     ]);
     expect(all.map((each) => summarizeImport(each).masters)).toEqual([
@@ -56,7 +64,7 @@ describe('a guide', () => {
 
   it('can add a section to its haproxy.cfg in a later step', async () => {
     const stats = 'listen stats\n  bind *:8404\n  mode http\n';
-    const { notes } = await importFiles({ 'README.md': page(haproxyFile(), stats) });
+    const { notes } = await importFiles({ 'README.md': markdownWithBlocks(haproxyFile(), stats) });
     expect(notes).not.toContain('not part of a control plane');
   });
 

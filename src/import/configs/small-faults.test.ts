@@ -5,26 +5,34 @@ import { importFiles, keepalivedFile } from '../../testing/imported.ts';
 const notesOrError = (text: string): Promise<string> =>
   importFiles({ file: text }).then(({ notes }) => notes, String);
 
-const password = (type: string, word: string): string =>
+const keepalivedWithPassword = (type: string, word: string): string =>
   keepalivedFile({ more: `authentication {\n auth_type ${type}\n auth_pass ${word}\n}` });
-const kubeadm = (endpoint: string, more = ''): string => `apiVersion: kubeadm.k8s.io/v1beta3
+const kubeadmConfig = (endpoint: string, more = ''): string => `apiVersion: kubeadm.k8s.io/v1beta3
 kind: ClusterConfiguration
 controlPlaneEndpoint: ${endpoint}
 networking:
   podSubnet: 10.244.0.0/24
 ${more}`;
 const mask = 'controllerManager:\n  extraArgs:\n    node-cidr-mask-size: "27"\n';
-const etcd = (v2: boolean): string => `ETCD_NAME=a
+const etcdEnvFile = (v2: boolean): string => `ETCD_NAME=a
 ETCD_INITIAL_CLUSTER=a=https://10.0.0.1:2380
 ETCD_ENABLE_V2=${v2}
 `;
 
 it.each([
-  ['first 8', password('PASS;', 'much-too-long'), password('PASS;', 'short')],
-  ['outside ASCII', password('PASS', 'grün'), password('PASS', 'green')],
-  ['only one node', kubeadm('${vip}:6443'), kubeadm('${vip}:6443', mask)],
-  ['only one node', kubeadm('api:6443'), kubeadm('api:6443', mask)],
-  ['no longer has enable-v2', etcd(true), etcd(false)],
+  [
+    'first 8',
+    keepalivedWithPassword('PASS;', 'much-too-long'),
+    keepalivedWithPassword('PASS;', 'short'),
+  ],
+  [
+    'outside ASCII',
+    keepalivedWithPassword('PASS', 'grün'),
+    keepalivedWithPassword('PASS', 'green'),
+  ],
+  ['only one node', kubeadmConfig('${vip}:6443'), kubeadmConfig('${vip}:6443', mask)],
+  ['only one node', kubeadmConfig('api:6443'), kubeadmConfig('api:6443', mask)],
+  ['no longer has enable-v2', etcdEnvFile(true), etcdEnvFile(false)],
 ])('says “%s” only about the file with that fault', async (words, wrong, right) => {
   expect(await notesOrError(wrong)).toContain(words);
   expect(await notesOrError(right)).not.toContain(words);

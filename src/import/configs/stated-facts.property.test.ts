@@ -9,12 +9,12 @@ import { kindsOf } from './read-configs.ts';
 const three = [1, 2, 3];
 const inventory = `[kube_control_plane]\n${three.map((n) => `m${n} ansible_host=10.0.0.1${n}\n`).join('')}`;
 
-const pod = (program: string, flags: readonly string[]): string =>
+const podManifest = (program: string, flags: readonly string[]): string =>
   `apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: ${program}\n    command:\n    - ${program}\n${flags.map((flag) => `    - --${flag}\n`).join('')}`;
 
 const etcdPod = (n: number, peers: readonly number[], more: readonly string[]) => [
   `m${n}/etcd.yaml`,
-  pod('etcd', [
+  podManifest('etcd', [
     `name=m${n}`,
     `initial-advertise-peer-urls=https://10.0.0.1${n}:2380`,
     `initial-cluster=${peers.map((each) => `m${each}=https://10.0.0.1${each}:2380`).join()}`,
@@ -36,7 +36,7 @@ it('connects each API server to the etcd members that it names', () =>
           const flags = [`advertise-address=10.0.0.1${n}`, `etcd-servers=${urls.join()}`];
           return [
             etcdPod(n, three, []),
-            [`m${n}/kube-apiserver.yaml`, pod('kube-apiserver', flags)],
+            [`m${n}/kube-apiserver.yaml`, podManifest('kube-apiserver', flags)],
           ];
         });
         const index = indexTopology((await importFiles(Object.fromEntries(files))).topology);
@@ -54,7 +54,7 @@ it('blames the only etcd member in use, and not the kube-vip that fails with it'
     etcdPod(n, three, []),
     [
       `m${n}/kube-apiserver.yaml`,
-      pod('kube-apiserver', [
+      podManifest('kube-apiserver', [
         `advertise-address=10.0.0.1${n}`,
         'etcd-servers=https://10.0.0.11:2379',
       ]),

@@ -177,7 +177,8 @@ skipPhases: [preflight]
       },
       skipPhases: ['preflight'],
     });
-    // The first master joins again when it is replaced. Phases of `init` do not exist then.
+    // The join file, for replacing the first master, keeps the patches but not the `skipPhases` of
+    // `init`.
     const [again] = exportedDocuments(topology, 'hosts/cp-1/etc/kubernetes/kubeadm/join.yaml');
     expect(again).toMatchObject({ patches: { directory: '/etc/kubernetes/patches' } });
     expect(again).not.toHaveProperty('skipPhases');

@@ -40,7 +40,7 @@ export function keptFields(
   if (timeout !== undefined && value !== undefined && value !== usualTimeout) {
     notes.add(timeout.line, texts.timeout, { value });
   }
-  const tree = withoutSecrets(fieldsToKeep(kind, withPlainRegistration(data)), []) as FieldTree;
+  const tree = withoutSecrets(fieldsToKeep(kind, normalizeNodeRegistration(data)), []) as FieldTree;
   return Object.keys(tree).length === 0 ? {} : { kubeadm: { [kind]: tree } };
 }
 
@@ -48,16 +48,16 @@ export function keptFields(
  * Removes `node-ip` and the control plane taint from `nodeRegistration`, because the design
  * provides them. Converts `kubeletExtraArgs` to the list that v1beta4 requires.
  */
-function withPlainRegistration(document: FieldTree): FieldTree {
+function normalizeNodeRegistration(document: FieldTree): FieldTree {
   const { nodeRegistration: registration, ...others } = document;
   if (!isRecord(registration)) return document;
   const { kubeletExtraArgs, taints, ...rest } = registration;
   const flags = isRecord(kubeletExtraArgs)
     ? Object.entries(kubeletExtraArgs).map(([name, value]) => ({ name, value: String(value) }))
-    : itemsOf(kubeletExtraArgs);
+    : arrayOrEmpty(kubeletExtraArgs);
   const lists = {
     kubeletExtraArgs: flags.filter((flag) => !isRecord(flag) || flag['name'] !== 'node-ip'),
-    taints: itemsOf(taints).filter(
+    taints: arrayOrEmpty(taints).filter(
       (taint) => !isRecord(taint) || !/\/(?:control-plane|master)$/.test(String(taint['key'])),
     ),
   };
@@ -65,6 +65,6 @@ function withPlainRegistration(document: FieldTree): FieldTree {
   return { ...others, nodeRegistration: { ...rest, ...Object.fromEntries(left) } };
 }
 
-function itemsOf(value: unknown): readonly unknown[] {
+function arrayOrEmpty(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }

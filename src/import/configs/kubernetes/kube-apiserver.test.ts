@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readConfig } from '../../../testing/read-config.ts';
 import { kubeApiserverReader } from './kube-apiserver.ts';
 
-const manifest = (servers: string): string => `apiVersion: v1
+const apiServerManifest = (servers: string): string => `apiVersion: v1
 kind: Pod
 metadata:
   name: kube-apiserver
@@ -22,7 +22,7 @@ spec:
 
 it('reads a master with a local member', () => {
   const file = 'cp-1/etc/kubernetes/manifests/kube-apiserver.yaml';
-  const { of } = readConfig(kubeApiserverReader, manifest('https://127.0.0.1:2379'), file);
+  const { of } = readConfig(kubeApiserverReader, apiServerManifest('https://127.0.0.1:2379'), file);
   expect(of('machine')).toMatchObject([
     {
       at: { line: 9 },
@@ -45,7 +45,7 @@ it('reads a master with a local member', () => {
 it('reads the members of an external etcd', () => {
   const { of } = readConfig(
     kubeApiserverReader,
-    manifest('https://10.0.0.21:2379,https://10.0.0.22:2379'),
+    apiServerManifest('https://10.0.0.21:2379,https://10.0.0.22:2379'),
   );
   expect(of('etcd')).toMatchObject([
     {

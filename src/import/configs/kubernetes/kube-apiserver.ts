@@ -33,7 +33,7 @@ export const kubeApiserverReader: ConfigReader = {
   read: (text, file) => {
     const notes = new FileNotes(file);
     if (unit.test(text)) {
-      const facts = factsOf(flagsOf(commandWords(text)), undefined, file);
+      const facts = apiServerFactsOf(flagsOf(commandWords(text)), undefined, file);
       return templateFault(text) ?? { ok: true, facts, notes: [] };
     }
     const read = readYamlFile(text, notes);
@@ -45,21 +45,27 @@ export const kubeApiserverReader: ConfigReader = {
       ? { ok: false, message: message(texts.nothing) }
       : {
           ok: true,
-          facts: servers.flatMap(({ words, image }) => factsOf(flagsOf(words), image, file)),
+          facts: servers.flatMap(({ words, image }) =>
+            apiServerFactsOf(flagsOf(words), image, file),
+          ),
           notes: notes.all,
         };
   },
 };
 
 /** @param image undefined for a systemd unit, which implies a manual installation */
-function factsOf(options: readonly GivenOption[], image: string | undefined, file: string): Fact[] {
-  const option = (name: string): GivenOption | undefined =>
+function apiServerFactsOf(
+  options: readonly GivenOption[],
+  image: string | undefined,
+  file: string,
+): Fact[] {
+  const findFlag = (name: string): GivenOption | undefined =>
     options.findLast((each) => each.name === name);
   const line = options[0]?.line ?? 1;
-  const address = option('advertise-address')?.value ?? '';
+  const address = findFlag('advertise-address')?.value ?? '';
   const clue = clueOf(address);
   const names = [...clue.names, ...(hostOfPath(file)?.names ?? [])];
-  const urls = (option('etcd-servers')?.value ?? '').split(',').filter(Boolean);
+  const urls = (findFlag('etcd-servers')?.value ?? '').split(',').filter(Boolean);
   const remote = urls.filter((url) => !isLoopback(readAddressPort(url).host));
   const kept = optionsToKeep(options.filter(({ name }) => !notKept.test(name)));
   return [
@@ -68,7 +74,7 @@ function factsOf(options: readonly GivenOption[], image: string | undefined, fil
       : [
           {
             kind: 'machine' as const,
-            at: { file, line: option('advertise-address')?.line ?? line },
+            at: { file, line: findFlag('advertise-address')?.line ?? line },
             machine: { names, addresses: clue.addresses },
             roles: ['control-plane' as const],
             isOnlyOwn: true as const,
@@ -81,14 +87,14 @@ function factsOf(options: readonly GivenOption[], image: string | undefined, fil
       settings: omitUndefined({
         kubernetesVersion: readKubernetesVersion(/:(v?1\.[\d.]+)/.exec(image ?? '')?.[1]),
         installer: image === undefined ? ('manual' as const) : undefined,
-        serviceSubnets: subnetsOf(option('service-cluster-ip-range')?.value),
-        apiServerPort: readPort(option('secure-port')?.value),
+        serviceSubnets: subnetsOf(findFlag('service-cluster-ip-range')?.value),
+        apiServerPort: readPort(findFlag('secure-port')?.value),
         apiServerOptions: kept,
       }),
     },
     {
       ...etcdEndpoints(remote),
-      at: { file, line: option('etcd-servers')?.line ?? line },
+      at: { file, line: findFlag('etcd-servers')?.line ?? line },
       servers: { remote: remote.length, hasLocal: remote.length < urls.length },
       // etcd is stacked if `--etcd-servers` has only loopback URLs.
       placement: remote.length === 0 ? 'stacked' : 'external',

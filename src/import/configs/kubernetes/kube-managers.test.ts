@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readConfig } from '../../../testing/read-config.ts';
 import { kubeManagersReader } from './kube-managers.ts';
 
-const pod = (program: string, ...options: string[]): string => `apiVersion: v1
+const podManifest = (program: string, ...options: string[]): string => `apiVersion: v1
 kind: Pod
 spec:
   containers:
@@ -14,7 +14,7 @@ ${options.map((option) => `    - --${option}\n`).join('')}    name: x
 `;
 
 it('reads the pod network, and flags that kubeadm does not set', () => {
-  const manager = pod(
+  const manager = podManifest(
     'kube-controller-manager',
     'cluster-cidr=10.8.0.0/14,fd01::/56',
     'cluster-name=prod',
@@ -26,11 +26,11 @@ it('reads the pod network, and flags that kubeadm does not set', () => {
     podSubnets: ['10.8.0.0/14', 'fd01::/56'],
     controllerManagerOptions: [{ name: 'node-monitor-grace-period', value: '20s' }],
   });
-  const scheduler = pod('kube-scheduler', 'leader-elect=false');
+  const scheduler = podManifest('kube-scheduler', 'leader-elect=false');
   expect(readConfig(kubeManagersReader, scheduler).of('cluster')[0]?.settings).toEqual({
     schedulerOptions: [{ name: 'leader-elect', value: 'false' }],
   });
-  expect(kubeManagersReader.canRead(pod('nginx'), 'x')).toBe(false);
+  expect(kubeManagersReader.canRead(podManifest('nginx'), 'x')).toBe(false);
 });
 
 it('reads the unit of a controller manager that runs as a service', () => {

@@ -44,24 +44,30 @@ export const kubeManagersReader: ConfigReader = {
     const notes = new FileNotes(file);
     if (unit.test(text)) {
       return (
-        templateFault(text) ?? { ok: true, facts: factOf(commandWords(text), file), notes: [] }
+        templateFault(text) ?? {
+          ok: true,
+          facts: managerOrSchedulerFacts(commandWords(text), file),
+          notes: [],
+        }
       );
     }
     const read = readYamlFile(text, notes);
     if (!read.ok) return read;
-    const facts = podContainers(read.documents).flatMap(({ words }) => factOf(words, file));
+    const facts = podContainers(read.documents).flatMap(({ words }) =>
+      managerOrSchedulerFacts(words, file),
+    );
     return facts.length === 0
       ? { ok: false, message: message(texts.nothing) }
       : { ok: true, facts, notes: notes.all };
   },
 };
 
-function factOf(words: readonly CommandWord[], file: string): ClusterFact[] {
+function managerOrSchedulerFacts(words: readonly CommandWord[], file: string): ClusterFact[] {
   const start = words.findIndex(({ text }) => managers.test(text));
   const [program] = managers.exec(words[start]?.text ?? '') ?? [];
   if (program === undefined) return [];
   const options = flagsOf(words.slice(start));
-  const value = (name: string): string | undefined =>
+  const flagValue = (name: string): string | undefined =>
     options.findLast((option) => option.name === name)?.value;
   const kept = optionsToKeep(
     options.filter((option) => !notKept.test(option.name) && usual[option.name] !== option.value),
@@ -73,9 +79,9 @@ function factOf(words: readonly CommandWord[], file: string): ClusterFact[] {
       at: { file, line: words[start]?.line ?? 1 },
       ofHost: hostOfPath(file) ?? clueOf(''),
       settings: omitUndefined({
-        clusterName: unlessPlaceholder(value('cluster-name')),
-        podSubnets: subnetsOf(value('cluster-cidr')),
-        serviceSubnets: subnetsOf(value('service-cluster-ip-range')),
+        clusterName: unlessPlaceholder(flagValue('cluster-name')),
+        podSubnets: subnetsOf(flagValue('cluster-cidr')),
+        serviceSubnets: subnetsOf(flagValue('service-cluster-ip-range')),
         controllerManagerOptions: isScheduler ? undefined : kept,
         schedulerOptions: isScheduler ? kept : undefined,
       }),

@@ -6,21 +6,23 @@ import { omitUndefined } from '../text/omit-undefined.ts';
 import { hasPlaceholder, isAddressPlaceholder } from '../text/placeholder.ts';
 import { readKubernetesVersion, subnetsOf } from './kubernetes-values.ts';
 
-function factsIn(text: string, file: string): Fact[] {
+function readKubeadmInitCommands(text: string, file: string): Fact[] {
   return commandsIn(text, /\bkubeadm +init +(?:\\\s+)?--/).flatMap((words): Fact[] => {
     const flags = flagsOf(words).filter(({ value }) => !hasPlaceholder(value));
-    const value = (name: string): string | undefined =>
+    const flagValue = (name: string): string | undefined =>
       flags.find((flag) => flag.name === name)?.value;
     const at = { file, line: words[0]?.line ?? 1 };
-    const { host, port } = readAddressPort(value('control-plane-endpoint') ?? '');
+    const { host, port } = readAddressPort(flagValue('control-plane-endpoint') ?? '');
     const settings = omitUndefined({
       endpoint: host === '' || isAddressPlaceholder(host) ? undefined : host,
-      kubernetesVersion: readKubernetesVersion(value('kubernetes-version')),
-      podSubnets: subnetsOf(value('pod-network-cidr')),
-      serviceSubnets: subnetsOf(value('service-cidr')),
+      kubernetesVersion: readKubernetesVersion(flagValue('kubernetes-version')),
+      podSubnets: subnetsOf(flagValue('pod-network-cidr')),
+      serviceSubnets: subnetsOf(flagValue('service-cidr')),
     });
     if (Object.keys(settings).length === 0) return [];
-    const { addresses } = clueOf(readAddressPort(value('apiserver-advertise-address') ?? '').host);
+    const { addresses } = clueOf(
+      readAddressPort(flagValue('apiserver-advertise-address') ?? '').host,
+    );
     const machine = { names: [], addresses };
     return [
       { kind: 'cluster', at, settings, ...omitUndefined({ endpointPort: port }) },
@@ -35,6 +37,6 @@ function factsIn(text: string, file: string): Fact[] {
 export const kubeadmCommandReader: ConfigReader = {
   id: 'kubeadm-init',
   name: 'kubeadm',
-  canRead: (text, file) => factsIn(text, file).length > 0,
-  read: (text, file) => ({ ok: true, facts: factsIn(text, file), notes: [] }),
+  canRead: (text, file) => readKubeadmInitCommands(text, file).length > 0,
+  read: (text, file) => ({ ok: true, facts: readKubeadmInitCommands(text, file), notes: [] }),
 };

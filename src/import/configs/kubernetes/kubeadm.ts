@@ -45,7 +45,7 @@ export const kubeadmReader: ConfigReader = {
     const context: KubeadmContext = { file, facts: [], notes };
     const known = read.documents
       .flatMap((document) => unpackConfigMaps(document, notes))
-      .filter((document) => readDocument(document, context));
+      .filter((document) => readKubeadmDocument(document, context));
     const versions = new Set(
       known.flatMap((each) => textAt(each, 'apiVersion')?.match(/^kubeadm\..*/) ?? []),
     );
@@ -53,14 +53,14 @@ export const kubeadmReader: ConfigReader = {
       notes.add(known[0]?.line ?? 1, texts.mixed, { versions: [...versions] });
     return known.length === 0
       ? { ok: false, message: message(texts.nothing) }
-      : { ok: true, facts: withEtcdHost(context.facts), notes: notes.all };
+      : { ok: true, facts: withEtcdRoleIfEtcdOnly(context.facts), notes: notes.all };
   },
 };
 
 /**
  * Gives the host the role `etcd` instead of master if the kubeadm file sets up only an etcd member.
  */
-function withEtcdHost(facts: readonly Fact[]): readonly Fact[] {
+function withEtcdRoleIfEtcdOnly(facts: readonly Fact[]): readonly Fact[] {
   const isEtcdOnly = hasOnlyEtcd(facts);
   return facts.map((fact) =>
     isEtcdOnly && fact.kind === 'machine' ? { ...fact, roles: ['etcd'] } : fact,
@@ -71,7 +71,7 @@ function hasOnlyEtcd(facts: readonly Fact[]): boolean {
   return facts.some((fact) => fact.kind === 'etcd' && fact.placement === undefined);
 }
 
-function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
+function readKubeadmDocument(document: ConfigValue, context: KubeadmContext): boolean {
   const api = document.at('apiVersion')?.text() ?? '';
   const kind = document.at('kind')?.text();
   if (/^kube(?:let|proxy)\.config\.k8s\.io\//.test(api)) {
@@ -109,7 +109,7 @@ function readDocument(document: ConfigValue, context: KubeadmContext): boolean {
     default:
       return false;
   }
-  noteRejectedSettings(document, api, context);
+  reportRejectedSettings(document, api, context);
   return true;
 }
 
@@ -131,14 +131,18 @@ function unpackConfigMaps(document: ConfigValue, notes: FileNotes): readonly Con
   }
   if (document.at('kind')?.text() !== 'ConfigMap') return [document];
   return (document.at('data')?.entries() ?? []).flatMap(([, value]) => {
-    // The text starts on the line after its key.
+    // Offsets line numbers by `value.line`, because the text starts on the line after its key.
     const inner = readYamlFile(value.text() ?? '', notes, value.line);
     return inner.ok ? inner.documents : [];
   });
 }
 
 /** Adds notes on settings that this version of the kubeadm API rejects. */
-function noteRejectedSettings(document: ConfigValue, api: string, { notes }: KubeadmContext): void {
+function reportRejectedSettings(
+  document: ConfigValue,
+  api: string,
+  { notes }: KubeadmContext,
+): void {
   if (api.includes('alpha')) return notes.add(document.line, texts.oldApi, { api });
   const isNew = !/v1beta[123]$/.test(api);
   const timeout = document.at('apiServer', 'timeoutForControlPlane');

@@ -9,7 +9,7 @@ interface Shown {
   readonly ready?: string;
 }
 
-function node(
+function nodeObject(
   name: string,
   last: number,
   { roles = [], taints = [], ...more }: Shown = {},
@@ -37,16 +37,16 @@ function node(
 }
 
 const taints = [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }];
-const list = (...items: readonly object[]): string =>
+const nodeListJson = (...items: readonly object[]): string =>
   JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, null, 2);
 
 it('reads role, location and size of nodes', () => {
   const { of, notes } = readConfig(
     kubectlNodesReader,
-    list(
-      node('m1', 11, { roles: ['control-plane'], taints }),
-      node('m2', 12, { roles: ['control-plane', 'etcd', 'master'], version: 'v1.33.7' }),
-      node('w1', 31, { ready: 'Unknown' }),
+    nodeListJson(
+      nodeObject('m1', 11, { roles: ['control-plane'], taints }),
+      nodeObject('m2', 12, { roles: ['control-plane', 'etcd', 'master'], version: 'v1.33.7' }),
+      nodeObject('w1', 31, { ready: 'Unknown' }),
     ),
   );
   const [first, second, third] = of('machine');

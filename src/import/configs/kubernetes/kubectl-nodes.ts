@@ -48,7 +48,7 @@ export const kubectlNodesReader: ConfigReader = {
       .filter((node) => node.at('metadata', 'name') !== undefined);
     const [first] = nodes;
     if (first === undefined) return { ok: false, message: message(texts.nothing) };
-    const machines = nodes.map((node) => machineOf(node, file));
+    const machines = nodes.map((node) => hostFactOfNode(node, file));
     const masters = machines.filter(({ roles }) => roles.includes('control-plane'));
     if (masters.length === 0) notes.add(first.line, texts.noMasters);
     const facts: Fact[] = [
@@ -60,7 +60,7 @@ export const kubectlNodesReader: ConfigReader = {
           kubernetesVersion: oldestRelease(
             (masters.length > 0 ? masters : machines).map(({ version }) => version),
           ),
-          environment: environmentOf(nodes),
+          environment: cloudProviderOfNodes(nodes),
         }),
       },
       ...machines.filter((_, at) => isNotReady(nodes[at])).map(notReadyFact),
@@ -74,17 +74,17 @@ const isNotReady = (node: ConfigValue | undefined): boolean =>
     (each) => textAt(each, 'type') === 'Ready' && textAt(each, 'status') !== 'True',
   );
 
-function environmentOf(nodes: readonly ConfigValue[]): Cluster['environment'] | undefined {
+function cloudProviderOfNodes(nodes: readonly ConfigValue[]): Cluster['environment'] | undefined {
   const id = nodes.flatMap((node) => node.at('spec', 'providerID')?.text() ?? []).at(0);
   return id === undefined ? undefined : clouds.find(([pattern]) => pattern.test(id))?.[1];
 }
 
-function machineOf(node: ConfigValue, file: string): HostFact {
+function hostFactOfNode(node: ConfigValue, file: string): HostFact {
   const name = node.at('metadata', 'name')?.text() ?? '';
   const labels = node.at('metadata', 'labels');
   const status = node.at('status');
   const addresses = (status?.at('addresses')?.items() ?? []).flatMap((item) => {
-    // An external address is not an address of the host itself.
+    // Takes only `InternalIP`, because an external address is not on the host itself.
     const isOwn = item.at('type')?.text() === 'InternalIP';
     return isOwn ? clueOf(item.at('address')?.text() ?? '').addresses : [];
   });
@@ -95,7 +95,7 @@ function machineOf(node: ConfigValue, file: string): HostFact {
     kind: 'machine',
     at: { file, line },
     machine: { names: [name], addresses },
-    roles: rolesOf(node, labels),
+    roles: rolesOfNode(node, labels),
     isNode: true,
     settings: omitUndefined({
       cpus,
@@ -109,7 +109,7 @@ function machineOf(node: ConfigValue, file: string): HostFact {
 }
 
 /** Returns the roles from the node's labels. A master without a taint is also a worker. */
-function rolesOf(node: ConfigValue, labels: ConfigValue | undefined): HostFact['roles'] {
+function rolesOfNode(node: ConfigValue, labels: ConfigValue | undefined): HostFact['roles'] {
   const own = new Set(
     (labels?.entries() ?? []).flatMap(([key]) =>
       key.startsWith(rolePrefix) ? [key.slice(rolePrefix.length)] : [],

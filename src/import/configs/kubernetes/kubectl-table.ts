@@ -31,7 +31,7 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
   const states: Fact[] = [];
   for (const [at, line] of lines.slice(from + 1).entries()) {
     const cells = cellsOf(line);
-    const cell = (name: string): string | undefined => {
+    const cellInColumn = (name: string): string | undefined => {
       const value = cells[heads.indexOf(name)];
       return value === undefined || value.startsWith('<') ? undefined : value;
     };
@@ -39,20 +39,23 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
     // The table ends where the next prompt begins.
     if (!/^(?:Not)?Ready\b|^Unknown\b/.test(status)) break;
     const place = { file, line: from + 2 + at };
-    const machine = { names: [name], addresses: clueOf(cell('INTERNAL-IP') ?? '').addresses };
+    const machine = {
+      names: [name],
+      addresses: clueOf(cellInColumn('INTERNAL-IP') ?? '').addresses,
+    };
     if (!status.startsWith('Ready')) states.push(notReadyFact({ at: place, machine }));
     machines.push({
       kind: 'machine',
       at: place,
       machine,
-      roles: rolesIn(cell('ROLES')),
+      roles: parseRolesColumn(cellInColumn('ROLES')),
       // Without the header, the rows may be grep output, so they do not count as the full node
       // list.
       ...(from < 0 ? { isOnlyOwn: true } : { isNode: true }),
       ...omitUndefined({
-        version: readKubernetesVersion(cell('VERSION')),
-        region: cell('REGION'),
-        zone: cell('ZONE'),
+        version: readKubernetesVersion(cellInColumn('VERSION')),
+        region: cellInColumn('REGION'),
+        zone: cellInColumn('ZONE'),
       }),
     });
   }
@@ -82,7 +85,7 @@ function cellsOf(line: string): string[] {
 /**
  * Parses the ROLES column. The table shows no taints, so a master is assumed not to be a worker.
  */
-function rolesIn(cell: string | undefined): HostFact['roles'] {
+function parseRolesColumn(cell: string | undefined): HostFact['roles'] {
   const words = new Set((cell ?? '').split(','));
   const isMaster = ['control-plane', 'master', 'controlplane'].some((word) => words.has(word));
   const isEtcd = words.has('etcd');

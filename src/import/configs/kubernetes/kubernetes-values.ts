@@ -12,7 +12,7 @@ export function readKubernetesVersion(text: string | undefined): string | undefi
   return /^v?(1\.\d{1,3}(?:\.\d{1,3})?)(?![\d.])/.exec(text ?? '')?.[1];
 }
 
-/** During an upgrade, the oldest version counts as that of the cluster. */
+/** Returns the oldest of `versions`, which counts as the cluster's version during an upgrade. */
 export function oldestRelease(versions: readonly (string | undefined)[]): string | undefined {
   const sortKey = (version: string): number => {
     const [, minor = '0', patch = '0'] = version.split('.');

@@ -10,11 +10,11 @@ export function locationFromLabels(labels: ConfigValue | undefined): PlacesInFac
 /** Returns the region, zone and rack from node labels in the form `key=value`. */
 export function placesInLabels(labels: readonly string[] = []): PlacesInFact {
   const entries = labels.map((each) => each.split('='));
-  const label = (pattern: RegExp): string | undefined =>
+  const labelValue = (pattern: RegExp): string | undefined =>
     entries.find(([key = '']) => pattern.test(key))?.[1] || undefined;
   return omitUndefined({
-    region: label(/^(?:topology|failure-domain\.beta)\.kubernetes\.io\/region$/),
-    zone: label(/^(?:topology|failure-domain\.beta)\.kubernetes\.io\/zone$/),
-    rack: label(/(?:^|\/)rack$/),
+    region: labelValue(/^(?:topology|failure-domain\.beta)\.kubernetes\.io\/region$/),
+    zone: labelValue(/^(?:topology|failure-domain\.beta)\.kubernetes\.io\/zone$/),
+    rack: labelValue(/(?:^|\/)rack$/),
   });
 }

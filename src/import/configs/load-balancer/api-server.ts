@@ -20,7 +20,7 @@ export function leadsToApiServers(
   return !isWeb && names.some((name) => apiNames.test(name));
 }
 
-/** Whether `text` requests `/readyz`, `/healthz` or `/livez`, taken as failing without etcd. */
+/** Whether `text` requests `/readyz`, `/healthz` or `/livez`. Each counts as a readiness check. */
 export function asksReadiness(text: string): boolean {
   return /\/(?:readyz|healthz|livez)\b/.test(text);
 }

@@ -8,8 +8,8 @@ const names = /check|chk|health|alive|notify/i;
 const words =
   /\b(?:haproxy|nginx|keepalived|kube-?apiserver|healthz|readyz|livez|pidof|pgrep|killall)\b|\/dev\/tcp\//;
 /**
- * A longer script is recognised as a check only by its name. It probably installs something, or
- * runs longer than keepalived waits.
+ * The maximum length of a script that counts as a health check by its content. A longer one
+ * probably installs something or outlasts keepalived's timeout, so only its name counts.
  */
 const mostLines = 40;
 

@@ -31,7 +31,7 @@ export const keepalivedContainerReader: ConfigReader = {
     const documents = read.ok ? read.documents : [];
     const services = documents.flatMap((each) => each.at('services')?.entries() ?? []);
     const variables = [
-      ...services.map(([, service]) => variablesOf(service.at('environment'))),
+      ...services.map(([, service]) => readComposeEnvironment(service.at('environment'))),
       ...podContainers(documents).map(
         (container) =>
           new Map([...container.variables].map(([name, value]) => [name, value.text()])),
@@ -41,7 +41,9 @@ export const keepalivedContainerReader: ConfigReader = {
       ...(seesHost || !image.test(text)
         ? []
         : [{ kind: 'isolated-keepalived', at, ...omitUndefined({ machine }) } as const]),
-      ...variables.flatMap((each) => vipFactsFromEnv(each, at, machine, isOnMasters(documents))),
+      ...variables.flatMap((each) =>
+        vipFactsFromEnv(each, at, machine, isDaemonSetOnMasters(documents)),
+      ),
       ...services.flatMap(([, service]) => publishedPorts(service, file)),
     ];
     return { ok: true, facts, notes: [] };
@@ -49,7 +51,7 @@ export const keepalivedContainerReader: ConfigReader = {
 };
 
 /** Whether a DaemonSet selects the masters. */
-function isOnMasters(documents: readonly ConfigValue[]): boolean {
+function isDaemonSetOnMasters(documents: readonly ConfigValue[]): boolean {
   return documents.some(
     (each) =>
       textAt(each, 'kind') === 'DaemonSet' &&
@@ -60,7 +62,7 @@ function isOnMasters(documents: readonly ConfigValue[]): boolean {
 }
 
 /** Reads Compose's `environment`, which is a mapping or a list of `NAME=value`. */
-function variablesOf(environment: ConfigValue | undefined): Variables {
+function readComposeEnvironment(environment: ConfigValue | undefined): Variables {
   return new Map([
     ...(environment?.entries() ?? []).map(([name, value]) => [name, value.text()] as const),
     ...itemsAt(environment).map((item) => {
@@ -80,12 +82,12 @@ function vipFactsFromEnv(
   host: HostReference | undefined,
   isDaemonSet: boolean,
 ): Fact[] {
-  const value = (name: string): string | undefined => variables.get(`KEEPALIVED_${name}`);
-  const addresses = (name: string): string[] =>
-    (value(name) ?? '').split(/[\s,'"[\]/]+/).flatMap((word) => canonicalIp(word) ?? []);
-  const [address, ...alongside] = addresses('VIRTUAL_IPS');
+  const envValue = (name: string): string | undefined => variables.get(`KEEPALIVED_${name}`);
+  const envAddresses = (name: string): string[] =>
+    (envValue(name) ?? '').split(/[\s,'"[\]/]+/).flatMap((word) => canonicalIp(word) ?? []);
+  const [address, ...alongside] = envAddresses('VIRTUAL_IPS');
   if (address === undefined) return [];
-  const peers = addresses('UNICAST_PEERS').map((each) => clueOf(each));
+  const peers = envAddresses('UNICAST_PEERS').map((each) => clueOf(each));
   return [
     {
       kind: 'virtual-address',
@@ -101,14 +103,17 @@ function vipFactsFromEnv(
       settings: {
         address,
         check: 'none',
-        virtualRouterId: wholeNumber(value('ROUTER_ID')),
+        virtualRouterId: wholeNumber(envValue('ROUTER_ID')),
         // These are unknown: the image's config template sets them, and users often replace it.
         unicast: undefined,
         preempt: undefined,
         initialState: undefined,
         vrrpVersion: undefined,
       } satisfies VrrpAnswers,
-      ...omitUndefined({ priority: wholeNumber(value('PRIORITY')), interface: value('INTERFACE') }),
+      ...omitUndefined({
+        priority: wholeNumber(envValue('PRIORITY')),
+        interface: envValue('INTERFACE'),
+      }),
     },
   ];
 }

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { readConfig } from '../../../testing/read-config.ts';
 import { keepalivedReader } from './keepalived.ts';
 
-const read = (text: string, file = 'keepalived.conf') => readConfig(keepalivedReader, text, file);
+const readKeepalived = (text: string, file = 'keepalived.conf') =>
+  readConfig(keepalivedReader, text, file);
 
 const usual = `! Configuration File for keepalived
 global_defs { enable_script_security
@@ -35,7 +36,7 @@ vrrp_instance VI_1 {
 `;
 
 it('reads the members, the address and the check of a VIP', () => {
-  const { facts, notes } = read(usual);
+  const { facts, notes } = readKeepalived(usual);
   expect(facts).toEqual([
     {
       kind: 'virtual-address',
@@ -71,7 +72,7 @@ it('reads the members, the address and the check of a VIP', () => {
 
 it('keeps the commands that keepalived runs', () => {
   const commands = (from: string, to: string) =>
-    read(usual.replace(from, to)).of('virtual-address');
+    readKeepalived(usual.replace(from, to)).of('virtual-address');
   const script = 'script "killall -0 haproxy"';
   expect(commands(script, 'script "/bin/sh /etc/x.sh 7443"')[0]?.command).toBe(
     '/bin/sh /etc/x.sh 7443',
@@ -86,22 +87,22 @@ it('keeps the commands that keepalived runs', () => {
 
 it('finds no check if the script is commented out or undefined', () => {
   for (const track of ['track_script {\n # chk_haproxy\n }', 'track_script { chk_other }']) {
-    const { facts } = read(usual.replace('track_script { chk_haproxy }', track));
+    const { facts } = readKeepalived(usual.replace('track_script { chk_haproxy }', track));
     expect(facts).toMatchObject([{ settings: { check: 'none' } }]);
   }
 });
 
 it('reports the ignored part of a password, but never the password', () => {
-  const said = (password: string) => read(usual.replace('hunter22', password)).notes;
+  const said = (password: string) => readKeepalived(usual.replace('hunter22', password)).notes;
   expect(said('longerthan8')).toEqual([expect.stringMatching(/^24 .*first 8 characters/)]);
   expect(said('ab#cdefg')).toEqual([expect.stringMatching(/^24 .*starts a comment/)]);
   expect(said('"ab#cdefg"')).toEqual([]);
-  const wrong = read(usual.replace('auth_type PASS', 'auth_type PASS;'));
+  const wrong = readKeepalived(usual.replace('auth_type PASS', 'auth_type PASS;'));
   expect(wrong.notes).toEqual([expect.stringMatching(/^23 .*“PASS;”/)]);
 });
 
 it('reads the masters if keepalived itself balances connections', () => {
-  const { of, notes } = read(`vrrp_instance a
+  const { of, notes } = readKeepalived(`vrrp_instance a
 {
   virtual_ipaddress
   {
@@ -130,7 +131,7 @@ it.each([
   ['advert_int ${INTERVAL}', '${INTERVAL}'],
   ['advert_int #INTERVAL#', '#INTERVAL#'],
 ])('reports a template with %s', (line, mark) => {
-  expect(() => read(usual.replace('priority 110', line))).toThrow(
+  expect(() => readKeepalived(usual.replace('priority 110', line))).toThrow(
     `16 This file is an unrendered template, with ${mark} `,
   );
 });
@@ -142,7 +143,7 @@ cat > /etc/keepalived/keepalived.conf <<EOF
 ${usual.replace('10.0.0.100/24', '$VIP')}EOF
 systemctl restart keepalived
 `;
-  expect(read(script, 'setup.sh').facts).toMatchObject([
+  expect(readKeepalived(script, 'setup.sh').facts).toMatchObject([
     { at: { line: 15 }, settings: { address: '10.0.0.77', prefixLength: 32 } },
   ]);
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readConfig } from '../../../testing/read-config.ts';
 import { nginxReader } from './nginx.ts';
 
-const read = (text: string, file = 'nginx.conf') => readConfig(nginxReader, text, file);
+const readNginx = (text: string, file = 'nginx.conf') => readConfig(nginxReader, text, file);
 
 const usual = `user nginx;
 worker_processes 2;
@@ -28,7 +28,7 @@ stream {
 `;
 
 it('reads the masters behind a stream, with its settings', () => {
-  const { of, notes } = read(usual);
+  const { of, notes } = readNginx(usual);
   const [proxy] = of('proxy');
   expect(proxy?.settings).toEqual({
     software: 'nginx',
@@ -51,25 +51,25 @@ it('reads the masters behind a stream, with its settings', () => {
 it('reads a partial file, a single master, and one that terminates TLS', () => {
   const part =
     'upstream k8s { server 10.0.0.11:6443; }\nserver { listen [::]:6443; proxy_pass k8s; }';
-  expect(read(part).of('proxy')[0]).toMatchObject({ boundTo: [], settings: { port: 6443 } });
+  expect(readNginx(part).of('proxy')[0]).toMatchObject({ boundTo: [], settings: { port: 6443 } });
   const single = 'server {\n listen 10.0.0.5:443;\n proxy_pass master-1:6443;\n}';
-  expect(read(single).of('proxy')[0]).toMatchObject({
+  expect(readNginx(single).of('proxy')[0]).toMatchObject({
     boundTo: ['10.0.0.5'],
     backends: [{ machine: { names: ['master-1'] } }],
   });
   const http =
     'http {\n server {\n listen 443 ssl;\n location / { proxy_pass https://10.0.0.11:6443/; }\n }\n}';
-  expect(read(http).of('proxy')[0]?.settings).toMatchObject({ mode: 'http', idleTimeout: 60 });
+  expect(readNginx(http).of('proxy')[0]?.settings).toMatchObject({ mode: 'http', idleTimeout: 60 });
 });
 
 it('reports a template, or a file without a kube-apiserver', () => {
-  expect(() => read('server {\n listen 80;\n proxy_pass http://10.0.0.1:3000;\n}')).toThrow(
+  expect(() => readNginx('server {\n listen 80;\n proxy_pass http://10.0.0.1:3000;\n}')).toThrow(
     'has no kube-apiserver',
   );
   const main =
     'http {\n include mime.types;\n include /etc/nginx/conf.d/*.conf;\n}\nserver { listen 80; }';
-  expect(() => read(main)).toThrow('includes /etc/nginx/conf.d/*.conf.');
-  expect(() => read(usual.replace('10.0.0.11', '${HOST_IP}'))).toThrow(
+  expect(() => readNginx(main)).toThrow('includes /etc/nginx/conf.d/*.conf.');
+  expect(() => readNginx(usual.replace('10.0.0.11', '${HOST_IP}'))).toThrow(
     /^10 This file is an unrendered template/,
   );
 });

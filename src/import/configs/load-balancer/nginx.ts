@@ -54,21 +54,21 @@ export const nginxReader: ConfigReader = {
       ),
     );
     if (proxy === undefined) {
-      const files = includesIn(root);
+      const files = includedConfigFiles(root);
       const said = files.length === 0 ? texts.nothing : texts.elsewhere;
       return { ok: false, message: message(said, { files }) };
     }
     const notes = new FileNotes(file);
     for (const { server } of others)
       notes.add(server.line, texts.more, {}, ['unjudged', 'server { … }']);
-    noteBalancingMethods(proxy, notes);
+    reportDuplicateLbMethods(proxy, notes);
     const key = lastOf(proxy.upstream?.block, 'hash');
     if (key?.words[1]?.startsWith('$') === true && isExpanded(given, key.line)) {
       notes.add(key.line, texts.emptied, { variable: key.words[1] });
     }
     return {
       ok: true,
-      facts: [factOf(proxy, root, file, notes, text.includes('Quorate'))],
+      facts: [nginxFactOf(proxy, root, file, notes, text.includes('Quorate'))],
       notes: notes.all,
     };
   },
@@ -99,13 +99,15 @@ function proxiesIn(
 }
 
 /** Returns included files that may have the missing configuration, but no modules or MIME types. */
-function includesIn(block: readonly Statement[]): string[] {
+function includedConfigFiles(block: readonly Statement[]): string[] {
   return block.flatMap(({ words: [keyword, file = ''], block: inner = [] }) =>
-    keyword === 'include' && !/module|mime\.types|params/.test(file) ? [file] : includesIn(inner),
+    keyword === 'include' && !/module|mime\.types|params/.test(file)
+      ? [file]
+      : includedConfigFiles(inner),
   );
 }
 
-function noteBalancingMethods({ upstream }: Proxy, notes: FileNotes): void {
+function reportDuplicateLbMethods({ upstream }: Proxy, notes: FileNotes): void {
   const methods = (upstream?.block ?? []).flatMap(({ words: [word = ''] }) =>
     /^(?:least_conn|hash|ip_hash|random|least_time)$/.test(word) ? [word] : [],
   );
@@ -124,7 +126,7 @@ function openPortsIn(block: readonly Statement[]): number[] {
   });
 }
 
-function factOf(
+function nginxFactOf(
   { server, isHttp, backends }: Proxy,
   root: readonly Statement[],
   file: string,

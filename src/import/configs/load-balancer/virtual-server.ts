@@ -43,7 +43,7 @@ export function virtualServer(
   }
   const real = allOf(block, 'real_server');
   const method = valueOf(block, 'lb_kind') ?? valueOf(block, 'lvs_method') ?? 'NAT';
-  const checks = real.map((each) => each.block?.find(isCheck));
+  const checks = real.map((each) => each.block?.find(isLvsHealthCheck));
   const [check] = checks;
   const unchecked = real.filter((_, at) => checks[at] === undefined);
   const path = valueOf(lastOf(check?.block, 'url')?.block, 'path') ?? '';
@@ -70,6 +70,6 @@ export function virtualServer(
   return [{ kind: 'proxy', at: { file, line }, machine, boundTo: [], settings, backends, ...nat }];
 }
 
-function isCheck({ words: [keyword = ''] }: Statement): boolean {
+function isLvsHealthCheck({ words: [keyword = ''] }: Statement): boolean {
   return /_(?:GET|CHECK)$/.test(keyword);
 }

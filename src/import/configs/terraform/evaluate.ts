@@ -15,7 +15,7 @@ import {
 /** The value of each name, such as `var` or `count`. */
 export type NameScope = (name: string) => Value;
 
-/** From the loosest to the tightest binding. */
+/** HCL's binary operators, from the lowest to the highest precedence. */
 const operators = [
   ['||'],
   ['&&'],
@@ -52,11 +52,12 @@ export class Evaluator {
 
   #evaluateNodes(nodes: readonly Node[], source: string, scope: NameScope): Value {
     if (nodes.length > mostDepth) return undefined;
-    const text = (node: Node | undefined): string => source.slice(node?.from ?? 0, node?.to ?? 0);
+    const sourceOf = (node: Node | undefined): string =>
+      source.slice(node?.from ?? 0, node?.to ?? 0);
     const evaluateSlice = (from: number, to?: number): Value =>
       this.#evaluateNodes(nodes.slice(from, to), source, scope);
     const marks = nodes.map((node) =>
-      /(?:Control|Arith|Logic|Compare)Op$/.test(node.name) ? text(node) : '',
+      /(?:Control|Arith|Logic|Compare)Op$/.test(node.name) ? sourceOf(node) : '',
     );
     const question = marks.indexOf('?');
     if (question > 0) {
@@ -88,7 +89,7 @@ export class Evaluator {
       if (step === undefined || value === undefined) return value;
       if (step.name === 'Splat') {
         // After the older `.*`, an index applies to the whole list.
-        const index = text(step).startsWith('.')
+        const index = sourceOf(step).startsWith('.')
           ? rest.findIndex(({ name }) => name === 'Index')
           : -1;
         const each = index < 0 ? rest : rest.slice(0, index);
@@ -99,27 +100,27 @@ export class Evaluator {
       const key =
         step.firstChild?.name === 'NewIndex'
           ? evaluateNode(step.firstChild.getChild('Expression'))
-          : text(step).slice(1).trim();
+          : sourceOf(step).slice(1).trim();
       return applyAccessors(itemOf(value, key), rest);
     };
     return applyAccessors(this.#evaluateTerm(first, source, scope), steps);
   }
 
   #evaluateTerm(node: Node, source: string, scope: NameScope): Value {
-    const text = (each: Node | null): string => source.slice(each?.from ?? 0, each?.to ?? 0);
-    const value = (each: Node | null | undefined): Value =>
+    const sourceOf = (each: Node | null): string => source.slice(each?.from ?? 0, each?.to ?? 0);
+    const evaluateChild = (each: Node | null | undefined): Value =>
       this.valueOf(each ? { node: each, source } : undefined, scope);
-    const expressions = (parent: Node | null): Value[] =>
-      (parent?.getChildren('Expression') ?? []).map(value);
+    const evaluateChildren = (parent: Node | null): Value[] =>
+      (parent?.getChildren('Expression') ?? []).map(evaluateChild);
     switch (node.name) {
       case 'Expression':
-        return value(node);
+        return evaluateChild(node);
       case 'VariableExpr':
-        return scope(text(node));
+        return scope(sourceOf(node));
       case 'NumericLit':
-        return Number(text(node));
+        return Number(sourceOf(node));
       case 'BoolLit':
-        return text(node) === 'true';
+        return sourceOf(node) === 'true';
       case 'NullLit':
         return null;
       case 'StringLit':
@@ -128,8 +129,8 @@ export class Evaluator {
           .slice(1, -1)
           .map((each) =>
             each.name === 'TemplateLiteral'
-              ? text(each).replace(/\\(["\\])/g, '$1')
-              : value(each.getChild('Expression')),
+              ? sourceOf(each).replace(/\\(["\\])/g, '$1')
+              : evaluateChild(each.getChild('Expression')),
           );
         // A string with a single interpolation keeps its type: `"${list}"` is the list itself.
         if (parts.length === 1) return parts[0];
@@ -138,20 +139,22 @@ export class Evaluator {
         return open < 0 ? texts.join('') : new Unfinished(texts.slice(0, open).join(''));
       }
       case 'Tuple':
-        return expressions(node);
+        return evaluateChildren(node);
       case 'Object':
         return new Map(
           node.getChildren('ObjectElem').map((element) => {
             const key = element.getChild('ObjectKey');
-            const name = /^[\w-]+$/.test(text(key)) ? text(key) : hclText(value(key?.firstChild));
-            return [name ?? '', value(element.getChild('Expression'))];
+            const name = /^[\w-]+$/.test(sourceOf(key))
+              ? sourceOf(key)
+              : hclText(evaluateChild(key?.firstChild));
+            return [name ?? '', evaluateChild(element.getChild('Expression'))];
           }),
         );
       case 'FunctionCall': {
         const list = node.getChild('FunctionArguments');
-        const values = expressions(list);
+        const values = evaluateChildren(list);
         const last = list?.getChild('Ellipsis') ? [values.pop()].flat() : [];
-        return callFunction(text(node.getChild('FunctionName')), [...values, ...last]);
+        return callFunction(sourceOf(node.getChild('FunctionName')), [...values, ...last]);
       }
       case 'ForTupleExpr':
       case 'ForObjectExpr':
@@ -163,9 +166,9 @@ export class Evaluator {
 
   #evaluateForLoop(node: Node, source: string, scope: NameScope): Value {
     const intro = node.getChild('ForIntro');
-    const value = (each: Node | null | undefined, inner: NameScope): Value =>
+    const evaluateChild = (each: Node | null | undefined, inner: NameScope): Value =>
       this.valueOf(each ? { node: each, source } : undefined, inner);
-    const entries = entriesOf(value(intro?.getChild('Expression'), scope));
+    const entries = entriesOf(evaluateChild(intro?.getChild('Expression'), scope));
     if (entries === undefined || node.getChild('Ellipsis') !== null) return undefined;
     const [item, key] = (intro?.getChildren('Identifier') ?? [])
       .map(({ from, to }) => source.slice(from, to))
@@ -174,9 +177,10 @@ export class Evaluator {
     const rows: Value[][] = [];
     for (const [at, each] of entries) {
       const inner: NameScope = (name) => (name === item ? each : name === key ? at : scope(name));
-      const isKept = condition ? truthOf(value(condition, inner)) : true;
+      const isKept = condition ? truthOf(evaluateChild(condition, inner)) : true;
       if (isKept === undefined || this.isExhausted) return undefined;
-      if (isKept) rows.push(node.getChildren('Expression').map((result) => value(result, inner)));
+      if (isKept)
+        rows.push(node.getChildren('Expression').map((result) => evaluateChild(result, inner)));
     }
     if (node.name === 'ForTupleExpr') return rows.map(([result]) => result);
     const keys = rows.map(([name]) => hclText(name));
