@@ -12,7 +12,7 @@ import { buildDesignBundle } from './design-bundle.ts';
 
 type Hosts = ReturnType<typeof simulatedHosts>;
 
-function hostsFor(design: Topology): Hosts {
+function simulatedHostsFor(design: Topology): Hosts {
   const hosts = simulatedHosts(design);
   onTestFinished(hosts.remove);
   return hosts;
@@ -89,7 +89,7 @@ const shapes = fc.sample(sizes, names.length).map((size, at): Shape => ({
 }));
 
 it.each(shapes)('each check fails before its step and passes after it: %j', (shape) => {
-  const hosts = hostsFor(designOf(shape));
+  const hosts = simulatedHostsFor(designOf(shape));
   let said = '';
   for (const { number, title, looks } of hosts.steps) {
     const failsBefore = looks || hosts.setup(['--check', number]).status === 1;
@@ -128,14 +128,14 @@ it.each([
   ['worker-1', 'pod', 'Test pods'],
   ['master-1', 'token', 'Clean up'],
 ])('stops if %s only pretends “%s”, at the step %s', (host, action, title) => {
-  const hosts = hostsFor(designOf({ ...usual, external: action === 'member' }));
+  const hosts = simulatedHostsFor(designOf({ ...usual, external: action === 'member' }));
   const { status, said } = hosts.setup([], { lazy: [host, action] });
   expect({ status, said }).toEqual({ status: 1, said });
   expect(said.match(/^Step \d+: .*/gm)?.at(-1)).toContain(title);
 });
 
 it('names the host of a broken connection during kubeadm init, and goes on there', () => {
-  const hosts = hostsFor(designOf(usual));
+  const hosts = simulatedHostsFor(designOf(usual));
   hosts.happen('master-1/breaks');
   const broken = hosts.setup();
   expect(broken.status).toBe(1);
@@ -150,7 +150,7 @@ it('names the host of a broken connection during kubeadm init, and goes on there
 });
 
 it('does not wait for the network team if the load balancer is there', () => {
-  const hosts = hostsFor(designOf({ ...usual, endpoint: 'external-lb' }));
+  const hosts = simulatedHostsFor(designOf({ ...usual, endpoint: 'external-lb' }));
   for (const fact of ['dns', 'outside']) hosts.happen(`cluster/${fact}`);
   expect(hosts.setup(['--to', '1']).status).toBe(0);
 });

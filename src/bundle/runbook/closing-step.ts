@@ -30,8 +30,8 @@ const labelsNeedingConsent = (context: ExportContext): string[] =>
   labelsOfNodes(context).flatMap(({ needsConsent, value }) => (needsConsent ? value : []));
 
 /**
- * Returns the entry in a draft's list of examples that names the zone and region labels that
- * `setup.sh` sets only with `--examples-are-right`.
+ * Returns a message that lists the zone and region labels that look like examples. `setup.sh` sets
+ * them only with `--examples-are-right`.
  */
 export function exampleLabels(context: ExportContext): Message[] {
   const names = labelsNeedingConsent(context);
@@ -49,10 +49,11 @@ export function labelNotes(context: ExportContext): Message[] {
   return [message(texts.cloud, { command })];
 }
 
-const makeClosingStep: MakeStep = (context, written) => {
+const labelAndSpreadDnsStep: MakeStep = (context, written) => {
   const through = firstMaster(context, written);
   if (through === undefined) return undefined;
-  // The runner sets `$confirmed` for `--examples-are-right`.
+  // Whether the script may set example labels too. It does so if `$confirmed` is set, which
+  // `--examples-are-right` does.
   const canConfirm = context.isForScript === true && exampleLabels(context).length > 0;
   const { run, check } = closingSteps(kubeadmAccess(through), {
     // Waits only for the masters. The previous step has waited for the workers, and `--all` would
@@ -69,7 +70,7 @@ const makeClosingStep: MakeStep = (context, written) => {
 };
 
 export const closingStep: MakeStep = (context, written) =>
-  nodeCount(context) > 1 ? makeClosingStep(context, written) : undefined;
+  nodeCount(context) > 1 ? labelAndSpreadDnsStep(context, written) : undefined;
 
 /**
  * The step that labels the node of a single-node cluster. It comes last in `setup.sh`, so that it
@@ -77,5 +78,5 @@ export const closingStep: MakeStep = (context, written) =>
  */
 export const singleNodeClosingStep: MakeStep = (context, written) =>
   nodeCount(context) === 1 && labelsOfNodes(context).length > 0
-    ? makeClosingStep(context, written)
+    ? labelAndSpreadDnsStep(context, written)
     : undefined;

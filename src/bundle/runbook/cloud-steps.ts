@@ -17,7 +17,7 @@ export const cloudLoadBalancerStep: MakeStep = (context) => {
   const { endpoints } = context.index.topology;
   const items = endpoints.flatMap((endpoint) =>
     endpoint.kind === 'cloud-lb' && endpoint.provider === 'other'
-      ? manualSetupItems(context, endpoint)
+      ? createBalancerItems(context, endpoint)
       : [],
   );
   if (items.length === 0) return undefined;
@@ -44,7 +44,7 @@ export function selfAccessItems({ index }: ExportContext): StepItem[] {
 
 const readyz = inlineCode('HTTPS /readyz');
 
-function manualSetupItems(context: ExportContext, endpoint: CloudLoadBalancer): StepItem[] {
+function createBalancerItems(context: ExportContext, endpoint: CloudLoadBalancer): StepItem[] {
   const { index } = context;
   const { cluster } = index.topology;
   const behind = controlPlaneBackendsOf(index, endpoint.id);

@@ -40,7 +40,7 @@ const raftIndex =
 export const quorumLostStep: MakeStep = (context, written) => {
   const { placement, cluster } = clusterEtcd(context);
   const hosts = hostsOfMainEtcd(context);
-  // kubeadm creates a member on each master if the design has none.
+  // Without an etcd cluster in the design, counts one voter per master, as kubeadm creates them.
   const voters = cluster === undefined ? hosts.length : votersOf(context.index, cluster).length;
   const [last] = hosts.slice(-1);
   if (voters < 2 || hosts.length < 2 || last === undefined) return undefined;
@@ -121,7 +121,7 @@ export function hostsOfMainEtcd(context: ExportContext): readonly SiteHost[] {
   return placement === 'stacked' ? context.site.controlPlanes : externalHosts(context);
 }
 
-/** The member on one of the {@link hostsOfMainEtcd}. */
+/** Returns the etcd member on `at`, which is one of {@link hostsOfMainEtcd}. */
 export function memberOn(context: ExportContext, at: SiteHost): RunningMember {
   return {
     at,

@@ -4,7 +4,9 @@ import { networkPluginOf } from '../../design/site/network-plugin.ts';
 import { sourceSettings } from '../../design/site/package-source.ts';
 import type { Site } from '../../design/site/site.ts';
 
-/** The parts of a design that change what its installation does. */
+/**
+ * Returns the features of a design that affect its installation, such as `external-etcd` or `ipv6`.
+ */
 export function installationTraits(
   { topology, loadBalancers }: TopologyIndex,
   site: Site,

@@ -19,10 +19,10 @@ import {
 
 /** Lists necessary settings outside the bundle: firewalls between locations, DHCP. */
 export function networkItems(context: ExportContext): StepItem[] {
-  return [...firewallItems(context.index), ...dhcpItems(context.index)];
+  return [...openFirewallItems(context.index), ...dhcpExclusionItems(context.index)];
 }
 
-function firewallItems(index: TopologyIndex): StepItem[] {
+function openFirewallItems(index: TopologyIndex): StepItem[] {
   const nodes = hostsWithPlugin(index);
   const { ports = [] } = pluginForFirewalls(index.topology) ?? {};
   return declaredFirewalls(index).flatMap((firewall) => {
@@ -52,7 +52,7 @@ function firewallItems(index: TopologyIndex): StepItem[] {
   });
 }
 
-function dhcpItems({ topology }: TopologyIndex): StepItem[] {
+function dhcpExclusionItems({ topology }: TopologyIndex): StepItem[] {
   const { dhcpRanges } = topology.network;
   return topology.endpoints.flatMap((endpoint) => {
     if (!hasHolders(endpoint)) return [];

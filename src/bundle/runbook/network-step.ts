@@ -19,7 +19,7 @@ export const networkStep: MakeStep = (context, written) => {
   return {
     title: { en: 'Pod network' },
     role: 'network',
-    run: installItems(at, context),
+    run: installCniItems(at, context),
     check: [
       stepText({ en: 'The node is Ready, and CoreDNS runs, which needs the pod network.' }),
       stepCommands(
@@ -32,11 +32,11 @@ export const networkStep: MakeStep = (context, written) => {
         ),
       ),
     ],
-    undo: removalItems(at, context),
+    undo: removeCniItems(at, context),
   };
 };
 
-function removalItems(at: SiteHost, { index, site }: ExportContext): StepItem[] {
+function removeCniItems(at: SiteHost, { index, site }: ExportContext): StepItem[] {
   const manifest = printPluginManifest(index.topology.cluster);
   if (manifest === undefined) {
     return [
@@ -58,7 +58,7 @@ function removalItems(at: SiteHost, { index, site }: ExportContext): StepItem[] 
   ];
 }
 
-function installItems(at: SiteHost, { index, site }: ExportContext): StepItem[] {
+function installCniItems(at: SiteHost, { index, site }: ExportContext): StepItem[] {
   const { cluster } = index.topology;
   const { kind } = networkPluginOf(cluster);
   const manifest = printPluginManifest(cluster);

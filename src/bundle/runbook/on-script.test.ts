@@ -36,14 +36,14 @@ for (const [name, code] of Object.entries(programs)) {
   writeFileSync(path.join(folder, 'bin', name), `#!/bin/sh\n${code}\n`, { mode: 0o755 });
 }
 
-function siteWith(login: Partial<Cluster>) {
+function siteWithLogin(login: Partial<Cluster>) {
   const design = withLogin(stackedDesign(3), login);
   for (const host of design.hosts) if (host.name === 'lb-2') host.addresses = ['fd00::12'];
   return buildSite(indexTopology(design));
 }
 
-function runLine(line: string, login: Partial<Cluster> = {}) {
-  const { access, hosts } = siteWith(login);
+function runShellLine(line: string, login: Partial<Cluster> = {}) {
+  const { access, hosts } = siteWithLogin(login);
   for (const { path: name, content, mode } of loginFiles('test', access, hosts)) {
     writeFileSync(path.join(folder, name), content, { mode });
   }
@@ -69,27 +69,30 @@ describe.each([
     "printf '%s\\n' '\\'\\' && exit 3",
   ])('the shell on the host gets the command unchanged: %s', (remote) => {
     const { status, stdout } = spawnSync('sh', ['-c', remote], { encoding: 'utf8' });
-    const line = siteWith(login)
+    const line = siteWithLogin(login)
       .controlPlanes.slice(0, 1)
       .map((at) => onHost(at, remote));
-    expect(runLine(line.join(''), login)).toMatchObject({ status, stdout, stderr: '' });
+    expect(runShellLine(line.join(''), login)).toMatchObject({ status, stdout, stderr: '' });
   });
 
   it('a command finds programs in /usr/local, which the PATH of sudo can lack', () => {
-    const { stdout } = runLine(`PATH="$PWD/bin:/usr/bin:/bin" ./on lb-1 'printenv PATH'`, login);
+    const { stdout } = runShellLine(
+      `PATH="$PWD/bin:/usr/bin:/bin" ./on lb-1 'printenv PATH'`,
+      login,
+    );
     expect(stdout).toContain(':/usr/bin:/bin:/usr/local/sbin:/usr/local/bin:');
   });
 
   it('a command has umask 022, no proxy, its variables and its input', () => {
     const line = `echo in | ./on lb-1 a="it's \\$x" 'umask; echo "$host $a$https_proxy"; cat'`;
-    expect(runLine(line, login).stdout).toBe("0022\nlb-1 it's $x\nin\n");
+    expect(runShellLine(line, login).stdout).toBe("0022\nlb-1 it's $x\nin\n");
   });
 });
 
 it('logs in with the user, the port and the jump host of the design', () => {
-  expect(runLine('./on master-1 true').calls).toEqual(['ssh -F ssh_config root@10.0.0.21']);
+  expect(runShellLine('./on master-1 true').calls).toEqual(['ssh -F ssh_config root@10.0.0.21']);
   const line = `./on 10.0.0.77 true; ./on lb-2 --send 'hosts/$host'; ./on lb-1 --forget`;
-  expect(runLine(line, bank).calls).toEqual([
+  expect(runShellLine(line, bank).calls).toEqual([
     'ssh -F ssh_config -p 2222 -J ops@jump.example:2200 CORP\\ops@10.0.0.77',
     'sudo',
     'scp -F ssh_config -P 2222 -J ops@jump.example:2200 -pr ./hosts/lb-2 CORP\\ops@[fd00::12]:',
@@ -100,20 +103,20 @@ it('logs in with the user, the port and the jump host of the design', () => {
 
 it('stops at the first host that fails, unless it asks each', () => {
   const hosts = `master-1,master-3,master-2 'echo $host'`;
-  const stopped = runLine(`./on ${hosts}`);
+  const stopped = runShellLine(`./on ${hosts}`);
   expect(stopped).toMatchObject({ status: 255, stdout: 'master-1\n' });
   expect(stopped.stderr).toContain('master-3: no answer from root@10.0.0.23');
-  expect(runLine(`./on --each ${hosts}`)).toMatchObject({
+  expect(runShellLine(`./on --each ${hosts}`)).toMatchObject({
     status: 255,
     stdout: 'master-1\nmaster-2\n',
   });
 });
 
 it('runs hosts at once, and shows those that fail last', () => {
-  // Each host waits for the other one.
+  // Each host waits for the other, so the command ends only if both run in parallel.
   const meet = 'touch $host; until [ -e lb-1 ] && [ -e lb-2 ]; do sleep 0.05; done';
   const line = `echo '${meet}; echo met; [ $host = lb-2 ]' | ./on --together lb-1,lb-2`;
-  expect(runLine(line)).toMatchObject({
+  expect(runShellLine(line)).toMatchObject({
     status: 1,
     stdout: 'lb-2: met\nlb-1: met\n',
     stderr: 'lb-1: failed\n',
@@ -121,13 +124,13 @@ it('runs hosts at once, and shows those that fail last', () => {
 });
 
 it('gives its input to every host', () => {
-  expect(runLine('echo key | ./on --input lb-1,lb-2 cat').stdout).toBe('key\nkey\n');
+  expect(runShellLine('echo key | ./on --input lb-1,lb-2 cat').stdout).toBe('key\nkey\n');
 });
 
 it.each(['', 'lb-1,lb-9 true', '-x true', "'' true", 'lb-1,,lb-2 true', 'lb-1 --send', 'abc true'])(
   'refuses “%s” before it logs in anywhere',
   (words) => {
-    expect(runLine(`./on ${words}`)).toMatchObject({ status: 2, calls: [] });
+    expect(runShellLine(`./on ${words}`)).toMatchObject({ status: 2, calls: [] });
   },
 );
 

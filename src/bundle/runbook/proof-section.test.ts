@@ -7,7 +7,7 @@ import { buildBundle } from '../bundle.ts';
 import { buildSite } from '../../design/site/site.ts';
 import { proofSection } from './proof-section.ts';
 
-function sectionText(builder: TopologyBuilder): string {
+function howTestedText(builder: TopologyBuilder): string {
   const index = indexTopology(builder.build());
   return printMarkdown(proofSection(index, buildSite(index)), 'en').trim();
 }
@@ -21,32 +21,34 @@ describe('tested versions in the README', () => {
       if (version === undefined) throw new Error(`${tool} pins no ${module}`);
       return version;
     };
-    const text = sectionText(topology().controlPlanes(2).externalEtcd(3));
+    const text = howTestedText(topology().controlPlanes(2).externalEtcd(3));
     const kubernetes = pinned('kubernetes', 'k8s.io/kubernetes');
     expect(text).toContain(`kubeadm ${kubernetes}, kube-apiserver ${kubernetes}.`);
     expect(text).toContain(`${pinned('etcd', 'go.etcd.io/etcd/server/v3')}, kubeadm`);
   });
 
   it('include only programs that the bundle uses', () => {
-    const pair = sectionText(topology().stacked(3).loadBalancers(2).vip('10.0.0.100'));
+    const pair = howTestedText(topology().stacked(3).loadBalancers(2).vip('10.0.0.100'));
     expect(pair).toContain('HAProxy 2.6.12');
     expect(pair).toContain('keepalived 2.2.7');
     expect(pair).not.toContain('NGINX');
-    const single = sectionText(topology().stacked(1));
+    const single = howTestedText(topology().stacked(1));
     expect(single).not.toContain('keepalived');
     expect(single).toMatch(/kube-apiserver 1\.\d+/);
   });
 
   it('mention what runs only at a provider or in a container', () => {
-    expect(sectionText(topology().stacked(3).cloudLoadBalancer())).toContain('cloud load balancer');
-    expect(sectionText(topology().stacked(3).kubeVip('10.0.0.100'))).toContain('kube-vip');
-    expect(sectionText(topology().stacked(3))).not.toMatch(/kube-vip|cloud/);
+    expect(howTestedText(topology().stacked(3).cloudLoadBalancer())).toContain(
+      'cloud load balancer',
+    );
+    expect(howTestedText(topology().stacked(3).kubeVip('10.0.0.100'))).toContain('kube-vip');
+    expect(howTestedText(topology().stacked(3))).not.toMatch(/kube-vip|cloud/);
   });
 
   it('say which parts of this design never ran', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
     expect(
-      sectionText(design.cluster({ kubernetesVersion: '1.35.2', podNetwork: 'cilium' })),
+      howTestedText(design.cluster({ kubernetesVersion: '1.35.2', podNetwork: 'cilium' })),
     ).toContain('never run with these parts of this design: Kubernetes 1.35.2, Cilium.');
   });
 

@@ -41,7 +41,10 @@ export function registryItems({ index, site }: ExportContext): StepItem[] {
   ];
 }
 
-/** A registry answers 404 for an image whose type the client does not accept. */
+/**
+ * The media types for the `Accept` header. A registry answers 404 for an image whose type is not
+ * listed.
+ */
 const manifestTypes = [
   'application/vnd.oci.image.index.v1+json',
   'application/vnd.oci.image.manifest.v1+json',

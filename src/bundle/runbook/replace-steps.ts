@@ -34,7 +34,7 @@ import { hasInstallScript, type MakeStep } from './step.ts';
 import { chapters } from './chapters.ts';
 
 /** The first commands for a host that takes the place of a lost one. */
-function newHostItems(at: SiteHost): StepItem[] {
+function replacementHostItems(at: SiteHost): StepItem[] {
   return [
     stepText({
       en: 'Set up a new host with the same name and address. Its ssh key is new, so this machine must forget the old one first. Otherwise ssh refuses to connect:',
@@ -109,7 +109,7 @@ export const replaceMasterStep: MakeStep = (context, written) => {
       ...(stacked ? [removeMember(stackedMember(through), stackedMember(lost))] : []),
       stepCommands(retryCommand(deleteNode(through, lost))),
       ...(stacked ? [] : certificateItems(context, through)),
-      ...newHostItems(lost),
+      ...replacementHostItems(lost),
       ...programItems(context, [lost]),
       ...copyVrrpPassword(vipsOn(context, lost), lost, through),
       ...join.run,
@@ -142,7 +142,7 @@ export const replaceMemberStep: MakeStep = (context) => {
       stepText({ en: 'Remove the failed member first, so that the quorum does not count it:' }),
       removeMember(through, member),
       ...certificateItems(context, through.at),
-      ...newHostItems(member.at),
+      ...replacementHostItems(member.at),
       ...copyVrrpPassword(vipsOn(context, member.at), member.at, through.at),
       ...run,
     ],
@@ -180,7 +180,12 @@ export const replaceLoadBalancerStep: MakeStep = (context, written) => {
   return {
     title: chapters.replaceLoadBalancer,
     when: { en: 'a load balancer is lost' },
-    run: [...items, ...newHostItems(lost), stepText({ en: 'It needs only its files:' }), ...run],
+    run: [
+      ...items,
+      ...replacementHostItems(lost),
+      stepText({ en: 'It needs only its files:' }),
+      ...run,
+    ],
     check,
     undo,
   };

@@ -6,14 +6,14 @@ import { buildBundle } from '../bundle.ts';
 import type { Language } from '../../design/model/message.ts';
 import type { Topology, VipEndpoint } from '../../design/model/topology.ts';
 
-function stepsOf(design: Topology, language: Language): string[] {
+function runbookChaptersOf(design: Topology, language: Language): string[] {
   const { files } = buildBundle(design, { language });
   const text = files.find(({ path }) => path === 'RUNBOOK.md')?.content ?? '';
   return text.split(/^## /m).slice(1);
 }
 
 /** Title and body of each part of a step. */
-function partsOf(step: string): [string, string][] {
+function subsectionsOf(step: string): [string, string][] {
   return step
     .split(/^### /m)
     .slice(1)
@@ -35,10 +35,10 @@ describe.each(designs)('the runbook of $id', ({ build }) => {
   ] as const)(
     'says in each step what to do, how to verify and how to roll back (%s)',
     (language, titles) => {
-      const steps = stepsOf(build(), language);
+      const steps = runbookChaptersOf(build(), language);
       expect(steps.length).toBeGreaterThan(1);
       for (const step of steps) {
-        const parts = partsOf(step);
+        const parts = subsectionsOf(step);
         expect({ step: step.split('\n')[0], parts: parts.map(([title]) => title) }).toEqual({
           step: step.split('\n')[0],
           parts: titles,
@@ -50,7 +50,7 @@ describe.each(designs)('the runbook of $id', ({ build }) => {
 });
 
 it.each(designs)('stops at the first command that fails: $id', ({ build }) => {
-  const blocks = stepsOf(build(), 'en').flatMap((step) =>
+  const blocks = runbookChaptersOf(build(), 'en').flatMap((step) =>
     Array.from(step.matchAll(/^```sh\n(.*?)\n```/gms), ([, block = '']) => block.split('\n')),
   );
   expect(blocks.length).toBeGreaterThan(5);
@@ -65,7 +65,7 @@ it.each(designs)('stops at the first command that fails: $id', ({ build }) => {
 });
 
 it('resets only one master with each step, because the others may have joined', () => {
-  const steps = stepsOf(topology().stacked(3).build(), 'en').filter((each) =>
+  const steps = runbookChaptersOf(topology().stacked(3).build(), 'en').filter((each) =>
     each.includes(': Add master'),
   );
   expect(steps.map((step) => step.match(/\S+ 'kubeadm reset -f'/g))).toEqual([
@@ -77,7 +77,7 @@ it('resets only one master with each step, because the others may have joined', 
 it('never empties the folder of an etcd service in a roll back', () => {
   const design = topology().stacked(3).build();
   for (const cluster of design.etcdClusters) cluster.placement = 'external';
-  const resets = stepsOf(design, 'en').flatMap(
+  const resets = runbookChaptersOf(design, 'en').flatMap(
     (step) => step.match(/kubeadm reset -f[^']*/g) ?? [],
   );
   expect(resets.length).toBeGreaterThan(2);
@@ -85,7 +85,7 @@ it('never empties the folder of an etcd service in a roll back', () => {
 });
 
 it('stops a restore if it fails on one of the hosts', () => {
-  const step = stepsOf(topology().stacked(3).build(), 'en').find((each) =>
+  const step = runbookChaptersOf(topology().stacked(3).build(), 'en').find((each) =>
     each.includes('Rehearse the restore'),
   );
   const lines = step?.match(/^\(for host in master-1 .*/gm) ?? [];
@@ -95,7 +95,8 @@ it('stops a restore if it fails on one of the hosts', () => {
 
 it('rolls back a restore with the data that the script keeps', () => {
   const design = topology().controlPlanes(2).externalEtcd(3).build();
-  const step = stepsOf(design, 'en').find((each) => each.includes('Rehearse the restore')) ?? '';
+  const step =
+    runbookChaptersOf(design, 'en').find((each) => each.includes('Rehearse the restore')) ?? '';
   const undo = step.split('### Roll back')[1] ?? '';
   const lines = undo.split('\n').filter((line) => line.startsWith('(for host '));
   const parts = [
@@ -124,7 +125,7 @@ it('restores the etcd of the masters only, because another one has other data', 
   design.components.push({ id: 'events-1', kind: 'etcd', name: 'events-1', host: 'host-events' });
   const members = [{ component: 'events-1', learner: false }];
   design.etcdClusters.unshift({ ...cluster, id: 'events', name: 'events', members });
-  const steps = stepsOf(design, 'en');
+  const steps = runbookChaptersOf(design, 'en');
   expect(steps.find((each) => each.includes('External etcd'))).toMatch(/[ ,]events\b/);
   expect(steps.find((each) => each.includes('Rehearse the restore'))).not.toMatch(/[ ,]events\b/);
 });
@@ -132,7 +133,7 @@ it('restores the etcd of the masters only, because another one has other data', 
 describe('runbook for a running cluster', () => {
   const later = (design: Topology): Map<string, string> =>
     new Map(
-      stepsOf(design, 'en')
+      runbookChaptersOf(design, 'en')
         .filter((step) => !/^Step \d+: /.test(step))
         .map((step) => [step.slice(0, step.indexOf('\n')), step]),
     );
@@ -269,7 +270,7 @@ describe('runbook for a running cluster', () => {
       topology().stacked(3).build(),
       topology().controlPlanes(2).externalEtcd(3).build(),
     ]) {
-      const blocks = stepsOf(design, 'en')
+      const blocks = runbookChaptersOf(design, 'en')
         .flatMap((step) => step.split('```sh\n').slice(1))
         .filter((block) => /etcd-restore\.sh/.test(block));
       expect(blocks.length).toBeGreaterThan(2);
@@ -302,7 +303,7 @@ describe('runbook for a running cluster', () => {
 describe('load balancer drill', () => {
   const stepOf = (patch: Partial<VipEndpoint>): string => {
     const design = topology().stacked(3).loadBalancers(3).vip('10.0.0.100', patch).build();
-    return stepsOf(design, 'en')
+    return runbookChaptersOf(design, 'en')
       .filter((each) => /: Load balancers|: Rehearse the failover/.test(each))
       .join('');
   };

@@ -60,7 +60,7 @@ export function setupFiles(
       },
       declarations: [
         command('name_design', plainText(index.topology.metadata.name)),
-        ...hostLines(scope),
+        ...hostDeclarationLines(scope),
       ],
       steps: steps.flatMap((step, number) =>
         step.rehearsal ? [] : [{ number, step, ...stepInSetup(step, scope) }],
@@ -74,7 +74,7 @@ export function setupFiles(
  * Returns the `in_design` lines of `setup.sh`, which declare each host's roles and ports. The first
  * master comes first, because it creates the cluster.
  */
-function hostLines({ context, written }: SetupScope): string[] {
+function hostDeclarationLines({ context, written }: SetupScope): string[] {
   const { site, index } = context;
   const proxied = new Set(nodeProxyHosts(context));
   const hosts = [...new Set([...site.controlPlanes, ...site.hosts])].filter((at) =>

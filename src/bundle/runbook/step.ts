@@ -15,7 +15,10 @@ export interface RunbookStep extends Step {
   readonly rehearsal?: true;
   /** The data that its rollback destroys, for the table in the README. */
   readonly undoDestroys?: Localized;
-  /** How `setup.sh` treats it on a running cluster. Without a role, it runs whenever its check fails. */
+  /**
+   * The kind of step, which decides what `setup.sh` does with it on a running cluster. Without a
+   * role, the step runs whenever its check fails.
+   */
   readonly role?:
     | 'founding'
     | 'programs'

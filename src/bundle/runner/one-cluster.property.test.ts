@@ -4,7 +4,7 @@ import type { SiteHost } from '../../design/site/site.ts';
 import { shopDesign, watchedHosts, type SimulatedHosts } from '../../testing/simulated-cluster.ts';
 
 const anyNumber = fc.noBias(fc.nat(999));
-/** One start of the script, and the hosts that are reinstalled after it. */
+/** Generates one run of `setup.sh`: its options, and the hosts that are reinstalled after it. */
 const start = fc.record({
   flag: fc.constantFrom('', '--from', '--from', '--to', '--undo', '--undo', '--reset', '--adopt'),
   step: anyNumber,
@@ -19,7 +19,7 @@ const stories = fc.noBias(
  * Predicts from the hosts' state why `setup.sh` cannot finish the cluster, as a phrase that it must
  * print. Undefined if it can finish.
  */
-function obstacleOn({ site, read }: SimulatedHosts): string | undefined {
+function expectedStopReason({ site, read }: SimulatedHosts): string | undefined {
   const hostsWithFile = (file: string) =>
     site.hosts.filter(({ name }) => read(`${name}/${file}`) !== undefined);
   const data = ['etc/kubernetes/kubelet.conf', 'var/lib/etcd/member/keys'].flatMap(hostsWithFile);
@@ -67,7 +67,7 @@ it.each(fc.sample(stories))('ends with one cluster or with the cause: %j', (stor
     if (said.includes('no answer')) reached.interrupted += 1;
     for (const each of wiped) hosts.wipe(names[each % names.length] ?? '');
   }
-  const obstacle = obstacleOn(hosts);
+  const obstacle = expectedStopReason(hosts);
   const { status, said } = hosts.setup([], { input: 'yes\nyes\n' });
   reached[obstacle === undefined ? 'finished' : 'stopped'] += 1;
   expect(said).toContain(obstacle ?? 'Done, after');

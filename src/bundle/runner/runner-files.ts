@@ -31,7 +31,7 @@ export const runnerParts = {
 
 /** The folder `runner/`. Apart from the header and the language, it is the same for every design. */
 export function runnerFiles(kind: RunnerKind, header: string, language: Language): BundleFile[] {
-  const file = (name: string, ...more: string[]): BundleFile => ({
+  const runnerScriptFile = (name: string, ...more: string[]): BundleFile => ({
     path: `runner/${name}.sh`,
     content: fileText([
       '#!/bin/sh',
@@ -45,9 +45,9 @@ export function runnerFiles(kind: RunnerKind, header: string, language: Language
     // These files share variables, so shellcheck's warnings about them are off here. A test checks
     // the files joined together.
     ...runnerParts[kind].map((name) =>
-      file(name, 'shellcheck disable=SC1112,SC2016,SC2034,SC2154'),
+      runnerScriptFile(name, 'shellcheck disable=SC1112,SC2016,SC2034,SC2154'),
     ),
-    file('ask-host'),
-    ...(kind === 'setup' ? [file('reset-host')] : []),
+    runnerScriptFile('ask-host'),
+    ...(kind === 'setup' ? [runnerScriptFile('reset-host')] : []),
   ];
 }

@@ -14,7 +14,7 @@ import {
 
 const yes = { input: 'yes\n' };
 const named = { input: 'shop\n' };
-const allFiles = (hosts: SimulatedHosts) =>
+const filesOnAllHosts = (hosts: SimulatedHosts) =>
   hosts.site.hosts.flatMap(({ name }) => hosts.filesOn(name));
 
 function applyEdit(design: Topology, edit: (design: Topology) => unknown): Topology {
@@ -24,10 +24,10 @@ function applyEdit(design: Topology, edit: (design: Topology) => unknown): Topol
 
 it('changes nothing in a second run, keeps secrets from git, and ends with a line that works', () => {
   const hosts = installedHosts(shopDesign(2, 1));
-  const before = allFiles(hosts);
+  const before = filesOnAllHosts(hosts);
   hosts.run('rm -r bundle/private');
   const said = expectExitStatus(0, hosts.setup());
-  expect(allFiles(hosts)).toEqual(before);
+  expect(filesOnAllHosts(hosts)).toEqual(before);
   expect(said).toContain('api.example.internal. IN A 10.0.0.100');
   const last = said.trim().split('\n').at(-1) ?? '';
   expect(last).toContain('--server https://10.0.0.100:6443 --tls-server-name api.example.internal');
@@ -79,11 +79,11 @@ it('brings back reinstalled hosts, and masters only after asking and with a quor
   expect(lasting()).toEqual(before);
 
   for (const name of ['master-1', 'master-2', 'master-3']) hosts.wipe(name);
-  const files = allFiles(hosts);
+  const files = filesOnAllHosts(hosts);
   for (const words of [[], ['--from', stepWithTitle(hosts, 'First master')]]) {
     expect(expectExitStatus(1, hosts.setup(words, yes))).toContain('the restore in RUNBOOK.md');
   }
-  expect(allFiles(hosts)).toEqual(files);
+  expect(filesOnAllHosts(hosts)).toEqual(files);
 });
 
 it('leaves an external etcd with data alone, also if no master is left', () => {
@@ -116,7 +116,7 @@ it('finishes after kubeadm has failed halfway, and waits for one that still runs
 
 it('stops before any change that needs a plan, and prints its command', () => {
   const hosts = installedHosts(shopDesign(2, 1));
-  const before = allFiles(hosts);
+  const before = filesOnAllHosts(hosts);
   const changes = {
     'cluster.kubernetesVersion': applyEdit(
       shopDesign(2, 2),
@@ -142,7 +142,7 @@ it('stops before any change that needs a plan, and prints its command', () => {
   expect(expectExitStatus(2, hosts.setup(['--reset'], named))).toContain(
     'hosts that this design lacks',
   );
-  expect(allFiles(hosts)).toEqual(before);
+  expect(filesOnAllHosts(hosts)).toEqual(before);
   hosts.exportDesign(shopDesign(2, 1));
   const read = (file: string): string => readFileSync(path.join(hosts.folder, file), 'utf8');
   expect(read('private/installed.topology.json')).toBe(read('topology.json'));
@@ -162,13 +162,13 @@ it.each([
 ])('never touches the foreign host %s', (name, files, reason) => {
   const hosts = watchedHosts(shopDesign(2, 1));
   for (const [file, content] of Object.entries(files)) hosts.happen(`${name}/${file}`, content);
-  const before = allFiles(hosts);
+  const before = filesOnAllHosts(hosts);
   for (const words of [[], ['--from', '2'], ['--undo', '2'], ['--reset']]) {
     const said = expectExitStatus(words[0] === '--reset' ? 0 : 1, hosts.setup(words, named));
     expect(said).toMatch(new RegExp(`${name}: foreign.*${reason}`));
   }
   expectExitStatus(1, hosts.setup(['--adopt'], named));
-  expect(allFiles(hosts)).toEqual(before);
+  expect(filesOnAllHosts(hosts)).toEqual(before);
 });
 
 it('creates no cluster behind an endpoint where another one responds', () => {
@@ -197,9 +197,9 @@ it('rolls steps back and does them again, in the same cluster', () => {
   const authority = hosts.read('cluster/api');
   for (const title of ['Workers', 'Add master', 'First master', 'Load balancers', 'Backup']) {
     const number = stepWithTitle(hosts, title);
-    const before = allFiles(hosts);
+    const before = filesOnAllHosts(hosts);
     expectExitStatus(3, hosts.setup(['--undo', number], yes));
-    expect(allFiles(hosts)).toEqual(before);
+    expect(filesOnAllHosts(hosts)).toEqual(before);
     expectExitStatus(0, hosts.setup(['--undo', number], named));
     expectExitStatus(1, hosts.setup(['--check', number]));
     expectExitStatus(0, hosts.setup());
@@ -212,11 +212,11 @@ it('rolls steps back and does them again, in the same cluster', () => {
 
 it.each([false, true])('resets the hosts, and installs again (external etcd: %s)', (external) => {
   const hosts = installedHosts(shopDesign(2, 1, external));
-  const before = allFiles(hosts);
+  const before = filesOnAllHosts(hosts);
   expect(expectExitStatus(3, hosts.setup(['--reset'], yes))).toContain('the etcd data');
-  expect(allFiles(hosts)).toEqual(before);
+  expect(filesOnAllHosts(hosts)).toEqual(before);
   expectExitStatus(0, hosts.setup(['--reset'], named));
-  expect(allFiles(hosts).filter((file) => file.includes('Made by Quorate'))).toEqual([]);
+  expect(filesOnAllHosts(hosts).filter((file) => file.includes('Made by Quorate'))).toEqual([]);
   expect(expectExitStatus(0, hosts.setup())).toContain('master-1 creates the cluster');
 });
 

@@ -4,11 +4,11 @@ import type { Topology } from '../../design/model/topology.ts';
 import { shopDesign } from '../../testing/simulated-cluster.ts';
 import { settingsRecord } from './settings-record.ts';
 
-const linesOf = (design: Topology): string =>
+const checksumTextOf = (design: Topology): string =>
   settingsRecord(indexTopology(design), 'test', 'file').content.replaceAll(/^#.*\n/gm, '');
 
 it('keeps its lines, because running clusters have them', () => {
-  expect(linesOf(shopDesign(1, 1))).toMatchInlineSnapshot(`
+  expect(checksumTextOf(shopDesign(1, 1))).toMatchInlineSnapshot(`
     "setting cluster.apiServerOptions 4f53cda18c2b
     setting cluster.apiServerPort 996379383479
     setting cluster.controllerManagerOptions 4f53cda18c2b
@@ -49,5 +49,5 @@ it('depends on no id, and on nothing that only describes the cluster', () => {
   const design = JSON.parse(JSON.stringify(shopDesign(3, 1)).replaceAll('"m1"', '"x"')) as Topology;
   Object.assign(design.cluster, { sshUser: 'ops', plannedNodes: 50, auditLog: false });
   for (const host of design.hosts) host.cpus = 8;
-  expect(linesOf(design)).toBe(linesOf(shopDesign(3, 1)));
+  expect(checksumTextOf(design)).toBe(checksumTextOf(shopDesign(3, 1)));
 });

@@ -19,7 +19,7 @@ const freeFields: ReadonlySet<string> = new Set(
   storage redundantStorage cpus memoryGiB disk fsyncP99 etcdDisk timeSync`.split(/\s+/),
 );
 
-const settingsOf = (element: object = {}): [string, unknown][] =>
+const settingsNeedingPlan = (element: object = {}): [string, unknown][] =>
   sortedEntries(element).filter(([key, value]) => value !== undefined && !freeFields.has(key));
 
 const sortedEntries = (element: object): [string, unknown][] =>
@@ -50,14 +50,14 @@ export function settingsRecord(index: TopologyIndex, header: string, path: strin
     site.hostById.get(index.components.get(id)?.host ?? '')?.name ??
     `(${index.endpoints.get(id)?.kind ?? 'etcd'})`;
   // Drops falsy cluster settings, so that “off” and “not set” give the same record.
-  const stated = settingsOf(cluster).filter(([, value]) => Boolean(value));
+  const stated = settingsNeedingPlan(cluster).filter(([, value]) => Boolean(value));
   const all = [
     ...checksumLines('setting', 'cluster', stated),
     `setting endpoint ${shortHash([site.endpoint.host, site.endpoint.port])}`,
     `setting network.hostFirewall ${network.hostFirewall !== false}`,
     `setting network.hostSubnets ${shortHash(network.hostSubnets.map(({ cidr }) => cidr).toSorted())}`,
-    ...endpoints.flatMap((each) => checksumLines('setting', each.kind, settingsOf(each))),
-    ...etcdClusters.flatMap((each) => checksumLines('etcd', 'etcd', settingsOf(each))),
+    ...endpoints.flatMap((each) => checksumLines('setting', each.kind, settingsNeedingPlan(each))),
+    ...etcdClusters.flatMap((each) => checksumLines('etcd', 'etcd', settingsNeedingPlan(each))),
     ...members.map(
       ({ at, name, learner }) => `etcd ${at.name} ${shortHash([name, at.address, learner])}`,
     ),
@@ -66,7 +66,7 @@ export function settingsRecord(index: TopologyIndex, header: string, path: strin
         const roles = [loadBalancer, controlPlane, worker, etcd];
         if (roles.every((each) => each === undefined)) return [];
         const joins = (controlPlane ?? worker) !== undefined && !services.has(name);
-        const settings = shortHash([host, ...roles].map((each) => settingsOf(each)));
+        const settings = shortHash([host, ...roles].map((each) => settingsNeedingPlan(each)));
         return `host ${name} ${address} ${joins ? 'node' : 'other'} ${settings}`;
       },
     ),

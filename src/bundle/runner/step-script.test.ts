@@ -48,7 +48,7 @@ sh -c "$(printf %s "$last" | sed 's#/etc/#etc/#g')" | sed 's/^/master: /'
 type Part = Partial<Step> & { readonly confirm?: Message };
 
 /** Writes the script of some steps. Returns a function that runs it and reports its calls. */
-function scriptWith(more: Partial<StepScript>, ...parts: readonly Part[]) {
+function writeScriptWith(more: Partial<StepScript>, ...parts: readonly Part[]) {
   const steps = parts.map(({ confirm, ...part }, number) => ({
     number: number + 1,
     settings: { keepers: 'master' },
@@ -83,10 +83,10 @@ function scriptWith(more: Partial<StepScript>, ...parts: readonly Part[]) {
   };
 }
 
-const scriptOf = (...parts: readonly Part[]) => scriptWith({}, ...parts);
+const writeStepScript = (...parts: readonly Part[]) => writeScriptWith({}, ...parts);
 
 it('runs the commands and checks of each step once, and no roll back', () => {
-  const run = scriptOf(
+  const run = writeStepScript(
     { run: [stepText({ en: 'Read' }), logCommand('a')], check: [logCommand('b')] },
     { run: [logCommand('c')] },
   );
@@ -95,12 +95,12 @@ it('runs the commands and checks of each step once, and no roll back', () => {
 });
 
 it('does not take the steps of an earlier export as done', () => {
-  expect(scriptOf({ run: [logCommand('a')] })()).toMatchObject({ status: 0, did: ['a'] });
-  expect(scriptOf({ run: [logCommand('b')] })()).toMatchObject({ status: 0, did: ['b'] });
+  expect(writeStepScript({ run: [logCommand('a')] })()).toMatchObject({ status: 0, did: ['a'] });
+  expect(writeStepScript({ run: [logCommand('b')] })()).toMatchObject({ status: 0, did: ['b'] });
 });
 
 it('lets no other user read its logs', () => {
-  expect(scriptOf({ run: [logCommand('a')] })().status).toBe(0);
+  expect(writeStepScript({ run: [logCommand('a')] })().status).toBe(0);
   const folders = ['private', 'private/logs'];
   expect(folders.map((name) => (statSync(pathInFolder(name)).mode & 0o777).toString(8))).toEqual([
     '700',
@@ -110,7 +110,10 @@ it('lets no other user read its logs', () => {
 
 it('stops at a failed check with its last lines, and goes on there', () => {
   const check = stepCommands('echo not ready', '[ -e ready ]', 'echo b >>did');
-  const run = scriptOf({ run: [logCommand('a')], check: [check] }, { run: [logCommand('c')] });
+  const run = writeStepScript(
+    { run: [logCommand('a')], check: [check] },
+    { run: [logCommand('c')] },
+  );
   const first = run();
   expect(first).toMatchObject({ status: 1, did: ['a'] });
   expect(first.said).toMatch(/not ready\nStep 1 has failed/);
@@ -120,7 +123,7 @@ it('stops at a failed check with its last lines, and goes on there', () => {
 
 it('waits for a person once, and shows user text as it is', () => {
   const name = `it's $(touch hacked)`;
-  const run = scriptOf({
+  const run = writeStepScript({
     run: [logCommand('a'), byHand({ en: 'Sign {name}' }, { name }), logCommand('b')],
   });
   const first = run();
@@ -133,21 +136,21 @@ it('waits for a person once, and shows user text as it is', () => {
 });
 
 it('gives its input only to commands that ask', () => {
-  const run = scriptOf({
+  const run = writeStepScript({
     run: [stepCommands('cat >>did'), interactiveCommands('read -r word', 'echo "got $word" >>did')],
   });
   expect(run([], 'secret\n').did).toEqual(['got secret']);
 });
 
 it('changes nothing in a dry run', () => {
-  const ran = scriptOf({ run: [byHand({ en: 'Sign' }), logCommand('a')] })(['--dry-run']);
+  const ran = writeStepScript({ run: [byHand({ en: 'Sign' }), logCommand('a')] })(['--dry-run']);
   expect(ran).toMatchObject({ status: 0, did: [] });
   expect(ran.said).toContain('echo a >>did');
   expect(existsSync(pathInFolder('private'))).toBe(false);
 });
 
 it('repeats from a step, and never returns to the steps before it', () => {
-  const run = scriptOf(
+  const run = writeStepScript(
     { run: [byHand({ en: 'Sign' }), logCommand('a')] },
     { run: [logCommand('b'), stepCommands('[ -e ready ]'), logCommand('c')] },
   );
@@ -169,14 +172,17 @@ it.each([
   ['--undo 1 --check 1', '--undo cannot be combined'],
   ['--check 1 --from 1', '--check cannot be combined'],
 ])('refuses %s, and says why', (args, reason) => {
-  const refused = scriptOf({ run: [logCommand('a')] }, { run: [logCommand('b')] })(args.split(' '));
+  const refused = writeStepScript(
+    { run: [logCommand('a')] },
+    { run: [logCommand('b')] },
+  )(args.split(' '));
   expect(refused).toMatchObject({ status: 2, did: [] });
   expect(refused.said).toContain(reason);
 });
 
 it('does not start for a draft unless it is told that the examples are right', () => {
   const example = `Address of $(touch hacked): 192.0.2.10`;
-  const run = scriptWith(
+  const run = writeScriptWith(
     { examples: [verbatim(example)] },
     { run: [logCommand('a'), stepCommands('false')] },
   );
@@ -192,7 +198,7 @@ it('does not start for a draft unless it is told that the examples are right', (
 });
 
 it('does not start for a design with errors', () => {
-  const run = scriptWith({ errors: [verbatim('No quorum')] }, { run: [logCommand('a')] });
+  const run = writeScriptWith({ errors: [verbatim('No quorum')] }, { run: [logCommand('a')] });
   const refused = run(['--examples-are-right']);
   expect(refused).toMatchObject({ status: 2, did: [] });
   expect(refused.said).toContain('The design has errors:\n  - No quorum');
@@ -200,7 +206,10 @@ it('does not start for a design with errors', () => {
 
 it('waits until a person has done it, and not at all if it is done already', () => {
   const signed = stepCommands('echo no signature', '[ -e signed ]');
-  const run = scriptOf({ run: [byHand({ en: 'Sign' }, {}, signed)] }, { run: [logCommand('a')] });
+  const run = writeStepScript(
+    { run: [byHand({ en: 'Sign' }, {}, signed)] },
+    { run: [logCommand('a')] },
+  );
   expect(run().status).toBe(3);
   const second = run();
   expect(second).toMatchObject({ status: 3, did: [] });
@@ -212,7 +221,10 @@ it('waits until a person has done it, and not at all if it is done already', () 
 
 it('asks before a step, and goes on only at “yes”', () => {
   const confirm = verbatim('The API stops.');
-  const run = scriptOf({ confirm, run: [logCommand('a')] }, { confirm, run: [logCommand('b')] });
+  const run = writeStepScript(
+    { confirm, run: [logCommand('a')] },
+    { confirm, run: [logCommand('b')] },
+  );
   for (const answer of ['', 'y\n']) expect(run([], answer)).toMatchObject({ status: 3, did: [] });
   const ran = run([], 'yes\nno\n');
   expect(ran).toMatchObject({ status: 3, did: ['a'] });
@@ -222,7 +234,7 @@ it('asks before a step, and goes on only at “yes”', () => {
 
 it('asks again before it goes on with a step that has failed', () => {
   const confirm = verbatim('The API stops.');
-  const run = scriptOf({ confirm, run: [stepCommands('[ -e ready ]'), logCommand('a')] });
+  const run = writeStepScript({ confirm, run: [stepCommands('[ -e ready ]'), logCommand('a')] });
   expect(run([], 'yes\n').status).toBe(1);
   writeFileSync(pathInFolder('ready'), '');
   expect(run()).toMatchObject({ status: 3, did: [] });
@@ -231,7 +243,7 @@ it('asks again before it goes on with a step that has failed', () => {
 });
 
 it('does not say “Done” if the check of its last finished step fails', () => {
-  const run = scriptOf({
+  const run = writeStepScript({
     run: [stepCommands('touch ready')],
     check: [stepCommands('ls ready')],
   });
@@ -242,7 +254,7 @@ it('does not say “Done” if the check of its last finished step fails', () =>
 
 it('stops after a step, and runs a single check once', () => {
   const check = stepCommands(retryCommand('[ -e ready ]'), 'echo checked >>did');
-  const run = scriptOf(
+  const run = writeStepScript(
     { run: [stepCommands('touch ready')], check: [check] },
     { run: [logCommand('b')] },
   );
@@ -254,7 +266,7 @@ it('stops after a step, and runs a single check once', () => {
 
 it('gives advice at a failure, and shows results and reminders at the end', () => {
   const texts = [ifItFails({ en: 'Look at the disk.' }), stepReminder({ en: 'Store the key.' })];
-  const run = scriptOf({
+  const run = writeStepScript({
     run: [...texts, stepCommands('[ -e ready ]'), commandsWithOutput('echo 3 nodes')],
   });
   expect(run().said).toMatch(/has failed\.\nLook at the disk\.\n(?!.*Store)/s);
@@ -263,18 +275,18 @@ it('gives advice at a failure, and shows results and reminders at the end', () =
 });
 
 it('does not run twice at the same time', () => {
-  const run = scriptOf({ run: [commandsWithOutput('{ sh change.sh; echo "status $?"; }')] });
+  const run = writeStepScript({ run: [commandsWithOutput('{ sh change.sh; echo "status $?"; }')] });
   expect(run().said).toMatch(/Another change\.sh is running .*\nstatus 2\n/);
 });
 
 it('speaks the language of the bundle', () => {
-  const { said } = scriptWith({ language: 'zh' }, { run: [stepCommands('false')] })();
+  const { said } = writeScriptWith({ language: 'zh' }, { run: [stepCommands('false')] })();
   expect(said).toMatch(/^步骤 1：part 0\n步骤 1 失败/);
 });
 
 it('says how to go on after Ctrl+C', () => {
   const interrupt = stepCommands('{ [ -e ready ] || kill -INT "$(cat private/running)"; }');
-  const run = scriptOf({ run: [logCommand('a'), interrupt, logCommand('b')] });
+  const run = writeStepScript({ run: [logCommand('a'), interrupt, logCommand('b')] });
   const first = run();
   expect(first).toMatchObject({ status: 1, did: ['a'] });
   expect(first.said).toContain('interrupted. Go on with: sh change.sh');
@@ -284,7 +296,7 @@ it('says how to go on after Ctrl+C', () => {
 
 it('rolls back only its last step, after the name, and stops at each task for a person', () => {
   const undo = [stepText({ en: 'Put the file back.' }), stepCommands('rm ready')];
-  const run = scriptOf(
+  const run = writeStepScript(
     {},
     {
       run: [stepCommands('touch ready'), logCommand('a')],
@@ -301,9 +313,9 @@ it('rolls back only its last step, after the name, and stops at each task for a 
 });
 
 it('does not go on after another plan, or without a master', () => {
-  const first = () => scriptOf({}, { run: [logCommand('a')] }, { run: [logCommand('b')] });
+  const first = () => writeStepScript({}, { run: [logCommand('a')] }, { run: [logCommand('b')] });
   expect(first()(['--to', '2']).did).toEqual(['a']);
-  expect(scriptOf({}, { run: [logCommand('c')] })().did).toEqual(['c']);
+  expect(writeStepScript({}, { run: [logCommand('c')] })().did).toEqual(['c']);
   const run = first();
   expect(run()).toMatchObject({ status: 2, did: [] });
   rmSync(pathInFolder('etc'), { recursive: true });
@@ -313,7 +325,7 @@ it('does not go on after another plan, or without a master', () => {
 it('defines each function once, and tells those with the same name apart', () => {
   const block = (word: string) =>
     stepCommands(`put_word() { echo ${word} >>did; }`, 'is_put() { put_word; } && retry is_put');
-  expect(scriptOf({ run: ['a', 'b', 'a'].map(block) })().did).toEqual(['a', 'b', 'a']);
+  expect(writeStepScript({ run: ['a', 'b', 'a'].map(block) })().did).toEqual(['a', 'b', 'a']);
   const defined = readFileSync(pathInFolder('change.sh'), 'utf8').match(/^\w+\(\)/gm) ?? [];
   expect(defined).toEqual([...new Set(defined)]);
 });
@@ -328,7 +340,7 @@ it.each(['setup', 'change'] as const)('has exactly the texts that %s.sh says', (
 });
 
 it('never advises a command that goes further than --to', () => {
-  const run = scriptWith(
+  const run = writeScriptWith(
     { examples: [verbatim('An address')] },
     { run: [byHand({ en: 'Sign' }), stepCommands('{ [ -e ready ] || ! touch ready; }')] },
     { run: [logCommand('b')] },
@@ -343,21 +355,23 @@ it('never advises a command that goes further than --to', () => {
 });
 
 it.each(['--help', '-h'])('names its steps at %s', (option) => {
-  const { status, said } = scriptOf({}, {})([option]);
+  const { status, said } = writeStepScript({}, {})([option]);
   expect(status).toBe(0);
   expect(said).toContain('Step 1: part 0\nStep 2: part 1\n');
 });
 
 it('says once where to look while a check keeps failing', () => {
   const attempts = (count: number) =>
-    scriptOf({ check: [stepCommands(`for n in $(seq ${count}); do echo ended master >&4; done`)] });
+    writeStepScript({
+      check: [stepCommands(`for n in $(seq ${count}); do echo ended master >&4; done`)],
+    });
   expect(attempts(2)().said).not.toContain('still');
   expect(attempts(20)().said.match(/still.*logs\/1-check-1\.log/g)).toHaveLength(1);
 });
 
 /** Runs `commands` with the functions of `runner/steps.sh`. Messages are printed as their keys. */
 function callRunner(commands: string): string {
-  scriptWith({}, {});
+  writeScriptWith({}, {});
   const script = `. runner/steps.sh; logs=.; tell() { echo "$1"; }; ${commands}`;
   return spawnSync('sh', ['-c', script], { cwd: folder, encoding: 'utf8' }).stdout;
 }
@@ -388,7 +402,7 @@ it('shows three of many hosts that refuse the login, and a host with another cau
 
 it('does not begin while a host that is said to be lost still runs', () => {
   const declarations = ['lost_hosts=master', 'PATH=$PWD:$PATH'];
-  const run = scriptWith({ declarations }, { run: [logCommand('a')] });
+  const run = writeScriptWith({ declarations }, { run: [logCommand('a')] });
   const unitsAnswer = (status: number): void =>
     writeFileSync(pathInFolder('systemctl'), `#!/bin/sh\nexit ${status}\n`, { mode: 0o755 });
   unitsAnswer(0);

@@ -52,55 +52,65 @@ const pages = { setup: 'RUNBOOK.md', change: 'PLAN.md' };
 export function stepScriptFiles(given: StepScript): BundleFile[] {
   const { kind, header, steps, language, errors = [], examples = [] } = given;
   const renderText = (text: Message): string => plainText(renderMessage(text, language));
-  const callWithLines = (name: string, lines: readonly string[]): string[] =>
+  const hereDocCall = (name: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [hereDocument(name, `${lines.join('\n')}\n`)];
-  const callWithTexts = (name: string, texts: readonly Message[], bullet = ''): string[] =>
-    callWithLines(name, [...new Set(texts.map((text) => `${bullet}${renderText(text)}`))]);
+  const hereDocMessageCall = (name: string, texts: readonly Message[], bullet = ''): string[] =>
+    hereDocCall(name, [...new Set(texts.map((text) => `${bullet}${renderText(text)}`))]);
   const functions = createFunctionCollector();
-  const printItem = (item: StepItem, part: string): string[] => {
+  const stepItemToShell = (item: StepItem, part: string): string[] => {
     if ('list' in item) return [];
     const only = item.only === undefined ? [] : [command('only', item.only)];
     if ('commands' in item) {
       const name = command('commands', part, item.terminal ?? 'logs');
-      return [...only, ...callWithLines(name, functions.takeFrom(item.commands))];
+      return [...only, ...hereDocCall(name, functions.takeFrom(item.commands))];
     }
     if (item.byHand !== undefined) {
       return [
-        ...callWithLines(`done_if ${part}`, functions.takeFrom(item.byHand.isDone ?? [])),
+        ...hereDocCall(`done_if ${part}`, functions.takeFrom(item.byHand.isDone ?? [])),
         ...only,
-        ...callWithTexts(`by_hand ${part}`, [item.text]),
+        ...hereDocMessageCall(`by_hand ${part}`, [item.text]),
       ];
     }
     if (part === 'undo' || part === 'leave') {
       // `change.sh` waits for a confirmation at each rollback text, because it can be a manual task
       // or a condition for the next commands. `setup.sh` only prints it.
-      return callWithTexts(`${kind === 'change' ? 'confirm' : 'explain'} ${part}`, [item.text]);
+      return hereDocMessageCall(`${kind === 'change' ? 'confirm' : 'explain'} ${part}`, [
+        item.text,
+      ]);
     }
     return part === 'check'
-      ? callWithTexts('if_it_fails check', textsOf([item], 'on-failure'))
+      ? hereDocMessageCall('if_it_fails check', messagesShownWhen([item], 'on-failure'))
       : [];
   };
-  const printParts = (parts: ScriptParts): string[] =>
+  const stepPartsToShell = (parts: ScriptParts): string[] =>
     Object.entries(parts).flatMap(([part, items]) => [
       ...(part === 'check'
         ? []
-        : callWithTexts(`if_it_fails ${part}`, textsOf(items, 'on-failure'))),
-      ...items.flatMap((item) => printItem(item, part)),
+        : hereDocMessageCall(`if_it_fails ${part}`, messagesShownWhen(items, 'on-failure'))),
+      ...items.flatMap((item) => stepItemToShell(item, part)),
     ]);
   const listed = [
     ...steps.flatMap(({ number, step, confirm, settings = {}, parts }) => [
       '',
       command('step', number, renderText(verbatim(step.title)), ...(step.looks ? ['looks'] : [])),
       ...shellFunction(`step_${number}`, [
-        ...callWithTexts('confirm ask', confirm === undefined ? [] : [confirm]),
+        ...hereDocMessageCall('confirm ask', confirm === undefined ? [] : [confirm]),
         ...assignmentLines(settings),
-        ...printParts({ run: step.run, mend: [], check: step.check, undo: step.undo, ...parts }),
+        ...stepPartsToShell({
+          run: step.run,
+          mend: [],
+          check: step.check,
+          undo: step.undo,
+          ...parts,
+        }),
       ]),
     ]),
     '',
-    ...shellFunction('procedures', printParts(given.procedures)),
+    ...shellFunction('procedures', stepPartsToShell(given.procedures)),
   ];
-  const reminders = steps.flatMap(({ step }) => textsOf([...step.run, ...step.check], 'at-end'));
+  const reminders = steps.flatMap(({ step }) =>
+    messagesShownWhen([...step.run, ...step.check], 'at-end'),
+  );
   const content = script(
     [
       header,
@@ -113,11 +123,11 @@ export function stepScriptFiles(given: StepScript): BundleFile[] {
       ...runnerParts[kind].map((name) => `. ./runner/${name}.sh`),
       ...assignmentLines({ page: pages[kind], ...given.variables }),
       ...(given.declarations ?? []),
-      ...callWithTexts('has_errors', errors, '  - '),
-      ...callWithTexts('is_draft', examples, '  - '),
-      ...callWithLines('shared_functions', functions.definitions()),
+      ...hereDocMessageCall('has_errors', errors, '  - '),
+      ...hereDocMessageCall('is_draft', examples, '  - '),
+      ...hereDocCall('shared_functions', functions.definitions()),
       ...listed,
-      ...callWithTexts('remind', reminders, '  - '),
+      ...hereDocMessageCall('remind', reminders, '  - '),
       'main "$@"',
     ],
   );
@@ -167,6 +177,6 @@ function createFunctionCollector() {
   };
 }
 
-function textsOf(items: readonly StepItem[], when: 'on-failure' | 'at-end'): Message[] {
+function messagesShownWhen(items: readonly StepItem[], when: 'on-failure' | 'at-end'): Message[] {
   return items.flatMap((item) => ('text' in item && item.shown === when ? [item.text] : []));
 }

@@ -122,7 +122,7 @@ afterAll(() => {
  * Returns simulated hosts in the state `start`. Each cluster is installed once and then restored
  * from a copy, because installing is slow.
  */
-function hostsAt(start: RunnerSituation['start']): SimulatedHosts {
+function simulatedHostsInState(start: RunnerSituation['start']): SimulatedHosts {
   const known = started.get(start);
   known?.restore();
   if (known !== undefined) return known.hosts;
@@ -132,9 +132,13 @@ function hostsAt(start: RunnerSituation['start']): SimulatedHosts {
   return hosts;
 }
 
-function outcomesOf(kind: string, situation: RunnerSituation, modes: readonly string[]): string[] {
+function scriptOutcomesOf(
+  kind: string,
+  situation: RunnerSituation,
+  modes: readonly string[],
+): string[] {
   const { start, arrange, step = 'Workers', options = '', input = '', stopsHalfway } = situation;
-  const hosts = hostsAt(start);
+  const hosts = simulatedHostsInState(start);
   arrange?.(hosts);
   for (const { name, content } of tracedRunner)
     writeFileSync(path.join(hosts.folder, `runner/${name}.sh`), content);
@@ -173,7 +177,7 @@ describe.each([
   });
 
   it.for(rows)('%s', ([name = '', ...ends]) => {
-    expect(outcomesOf(kind, situations[name] ?? {}, modes)).toEqual(ends);
+    expect(scriptOutcomesOf(kind, situations[name] ?? {}, modes)).toEqual(ends);
   });
 });
 

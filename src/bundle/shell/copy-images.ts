@@ -6,7 +6,7 @@ import { byHand, type StepText } from './step.ts';
  * Formats a version for kubeadm: `1.34.2` becomes `v1.34.2`, and `1.34` becomes `stable-1.34`, the
  * newest patch release.
  */
-function imageVersion(release: string): string {
+function kubeadmVersionArgument(release: string): string {
   return /^\d+\.\d+\.\d+$/.test(release) ? `v${release}` : `stable-${release}`;
 }
 
@@ -42,7 +42,7 @@ export function askToCopyImages(
   // of its kubeadm.
   const version = release.startsWith('$')
     ? { code: '"$(kubeadm version -o short)"' }
-    : imageVersion(release);
+    : kubeadmVersionArgument(release);
   return byHand(
     {
       en: 'Copy the images of Kubernetes {release} to {registry}, unless it has them already. Run this on a machine with Internet access, `skopeo` and kubeadm of that version: {command}',

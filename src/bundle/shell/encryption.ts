@@ -5,7 +5,7 @@ import type { SiteHost } from '../../design/site/site-host.ts';
 /** The script on a master that creates and changes {@link encryptionFile}. */
 export const encryptionScript = `${kubeadmFolder}/encryption.sh`;
 
-/** What {@link encryptionScript} can do. `encryption-script.ts` explains it. */
+/** The subcommands of {@link encryptionScript}, which `encryption-script.ts` implements. */
 export type EncryptionChange =
   | 'prepare'
   | 'encrypt'

@@ -19,7 +19,7 @@ import { stepCommands, stepText, byHand, type StepCommands, type StepText } from
 export interface RunningMember {
   readonly at: SiteHost;
   readonly name: ShellWord;
-  /** kubeadm runs a member as a pod, and systemd as a service. */
+  /** Whether the member runs as a static pod of kubeadm or as a systemd service. */
   readonly runs: 'pod' | 'service';
 }
 
@@ -51,7 +51,7 @@ const peerUrlOf = ({ at }: RunningMember): string =>
 const listMembers = 'members=$(etcd_ctl member list)';
 const grepMemberRow = (member: RunningMember): string =>
   `echo "$members" | grep -F "${peerUrlOf(member)}"`;
-const findId = (member: RunningMember, filter = ''): string =>
+const memberIdLookup = (member: RunningMember, filter = ''): string =>
   `${listMembers} && id=$(${grepMemberRow(member)}${filter} | cut -d, -f1)`;
 
 /** A line for {@link withEtcd} that waits until a member has started and has its role. */
@@ -71,7 +71,7 @@ export function isNoMember(member: RunningMember): string {
  */
 export function removeMember(through: RunningMember, member: RunningMember): StepCommands {
   const remove = retryCommand('etcd_ctl member remove "$id"');
-  return withEtcd(through, findId(member), `{ [ -z "$id" ] || ${remove}; }`);
+  return withEtcd(through, memberIdLookup(member), `{ [ -z "$id" ] || ${remove}; }`);
 }
 
 /** Removes a member that runs. If it is the leader, the leadership moves first, without an election. */
@@ -82,7 +82,10 @@ export function leaveEtcd(
   const leads = String.raw`etcd_ctl endpoint status -w json | grep -q '"member_id":\([0-9]*\),.*"leader":\1,'`;
   return [
     stepText({ en: 'The member gives up the leadership, if it has it, and is then removed:' }),
-    withEtcd(leaving, `if ${leads}; then ${findId(through)} && etcd_ctl move-leader "$id"; fi`),
+    withEtcd(
+      leaving,
+      `if ${leads}; then ${memberIdLookup(through)} && etcd_ctl move-leader "$id"; fi`,
+    ),
     removeMember(through, leaving),
   ];
 }
@@ -154,7 +157,7 @@ export function addMember({
       stepText({ en: 'It joins as a learner, which copies the data but does not vote yet:' }),
       withEtcd(
         through,
-        findId(member),
+        memberIdLookup(member),
         `{ [ -n "$id" ] || ${retryCommand(add)}; }`,
         onHost(at, 'systemctl start --no-block etcd'),
       ),
@@ -162,7 +165,11 @@ export function addMember({
         ? []
         : [
             stepText({ en: 'Promote it when it has caught up:' }),
-            withEtcd(through, findId(member, ' | grep "true$"'), `{ [ -z "$id" ] || ${promote}; }`),
+            withEtcd(
+              through,
+              memberIdLookup(member, ' | grep "true$"'),
+              `{ [ -z "$id" ] || ${promote}; }`,
+            ),
           ]),
       stepText({ en: 'A restore needs the list of all members in the design, so put it back:' }),
       withEtcd(
@@ -182,7 +189,7 @@ export function addMember({
  * Saves a snapshot on the host of a member, and moves it to `private/` on the operator's computer.
  */
 export function saveSnapshot(through: RunningMember, file: string): StepCommands {
-  // /var/lib/etcd is the only data folder that the etcd pod shares with its host.
+  // Saves to /var/lib/etcd, the only data folder that the etcd pod shares with its host.
   const snapshot = `/var/lib/etcd/${file}`;
   return withEtcd(
     through,
@@ -210,7 +217,7 @@ export function hasAuthority(at: SiteHost, authority: string): string[] {
   ];
 }
 
-/** The folder on the operator’s machine with the authority of an external etcd. */
+/** Returns the folder with the CA of an external etcd, on the operator's computer. */
 export function authorityFolder({ name }: EtcdCluster): string {
   return `pki/out/${hostnameSlug(name, 'etcd')}`;
 }

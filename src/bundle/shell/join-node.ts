@@ -22,7 +22,10 @@ export interface Join {
   readonly folder?: string;
 }
 
-/** How a host becomes a master or worker: in the installation, a replacement and a plan. */
+/**
+ * Returns the commands that join a host to the cluster as a master or worker, with their check and
+ * rollback.
+ */
 export function joinNode({
   at,
   through,

@@ -44,7 +44,10 @@ const endKubeVip = 'crictl ps --quiet --name "^kube-vip$" | xargs -r crictl stop
 /** Restarts the static pod of kube-vip, if the master has one. It reads `admin.conf` only at its start. */
 export const restartKubeVipPod = `[ ! -e ${kubeVipManifest} ] || ${endKubeVip}`;
 
-/** Lets kube-vip release the VIP. `kubeadm reset` would kill it, and leave the address on the host. */
+/**
+ * Stops kube-vip cleanly, so that it releases the VIP. `kubeadm reset` would kill it, and leave the
+ * address on the host.
+ */
 const removeKubeVipPod = `if [ -e ${kubeVipManifest} ]; then rm ${kubeVipManifest}; ${endKubeVip}; fi`;
 
 /**
@@ -77,7 +80,8 @@ export function untilAllReady(master: SiteHost): string {
  * have all workers. Names the hosts on which it fails, and then fails, too.
  */
 export function onEveryWorker(master: SiteHost, remote: string): string {
-  // The first address only, because a host with IPv4 and IPv6 has two.
+  // Prints each node's InternalIP addresses on one line. `cut` below keeps the first, because a
+  // dual-stack node has two.
   const addresses = `{range .items[*]}{.status.addresses[?(@.type==\\"InternalIP\\")].address}{\\"\\\\n\\"}{end}`;
   const list = `all=$(${kubectl} get nodes -l "!node-role.kubernetes.io/control-plane" -o jsonpath="${addresses}") && echo "$all" | cut -d" " -f1 | paste -sd, -`;
   return `workers=$(${onHost(master, list)}) && { [ -z "$workers" ] || ./on --each "$workers" ${sh(remote)}; }`;
