@@ -12,8 +12,8 @@ export const listOption = 'initial-cluster';
 
 /**
  * Reports an `initial-cluster` option that does not match the members. It blocks only a new
- * cluster, because etcd reads it only on its first start. etcd/plain-http reports URLs without TLS,
- * and etcd/advertise-loopback reports loopback URLs.
+ * cluster, because etcd reads it only on its first start. Skips URLs without TLS and loopback URLs,
+ * which etcd/plain-http and etcd/advertise-loopback report.
  */
 export const wrongInitialCluster: Condition<EtcdCluster, Text> = (cluster, { index }) =>
   [...memberListProblems(index, cluster), ...sharedPeerUrlProblems(index, cluster)].map(
@@ -35,7 +35,7 @@ function memberListProblems(index: TopologyIndex, cluster: EtcdCluster): Found[]
       return at < 0 ? [] : [[entry.slice(0, at).trim(), entry.slice(at + 1).trim()]];
     }),
   );
-  // kubeadm names members after their nodes.
+  // Expect the host's name for a stacked member, because kubeadm names members after their nodes.
   const drawn = memberHosts(index, cluster).map(({ host, member, learner }) => ({
     name:
       cluster.placement === 'stacked'

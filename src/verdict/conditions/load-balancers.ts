@@ -13,7 +13,7 @@ import type { Condition } from './condition.ts';
 import { partId } from '../../design/model/ids.ts';
 import { conflictingListener } from '../../design/graph/listeners.ts';
 
-const proxyOf = ({ id }: LoadBalancer): string => partId(id, 'proxy');
+const proxyPartId = ({ id }: LoadBalancer): string => partId(id, 'proxy');
 
 /**
  * Returns the IDs of a load balancer's inbound paths: its VIP memberships and incoming links.
@@ -33,8 +33,9 @@ export function inboundPathIds(index: TopologyIndex, id: string): string[] {
  * Returns the IDs to disable for a load balancer that accepts connections, but fails each request.
  */
 export function idsToFailAllRequests(index: TopologyIndex, id: string): string[] {
-  // Behind a link, as from a DNS name, disable the backend links. With the inbound link disabled,
-  // clients would wrongly try the next address.
+  // If an endpoint such as a DNS name links to the load balancer, disable the links to its masters.
+  // Disabling the inbound link would model a refused connection, after which clients try the next
+  // address.
   return index.topology.links.some(({ to }) => to === id)
     ? controlPlaneBackendsOf(index, id).map(({ link }) => link.id)
     : inboundPathIds(index, id);
@@ -45,7 +46,9 @@ export const terminatesTls: Condition<LoadBalancer> = (balancer, { index }) =>
     stops: idsToFailAllRequests(index, balancer.id),
   };
 
-/** Open files that a load balancer needs. */
+/**
+ * The file descriptors that a load balancer needs: for each connection, and for everything else.
+ */
 export const neededOpenFiles = { perConnection: 2, others: 64 } as const;
 
 export const fileLimitTooLow: Condition<LoadBalancer, 'haproxy' | 'nginx'> = (
@@ -61,7 +64,7 @@ export const fileLimitTooLow: Condition<LoadBalancer, 'haproxy' | 'nginx'> = (
   const problem = { says: software, data: { files, needed, connections }, assumes };
   return software === 'nginx'
     ? { ...problem, severity: 'warning' }
-    : { ...problem, stops: [proxyOf(balancer)] };
+    : { ...problem, stops: [proxyPartId(balancer)] };
 };
 
 /**
@@ -79,7 +82,7 @@ export const portTaken: Condition<LoadBalancer> = (balancer, { index }) => {
   if (host === undefined || listener === undefined) return false;
   if (!hasProxy(balancer) || !hasKnownPort(index, balancer)) return false;
   const data = { port, host: host.name, listener };
-  return { data, on: [balancer, host], stops: [proxyOf(balancer)] };
+  return { data, on: [balancer, host], stops: [proxyPartId(balancer)] };
 };
 
 /**
@@ -99,7 +102,7 @@ export const bindsToForeignAddress: Condition<LoadBalancer> = (balancer, { index
     }),
   );
   const assumes = ifUnknown(index.topology, 'nonlocal-bind', balancer.id);
-  return { stops: isStandby ? [proxyOf(balancer)] : [], assumes };
+  return { stops: isStandby ? [proxyPartId(balancer)] : [], assumes };
 };
 
 /** The fallback backend server name, for a master whose name has no usable characters. */
@@ -130,7 +133,7 @@ export const sameServerName: Condition<TopologyIndex> = (index) => {
     return {
       data: { ...names, server: identifierSlug(master.name, nameOfServer) },
       on: [master, first, loadBalancer!] as const,
-      stops: balancers.filter(({ software }) => software === 'haproxy').map(proxyOf),
+      stops: balancers.filter(({ software }) => software === 'haproxy').map(proxyPartId),
     };
   });
 };

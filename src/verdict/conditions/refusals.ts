@@ -17,7 +17,7 @@ import { violationsOf } from './violations.ts';
 export interface InstallRefusal {
   /** The rule that reports it. */
   readonly rule: RefusalRule;
-  /** The id of the rule's text, if it is not the first one. */
+  /** The key of the rule's message. Absent for its first message. */
   readonly says?: string;
   readonly about: string;
   readonly data: MessageData;

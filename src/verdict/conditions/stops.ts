@@ -49,7 +49,7 @@ export interface Stop {
 /** Runs one condition on a design, and returns the faults that disable parts of it. */
 type Check = (index: TopologyIndex) => readonly Omit<Stop, 'rule'>[];
 
-function checkOn<Element extends object>(
+function faultCheck<Element extends object>(
   elementsOf: (index: TopologyIndex) => readonly Element[],
   condition: Condition<Element, string>,
 ): Check {
@@ -73,47 +73,47 @@ const keepalivedVips = ({ topology }: TopologyIndex): { readonly endpoint: VipEn
  * The checks for faults that disable parts of a design, by the ID of the rule that reports them.
  */
 export const conditions = {
-  'control-plane/bind-address': checkOn(wholeDesign, masters.bindAddress),
-  'control-plane/colocated': checkOn(allHosts, masters.sharesHost),
-  'control-plane/endpoint-mismatch': checkOn(wholeDesign, pointsNowhere),
-  'control-plane/endpoint-node-ip': checkOn(wholeDesign, pointsToMaster),
-  'control-plane/endpoint-port': checkOn(allEndpoints, endpointPortMismatch),
-  'control-plane/endpoint-unused': checkOn(allEndpoints, unusedEndpoint),
-  'control-plane/overriding-flag': checkOn(wholeDesign, overridingFlags),
-  'control-plane/unusable-setting': checkOn(wholeDesign, vips.invalidInterfaces),
-  'etcd/advertise-loopback': checkOn(allEtcdClusters, etcd.advertisesLoopback),
-  'etcd/election-max': checkOn(allEtcdClusters, etcd.electionTooLong),
-  'etcd/election-ratio': checkOn(allEtcdClusters, etcd.electionTooShort),
-  'etcd/listen-dns': checkOn(allEtcdClusters, etcd.listensOnName),
-  'etcd/removed-flag': checkOn(allEtcdClusters, etcd.removedFlag),
-  'etcd/state-flag': checkOn(allEtcdClusters, etcd.wrongInitialClusterState),
-  'lb/external-address': checkOn(externalBalancers, lacksSiteFailover),
-  'lb/external-devices': checkOn(externalBalancers, devicesTogether),
-  'lb/fd-limit': checkOn(allBalancers, balancers.fileLimitTooLow),
-  'lb/imported-fault': checkOn(faultyElements, importedFaults),
-  'lb/kube-vip-stays': checkOn(allEndpoints, vips.outlivesMaster),
-  'lb/l7-mode': checkOn(allBalancers, balancers.terminatesTls),
-  'lb/port-clash': checkOn(allBalancers, balancers.portTaken),
-  'lb/priority-255': checkOn(allBalancers, vips.invalidPriority),
-  'lb/readyz-anonymous': checkOn(wholeDesign, rejectedChecks),
-  'lb/script-user': checkOn(keepalivedVips, vips.userMissing),
-  'lb/vip-bind': checkOn(allBalancers, balancers.bindsToForeignAddress),
-  'lb/vip-duplicate': checkOn(virtualIps, vips.sharedAddress),
-  'lb/vip-is-host-ip': checkOn(virtualIps, vips.isHostAddress),
-  'lb/vip-subnet': checkOn(virtualIps, vips.outsideSubnet),
-  'lb/vrid-range': checkOn(keepalivedVips, vips.invalidRouterId),
-  'lb/vrid-collision': checkOn(keepalivedVips, vips.sharedRouterId),
-  'lb/vrrp-firewall': checkOn(wholeDesign, vips.vrrpBlocked),
-  'lb/vrrp-public-cloud': checkOn(virtualIps, vips.inPublicCloud),
-  'lb/vrrp-strict': checkOn(keepalivedVips, vips.strictMode),
-  'naming/etcd-name': checkOn(allEtcdClusters, etcd.sameMemberName),
-  'naming/haproxy-server': checkOn(wholeDesign, balancers.sameServerName),
-  'network/family-mismatch': checkOn(wholeDesign, familyMismatch),
-  'network/ip-duplicate': checkOn(wholeDesign, masters.duplicateAddress),
-  'network/pod-node-overlap': checkOn(wholeDesign, hostsInPodNetwork),
-  'network/port-blocked': checkOn(wholeDesign, portBlocked),
-  'network/service-order': checkOn(wholeDesign, masters.otherServiceFamily),
-  'network/vip-in-cluster-cidr': checkOn(virtualIps, vips.inClusterNetwork),
+  'control-plane/bind-address': faultCheck(wholeDesign, masters.bindAddress),
+  'control-plane/colocated': faultCheck(allHosts, masters.sharesHost),
+  'control-plane/endpoint-mismatch': faultCheck(wholeDesign, pointsNowhere),
+  'control-plane/endpoint-node-ip': faultCheck(wholeDesign, pointsToMaster),
+  'control-plane/endpoint-port': faultCheck(allEndpoints, endpointPortMismatch),
+  'control-plane/endpoint-unused': faultCheck(allEndpoints, unusedEndpoint),
+  'control-plane/overriding-flag': faultCheck(wholeDesign, overridingFlags),
+  'control-plane/unusable-setting': faultCheck(wholeDesign, vips.invalidInterfaces),
+  'etcd/advertise-loopback': faultCheck(allEtcdClusters, etcd.advertisesLoopback),
+  'etcd/election-max': faultCheck(allEtcdClusters, etcd.electionTooLong),
+  'etcd/election-ratio': faultCheck(allEtcdClusters, etcd.electionTooShort),
+  'etcd/listen-dns': faultCheck(allEtcdClusters, etcd.listensOnName),
+  'etcd/removed-flag': faultCheck(allEtcdClusters, etcd.removedFlag),
+  'etcd/state-flag': faultCheck(allEtcdClusters, etcd.wrongInitialClusterState),
+  'lb/external-address': faultCheck(externalBalancers, lacksSiteFailover),
+  'lb/external-devices': faultCheck(externalBalancers, devicesTogether),
+  'lb/fd-limit': faultCheck(allBalancers, balancers.fileLimitTooLow),
+  'lb/imported-fault': faultCheck(faultyElements, importedFaults),
+  'lb/kube-vip-stays': faultCheck(allEndpoints, vips.outlivesMaster),
+  'lb/l7-mode': faultCheck(allBalancers, balancers.terminatesTls),
+  'lb/port-clash': faultCheck(allBalancers, balancers.portTaken),
+  'lb/priority-255': faultCheck(allBalancers, vips.invalidPriority),
+  'lb/readyz-anonymous': faultCheck(wholeDesign, rejectedChecks),
+  'lb/script-user': faultCheck(keepalivedVips, vips.userMissing),
+  'lb/vip-bind': faultCheck(allBalancers, balancers.bindsToForeignAddress),
+  'lb/vip-duplicate': faultCheck(virtualIps, vips.sharedAddress),
+  'lb/vip-is-host-ip': faultCheck(virtualIps, vips.isHostAddress),
+  'lb/vip-subnet': faultCheck(virtualIps, vips.outsideSubnet),
+  'lb/vrid-range': faultCheck(keepalivedVips, vips.invalidRouterId),
+  'lb/vrid-collision': faultCheck(keepalivedVips, vips.sharedRouterId),
+  'lb/vrrp-firewall': faultCheck(wholeDesign, vips.vrrpBlocked),
+  'lb/vrrp-public-cloud': faultCheck(virtualIps, vips.inPublicCloud),
+  'lb/vrrp-strict': faultCheck(keepalivedVips, vips.strictMode),
+  'naming/etcd-name': faultCheck(allEtcdClusters, etcd.sameMemberName),
+  'naming/haproxy-server': faultCheck(wholeDesign, balancers.sameServerName),
+  'network/family-mismatch': faultCheck(wholeDesign, familyMismatch),
+  'network/ip-duplicate': faultCheck(wholeDesign, masters.duplicateAddress),
+  'network/pod-node-overlap': faultCheck(wholeDesign, hostsInPodNetwork),
+  'network/port-blocked': faultCheck(wholeDesign, portBlocked),
+  'network/service-order': faultCheck(wholeDesign, masters.otherServiceFamily),
+  'network/vip-in-cluster-cidr': faultCheck(virtualIps, vips.inClusterNetwork),
 } as const satisfies Readonly<Record<string, Check>>;
 
 const known = new WeakMap<TopologyIndex, readonly Stop[]>();
@@ -153,7 +153,7 @@ export function withoutStops(
   return sound;
 }
 
-const stoppedIds = memoizeWeak(
+const disabledPartIds = memoizeWeak(
   (stops: readonly Stop[]) => new Set(stops.flatMap(({ ids }) => ids)),
 );
 
@@ -161,5 +161,5 @@ const stoppedIds = memoizeWeak(
  * Whether a configuration fault permanently disables this part. `id` is as in `Violation.stops`.
  */
 export function isStopped(index: TopologyIndex, id: string): boolean {
-  return stoppedIds(stopsOf(index)).has(id);
+  return disabledPartIds(stopsOf(index)).has(id);
 }

@@ -6,7 +6,10 @@ export interface WaivableViolation extends Violation {
   readonly about: string;
 }
 
-/** Returns a function that finds the problems of some elements. */
+/**
+ * Returns a function that runs `condition` on each element from `elementsOf`, and collects the
+ * problems.
+ */
 export function violationsOf<Element extends object>(
   elementsOf: (index: TopologyIndex) => readonly Element[],
   condition: Condition<Element, string>,

@@ -20,7 +20,8 @@ export function withoutConsequences(
   const explaining = open.filter(({ rule }) => ruleById.get(rule)?.explains !== undefined);
   const now = new Map(all.map((each) => [each, each]));
   for (const loss of open) {
-    // Keep a fixable loss. Its fix moves hosts, so their placement is a cause too.
+    // Only a problem about a fatal loss (`namesLoss`) can be dropped. Keep it if it has a fix,
+    // because the placement of hosts is then a cause too.
     if (ruleById.get(loss.rule)?.namesLoss !== true || loss.fixable) continue;
     const state = verdict().single.find(({ id }) => id === loss.targets[0].id)?.state;
     if (state === undefined) continue;

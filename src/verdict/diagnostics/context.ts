@@ -30,7 +30,10 @@ export function ruleContext(index: TopologyIndex, options: DiagnosticOptions = {
   };
 }
 
-/** Adds the facts that a rule needs about an element. Undefined if one of them is unknown. */
+/**
+ * Returns `context` plus the values that the rule's `needs` compute for `element`. Undefined if one
+ * is unknown.
+ */
 export function factsFor({ needs }: Rule, context: RuleContext, element: never): Facts | undefined {
   if (needs === undefined) return context as Facts;
   const facts: Record<string, unknown> = { ...context };

@@ -18,7 +18,7 @@ export function fixOf(
   const element = checked === index ? (design as never) : checked;
   const described = typeof fix === 'function' ? fix(element, facts, diagnostic) : fix;
   if (!described) return undefined;
-  const commands = commandsOf(described, facts, element, diagnostic);
+  const commands = fixCommandsOf(described, facts, element, diagnostic);
   if (commands === undefined) return undefined;
   const { data = {} } = described;
   return 'safe' in described
@@ -26,7 +26,7 @@ export function fixOf(
     : { kind: 'suggestion', label: { text: localized(described.suggestion), data }, commands };
 }
 
-function commandsOf(
+function fixCommandsOf(
   { patch, cluster, network, commands = [], edit }: RuleFix<never>,
   { index }: Facts,
   element: never,

@@ -1,5 +1,5 @@
 export interface ParsedReference {
-  /** Document and section, or the measurement. */
+  /** The name of the source: a document and section, or a description of a measurement. */
   readonly title: string;
   readonly address?: string;
 }

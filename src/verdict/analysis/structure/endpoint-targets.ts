@@ -69,7 +69,7 @@ export function planEndpointTargets(
   positions: Positions,
 ): EndpointTargets {
   const { endpoints } = index.topology;
-  const plans = endpoints.map((endpoint) => planEndpoint(index, units, positions, endpoint));
+  const plans = endpoints.map((endpoint) => modelEndpoint(index, units, positions, endpoint));
   const ids = endpoints.map(({ id }) => id);
   const component = directlyAddressedComponent(index);
   if (component === undefined) return { plans, ids };
@@ -110,7 +110,7 @@ export function staysWithFailedHolder(index: TopologyIndex, vip: VipEndpoint): b
   );
 }
 
-function planEndpoint(
+function modelEndpoint(
   index: TopologyIndex,
   units: UnitTable,
   positions: Positions,

@@ -33,7 +33,10 @@ import {
 import { kubeVipMembers, spaceId, UnitTable } from './units.ts';
 import { installedEtcdAccess } from '../../../design/graph/embedded-etcd.ts';
 
-/** A topology prepared for evaluation. The lists map indices back to ids. */
+/**
+ * A design compiled for failure analysis. The `…Ids` lists map positions in `structure` back to
+ * element IDs.
+ */
 export interface FailureModel {
   readonly index: TopologyIndex;
   readonly structure: Structure;
@@ -105,7 +108,7 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
     return {
       apiserver,
       cluster: clusterList.indexOf(cluster),
-      routes: planRoutes(index, units, component, access, voters, voterUnits, linkUnit),
+      routes: etcdRoutesOf(index, units, component, access, voters, voterUnits, linkUnit),
       ...controllers,
     };
   });
@@ -113,8 +116,10 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
   const master = new Map(masterList.map(({ id }, at) => [id, at]));
   const proxies = index.topology.endpoints.filter((each) => each.kind === 'node-proxy');
   const balancers = [
-    ...balancerList.map((component) => planBalancer(index, units, component, master, linkUnit)),
-    ...proxies.map((proxy) => planNodeProxy(index, proxy, master, linkUnit)),
+    ...balancerList.map((component) =>
+      modelLoadBalancer(index, units, component, master, linkUnit),
+    ),
+    ...proxies.map((proxy) => modelNodeProxy(index, proxy, master, linkUnit)),
   ];
   const balancer = new Map([...balancerList, ...proxies].map(({ id }, at) => [id, at]));
   const endpointTargets = planEndpointTargets(index, units, {
@@ -161,7 +166,7 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
  * uses only the member on its own host. Learners are left out, because they answer no linearizable
  * requests.
  */
-function planRoutes(
+function etcdRoutesOf(
   index: TopologyIndex,
   units: UnitTable,
   component: ControlPlane,
@@ -171,12 +176,12 @@ function planRoutes(
   linkUnit: (link: Link) => number,
 ): EtcdRoute[] {
   const isVoter = new Set(voters);
-  const toMember = (id: string, link: number): EtcdRoute[] => {
+  const routeIfVoter = (id: string, link: number): EtcdRoute[] => {
     const unit = voterUnits.get(id);
     return unit !== undefined && isVoter.has(unit) ? [{ link, voters: Int32Array.of(unit) }] : [];
   };
   if (access.placement === 'stacked') {
-    return access.members.flatMap(({ id }) => toMember(id, neverFails));
+    return access.members.flatMap(({ id }) => routeIfVoter(id, neverFails));
   }
   return storesInLinks(index, component.id).flatMap((link): EtcdRoute[] => {
     const target = index.clusters.get(link.to) ?? index.clusterOfMember.get(link.to);
@@ -187,7 +192,7 @@ function planRoutes(
     };
     const routeTo = (member: string): EtcdRoute[] => {
       const connection = blockedConnection(member);
-      return toMember(
+      return routeIfVoter(
         member,
         connection ? units.addWithoutLocation(link.id, connection) : linkUnit(link),
       );
@@ -200,7 +205,7 @@ function planRoutes(
   });
 }
 
-function planBalancer(
+function modelLoadBalancer(
   index: TopologyIndex,
   units: UnitTable,
   balancer: LoadBalancer,
@@ -220,9 +225,9 @@ function planBalancer(
   return {
     proxy,
     keepalived,
-    checks: checksOf(balancer),
+    checks: effectiveHealthCheck(balancer),
     reportsBackends: software !== 'nginx',
-    ...planBackends(index, id, master, linkUnit),
+    ...modelBackends(index, id, master, linkUnit),
   };
 }
 
@@ -230,7 +235,7 @@ function planBalancer(
  * The proxies on all nodes as one load balancer. If one of them fails, only its own node loses the
  * API.
  */
-function planNodeProxy(
+function modelNodeProxy(
   index: TopologyIndex,
   proxy: NodeProxy,
   master: ReadonlyMap<string, number>,
@@ -240,13 +245,13 @@ function planNodeProxy(
     isOnEachNode: true,
     proxy: neverFails,
     keepalived: neverFails,
-    checks: checksOf(asLoadBalancer(proxyAsRun(index, proxy))),
+    checks: effectiveHealthCheck(asLoadBalancer(proxyAsRun(index, proxy))),
     reportsBackends: false,
-    ...planBackends(index, proxy.id, master, linkUnit),
+    ...modelBackends(index, proxy.id, master, linkUnit),
   };
 }
 
-function planBackends(
+function modelBackends(
   index: TopologyIndex,
   id: string,
   master: ReadonlyMap<string, number>,
@@ -272,7 +277,7 @@ function planBackends(
  * Returns the health check that a load balancer really does. Open-source NGINX has only passive
  * checks, so it gets `port` whatever is configured.
  */
-function checksOf(balancer: LoadBalancer): BalancerPlan['checks'] {
+function effectiveHealthCheck(balancer: LoadBalancer): BalancerPlan['checks'] {
   if (hasFault(balancer, 'masters-unchecked')) return 'nothing';
   return balancer.software !== 'nginx' && balancer.healthCheck === 'readyz' ? 'readyz' : 'port';
 }

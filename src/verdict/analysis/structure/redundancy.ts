@@ -6,15 +6,15 @@ import type { Layer } from '../verdict.ts';
 export interface Redundancy {
   readonly endpoint: boolean;
   readonly controlPlane: boolean;
-  /** By cluster index. False for a cluster that no master uses. */
+  /** For each etcd cluster, whether it can lose one more voter. False if no master uses it. */
   readonly etcd: readonly boolean[];
 }
 
-/** Reads the redundancy from the last run. */
+/** Returns which layers can lose one more part, after `fn.run()`. */
 export function redundancyOf(fn: StructureFunction): Redundancy {
   return {
-    endpoint: hasEndpointSpare(fn),
-    controlPlane: usableBehindEndpoints(fn) >= 2,
+    endpoint: hasRedundantEndpoint(fn),
+    controlPlane: countReachableMasters(fn) >= 2,
     etcd: fn.structure.clusters.map(
       ({ inUse, quorum }, at) => inUse && (fn.votersUp[at] ?? 0) > quorum,
     ),
@@ -34,7 +34,7 @@ export function lostSpares(before: Redundancy, now: Redundancy): Layer[] {
  * Whether the endpoint layer is redundant. It is with two serving endpoints, two ready targets or
  * devices of one endpoint, a cloud load balancer, or a proxy on each node.
  */
-function hasEndpointSpare(fn: StructureFunction): boolean {
+function hasRedundantEndpoint(fn: StructureFunction): boolean {
   let serving = 0;
   let spare = false;
   fn.structure.endpointTargets.forEach((endpointTarget, at) => {
@@ -58,7 +58,7 @@ function hasEndpointSpare(fn: StructureFunction): boolean {
 }
 
 /** Counts the usable masters that the serving endpoints can reach, including standby ones. */
-function usableBehindEndpoints(fn: StructureFunction): number {
+function countReachableMasters(fn: StructureFunction): number {
   const behind = new Set<number>();
   const add = (master: number): void => {
     if (fn.usable[master] === 1) behind.add(master);

@@ -84,7 +84,8 @@ describe('StructureFunction', () => {
   });
 
   it('distinguishes a share of failed requests from an outage', () => {
-    // Held by the second load balancer, whose check keeps the master without etcd in use.
+    // The second load balancer holds the VIP. Its health check misses that one of two masters has
+    // lost etcd.
     const fn = runWithFailed(8, 1);
     expect(fn.serves).toBe(true);
     expect(fn.share).toBe(1 / 2);

@@ -24,15 +24,20 @@ export class StructureFunction {
   readonly votersUp: Int32Array;
   readonly quorum: Uint8Array;
   readonly usable: Uint8Array;
-  /** The proxy is up and sends at least some requests to a usable master. */
+  /**
+   * For each load balancer, 1 if its proxy is up and sends at least some requests to a usable
+   * master.
+   */
   readonly balancerServes: Uint8Array;
-  /** The proxy is up and its health check finds at least one working backend. */
+  /**
+   * For each load balancer, 1 if its proxy is up and at least one backend passes its health check.
+   */
   readonly balancerReady: Uint8Array;
   /** Share of requests that the load balancer sends to masters that cannot answer them. */
   readonly balancerShare: Float64Array;
-  /** No request is served fully, but an API server answers reads from its watch cache. */
+  /** For each load balancer, 1 if it serves only stale reads from an API server's watch cache. */
   readonly balancerStale: Uint8Array;
-  /** Something responds at the address, whether or not the API works behind it. */
+  /** For each endpoint, 1 if its address responds, even if the API behind it does not work. */
   readonly endpointTargetUp: Uint8Array;
   readonly endpointTargetServes: Uint8Array;
   readonly endpointTargetShare: Float64Array;
@@ -48,7 +53,7 @@ export class StructureFunction {
   stale = false;
   /** At least one cluster in use is out of space. */
   outOfSpace = false;
-  /** Whether the process runs on a usable master whose etcd accepts writes. */
+  /** Whether kube-controller-manager runs on a usable master whose etcd accepts writes. */
   controllerManager = false;
   scheduler = false;
 

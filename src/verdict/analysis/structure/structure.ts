@@ -14,9 +14,9 @@ export const neverFails = 0;
 export type Numbers = Int32Array;
 
 export interface ClusterPlan {
-  /** Units of the voting members. */
+  /** The unit number of each voting member, by which its failure is looked up. */
   readonly voters: Numbers;
-  /** floor(n/2)+1 of all voters, up or down. */
+  /** The quorum size, floor(n/2)+1 of all voters, up or down. */
   readonly quorum: number;
   /** Whether any master uses the cluster. */
   readonly inUse: boolean;
@@ -39,7 +39,8 @@ export interface MasterPlan {
   readonly cluster: number;
   readonly routes: readonly EtcdRoute[];
   /**
-   * kube-controller-manager and kube-scheduler use the API server on their own host (k/k PR 94398).
+   * The unit number of kube-controller-manager. Like kube-scheduler, it uses the API server on its
+   * own host (k/k PR 94398).
    */
   readonly controllerManager: number;
   readonly scheduler: number;
@@ -102,7 +103,8 @@ export interface EndpointPlan {
   /** DNS name only: it resolves to the addresses that pass `/readyz`, or to all if none does. */
   readonly checksReadyz?: boolean;
   /**
-   * A cloud load balancer is up while one of these locations is. Empty if its location is unknown.
+   * The units of a cloud load balancer's zones or devices. It is up while one of them is. Empty if
+   * its location is unknown.
    */
   readonly homes: Numbers;
   /**
@@ -129,9 +131,9 @@ export interface Wall {
 }
 
 export interface TargetPlan {
-  /** Position in {@link Structure.balancers}, or -1. */
+  /** Index of the target in {@link Structure.balancers}, or -1 if it is a master. */
   readonly balancer: number;
-  /** Position in {@link Structure.masters}, or -1. */
+  /** Index of the target in {@link Structure.masters}, or -1 if it is a load balancer. */
   readonly master: number;
   readonly link: number;
   /**
