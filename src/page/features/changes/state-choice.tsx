@@ -84,7 +84,7 @@ export function StateChoice(props: {
     setFiles([...files, ...added]);
     if (added[0] !== undefined) setSide(side, added[0], chosen.notes);
   };
-  const chooseFirst = useEffectEvent(() => {
+  const preselectBeforeSide = useEffectEvent(() => {
     const first = known?.[1];
     const isUnchosen = sides.every((side) => comparison[side] === now);
     if (first === undefined || first.isOnlyOnRequest || !isUnchosen) return;
@@ -92,7 +92,7 @@ export function StateChoice(props: {
   });
   const isRead = known !== null;
   useEffect(() => {
-    if (isRead) chooseFirst();
+    if (isRead) preselectBeforeSide();
   }, [isRead]);
 
   const version = versions.list?.find((each) =>
