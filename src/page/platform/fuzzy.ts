@@ -15,7 +15,7 @@ interface Folded {
   readonly to: readonly number[];
 }
 
-/** Cache of `foldText`, because every keystroke searches the same texts again. */
+/** Caches the normalised texts, because every keystroke searches the same ones again. */
 const known = new Map<string, Folded>();
 const mostKnown = 20_000;
 

@@ -110,7 +110,7 @@ function SearchableList({ search, chosen, groups, ...props }: SideProps): ReactN
     list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
   }, [chosen]);
 
-  const move = (event: KeyboardEvent<HTMLElement>): void => {
+  const moveFocusByKey = (event: KeyboardEvent<HTMLElement>): void => {
     const rows = [...(list.current?.querySelectorAll<HTMLElement>('button') ?? [])];
     const at = rows.findIndex((row) => row === document.activeElement);
     const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 }[event.key];
@@ -123,7 +123,7 @@ function SearchableList({ search, chosen, groups, ...props }: SideProps): ReactN
 
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- arrow keys move between the buttons inside
-    <div className={styles['side']} onKeyDown={move}>
+    <div className={styles['side']} onKeyDown={moveFocusByKey}>
       <SearchField
         inputRef={search}
         className={styles['search']}

@@ -7,7 +7,7 @@ export interface SearchFieldProps {
   label: string;
   value: string;
   onChange: (value: string) => void;
-  /** For position and width in the parent. */
+  /** A class with which the parent sets the field's position and width. */
   className?: string | undefined;
   inputRef?: Ref<HTMLInputElement> | undefined;
 }

@@ -87,7 +87,7 @@ export function SearchList({
   const choose = (item: SearchListItem | undefined): void => {
     if (item !== undefined && item.disabled !== true) onChoose(item.id);
   };
-  const press = (event: KeyboardEvent): void => {
+  const handleKeyDown = (event: KeyboardEvent): void => {
     // While a Chinese word is being composed, Enter only ends the composition.
     if (event.nativeEvent.isComposing) return;
     const at = items.findIndex(({ id }) => id === active);
@@ -121,7 +121,7 @@ export function SearchList({
           spellCheck={false}
           autoComplete="off"
           onChange={(event) => onQueryChange(event.target.value)}
-          onKeyDown={press}
+          onKeyDown={handleKeyDown}
         />
       </div>
       <div ref={list} id={listId} role="listbox" aria-label={label} className={styles['list']}>
@@ -135,7 +135,7 @@ export function SearchList({
               {group.label}
             </div>
             {group.items.map((item) => (
-              // The search field is the combobox and handles all keys.
+              // An option needs no key handler, because the search field handles all keys.
               // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus
               <div
                 key={item.id}
@@ -181,7 +181,10 @@ export function SearchList({
 
 const page = 8;
 
-/** Index to move to from `at`, wrapping around at the ends. Undefined for other keys. */
+/**
+ * The index to move to from `at`. Arrow keys wrap around, and page keys stop at the ends. Undefined
+ * for other keys.
+ */
 function indexAfterKey(key: string, at: number, count: number): number | undefined {
   switch (key) {
     case 'ArrowDown':

@@ -49,7 +49,7 @@ export function SheetHandle({
   const larger = stop === 'peek' ? 'half' : 'full';
   const smaller = stop === 'full' ? 'half' : stop === 'half' ? 'peek' : null;
 
-  const start = (event: PointerEvent<HTMLElement>): void => {
+  const startDrag = (event: PointerEvent<HTMLElement>): void => {
     const room = event.currentTarget.parentElement?.getBoundingClientRect();
     if (event.button !== 0 || room === undefined) return;
     event.currentTarget.setPointerCapture(event.pointerId);
@@ -63,7 +63,7 @@ export function SheetHandle({
       moved: false,
     };
   };
-  const move = (event: PointerEvent): void => {
+  const continueDrag = (event: PointerEvent): void => {
     const held = grip.current;
     if (held === null) return;
     const way = held.from - position(event);
@@ -74,7 +74,7 @@ export function SheetHandle({
     grip.current = { ...held, last: { share, time: event.timeStamp }, speed, moved: true };
     onDrag(share);
   };
-  const release = (event: PointerEvent): void => {
+  const endDrag = (event: PointerEvent): void => {
     const held = grip.current;
     grip.current = null;
     if (held === null) return;
@@ -90,7 +90,7 @@ export function SheetHandle({
     onDrag(null);
   };
 
-  const press = (event: KeyboardEvent): void => {
+  const handleKeyDown = (event: KeyboardEvent): void => {
     const [more, less] = vertical ? ['ArrowUp', 'ArrowDown'] : ['ArrowLeft', 'ArrowRight'];
     const next = { [more]: larger, [less]: smaller, Home: 'peek', End: 'full', Enter: null }[
       event.key
@@ -112,11 +112,11 @@ export function SheetHandle({
       aria-valuemin={0}
       aria-valuemax={100}
       data-full={stop === 'full' || undefined}
-      onPointerDown={start}
-      onPointerMove={move}
-      onPointerUp={release}
+      onPointerDown={startDrag}
+      onPointerMove={continueDrag}
+      onPointerUp={endDrag}
       onPointerCancel={cancel}
-      onKeyDown={press}
+      onKeyDown={handleKeyDown}
     />
   );
 }

@@ -30,7 +30,7 @@ const ANY_SIGNS: Readonly<Record<string, string>> = {
 };
 
 /** Modifiers in the given order, then the key. A single letter becomes a capital. */
-function partsInOrder(shortcut: string, order: readonly string[]): string[] {
+function orderedShortcutKeys(shortcut: string, order: readonly string[]): string[] {
   const parts = shortcut.split(/\+(?!$)/);
   const modifiers = order.filter((modifier) => parts.includes(modifier));
   const keys = parts.filter((part) => !order.includes(part));
@@ -39,14 +39,14 @@ function partsInOrder(shortcut: string, order: readonly string[]): string[] {
 
 /** The shortcut for the user's keyboard: `⇧⌘Z` on Apple systems, `Ctrl+Shift+Z` elsewhere. */
 export function formatShortcut(shortcut: string, isMac: boolean): string {
-  const parts = partsInOrder(shortcut, isMac ? APPLE_ORDER : OTHER_ORDER);
+  const parts = orderedShortcutKeys(shortcut, isMac ? APPLE_ORDER : OTHER_ORDER);
   const signs = isMac ? { ...ANY_SIGNS, ...APPLE_SIGNS } : { ...ANY_SIGNS, ...OTHER_NAMES };
   return parts.map((part) => signs[part] ?? part).join(isMac ? '' : '+');
 }
 
 /** The shortcut in the syntax of `aria-keyshortcuts`, e.g. `Control+Shift+Z`. */
 export function ariaShortcut(shortcut: string, isMac: boolean): string {
-  return partsInOrder(shortcut, OTHER_ORDER)
+  return orderedShortcutKeys(shortcut, OTHER_ORDER)
     .map((part) => {
       if (part === 'Mod') return isMac ? 'Meta' : 'Control';
       if (part === '+') return 'Plus';

@@ -29,7 +29,7 @@ function contrast(a: string, b: string): number {
 const GROUNDS = ['canvas', 'surface', 'sunken', 'raised', 'hover', 'selected'];
 const CODE = ['keyword', 'string', 'number', 'name', 'comment', 'meta'].map((n) => `code-${n}`);
 
-/** Pairs of text and background, at least 4.5:1. */
+/** Pairs of text and background colours whose contrast must be at least 4.5:1. */
 const TEXT: readonly (readonly [text: string, ground: string])[] = [
   ...['text', 'text-muted', 'text-subtle', 'accent'].flatMap((text) =>
     GROUNDS.map((ground) => [text, ground] as const),
@@ -55,7 +55,10 @@ const TEXT: readonly (readonly [text: string, ground: string])[] = [
   ['text', 'code-match'],
 ];
 
-/** Edges and marks that have a meaning without text, at least 3:1. */
+/**
+ * Colours of borders and icons that carry meaning, each with a background. Their contrast must be
+ * at least 3:1.
+ */
 const MARKS: readonly (readonly [mark: string, ground: string])[] = [
   ['border-strong', 'surface'],
   ['border-strong', 'sunken'],

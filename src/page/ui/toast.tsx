@@ -158,7 +158,8 @@ export function ToastProvider({ label, dismissLabel, children }: ToastProviderPr
     return () => removeEventListener('pointermove', onMove);
   }, [some]);
 
-  // A toast that disappears under the pointer or with the focus sends no leave event.
+  // Reset both flags when the last toast is gone, because a removed toast sends no leave or blur
+  // event.
   if (toasts.length === 0 && (pointed || focused)) {
     setPointed(false);
     setFocused(false);

@@ -24,7 +24,7 @@ export function Toolbar({
   children,
 }: ToolbarProps): ReactElement {
   const root = useRef<HTMLDivElement>(null);
-  const move = (event: KeyboardEvent): void => {
+  const moveFocusByKey = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || !(event.target instanceof HTMLButtonElement)) return;
     const [back, on] =
       orientation === 'horizontal' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
@@ -47,7 +47,7 @@ export function Toolbar({
       aria-label={label}
       aria-orientation={orientation}
       className={cx(styles['toolbar'], orientation === 'vertical' && styles['vertical'], className)}
-      onKeyDown={move}
+      onKeyDown={moveFocusByKey}
     >
       {children}
     </div>

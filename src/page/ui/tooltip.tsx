@@ -44,7 +44,8 @@ export interface TooltipProps extends Pick<TooltipContentProps, 'content' | 'sho
 
 /** A tooltip for hover and keyboard focus. Needs a {@link TooltipProvider} above. */
 export function Tooltip({ children, ...words }: TooltipProps): ReactElement {
-  // If the tooltip equals the accessible name, screen readers would read it twice.
+  // Whether the tooltip equals the accessible name. It is then no description, or screen readers
+  // would read it twice.
   const repeats = children.props['aria-label'] === words.content;
   const shownRef = use(TooltipContext);
   if (shownRef === null) throw new Error('TooltipProvider is missing');

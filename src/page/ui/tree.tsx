@@ -65,14 +65,14 @@ export function Tree({
     else next.delete(id);
     onExpandedChange(next);
   };
-  const goTo = (at: number): void => {
+  const focusRow = (at: number): void => {
     const row = rows[at];
     if (!row) return;
     setFocused(row.node.id);
     root.current?.querySelectorAll<HTMLElement>('[role="treeitem"]')[at]?.focus();
     if (selectionFollowsFocus && row.node.id !== selected) onSelect(row.node.id);
   };
-  const press = (event: KeyboardEvent, at: number): void => {
+  const handleKeyDown = (event: KeyboardEvent, at: number): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const row = rows[at];
     if (!row) return;
@@ -83,12 +83,12 @@ export function Tree({
     event.stopPropagation();
     if (target === undefined) {
       const labels = rows.map((candidate) => candidate.node.label);
-      goTo(findByPrefix(labels, typed, at));
+      focusRow(findByPrefix(labels, typed, at));
       return;
     }
     switch (target.do) {
       case 'move':
-        goTo(target.to);
+        focusRow(target.to);
         return;
       case 'expand':
         onExpandedChange(new Set([...expanded, ...target.ids]));
@@ -119,7 +119,7 @@ export function Tree({
             aria-selected={id === selected}
             title={title}
             onFocus={() => setFocused(id)}
-            onKeyDown={(event) => press(event, at)}
+            onKeyDown={(event) => handleKeyDown(event, at)}
             onClick={() => {
               onSelect(id);
               if (row.expandable) toggle(id);

@@ -9,7 +9,8 @@ export function useSheetFocus(open: boolean): RefObject<HTMLDivElement | null> {
     if (!open || element === null || element.contains(opener)) return undefined;
     element.focus({ preventScroll: true });
     return () => {
-      // The focused element may already be removed from the page.
+      // Focus on `body` also counts as lost, because the focused element may already have been
+      // removed.
       const { activeElement, body } = document;
       const isLost = element.contains(activeElement) || activeElement === body;
       if (isLost && opener instanceof HTMLElement) opener.focus();

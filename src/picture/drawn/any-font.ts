@@ -23,7 +23,8 @@ export function widestWidth(text: string, style: TextStyle): number {
   for (const character of text) {
     const code = character.codePointAt(0) ?? 0;
     const known = Number(widths[code - 32] ?? 0) * (style.size / 100);
-    // Chinese characters and emoji are equally wide in all fonts.
+    // Estimate other characters as 15% wider, except Chinese ones and emoji, which are equally wide
+    // in all fonts.
     sum += known || widthOf(character, style) * (code < 0x2e_80 ? 1.15 : 1);
   }
   return sum;

@@ -42,7 +42,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
 
   const writer = new CardWriter(index, scope, flows, options, keys);
   const rows = layerRows.map(({ layer: key, hosts, labels }): Row => {
-    const wordsOf = (layer: LayerKey): LayerWords => {
+    const marginTextsOf = (layer: LayerKey): LayerWords => {
       const label = labels.find((each) => each.layer === layer);
       return small || label === undefined
         ? noLayerWords
@@ -62,7 +62,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
       const turns = cards.flatMap(({ parts }) =>
         parts.flatMap((part) => (part.slot === slot ? [part.turn] : [])),
       );
-      const words = slot === key ? noLayerWords : wordsOf(slot);
+      const words = slot === key ? noLayerWords : marginTextsOf(slot);
       const joined = slot.startsWith('etcd:')
         ? 'etcdLine'
         : slot === 'load-balancer' && joinedBalancers
@@ -73,11 +73,11 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
         return { key: slot, turn, ...noLayerWords, joined: undefined };
       });
     });
-    return { key, ...wordsOf(key), above: over, slots, cards };
+    return { key, ...marginTextsOf(key), above: over, slots, cards };
   });
 
   const bars = scope.endpoints.map((each) => barOf(index, scope, each, options));
-  // Show a “no endpoint” bar, except for a sketch, which is only part of a cluster.
+  // Show a “no endpoint” bar, except for an unfinished design (`isSketch`).
   const missing =
     scope.whole && index.topology.endpoints.length === 0 && !isSketch(index)
       ? missingBar(index, language)
@@ -95,7 +95,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     columns,
     rows,
     endpoints,
-    links: cardLinks(index, scope, [...flows, ...directFlow(index, scope, missing)], {
+    links: cardLinks(index, scope, [...flows, ...flowWithoutEndpoint(index, scope, missing)], {
       rows,
       bars: endpoints,
       ports: options.ports === true,
@@ -109,7 +109,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
 }
 
 /** The flow from the “no endpoint” bar to the load balancer or master that clients use directly. */
-function directFlow(
+function flowWithoutEndpoint(
   index: TopologyIndex,
   scope: PictureScope,
   bar: Bar | undefined,

@@ -21,7 +21,7 @@ export interface MeasuredBars {
 
 export function measureEndpoints(sheet: PictureSheet, endpoints: readonly Bar[]): MeasuredBars {
   const short = endpoints.every((bar) => barWidth(bar) <= bar.box.width + 0.5);
-  const lines = endpoints.map((bar) => (short ? [] : linesOf(sheet, bar)));
+  const lines = endpoints.map((bar) => (short ? [] : wrapEndpointTexts(sheet, bar)));
   const most = Math.max(...lines.map(({ length }) => length));
   return { lines, height: short ? sheet.sizes.endpoint : 16 + 15 * most };
 }
@@ -31,7 +31,7 @@ export function drawEndpoints(
   endpoints: readonly Bar[],
   { lines }: MeasuredBars,
 ): void {
-  for (const [at, bar] of endpoints.entries()) drawBar(sheet, bar, lines[at] ?? []);
+  for (const [at, bar] of endpoints.entries()) drawEndpointBar(sheet, bar, lines[at] ?? []);
 }
 
 /**
@@ -69,7 +69,7 @@ export function drawClients(sheet: PictureSheet, endpoints: readonly Bar[]): voi
 
 type Words = readonly [text: string, fill: string, options: LineOptions];
 
-function linesOf({ colours }: PictureSheet, bar: Bar): readonly Words[] {
+function wrapEndpointTexts({ colours }: PictureSheet, bar: Bar): readonly Words[] {
   const { name, address, dnsName, kindName, state, box } = bar;
   const wrapped = (text: string, fill: string, style = { size: 11 }): Words[] =>
     wrapToWidth(text, box.width - 56, style).map((line) => [line, fill, style]);
@@ -81,7 +81,7 @@ function linesOf({ colours }: PictureSheet, bar: Bar): readonly Words[] {
   ];
 }
 
-function drawBar(sheet: PictureSheet, bar: Bar, lines: readonly Words[]): void {
+function drawEndpointBar(sheet: PictureSheet, bar: Bar, lines: readonly Words[]): void {
   const { id, box, kind, name, address, dnsName, kindName, note, state } = bar;
   const { text, muted, cards } = sheet.colours;
   const { ink, fill, edge: rim } = cards[state === 'up' ? 'endpoint' : state];

@@ -49,24 +49,25 @@ export function drawHead(
       sheet.y += style.size + 5;
     }
   };
-  const run = signs.reduce((sum, sign) => sum + signWidth(sign) + signGap, -signGap);
+  const run = signs.reduce((sum, sign) => sum + badgeWidth(sign) + signGap, -signGap);
   const beside = widthOf(heading, titleStyle) + 16 + run <= room;
-  if (beside) drawSigns(sheet, signs, width - edge - run, sheet.y - 3, width);
+  if (beside) drawSurvivalBadges(sheet, signs, width - edge - run, sheet.y - 3, width);
   write(evenLines(plainText(heading), room, titleStyle), titleStyle, inkOf(sheet.colours, tone));
   if (beside && signs.length > 0) sheet.y += 4;
   write(evenLines(subtitle, room, { size: 13 }), { size: 13 }, muted);
   if (subtitle !== '') sheet.y += 3;
   write(evenLines(plainText(verdict), room, { size: 14 }), { size: 14 }, text);
-  if (!beside && signs.length > 0) sheet.y = drawSigns(sheet, signs, edge, sheet.y + 3, width);
+  if (!beside && signs.length > 0)
+    sheet.y = drawSurvivalBadges(sheet, signs, edge, sheet.y + 3, width);
   sheet.y += 14;
 }
 
-function signWidth({ text }: SurvivalSign): number {
+function badgeWidth({ text }: SurvivalSign): number {
   return Math.round(widthOf(text, signStyle)) + 36;
 }
 
 /** Draws the survival badges in rows that wrap, and returns the y of their bottom edge. */
-function drawSigns(
+function drawSurvivalBadges(
   sheet: PictureSheet,
   signs: readonly SurvivalSign[],
   start: number,
@@ -77,7 +78,7 @@ function drawSigns(
   for (const sign of signs) {
     const colour =
       sheet.colours[sign.state === 'good' || sign.state === 'bad' ? sign.state : 'amber'];
-    const own = signWidth(sign);
+    const own = badgeWidth(sign);
     if (x > start && x + own > width - edge + 1) [x, y] = [start, y + signHeight + signGap];
     sheet.drawRect(
       'signs',

@@ -44,7 +44,7 @@ export function drawLegend(sheet: PictureSheet, explained: Explained, width: num
       x = edge;
       sheet.y += 18;
     }
-    drawSample(sheet, item, Math.round(x));
+    drawLegendSample(sheet, item, Math.round(x));
     wrapToWidth(item.words, width - 2 * edge - indent, style).forEach((line, below) => {
       if (below > 0) sheet.y += 14;
       sheet.drawText('legend', line, x + indent, sheet.y, sheet.colours.muted, style);
@@ -98,7 +98,7 @@ function legendItems(
   return items;
 }
 
-function drawSample(sheet: PictureSheet, { sample, colour }: Item, x: number): void {
+function drawLegendSample(sheet: PictureSheet, { sample, colour }: Item, x: number): void {
   if (sample === 'none') return;
   const stroke = sheet.colours[colour];
   const at = `M${x} ${sheet.y - 4}`;

@@ -40,15 +40,16 @@ export function measurePlaces(
   const { columns } = table;
   const hasNamesAtTop = columns.every((column) => {
     const start = column.box.x + indentOf(column);
-    const end = start + Math.max(0, ...linesOf(column).map((line) => widthOf(...line))) + 4;
+    const end =
+      start + Math.max(0, ...columnTitleLines(column).map((line) => widthOf(...line))) + 4;
     return column.name === '' || lineEntries.every((x) => x < column.box.x || x > end);
   });
   const maxLineCount = (texts: readonly (readonly TitleLine[])[]): number =>
     Math.max(0, ...texts.map(({ length }) => length));
-  const moreLines = 14 * Math.max(0, maxLineCount(columns.map(linesOf)) - 1);
+  const moreLines = 14 * Math.max(0, maxLineCount(columns.map(columnTitleLines)) - 1);
   const { placeHead, placeFoot } = sheet.sizes;
   const inner = columns.flatMap((column) => column.inner);
-  const regionLines = maxLineCount([...regionNames(sheet, table, regions).values()]);
+  const regionLines = maxLineCount([...regionTitleLines(sheet, table, regions).values()]);
   return {
     hasNamesAtTop,
     room: {
@@ -56,7 +57,7 @@ export function measurePlaces(
       place: hasNamesAtTop
         ? { head: placeHead + moreLines, foot: placeFoot }
         : { head: placeHead - 4, foot: placeFoot + 16 + moreLines },
-      inner: { head: innerHead, foot: 10 + 13 * maxLineCount(inner.map(innerLinesOf)) },
+      inner: { head: innerHead, foot: 10 + 13 * maxLineCount(inner.map(innerFrameTitleLines)) },
     },
   };
 }
@@ -83,15 +84,15 @@ function titleLines(
   ];
 }
 
-function linesOf(column: PictureColumn): readonly TitleLine[] {
+function columnTitleLines(column: PictureColumn): readonly TitleLine[] {
   return titleLines(column, column.box.width - 2 * indentOf(column), nameStyle);
 }
 
-function innerLinesOf(inner: InnerColumn): readonly TitleLine[] {
+function innerFrameTitleLines(inner: InnerColumn): readonly TitleLine[] {
   return titleLines(inner, inner.box.width - 2 * innerPadding + 1, smallStyle);
 }
 
-function regionNames(
+function regionTitleLines(
   { small }: PictureSheet,
   { regions, regionSubnets }: DesignTable,
   boxes: RegionBoxes,
@@ -105,7 +106,7 @@ function regionNames(
   );
 }
 
-/** Draws the frames of regions and places. Lines enter them from above, so most names are below. */
+/** Draws the frames and names of regions, columns, and the racks or hypervisors in them. */
 export function drawPlaces(
   sheet: PictureSheet,
   table: DesignTable,
@@ -117,7 +118,7 @@ export function drawPlaces(
   if (widthOf(region, { size: 11 }) < margin - 12) {
     sheet.drawText('labels', region, edge, (columns[0]?.box.y ?? 0) + 17, muted, { size: 11 });
   }
-  const names = regionNames(sheet, table, regions);
+  const names = regionTitleLines(sheet, table, regions);
   for (const [id, box] of regions) {
     sheet.drawElementBox('places', [id], box, 10, ground, frame);
     const [x, y] = [box.x + box.width / 2, box.y + box.height - room.region.foot + 18];
@@ -133,7 +134,7 @@ export function drawPlaces(
       'stroke-dasharray': place === undefined || cut ? '5 4' : undefined,
     });
     const y = (hasNamesAtTop ? box.y : bottomOf(column) - room.place.foot) + 19;
-    for (const [at, [line, style]] of linesOf(column).entries()) {
+    for (const [at, [line, style]] of columnTitleLines(column).entries()) {
       const fill = isBad ? bad : muted;
       sheet.drawText('labels', line, box.x + indentOf(column), y + 14 * at, fill, style);
     }
@@ -144,7 +145,7 @@ export function drawPlaces(
       'stroke-width': down ? 2 : undefined,
     });
     const y = bottomOf(inner) - room.inner.foot + 16;
-    for (const [at, [line, style]] of innerLinesOf(inner).entries()) {
+    for (const [at, [line, style]] of innerFrameTitleLines(inner).entries()) {
       sheet.drawText('labels', line, box.x + innerPadding, y + 13 * at, down ? bad : muted, style);
     }
   }

@@ -31,7 +31,7 @@ export function widthOfTable({ table, widths }: FittedTable, { sizes }: PictureS
  * heights of the texts depend on the widths of their boxes.
  */
 export function drawTable(sheet: PictureSheet, { table, widths }: FittedTable): LinkLines {
-  const { links, named } = linksWithLines(sheet, table);
+  const { links, named } = chooseLinksToDraw(sheet, table);
   const regions = new Map(table.regions.map(({ id }) => [id, emptyBox()]));
   const layOut = (heights?: TableHeights): Placed => {
     const sized = { ...sizedTable(table, widths, sheet.sizes, heights), links: [...links.keys()] };
@@ -100,7 +100,7 @@ function lineEntryXs({ rows }: DesignTable, links: Links, { lanes }: Placed): nu
  * Chooses the links to draw as lines. If a row's lines would be too tangled, `named` has a
  * “forwards to” text for each source card instead.
  */
-function linksWithLines(
+function chooseLinksToDraw(
   { language, small }: PictureSheet,
   { links, rows }: DesignTable,
 ): { links: Links; named: ReadonlyMap<Card, string> } {

@@ -47,8 +47,8 @@ function endpointFlows(
   const process = kind === 'vip' ? 'keepalived' : 'kube-vip';
   const holders = possibleHolders(index, endpoint).filter(({ id }) => scope.works(id));
   return [
-    // The first holder has the VIP, and the others are on standby. In a simulation, the scene
-    // decides.
+    // The first holder has the VIP, and the others are on standby. In a simulation, the simulated
+    // link states decide instead.
     ...holders.flatMap(({ id: to }, at): RequestFlow[] => {
       const state = scope.scene?.link({ id: `${from} ${to}`, from, to, process });
       if (state === 'failed') return [];
@@ -60,17 +60,19 @@ function endpointFlows(
 }
 
 function backendFlows(index: TopologyIndex, scope: PictureScope, from: string): RequestFlow[] {
-  const loses = (link: PlayedLine): boolean => scope.scene?.link(link) === 'loses';
+  const losesRequests = (link: PlayedLine): boolean => scope.scene?.link(link) === 'loses';
   return backendsOf(index, from)
     .filter(
-      ({ component, link }) => loses(link) || (scope.works(component.id) && isLinkUp(scope, link)),
+      ({ component, link }) =>
+        losesRequests(link) || (scope.works(component.id) && isLinkUp(scope, link)),
     )
     .map(({ component, link }) => ({
       from,
       to: component.id,
       colour: 'line',
-      loses: loses(link),
-      standby: link.mode === 'standby' && !loses(link) && scope.scene?.link(link) !== 'carries',
+      loses: losesRequests(link),
+      standby:
+        link.mode === 'standby' && !losesRequests(link) && scope.scene?.link(link) !== 'carries',
     }));
 }
 

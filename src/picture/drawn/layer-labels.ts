@@ -150,17 +150,17 @@ function middleOfLabel(
   row: LayerRow,
   layer: LayerKey,
 ): number | undefined {
-  const middleIn = ({ id }: Host): number | [] => {
+  const labelYInCard = ({ id }: Host): number | [] => {
     const part = index.componentsOnHost.get(id)?.find((each) => layerKeyOf(index, each) === layer);
     const card = shapeShowing(layout, id)?.rect;
     if (card === undefined || (part === undefined && layer !== 'empty')) return [];
     if (part === undefined || part === soleComponent(index, id)) return card.y + card.height / 2;
-    // The label of the row is beside the name of the host.
+    // Align the row's main label with the host name at the top of the card.
     if (layer === row.layer) return card.y + hostHeaderHeight / 2;
     const { y, height } = layout.shapes.get(part.id)?.rect ?? card;
     return y + height / 2;
   };
-  const inSlots = row.hosts.filter((host) => !isFreeHost(index, host)).flatMap(middleIn);
-  const middles = inSlots.length > 0 ? inSlots : row.hosts.flatMap(middleIn);
+  const inSlots = row.hosts.filter((host) => !isFreeHost(index, host)).flatMap(labelYInCard);
+  const middles = inSlots.length > 0 ? inSlots : row.hosts.flatMap(labelYInCard);
   return middles.length === 0 ? undefined : middles.reduce((a, b) => Math.min(a, b));
 }

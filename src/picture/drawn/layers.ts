@@ -91,7 +91,7 @@ export function layerWords(
       ? pictureName(cluster)
       : (program ?? inLanguage(layerNames[layerKind(key)], language)),
     needs: count === 0 ? '' : renderMessage(message(text, { needed, count, up }), language),
-    detail: isBare ? '' : detailOf(index, key, language),
+    detail: isBare ? '' : layerSoftwareText(index, key, language),
     needed,
     count,
     usesOne,
@@ -113,7 +113,7 @@ export function labelWords(
   return isRepeated ? { ...noLayerWords, name: words.name } : words;
 }
 
-function detailOf(index: TopologyIndex, key: LayerKey, language: Language): string {
+function layerSoftwareText(index: TopologyIndex, key: LayerKey, language: Language): string {
   if (key === 'load-balancer') return balancerSoftwareWords(index, index.loadBalancers, language);
   if (key === 'worker' && hasUndrawnProxies(index)) {
     const program = impliedProxyOf(index)?.name ?? '';
@@ -121,7 +121,7 @@ function detailOf(index: TopologyIndex, key: LayerKey, language: Language): stri
   }
   if (key !== 'control-plane') return '';
   const unit = etcdNeedsMasters(index) ? inLanguage(pictureTexts.ofApiServers, language) : '';
-  return `${unit} ${cloudWords(index, language)}`.trim();
+  return `${unit} ${cloudProviderLabel(index, language)}`.trim();
 }
 
 /**
@@ -133,10 +133,10 @@ export function etcdNeedsMasters({ controlPlanes, etcdMembers }: TopologyIndex):
   return controlPlanes.filter(({ host }) => withEtcd.has(host)).length > 1;
 }
 
-function cloudWords(index: TopologyIndex, language: Language): string {
+function cloudProviderLabel(index: TopologyIndex, language: Language): string {
   const { cluster, endpoints } = index.topology;
   if (!isKnownCloud(cluster.environment)) return '';
-  // The load balancer of a provider already names the cloud.
+  // Omit the cloud's name if the label of a cloud load balancer already has it.
   if (endpoints.some((each) => each.kind === 'cloud-lb' && each.provider !== 'other')) return '';
   const provider = providerNames[cluster.environment];
   return renderMessage(message(pictureTexts.onCloud, { provider }), language);

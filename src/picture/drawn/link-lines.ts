@@ -12,7 +12,7 @@ export interface RoutedLink {
   readonly corners: readonly Position[];
 }
 
-/** A straight segment, drawn once for all links of a lane that overlap on it. */
+/** A straight line segment, drawn once for all links that share it. */
 interface Stroke {
   readonly lane: LinkLane;
   readonly links: readonly [CardLink, ...CardLink[]];
@@ -36,7 +36,7 @@ export class LinkLines {
   constructor(routes: readonly RoutedLink[]) {
     const idle = idleBalancers(routes.map(({ link }) => link));
     const strokes = [...groupBy(routes, ({ lane }) => lane).values()].map((own) =>
-      strokesOf(own, idle),
+      mergedSegmentsOf(own, idle),
     );
     this.#uprights = strokes.flatMap(({ uprights }) => uprights);
     this.#levels = strokes.flatMap(({ levels }) => levels);
@@ -52,7 +52,7 @@ export class LinkLines {
   }
 
   get losing(): boolean {
-    return this.#uprights.some(isLosing);
+    return this.#uprights.some(losesRequests);
   }
 
   hasArrows(colour: LineColour): boolean {
@@ -74,24 +74,24 @@ export class LinkLines {
   }
 
   draw(sheet: PictureSheet): void {
-    const strokeOf = (line: Stroke): string =>
-      sheet.colours[isLosing(line) ? 'amber' : line.links[0].colour];
+    const colourOfLine = (line: Stroke): string =>
+      sheet.colours[losesRequests(line) ? 'amber' : line.links[0].colour];
     const heads = new Map<string, string>();
     const path = (d: string, line: Stroke, width?: number): void => {
       const { dashed } = line;
       const pen = { 'stroke-width': width, 'stroke-dasharray': dashed ? dashes : undefined };
-      sheet.layers.links.push(svgElement('path', { d, stroke: strokeOf(line), ...pen }));
+      sheet.layers.links.push(svgElement('path', { d, stroke: colourOfLine(line), ...pen }));
     };
     for (const line of this.#uprights) {
       const [x = 0, top = 0, bottom = 0] = [line.at, line.from, line.to].map(roundToTenth);
-      const colour = strokeOf(line);
+      const colour = colourOfLine(line);
       const hasArrow = line.arrives && !line.links[0].peers;
       sheet.addTextBoundary({ x, y: top, width: 0, height: bottom - top });
       if (hasArrow) heads.set(colour, `${heads.get(colour) ?? ''}M${x} ${bottom}l-4 -7h8z`);
       path(
         `M${x} ${top}V${roundToTenth(bottom - (hasArrow ? 5 : 0))}`,
         line,
-        isLosing(line) ? 3 : undefined,
+        losesRequests(line) ? 3 : undefined,
       );
     }
     for (const line of this.#levels) {
@@ -133,7 +133,7 @@ export class LinkLines {
 }
 
 /** Whether the requests on a line fail. A line that also leads to working targets keeps its colour. */
-function isLosing({ links, arrives }: Stroke): boolean {
+function losesRequests({ links, arrives }: Stroke): boolean {
   return arrives ? links.some(({ loses }) => loses) : links.every(({ loses }) => loses);
 }
 
@@ -149,10 +149,10 @@ function idleBalancers(links: readonly CardLink[]): ReadonlySet<CardLink['from']
 }
 
 /**
- * Splits the routes of one lane into vertical (`uprights`) and horizontal (`levels`) strokes, and
- * merges those that overlap.
+ * Splits routes into vertical (`uprights`) and horizontal (`levels`) segments, and merges those
+ * that overlap.
  */
-function strokesOf(routes: readonly RoutedLink[], idle: ReadonlySet<CardLink['from']>) {
+function mergedSegmentsOf(routes: readonly RoutedLink[], idle: ReadonlySet<CardLink['from']>) {
   const parts = routes.flatMap(({ link, lane, corners }) =>
     corners.slice(1).map((end, turn) => {
       const start = corners[turn] ?? end;

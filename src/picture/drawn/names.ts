@@ -47,7 +47,10 @@ export function spansOfPools(names: readonly string[], separator: string): strin
   return pools.length > mostPools ? [...spans, '…'] : spans;
 }
 
-/** `worker-10` follows `worker-9`, and `zone-b` follows `zone-a`. */
+/**
+ * Whether `name` directly follows `before`, as `worker-10` follows `worker-9` and `zone-b` follows
+ * `zone-a`.
+ */
 function isNextName(name: string, before: string): boolean {
   let at = 0;
   while (at < name.length && name[at] === before[at]) at += 1;

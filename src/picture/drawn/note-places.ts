@@ -114,7 +114,7 @@ function placeInFrame(
   ].filter((row) => row.y > frame.y && bottomOf(row) < bottomOf(frame));
   for (const row of rows.toSorted((a, b) => a.y - b.y)) {
     const cell = { ...row, x: frame.x, width: frame.width };
-    if (written.height > cell.height + gap || isCrossed(cell, cards)) continue;
+    if (written.height > cell.height + gap || mayPeerLineCross(cell, cards)) continue;
     const y = cell.y + Math.max(-gap / 2, Math.min(13, (cell.height - written.height) / 2));
     const result = noteAt(note, written, { x: frame.x + (frame.width - written.width) / 2, y });
     const isFree = ![...taken, ...inner].some(
@@ -133,7 +133,7 @@ function breaksNoWord({ text }: DesignNote, width: number): boolean {
  * Whether the line between etcd members might cross `cell`: it is below the first row, with cards
  * on both sides.
  */
-function isCrossed(cell: Rect, cards: readonly Rect[]): boolean {
+function mayPeerLineCross(cell: Rect, cards: readonly Rect[]): boolean {
   const level = cards.filter(({ y }) => y === cell.y);
   return (
     cards.some(({ y }) => y < cell.y) &&
@@ -185,7 +185,7 @@ function placeRightOfCard(
     ),
     ...taken.flatMap((each) => (rectsOverlap(each, row) ? [each.x - 2 * gap] : [])),
   );
-  if (!breaksNoWord(note, end - x) || isCrossed({ ...card, x }, cards)) return undefined;
+  if (!breaksNoWord(note, end - x) || mayPeerLineCross({ ...card, x }, cards)) return undefined;
   const written = writeNote(note.text, Math.min(end - x, widthForNote(note.text)));
   if (written.height > card.height + gap) return undefined;
   const y = card.y + Math.min(13, (card.height - written.height) / 2);
@@ -204,7 +204,7 @@ function isFreeBelow(x: number, from: Rect, cards: readonly Rect[]): boolean {
  * The first corners of a leader line, from the bottom of a shape to the nearest x at which it can
  * run down between the cards.
  */
-function leaderStart(
+function leaderLineStart(
   from: Rect,
   isFrame: boolean,
   { cards, names = [] }: NoteSurroundings,
@@ -238,7 +238,7 @@ function placeBelowDrawing(
   done: readonly PlacedNote[],
 ): PlacedNote {
   const { area, cards } = around;
-  const way = from === undefined ? [] : leaderStart(from, isFrame, around);
+  const way = from === undefined ? [] : leaderLineStart(from, isFrame, around);
   const lane = way.at(-1)?.x ?? area.x;
   const widest = Math.min(area.width, Math.max(widthForNote(note.text), from?.width ?? 0));
   const top = bottomOf(area) + drop;

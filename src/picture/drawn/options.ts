@@ -8,7 +8,7 @@ export interface ContentOptions {
   readonly language: Language;
   /** Leaves out all text, for a picture that is too small for it. */
   readonly small?: boolean;
-  /** Addresses and workers are shown by default. */
+  /** Whether to show addresses and workers. Both default to true. */
   readonly addresses?: boolean;
   readonly workers?: boolean;
   /** Writes the port beside each arrow. */
@@ -56,7 +56,7 @@ export interface PictureOptions extends Omit<ContentOptions, 'small' | 'regionFr
   readonly signs?: readonly SurvivalSign[] | undefined;
   /** The verdict text below the title. The caller must compute it. */
   readonly verdict?: string;
-  /** The legend is drawn by default. */
+  /** Whether to draw the legend. True by default. */
   readonly legend?: boolean;
   readonly marked?: Marks | undefined;
   /** Pixels that the picture may be wide. It gets wider only if the cards do not fit. */

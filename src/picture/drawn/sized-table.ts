@@ -11,7 +11,7 @@ export interface TableWidths {
   /** The width of a card in the columns (`card`), and in the row above them (`above`). */
   readonly card: number;
   readonly above: number;
-  /** Whether cards and places have less room around them. */
+  /** Whether to use smaller gaps and paddings, so that a wide table fits. */
   readonly isTight: boolean;
   /** How much wider each column is than its cards need. */
   readonly stretch: number;

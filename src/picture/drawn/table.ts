@@ -21,7 +21,9 @@ export interface DesignTable {
   readonly regionSubnets: ReadonlyMap<string, readonly string[]>;
   /** Name of the only region, if it has no frame. Otherwise empty. */
   readonly region: string;
-  /** Whether the columns are places. Otherwise there is one column without a frame. */
+  /**
+   * Whether each column is a location with a frame. Otherwise there is one column without a frame.
+   */
   readonly framed: boolean;
 }
 
@@ -44,7 +46,7 @@ export interface Boxed {
 }
 
 export interface PictureColumn extends Boxed {
-  /** Ids of the places. More than one if equal places are drawn as one. */
+  /** Ids of the column's failure domains. More than one if equal ones are drawn as one column. */
   readonly elements: readonly string[];
   readonly name: string;
   readonly subnets: readonly string[];
@@ -75,7 +77,7 @@ export interface Row {
   /** For example `HAProxy, keepalived`. Can be empty. */
   readonly detail: string;
   readonly lacks: RowColour;
-  /** Whether the row is above the places, across their whole width. */
+  /** Whether the row is drawn above the location columns, across their whole width. */
   readonly above: boolean;
   /** Layers inside the cards, from the top. Empty if each host has one component. */
   readonly slots: readonly Slot[];
@@ -106,7 +108,7 @@ export interface Card extends Boxed {
   /** Undefined in the row above the columns. */
   readonly column: PictureColumn | undefined;
   readonly inner?: InnerColumn | undefined;
-  /** More than one if equal hosts are drawn as one. */
+  /** The hosts that the card shows. More than one if equal hosts were merged. */
   readonly hosts: readonly Host[];
   /** For a card of several hosts, the original cards that were merged. */
   readonly merged?: readonly Card[];
@@ -146,7 +148,7 @@ export interface CardPart {
   /** The index among the host's components of the same layer. Matches `Slot.turn`. */
   readonly turn: number;
   readonly text: string;
-  /** Used where {@link text} needs more than one line. */
+  /** A shorter label, used if {@link text} does not fit on one line. */
   readonly short: string;
   readonly learner: boolean;
   readonly down: boolean;
@@ -163,9 +165,9 @@ export interface Bar extends Boxed {
   readonly isForOutsiders: boolean;
   readonly kind: EndpointKind;
   readonly name: string;
-  /** With its port. Can be empty. */
+  /** The endpoint's address with its port. Can be empty. */
   readonly address: string;
-  /** Empty unless clients use a DNS name for `address`. */
+  /** The DNS name that clients use for `address`. Empty if there is none. */
   readonly dnsName: string;
   /** Its kind, such as `AWS load balancer`. Empty if `name` is the same. */
   readonly kindName: string;

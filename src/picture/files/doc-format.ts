@@ -26,14 +26,17 @@ export interface DocJob {
   readonly theme: PictureTheme;
   /** Pixels per unit of the picture, 1 to 4. If absent, the format's default. */
   readonly scale?: number | undefined;
-  /** If absent, the file cannot be opened as a design. */
+  /** The design to embed in the file. Without it, Quorate cannot open the file again. */
   readonly carried?: CarriedDesign | undefined;
   /**
    * Embeds the design inside the Mermaid text instead of in an HTML comment, which Hugo removes and
    * MDX rejects.
    */
   readonly noComment?: boolean | undefined;
-  /** Notes for the user about what no format can include. Not part of the file. */
+  /**
+   * Warnings for the user that apply to every format, such as a design that could not be embedded.
+   * They are not part of the file.
+   */
   readonly notes: readonly Message[];
   readonly painter: Painter;
 }

@@ -23,7 +23,7 @@ export function finishSvg({ drawn, title, description, carried }: SvgParts): str
   const both =
     second === undefined
       ? { lines: [head, ...lines], styles: [] }
-      : inBothThemes([head, ...lines], withBackground(second, 'dark'));
+      : addDarkThemeClasses([head, ...lines], withBackground(second, 'dark'));
   const [first = '', ...rest] = both.lines;
   return [
     first.replace(/^<svg\b/, '<svg role="img"'),
@@ -48,7 +48,7 @@ const colour = /\s(fill|stroke)="(#[\da-f]{3,8})"/g;
  * Adds a CSS class to each element whose colour differs in the dark theme. The class name contains
  * the colour (`dark-fill-14171f`), so the rules of several pictures in one page cannot conflict.
  */
-function inBothThemes(
+function addDarkThemeClasses(
   light: readonly string[],
   dark: readonly string[],
 ): { readonly lines: readonly string[]; readonly styles: readonly string[] } {

@@ -63,7 +63,9 @@ export function useDocFiles<Format extends FileFormat>(
       setBusy(null);
     }
   };
-  /** Content for the clipboard. Throws if there is none, after `make` has shown the reason. */
+  /**
+   * Content for the clipboard. Throws if there is none, after `createFile` has shown the reason.
+   */
   const contentOf = async (format: Format | 'png'): Promise<PageDocFile['content']> => {
     const file = await createFile(format);
     if (file === undefined) throw new Error('told already');

@@ -58,6 +58,6 @@ export interface CodeEditorProps {
   onRedo?: (() => boolean) | undefined;
   /** A new value starts a new group in the editor's own undo history. */
   savepoint?: unknown;
-  /** Called when Escape is pressed. Escape also moves the focus out of the editor. */
+  /** Called when Escape is pressed, so that the caller can move the focus out of the editor. */
   onEscape?: (() => void) | undefined;
 }

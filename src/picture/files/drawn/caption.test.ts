@@ -7,7 +7,7 @@ import { captionOf } from './caption.ts';
 
 const template = (id: string): Topology => templateById(id)!.build();
 const caption = (design: Topology) => captionOf(indexTopology(design), { language: 'en' });
-const signs = (design: Topology) =>
+const badgeTextsOf = (design: Topology) =>
   caption(design).signs?.map(({ text, state }) => `${text} (${state})`);
 
 it.each([
@@ -25,11 +25,11 @@ it('keeps a name of the user, and describes a changed template as it is now', ()
 });
 
 it('has a sign for hosts and for each kind of location', () => {
-  expect(signs(template('stacked-5-2-2-1'))).toEqual([
+  expect(badgeTextsOf(template('stacked-5-2-2-1'))).toEqual([
     'survives losing 2 hosts (good)',
     'survives losing 1 zone (good)',
   ]);
-  expect(signs(template('bad-two-zones-2-1'))).toEqual([
+  expect(badgeTextsOf(template('bad-two-zones-2-1'))).toEqual([
     'survives losing 1 host (good)',
     'can fail if 1 zone is lost (bad)',
   ]);
@@ -38,7 +38,7 @@ it('has a sign for hosts and for each kind of location', () => {
 it('names the one master that outside clients know, and has no green sign then', () => {
   const design = topology().stacked(3).workers(1).nodeProxy().build();
   expect(caption(design).subtitle).toContain('outside clients use master-1');
-  expect(signs(design)).toEqual([]);
+  expect(badgeTextsOf(design)).toEqual([]);
 });
 
 it('promises nothing that depends on an open question', () => {
@@ -49,7 +49,7 @@ it('promises nothing that depends on an open question', () => {
   expect(caption(design).verdict).toMatch(
     /, if zone-a and zone-b share a subnet\. Otherwise: Fails/,
   );
-  expect(signs(design)).toEqual([
+  expect(badgeTextsOf(design)).toEqual([
     'may survive losing 1 host (open)',
     'may survive losing 1 zone (open)',
   ]);
@@ -65,7 +65,7 @@ it('says why no request works, and marks what is unusable', () => {
   const design = { ...template('external-5-5-3-zones'), links: [] };
   const { verdict, scene } = caption(design);
   expect(verdict).toContain('No request reaches');
-  expect(signs(design)).toEqual([]);
+  expect(badgeTextsOf(design)).toEqual([]);
   const master = design.components.find(({ kind }) => kind === 'control-plane');
   expect(scene?.shapes.get(master?.id ?? '')?.fate).toBe('unusable');
 });

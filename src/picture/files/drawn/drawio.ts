@@ -95,7 +95,7 @@ class Converter {
         ),
       );
     }
-    const names = layerOf(picture, 'labels').filter(
+    const names = elementsInSvgLayer(picture, 'labels').filter(
       (each) => each.name === 'text' && each.attributes['font-weight'] === 'bold',
     );
     if (!table.framed) return;
@@ -153,7 +153,7 @@ class Converter {
       bar.state === 'missing',
     );
     const shows = bar.state === 'missing' ? 'gap' : undefined;
-    const label = linesOf(bar.name, [joinWithDots(bar.kindName, bar.dnsName, bar.address)]);
+    const label = cardLabelLines(bar.name, [joinWithDots(bar.kindName, bar.dnsName, bar.address)]);
     this.#shapes.set(
       bar,
       this.#page.addShape(bar.box, label, { ...roundedStyle(18), ...look, shows }),
@@ -178,7 +178,7 @@ class Converter {
     };
     const shape = this.#page.addShape(
       card.box,
-      linesOf(card.name, card.details),
+      cardLabelLines(card.name, card.details),
       style,
       column && this.#shapes.get(card.inner ?? column),
     );
@@ -299,14 +299,14 @@ class Converter {
   /** Copies the title, badges, margin labels and legend from the SVG picture. */
   #addTitleAndLegend(): void {
     const { picture, table } = this.#drawn;
-    const margin = layerOf(picture, 'labels').filter(
+    const margin = elementsInSvgLayer(picture, 'labels').filter(
       (each) => each.name === 'text' && boxOf(each).x < left,
     );
-    const legend = layerOf(picture, 'legend');
-    for (const each of [...layerOf(picture, 'titles'), ...margin, ...legend]) {
+    const legend = elementsInSvgLayer(picture, 'legend');
+    for (const each of [...elementsInSvgLayer(picture, 'titles'), ...margin, ...legend]) {
       if (each.name === 'text') this.#addText(each);
     }
-    const signs = layerOf(picture, 'signs');
+    const signs = elementsInSvgLayer(picture, 'signs');
     signs.forEach((each, at) => {
       if (each.name !== 'rect') return;
       const colour = each.attributes['stroke'];
@@ -367,7 +367,7 @@ class Converter {
   }
 }
 
-function linesOf(name: string, details: readonly string[]): readonly LabelLine[] {
+function cardLabelLines(name: string, details: readonly string[]): readonly LabelLine[] {
   return [{ text: name, bold: true, size: 13 }, ...smallLines(details)];
 }
 
@@ -375,11 +375,11 @@ function smallLines(texts: readonly string[]): readonly LabelLine[] {
   return texts.filter((text) => text !== '').map((text) => ({ text, size: 11 }));
 }
 
-function layerOf(parent: SvgElement, layer: string): readonly SvgElement[] {
+function elementsInSvgLayer(parent: SvgElement, layer: string): readonly SvgElement[] {
   const elements = parent.children.filter((child) => typeof child !== 'string');
   return parent.attributes['class'] === layer
     ? elements
-    : elements.flatMap((child) => layerOf(child, layer));
+    : elements.flatMap((child) => elementsInSvgLayer(child, layer));
 }
 
 function boxOf(element: SvgElement | undefined): DrawioShape['area'] {

@@ -6,23 +6,23 @@ import { topology, type TopologyBuilder } from '../../../testing/topology-builde
 import { writeDrawio } from './drawio.ts';
 import { drawnJob } from './drawn-job.ts';
 
-const jobOf = (builder: TopologyBuilder, addresses = true) =>
+const pictureJobOf = (builder: TopologyBuilder, addresses = true) =>
   drawnJob(
     indexTopology(builder.build()),
     { language: 'en', theme: 'light', carry: false, addresses },
     quickPainter,
   );
-const wordsIn = (builder: TopologyBuilder, addresses = true): string =>
-  shapesOf(jobOf(builder, addresses).draw('light'))
+const pictureTextOf = (builder: TopologyBuilder, addresses = true): string =>
+  shapesOf(pictureJobOf(builder, addresses).draw('light'))
     .texts.map(({ text }) => text)
     .join(' ');
 
 const masters = () => topology().zones(3).stacked(3);
-const pair = () => masters().loadBalancers(2).vip('10.0.0.100');
+const withBalancerPair = () => masters().loadBalancers(2).vip('10.0.0.100');
 const k3s = () => masters().workers(2).kubeVip('10.0.0.100').cluster({ installer: 'k3s' });
 
 it.each([
-  ['Load balancers needs 1 of 2 HAProxy, keepalived', pair()],
+  ['Load balancers needs 1 of 2 HAProxy, keepalived', withBalancerPair()],
   ['HAProxy, keepalived', masters().loadBalancersOnMasters().vip('10.0.0.100')],
   ['k3s · stacked etcd on the masters', k3s()],
   ['Clients outside the cluster', k3s()],
@@ -35,7 +35,7 @@ it.each([
   ['kubeadm · external etcd on 5 hosts', topology().controlPlanes(2).externalEtcd(5)],
   ['etcd on 2 masters and 1 other host', topology().stacked(2).externalEtcd(1).unlinked()],
 ])('says “%s”', (words, builder) => {
-  expect(wordsIn(builder)).toContain(words);
+  expect(pictureTextOf(builder)).toContain(words);
 });
 
 it.each(['k8s.shop.de', `${'kubernetes.'.repeat(6)}shop.de`])(
@@ -44,11 +44,11 @@ it.each(['k8s.shop.de', `${'kubernetes.'.repeat(6)}shop.de`])(
     const design = () =>
       masters().cloudLoadBalancer('aws', { address: '10.0.0.9' }).cluster({ endpoint });
     for (const words of [endpoint, '10.0.0.9:6443', 'AWS load balancer']) {
-      expect(wordsIn(design())).toContain(words);
-      expect(writeDrawio(jobOf(design()))).toContain(words);
+      expect(pictureTextOf(design())).toContain(words);
+      expect(writeDrawio(pictureJobOf(design()))).toContain(words);
     }
-    expect(wordsIn(design(), false)).toContain('AWS load balancer');
-    expect(wordsIn(design(), false)).not.toContain('shop.de');
+    expect(pictureTextOf(design(), false)).toContain('AWS load balancer');
+    expect(pictureTextOf(design(), false)).not.toContain('shop.de');
   },
 );
 
@@ -58,7 +58,7 @@ it('does not name software that an import only assumed', () => {
     .with(({ checks }) => {
       checks.unknown = [{ fact: 'invented', element: 'lb1' }];
     });
-  expect(wordsIn(design)).not.toContain('HAProxy');
+  expect(pictureTextOf(design)).not.toContain('HAProxy');
 });
 
 it.each(['eu', 'zone-a', 'r1'])('shows the stated subnet of %s with the addresses', (place) => {
@@ -73,8 +73,8 @@ it.each(['eu', 'zone-a', 'r1'])('shows the stated subnet of %s with the addresse
         network.hostSubnets = [{ cidr, failureDomain: place, stretched: false }];
         checks.examples = examples;
       });
-  expect(wordsIn(design())).toContain(`${place} ${cidr}`);
-  expect(writeDrawio(jobOf(design()))).toContain(cidr);
-  expect(wordsIn(design(), false)).not.toContain(cidr);
-  expect(wordsIn(design(cidr))).not.toContain(cidr);
+  expect(pictureTextOf(design())).toContain(`${place} ${cidr}`);
+  expect(writeDrawio(pictureJobOf(design()))).toContain(cidr);
+  expect(pictureTextOf(design(), false)).not.toContain(cidr);
+  expect(pictureTextOf(design(cidr))).not.toContain(cidr);
 });

@@ -11,7 +11,7 @@ import { readFont } from '../pdf/font-reader.ts';
 import { drawnJob, type DrawnJob, type DrawnOptions } from './drawn-job.ts';
 import { drawnFormats, writeDrawn } from './write-drawn.ts';
 
-const jobOf = (design: Topology, options: Partial<DrawnOptions> = {}): DrawnJob =>
+const pictureJobOf = (design: Topology, options: Partial<DrawnOptions> = {}): DrawnJob =>
   drawnJob(
     indexTopology(design),
     { language: 'en', theme: 'light', carry: true, ...options },
@@ -19,20 +19,20 @@ const jobOf = (design: Topology, options: Partial<DrawnOptions> = {}): DrawnJob 
   );
 
 it.each(drawnFormats)('%s opens as the same design, and is always the same', async (format) => {
-  const { content, notes } = await writeDrawn(format, jobOf(hostileDesign));
+  const { content, notes } = await writeDrawn(format, pictureJobOf(hostileDesign));
   expect(notes).toEqual([]);
-  expect((await writeDrawn(format, jobOf(hostileDesign))).content).toEqual(content);
+  expect((await writeDrawn(format, pictureJobOf(hostileDesign))).content).toEqual(content);
   const bytes = Uint8Array.from(Buffer.from(content as Uint8Array));
   expect(readPictureFile(bytes, `x.${format}`)).toMatchObject([
     { ok: true, topology: hostileDesign },
   ]);
-  const bare = await writeDrawn(format, jobOf(hostileDesign, { carry: false }));
+  const bare = await writeDrawn(format, pictureJobOf(hostileDesign, { carry: false }));
   expect(Buffer.from(bare.content as Uint8Array).toString('latin1')).not.toContain('quorate1:');
 });
 
 it('is SVG that any reader can parse, without anything that runs or loads', async () => {
   for (const theme of ['light', 'dark', 'both'] as const) {
-    const { content } = await writeDrawn('svg', jobOf(hostileDesign, { theme }));
+    const { content } = await writeDrawn('svg', pictureJobOf(hostileDesign, { theme }));
     expect(parseSvg(content.toString())).toBeDefined();
     expect(content.toString()).not.toMatch(/<(?:script|img|image|a|foreignObject)\b|\son\w+=/i);
   }
@@ -40,17 +40,17 @@ it('is SVG that any reader can parse, without anything that runs or loads', asyn
 
 it('says in a simulation what is left', () => {
   const design = topology().loadBalancers(2).stacked(3).vip('10.0.0.100').build();
-  expect(jobOf(design).verdict).toBe('Survives any one host.');
+  expect(pictureJobOf(design).verdict).toBe('Survives any one host.');
   const lost = { failed: ['host-m1'] };
   const played = { scenario: lost, report: explainScenario(indexTopology(design), lost) };
-  expect(jobOf(design, { played }).shown).toMatchObject({
+  expect(pictureJobOf(design, { played }).shown).toMatchObject({
     heading: 'The API keeps working',
     tone: 'green',
   });
   const after = (...failed: string[]): string => {
     const scenario = { failed };
     const report = explainScenario(indexTopology(design), scenario);
-    return jobOf(design, { played: { scenario, report } }).verdict;
+    return pictureJobOf(design, { played: { scenario, report } }).verdict;
   };
   expect(after('host-m1')).toBe(
     'master-1 is lost. Requests hang for up to 10 s. Until master-1 returns, the next failure can stop the API.',
@@ -59,7 +59,7 @@ it('says in a simulation what is left', () => {
 });
 
 /** The content of the first page of a PDF, as its operators. */
-async function operatorsOf(content: string | Uint8Array): Promise<string> {
+async function pdfOperatorsOf(content: string | Uint8Array): Promise<string> {
   const pdf = await PDFDocument.load(content);
   const streams = pdf.getPage(0).node.Contents();
   const refs = streams instanceof PDFArray ? streams.asArray() : [];
@@ -71,19 +71,19 @@ async function operatorsOf(content: string | Uint8Array): Promise<string> {
 }
 
 it('has a title in an empty design without a name', () => {
-  expect(jobOf(topology('').build())).toMatchObject({ title: 'Control plane', verdict: '' });
+  expect(pictureJobOf(topology('').build())).toMatchObject({ title: 'Control plane', verdict: '' });
 });
 
 it('has text and lines in PDF, and pixels only for names that its fonts lack', async () => {
   const design = topology().zones(2).stacked(2).kubeVip('10.0.0.100').build();
-  const plain = await writeDrawn('pdf', jobOf(design));
-  const operators = await operatorsOf(plain.content);
+  const plain = await writeDrawn('pdf', pictureJobOf(design));
+  const operators = await pdfOperatorsOf(plain.content);
   expect(operators).toMatch(/<[\dA-F]{32}> Tj/i);
   expect(operators).not.toMatch(/\bDo\b/);
 
   for (const host of design.hosts) host.name = `主机 ${host.name}`;
-  const chinese = await writeDrawn('pdf', jobOf(design));
-  expect(await operatorsOf(chinese.content)).toMatch(/\bDo\b/);
+  const chinese = await writeDrawn('pdf', pictureJobOf(design));
+  expect(await pdfOperatorsOf(chinese.content)).toMatch(/\bDo\b/);
   const pdf = await PDFDocument.load(chinese.content);
   const fonts = pdf.getPage(0).node.Resources()?.lookup(PDFName.of('Font'));
   expect(fonts?.toString()).toContain('/Hidden0');
@@ -91,7 +91,9 @@ it('has text and lines in PDF, and pixels only for names that its fonts lack', a
 
 it('has its fonts in the PDF, with whole glyphs', async () => {
   const design = topology().zones(2).stacked(2).kubeVip('10.0.0.100').build();
-  const { context } = await PDFDocument.load((await writeDrawn('pdf', jobOf(design))).content);
+  const { context } = await PDFDocument.load(
+    (await writeDrawn('pdf', pictureJobOf(design))).content,
+  );
   const embedded = context.enumerateIndirectObjects().flatMap(([, object]) => {
     const file = object instanceof PDFDict ? object.lookup(PDFName.of('FontFile2')) : undefined;
     return file instanceof PDFRawStream ? [readFont(decodePDFRawStream(file).decode())] : [];

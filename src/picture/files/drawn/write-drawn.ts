@@ -31,7 +31,7 @@ export async function writeDrawn(format: DrawnFormat, job: DrawnJob): Promise<Do
 
 const writers: Readonly<Record<DrawnFormat, (job: DrawnJob) => Promise<DocFile>>> = {
   svg: async (job) => ({
-    content: inAsciiMarkup(svgMarkup(withDesign(job.draw(job.theme), job))),
+    content: inAsciiMarkup(svgMarkup(withDesignMetadata(job.draw(job.theme), job))),
     notes: [],
   }),
   png: writePng,
@@ -55,7 +55,7 @@ const writers: Readonly<Record<DrawnFormat, (job: DrawnJob) => Promise<DocFile>>
 /**
  * Appends the encoded design as `<metadata>`. It comes last, so that the SVG source stays readable.
  */
-function withDesign(picture: SvgElement, { carried }: DrawnJob): SvgElement {
+function withDesignMetadata(picture: SvgElement, { carried }: DrawnJob): SvgElement {
   if (carried === undefined) return picture;
   const design = svgElement('metadata', {}, carried.word);
   return { ...picture, children: [...picture.children, design] };
