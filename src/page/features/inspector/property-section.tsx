@@ -48,7 +48,7 @@ export function PropertyField({
 }
 
 /** The properties of a group. Without a group, those that come first in the form. */
-function rowsOf({ owner, elements }: FormSubject, group?: PropertyGroup) {
+function propertiesInGroup({ owner, elements }: FormSubject, group?: PropertyGroup) {
   return shownRows(owner, elements).filter(
     ([, row]) => row.group === group && row.control !== 'none',
   );
@@ -56,7 +56,7 @@ function rowsOf({ owner, elements }: FormSubject, group?: PropertyGroup) {
 
 /** Whether the subject has editable properties outside all groups. */
 export function hasFields(subject: FormSubject): boolean {
-  return rowsOf(subject).length > 0;
+  return propertiesInGroup(subject).length > 0;
 }
 
 export interface PropertyFieldsProps {
@@ -72,7 +72,7 @@ export function PropertyFields({
 }: PropertyFieldsProps): ReactElement {
   return (
     <>
-      {rowsOf(subject, group).map(
+      {propertiesInGroup(subject, group).map(
         ([name]) =>
           !without.includes(name) && <PropertyField key={name} subject={subject} name={name} />,
       )}
@@ -107,13 +107,13 @@ export function PropertySection({
   const { language } = useText();
   const asked = useSession((state) => state.askedSetting);
   const rows = subjects.flatMap((subject) =>
-    rowsOf(subject, group).map(([name, property]) => ({ subject, name, property })),
+    propertiesInGroup(subject, group).map(([name, property]) => ({ subject, name, property })),
   );
   if (rows.length === 0 && children === undefined) return null;
   const told = rows.flatMap(({ subject, name, property }) => {
     const common = commonValue(subject, name, false);
     if (common === properties[subject.owner].usual[name]) return [];
-    return (common === null ? t('mixed') : shortText(property, common, language)) ?? [];
+    return (common === null ? t('mixed') : summaryValueText(property, common, language)) ?? [];
   });
   const title = t(`sections.${group}`);
   return (
@@ -142,7 +142,11 @@ export function PropertySection({
  * A value for the summary of a section. A boolean gives its label if it is true, and otherwise
  * nothing.
  */
-function shortText(property: Property, value: unknown, language: Language): string | undefined {
+function summaryValueText(
+  property: Property,
+  value: unknown,
+  language: Language,
+): string | undefined {
   if (property.control === 'percent' && typeof value === 'number') return `${toPercent(value)}%`;
   if (property.control === 'gibibytes' && typeof value === 'number') {
     return value === 0 ? undefined : `${value / gibibyte} GiB`;

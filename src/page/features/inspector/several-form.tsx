@@ -26,7 +26,9 @@ import { CommonProperties } from './common-properties.tsx';
 import { useWrite } from './subject.ts';
 import { texts } from './texts.ts';
 
-/** Maximum number of names. The counts above include the rest. */
+/**
+ * The most selected elements that are listed by name. The counts by kind still include the rest.
+ */
 const mostListed = 60;
 
 /** Common properties of several selected elements. */

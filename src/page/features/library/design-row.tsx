@@ -37,12 +37,12 @@ interface DesignRowProps {
 export function DesignRow(props: DesignRowProps): ReactElement {
   const t = useTexts(texts);
   const row = useRef<HTMLLIElement>(null);
-  const seen = useSeen(row);
+  const seen = useHasBeenVisible(row);
   const name = props.design.name || t('unnamed');
   return (
     <li ref={row} className={styles['row']} aria-label={name}>
       {seen ? (
-        <Contents {...props} name={name} />
+        <DesignRowContent {...props} name={name} />
       ) : (
         <>
           <span className={styles['frame']} />
@@ -55,7 +55,7 @@ export function DesignRow(props: DesignRowProps): ReactElement {
 }
 
 /** The picture of a design and its buttons. */
-function Contents(props: DesignRowProps & { readonly name: string }): ReactElement {
+function DesignRowContent(props: DesignRowProps & { readonly name: string }): ReactElement {
   const t = useTexts(texts);
   const { design, name, current, onOpen } = props;
   const { topology, error } = useStoredDesign(design);
@@ -163,7 +163,7 @@ function RenameField(props: { name: string; onDone: (name: string | null) => voi
   const done = useRef(false);
   useEffect(() => input.current?.select(), []);
   const finish = (next: string | null): void => {
-    // Removing the focused field triggers `blur`, which would commit a second time.
+    // Runs only once. Removing the focused field triggers `blur`, which would commit a second time.
     if (done.current) return;
     done.current = true;
     props.onDone(next === null || next.trim() === '' || next === props.name ? null : next.trim());
@@ -183,7 +183,7 @@ function RenameField(props: { name: string; onDone: (name: string | null) => voi
 }
 
 /** Whether an element has been in view, or within 400 pixels of it. */
-function useSeen(element: RefObject<HTMLElement | null>): boolean {
+function useHasBeenVisible(element: RefObject<HTMLElement | null>): boolean {
   const [seen, setSeen] = useState(false);
   useEffect(() => {
     if (element.current === null) return undefined;

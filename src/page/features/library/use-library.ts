@@ -59,7 +59,7 @@ export function useLibrary(
       }),
     [storage, t, say],
   );
-  // Saving the open design changes the list.
+  // Reloads when `saveState` changes, because saving the open design changes the list.
   useEffect(() => void reload(), [reload, saveState]);
   useEffect(() => storage.onChange(() => void reload()), [storage, reload]);
 

@@ -12,13 +12,16 @@ export interface ApplyStripProps {
   readonly onLeave: () => void;
 }
 
-/** Says what the typed text would do to the design, or where its mistake is. */
+/**
+ * The bar that summarises how the edited Mermaid text would change the design, or shows its syntax
+ * error.
+ */
 export function ApplyStrip({ edits, onLeave }: ApplyStripProps): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const { proposal, mistake } = edits;
   const summary = mistake === undefined ? proposal?.summary : undefined;
-  const sentence = (): string => {
+  const statusText = (): string => {
     if (mistake === undefined) {
       return summary === undefined ? t(proposal === undefined ? 'reading' : 'idle') : say(summary);
     }
@@ -28,7 +31,7 @@ export function ApplyStrip({ edits, onLeave }: ApplyStripProps): ReactNode {
   const status = mistake === undefined ? (summary === undefined ? 'idle' : 'edited') : 'broken';
   return (
     <div className={styles['strip']}>
-      <output data-status={status}>{sentence()}</output>
+      <output data-status={status}>{statusText()}</output>
       <Button
         size="s"
         onClick={() => {

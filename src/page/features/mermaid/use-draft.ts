@@ -68,7 +68,7 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
     let isWanted = true;
     const timer = setTimeout(() => {
       void proposeEdits(topology, view, draft).then((result) => {
-        if (isWanted) setRead((last) => nextReading(last, draft.drawn, result));
+        if (isWanted) setRead((last) => mergeParseResult(last, draft.drawn, result));
       });
     }, pause);
     return () => {
@@ -108,7 +108,7 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
   };
 }
 
-function nextReading(
+function mergeParseResult(
   last: DraftReading | undefined,
   drawn: Diagram,
   result: TextProposal | TextMistake,

@@ -98,7 +98,7 @@ function PaletteEntry({ item }: { item: PaletteChoice }): ReactElement {
           className={styles['help']}
           label={t('explain', { name })}
           tooltipSide="right"
-          // By keyboard, press `?` on the entry itself.
+          // Not a tab stop. Keyboard users press `?` on the entry itself.
           tabIndex={-1}
           onClick={explain}
         />

@@ -59,6 +59,6 @@ export async function exportSlides(
       files[name] = new Uint8Array(await made.png.arrayBuffer());
     }
   }
-  // A bitmap is already compressed.
+  // Stores PNG files without compression, because they are compressed already.
   return { ok: true, zip: new Uint8Array(zipSync(files, { level: format === 'png' ? 0 : 6 })) };
 }

@@ -37,7 +37,7 @@ export function PresentDialog(): ReactElement {
   const all = useSlides();
   const { shown, others } = all;
   const start = useRef<HTMLButtonElement>(null);
-  const exporting = useExport(shown);
+  const exporting = useSlideExport(shown);
   return (
     <Dialog
       size="l"
@@ -169,7 +169,7 @@ interface Exporting {
   readonly run: (format: 'svg' | 'png') => Promise<void>;
 }
 
-function useExport(slides: readonly Slide[]): Exporting {
+function useSlideExport(slides: readonly Slide[]): Exporting {
   const t = useTexts(texts);
   const { session } = useWorkspace();
   const index = useTopologyIndex();

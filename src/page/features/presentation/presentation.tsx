@@ -46,7 +46,7 @@ export function Presentation(): ReactElement {
   const slide = slides[Math.min(at, last)];
   const goTo = (next: number): void => setAt(Math.max(0, Math.min(last, next)));
   const leave = (): void => set({ dialog: null });
-  useLeaveWithFullScreen(leave);
+  useCloseOnFullScreenExit(leave);
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = slideStepOfKey(event);
     if (step === undefined) return;
@@ -85,7 +85,7 @@ export function Presentation(): ReactElement {
           )}
         </header>
         <SlidePicture key={slide.slide.id} told={slide} title={title} />
-        {notes && <Notes told={slide} />}
+        {notes && <SpeakerNotes told={slide} />}
         <footer className={styles['foot']}>
           <span className={styles['design']}>{design}</span>
           <nav className={styles['turn']} aria-label={t('turn')}>
@@ -156,7 +156,7 @@ function slideStepOfKey(event: KeyboardEvent): number | 'first' | 'last' | undef
 }
 
 /** Escape leaves full screen without a key event for the page. Close the presentation as well. */
-function useLeaveWithFullScreen(leave: () => void): void {
+function useCloseOnFullScreenExit(leave: () => void): void {
   useEffect(() => {
     let was = document.fullscreenElement !== null;
     const onChange = (): void => {
@@ -204,7 +204,7 @@ function SlidePicture({ told, title }: { told: ToldSlide; title: string }): Reac
 }
 
 /** Speaker notes with the reasons and durations. */
-function Notes({ told: { report, times } }: { told: ToldSlide }): ReactElement {
+function SpeakerNotes({ told: { report, times } }: { told: ToldSlide }): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   return (

@@ -42,7 +42,7 @@ export function Filters({ all, plain }: FiltersProps): ReactNode {
   if (plain) {
     return !hadSafe ? null : (
       <div className={styles['filters']}>
-        <FixAll safe={safe} />
+        <ApplySafeFixesButton safe={safe} />
       </div>
     );
   }
@@ -102,13 +102,13 @@ export function Filters({ all, plain }: FiltersProps): ReactNode {
         onChange={(checked) => set({ fixableOnly: checked })}
       />
       <span className={styles['grow']} />
-      <FixAll safe={safe} />
+      <ApplySafeFixesButton safe={safe} />
     </div>
   );
 }
 
-/** If disabled, the button stays focusable and explains why. */
-function FixAll({ safe }: { safe: number }): ReactNode {
+/** The “Apply safe fixes” button. While disabled, it stays focusable and explains why. */
+function ApplySafeFixesButton({ safe }: { safe: number }): ReactNode {
   const t = useTexts(texts);
   const { enabled, run, shortcut } = useAction('fix-all-safe');
   const why = t(safe === 0 ? 'fixAll.nothing' : 'fixAll.notNow');

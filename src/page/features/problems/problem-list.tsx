@@ -60,7 +60,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
           ),
         )
         .map(({ id, items }) => {
-          const head = headKey(grouping, id);
+          const head = groupHeadingKey(grouping, id);
           const most = Math.max(
             portion.rows * (1 + (further.get(head) ?? 0)),
             items.findIndex(({ key }) => key === open) + 1,
@@ -83,7 +83,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
         above.set(key, head);
         diagnostics.set(key, diagnostic);
       }
-      if (left > 0) above.set(moreKey(head), head);
+      if (left > 0) above.set(moreButtonKey(head), head);
     }
     if (groups.length > drawn.length) above.set(moreGroups, undefined);
     if (waived.length + unused.length > 0) above.set(waivedHead, undefined);
@@ -108,7 +108,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
       const isHead = shown.above.get(key) === undefined && key !== moreGroups;
       if (!(shown.diagnostics.has(key) || isHead) || isOpen(key) === opened) return false;
       if (shown.diagnostics.has(key)) onOpenChange(key, opened);
-      else setHeadOpen(key, opened);
+      else setGroupExpanded(key, opened);
       return true;
     };
     return {
@@ -194,7 +194,9 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
                   />
                 ))}
                 {left > 0 && (
-                  <li className={styles['further']}>{moreButton(head, moreKey(head), left)}</li>
+                  <li className={styles['further']}>
+                    {moreButton(head, moreButtonKey(head), left)}
+                  </li>
                 )}
               </ul>
             )}
@@ -224,15 +226,15 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
   );
 }
 
-function headKey(grouping: ProblemGrouping, id: string): string {
+function groupHeadingKey(grouping: ProblemGrouping, id: string): string {
   return `group ${grouping} ${id}`;
 }
 
-function moreKey(head: string): string {
+function moreButtonKey(head: string): string {
   return `more ${head}`;
 }
 
-function setHeadOpen(head: string, open: boolean): void {
+function setGroupExpanded(head: string, open: boolean): void {
   const { closed, set } = panelMemory.getState();
   if (head === waivedHead) set({ waivedOpen: open });
   else if (open) set({ closed: new Set([...closed].filter((each) => each !== head)) });
@@ -265,7 +267,7 @@ function GroupHead({
         aria-expanded={open}
         tabIndex={tabbable ? 0 : -1}
         onClick={({ currentTarget }) => {
-          flushSync(() => setHeadOpen(head, !open));
+          flushSync(() => setGroupExpanded(head, !open));
           currentTarget.closest('[data-group]')?.scrollIntoView({ block: 'nearest' });
         }}
       >

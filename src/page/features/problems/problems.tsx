@@ -30,7 +30,7 @@ import { OpenQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
 import { useAskedProblem } from './use-asked-problem.ts';
 
-/** Up to this number, a list needs no headings. */
+/** The most problems that are listed without group headings. */
 const few = 5;
 /**
  * From this number of problems, the list gets filters. A shorter one is faster to read than to
@@ -43,12 +43,12 @@ export function Problems(): ReactNode {
   const t = useTexts(texts);
   return (
     <PanelFrame title={t('list')}>
-      <Content />
+      <ProblemsPanelContent />
     </PanelFrame>
   );
 }
 
-function Content(): ReactNode {
+function ProblemsPanelContent(): ReactNode {
   const t = useTexts(texts);
   const { language, say } = useText();
   const assessment = useSession((state) => state.assessment);

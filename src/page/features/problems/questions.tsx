@@ -38,7 +38,9 @@ export function OpenQuestions({ facts, assumption }: QuestionsProps): ReactNode 
         </p>
       )}
       <ul>
-        {facts.map((fact) => fact.question !== null && <Question key={fact.key} fact={fact} />)}
+        {facts.map(
+          (fact) => fact.question !== null && <OpenQuestionRow key={fact.key} fact={fact} />,
+        )}
       </ul>
       {others.length > 0 && (
         <p className={styles['unstated']}>
@@ -59,10 +61,10 @@ export function OpenQuestions({ facts, assumption }: QuestionsProps): ReactNode 
   );
 }
 
-function Question({ fact }: { fact: OpenFact }): ReactNode {
+function OpenQuestionRow({ fact }: { fact: OpenFact }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
-  const show = useOpenFactField(fact);
+  const show = useGoToAnswerField(fact);
   const { question, answers } = fact;
   const id = useId();
   return (
@@ -95,7 +97,7 @@ function Question({ fact }: { fact: OpenFact }): ReactNode {
 
 function UnknownFactButton({ fact }: { fact: OpenFact }): ReactNode {
   const { say } = useText();
-  const show = useOpenFactField(fact);
+  const show = useGoToAnswerField(fact);
   return (
     <Button size="s" onClick={show}>
       {say(fact.name)}
@@ -104,7 +106,7 @@ function UnknownFactButton({ fact }: { fact: OpenFact }): ReactNode {
 }
 
 /** Returns a function that opens the field in which the user can enter a fact. */
-function useOpenFactField({ key, element }: OpenFact): () => void {
+function useGoToAnswerField({ key, element }: OpenFact): () => void {
   const { session } = useWorkspace();
   return () => {
     const { select, requestView, set } = session.getState();

@@ -38,18 +38,21 @@ export function handleTreeKeys(event: KeyboardEvent<HTMLElement>, actions: WalkA
   const used = ((): boolean => {
     switch (event.key) {
       case 'ArrowDown':
-        return goTo(all[at + 1]);
+        return focusIfPresent(all[at + 1]);
       case 'ArrowUp':
-        return goTo(all[at - 1]);
+        return focusIfPresent(all[at - 1]);
       case 'Home':
-        return goTo(all[0]);
+        return focusIfPresent(all[0]);
       case 'End':
-        return goTo(all.at(-1));
+        return focusIfPresent(all.at(-1));
       case 'ArrowRight':
         return actions.expand(key);
       case 'ArrowLeft': {
         const above = actions.above(key);
-        return actions.collapse(key) || goTo(all.find((each) => each.dataset['walk'] === above));
+        return (
+          actions.collapse(key) ||
+          focusIfPresent(all.find((each) => each.dataset['walk'] === above))
+        );
       }
       case 'Enter':
         // A heading is a button and handles Enter itself.
@@ -61,7 +64,7 @@ export function handleTreeKeys(event: KeyboardEvent<HTMLElement>, actions: WalkA
   if (used) event.preventDefault();
 }
 
-function goTo(stop: HTMLElement | undefined): boolean {
+function focusIfPresent(stop: HTMLElement | undefined): boolean {
   stop?.focus();
   return stop !== undefined;
 }

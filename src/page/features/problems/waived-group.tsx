@@ -31,7 +31,12 @@ export function WaivedRows({ waived, unused, tabbable }: WaivedRowsProps): React
         <WaivedRow key={key} row={`waived ${key}`} diagnostic={diagnostic} tabbable={tabbable} />
       ))}
       {unused.map((each) => (
-        <UnusedRow key={unusedKey(each)} row={unusedKey(each)} unused={each} tabbable={tabbable} />
+        <UnusedWaiverRow
+          key={unusedKey(each)}
+          row={unusedKey(each)}
+          unused={each}
+          tabbable={tabbable}
+        />
       ))}
     </ul>
   );
@@ -90,7 +95,7 @@ function WaivedRow({
   );
 }
 
-function UnusedRow({
+function UnusedWaiverRow({
   row,
   unused: { waiver, title },
   tabbable,

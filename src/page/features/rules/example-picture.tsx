@@ -15,7 +15,7 @@ export interface ExamplePictureProps {
   readonly tone: 'bad' | 'good';
 }
 
-/** A design from a rule's test table. */
+/** The picture of a rule's example design, which comes from the rule's tests. */
 export function ExamplePicture({ heading, example, tone }: ExamplePictureProps): ReactNode {
   const t = useTexts(texts);
   const { language } = useText();

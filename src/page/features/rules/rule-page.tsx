@@ -40,14 +40,14 @@ export function RulePage({ rule, count }: RulePageProps): ReactNode {
   return (
     <ReaderArticle title={pick(rule.title)}>
       <div className={styles['here']}>{count === 0 ? t('hereNone') : t('here', { count })}</div>
-      <Facts rule={rule} example={example} />
+      <RuleMetadata rule={rule} example={example} />
       <RuleMessages rule={rule} example={example} />
       <h4>{pick(pageWords.why)}</h4>
       <p>{pick(rule.why)}</p>
       <h4>{pick(pageWords.what)}</h4>
       <p>{pick(rule.remedy)}</p>
-      {example !== null && <Fixes example={example} />}
-      <Limits rule={rule} />
+      {example !== null && <RuleFixList example={example} />}
+      <RuleThresholdTable rule={rule} />
       {error !== null && <Failure>{t('failed', { error })}</Failure>}
       {example === null && error === null && <Spinner label={t('loading')} showLabel />}
       {example !== null && <ExampleDesigns example={example} />}
@@ -55,7 +55,7 @@ export function RulePage({ rule, count }: RulePageProps): ReactNode {
       <ul>
         {rule.references.map((reference) => (
           <li key={reference}>
-            <Source reference={reference} />
+            <ReferenceLink reference={reference} />
           </li>
         ))}
       </ul>
@@ -68,7 +68,7 @@ interface PartProps {
   readonly example: RuleExample | null;
 }
 
-function Facts({ rule, example }: PartProps): ReactNode {
+function RuleMetadata({ rule, example }: PartProps): ReactNode {
   const { language, pick } = useText();
   return (
     <dl className={styles['facts']}>
@@ -108,7 +108,7 @@ function RuleMessages({ rule, example }: PartProps): ReactNode {
   );
 }
 
-function Fixes({ example }: { example: RuleExample }): ReactNode {
+function RuleFixList({ example }: { example: RuleExample }): ReactNode {
   const { language, say } = useText();
   if (example.fixes.length === 0) return null;
   return (
@@ -122,7 +122,7 @@ function Fixes({ example }: { example: RuleExample }): ReactNode {
   );
 }
 
-function Limits({ rule }: { rule: Rule }): ReactNode {
+function RuleThresholdTable({ rule }: { rule: Rule }): ReactNode {
   const { pick } = useText();
   const limits = Object.entries(rule.thresholds ?? {});
   if (limits.length === 0) return null;
@@ -149,7 +149,7 @@ function Limits({ rule }: { rule: Rule }): ReactNode {
   );
 }
 
-function Source({ reference }: { reference: string }): ReactNode {
+function ReferenceLink({ reference }: { reference: string }): ReactNode {
   const { title, address } = parseReference(reference);
   if (address === undefined) return title;
   return (

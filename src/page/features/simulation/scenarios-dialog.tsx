@@ -28,10 +28,14 @@ interface DialogProps {
 
 /** Saves the current simulation, or opens, renames and deletes saved ones. */
 export function ScenariosDialog({ purpose, onClose }: DialogProps): ReactElement {
-  return purpose === 'save' ? <SaveDialog onClose={onClose} /> : <OpenDialog onClose={onClose} />;
+  return purpose === 'save' ? (
+    <SaveScenarioDialog onClose={onClose} />
+  ) : (
+    <SavedScenariosDialog onClose={onClose} />
+  );
 }
 
-function SaveDialog({ onClose }: { onClose: () => void }): ReactElement {
+function SaveScenarioDialog({ onClose }: { onClose: () => void }): ReactElement {
   const t = useTexts(texts);
   const { document, session } = useWorkspace();
   const edit = useEdit();
@@ -103,7 +107,7 @@ function useSuggestedName(): string {
     .slice(0, 80);
 }
 
-function OpenDialog({ onClose }: { onClose: () => void }): ReactElement {
+function SavedScenariosDialog({ onClose }: { onClose: () => void }): ReactElement {
   const t = useTexts(texts);
   const scenarios = useDocument((state) => state.topology.scenarios);
   return (

@@ -37,7 +37,9 @@ export function AvailabilityChip(props: { availability: ServiceAvailability }): 
     ),
   );
   return (
-    <Tooltip content={<Explanation exact={say(availabilityAndDowntime(own.unavailability))} />}>
+    <Tooltip
+      content={<AvailabilityTooltip exact={say(availabilityAndDowntime(own.unavailability))} />}
+    >
       <button
         type="button"
         className={styles['availability']}
@@ -51,7 +53,7 @@ export function AvailabilityChip(props: { availability: ServiceAvailability }): 
   );
 }
 
-/** The most important assumptions, if the design has such elements. */
+/** The kinds of element whose assumed availability the tooltip lists, if the design has them. */
 const mainFigures = [
   'zone',
   'host',
@@ -71,7 +73,7 @@ function hasElementOfKind(topology: Topology, key: (typeof mainFigures)[number])
   return topology.components.some(({ kind }) => kind === key);
 }
 
-function Explanation({ exact }: { exact: string }): ReactNode {
+function AvailabilityTooltip({ exact }: { exact: string }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const uncounted = useDocument(({ topology }) =>

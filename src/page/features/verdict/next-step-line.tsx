@@ -35,8 +35,11 @@ function NextStepSentence({
   );
 }
 
-/** Names the first error that the next step cannot cure. A click opens it in Problems. */
-function FirstError(): ReactNode {
+/**
+ * A button with the title of the first error of an unfinished design. It opens that error in
+ * Problems.
+ */
+function FirstErrorButton(): ReactNode {
   const { say } = useText();
   const showProblem = useShowProblem();
   const error = useSession(({ assessment }) =>
@@ -55,7 +58,7 @@ function FirstError(): ReactNode {
   );
 }
 
-/** What a sketch needs next, with the buttons that add it. */
+/** The next step for an unfinished design, with the buttons that apply it. */
 export function NextStepLine(): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
@@ -65,7 +68,7 @@ export function NextStepLine(): ReactNode {
     return (
       <NextStepSentence sentence={t('front.next')}>
         <FrontButton>{t('front.choose')}</FrontButton>
-        <FirstError />
+        <FirstErrorButton />
       </NextStepSentence>
     );
   }

@@ -20,8 +20,8 @@ const done: Localized = { en: 'Changes made: {changes}' };
 
 /** A button in the verdict line. The main one has the primary style. */
 export function LineButton({ isMain, ...props }: ButtonProps & { isMain: boolean }): ReactNode {
-  // Not primary while Export or a wide panel is open. They have their own, and a screen has only
-  // one primary button.
+  // Not primary while Export or a wide panel is open. These have a primary button, and a screen may
+  // have only one.
   const isNext = useSession(
     (state) => (shownSize(state) ?? 'slim') === 'slim' && state.dialog?.id !== 'export',
   );

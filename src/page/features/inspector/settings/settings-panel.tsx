@@ -35,7 +35,7 @@ export function SettingsPanel(): ReactElement {
   const [query, setQuery] = useState('');
   if (asked !== null && query !== '') setQuery('');
   useAskedSetting();
-  const subjects = useSubjects();
+  const subjects = useSettingsSubjects();
   const head = (
     <>
       <span className={styles['lead']}>
@@ -60,8 +60,11 @@ export function SettingsPanel(): ReactElement {
   );
 }
 
-/** The parts of the settings, each with the problems of its fields. */
-function useSubjects(): Subjects {
+/**
+ * The form subjects for the `checks`, `cluster` and `network` settings, with the problems of their
+ * fields.
+ */
+function useSettingsSubjects(): Subjects {
   const topology = useDocument((state) => state.topology);
   const diagnostics = useSession((state) => state.assessment?.diagnostics);
   // Skips `info` problems, which only repeat that a switch is off.
