@@ -4,7 +4,7 @@ import type { Cluster, Topology, Endpoint } from '../design/model/topology.ts';
 
 const texts = localizedTexts({ step: 'Use {value} from {place}' });
 
-/** One value, and the first file that has it. */
+/** One of the conflicting values of a setting, and the first file that has it. */
 export interface Claim {
   readonly value: unknown;
   /** The value as a file writes it. */

@@ -6,7 +6,7 @@ import type { Disagreement } from './disagreement.ts';
 export interface ImportedElement {
   readonly id: string;
   readonly name: string;
-  /** `host`, `load-balancer`, `zone` … */
+  /** The kind that was recognised, such as `host`, `load-balancer` or `zone`. */
   readonly readAs: string;
   readonly evidence: Message;
   /** How certain the recognition is. Always `sure` for a topology file. */

@@ -13,7 +13,7 @@ export interface CodeBlock {
   readonly design: string;
 }
 
-/** Longer lines cannot be headings or shortcodes, because nobody writes such long ones. */
+/** The maximum length of a line that is tested for a heading or a Hugo shortcode. */
 const longestLine = 1_000;
 
 /**
@@ -35,11 +35,11 @@ export function codeBlocks(page: string): CodeBlock[] {
   for (let at = 0; at < lines.length; at += 1) {
     const line = lines[at] ?? '';
     heading = headingOf(line, lines[at + 1]) ?? heading;
-    const end = blockEnd(lines, at);
+    const end = findCodeBlockEnd(lines, at);
     if (end === undefined) continue;
     const inside = lines.slice(at + 1, end.at);
-    const text = end.quoted ? inside.map(withoutQuoteMarks) : inside;
-    const design = end.mermaid ? designAfter(lines, end.at) : '';
+    const text = end.quoted ? inside.map(stripBlockQuotePrefix) : inside;
+    const design = end.mermaid ? designCommentAfter(lines, end.at) : '';
     blocks.push({
       text: `${text.join('\n')}\n`,
       line: at + 2,
@@ -59,11 +59,11 @@ interface BlockEnd {
 }
 
 /** Returns the end of the block that starts on a line. Undefined if none starts there. */
-function blockEnd(lines: readonly string[], at: number): BlockEnd | undefined {
+function findCodeBlockEnd(lines: readonly string[], at: number): BlockEnd | undefined {
   const line = lines[at] ?? '';
   const shortcode =
     line.length <= longestLine && /^\s*\{\{[<%]\s*mermaid\b[^}]*[>%]\}\}\s*$/.test(line);
-  const unquoted = withoutQuoteMarks(line);
+  const unquoted = stripBlockQuotePrefix(line);
   const [, mark = '', info = ''] =
     /^(`{3,}(?!`)|~{3,}(?!~))(.*)$/.exec(unquoted.replace(/^(?:[-*+]|\d{1,9}[.)])[ \t]+/, '')) ??
     [];
@@ -72,7 +72,7 @@ function blockEnd(lines: readonly string[], at: number): BlockEnd | undefined {
   if (mark.startsWith('`') && info.includes('`')) return undefined;
   const isClosingFence = (text: string): boolean => {
     if (shortcode) return /^\s*\{\{[<%]\s*\/\s*mermaid\s*[>%]\}\}\s*$/.test(text);
-    const inner = withoutQuoteMarks(text).trimEnd();
+    const inner = stripBlockQuotePrefix(text).trimEnd();
     return inner.length >= mark.length && inner === (mark[0] ?? '').repeat(inner.length);
   };
   let end = at + 1;
@@ -88,8 +88,8 @@ function blockEnd(lines: readonly string[], at: number): BlockEnd | undefined {
  * Returns the `<!-- quorate… -->` comment that follows the block ending at `end`, after at most one
  * empty line.
  */
-function designAfter(lines: readonly string[], end: number): string {
-  const first = withoutQuoteMarks(lines[end + 1] ?? '').trim() === '' ? end + 2 : end + 1;
+function designCommentAfter(lines: readonly string[], end: number): string {
+  const first = stripBlockQuotePrefix(lines[end + 1] ?? '').trim() === '' ? end + 2 : end + 1;
   if (!/^[ \t>]*<!--[ \t]*quorate\d/.test(lines[first]?.slice(0, longestLine) ?? '')) return '';
   let last = first;
   while (last < lines.length && !(lines[last] ?? '').includes('-->')) last += 1;
@@ -97,7 +97,7 @@ function designAfter(lines: readonly string[], end: number): string {
 }
 
 /** Removes indentation and block quote markers (`>`) from the start of a line. */
-function withoutQuoteMarks(line: string): string {
+function stripBlockQuotePrefix(line: string): string {
   return line.replace(/^[ \t>]+/, '');
 }
 

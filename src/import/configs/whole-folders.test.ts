@@ -8,7 +8,7 @@ import {
 import { importClusters, isConfig } from './read-configs.ts';
 
 const threeMasters = ['m1 10.0.0.11', 'm2 10.0.0.12', 'm3 10.0.0.13'];
-const inventory = (network: string, more = ''): string =>
+const inventoryFile = (network: string, more = ''): string =>
   `[kube_control_plane]\n${[1, 2, 3].map((n) => `m${n} ansible_host=${network}.1${n}\n`).join('')}${more}`;
 const clustersIn = async (files: Record<string, string>) =>
   (await importClusters(Object.entries(files).map(([file, text]) => ({ file, text })))).map(
@@ -17,9 +17,9 @@ const clustersIn = async (files: Record<string, string>) =>
 
 describe('files of two clusters', () => {
   const files = {
-    'prod/hosts.ini': inventory('10.0.0'),
+    'prod/hosts.ini': inventoryFile('10.0.0'),
     'prod/group_vars/all.yml': 'kube_version: v1.35.1\n',
-    'test/hosts.ini': inventory('10.9.0'),
+    'test/hosts.ini': inventoryFile('10.9.0'),
     'test/group_vars/all.yml': 'kube_version: v1.36.1\n',
     'keepalived.conf': keepalivedFile({ address: '10.9.0.100' }),
   };
@@ -67,7 +67,7 @@ describe('files of two clusters', () => {
 
   it('are one cluster if an inventory has other addresses of the same hosts', async () => {
     const all = await clustersIn({
-      'hosts.ini': inventory('192.0.2'),
+      'hosts.ini': inventoryFile('192.0.2'),
       'haproxy.cfg': haproxyFile(),
     });
     expect(all.map(({ masters }) => masters.length)).toEqual([3]);
@@ -124,7 +124,10 @@ describe('/etc/hosts', () => {
 describe('load balancers are counted once', () => {
   it('if an inventory lists the hosts of one keepalived.conf', async () => {
     const design = await importFiles({
-      'hosts.ini': inventory('10.0.0', '[lb]\na ansible_host=10.0.0.5\nb ansible_host=10.0.0.6\n'),
+      'hosts.ini': inventoryFile(
+        '10.0.0',
+        '[lb]\na ansible_host=10.0.0.5\nb ansible_host=10.0.0.6\n',
+      ),
       'keepalived.conf': keepalivedFile(),
       'haproxy.cfg': haproxyFile(),
     });

@@ -20,14 +20,14 @@ const balancerPair = (first: string, second = first, endpoint = vip) => ({
   'lb2/haproxy.cfg': second,
   'lb2/keepalived.conf': keepalivedFile({ more: 'unicast_src_ip 10.0.0.3' }),
 });
-const onMasters = (file: string, text: (n: number) => string) =>
+const filePerMaster = (file: string, text: (n: number) => string) =>
   Object.fromEntries([1, 2, 3].map((n) => [`m${n}/${file}`, text(n)]));
-const rke2 = (more: (n: number) => string) => ({
-  ...onMasters(
+const rke2ClusterFiles = (more: (n: number) => string) => ({
+  ...filePerMaster(
     'etc/rancher/rke2/config.yaml',
     (n) => `node-ip: 10.0.0.1${n}\nserver: https://${vip}:9345\ncni: canal\n${more(n)}\n`,
   ),
-  ...onMasters('keepalived.conf', (n) =>
+  ...filePerMaster('keepalived.conf', (n) =>
     keepalivedFile({ priority: `10${n}`, script: '"curl -ks https://127.0.0.1:6443/healthz"' }),
   ),
 });
@@ -94,14 +94,14 @@ it('advises to use the VIP that exists', async () => {
 });
 
 it('does not count keepalived alone as load balancers', async () => {
-  const { index, said } = await importWithVerdict(rke2(() => `tls-san: [${vip}]`));
+  const { index, said } = await importWithVerdict(rke2ClusterFiles(() => `tls-san: [${vip}]`));
   expect(describeCounts(index, 'en')).toBe('3 masters, 3 etcd members');
   expect(said).not.toMatch(/x509|exec/);
 });
 
 it('says in the verdict that certificates lack the VIP, unless clients use a name', async () => {
   expect(
-    (await importWithVerdict(rke2((n) => (n === 1 ? `tls-san: [${vip}]` : '')))).said,
+    (await importWithVerdict(rke2ClusterFiles((n) => (n === 1 ? `tls-san: [${vip}]` : '')))).said,
   ).toContain('x509');
   const named = await importWithVerdict(
     balancerPair(haproxyFile(), haproxyFile(), 'api.example.com'),
@@ -111,7 +111,9 @@ it('says in the verdict that certificates lack the VIP, unless clients use a nam
 
 it('says in the verdict that all masters advertise the VIP', async () => {
   const flag = `tls-san: [${vip}]\nkube-apiserver-arg: [advertise-address=${vip}]`;
-  expect((await importWithVerdict(rke2(() => flag))).said).toContain('logs and exec fail');
+  expect((await importWithVerdict(rke2ClusterFiles(() => flag))).said).toContain(
+    'logs and exec fail',
+  );
 });
 
 it.each([
@@ -128,5 +130,7 @@ cluster:
   controlPlane:
     endpoint: https://${vip}:6443
 `;
-  expect((await importWithVerdict(onMasters('config.yaml', config))).verdict.likely).toBe(likely);
+  expect((await importWithVerdict(filePerMaster('config.yaml', config))).verdict.likely).toBe(
+    likely,
+  );
 });

@@ -5,31 +5,33 @@ import { summarizeImport } from '../../testing/imported.ts';
 import { withPngText } from '../../format/png-text.ts';
 import { drawioIn, importDrawio } from './drawio-file.ts';
 
-const escaped = (text: string): string =>
+const escapeXml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
 
-function shape(
+function shapeXml(
   id: string,
   value: string,
   [x, y, width = 80, height = 40]: readonly number[],
   style = '',
   parent = '1',
 ): string {
-  return `<mxCell id="${id}" value="${escaped(value)}" style="${style}" vertex="1" parent="${parent}"><mxGeometry x="${x}" y="${y}" width="${width}" height="${height}" as="geometry"/></mxCell>`;
+  return `<mxCell id="${id}" value="${escapeXml(value)}" style="${style}" vertex="1" parent="${parent}"><mxGeometry x="${x}" y="${y}" width="${width}" height="${height}" as="geometry"/></mxCell>`;
 }
-const line = (source: string, target: string): string =>
+const edgeXml = (source: string, target: string): string =>
   `<mxCell id="${source}-${target}" edge="1" parent="1" source="${source}" target="${target}"/>`;
-const model = (cells: string): string =>
+const graphModelXml = (cells: string): string =>
   `<mxGraphModel><root><mxCell id="0"/><mxCell id="1" parent="0"/>${cells}</root></mxGraphModel>`;
-const file = (...pages: string[]): string =>
+const drawioFileXml = (...pages: string[]): string =>
   `<mxfile>${pages.map((page, at) => `<diagram name="Page ${at + 1}">${page}</diagram>`).join('')}</mxfile>`;
 const drawThree = (draw: (n: number, x: number) => string): string =>
   [1, 2, 3].map((n) => draw(n, 300 * n)).join('');
 
-const balancer = shape('lb', 'HAProxy 10.0.0.5', [600, 0]);
+const balancer = shapeXml('lb', 'HAProxy 10.0.0.5', [600, 0]);
 const plain =
   balancer +
-  drawThree((n, x) => shape(`m${n}`, `master-${n} 10.0.0.1${n}`, [x, 200]) + line('lb', `m${n}`));
+  drawThree(
+    (n, x) => shapeXml(`m${n}`, `master-${n} 10.0.0.1${n}`, [x, 200]) + edgeXml('lb', `m${n}`),
+  );
 
 function designsIn(content: string | Uint8Array) {
   const xml = drawioIn(typeof content === 'string' ? strToU8(content) : content);
@@ -65,17 +67,29 @@ describe('as draw.io saves it', () => {
   ]);
 
   it.each([
-    ['plain', file(model(plain))],
-    ['with a byte order mark', `\uFEFF<?xml version="1.0"?>\r\n${file(model(plain))}`],
-    ['copied', model(plain)],
-    ['compressed', file(base64.encode(deflateSync(strToU8(encodeURIComponent(model(plain))))))],
-    ['in an SVG picture', `<svg content="${escaped(file(model(plain)))}"><g/></svg>`],
-    ['in a PNG picture', withPngText(png, 'mxfile', encodeURIComponent(file(model(plain))))],
+    ['plain', drawioFileXml(graphModelXml(plain))],
+    [
+      'with a byte order mark',
+      `\uFEFF<?xml version="1.0"?>\r\n${drawioFileXml(graphModelXml(plain))}`,
+    ],
+    ['copied', graphModelXml(plain)],
+    [
+      'compressed',
+      drawioFileXml(base64.encode(deflateSync(strToU8(encodeURIComponent(graphModelXml(plain)))))),
+    ],
+    [
+      'in an SVG picture',
+      `<svg content="${escapeXml(drawioFileXml(graphModelXml(plain)))}"><g/></svg>`,
+    ],
+    [
+      'in a PNG picture',
+      withPngText(png, 'mxfile', encodeURIComponent(drawioFileXml(graphModelXml(plain)))),
+    ],
   ])('%s', (_, content) => expect(clusterIn(content)).toEqual(cluster));
 
   it('with one design for each page that has shapes', () => {
     expect(
-      designsIn(file(model(plain), model(''), model(plain))).map(
+      designsIn(drawioFileXml(graphModelXml(plain), graphModelXml(''), graphModelXml(plain))).map(
         ({ topology }) => topology.metadata.name,
       ),
     ).toEqual(['Page 1', 'Page 3']);
@@ -87,39 +101,41 @@ describe('as people draw', () => {
     [
       'labels with HTML',
       (n, x) =>
-        shape(`m${n}`, `<div><b>master-${n}</b></div><div>10.0.0.1${n}&nbsp;</div>`, [x, 200]) +
-        line('lb', `m${n}`),
+        shapeXml(`m${n}`, `<div><b>master-${n}</b></div><div>10.0.0.1${n}&nbsp;</div>`, [x, 200]) +
+        edgeXml('lb', `m${n}`),
     ],
     [
       'icons with texts below them',
       (n, x) =>
-        shape(`m${n}`, '', [x, 200], 'shape=image') +
-        shape(`t${n}`, `master-${n}`, [x, 240, 80, 15], 'text;') +
-        shape(`a${n}`, `10.0.0.1${n}`, [x, 255, 80, 15], 'text;') +
-        line('lb', `m${n}`),
+        shapeXml(`m${n}`, '', [x, 200], 'shape=image') +
+        shapeXml(`t${n}`, `master-${n}`, [x, 240, 80, 15], 'text;') +
+        shapeXml(`a${n}`, `10.0.0.1${n}`, [x, 255, 80, 15], 'text;') +
+        edgeXml('lb', `m${n}`),
     ],
     [
       'lines to groups',
       (n, x) =>
-        shape(`g${n}`, '', [x, 200, 90, 50], 'group') +
-        shape(`m${n}`, `master-${n} 10.0.0.1${n}`, [0, 0], '', `g${n}`) +
-        line('lb', `g${n}`),
+        shapeXml(`g${n}`, '', [x, 200, 90, 50], 'group') +
+        shapeXml(`m${n}`, `master-${n} 10.0.0.1${n}`, [0, 0], '', `g${n}`) +
+        edgeXml('lb', `g${n}`),
     ],
     [
       'lines that end near a shape',
       (n, x) =>
-        `${shape(`m${n}`, `master-${n} 10.0.0.1${n}`, [x, 200])}<mxCell id="e${n}" edge="1" parent="1" source="lb"><mxGeometry><mxPoint x="${x + 40}" y="195" as="targetPoint"/></mxGeometry></mxCell>`,
+        `${shapeXml(`m${n}`, `master-${n} 10.0.0.1${n}`, [x, 200])}<mxCell id="e${n}" edge="1" parent="1" source="lb"><mxGeometry><mxPoint x="${x + 40}" y="195" as="targetPoint"/></mxGeometry></mxCell>`,
     ],
     [
       'shapes with data',
       (n, x) =>
-        `<object id="m${n}" label="master-${n} %ip%" ip="10.0.0.1${n}">${shape('', '', [x, 200]).replace('id="" ', '')}</object>${line('lb', `m${n}`)}`,
+        `<object id="m${n}" label="master-${n} %ip%" ip="10.0.0.1${n}">${shapeXml('', '', [x, 200]).replace('id="" ', '')}</object>${edgeXml('lb', `m${n}`)}`,
     ],
-  ])('%s', (_, draw) => expect(clusterIn(model(balancer + drawThree(draw)))).toEqual(cluster));
+  ])('%s', (_, draw) =>
+    expect(clusterIn(graphModelXml(balancer + drawThree(draw)))).toEqual(cluster),
+  );
 
   it('boxes behind shapes', () => {
-    const zones = drawThree((n, x) => shape(`z${n}`, `Zone ${n}`, [x - 20, 150, 200, 200]));
-    const [design] = designsIn(model(zones + plain));
+    const zones = drawThree((n, x) => shapeXml(`z${n}`, `Zone ${n}`, [x - 20, 150, 200, 200]));
+    const [design] = designsIn(graphModelXml(zones + plain));
     expect(design?.topology.hosts.map(({ failureDomain }) => failureDomain)).toEqual([
       undefined,
       'zone-1',
@@ -131,8 +147,8 @@ describe('as people draw', () => {
   it('a hidden layer', () => {
     expect(
       clusterIn(
-        model(
-          `${plain}<mxCell id="old" parent="0" visible="0"/>${shape('m4', 'master-4', [0, 500], '', 'old')}`,
+        graphModelXml(
+          `${plain}<mxCell id="old" parent="0" visible="0"/>${shapeXml('m4', 'master-4', [0, 500], '', 'old')}`,
         ),
       ),
     ).toEqual(cluster);
@@ -140,24 +156,24 @@ describe('as people draw', () => {
 
   it('one shape for all masters', () => {
     const [design] = designsIn(
-      model(balancer + shape('m', 'Control plane', [0, 200]) + line('lb', 'm')),
+      graphModelXml(balancer + shapeXml('m', 'Control plane', [0, 200]) + edgeXml('lb', 'm')),
     );
     expect(design?.unknown).toContain('masters');
   });
 });
 
 it.each([
-  [file('not Base64'), 'damaged'],
+  [drawioFileXml('not Base64'), 'damaged'],
   ['<mxfile><diagram></mxfile>', 'damaged'],
-  [file(model('')), 'no shapes'],
+  [drawioFileXml(graphModelXml('')), 'no shapes'],
   [
-    model(
-      Array.from({ length: 99 }, (_, n) => shape(`b${n}`, 'box', [0, 0, n + 1, n + 1])).join(''),
+    graphModelXml(
+      Array.from({ length: 99 }, (_, n) => shapeXml(`b${n}`, 'box', [0, 0, n + 1, n + 1])).join(''),
     ),
     'boxes inside each other',
   ],
-  [model(shape('a', 'Kitchen', [0, 0], '', 'a')), 'not about a control plane'],
-  [model(shape('a', 'x', [0, 0]).repeat(2_001)), 'more than 2'],
+  [graphModelXml(shapeXml('a', 'Kitchen', [0, 0], '', 'a')), 'not about a control plane'],
+  [graphModelXml(shapeXml('a', 'x', [0, 0]).repeat(2_001)), 'more than 2'],
 ])('refuses a drawing with its reason %#', (content, reason) => {
   expect(() => designsIn(content)).toThrow(reason);
 });
@@ -166,8 +182,10 @@ it.each(['as containers', 'by their places'])('refuses many boxes inside each ot
   const boxes = Array.from({ length: 1900 }, (_, at) => {
     const size = [9000 - 4 * at, 9000 - 4 * at];
     return how === 'as containers'
-      ? shape(`b${at}`, 'zone', [1, 1, ...size], '', at === 0 ? '1' : `b${at - 1}`)
-      : shape(`b${at}`, 'zone', [at, at, ...size]);
+      ? shapeXml(`b${at}`, 'zone', [1, 1, ...size], '', at === 0 ? '1' : `b${at - 1}`)
+      : shapeXml(`b${at}`, 'zone', [at, at, ...size]);
   });
-  expect(() => designsIn(file(model(boxes.join(''))))).toThrow('boxes inside each other');
+  expect(() => designsIn(drawioFileXml(graphModelXml(boxes.join(''))))).toThrow(
+    'boxes inside each other',
+  );
 });

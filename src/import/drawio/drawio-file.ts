@@ -46,24 +46,24 @@ export function importDrawio(
   file: string,
   corrections: readonly Correction[] = [],
 ): readonly ImportCandidate[] {
-  const refusal = (title: string, said: Message): ImportCandidate => ({
+  const failedCandidate = (title: string, said: Message): ImportCandidate => ({
     title,
     line: 1,
     result: { ok: false, failure: { message: said } },
   });
   const all = drawioPages(xml);
-  if (all === undefined) return [refusal(file, message(texts.damaged))];
+  if (all === undefined) return [failedCandidate(file, message(texts.damaged))];
   const hasShapes = ({ cells }: DrawioPage): boolean => cells.some(({ kind }) => kind === 'shape');
   const pages = all.filter(hasShapes).slice(0, mostPages);
-  if (pages.length === 0) return [refusal(file, message(texts.empty))];
+  if (pages.length === 0) return [failedCandidate(file, message(texts.empty))];
   return pages.map(({ name, cells }) => {
     const isNamed = pages.length > 1 && name !== '';
     const title = isNamed ? `${file} · ${name}` : file;
     const most = flowchartLimits.vertices;
-    if (cells.length > most) return refusal(title, message(texts.tooMany, { most }));
+    if (cells.length > most) return failedCandidate(title, message(texts.tooMany, { most }));
     const flowchart = drawioFlowchart(withoutLegend(cells).filter((cell) => !isGap(cell)));
-    if (flowchart === undefined || depthOf(flowchart) > flowchartLimits.depth) {
-      return refusal(title, message(texts.tooDeep, { most: flowchartLimits.depth }));
+    if (flowchart === undefined || nestingDepthOf(flowchart) > flowchartLimits.depth) {
+      return failedCandidate(title, message(texts.tooDeep, { most: flowchartLimits.depth }));
     }
     const drawing = { flowchart, name: (isNamed ? name : fileStem(file)).slice(0, 200) };
     return { ...readDrawing(drawing, 1, corrections), title, line: 1 };
@@ -71,7 +71,7 @@ export function importDrawio(
 }
 
 /** The largest number of boxes inside each other. */
-function depthOf({ subgraphs }: Flowchart): number {
+function nestingDepthOf({ subgraphs }: Flowchart): number {
   let depth = 0;
   for (let level = subgraphs; level.length > 0; depth += 1) {
     const parents = new Set(level.map(({ parent }) => parent));

@@ -47,19 +47,20 @@ export function drawioFlowchart(cells: readonly Cell[]): Flowchart | undefined {
   const drawn = all.filter(({ style }) => !/^group\b/.test(style));
   const smallest = drawn.toSorted((a, b) => areaOf(a) - areaOf(b));
   const isNestedTooDeep = (shape: Shape) =>
-    drawn.filter((box) => isAround(box, shape)).length > mostAround;
+    drawn.filter((box) => enclosesShape(box, shape)).length > mostAround;
   if (smallest.some(isNestedTooDeep)) return undefined;
   const owners = attachCaptions(drawn);
   for (const shape of drawn) shape.label ||= iconName(shape.style);
   const shapes = drawn.filter(
     (shape) =>
-      !owners.has(shape) && (shape.label !== '' || drawn.some((each) => isAround(shape, each))),
+      !owners.has(shape) &&
+      (shape.label !== '' || drawn.some((each) => enclosesShape(shape, each))),
   );
   const boxOf = new Map(
-    shapes.map((each) => [each, smallestOf(shapes.filter((box) => isAround(box, each)))]),
+    shapes.map((each) => [each, smallestOf(shapes.filter((box) => enclosesShape(box, each)))]),
   );
   const boxes = new Set(boxOf.values());
-  const endOf = (line: Cell, end: Cell['source']): string | undefined => {
+  const shapeAtLineEnd = (line: Cell, end: Cell['source']): string | undefined => {
     if (typeof end !== 'string') {
       const at = end && { ...toPagePosition(line, end), width: 0, height: 0 };
       return smallestOf(
@@ -73,7 +74,7 @@ export function drawioFlowchart(cells: readonly Cell[]): Flowchart | undefined {
     const inside = shapes.filter(
       (each) => gapBetween(shape, each) === 0 && areaOf(each) <= areaOf(shape),
     );
-    const around = smallestOf(shapes.filter((box) => isAround(box, shape)));
+    const around = smallestOf(shapes.filter((box) => enclosesShape(box, shape)));
     return (owners.get(shape) ?? inside.toSorted((a, b) => areaOf(b) - areaOf(a))[0] ?? around)?.id;
   };
   return {
@@ -94,7 +95,12 @@ export function drawioFlowchart(cells: readonly Cell[]): Flowchart | undefined {
     edges: visible.flatMap((line) => {
       if (line.kind !== 'line') return [];
       const labels = [line, ...visible.filter(({ parent }) => parent === line.id)].map(labelOf);
-      return edgeOf(line, endOf(line, line.source), endOf(line, line.target), labels);
+      return edgeOf(
+        line,
+        shapeAtLineEnd(line, line.source),
+        shapeAtLineEnd(line, line.target),
+        labels,
+      );
     }),
   };
 }
@@ -126,7 +132,7 @@ function attachCaptions(shapes: readonly Shape[]): ReadonlyMap<Shape, Shape> {
   const isText = ({ style }: Shape): boolean => /^text\b/.test(style);
   const others = shapes.filter((shape) => !isText(shape));
   const bare = new Set(others.filter(({ label }) => label === ''));
-  const icons = others.filter((shape) => !others.some((each) => isAround(shape, each)));
+  const icons = others.filter((shape) => !others.some((each) => enclosesShape(shape, each)));
   const owners = new Map<Shape, Shape>();
   for (const text of shapes.filter(isText).toSorted((a, b) => a.y - b.y)) {
     // A shape that already has a label takes a nearby text only if it is an address.
@@ -134,7 +140,7 @@ function attachCaptions(shapes: readonly Shape[]): ReadonlyMap<Shape, Shape> {
     const [near] = icons
       .filter((icon) => (isAddress || bare.has(icon)) && gapBetween(icon, text) <= captionGap)
       .toSorted((a, b) => centreDistance(a, text) - centreDistance(b, text));
-    const box = smallestOf(others.filter((each) => isAround(each, text)));
+    const box = smallestOf(others.filter((each) => enclosesShape(each, text)));
     const owner = near ?? (box?.label === '' || isAddress ? box : undefined);
     if (owner === undefined) continue;
     owner.label = `${owner.label}\n${text.label}`.trim();
@@ -211,7 +217,7 @@ function centreDistance(a: Area, b: Area): number {
 }
 
 /** Whether a box has a smaller shape in it, which may stick out a little. */
-function isAround(box: Shape, shape: Shape): boolean {
+function enclosesShape(box: Shape, shape: Shape): boolean {
   if (areaOf(box) <= areaOf(shape) || /^text\b/.test(box.style)) return false;
   if (shape.x > box.x + box.width || shape.y > box.y + box.height) return false;
   const [width, height] = overlapOf(box, shape);

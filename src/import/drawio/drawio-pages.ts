@@ -9,7 +9,7 @@ export interface Cell extends Position {
   readonly id: string;
   readonly parent: string;
   readonly kind: 'shape' | 'line' | 'layer';
-  /** Can be HTML. */
+  /** The label, which can be HTML. */
   readonly value: string;
   /** Such as `rounded=1;shape=cylinder3`. */
   readonly style: string;
@@ -57,9 +57,9 @@ export function drawioPages(xml: string, room = { bytes: mostBytes }): DrawioPag
       if (tag === 'svg') inPicture ??= attributes['content'];
       else if (tag === 'diagram' || (tag === 'mxGraphModel' && around !== 'diagram')) {
         pages.push({ name: attributes['name'] ?? '', cells: [], packed: '' });
-      } else if (isWrapper(tag)) wrapper = attributes;
+      } else if (isCellWrapperTag(tag)) wrapper = attributes;
       else if (tag === 'mxCell') {
-        pages.at(-1)?.cells.push(cellOf(attributes, isWrapper(around) ? wrapper : {}));
+        pages.at(-1)?.cells.push(cellOf(attributes, isCellWrapperTag(around) ? wrapper : {}));
       } else if (cell !== undefined) applyGeometry(cell, tag, attributes);
     })
     .parse(xml);
@@ -73,8 +73,11 @@ export function drawioPages(xml: string, room = { bytes: mostBytes }): DrawioPag
   return isDamaged || !read.every((page) => page !== undefined) ? undefined : read;
 }
 
-/** A cell with data or a link is inside an element that has its id and label. */
-function isWrapper(tag: string): boolean {
+/**
+ * Whether `tag` wraps a cell. A cell with custom data or a link has its ID and label on that
+ * wrapper.
+ */
+function isCellWrapperTag(tag: string): boolean {
   return tag === 'object' || tag === 'UserObject';
 }
 
@@ -101,10 +104,13 @@ function cellOf(own: Attributes, wrapper: Attributes): Draft {
 }
 
 function applyGeometry(cell: Draft, tag: string, attributes: Attributes): void {
-  const number = (name: string): number => Number(attributes[name]) || 0;
-  const point = { x: number('x'), y: number('y') };
+  const numberAttribute = (name: string): number => Number(attributes[name]) || 0;
+  const point = { x: numberAttribute('x'), y: numberAttribute('y') };
   if (tag === 'mxGeometry') {
-    Object.assign(cell, point, { width: number('width'), height: number('height') });
+    Object.assign(cell, point, {
+      width: numberAttribute('width'),
+      height: numberAttribute('height'),
+    });
   } else if (attributes['as'] === 'sourcePoint') cell.source ??= point;
   else if (attributes['as'] === 'targetPoint') cell.target ??= point;
 }

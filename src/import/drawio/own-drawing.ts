@@ -6,7 +6,7 @@ import { drawioPages, type Cell } from './drawio-pages.ts';
 /**
  * Whether Quorate wrote the cell. Its IDs are numbers, while draw.io gives new cells random IDs.
  */
-const isNumbered = ({ id }: Cell): boolean => /^\d+$/.test(id);
+const hasNumericId = ({ id }: Cell): boolean => /^\d+$/.test(id);
 
 /** Names of the legend layer, to recognise it in older exports that lack `legendStyle`. */
 const legendNames = new Set(['Title and legend', '标题和图例']);
@@ -18,7 +18,7 @@ export function withoutLegend(cells: readonly Cell[]): readonly Cell[] {
       kind === 'layer' && (style.includes(legendStyle) || legendNames.has(value)) ? [id] : [],
     ),
   );
-  return cells.filter((cell) => !layers.has(cell.parent) || !isNumbered(cell));
+  return cells.filter((cell) => !layers.has(cell.parent) || !hasNumericId(cell));
 }
 
 /** Whether somebody has changed labels, shapes or lines since Quorate wrote the drawing. */
@@ -28,7 +28,7 @@ export function wasEdited(xml: string): boolean {
     const digest = page.cells.find((cell) => cell.digest !== undefined)?.digest;
     if (digest !== undefined) return digest !== drawioDigest(cells.map(digestFieldsOf));
     // Older exports have no digest, so only added cells can be detected.
-    return !cells.every(isNumbered);
+    return !cells.every(hasNumericId);
   });
 }
 

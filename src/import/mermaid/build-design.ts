@@ -36,7 +36,7 @@ const neverDrawn = ['kubernetes-version', 'pod-network', 'service-network'] as c
  * Returns the facts that are unknown because the diagram omits a layer, such as etcd or zones. A
  * layer that it shows counts as complete.
  */
-function undrawnFacts(
+function layersMissingFromDiagram(
   { hosts, components, endpoints }: Topology,
   parts: readonly DiagramPart[],
   { drawing }: Recognised,
@@ -48,7 +48,8 @@ function undrawnFacts(
     masters: count('control-plane') === 0 || isSymbol('control-plane'),
     'etcd-placement':
       count('etcd') === 0 || drawing.original.flowchart.subgraphs.some((each) => each.isAssumed),
-    // Several load balancers need a shared VIP or name, which many diagrams omit.
+    // Without an endpoint, the layer is unknown unless it has exactly one load balancer: several
+    // need a shared VIP or name.
     'load-balancers':
       endpoints.length === 0 && (count('load-balancer') !== 1 || isSymbol('load-balancer')),
     zones: hosts.every(({ failureDomain }) => failureDomain === undefined),
@@ -121,7 +122,7 @@ class Builder extends ElementRows {
     const unknown = [
       ...neverDrawn,
       ...(endpoint === undefined ? (['endpoint'] as const) : []),
-      ...undrawnFacts(
+      ...layersMissingFromDiagram(
         topology,
         this.#recognised.parts.filter((part) => !this.#statedFactsOf(part)),
         this.#recognised,

@@ -69,7 +69,7 @@ export function clustersOf(
   const isStacked = new Set(stacked);
   for (const member of members) {
     if (isStacked.has(member)) continue;
-    const box = clusterBoxOf(drawing, inBoxes, machines.get(member), member) ?? '';
+    const box = etcdOnlyBoxOf(drawing, inBoxes, machines.get(member), member) ?? '';
     const together = external.get(box);
     if (together === undefined) external.set(box, [member]);
     else together.push(member);
@@ -90,7 +90,7 @@ export function clustersOf(
 }
 
 /** Returns the outermost box around a member's host that contains only etcd. */
-function clusterBoxOf(
+function etcdOnlyBoxOf(
   drawing: ReadDiagram,
   inBoxes: ReadonlyMap<string, readonly DiagramPart[]>,
   machine: SubgraphBox | undefined,

@@ -9,7 +9,7 @@ import type { ImportedDesign } from '../importer.ts';
 import { parseReadAs, readingNames, type Correction } from './corrections.ts';
 import { readFlowchart } from './read-flowchart.ts';
 
-async function flowchart(...lines: string[]): Promise<Flowchart> {
+async function parseLines(...lines: string[]): Promise<Flowchart> {
   const parsed = await parseFlowchartInNode(lines.join('\n'));
   if (!parsed.ok) throw new Error(renderMessage(parsed.message, 'en'));
   return parsed.flowchart;
@@ -22,7 +22,7 @@ function readCorrected(chart: Flowchart, corrections: readonly Correction[]): Im
 }
 
 /** `host [zone]: kinds` for each host. */
-function hostsOf({ hosts, components, failureDomains }: Topology): string[] {
+function hostSummariesOf({ hosts, components, failureDomains }: Topology): string[] {
   return hosts.map((host) => {
     const zone = failureDomains.find(({ id }) => id === host.failureDomain)?.name ?? '';
     const on = components.filter((component) => component.host === host.id);
@@ -32,7 +32,7 @@ function hostsOf({ hosts, components, failureDomains }: Topology): string[] {
 
 let chart: Flowchart;
 beforeAll(async () => {
-  chart = await flowchart(
+  chart = await parseLines(
     'flowchart TB',
     'lb[Load balancer] --> m1[master1] & m2[master2]',
     'subgraph a[Zone A]',
@@ -52,7 +52,7 @@ describe('corrections of an import', () => {
       { node: 'x', as: 'worker' },
       { node: 'e', as: 'note' },
     ]);
-    expect(hostsOf(topology)).toContain('storage-box []: worker');
+    expect(hostSummariesOf(topology)).toContain('storage-box []: worker');
     expect(topology.etcdClusters).toEqual([]);
     expect(shapes.find(({ node }) => node === 'x')).toMatchObject({
       readAs: 'worker',
@@ -69,7 +69,7 @@ describe('corrections of an import', () => {
       { node: 'x', as: 'worker', count: 3 },
       { node: 'e', as: 'note' },
     ]);
-    expect(hostsOf(topology)).toEqual([
+    expect(hostSummariesOf(topology)).toEqual([
       'load-balancer []: load-balancer',
       'master1 [Zone A]: control-plane etcd',
       'machine-b []: control-plane',
@@ -82,29 +82,29 @@ describe('corrections of an import', () => {
 
   it('makes a box a zone or a host, or neither', () => {
     const zone = readCorrected(chart, [{ node: 'b', as: 'zone' }]).topology;
-    expect(hostsOf(zone)).toContain('master2 [Machine B]: control-plane');
+    expect(hostSummariesOf(zone)).toContain('master2 [Machine B]: control-plane');
     const host = readCorrected(chart, [{ node: 'b', as: 'host' }]).topology;
-    expect(hostsOf(host)).toContain('machine-b []: control-plane etcd');
+    expect(hostSummariesOf(host)).toContain('machine-b []: control-plane etcd');
     const group = readCorrected(chart, [{ node: 'a', as: 'group' }]).topology;
-    expect(hostsOf(group)).toContain('master1 []: control-plane');
+    expect(hostSummariesOf(group)).toContain('master1 []: control-plane');
   });
 
   it('moves a component to another host or zone', () => {
     const together = readCorrected(chart, [{ node: 'e', host: 'm1' }]).topology;
-    expect(hostsOf(together)).toContain('master1 [Zone A]: control-plane etcd');
+    expect(hostSummariesOf(together)).toContain('master1 [Zone A]: control-plane etcd');
     const apart = readCorrected(chart, [
       { node: 'b', as: 'host' },
       { node: 'e', host: '' },
     ]).topology;
-    expect(hostsOf(apart)).toEqual(expect.arrayContaining(['etcd []: etcd']));
+    expect(hostSummariesOf(apart)).toEqual(expect.arrayContaining(['etcd []: etcd']));
     const moved = readCorrected(chart, [{ node: 'm2', zone: 'a' }]).topology;
-    expect(hostsOf(moved)).toContain('machine-b [Zone A]: control-plane etcd');
+    expect(hostSummariesOf(moved)).toContain('machine-b [Zone A]: control-plane etcd');
     const out = readCorrected(chart, [{ node: 'm1', zone: '' }]).topology;
-    expect(hostsOf(out)).toContain('master1 []: control-plane');
+    expect(hostSummariesOf(out)).toContain('master1 []: control-plane');
   });
 
   it('reads another kind of drawing if the user says what is what', async () => {
-    const plain = await flowchart('flowchart LR', 'a[Alpha] --> b[Beta]');
+    const plain = await parseLines('flowchart LR', 'a[Alpha] --> b[Beta]');
     expect(readFlowchart(plain, 'plain').ok).toBe(false);
     const { topology } = readCorrected(plain, [
       { node: 'a', as: 'lb' },

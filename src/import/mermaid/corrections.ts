@@ -29,7 +29,10 @@ export const drawnEndpointKinds = [
   'dns',
 ] as const;
 
-/** Other kinds of subgraphs. `group` has no meaning. `note` is kept only as text. */
+/**
+ * The kinds that a user can give a subgraph, besides components and endpoints. A `group` adds
+ * nothing to the design.
+ */
 export const placeNames = ['host', ...failureDomainKinds, 'group'] as const;
 
 export const readingNames = [

@@ -155,15 +155,15 @@ export class DesignNotes {
     for (const { box } of [...hosts, ...domains]) {
       if (box !== undefined) used.add(originOf(drawing, box.id));
     }
-    const insideUsed = (id: string): boolean =>
+    const isInImportedBox = (id: string): boolean =>
       boxesAround(outline, id).some((box) => used.has(box.id));
     const vertices = [...outline.vertices.values()].filter(
-      (vertex) => !used.has(vertex.id) && !isPartOfWorker(vertex.label, insideUsed(vertex.id)),
+      (vertex) => !used.has(vertex.id) && !isPartOfWorker(vertex.label, isInImportedBox(vertex.id)),
     );
     const boxes = [...outline.boxes.values()].filter(
       (box) =>
         !used.has(box.id) &&
-        (all || !insideUsed(box.id)) &&
+        (all || !isInImportedBox(box.id)) &&
         box.vertices.every(({ id }) => !used.has(id)) &&
         box.boxes.length === 0,
     );

@@ -10,7 +10,7 @@ export function keepFlowchartSettings(defaults: object): void {
     if (kind === 'flowchart' || Array.isArray(settings)) continue;
     if (typeof settings !== 'object' || settings === null) continue;
     for (const name of Object.keys(settings)) {
-      // Mermaid uses this setting to recognise diagram types.
+      // Keeps `defaultRenderer`, which Mermaid needs to recognise diagram types.
       if (name !== 'defaultRenderer') Reflect.deleteProperty(settings, name);
     }
   }

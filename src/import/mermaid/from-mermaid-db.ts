@@ -28,7 +28,7 @@ export function flowchartFromMermaid(db: MermaidFlowDb): Flowchart {
   }
   return {
     direction: db.getDirection() ?? 'TB',
-    // If an edge ends at a subgraph, Mermaid also lists the subgraph's id as a vertex.
+    // Skips subgraph IDs, which Mermaid also lists as vertices if an edge ends there.
     vertices: [...db.getVertices().values()]
       .filter(({ id }) => !boxes.has(id))
       .map(({ id, text, type, classes }) => ({

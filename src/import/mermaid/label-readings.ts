@@ -1,7 +1,4 @@
-/**
- * Interprets a shape from its label alone. `readings.ts` adds evidence from the rest of the
- * diagram.
- */
+/** The roles that a shape can inherit from the title of its box or from another name. */
 import { message } from '../../design/model/message.ts';
 import { countIn, componentOfRole, type LabelReading, type LabelRole } from './labels.ts';
 import { readingTexts, unread, type ShapeReading } from './reading.ts';

@@ -11,7 +11,7 @@ import {
   type Value,
 } from './values.ts';
 
-/** The files of each folder, each as one block. */
+/** The parsed Terraform files by folder. Each file is one `HclInputBlock`. */
 export type Folders = ReadonlyMap<string, readonly HclInputBlock[]>;
 
 /**
@@ -44,12 +44,12 @@ export class Resource extends Lazy {
     scope: NameScope,
     evaluator: Evaluator,
   ) {
-    const own = attributesOf(block, scope, evaluator);
+    const own = lazyAttributesOf(block, scope, evaluator);
     super((name) => own(name) ?? new ComputedAttribute(this));
     this.block = block;
     this.labels = labels;
     this.settings = computeOnce(() =>
-      settingsOf(block, '', scope, evaluator),
+      flattenBlockAttributes(block, '', scope, evaluator),
     ) as Resource['settings'];
   }
 
@@ -58,7 +58,7 @@ export class Resource extends Lazy {
   }
 }
 
-function settingsOf(
+function flattenBlockAttributes(
   { attributes, blocks }: HclInputBlock,
   path: string,
   scope: NameScope,
@@ -70,7 +70,7 @@ function settingsOf(
       .map(([name, value]) => [path + name, evaluator.valueOf(value, scope)] as const),
     ...blocks.flatMap((inner) => {
       if (inner.type !== 'dynamic')
-        return settingsOf(inner, `${path}${inner.type}.`, scope, evaluator);
+        return flattenBlockAttributes(inner, `${path}${inner.type}.`, scope, evaluator);
       // A `dynamic` block repeats its `content` for each item. If the items are unknown, it is
       // evaluated once, for its constant values.
       const [label = ''] = inner.labels;
@@ -81,7 +81,7 @@ function settingsOf(
         const item = new Map<string, Value>(Object.entries({ key, value }));
         const itemScope: NameScope = (name) => (name === label ? item : scope(name));
         return inner.blocks.flatMap((each) =>
-          settingsOf(each, `${path}${label}.`, itemScope, evaluator),
+          flattenBlockAttributes(each, `${path}${label}.`, itemScope, evaluator),
         );
       });
     }),
@@ -116,7 +116,7 @@ function memoizeByName(compute: (name: string) => Value): (name: string) => Valu
   };
 }
 
-function attributesOf(
+function lazyAttributesOf(
   block: HclInputBlock,
   scope: NameScope,
   evaluator: Evaluator,
@@ -155,13 +155,13 @@ export function expandModule(
   const uncounted: Uncounted[] = [];
   const pending: (() => Value)[] = [];
 
-  const moduleOf = (
+  const instantiateModule = (
     folder: string,
     around: readonly string[],
     input: (name: string) => (() => Value) | undefined,
   ): Lazy => {
     const blocks = (folders.get(folder) ?? []).flatMap((file) => file.blocks);
-    const find = (type: string, label: string): HclInputBlock | undefined =>
+    const findBlock = (type: string, label: string): HclInputBlock | undefined =>
       blocks.find((block) => block.type === type && block.labels[0] === label);
     const expandInstances = (
       block: HclInputBlock,
@@ -205,10 +205,10 @@ export function expandModule(
               const used = folderOfModule(block, folders);
               if (used === undefined || labels.length > 2 * mostNesting) return undefined;
               evaluator.spend(100);
-              const given = attributesOf(block, inner, evaluator);
+              const given = lazyAttributesOf(block, inner, evaluator);
               return evaluator.isExhausted
                 ? undefined
-                : moduleOf(used, labels, (name) =>
+                : instantiateModule(used, labels, (name) =>
                     block.attributes.has(name) ? () => given(name) : undefined,
                   );
             }),
@@ -228,7 +228,7 @@ export function expandModule(
               const given = input(name);
               return given
                 ? given()
-                : evaluator.valueOf(find('variable', name)?.attributes.get('default'), scope);
+                : evaluator.valueOf(findBlock('variable', name)?.attributes.get('default'), scope);
             }
             if (first !== 'local') return instances.get(`${first}.${name}`)?.();
             const block = blocks.find(
@@ -240,12 +240,12 @@ export function expandModule(
     );
     return new Lazy(
       memoizeByName((name) =>
-        evaluator.valueOf(find('output', name)?.attributes.get('value'), scope),
+        evaluator.valueOf(findBlock('output', name)?.attributes.get('value'), scope),
       ),
     );
   };
 
-  moduleOf(root, [], (name) => {
+  instantiateModule(root, [], (name) => {
     const files = (folders.get(root) ?? []).filter(({ attributes }) => attributes.has(name));
     // Prefers `terraform.tfvars` and `*.auto.tfvars`, which Terraform loads without `-var-file`.
     const automatic = files.findLast(({ file }) =>

@@ -3,7 +3,7 @@ import { haproxyFile, importFiles } from '../../../testing/imported.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { buildBundle } from '../../../bundle/bundle.ts';
 
-const aws = (attached = 'length(aws_instance.master)'): string => `
+const awsProject = (attached = 'length(aws_instance.master)'): string => `
 variable "masters" { default = 1 }
 locals { zones = ["eu-1a", "eu-1b", "eu-1c"] }
 resource "aws_subnet" "own" {
@@ -41,7 +41,7 @@ const three = { 'terraform.tfvars': 'masters = 3\n' };
 
 describe('a load balancer in front of masters', () => {
   it('has its provider, its port, and the hosts in their zones', async () => {
-    const design = await importFiles({ 'main.tf': aws(), ...three });
+    const design = await importFiles({ 'main.tf': awsProject(), ...three });
     expect(design).toMatchObject({
       masters: ['cp-1 10.0.0.11', 'cp-2 10.0.1.11', 'cp-3 10.0.2.11'],
       alarms: [],
@@ -59,13 +59,13 @@ describe('a load balancer in front of masters', () => {
   });
 
   it('is reported if it lacks a master', async () => {
-    expect((await importFiles({ 'main.tf': aws('2'), ...three })).alarms).toContain(
+    expect((await importFiles({ 'main.tf': awsProject('2'), ...three })).alarms).toContain(
       'lb/backends-incomplete',
     );
   });
 
   it('gives the masters by their addresses if no file creates them', async () => {
-    const text = aws('3').replace(
+    const text = awsProject('3').replace(
       'aws_instance.master[count.index].id',
       '"10.0.0.1${count.index}"',
     );

@@ -20,7 +20,10 @@ export class Lazy {
   }
 }
 
-/** Longer lists and texts count as unknown, so that no file can fill the memory. */
+/**
+ * The maximum length of a list or string. Longer ones count as unknown, so that no file can fill
+ * the memory.
+ */
 export const mostItems = 5_000;
 
 export const isList = (value: Value): value is readonly Value[] => Array.isArray(value);

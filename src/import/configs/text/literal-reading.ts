@@ -28,20 +28,21 @@ export function readPossibleTemplate(
   const isRendered = text.includes(hole);
   const whole = isRendered ? undefined : reader.read(text, file);
   const refusal = whole?.ok === false && isTemplateFault(whole) ? whole : undefined;
-  const hasBranches = whole?.ok === true && whole.facts.length > 0 && isBranched(reader, text);
+  const hasBranches =
+    whole?.ok === true && whole.facts.length > 0 && hasTemplateLogic(reader, text);
   if (whole !== undefined && refusal === undefined && !hasBranches) {
     return whole.ok
       ? { ...whole, notes: [...unsetVariableNotes(reader, text, file), ...whole.notes] }
       : whole;
   }
-  const holed = isRendered ? text : withHoles(withVariables(text));
-  const plain = withoutHoles(holed);
+  const holed = isRendered ? text : maskTemplateSyntax(withVariables(text));
+  const plain = dropUnknownSettings(holed);
   const reading = reader.read(plain, file);
-  const facts = reading.ok ? reading.facts.filter(isOfKnownHost).map(withoutNameless) : [];
+  const facts = reading.ok ? reading.facts.filter(isOfKnownHost).map(withoutUnidentifiedHosts) : [];
   const open = isRendered
     ? unresolvedSettings(holed).map(({ line, key }) => leftOutNote({ file, line }, 'value', key))
     : [leftOutNote({ file, line: templateFault(text)?.line ?? 1 }, 'template')];
-  if (!reading.ok || !facts.some((fact) => isRendered || isInformative(fact))) {
+  if (!reading.ok || !facts.some((fact) => isRendered || hasConcreteValues(fact))) {
     const lacksVip = open.some(({ leftOut }) => leftOut?.about === 'virtual_ipaddress');
     return lacksVip
       ? { ok: true, facts, notes: open }
@@ -58,7 +59,7 @@ export function readPossibleTemplate(
   return { ok: true, facts, notes: [...open, ...notes] };
 }
 
-function isInformative(fact: Fact): boolean {
+function hasConcreteValues(fact: Fact): boolean {
   if (fact.kind === 'etcd') return fact.members.length > 0;
   if (fact.kind === 'machine') return fact.machine.names.length + fact.machine.addresses.length > 0;
   if (fact.kind !== 'cluster') return true;
@@ -72,7 +73,7 @@ const statement = /^(?:\{%|%\{|<%(?!=))[-~+\s]*(?:\} ?)?(\w*)/;
  * Whether `text` has template `if` or `for` statements. Inventories report their missing hosts
  * themselves and check scripts run unchanged, so both are exempt.
  */
-const isBranched = ({ id }: ConfigReader, text: string): boolean =>
+const hasTemplateLogic = ({ id }: ConfigReader, text: string): boolean =>
   !['ansible', 'check-script'].includes(id) && /(?:\{%|%\{|<%)[-~+]? ?(?:if|for) /.test(text);
 
 const anyMark = new RegExp(programMarks.source, 'g');
@@ -81,7 +82,7 @@ const anyMark = new RegExp(programMarks.source, 'g');
  * Replaces template expressions with `hole`, merges the branches of an `if` and keeps a loop body
  * once. Line numbers do not change.
  */
-function withHoles(text: string): string {
+function maskTemplateSyntax(text: string): string {
   // A stack with the branch texts of each unclosed `if` or `for`. The first entry is the file
   // itself.
   const open: string[][] = [['']];
@@ -110,13 +111,13 @@ function withHoles(text: string): string {
   return open.flat().join('');
 }
 
-const hasOnlyHoles = (line: string): boolean => /^[\s\uFFFC]*$/.test(line);
+const hasOnlyUnknownValues = (line: string): boolean => /^[\s\uFFFC]*$/.test(line);
 
 /**
  * Removes flags, keys and items with an unknown value. Those whose absence would change the result,
  * such as `decisive` settings, get `placeholder` instead.
  */
-function withoutHoles(text: string): string {
+function dropUnknownSettings(text: string): string {
   const isKeepalived = /^[ \t]*vrrp_instance /m.test(text);
   return text.replace(/.+/g, (line) => {
     if (!line.includes(hole)) return line;
@@ -126,7 +127,7 @@ function withoutHoles(text: string): string {
       ? line
       : line.replace(/(?<!\S)--\S+(?: [^\s-]\S*)?/g, (flag) => (isDroppableFlag(flag) ? '' : flag));
     const isKept = decisive.test(line) || /^\s*- name: |^\s*name: /.test(line);
-    const isDropped = hasOnlyHoles(rest)
+    const isDropped = hasOnlyUnknownValues(rest)
       ? !(isKeepalived && /^\s/.test(line))
       : /^\s*-\s*$/.test(rest) || (isSetting && !isKept && rest.includes(hole));
     return isDropped ? '' : rest.replaceAll(hole, placeholder);
@@ -160,13 +161,13 @@ function unresolvedSettings(text: string): { line: number; key: string }[] {
  * Removes members, peers and backends without a known name or address, which a loop over unknown
  * hosts leaves behind.
  */
-function withoutNameless(fact: Fact): Fact {
+function withoutUnidentifiedHosts(fact: Fact): Fact {
   const isKnown = ({ names, addresses }: HostReference): boolean =>
-    addresses.length > 0 || names.some((name) => isName(name));
+    addresses.length > 0 || names.some((name) => isRealName(name));
   if (fact.kind === 'etcd') {
     const members = fact.members
       .filter(isKnown)
-      .map((each) => ({ ...each, names: each.names.filter((name) => isName(name)) }));
+      .map((each) => ({ ...each, names: each.names.filter((name) => isRealName(name)) }));
     return { ...fact, members };
   }
   if (fact.kind === 'virtual-address') return { ...fact, peers: fact.peers.filter(isKnown) };
@@ -179,8 +180,10 @@ function withoutNameless(fact: Fact): Fact {
  * Whether `name` is not a placeholder. Also rejects a bare `unknown`, because the etcd reader
  * strips the brackets.
  */
-const isName = (name: string): boolean =>
+const isRealName = (name: string): boolean =>
   !hasPlaceholder(name) && `<${name.replace('<', '')}>` !== placeholder;
 
 const isOfKnownHost = (fact: Fact): boolean =>
-  fact.kind !== 'machine' || fact.machine.names.every(isName) || fact.machine.addresses.length > 0;
+  fact.kind !== 'machine' ||
+  fact.machine.names.every(isRealName) ||
+  fact.machine.addresses.length > 0;

@@ -23,7 +23,7 @@ const probes = ['7', '192.0.2.7', 'v1.7.7', 'http', 'true'];
  */
 const mostProbed = 20;
 
-const factsIn = (reading: ConfigReading): string => JSON.stringify(reading.ok && reading.facts);
+const factsAsJson = (reading: ConfigReading): string => JSON.stringify(reading.ok && reading.facts);
 
 /**
  * Reports unset variables that affect the import. It substitutes each of `probes` and checks
@@ -40,11 +40,11 @@ export function unsetVariableNotes(reader: ConfigReader, text: string, file: str
     }
   }
   if (lines.size === 0) return [];
-  const facts = factsIn(reader.read(text, file));
+  const facts = factsAsJson(reader.read(text, file));
   const affectsFacts = (name: string): boolean =>
     probes.some((probe) => {
       const filled = text.replace(variable, (mark, a, b) => ((a ?? b) === name ? probe : mark));
-      return factsIn(reader.read(filled, file)) !== facts;
+      return factsAsJson(reader.read(filled, file)) !== facts;
     });
   // Variables that the file itself assigns do not count, because the readers expand them.
   const unset = new Set(Array.from(withVariables(text).matchAll(variable), ([, a, b]) => a ?? b));

@@ -4,7 +4,10 @@ import type { HostFact } from '../facts.ts';
 
 export type ConfigRole = HostFact['roles'][number];
 
-/** Specific words first: `k8s-master-lb` is a load balancer, and `master-node-1` a master. */
+/**
+ * The keywords of each role in a host name. The first match wins: `k8s-master-lb` is a load
+ * balancer, and `master-node-1` a master.
+ */
 const roleWords: readonly (readonly [ConfigRole | 'vip' | 'other', RegExp])[] = [
   [
     'other',
@@ -41,7 +44,7 @@ export function hostRoleOfName(...names: readonly string[]): ConfigRole | undefi
 export function isOutsideRole(cell: string): boolean {
   const role = roleOfName(cell.toLowerCase());
   const isOther = role === 'other' || (role === undefined && isOfOtherProgram(cell));
-  // “master, nfs” is a master, too, and “ingress VIP” is no host.
+  // False for “master, nfs”, which is also a master, and for “ingress VIP”, which is not a host.
   return (
     isOther && !/vip/i.test(cell) && !cell.split(/[,;+/&、]/).some((part) => readRoles(part).ok)
   );

@@ -46,9 +46,9 @@ export function mergeBranches(yes: string, no: string): string {
   if (!`${yes}${no}`.includes('\n')) return hole;
   if (yes.trim() === '' || no.trim() === '') return yes.trim() === '' ? no : yes;
   const wordsOf = (line: string): string[] => line.split(/(?<=\s)(?=\S)/);
-  const others = groupBy(no.split('\n').map(wordsOf), (words) => keyOf(words.join('')));
+  const others = groupBy(no.split('\n').map(wordsOf), (words) => settingNameOf(words.join('')));
   return yes.replace(/.+/g, (line) => {
-    const other = others.get(keyOf(line))?.shift();
+    const other = others.get(settingNameOf(line))?.shift();
     if (other === undefined) return /^\W*\d/.test(line) ? line.replace(/\d\S*/, hole) : line;
     const isSame = (word: string, at: number): boolean => word.trim() === other[at]?.trim();
     return wordsOf(line)
@@ -58,4 +58,4 @@ export function mergeBranches(yes: string, no: string): string {
 }
 
 /** The first word of a line, which names its setting. */
-const keyOf = (line: string): string => /[A-Za-z][\w-]*/.exec(line)?.[0] ?? '';
+const settingNameOf = (line: string): string => /[A-Za-z][\w-]*/.exec(line)?.[0] ?? '';

@@ -89,12 +89,12 @@ export function readYamlFile(text: string, notes: FileNotes, above = 0): YamlFil
     }
     const { contents } = document;
     const isEmpty = contents === null || (isScalar(contents) && contents.value === null);
-    if (!isEmpty) documents.push(yamlValue(contents, document, lineOf));
+    if (!isEmpty) documents.push(wrapYamlNode(contents, document, lineOf));
   }
   return { ok: true, documents };
 }
 
-function yamlValue(
+function wrapYamlNode(
   given: unknown,
   document: Document,
   lineOf: (offset: number) => number,
@@ -109,7 +109,7 @@ function yamlValue(
     for (const { key, value } of node.items) {
       if (!isScalar(key)) continue;
       const name = key.source ?? String(key.value);
-      found.set(name, yamlValue(value, document, lineOf, lineOf(key.range?.[0] ?? 0)));
+      found.set(name, wrapYamlNode(value, document, lineOf, lineOf(key.range?.[0] ?? 0)));
     }
     return [...found];
   };
@@ -118,17 +118,20 @@ function yamlValue(
     entries,
     at: pathLookup(entries),
     items: () =>
-      isSeq(node) ? node.items.map((item) => yamlValue(item, document, lineOf)) : undefined,
+      isSeq(node) ? node.items.map((item) => wrapYamlNode(item, document, lineOf)) : undefined,
     text: () => {
       if (!isScalar(node) || node.value === null) return undefined;
       return nonEmpty(node.source ?? String(node.value));
     },
-    data: () => (isMap(node) || isSeq(node) || isScalar(node) ? dataOf(node, document) : null),
+    data: () => (isMap(node) || isSeq(node) || isScalar(node) ? toPlainData(node, document) : null),
   };
 }
 
-/** kubeadm reads YAML 1.1, where `yes` and `off` are Booleans. */
-function dataOf(node: YAMLMap | YAMLSeq | Scalar, document: Document): unknown {
+/**
+ * Converts a node to plain data. `yes`, `no`, `on` and `off` become Booleans, because kubeadm reads
+ * YAML 1.1.
+ */
+function toPlainData(node: YAMLMap | YAMLSeq | Scalar, document: Document): unknown {
   visit(node, {
     Scalar: (key, scalar) => {
       if (key === 'key' || scalar.type !== 'PLAIN' || typeof scalar.value !== 'string') return;
@@ -165,7 +168,11 @@ function readJson(text: string): YamlFile | undefined {
   }
   const breaks: number[] = [];
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) breaks.push(at);
-  const document = jsonValue(value, sourceTree(text), (offset) => 1 + countBelow(breaks, offset));
+  const document = wrapJsonValue(
+    value,
+    sourceTree(text),
+    (offset) => 1 + countBelow(breaks, offset),
+  );
   return { ok: true, documents: [document] };
 }
 
@@ -181,7 +188,7 @@ function countBelow(numbers: readonly number[], limit: number): number {
   return low;
 }
 
-function jsonValue(
+function wrapJsonValue(
   value: unknown,
   source: SourceNode | undefined,
   lineOf: (offset: number) => number,
@@ -191,7 +198,7 @@ function jsonValue(
       ? []
       : Object.entries(value).map(([key, child]) => [
           key,
-          jsonValue(child, source?.children.get(key), lineOf),
+          wrapJsonValue(child, source?.children.get(key), lineOf),
         ]);
   return {
     line: lineOf(source?.start ?? 0),
@@ -199,7 +206,7 @@ function jsonValue(
     at: pathLookup(entries),
     items: () =>
       Array.isArray(value)
-        ? value.map((item, at) => jsonValue(item, source?.children.get(at), lineOf))
+        ? value.map((item, at) => wrapJsonValue(item, source?.children.get(at), lineOf))
         : undefined,
     text: () =>
       typeof value === 'object' || value === undefined ? undefined : nonEmpty(String(value)),
