@@ -16,7 +16,8 @@ it.each(Object.entries(fronts))('grows with the hosts and not their square: %s',
     const design: Topology = front(topology().zones(3).stacked(3)).workers(workers).build();
     design.cluster.httpProxy = 'http://proxy.example.com:3128';
     design.cluster.registryMirrors = ['docker.io=https://mirror.example.com'];
-    // The design has no host subnet, so files cannot replace these addresses with one CIDR.
+    // Gives each host an address in a different /24. The design has no host subnet, so files cannot
+    // replace them with one CIDR.
     for (const [at, host] of design.hosts.entries())
       host.addresses = [`10.${at >> 8}.${at % 256}.7`];
     const { files } = buildDesignBundle(design, 'en');

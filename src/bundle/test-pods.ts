@@ -16,15 +16,15 @@ export const testPodsExporter: Exporter = {
   id: 'test-pods',
   title: { en: 'Test pods' },
   export: ({ header, site }) => {
-    const file = (path: string, about: string, lines: readonly string[]): BundleFile => ({
+    const scriptFile = (path: string, about: string, lines: readonly string[]): BundleFile => ({
       path,
       content: script([header, `${about} From your machine: ./on HOST <${path}`], lines),
       mode: 0o755,
       syntax: 'shell',
     });
     const files = [
-      file(testPods.start, 'Runs on a master, and starts a pod on each node.', [start]),
-      file(testPods.ask, 'Runs on a node, and resolves a name as its test pod would.', ask),
+      scriptFile(testPods.start, 'Runs on a master, and starts a pod on each node.', [start]),
+      scriptFile(testPods.ask, 'Runs on a node, and resolves a name as its test pod would.', ask),
     ];
     return { files: site.controlPlanes.length === 0 ? [] : files, notes: [] };
   },

@@ -48,12 +48,12 @@ export function planArrivals(draft: PlanDraft, isMeant: (host: string) => boolea
   if (coming.length === 0 && waysIn.length === 0) return;
   const all = [...coming, ...waysIn.map(({ id }) => id)];
   const promoted = [...free].flatMap((host) => workersInTheWay(draft, host));
-  const filesWithArrivals = (): Topology =>
+  const filesWithAdditions = (): Topology =>
     filesDesign(
       draft,
       withArrivals(withoutElements(draft.now, draft.goal, promoted), draft.goal, all),
     );
-  let files = filesWithArrivals();
+  let files = filesWithAdditions();
   const workersOnly = waysIn.length === 0 && arriving.every(({ kind }) => kind === 'worker');
   // The new endpoints that need no new host. Any other VIP is added with its first load balancer or
   // master. A cloud or external load balancer gets its own step.
@@ -79,7 +79,8 @@ export function planArrivals(draft: PlanDraft, isMeant: (host: string) => boolea
     },
   );
   const masters = onSelectedHosts(missingComponents(draft, 'control-plane'));
-  // The step that adds a master or an etcd member also starts the load balancer of its host.
+  // The hosts that also get a master or an etcd member. That step starts their load balancer too,
+  // so it needs no separate step.
   const withOthers = new Set(
     [...masters, ...onSelectedHosts(missingComponents(draft, 'etcd'))].map(({ host }) => host),
   );
@@ -90,7 +91,7 @@ export function planArrivals(draft: PlanDraft, isMeant: (host: string) => boolea
     if (!draft.pods.has(member.id)) planAddEtcdMember(draft, member, files);
   }
   if (switchToExternalEtcd(draft) && masters.length > 0) {
-    files = filesWithArrivals();
+    files = filesWithAdditions();
     installFiles(
       draft,
       message({ en: 'Add the external etcd to the cluster’s settings' }),

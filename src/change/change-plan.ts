@@ -59,7 +59,7 @@ export interface ChangeStep extends Step {
   readonly run: readonly PlanItem[];
   readonly check: readonly PlanItem[];
   readonly undo: readonly PlanItem[];
-  /** The worst moment of the step. */
+  /** The cluster's health at the worst moment of the step. */
   readonly during: ClusterHealth;
   readonly after: ClusterHealth;
   /** Warnings to read before the step. */
@@ -74,7 +74,7 @@ export interface ChangeStep extends Step {
 
 /** Files that steps install: the bundle of a design, in its own folder. */
 export interface PlanFiles {
-  /** `files-1`, as the commands call it. */
+  /** The folder's name in the plan's commands, such as `files-1`. */
   readonly folder: string;
   readonly topology: Topology;
 }
@@ -85,7 +85,7 @@ export interface Obstacle {
 }
 
 export interface ChangePlan {
-  /** Before the first step. */
+  /** The cluster's health before the first step. */
   readonly start: ClusterHealth;
   readonly steps: readonly ChangeStep[];
   readonly files: readonly PlanFiles[];

@@ -22,18 +22,18 @@ it('keeps its progress and the new design on the masters, and is not done with a
   expect(expectExitStatus(1, hosts.run('sh here/change.sh'))).toContain('no node/worker-2');
 });
 
-const scriptFor = (from: Topology, to: Topology) =>
+const planBundleFor = (from: Topology, to: Topology) =>
   planBundle(checkedPlan(from, to), { from: 'a', to: 'b' }, 'en');
 
 it('does not start from an outdated design, nor repeat itself after setup.sh', () => {
   const hosts = installedHosts(shopDesign(3, 1));
-  hosts.unpack('outdated', scriptFor(shopDesign(3, 2), shopDesign(3, 3)));
+  hosts.unpack('outdated', planBundleFor(shopDesign(3, 2), shopDesign(3, 3)));
   for (const options of ['', '--from 2']) {
     const said = expectExitStatus(3, hosts.run(`echo yes | sh outdated/change.sh ${options}`));
     expect(said).toMatch(/^This plan does not start from.*\n {4}worker-2\n/);
     expect(said).not.toContain('Step');
   }
-  hosts.unpack('right', scriptFor(shopDesign(3, 1), shopDesign(3, 2)));
+  hosts.unpack('right', planBundleFor(shopDesign(3, 1), shopDesign(3, 2)));
   hosts.exportDesign(shopDesign(3, 2));
   expectExitStatus(0, hosts.run('sh right/change.sh'));
   hosts.exportDesign(shopDesign(3, 1));
@@ -49,7 +49,7 @@ it.each(['change.sh', 'PLAN.md'])('%s asks only for a new VIP whether it is free
   const design = (vip: string, workers: number) =>
     topology().stacked(3).loadBalancers(2).vip(vip).workers(workers).build();
   const asked = (to: Topology) =>
-    scriptFor(design('10.0.0.100', 0), to)
+    planBundleFor(design('10.0.0.100', 0), to)
       .find(({ path }) => path === file)
       ?.content.match(/(?<=ip neigh show to )[\d.]+/g);
   expect(asked(design('10.0.0.101', 0))).toEqual(['10.0.0.101']);

@@ -10,7 +10,7 @@ const texts = {
   both: { en: '{members} · {api}' },
 } satisfies Record<string, Localized>;
 
-/** `etcd 3 of 3 up, quorum 2, 1 may fail · API available`. */
+/** Formats the health, such as `etcd 3 of 3 up, quorum 2, 1 may fail · API available`. */
 export function describeClusterHealth({ api, etcd, spareMembers }: ClusterHealth): Message {
   const answers =
     api === 'unavailable' ? texts.away : api === 'partial' ? texts.partial : texts.api;

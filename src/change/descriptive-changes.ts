@@ -47,7 +47,7 @@ export function withDescriptiveChanges(now: Topology, goal: Topology): Topology 
       return wanted === undefined ? cluster : { ...wanted, ...runtimeEtcdSettings(cluster) };
     }),
     endpoints: withTargetDescriptions(now.endpoints, goal.endpoints).map((each) =>
-      withWantedDevices(each, goal),
+      withTargetDevices(each, goal),
     ),
     links: now.links,
   };
@@ -74,7 +74,7 @@ export function withBlanksFilled(now: Topology, goal: Topology): Topology {
  * Copies the devices and failover settings of an external load balancer from `goal`. They need no
  * step, because they change nothing on the hosts.
  */
-function withWantedDevices(endpoint: Endpoint, goal: Topology): Endpoint {
+function withTargetDevices(endpoint: Endpoint, goal: Topology): Endpoint {
   const wanted = goal.endpoints.find(({ id }) => id === endpoint.id);
   if (endpoint.kind !== 'external-lb' || wanted?.kind !== 'external-lb') return endpoint;
   const { devices, takeover, siteFailover } = wanted;

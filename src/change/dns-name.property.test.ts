@@ -35,7 +35,8 @@ const arbitraryDesigns = (...fronts: ('vip' | 'plain' | 'checked')[]): fc.Arbitr
       return withAddressesByName(builder.build());
     });
 
-const isChecked = ({ endpoints }: Topology): boolean => endpoints[0]?.['healthChecks'] === true;
+const hasHealthChecks = ({ endpoints }: Topology): boolean =>
+  endpoints[0]?.['healthChecks'] === true;
 
 it('gives nodes every address of a name, or none if it has health checks', () => {
   const reached = countCases();
@@ -48,13 +49,13 @@ it('gives nodes every address of a name, or none if it has health checks', () =>
         const pinned = lines
           .filter((line) => line.endsWith(name))
           .map((line) => line.split(/\s/)[0]);
-        expect(new Set(pinned)).toEqual(new Set(isChecked(design) ? [] : endpoint.addresses));
+        expect(new Set(pinned)).toEqual(new Set(hasHealthChecks(design) ? [] : endpoint.addresses));
         expect(pinned[0]).not.toBe(address);
         reached(design);
       }
       const orders = buildConfigFiles(index).filter(({ path }) => /^(?:dns|network)/.test(path));
       expect(orders.map(({ path }) => path)).toEqual([
-        isChecked(design) ? 'network-team.md' : 'dns/api.zone',
+        hasHealthChecks(design) ? 'network-team.md' : 'dns/api.zone',
       ]);
       for (const text of [name, ' 25 ', ...endpoint.addresses])
         expect(orders[0]?.content).toContain(text);
@@ -74,12 +75,12 @@ it('asks the DNS before a plan takes the name out of /etc/hosts', () => {
         expect(plan.obstacles).toEqual([]);
         expect(replayPlan(from, plan)).toEqual([]);
         const moved = plan.steps.find(({ kind }) => kind === 'move-clients');
-        expect(isChecked(moved?.topology ?? to)).toBe(isChecked(to));
+        expect(hasHealthChecks(moved?.topology ?? to)).toBe(hasHealthChecks(to));
         const unpinning = plan.files.filter(
           ({ topology: each }) => !filesOfHost(each, 'host-m1')[hostsFragment]?.includes(name),
         );
         const run = JSON.stringify(plan.steps.slice(1).map((step) => step.run));
-        for (const { folder } of isChecked(from) ? [] : unpinning) {
+        for (const { folder } of hasHealthChecks(from) ? [] : unpinning) {
           const [before, ...after] = run.split(
             new RegExp(`--send ${folder}/hosts/(?:master|worker)`),
           );

@@ -15,7 +15,7 @@ import { withLogins } from './logins.ts';
 import { takesApiAway, warningsOf } from './warnings.ts';
 import { failedPartNotes, hostsWithFaults, withFaultsOf } from './failed-parts.ts';
 
-/** A step without the states of the cluster, which the analysis adds. */
+/** A plan step before `PlanDraft.add` has computed the cluster's health during and after it. */
 export interface StepDraft extends Pick<
   ChangeStep,
   'kind' | 'title' | 'hosts' | 'run' | 'check' | 'undo' | 'looks'
@@ -106,7 +106,7 @@ export class PlanDraft {
     );
     this.start = this.#assessor.healthWithout(this.dead);
     const end = indexTopology(goal);
-    this.pods = new Set([...podMembers(this.#index), ...podMembers(end)]);
+    this.pods = new Set([...stackedMemberIds(this.#index), ...stackedMemberIds(end)]);
     this.#end = new Assessor(end).healthWithout([]);
   }
 
@@ -220,7 +220,7 @@ export class PlanDraft {
   }
 }
 
-function podMembers({ topology, componentsOnHost, components }: TopologyIndex): string[] {
+function stackedMemberIds({ topology, componentsOnHost, components }: TopologyIndex): string[] {
   return topology.etcdClusters.flatMap(({ placement, members }) =>
     placement === 'external'
       ? []

@@ -69,7 +69,7 @@ export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<s
     };
   });
   const ends = new Set([...there, ...endpoints.map(({ id }) => id)]);
-  const etcdClusters = withMembers(now.etcdClusters, goal.etcdClusters, ids);
+  const etcdClusters = withAddedEtcdMembers(now.etcdClusters, goal.etcdClusters, ids);
   for (const { id } of etcdClusters) ends.add(id);
   return {
     ...now,
@@ -128,23 +128,23 @@ function temporaryLinks(now: Topology, goal: Topology, ids: ReadonlySet<string>)
   return [...forwardLinks(newWays, oldMasters), ...forwardLinks(oldWays, newMasters)];
 }
 
-function withMembers(
+function withAddedEtcdMembers(
   now: readonly EtcdCluster[],
   goal: readonly EtcdCluster[],
   ids: ReadonlySet<string>,
 ): EtcdCluster[] {
-  const arriving = ({ members }: EtcdCluster): EtcdCluster['members'] =>
+  const addedMembersOf = ({ members }: EtcdCluster): EtcdCluster['members'] =>
     members.filter(({ component }) => ids.has(component));
   const known = new Set(now.map(({ id }) => id));
   return [
     ...now.map((cluster) => {
       const wanted = goal.find(({ id }) => id === cluster.id);
-      const more = wanted === undefined ? [] : arriving(wanted);
+      const more = wanted === undefined ? [] : addedMembersOf(wanted);
       return more.length === 0 ? cluster : { ...cluster, members: [...cluster.members, ...more] };
     }),
     ...goal
-      .filter((cluster) => !known.has(cluster.id) && arriving(cluster).length > 0)
-      .map((cluster) => ({ ...cluster, members: arriving(cluster) })),
+      .filter((cluster) => !known.has(cluster.id) && addedMembersOf(cluster).length > 0)
+      .map((cluster) => ({ ...cluster, members: addedMembersOf(cluster) })),
   ];
 }
 
@@ -170,7 +170,7 @@ export function withoutElements(
   const there = new Set(
     [now.components, now.endpoints, now.hosts].flatMap((list) => list.map(({ id }) => id)),
   );
-  const rest = withoutIds(
+  const rest = removeElementsById(
     now,
     leaving.filter((id) => there.has(id)),
   );
@@ -180,13 +180,13 @@ export function withoutElements(
     ...rest.hosts.filter(({ id }) => !used.has(id)),
     ...rest.endpoints.filter((endpoint) => hasHolders(endpoint) && endpoint.members.length === 0),
   ];
-  return withoutIds(
+  return removeElementsById(
     rest,
     empty.flatMap(({ id }) => (wanted.has(id) ? [] : [id])),
   );
 }
 
-function withoutIds(topology: Topology, ids: readonly string[]): Topology {
+function removeElementsById(topology: Topology, ids: readonly string[]): Topology {
   return remove.apply(topology, { type: 'remove', ids }, keepUnchanged);
 }
 

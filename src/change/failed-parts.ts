@@ -3,8 +3,8 @@ import { faultTexts } from '../design/model/faults.ts';
 import { message, type Localized, type Message } from '../design/model/message.ts';
 import type { Host, Topology } from '../design/model/topology.ts';
 
-// A fault that an import found on a host counts in every step of a plan, even if the target design
-// lacks it.
+// The note for a fault that an import found on a host. The plan assumes that fault in every step,
+// even if the target design lacks it.
 
 const staysFailed: Localized = { en: 'The plan counts this failure in every step. {fault}' };
 

@@ -13,7 +13,7 @@ import { hasOtherProxy } from './steps/change-package-source.ts';
 export function filesDesign(draft: PlanDraft, topology: Topology): Topology {
   const files = inOrderOf(
     draft.goal,
-    withRunningVersions(withProxyOf(draft.goal, topology), draft.now),
+    withRunningVersions(withHttpProxyOf(draft.goal, topology), draft.now),
   );
   const [main, wanted] = [mainCluster(files), mainCluster(draft.goal)];
   if (main === undefined || wanted?.placement !== 'external') return files;
@@ -45,7 +45,7 @@ export function filesDesign(draft: PlanDraft, topology: Topology): Topology {
  * Copies the HTTP proxy settings from `goal`, because new hosts download from the target design's
  * sources.
  */
-function withProxyOf(goal: Topology, design: Topology): Topology {
+function withHttpProxyOf(goal: Topology, design: Topology): Topology {
   if (!hasOtherProxy(design, goal)) return design;
   const { httpProxy = '', noProxy = [] } = goal.cluster;
   return { ...design, cluster: { ...design.cluster, httpProxy, noProxy } };

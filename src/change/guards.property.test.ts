@@ -53,7 +53,8 @@ it('begins no plan with an outdated design, a lost host that runs, or a foreign 
       expect(expectExitStatus(3, start(1, 2))).toContain('belong to another cluster');
       expect(hosts.filesOn('worker-2')).toEqual(before);
 
-      // Another cluster can have the same name.
+      // Marks the host as part of another cluster with the same name, which the script must also
+      // detect.
       hosts.happen('worker-2/etc/quorate/cluster', 'shop\n');
       expect(expectExitStatus(3, start(1, 2))).toContain('belong to another cluster');
       hosts.forget('worker-2/etc/quorate');

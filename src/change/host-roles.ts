@@ -37,8 +37,8 @@ function cannotShareHost(a: Component, b: Component, apiServerPort: number): boo
 }
 
 /**
- * Whether a host can get the components of the target design now. A worker is no obstacle, because
- * {@link leaveAsWorker} removes it right before.
+ * Whether a host can get its target components now. A worker on it does not block that, because
+ * {@link leaveAsWorker} removes it first.
  */
 export function canTakeTargetRoles(draft: PlanDraft, host: string): boolean {
   return blockingComponents(draft, host).every(({ kind }) => kind === 'worker');

@@ -63,8 +63,8 @@ function componentsNotIn<K extends Component['kind']>(
 }
 
 /**
- * Splits hosts into batches: one for each host that has more than a worker, then one for all
- * others.
+ * Splits hosts into batches: each master, etcd or load balancer host alone, then all plain workers
+ * together.
  */
 export function oneByOne<T extends { readonly id: string }>(
   { now, goal }: PlanDraft,

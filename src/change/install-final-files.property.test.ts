@@ -111,7 +111,7 @@ const changes: readonly (readonly [Edit, (design: Topology) => PlanStepKind[]])[
  * Returns the hosts whose files differ between the two bundles, ignoring the design hash and the
  * cluster marker.
  */
-function hostsWithOtherFiles(a: Topology, b: Topology): string[] {
+function hostsWithChangedFiles(a: Topology, b: Topology): string[] {
   const [old, wanted] = [a, b].map((design) => {
     const { files, hash } = buildBundle(design, { language: 'en' });
     return design.hosts.map(({ name }) =>
@@ -139,7 +139,7 @@ it('installs the files that differ, and restarts the programs that read them', (
       const [from, to] = isBack ? [other, design] : [design, other];
       const plan = planChange(from, to);
       const installed = plan.steps.filter(({ kind }) => kind === 'install-files');
-      expect(installed.map(({ hosts }) => hosts)).toEqual([hostsWithOtherFiles(from, to)]);
+      expect(installed.map(({ hosts }) => hosts)).toEqual([hostsWithChangedFiles(from, to)]);
       const restarts = plan.steps
         .map(({ kind }) => kind)
         .filter((kind) => kind.startsWith('restart'));

@@ -33,7 +33,7 @@ export function installFinalFiles(draft: PlanDraft): void {
 export function updateEtcdServers(draft: PlanDraft, start: Topology): void {
   const [then, now, goal] = [start, draft.now, draft.goal].map(mainCluster);
   if (then?.placement !== 'external' || now === undefined || goal === undefined) return;
-  const ids = (cluster: EtcdCluster): string[] =>
+  const memberIdsOf = (cluster: EtcdCluster): string[] =>
     cluster.members.map(({ component }) => component).toSorted();
-  if (!sameValue(ids(then), ids(goal))) switchEtcd(draft, draft.now);
+  if (!sameValue(memberIdsOf(then), memberIdsOf(goal))) switchEtcd(draft, draft.now);
 }

@@ -26,8 +26,8 @@ export function findKeptAddress(
   to: Topology,
   dead: readonly string[] = [],
 ): KeptAddress | undefined {
-  // Not possible in a cloud. Also not with a DNS name that still points to the load balancers,
-  // because its record would have to change at the same moment.
+  // Finds none in a cloud, or if the target has a DNS or direct endpoint, whose record would have
+  // to change at the same moment.
   if (isCloud(to.cluster.environment) || to.endpoints.some(isOnlyAName)) return undefined;
   const running = from.endpoints.filter(hasAddress).map(({ address }) => canonicalIp(address));
   for (const vip of to.endpoints.filter((each) => each.kind === 'vip')) {

@@ -7,13 +7,13 @@ import type { Site } from '../design/site/site.ts';
  */
 export function withLogins(site: Site, target: readonly SiteHost[]): Site {
   const owners = new Map(target.map((at) => [at.name, at]));
-  const givesUpName = (at: SiteHost): boolean => {
+  const isNameReused = (at: SiteHost): boolean => {
     const { host, address } = owners.get(at.name) ?? at;
     return host.id !== at.host.id && address !== at.address;
   };
   const replaced = new Map(
     site.hosts.flatMap((at): [SiteHost, SiteHost][] =>
-      at.address !== undefined && givesUpName(at) ? [[at, { ...at, login: at.address }]] : [],
+      at.address !== undefined && isNameReused(at) ? [[at, { ...at, login: at.address }]] : [],
     ),
   );
   if (replaced.size === 0) return site;

@@ -87,7 +87,8 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
         { settings: settings.length === 0 ? message({ en: 'none' }) : settings },
       ),
       commandsWithOutput(readSettings),
-      // install.sh needs certificates, even for a dry run.
+      // Creates the external etcd's certificates first, because install.sh needs them even for a
+      // dry run.
       ...(livingMember(start)?.runs === 'service' ? createCertificates(start, site, folder) : []),
       stepText({
         en: 'install.sh replaces whole files. This command shows the differences and changes nothing. If the hosts have settings that you still need, such as other services behind the same load balancer, first add them to the files in every `files-…` folder.',

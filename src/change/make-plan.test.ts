@@ -4,7 +4,7 @@ import { topology } from '../testing/topology-builder.ts';
 import type { Topology } from '../design/model/topology.ts';
 
 /** Returns `voters:tolerance` of etcd after each step, such as `3:1`. */
-const etcdAfter = ({ plan }: ReturnType<typeof planWithTexts>): string[] =>
+const etcdStateAfterSteps = ({ plan }: ReturnType<typeof planWithTexts>): string[] =>
   plan.steps.map(({ after }) => `${after.etcd?.voters}:${after.spareMembers}`);
 
 describe('planChange', () => {
@@ -15,10 +15,11 @@ describe('planChange', () => {
       'Prepare the existing hosts for the new ones',
       'Add master master-2',
       'Add master master-3',
-      // With several masters, the first one needs goaway-chance too.
+      // The restart adds `goaway-chance` to the first master, which needs it once there are
+      // several.
       'Restart the control plane with its new settings',
     ]);
-    expect(etcdAfter(read)).toEqual(['1:0', '1:0', '2:0', '3:1', '3:1']);
+    expect(etcdStateAfterSteps(read)).toEqual(['1:0', '1:0', '2:0', '3:1', '3:1']);
     expect(read.steps('add-master').map(({ warnings }) => warnings)).toEqual([
       [expect.stringContaining('needs both')],
       [],
@@ -26,7 +27,7 @@ describe('planChange', () => {
   });
 
   it('grows from 3 to 5 and back, always tolerating one failure', () => {
-    expect(etcdAfter(planWithTexts(stackedDesign(3), stackedDesign(5)))).toEqual([
+    expect(etcdStateAfterSteps(planWithTexts(stackedDesign(3), stackedDesign(5)))).toEqual([
       '3:1',
       '3:1',
       '4:1',
@@ -39,7 +40,7 @@ describe('planChange', () => {
       'Remove master master-5',
       'Install the files of the target design',
     ]);
-    expect(etcdAfter(back)).toEqual(['5:2', '4:1', '3:1', '3:1']);
+    expect(etcdStateAfterSteps(back)).toEqual(['5:2', '4:1', '3:1', '3:1']);
   });
 
   it('adds the replacement of a healthy master before removing the old one', () => {
@@ -52,7 +53,7 @@ describe('planChange', () => {
     for (const component of to.components) if (component.host === 'host-m3') component.host = 'new';
     const read = planWithTexts(stackedDesign(3), to);
     expect(read.titles.slice(2, 4)).toEqual(['Add master master-9', 'Remove master master-3']);
-    expect(etcdAfter(read).slice(2, 4)).toEqual(['4:1', '3:1']);
+    expect(etcdStateAfterSteps(read).slice(2, 4)).toEqual(['4:1', '3:1']);
   });
 
   it('removes a lost master first and adds one with the same name', () => {
@@ -64,7 +65,7 @@ describe('planChange', () => {
       'Add master master-1',
     ]);
     expect(read.plan.start).toMatchObject({ spareMembers: 0, etcd: { voters: 3, up: 2 } });
-    expect(etcdAfter(read)).toEqual(['3:0', '2:0', '2:0', '3:1']);
+    expect(etcdStateAfterSteps(read)).toEqual(['3:0', '2:0', '2:0', '3:1']);
     expect(read.steps('add-master')[0]?.run).toContain(
       './on master-2 /etc/kubernetes/kubeadm/join-values.sh',
     );
@@ -94,7 +95,15 @@ describe('planChange', () => {
       'Remove etcd member master-2',
       'Remove etcd member master-3',
     ]);
-    expect(etcdAfter(read).slice(2, -1)).toEqual(['4:1', '5:2', '6:2', '6:2', '5:2', '4:1', '3:1']);
+    expect(etcdStateAfterSteps(read).slice(2, -1)).toEqual([
+      '4:1',
+      '5:2',
+      '6:2',
+      '6:2',
+      '5:2',
+      '4:1',
+      '3:1',
+    ]);
     expect(read.plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
     expect(read.plan.steps.filter(({ noReturn }) => noReturn)).toHaveLength(1);
 

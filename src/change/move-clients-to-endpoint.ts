@@ -44,7 +44,7 @@ export class Clients {
     const front = buildSite(indexTopology(this.#draft.goal)).endpoint;
     if (!clientsMustMove(this.#today, front)) return;
     this.#renewCertificates();
-    moveToOtherAddress(this.#draft, this.#today, front);
+    planClientMigration(this.#draft, this.#today, front);
   }
 
   /**
@@ -86,14 +86,14 @@ export class Clients {
     const { endpoint } = this.#today;
     const hadAddress = endpoint !== undefined && hasAddress(endpoint);
     if (keepsName && (host === undefined || !hadAddress)) return;
-    // The step checks each master's certificate for these names, because no design shows for
-    // certain which ones it has.
+    // Collects the old, current and target SANs. The step checks each master's certificate for all
+    // of them, because no design shows for certain which it has.
     const names = new Set([this.#certified, apiServerSans(this.#draft), sans].flat());
     renewNames(this.#draft, { ...front, host }, [...names], this.#certified.includes(host ?? ''));
   }
 }
 
-function moveToOtherAddress(draft: PlanDraft, today: ApiEndpoint, front: ApiEndpoint): void {
+function planClientMigration(draft: PlanDraft, today: ApiEndpoint, front: ApiEndpoint): void {
   const old = nodeProxyOf(draft.now.endpoints);
   const proxy = nodeProxyOf(draft.goal.endpoints);
   const after = withTargetEndpoints(draft.now, draft.goal);

@@ -102,7 +102,7 @@ it('starts no address that a host still has, and refuses nothing else', () => {
   fc.assert(
     fc.property(pairs, ({ from, to }) => {
       const { steps, obstacles } = planChange(from, to);
-      // A host that a step removes from the cluster still has its addresses.
+      // The addresses that hosts hold. It includes those of removed hosts, which keep them.
       const held = new Set([from, to].flatMap(hostAddresses));
       for (const { kind, hosts, topology: after } of steps) {
         // Only a host with nothing but a load balancer releases an address. The next test checks

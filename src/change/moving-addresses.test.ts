@@ -4,7 +4,7 @@ import type { Topology } from '../design/model/topology.ts';
 import { planWithTexts, withAddressesByName } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 
-/** lb-1 has 10.0.0.11. */
+/** A design with one load balancer, lb-1, at 10.0.0.11. */
 const oneBalancer = () => withAddressesByName(topology().stacked(3).loadBalancers(1).build());
 
 function balancerPair(vip: string, addresses = ['10.0.0.4']) {

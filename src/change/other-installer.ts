@@ -56,7 +56,7 @@ export function withoutCommands(plan: ChangePlan, from: Topology): ChangePlan {
       step.kind === 'prepare' ? texts.nothing : step.noReturn ? texts.restore : texts.undo;
     return {
       ...step,
-      title: titleOf(step, from, plan.goal),
+      title: manualStepTitle(step, from, plan.goal),
       run: manualInstructions(step, before, folders),
       check: [stepText(texts.check)],
       undo: [stepText(undo)],
@@ -75,7 +75,7 @@ export function withoutCommands(plan: ChangePlan, from: Topology): ChangePlan {
  * If clients move to or from a node-local proxy, the title names the proxy instead of its address,
  * which the installer chooses.
  */
-function titleOf({ kind, title }: ChangeStep, from: Topology, to: Topology): Message {
+function manualStepTitle({ kind, title }: ChangeStep, from: Topology, to: Topology): Message {
   const [had, has] = [from, to].map(({ endpoints }) => nodeProxyOf(endpoints) !== undefined);
   if (kind !== 'move-clients' || had === has) return title;
   return {

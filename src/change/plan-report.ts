@@ -57,15 +57,15 @@ export function planReport(plan: CheckedPlan, names: PlanNames, language: Langua
 export function planBlocks(plan: CheckedPlan, names: PlanNames): BlockPart {
   const { obstacles, problems, notes, steps } = plan;
   const folders = plan.files.map(({ folder }) => folder);
-  const section = (title: Localized, items: readonly Message[]): BlockPart =>
+  const listSection = (title: Localized, items: readonly Message[]): BlockPart =>
     items.length > 0 && [heading(2, title), listBlock(items)];
   return [
     heading(1, message(planTexts.title, { ...names })),
-    section(
+    listSection(
       planTexts.obstacles,
       obstacles.map((each) => each.message),
     ),
-    section(planTexts.problems, problems.map(problemText)),
+    listSection(planTexts.problems, problems.map(problemText)),
     notes,
     steps.length > 0 && [
       isPlainKubeadm(plan.goal.cluster) && planTexts.script,
@@ -74,10 +74,10 @@ export function planBlocks(plan: CheckedPlan, names: PlanNames): BlockPart {
         isPlainKubeadm(plan.goal.cluster) &&
         message(planTexts.files, { folders }),
     ],
-    describeStart(plan),
+    describeInitialHealth(plan),
     steps.map((step, at) => [
       heading(2, message(planTexts.step, { number: at + 1, what: step.title })),
-      describeEffects(step),
+      describeStepImpact(step),
       stepBlocks(step, (name, content) => [heading(3, name), content]),
     ]),
   ];
@@ -91,20 +91,20 @@ export function planText(plan: CheckedPlan, language: Language): string {
       warningBlock(joinWithSpaces(problemText(problem), `(${problem.rule})`)),
     ),
     plan.notes,
-    describeStart(plan),
+    describeInitialHealth(plan),
   ];
   const steps = plan.steps.map((step, at) =>
-    numberedGroup(at + 1, step.title, describeEffects(step), stepBlocks(step, groupBlock)),
+    numberedGroup(at + 1, step.title, describeStepImpact(step), stepBlocks(step, groupBlock)),
   );
   return printTerminal([closeTogether(head), steps], language);
 }
 
-function describeStart({ steps, obstacles, notes, start }: CheckedPlan): BlockPart {
+function describeInitialHealth({ steps, obstacles, notes, start }: CheckedPlan): BlockPart {
   if (steps.length > 0) return withLabel(planTexts.before, describeClusterHealth(start));
   return obstacles.length === 0 && (notes.length === 0 ? planTexts.none : planTexts.noSteps);
 }
 
-function describeEffects(step: ChangeStep): BlockPart {
+function describeStepImpact(step: ChangeStep): BlockPart {
   const { during, after, warnings, noReturn } = step;
   return [
     [...warnings, ...(noReturn ? [planTexts.noReturn] : [])].map(warningBlock),

@@ -48,7 +48,7 @@ const notInPods: ReadonlySet<string> = new Set([
   'controlPlaneEndpoint',
 ]);
 
-function omitUnapplied(fields: object = {}): Record<string, object | undefined> {
+function omitNonPodFields(fields: object = {}): Record<string, object | undefined> {
   return Object.fromEntries(Object.entries(fields).filter(([key]) => !notInPods.has(key)));
 }
 
@@ -69,13 +69,13 @@ export const controlPlaneSettings = memoizeWeak(
   (files: FileTexts): ControlPlaneSettings | undefined => {
     const configuration = clusterConfigurationIn(files);
     if (configuration === undefined) return undefined;
-    const fields = omitUnapplied(configuration);
+    const fields = omitNonPodFields(configuration);
     return {
       ...fields,
-      featureGates: omitUnapplied(fields['featureGates']),
-      apiServer: omitUnapplied(fields['apiServer']),
+      featureGates: omitNonPodFields(fields['featureGates']),
+      apiServer: omitNonPodFields(fields['apiServer']),
       // Ignores `etcd.external`, because `switchEtcd` applies its changes.
-      etcd: omitUnapplied(omitUnapplied(fields['etcd'])['local']),
+      etcd: omitNonPodFields(omitNonPodFields(fields['etcd'])['local']),
     };
   },
 );

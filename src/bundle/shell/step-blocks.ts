@@ -14,7 +14,7 @@ export const howToFollowSteps: Localized = {
 };
 
 /**
- * The three parts of a step, for the runbook and for plans.
+ * Renders the “Run”, “Verify” and “Roll back” parts of a step.
  * @param part puts the name of a part before its content
  * @param linked adds links to a text
  */
@@ -23,11 +23,11 @@ export function stepBlocks(
   part: (name: Localized, content: BlockPart) => BlockPart,
   linked: (text: Message) => Message = (text) => text,
 ): BlockPart {
-  const blockOf = (item: StepItem): BlockPart => {
+  const stepItemBlock = (item: StepItem): BlockPart => {
     if ('text' in item) return linked(item.text);
     return 'list' in item ? listBlock(item.list.map(linked)) : shellBlock(item.commands);
   };
   return (['run', 'check', 'undo'] as const).map((key) =>
-    part(stepParts[key], step[key].map(blockOf)),
+    part(stepParts[key], step[key].map(stepItemBlock)),
   );
 }

@@ -13,7 +13,7 @@ import { chainCommands } from './remote.ts';
 export interface Step {
   readonly title: Localized | Message;
   readonly run: readonly StepItem[];
-  /** Its commands fail unless the step has reached its goal. */
+  /** The “Verify” part. Its commands fail unless the step has reached its goal. */
   readonly check: readonly StepItem[];
   readonly undo: readonly StepItem[];
   /** Marks a read-only step. Its check may pass even before the step has run. */
@@ -33,7 +33,7 @@ interface Conditional {
 export interface StepText extends Conditional {
   readonly text: Message;
   /**
-   * Only a person can do this. A script stops here until the commands `isDone` pass. Without them, it
+   * Marks a manual task. A script stops here until the commands in `isDone` pass. Without them, it
    * stops once.
    */
   readonly byHand?: { readonly isDone?: readonly string[] };
