@@ -19,9 +19,9 @@ export function addressesInCell(cell: string): string[] {
     const pair = part.split('/');
     return pair.every((each) => ipFamily(each) !== undefined) ? pair : part;
   });
-  return plain.length > 1 ? plain.filter((part) => !isMask(part)) : plain;
+  return plain.length > 1 ? plain.filter((part) => !isNetmask(part)) : plain;
 }
 
-function isMask(text: string): boolean {
+function isNetmask(text: string): boolean {
   return /^255(?:\.(?:255|254|252|248|240|224|192|128|0)){3}$/.test(text);
 }

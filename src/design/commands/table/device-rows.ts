@@ -21,14 +21,16 @@ export interface ListedBalancer {
  * one load balancer, and a VIP row gives their shared address.
  */
 export function balancerInRows(all: readonly Cells[]): ListedBalancer | undefined {
-  const withRole = (role: RowRole): Cells[] =>
+  const rowsWithRole = (role: RowRole): Cells[] =>
     all.filter((row) => {
       const read = readRoles(row.role ?? '');
       return read.ok && read.roles.includes(role) && !row.name?.startsWith('#');
     });
-  const own = withRole('external-lb');
+  const own = rowsWithRole('external-lb');
   if (own.length === 0) return undefined;
-  const vips = withRole('load-balancer').every((row) => own.includes(row)) ? withRole('vip') : [];
+  const vips = rowsWithRole('load-balancer').every((row) => own.includes(row))
+    ? rowsWithRole('vip')
+    : [];
   const boxes = own.filter(({ name, role }) => name && !/vip|virtual/i.test(`${name} ${role}`));
   const devices = boxes.filter(
     (row) =>

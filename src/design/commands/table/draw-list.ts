@@ -41,18 +41,21 @@ const usual = blankTopology().cluster;
  * @param namesSoftware whether the list names the software of its load balancers
  */
 export function withListedHosts(design: Topology, read: Topology, namesSoftware = false): Topology {
-  const list = withEtcd(read);
+  const list = withAssumedStackedEtcd(read);
   const pairs = pairElements(design, list);
-  const listed = withIdsOf(design, pairs, list);
-  const fronts = listed.endpoints.length > 0 ? [] : fittingEndpoints(design, listed);
-  const kept = keepOnly(design, new Set([...pairs.values(), ...fronts.map(({ id }) => id)]));
+  const listed = withInheritedIds(design, pairs, list);
+  const fronts = listed.endpoints.length > 0 ? [] : reusableEndpoints(design, listed);
+  const kept = keepOnlyElements(
+    design,
+    new Set([...pairs.values(), ...fronts.map(({ id }) => id)]),
+  );
   const { hosts, components, clusters, endpoints, domains } = indexTopology(kept);
   const examples = new Set([...(design.checks.examples ?? []), ...newExampleInterface(design)]);
   for (const each of nonExampleValues(listed)) examples.delete(each);
   const drawn: Topology = {
     ...kept,
     metadata: { ...kept.metadata, name: nameAfterReplacing(design) },
-    cluster: { ...kept.cluster, ...versionIn(listed), ...apiNameInList(listed) },
+    cluster: { ...kept.cluster, ...kubernetesVersionPatch(listed), ...apiNameInList(listed) },
     failureDomains: inCountingOrder(listed.failureDomains).map(
       (each) =>
         applyPatch({ ...domains.get(each.id), ...each }, { parent: each.parent }) as typeof each,
@@ -70,7 +73,7 @@ export function withListedHosts(design: Topology, read: Topology, namesSoftware 
     endpoints: [
       ...listed.endpoints.map((each) => mergeEndpoint(each, endpoints.get(each.id))),
       ...kept.endpoints.flatMap((each) =>
-        listed.endpoints.length > 0 ? [] : [withNewHolders(each, design, listed)],
+        listed.endpoints.length > 0 ? [] : [withNewVipHolders(each, design, listed)],
       ),
     ],
     links: listed.links,
@@ -131,7 +134,7 @@ function withEdits(topology: Topology, edit: (draft: DesignDraft) => void): Topo
 }
 
 /** Adds stacked etcd if the list has no etcd, and records `etcd-placement` as an open question. */
-function withEtcd(listed: Topology): Topology {
+function withAssumedStackedEtcd(listed: Topology): Topology {
   if (listed.components.some(({ kind }) => kind === 'etcd')) return listed;
   const stacked = withEdits(listed, giveMastersEtcd);
   const unknown = [...(stacked.checks.unknown ?? []), { fact: 'etcd-placement' }];
@@ -143,7 +146,11 @@ function elementsOf(topology: Topology): readonly TopologyElement[] {
 }
 
 /** The list with the ids of the replaced elements, so that their notes and waivers stay. */
-function withIdsOf(design: Topology, pairs: ReadonlyMap<string, string>, list: Topology): Topology {
+function withInheritedIds(
+  design: Topology,
+  pairs: ReadonlyMap<string, string>,
+  list: Topology,
+): Topology {
   const used = new Set(elementsOf(design).map(({ id }) => id));
   const [ours, theirs] = [idSource(design), new Set(elementsOf(list).map(({ id }) => id))];
   const freeId = (id: string): string => {
@@ -200,7 +207,7 @@ function withIdsOf(design: Topology, pairs: ReadonlyMap<string, string>, list: T
  * The endpoints of `design` that suit the listed hosts. A VIP is kept only if the list has load
  * balancers. Endpoints such as kube-vip are dropped if the list adds the first load balancers.
  */
-function fittingEndpoints(design: Topology, listed: Topology): readonly Endpoint[] {
+function reusableEndpoints(design: Topology, listed: Topology): readonly Endpoint[] {
   const [had, has] = [design, listed].map((each) => indexTopology(each).loadBalancers.length > 0);
   return design.endpoints.filter((each) =>
     each.kind === 'vip' ? has : had || !has || leadsToBalancers(each),
@@ -211,7 +218,7 @@ function fittingEndpoints(design: Topology, listed: Topology): readonly Endpoint
  * Removes the elements that are not in `kept`, the references to them, and the subnets of removed
  * zones.
  */
-function keepOnly(design: Topology, kept: ReadonlySet<string>): Topology {
+function keepOnlyElements(design: Topology, kept: ReadonlySet<string>): Topology {
   const { network, failureDomains } = design;
   const ids = elementsOf(design).flatMap(({ id }) => (kept.has(id) ? [] : id));
   const gone = failureDomains.filter(({ id, kind }) => kind !== 'region' && !kept.has(id));
@@ -247,7 +254,7 @@ function nonExampleValues(listed: Topology): readonly string[] {
  * The Kubernetes version of the first listed master, as a patch for `cluster`. Empty if it has
  * none.
  */
-function versionIn(listed: Topology): { readonly kubernetesVersion?: string } {
+function kubernetesVersionPatch(listed: Topology): { readonly kubernetesVersion?: string } {
   const version = indexTopology(listed).controlPlanes[0]?.version ?? '';
   return /^1\.\d{1,3}(?:\.\d{1,3})?$/.test(version) ? { kubernetesVersion: version } : {};
 }
@@ -312,7 +319,7 @@ function mergeEndpoint(endpoint: Endpoint, own: Endpoint | undefined): Endpoint 
   };
 }
 
-function withNewHolders(endpoint: Endpoint, design: Topology, listed: Topology): Endpoint {
+function withNewVipHolders(endpoint: Endpoint, design: Topology, listed: Topology): Endpoint {
   if (!hasHolders(endpoint)) return endpoint;
   const { loadBalancers, controlPlanes } = indexTopology(listed);
   const added = (endpoint.kind === 'vip' ? loadBalancers : controlPlanes).flatMap(({ id }) =>

@@ -42,7 +42,7 @@ export function withHeadings(table: Table, headings: readonly (readonly string[]
   const fields = [...table.fields];
   const unread = new Set(table.unread);
   const guessed = new Set<string>();
-  const fieldOf = (label: string, depth: number): TableField | undefined => {
+  const fieldOfHeading = (label: string, depth: number): TableField | undefined => {
     const isBesideRoles = areRoles && headings.some((each) => isRoleLabel(each[depth] ?? '0'));
     if (isBesideRoles) return 'role';
     return others.includes(label) ? (placeOfLabel(label) ?? 'zone') : undefined;
@@ -50,7 +50,7 @@ export function withHeadings(table: Table, headings: readonly (readonly string[]
   const rows = table.rows.map((given, at) => {
     const row = [...given];
     for (const [depth, label] of (headings[at] ?? []).entries()) {
-      const field = fieldOf(label, depth);
+      const field = fieldOfHeading(label, depth);
       if (field === undefined) continue;
       if (!fields.includes(field)) fields.push(field);
       const column = fields.indexOf(field);
@@ -69,7 +69,7 @@ export function withHeadings(table: Table, headings: readonly (readonly string[]
   };
 }
 
-const stemOf = (name = ''): string => name.replace(/\d/g, '').toLowerCase();
+const nameWithoutDigits = (name = ''): string => name.replace(/\d/g, '').toLowerCase();
 
 /**
  * Treats rows with a single cell, such as “Frankfurt”, as headings, and copies them into the rows
@@ -79,11 +79,11 @@ export function withHeadingRows(table: Table): Table {
   const { rows, fields, heads } = table;
   const filled = rows.map((row) => row.filter((cell) => cell !== ''));
   const full = rows.filter((_row, at) => filled[at]?.length !== 1);
-  const stems = new Set(full.map((row) => stemOf(row[fields.indexOf('name')])));
+  const stems = new Set(full.map((row) => nameWithoutDigits(row[fields.indexOf('name')])));
   const labels = filled.map(([cell = '', second], at) => {
     const isHost =
       (fields.indexOf('role') > 0 && cell === rows[at]?.[fields.indexOf('role')]) ||
-      stems.has(stemOf(cell)) ||
+      stems.has(nameWithoutDigits(cell)) ||
       ipFamily(cell) !== undefined ||
       (looksLikeHostName(cell) && placeOfLabel(cell) === undefined);
     return second === undefined && !isHost ? cell.replace(/^#+ ?|[:：]$/g, '') : undefined;

@@ -21,7 +21,7 @@ export function apiNameInList({ endpoints }: Topology): { readonly endpoint?: st
 }
 
 const counter = /\d{1,9}|(?<=[\d_ -])[a-z]$/gi;
-const seriesOf = ({ kind, parent, name }: FailureDomain): string =>
+const numberedSeriesKey = ({ kind, parent, name }: FailureDomain): string =>
   `${kind} ${parent} ${name.replace(counter, '#')}`;
 const sortKey = ({ name }: FailureDomain): string =>
   name.replace(counter, (count) => count.padStart(9, '0'));
@@ -29,6 +29,6 @@ const sortKey = ({ name }: FailureDomain): string =>
 /** Sorts series such as `R01` or `zone-a`. Other locations keep the order of the list. */
 export function inCountingOrder(domains: readonly FailureDomain[]): FailureDomain[] {
   const sorted = domains.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
-  const series = groupBy(sorted, seriesOf);
-  return domains.map((each) => series.get(seriesOf(each))?.shift() ?? each);
+  const series = groupBy(sorted, numberedSeriesKey);
+  return domains.map((each) => series.get(numberedSeriesKey(each))?.shift() ?? each);
 }

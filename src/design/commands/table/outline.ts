@@ -18,7 +18,7 @@ export interface OutlineItem {
 export function outlineItems(lines: readonly string[]): readonly OutlineItem[] | undefined {
   return (
     hostsFileItems(lines) ??
-    itemsUnderHeadings(withIndentedHosts(lines.filter((line) => !/^\s*(?:#|$)/.test(line))))
+    hostsUnderHeadings(withIndentedHosts(lines.filter((line) => !/^\s*(?:#|$)/.test(line))))
   );
 }
 
@@ -61,14 +61,14 @@ function hostsFileItems(lines: readonly string[]): OutlineItem[] | undefined {
   return items.some(({ headings, comment }) => headings[0] ?? comment) ? items : undefined;
 }
 
-const depthOf = (line = ''): number => line.search(/[^\s*•-]/);
+const indentOf = (line = ''): number => line.search(/[^\s*•-]/);
 
 /** Indents the hosts below a heading such as `Paris:`, up to the next line with a colon. */
 function withIndentedHosts(lines: readonly string[]): string[] {
   let headingDepth: number | undefined;
   return lines.map((line) => {
-    const isBelow = depthOf(line) === headingDepth && !/:(?:\s|$)|：/.test(line);
-    if (!isBelow) headingDepth = /[:：]$/.test(line.trimEnd()) ? depthOf(line) : undefined;
+    const isBelow = indentOf(line) === headingDepth && !/:(?:\s|$)|：/.test(line);
+    if (!isBelow) headingDepth = /[:：]$/.test(line.trimEnd()) ? indentOf(line) : undefined;
     return isBelow ? ` ${line}` : line;
   });
 }
@@ -76,12 +76,12 @@ function withIndentedHosts(lines: readonly string[]): string[] {
 /** Matches `odin (10.0.0.1)`, which is a host whatever its name is. */
 const nameWithAddress = /^[\s*•-]*[a-z][\w.-]* \([\d./]{7,18}\)/i;
 
-function itemsUnderHeadings(lines: readonly string[]): OutlineItem[] | undefined {
+function hostsUnderHeadings(lines: readonly string[]): OutlineItem[] | undefined {
   const items: OutlineItem[] = [];
   let open: { readonly depth: number; readonly label: string }[] = [];
   let isList = false;
   for (const [at, line] of lines.entries()) {
-    const depth = depthOf(line);
+    const depth = indentOf(line);
     const text = line.slice(depth).trim();
     open = open.filter((each) => each.depth < depth);
     const headings = open.map(({ label }) => label);
@@ -99,7 +99,7 @@ function itemsUnderHeadings(lines: readonly string[]): OutlineItem[] | undefined
       isList ||= names.length > 1;
       for (const name of names)
         items.push({ text: name.replace(/[()]/g, ''), headings: [...headings, label] });
-    } else if (isLabel && depthOf(lines[at + 1]) > depth) open.push({ depth, label });
+    } else if (isLabel && indentOf(lines[at + 1]) > depth) open.push({ depth, label });
     else if ((open.length > 0 || nameWithAddress.test(line)) && !/[={}<>|"]/.test(text)) {
       isList = true;
       items.push({ text: text.replace(/\(([\d./]{7,18})\)(?: [-–—](?= ))?/, '$1'), headings });

@@ -7,8 +7,7 @@ export type Separator = (typeof separators)[number];
 
 /** Splits a text into rows of cells. Empty rows and table borders are left out. */
 export function splitCells(text: string, separator: Separator): string[][] {
-  const rows =
-    separator.length === 1 ? splitQuoted(text, separator) : splitAtBlanks(text, separator);
+  const rows = separator.length === 1 ? splitCsv(text, separator) : splitAtBlanks(text, separator);
   return rows.filter((row) => row.some((cell) => cell !== '') && !isBorderRow(row));
 }
 
@@ -22,20 +21,20 @@ const bullet = /^ *[-*•] (?=[\w.-]+(?:\s|$))/;
 
 function splitAtBlanks(text: string, separator: Separator): string[][] {
   const gap = separator === 'blanks' ? / {2,}|\t/ : /[ \t]+/;
-  const lines = withWideGaps(text.replaceAll('\u00A0', ' ').split(/\r?\n/));
+  const lines = widenColumnGaps(text.replaceAll('\u00A0', ' ').split(/\r?\n/));
   const rows = lines.map((line) =>
     cleanCell(line.replace(/(?:^|\s)#.*$/, '').replace(bullet, ''))
       .split(gap)
       .map(cleanCell),
   );
-  return separator === 'blanks' ? withEmptyCells(rows, lines) : rows;
+  return separator === 'blanks' ? restoreEmptyCells(rows, lines) : rows;
 }
 
 /**
  * Restores the empty cells of a space-aligned table, by matching each cell's offset to the row with
  * the most cells.
  */
-function withEmptyCells(rows: readonly string[][], lines: readonly string[]): string[][] {
+function restoreEmptyCells(rows: readonly string[][], lines: readonly string[]): string[][] {
   const starts = rows.map((row, at) =>
     Array.from(lines[at]!.matchAll(/(?<=^ ?| {2})\S/g), ({ index }) => index).slice(0, row.length),
   );
@@ -54,7 +53,7 @@ function withEmptyCells(rows: readonly string[][], lines: readonly string[]): st
  * Doubles the space before each column of a table with underlined headers, as PowerShell prints it.
  * The longest cell is followed by only one space, which would not count as a separator.
  */
-function withWideGaps(lines: readonly string[]): readonly string[] {
+function widenColumnGaps(lines: readonly string[]): readonly string[] {
   const ruleAt = lines.slice(0, 12).findIndex((line) => /^ *-{2,}(?: +-{2,}){1,40} *$/.test(line));
   if (ruleAt < 1) return lines;
   const starts = new Set(Array.from(lines[ruleAt]!.matchAll(/ -/g), ({ index }) => index));
@@ -64,7 +63,7 @@ function withWideGaps(lines: readonly string[]): readonly string[] {
 }
 
 /** RFC 4180: a cell that starts with a quote ends at the next quote that is not doubled. */
-function splitQuoted(text: string, separator: string): string[][] {
+function splitCsv(text: string, separator: string): string[][] {
   const rows: string[][] = [];
   let row: string[] = [];
   let at = text.startsWith('\uFEFF') ? 1 : 0;

@@ -3,16 +3,16 @@ import { addressesInCell } from './cell-addresses.ts';
 import type { Table } from './column-fields.ts';
 import { knownRolesIn } from './words.ts';
 
-/** Gives a row of its own to each of `vips`, and to each VIP that the cells of hosts mention. */
+/** Adds a row for each of `vips`, and for each VIP that is mentioned in a host's cells. */
 export const withVipRows = (table: Table, vips: readonly StatedVip[]): Table =>
-  withKubeVipRow(withMarkedVips(table, vips));
+  withKubeVipRow(withMentionedVipRows(table, vips));
 
 export type StatedVip = readonly [address: string, role: 'VIP' | 'kube-vip'];
 
-const addressPosition = (line = ''): number =>
+const addressWordIndex = (line = ''): number =>
   line.split(/\s+/).findIndex((word) => ipFamily(word));
 
-/** The VIP in a line such as `API VIP: 10.0.0.10 (kube-vip)`, which can stand above or below a table. */
+/** Parses the VIP from a line above or below a table, such as `API VIP: 10.0.0.10 (kube-vip)`. */
 export function vipInLine(
   line: string,
   at: number,
@@ -26,7 +26,9 @@ export function vipInLine(
   if (!isVip || !ipFamily(address)) return undefined;
   // Skips a line like `api vip 10.0.0.10` next to `cp1 master 10.0.0.1`, because it is an ordinary
   // table row.
-  const isRow = [lines[at - 1], lines[at + 1]].map(addressPosition).includes(addressPosition(line));
+  const isRow = [lines[at - 1], lines[at + 1]]
+    .map(addressWordIndex)
+    .includes(addressWordIndex(line));
   if (gap === ' ' && !program && isRow) return undefined;
   return [address, knownRolesIn(program).includes('kube-vip') ? 'kube-vip' : 'VIP'];
 }
@@ -43,8 +45,8 @@ function withKubeVipRow(table: Table): Table {
   const runsKubeVip = (row: readonly string[]) =>
     hasRole(row, 'kube-vip') && hasRole(row, 'control-plane');
   const masters = table.rows.filter((row) => hasRole(row, 'control-plane'));
-  // A kube-vip row runs kube-vip on all masters, which would overstate the redundancy if only some
-  // have it.
+  // Changes nothing unless all masters run kube-vip. A kube-vip row applies to all masters, and
+  // would overstate the redundancy.
   if (masters.length === 0 || !masters.every(runsKubeVip)) return table;
   const rows = withApiVipFirst(table).rows.map((row) => {
     const others = knownRolesIn(row[role]).filter((each) => each !== 'kube-vip');
@@ -84,7 +86,7 @@ function takeVipsFromRemark(remark: string, vips: Map<string, StatedVip[1]>): st
  * Adds a VIP row for each of `vips` and for each address like `10.0.0.10 (VIP)` in a host's cell. A
  * row that is named “VIP” gets that role.
  */
-function withMarkedVips(table: Table, vips: readonly StatedVip[]): Table {
+function withMentionedVipRows(table: Table, vips: readonly StatedVip[]): Table {
   const [name = -1, role = -1, address = -1] = (['name', 'role', 'address'] as const).map((field) =>
     table.fields.indexOf(field),
   );

@@ -11,8 +11,8 @@ import { knownRolesIn, storageDevice } from './words.ts';
  * @param vips the VIPs that the text states outside the table
  */
 export function withNormalizedRows(given: Table, vips: readonly StatedVip[] = []): Table {
-  const table = withOneHostInRow(withMarkedRoles(given));
-  const withRoles = withStorageNodes(
+  const table = splitMultiHostRows(mergeTickedRoleColumns(given));
+  const withRoles = withStorageAsWorkers(
     withServersAsMasters(withProgramRoles(withNamesFromRoles(table))),
   );
   return {
@@ -22,42 +22,42 @@ export function withNormalizedRows(given: Table, vips: readonly StatedVip[] = []
 }
 
 /** Merges tick-box columns such as “Master” and “etcd” into one role column. */
-function withMarkedRoles(table: Table): Table {
+function mergeTickedRoleColumns(table: Table): Table {
   const { rows, heads = [], fields } = table;
-  const isMarked = (cell = ''): boolean => /^(?:[x✓✔√●1y是]|yes|true)$/i.test(cell);
-  const hasMarks = (at: number): boolean =>
+  const isTicked = (cell = ''): boolean => /^(?:[x✓✔√●1y是]|yes|true)$/i.test(cell);
+  const isTickColumn = (at: number): boolean =>
     knownRolesIn(heads[at]).length > 0 &&
-    rows.every((row) => isMarked(row[at]) || /^(?:[-–0n否]?|no|false)$/i.test(row[at] ?? ''));
-  const marks = fields.flatMap((field, at) => (field === null && hasMarks(at) ? at : []));
+    rows.every((row) => isTicked(row[at]) || /^(?:[-–0n否]?|no|false)$/i.test(row[at] ?? ''));
+  const marks = fields.flatMap((field, at) => (field === null && isTickColumn(at) ? at : []));
   if (fields.includes('role') || !marks.some((at) => isMaster(heads[at] ?? ''))) return table;
-  const withoutMarkColumns = <Cell>(row: readonly Cell[]): Cell[] =>
+  const withoutTickColumns = <Cell>(row: readonly Cell[]): Cell[] =>
     row.filter((_, at) => !marks.includes(at));
   const joinHeaders = (some: readonly number[]): string => some.map((at) => heads[at]).join(', ');
   return {
     ...table,
     rows: rows.map((row) => [
-      ...withoutMarkColumns(row),
-      joinHeaders(marks.filter((at) => isMarked(row[at]))) || 'host',
+      ...withoutTickColumns(row),
+      joinHeaders(marks.filter((at) => isTicked(row[at]))) || 'host',
     ]),
-    heads: [...withoutMarkColumns(heads), joinHeaders(marks)],
-    fields: [...withoutMarkColumns(fields), 'role'],
+    heads: [...withoutTickColumns(heads), joinHeaders(marks)],
+    fields: [...withoutTickColumns(fields), 'role'],
   };
 }
 
-const partsOf = (cell = '', gap = /[\n,;，；、]|<br ?\/?>/): string[] =>
+const splitCellValues = (cell = '', gap = /[\n,;，；、]|<br ?\/?>/): string[] =>
   cell.split(gap).flatMap((part) => part.trim() || []);
 
 /**
  * Splits a row with several names into one row per host. If its other cells have a different number
  * of values, the names go to `unread`.
  */
-function withOneHostInRow(table: Table): Table {
+function splitMultiHostRows(table: Table): Table {
   const { fields } = table;
   const unread = [...(table.unread ?? [])];
   const rows = table.rows.flatMap((row) => {
-    const names = partsOf(row[fields.indexOf('name')]);
+    const names = splitCellValues(row[fields.indexOf('name')]);
     const cell = row[fields.indexOf('address')] ?? '';
-    const addresses = partsOf(cell, /[\s,;，；、]|<br ?\/?>/);
+    const addresses = splitCellValues(cell, /[\s,;，；、]|<br ?\/?>/);
     // Several addresses in the same /24 probably belong to different hosts.
     const areNeighbours =
       new Set(addresses.map((each) => each.replace(/\.[\d/]{1,6}$/, ''))).size === 1;
@@ -68,7 +68,7 @@ function withOneHostInRow(table: Table): Table {
         return addressesOfRange(cell).length > 0 ? addressesOfRange(cell) : addresses;
       return field === null
         ? [row[at] ?? '']
-        : partsOf(row[at], field === 'role' ? /\n/ : undefined);
+        : splitCellValues(row[at], field === 'role' ? /\n/ : undefined);
     });
     const pairsUp = columns.every(
       ({ length }, at) => length === count || length <= (fields[at] === 'address' ? 0 : 1),
@@ -126,7 +126,7 @@ function withServersAsMasters(table: Table): Table {
 }
 
 /** A host with the role “storage” is a worker, unless it is named like a NAS. */
-function withStorageNodes(table: Table): Table {
+function withStorageAsWorkers(table: Table): Table {
   const [name, role] = [table.fields.indexOf('name'), table.fields.indexOf('role')];
   const rows = table.rows.map((row) =>
     /^storage$/i.test(row[role] ?? '') && !storageDevice.test(row[name] ?? '')
@@ -162,7 +162,7 @@ function withProgramRoles(table: Table): Table {
       const isHost = own.length > 0 && own.every((each) => componentKinds.some((k) => k === each));
       const more = isHost ? rolesOfPrograms(programsAt(row, column)) : [];
       const roles = [row[role], ...more.filter((each) => !own.includes(each))].join(', ');
-      return withSoftwareOf(row[column], roles);
+      return appendBalancerSoftware(row[column], roles);
     };
     return { ...table, rows: rows.map((row) => row.with(role, extendedRoleCell(row))) };
   }
@@ -181,10 +181,10 @@ function roleCellOfPrograms(cell: string): string {
   const roles = new Set(rolesOfPrograms(found));
   if (found.has('kubelet') && !roles.has('control-plane')) roles.add('worker');
   if (roles.size === 0 && (found.has('haproxy') || found.has('nginx'))) roles.add('load-balancer');
-  return roles.size > 0 ? withSoftwareOf(cell, [...roles].join(', ')) : cell;
+  return roles.size > 0 ? appendBalancerSoftware(cell, [...roles].join(', ')) : cell;
 }
 
-function withSoftwareOf(programs: string | undefined, roles: string): string {
+function appendBalancerSoftware(programs: string | undefined, roles: string): string {
   const software = softwareInCell([...programsIn(programs ?? '')].join());
   const isOpen =
     knownRolesIn(roles).includes('load-balancer') && softwareInCell(roles) === undefined;

@@ -11,19 +11,23 @@ import { ownFields, placeFields, type TableField } from './words.ts';
  */
 export function writeRows(index: TopologyIndex, ids: readonly string[]): string {
   const holders = new Set(virtualIps(index).flatMap((vip) => holdersOf(index, vip)));
-  const rows = ids.flatMap((id) => rowOf(index, id, holders) ?? []);
+  const rows = ids.flatMap((id) => tableRowOfElement(index, id, holders) ?? []);
   const fields = ownFields((field) => rows.some((row) => row[field] !== undefined));
   return writeCells([fields, ...rows.map((row) => fields.map((field) => row[field] ?? ''))]);
 }
 
 /** Joins cells into tab-separated lines, the clipboard format of spreadsheets. */
 export function writeCells(rows: readonly (readonly string[])[]): string {
-  return rows.map((row) => row.map(cellText).join('\t')).join('\n');
+  return rows.map((row) => row.map(escapeTsvCell).join('\t')).join('\n');
 }
 
 type Row = Partial<Record<TableField, string>>;
 
-function rowOf(index: TopologyIndex, id: string, holders: ReadonlySet<Host>): Row | undefined {
+function tableRowOfElement(
+  index: TopologyIndex,
+  id: string,
+  holders: ReadonlySet<Host>,
+): Row | undefined {
   // Omits example values, because a spreadsheet could not mark them as examples.
   const joinNonExamples = (values: readonly string[]): string =>
     values.filter((each) => !isExample(index.topology, each)).join(', ');
@@ -75,7 +79,7 @@ function locationCells(index: TopologyIndex, domain: string | undefined): Row {
 }
 
 /** Quotes a cell if necessary and prevents a spreadsheet from reading it as a formula. */
-function cellText(text: string): string {
+function escapeTsvCell(text: string): string {
   const plain = /^[=+\-@]/.test(text) ? `'${text}` : text;
   return /["\t\r\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
 }

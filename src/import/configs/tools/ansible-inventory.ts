@@ -102,7 +102,8 @@ class Inventories {
  * Maps a character to Unicode's private use area, or back, to hide it while a line is split into
  * words.
  */
-const toggleMask = (sign: string): string => String.fromCharCode(sign.charCodeAt(0) ^ 0xe000);
+const togglePrivateUseMask = (sign: string): string =>
+  String.fromCharCode(sign.charCodeAt(0) ^ 0xe000);
 
 const section = /^\[([^\]\s:]+)(?::(\w+))?\]\s*(?:[#;].*)?$/;
 
@@ -116,7 +117,7 @@ export function parseIniInventory(text: string): Inventory | undefined {
   // read as one word.
   const lines = text
     .replace(/\{\{[^{}\n]*\}\}|<[^\s<>][^<>\n]{0,40}>|(?<==)\[\w[\w ]{0,40}\]/g, (mark) =>
-      mark.replace(/[ ="'#]/g, toggleMask),
+      mark.replace(/[ ="'#]/g, togglePrivateUseMask),
     )
     .split('\n');
   for (const [at, raw] of lines.entries()) {
@@ -161,7 +162,7 @@ export function parseIniInventory(text: string): Inventory | undefined {
 export function plainValue(raw: string, line: number): ConfigValue {
   const plain = raw
     .replace(/^(["'])(.*)\1(?:\s+[#;].*)?$/, '$2')
-    .replace(/[\uE020-\uE03D]/g, toggleMask)
+    .replace(/[\uE020-\uE03D]/g, togglePrivateUseMask)
     .trim();
   const parseAsYaml = (): ConfigValue | undefined => {
     const read = readYamlFile(plain, new FileNotes(''), line - 1);

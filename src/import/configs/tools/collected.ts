@@ -18,7 +18,7 @@ const questions = new Map([
   ['members.txt', 'etcdctl member list'],
 ]);
 
-const gapLabel = (about: string): string => questions.get(about) ?? about;
+const uncollectedItemLabel = (about: string): string => questions.get(about) ?? about;
 
 /** A file or command output that `collect.sh` could not collect from a host. */
 export interface Gap {
@@ -29,7 +29,7 @@ export interface Gap {
   readonly message: Message;
 }
 
-/** What `collect.sh` says about one host. */
+/** The data that `collect.sh` records about one host. */
 export interface HostRecord {
   readonly name: string;
   readonly addresses: readonly string[];
@@ -58,7 +58,7 @@ export function readHostRecord(text: string): HostRecord | undefined {
     ),
     gaps: (Object.keys(texts) as Gap['kind'][]).flatMap((kind) =>
       rowsOfKind(kind).map(({ about, line }) => {
-        const said = message(texts[kind], { host: name, about: gapLabel(about) });
+        const said = message(texts[kind], { host: name, about: uncollectedItemLabel(about) });
         return { kind, about, line, message: said };
       }),
     ),
@@ -81,7 +81,7 @@ export function withCollectedHosts(given: readonly GivenConfig[]): readonly Give
   });
 }
 
-/** The record that `collect.sh` writes for each host. */
+/** Reads the record that `collect.sh` writes for each host. */
 export const collectedReader: ConfigReader = {
   id: 'collected',
   name: 'collect.sh',
@@ -98,7 +98,7 @@ export const collectedReader: ConfigReader = {
     if (programs && gaps[0]?.kind !== 'unreached')
       facts.push({ kind: 'state', at, of: machine, programs });
     const notes = gaps.map(({ kind, about, line }) =>
-      leftOutNote({ file, line }, kind, gapLabel(about) || name),
+      leftOutNote({ file, line }, kind, uncollectedItemLabel(about) || name),
     );
     return { ok: true, facts, notes };
   },

@@ -43,7 +43,7 @@ export const hostsFileReader: ConfigReader = {
           machine: { names, addresses: [address] },
           roles: [],
           ...(place && { [place]: comments[at] }),
-          ...(isCalledVip(names, line, lines[at - 1]) && { isCalledVip: true }),
+          ...(isCommentedAsVip(names, line, lines[at - 1]) && { isCalledVip: true }),
         },
       ];
     });
@@ -80,7 +80,7 @@ export const hostsFileReader: ConfigReader = {
  * Whether the comment on or above a line begins with words such as “API VIP”. False for a numbered
  * name, because `lb1 # VIP` only holds the VIP.
  */
-function isCalledVip([name = '']: readonly string[], line: string, above = ''): boolean {
+function isCommentedAsVip([name = '']: readonly string[], line: string, above = ''): boolean {
   if (/\d$/.test(name.split('.')[0] ?? '')) return false;
   const comment = /#[#\s]*(.*)/.exec(line)?.[1] ?? /^\s*#[#\s]*(.*)/.exec(above)?.[1] ?? '';
   // Ignores a comment that contains an address, because it is about that address and not this line.

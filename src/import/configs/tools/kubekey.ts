@@ -39,7 +39,7 @@ interface KubekeyHost {
   readonly labels: ConfigValue | undefined;
 }
 
-/** `kind: Cluster` of kubekey up to 3, and `Inventory` and `Config` of kubekey 4. */
+/** Reads `kind: Cluster` of kubekey up to 3, and `Inventory` and `Config` of kubekey 4. */
 export const kubekeyReader: ConfigReader = {
   id: 'kubekey',
   name: 'kubekey',
@@ -55,15 +55,15 @@ export const kubekeyReader: ConfigReader = {
       if (spec === undefined) return [];
       switch (document.at('kind')?.text()) {
         case 'Cluster': {
-          const found = hostFacts(spec, 'roleGroups', file, notes);
+          const found = kubekeyHostFacts(spec, 'roleGroups', file, notes);
           return [
             ...found,
             ...sshFacts(spec, file, notes),
-            ...clusterFacts(spec, etcdMembersAmong(found), file),
+            ...kubekeyClusterFacts(spec, etcdMembersAmong(found), file),
           ];
         }
         case 'Inventory': {
-          const found = hostFacts(spec, 'groups', file, notes);
+          const found = kubekeyHostFacts(spec, 'groups', file, notes);
           const members = etcdMembersAmong(found);
           const at = { file, line: spec.line };
           const known = [...found, ...sshFacts(spec, file, notes)];
@@ -72,7 +72,7 @@ export const kubekeyReader: ConfigReader = {
             : [...known, { kind: 'etcd', at, members, settings: {} }];
         }
         case 'Config':
-          return configFacts(spec, file);
+          return kubekeyConfigFacts(spec, file);
         default:
           return [];
       }
@@ -110,20 +110,21 @@ function etcdMembersAmong(machines: readonly HostFact[]): HostReference[] {
   return machines.flatMap(({ roles, machine }) => (roles.includes('etcd') ? [machine] : []));
 }
 
-function hostFacts(
+function kubekeyHostFacts(
   spec: ConfigValue,
   groupsKey: string,
   file: string,
   notes: FileNotes,
 ): HostFact[] {
-  const hosts = hostsOf(spec.at('hosts'));
+  const hosts = kubekeyHostsByName(spec.at('hosts'));
   const roles = new Map<string, Set<Role>>();
   for (const [group, body] of spec.at(groupsKey)?.entries() ?? []) {
     const role = roleOfGroup[group];
     const members = body.at('hosts') ?? body;
     for (const item of role === undefined ? [] : (members.items() ?? [])) {
       for (const host of hostsOfPattern(item.text() ?? '')) {
-        // The host that runs kubekey 4 needs no entry and has no address here.
+        // Skips `localhost`, the host that runs kubekey 4. It needs no entry in `hosts` and has no
+        // address here.
         if (host === 'localhost') continue;
         if (!hosts.has(host))
           notes.add(item.line, texts.unknownHost, { group, host }, ['host', host]);
@@ -147,7 +148,7 @@ function hostFacts(
 }
 
 /** The hosts by name. `hosts` is a list before kubekey 4 and a mapping since. */
-function hostsOf(hosts: ConfigValue | undefined): ReadonlyMap<string, KubekeyHost> {
+function kubekeyHostsByName(hosts: ConfigValue | undefined): ReadonlyMap<string, KubekeyHost> {
   const named = (hosts?.items() ?? []).flatMap((host): [string, ConfigValue][] => {
     const name = host.at('name')?.text();
     return name === undefined ? [] : [[name, host]];
@@ -173,7 +174,11 @@ function hostsOf(hosts: ConfigValue | undefined): ReadonlyMap<string, KubekeyHos
   );
 }
 
-function clusterFacts(spec: ConfigValue, members: readonly HostReference[], file: string): Fact[] {
+function kubekeyClusterFacts(
+  spec: ConfigValue,
+  members: readonly HostReference[],
+  file: string,
+): Fact[] {
   const textAt = (...path: string[]): string | undefined => spec.at(...path)?.text();
   const endpoint = spec.at('controlPlaneEndpoint');
   const address = textAt('controlPlaneEndpoint', 'address');
@@ -219,7 +224,7 @@ function clusterFacts(spec: ConfigValue, members: readonly HostReference[], file
   ];
 }
 
-/** By default, kubekey expects the images in the folder `kubesphere` of a private registry. */
+/** The image prefix in a private registry. kubekey uses the folder `kubesphere` by default. */
 function privateRegistry(spec: ConfigValue): string | undefined {
   const registry = spec.at('registry', 'privateRegistry')?.text() ?? '';
   const folder = spec.at('registry', 'namespaceOverride')?.text() ?? '';
@@ -228,7 +233,7 @@ function privateRegistry(spec: ConfigValue): string | undefined {
     : registryOf(`${registry}/${folder || 'kubesphere'}`);
 }
 
-function configFacts(spec: ConfigValue, file: string): Fact[] {
+function kubekeyConfigFacts(spec: ConfigValue, file: string): Fact[] {
   const textAt = (...path: string[]): string | undefined => {
     const value = spec.at(...path)?.text();
     return value === undefined || hasPlaceholder(value) ? undefined : value;
