@@ -16,7 +16,7 @@ export interface JobOptions extends AskedOptions {
   readonly scale?: number | undefined;
   /** Whether the file can be opened as a design again. */
   readonly carry: boolean;
-  /** See {@link DocJob.noComment}. */
+  /** Embeds the design inside the Mermaid text instead of in an HTML comment. */
   readonly noComment?: boolean;
   /** Theme if neither the caller nor the design sets one. */
   readonly readerTheme?: PictureTheme;

@@ -32,7 +32,8 @@ const texts = localizedTexts({
 const begin = /^(?:<!--|\{\/\*)\s*quorate:/;
 const wholeBegin = /^(?:<!--\s*quorate:\s(.*)-->|\{\/\*\s*quorate:\s(.*)\*\/\})\s*$/;
 /**
- * Case-insensitive, because a stray end marker is the only way to detect a mistyped opening marker.
+ * Matches an end marker. It ignores case, because a stray end marker is the only sign of a mistyped
+ * opening one.
  */
 const end = /^(?:<!--\s*\/quorate\s*-->|\{\/\*\s*\/quorate\s*\*\/\})\s*$/i;
 /** The maximum length of an opening marker. A longer one is reported as malformed. */
@@ -44,7 +45,7 @@ const longestMarker = 2_000;
  * use `{/* … *\/}`. Markers in code are examples and do not count.
  */
 export function markedBlocks(page: string): MarkedPage {
-  const lines = page.split(/\r\n|\n/).map(parseLine);
+  const lines = page.split(/\r\n|\n/).map(parseMarkdownLine);
   const blocks: MarkedBlock[] = [];
   let fence = '';
   for (let at = 0; at < lines.length; at += 1) {
@@ -55,29 +56,29 @@ export function markedBlocks(page: string): MarkedPage {
       if (closes) fence = '';
       continue;
     }
-    if ((mark !== '' || end.test(text) || begin.test(text)) && isCode(lines, at)) continue;
+    if ((mark !== '' || end.test(text) || begin.test(text)) && isIndentedCode(lines, at)) continue;
     if (mark !== '') {
       fence = mark;
       continue;
     }
-    const fault = (reason: Localized): MarkedPage => ({
+    const errorAtLine = (reason: Localized): MarkedPage => ({
       ok: false,
       line: at + 1,
       message: message(reason),
     });
-    if (end.test(text)) return fault(texts.unbegun);
+    if (end.test(text)) return errorAtLine(texts.unbegun);
     if (!begin.test(text)) continue;
     const found = text.length > longestMarker ? null : wholeBegin.exec(text);
     const inner = (found?.[1] ?? found?.[2])?.trim();
-    if (inner === undefined || /-->|\*\/\}/.test(inner)) return fault(texts.malformed);
-    const words = wordsOf(inner);
-    if (words === undefined) return fault(texts.unquoted);
-    if (words.length === 0) return fault(texts.malformed);
+    if (inner === undefined || /-->|\*\/\}/.test(inner)) return errorAtLine(texts.malformed);
+    const words = splitQuotedWords(inner);
+    if (words === undefined) return errorAtLine(texts.unquoted);
+    if (words.length === 0) return errorAtLine(texts.malformed);
     const isMarker = (n: number): boolean =>
       end.test(lines[n]?.text ?? '') || begin.test(lines[n]?.text ?? '');
     let close = at + 1;
     while (close < lines.length && !isMarker(close)) close += 1;
-    if (!end.test(lines[close]?.text ?? '')) return fault(texts.unended);
+    if (!end.test(lines[close]?.text ?? '')) return errorAtLine(texts.unended);
     const content = lines.slice(at + 1, close).map(({ whole }) => `${whole}\n`);
     blocks.push({ line: at + 1, words, margin, content: content.join('') });
     at = close;
@@ -102,7 +103,7 @@ interface PlacedLine {
   readonly opens: number | undefined;
 }
 
-function parseLine(whole: string): PlacedLine {
+function parseMarkdownLine(whole: string): PlacedLine {
   const [, quotes = '', indent = '', item = ''] =
     /^((?:[ \t]*>)*)([ \t]*)((?:(?:[-*+]|\d{1,9}[.)])[ \t]+)?)/.exec(whole) ?? [];
   const text = whole.slice(quotes.length + indent.length + item.length);
@@ -126,7 +127,7 @@ function indentWidth(indent: string): number {
 }
 
 /** Whether a line is indented so far that Markdown reads it as code. */
-function isCode(lines: readonly PlacedLine[], at: number): boolean {
+function isIndentedCode(lines: readonly PlacedLine[], at: number): boolean {
   const { start = 0 } = lines[at] ?? {};
   let outer = start;
   for (let above = at - 1; above >= 0 && outer > 3; above -= 1) {
@@ -170,7 +171,7 @@ export function withContents(
 /**
  * Words separated by spaces. Quotation marks keep words together. Undefined if one is not closed.
  */
-function wordsOf(text: string): string[] | undefined {
+function splitQuotedWords(text: string): string[] | undefined {
   const words: string[] = [];
   const pattern = /\s*(?:"([^"]*)"|([^\s"]+))(?=\s|$)/y;
   while (pattern.lastIndex < text.length) {

@@ -36,6 +36,9 @@ export interface Painter {
    * @throws PictureError
    */
   readonly png: (svg: string, ground: string, scale: number) => Promise<PaintedPng>;
-  /** @throws PictureError */
+  /**
+   * Loads the fonts to embed in a PDF.
+   * @throws PictureError
+   */
   readonly fonts: () => Promise<PictureFonts>;
 }

@@ -4,7 +4,7 @@ import { showCodes } from './label-codes.ts';
 import { mermaidColours, type PaintTheme } from './mermaid-look.ts';
 import { headAt, pillOf, pointsOf } from './mermaid-shapes.ts';
 
-/** In pixels. Mermaid's themes use this size. */
+/** The font size of Mermaid's themes, in pixels. */
 const fontSize = 16;
 
 /** What an element belongs to, which decides its colours. */
@@ -100,7 +100,7 @@ class PlainPicture {
 
   #convertGroup(element: ParsedSvgElement, place: Place): string[] {
     const classes = (element.attributes['class'] ?? '').split(/\s+/);
-    const { x, y } = shiftOf(element);
+    const { x, y } = translateOffsetOf(element);
     const at = { x: place.x + x, y: place.y + y };
     if (classes.includes('node') || classes.includes('root')) {
       const lines = this.#convertChildren(element, { x: 0, y: 0, part: 'node' });
@@ -150,7 +150,7 @@ class PlainPicture {
     const { attributes, name } = element;
     const number = (key: string): number => Number(attributes[key] ?? 0);
     const paint = this.#paintOf(element, place.part);
-    const { x, y } = shiftOf(element);
+    const { x, y } = translateOffsetOf(element);
     const [dx, dy] = [place.x + x, place.y + y];
     switch (name) {
       case 'rect': {
@@ -266,7 +266,10 @@ function mergeFillAndOutline(children: readonly ParsedSvgElement[]): ParsedSvgEl
   return { name: 'path', attributes: { d, style }, children: [] };
 }
 
-function shiftOf({ attributes }: ParsedSvgElement): { readonly x: number; readonly y: number } {
+function translateOffsetOf({ attributes }: ParsedSvgElement): {
+  readonly x: number;
+  readonly y: number;
+} {
   const found = /translate\(\s*([^\s,)]+)[\s,]*([^\s,)]*)/.exec(attributes['transform'] ?? '');
   return { x: Number(found?.[1] ?? 0) || 0, y: Number(found?.[2] ?? 0) || 0 };
 }

@@ -15,7 +15,10 @@ import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
 import { withoutDesign } from '../../testing/without-design.ts';
 import { designLines, readDesignComment, withDesign } from './design-comment.ts';
 
-function exported(design: Topology, view: ViewId): { plain: Diagram; full: Diagram } {
+function drawWithAndWithoutDesign(
+  design: Topology,
+  view: ViewId,
+): { plain: Diagram; full: Diagram } {
   const index = indexTopology(design);
   const options = viewOptions(index, viewOf(view), { language: 'en' });
   const plain = drawView(index, view, options);
@@ -27,7 +30,7 @@ const small = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').
 it("restores any design from any view, without changing Mermaid's result", async () => {
   await fc.assert(
     fc.asyncProperty(arbitraryTopology(), fc.constantFrom(...viewIds), async (design, view) => {
-      const { plain, full } = exported(design, view);
+      const { plain, full } = drawWithAndWithoutDesign(design, view);
       expect(await flowchartOf(full.text)).toEqual(await flowchartOf(plain.text));
       const back = readDesignComment(full.text, 'x.mmd');
       if (back?.design.ok !== true) throw new Error('was not read');
@@ -47,7 +50,7 @@ it('has no line with two hyphens, which XML forbids in a comment', () => {
 });
 
 it('survives indentation, CRLF, quoting and blank lines', () => {
-  const { full } = exported(small, 'cluster');
+  const { full } = drawWithAndWithoutDesign(small, 'cluster');
   for (const copied of [
     full.text.replaceAll('\n', '\r\n'),
     full.text.replace(/^/gm, '    '),
@@ -61,7 +64,7 @@ it('survives indentation, CRLF, quoting and blank lines', () => {
 });
 
 it('consists of short lines of safe characters', () => {
-  const { plain, full } = exported(small, 'cluster');
+  const { plain, full } = drawWithAndWithoutDesign(small, 'cluster');
   const lines = full.text.slice(plain.text.length).trimEnd().split('\n');
   expect(lines[0]).toBe('%% quorate1-view:cluster,layers,TD,en,roles,zone,colours,api');
   for (const line of lines) expect(line).toMatch(/^%% quorate1[:+-][A-Za-z0-9_:,-]{1,84}$/);
@@ -69,7 +72,7 @@ it('consists of short lines of safe characters', () => {
 
 it("is omitted if the text would exceed Mermaid's limit, with a note", () => {
   const wide = topology().zones(3).stacked(400).workers(2000).build();
-  const { plain, full } = exported(wide, 'cluster');
+  const { plain, full } = drawWithAndWithoutDesign(wide, 'cluster');
   expect(full.text).toBe(plain.text);
   expect(full.text.length).toBeLessThanOrEqual(diagramLimits.characters);
   expect(renderMessage(full.notes.at(-1) ?? { text: { en: '' } }, 'en')).toMatch(
@@ -84,11 +87,11 @@ it('is not found in long texts that only look like it', () => {
 });
 
 it('reports a damaged comment, and uses the first of two', () => {
-  const { full } = exported(small, 'cluster');
+  const { full } = drawWithAndWithoutDesign(small, 'cluster');
   const cut = readDesignComment(full.text.slice(0, -200), 'x.mmd');
   expect(cut?.design.ok).toBe(false);
   const two = readDesignComment(
-    `${full.text}${exported(topology().build(), 'etcd').full.text}`,
+    `${full.text}${drawWithAndWithoutDesign(topology().build(), 'etcd').full.text}`,
     'x',
   );
   expect(two?.design.ok === true && two.design.topology).toEqual(small);

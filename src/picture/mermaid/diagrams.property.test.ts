@@ -16,7 +16,7 @@ import { diagramLimits } from './drawing.ts';
 import { drawView } from './registry.ts';
 import { viewIds } from './view.ts';
 
-/** Ids that look like those of the views, so that they conflict where possible. */
+/** Arbitrary names, some equal to the shape ids that the views use, to provoke id conflicts. */
 const name = fc.oneof(
   awkwardText().map((text) => text.slice(0, 512)),
   fc.constantFrom('a1', 'd1', 'node', 'LB', 'workers', 'etcd', 'end', 'subgraph', '__proto__', ''),
@@ -102,10 +102,13 @@ const anyTopology: fc.Arbitrary<Topology> = fc
 /** The elements of the text, counted from its lines. */
 function countDeclared(text: string): { boxes: number; vertices: number; edges: number } {
   const lines = text.split('\n').map((line) => line.trim());
-  const isEdge = (line: string): boolean => / (?:<?-[-.]+>?|-{3,})(?:\|[^|]*\|)? /.test(bare(line));
-  const bare = (line: string): string => line.replace(/"[^"]*"/g, '');
-  const edges = lines.filter(isEdge).map((line) => bare(line).split(/ [<>.-]+(?:\|[^|]*\|)? /));
-  const sequences = lines.filter((line) => bare(line).includes(' ~~~ '));
+  const isEdge = (line: string): boolean =>
+    / (?:<?-[-.]+>?|-{3,})(?:\|[^|]*\|)? /.test(withoutLabels(line));
+  const withoutLabels = (line: string): string => line.replace(/"[^"]*"/g, '');
+  const edges = lines
+    .filter(isEdge)
+    .map((line) => withoutLabels(line).split(/ [<>.-]+(?:\|[^|]*\|)? /));
+  const sequences = lines.filter((line) => withoutLabels(line).includes(' ~~~ '));
   return {
     boxes: lines.filter((line) => line.startsWith('subgraph ')).length,
     vertices: new Set(
@@ -125,7 +128,7 @@ function countDeclared(text: string): { boxes: number; vertices: number; edges: 
       ...edges.map((sides) =>
         sides.reduce((product, side) => product * side.split(' & ').length, 1),
       ),
-      ...sequences.map((line) => bare(line).split(' ~~~ ').length - 1),
+      ...sequences.map((line) => withoutLabels(line).split(' ~~~ ').length - 1),
     ].reduce((sum, count) => sum + count, 0),
   };
 }

@@ -234,7 +234,7 @@ function processBox(
 }
 
 /**
- * Makes the lines from load balancers to masters one rank longer, as in the original drawing's `LB
- * ---> master1`.
+ * An edge style that makes the lines from load balancers to masters one rank longer: `--->` instead
+ * of `-->`.
  */
 const longer: Fan['style'] = { minLength: 2 };

@@ -68,7 +68,7 @@ it('lists the masters in the order of their hosts', () => {
 });
 
 /** Each host with its roles and locations, and the links. Many workers lose their names. */
-function factsOf(design: Topology, addresses: boolean): string[] {
+function describeHostsAndLinks(design: Topology, addresses: boolean): string[] {
   const index = withDeviceCards(indexTopology(design));
   const { hosts, links, etcdClusters, endpoints } = index.topology;
   const nameOf = (id: string): string =>
@@ -98,7 +98,7 @@ it('imports the text of the cluster as the design that it shows', async () => {
       const read = readFlowchart(await flowchartOf(text), 'page');
       expect(read.ok).toBe(true);
       const [back, shown] = [read.design.topology, design].map((each) =>
-        factsOf(each, asked.addresses === 'all'),
+        describeHostsAndLinks(each, asked.addresses === 'all'),
       );
       expect(back).toEqual(shown);
       const [zones, ownZones] = [read.design.topology, design].map(({ failureDomains }) =>

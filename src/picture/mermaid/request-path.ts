@@ -26,7 +26,7 @@ export function drawBalancer(
   balancer: LoadBalancer,
   shown: readonly ComponentKind[],
 ): string {
-  const vertex = locatedVertex(drawing, index, balancer, shown);
+  const vertex = vertexWithLocations(drawing, index, balancer, shown);
   drawing.statements.push(vertex);
   return vertex.id;
 }
@@ -38,14 +38,14 @@ export function drawMasters(
   shapes: Map<string, string>,
 ): string[] {
   return sortedByLocation(drawing, index, index.controlPlanes).map((master) => {
-    const vertex = locatedVertex(drawing, index, master, ['control-plane']);
+    const vertex = vertexWithLocations(drawing, index, master, ['control-plane']);
     drawing.statements.push({ ...vertex, shape: 'round' });
     shapes.set(master.id, vertex.id);
     return vertex.id;
   });
 }
 
-function locatedVertex(
+function vertexWithLocations(
   drawing: DiagramWriter,
   index: TopologyIndex,
   component: Component,

@@ -15,7 +15,7 @@ import type { ViewId } from './view.ts';
  * has two names for the controller manager, leaves the proxy open, names programs instead of hosts,
  * and numbers keepalived.
  */
-function normalised(label: string): string {
+function normaliseLabel(label: string): string {
   if (label === 'controller-mgr') return 'controller-manager';
   if (label === 'haproxy/nginx' || label === 'nginx') return 'haproxy';
   return label
@@ -29,12 +29,12 @@ function normalised(label: string): string {
  * Parses our Mermaid text without the parts that the seed document lacks: stroke and text colours,
  * and the VIP's shape.
  */
-function ourGraph(text: string): ReturnType<typeof mermaidGraph> {
+function parseComparableGraph(text: string): ReturnType<typeof mermaidGraph> {
   return mermaidGraph(
     text
       .replace(',stroke:#d9692e,color:#333,-webkit-text-fill-color:#333;', ';')
       .replaceAll(/^ {4}(?:api-vip|vip-1)\b.*\n/gm, ''),
-    normalised,
+    normaliseLabel,
   );
 }
 
@@ -51,14 +51,14 @@ describe('reference diagrams', () => {
     async ({ template, view, at }) => {
       const topology = templateById(template)?.build();
       if (topology === undefined) throw new Error('no such starter');
-      const seed = await mermaidGraph(seedDiagrams()[at] ?? '', normalised);
+      const seed = await mermaidGraph(seedDiagrams()[at] ?? '', normaliseLabel);
       expect(seed.edges.length).toBeGreaterThan(2);
       for (const language of ['en', 'zh'] as const) {
         const { text } = drawView(indexTopology(topology), view, {
           language,
           detail: 'components',
         });
-        expect(await ourGraph(text)).toEqual(seed);
+        expect(await parseComparableGraph(text)).toEqual(seed);
       }
     },
   );
@@ -77,8 +77,8 @@ describe('reference diagrams', () => {
         language: 'zh',
         detail: 'components',
       });
-      const seed = await mermaidGraph(seedDiagrams()[at] ?? '', normalised);
-      expect(await ourGraph(text)).toEqual(seed);
+      const seed = await mermaidGraph(seedDiagrams()[at] ?? '', normaliseLabel);
+      expect(await parseComparableGraph(text)).toEqual(seed);
     }
   });
 

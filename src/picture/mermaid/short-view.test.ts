@@ -36,7 +36,7 @@ function outlineOfDesign(design: Topology): string[] {
   ].toSorted();
 }
 
-async function imported(text: string): Promise<Topology> {
+async function importMermaidText(text: string): Promise<Topology> {
   const read = readFlowchart(await flowchartOf(text), 'page');
   expect(read.ok).toBe(true);
   return read.design.topology;
@@ -112,7 +112,7 @@ describe.each([false, true])('without the encoded design (components: %s)', (com
     async (_, design) => {
       const view = firstViewOf(indexTopology(design));
       const text = textOf(design, view, components);
-      const back = await imported(text);
+      const back = await importMermaidText(text);
       expect(outlineOfDesign(back)).toEqual(outlineOfDesign(design));
       expect(back.links).toHaveLength(design.links.length);
       const masters = indexTopology(back).controlPlanes.map(({ name }) => name);
@@ -121,7 +121,7 @@ describe.each([false, true])('without the encoded design (components: %s)', (com
   );
 
   it.each(Object.entries({ shop, bank }))('so are the zones of “%s”', async (_, design) => {
-    const back = await imported(textOf(design, 'failure-domains', components));
+    const back = await importMermaidText(textOf(design, 'failure-domains', components));
     expect(outlineOfDesign(back)).toEqual(outlineOfDesign(design));
   });
 });

@@ -6,7 +6,7 @@ import { drawView } from './registry.ts';
 import type { AskedOptions } from './view-options.ts';
 import type { ViewId } from './view.ts';
 
-function lines(design: Topology, view: ViewId, asked: AskedOptions = {}): string[] {
+function mermaidLinesOf(design: Topology, view: ViewId, asked: AskedOptions = {}): string[] {
   const { text } = drawView(indexTopology(design), view, asked);
   return text.split('\n').map((line) => line.trim());
 }
@@ -26,30 +26,32 @@ const external = topology()
 describe('view options', () => {
   it('come from the request, or the design, or the view itself', () => {
     const kept = withSavedOptions(external, 'traffic', { direction: 'LR', language: 'zh' });
-    expect(lines(external, 'traffic')[0]).toBe('flowchart TD');
-    expect(lines(kept, 'traffic')[0]).toBe('flowchart LR');
-    expect(lines(kept, 'traffic', { direction: 'TD' })[0]).toBe('flowchart TD');
-    expect(lines(kept, 'cluster')[0]).toBe('flowchart TD');
+    expect(mermaidLinesOf(external, 'traffic')[0]).toBe('flowchart TD');
+    expect(mermaidLinesOf(kept, 'traffic')[0]).toBe('flowchart LR');
+    expect(mermaidLinesOf(kept, 'traffic', { direction: 'TD' })[0]).toBe('flowchart TD');
+    expect(mermaidLinesOf(kept, 'cluster')[0]).toBe('flowchart TD');
 
     const workers = topology().stacked(1).workers(30).build();
     const chinese = withSavedOptions(workers, 'cluster', { language: 'zh' });
-    expect(lines(chinese, 'cluster', { reader: 'en' })).toContain(
+    expect(mermaidLinesOf(chinese, 'cluster', { reader: 'en' })).toContain(
       'workers(30 个工作节点):::worker',
     );
-    expect(lines(chinese, 'cluster', { language: 'en' })).toContain('workers(30 workers):::worker');
-    expect(lines(workers, 'cluster', { reader: 'zh' })).toContain(
+    expect(mermaidLinesOf(chinese, 'cluster', { language: 'en' })).toContain(
+      'workers(30 workers):::worker',
+    );
+    expect(mermaidLinesOf(workers, 'cluster', { reader: 'zh' })).toContain(
       'workers(30 个工作节点):::worker',
     );
   });
 
   it('are ignored if the view does not support them', () => {
-    expect(lines(external, 'etcd', { grouping: 'zone', detail: 'roles' })).toEqual(
-      lines(external, 'etcd'),
+    expect(mermaidLinesOf(external, 'etcd', { grouping: 'zone', detail: 'roles' })).toEqual(
+      mermaidLinesOf(external, 'etcd'),
     );
   });
 
   it('draw each component of a cluster as one shape', () => {
-    const drawn = lines(external, 'cluster', { detail: 'roles', grouping: 'host' });
+    const drawn = mermaidLinesOf(external, 'cluster', { detail: 'roles', grouping: 'host' });
     expect(drawn).toContain('master-1(master-1):::master');
     expect(drawn).toContain('etcd-1[(etcd-1)]:::dbclass');
     expect(drawn.join('\n')).not.toContain('scheduler');
@@ -58,30 +60,32 @@ describe('view options', () => {
   it('show the addresses of hosts', () => {
     const address = external.hosts.find(({ name }) => name === 'master-1')?.addresses[0] ?? '';
     expect(address).not.toBe('');
-    expect(lines(external, 'cluster', { detail: 'addresses' })).toContain(
+    expect(mermaidLinesOf(external, 'cluster', { detail: 'addresses' })).toContain(
       `master-1("master-1<br/>api server<br/>controller-manager<br/>scheduler<br/>${address}<br/>in zone-a"):::master`,
     );
-    expect(lines(external, 'traffic', { detail: 'addresses' })).toContain(
+    expect(mermaidLinesOf(external, 'traffic', { detail: 'addresses' })).toContain(
       `master-1("master-1<br/>${address}")`,
     );
     for (const view of ['load-balancing', 'failure-domains', 'etcd'] as const) {
-      const text = lines(external, view, { detail: 'addresses' }).join('\n');
+      const text = mermaidLinesOf(external, view, { detail: 'addresses' }).join('\n');
       const shown = external.hosts.flatMap(({ addresses }) => addresses);
       expect(shown.filter((each) => text.includes(each)).length).toBeGreaterThan(0);
     }
   });
 
   it.each(['cluster', 'load-balancing', 'traffic'] as const)('name the zones in %s', (view) => {
-    expect(lines(external, view, { grouping: 'zone' }).join()).toMatch(
+    expect(mermaidLinesOf(external, view, { grouping: 'zone' }).join()).toMatch(
       /lb-2<br\/>in zone-b.*master-1<br\/>in zone-a/,
     );
-    expect(lines(external, view, { grouping: 'host' }).join()).not.toContain('zone-a');
+    expect(mermaidLinesOf(external, view, { grouping: 'host' }).join()).not.toContain('zone-a');
   });
 
   it('turn colours off', () => {
     for (const view of ['cluster', 'etcd', 'failure-domains'] as const) {
-      expect(lines(external, view).join('\n')).toContain('dbclass');
-      expect(lines(external, view, { colours: false }).join('\n')).not.toContain('dbclass');
+      expect(mermaidLinesOf(external, view).join('\n')).toContain('dbclass');
+      expect(mermaidLinesOf(external, view, { colours: false }).join('\n')).not.toContain(
+        'dbclass',
+      );
     }
   });
 });

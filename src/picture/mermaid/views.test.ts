@@ -6,7 +6,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { drawView, views } from './registry.ts';
 import { viewIds, type ViewId } from './view.ts';
 
-function lines(design: Topology, view: ViewId, language: 'en' | 'zh' = 'en'): string[] {
+function mermaidLinesOf(design: Topology, view: ViewId, language: 'en' | 'zh' = 'en'): string[] {
   const { text } = drawView(indexTopology(design), view, { language, detail: 'components' });
   return text
     .split('\n')
@@ -14,7 +14,7 @@ function lines(design: Topology, view: ViewId, language: 'en' | 'zh' = 'en'): st
     .filter((line) => !line.startsWith('acc'));
 }
 
-function notes(design: Topology, view: ViewId): string[] {
+function diagramNotesOf(design: Topology, view: ViewId): string[] {
   return drawView(indexTopology(design), view, { language: 'en' }).notes.map((note) =>
     renderMessage(note, 'en'),
   );
@@ -42,7 +42,7 @@ it('draws a design without etcd as an empty diagram with a note', () => {
 describe('cluster with the boxes of hosts', () => {
   it('shows the VIP in front of its load balancer', () => {
     const design = topology().loadBalancers(1).stacked(1).vip('10.0.0.100').build();
-    expect(lines(design, 'cluster')).toEqual(
+    expect(mermaidLinesOf(design, 'cluster')).toEqual(
       expect.arrayContaining([
         'vip("vip<br/>10.0.0.100")',
         'vip --> lb-1',
@@ -52,7 +52,7 @@ describe('cluster with the boxes of hosts', () => {
   });
 
   it('uses one box for a host whose only component has the same name', () => {
-    expect(lines(topology().controlPlanes(1).externalEtcd(1).build(), 'cluster')).toEqual([
+    expect(mermaidLinesOf(topology().controlPlanes(1).externalEtcd(1).build(), 'cluster')).toEqual([
       'flowchart TD',
       'subgraph master-1',
       'direction LR',
@@ -79,7 +79,7 @@ describe('cluster with the boxes of hosts', () => {
         document.links = [{ kind: 'stores-in', id: 'l', from: 'm1', to: 'e2' }];
       })
       .build();
-    expect(lines(design, 'cluster')).toContain('master-1 --- etcd-2');
+    expect(mermaidLinesOf(design, 'cluster')).toContain('master-1 --- etcd-2');
   });
 
   it('draws an external member on the host of a master in the box of its cluster', () => {
@@ -92,7 +92,7 @@ describe('cluster with the boxes of hosts', () => {
         );
       })
       .build();
-    expect(lines(design, 'cluster')).toEqual(
+    expect(mermaidLinesOf(design, 'cluster')).toEqual(
       expect.arrayContaining([
         'etcd-1-2[("etcd-1<br/>on host master-1")]:::dbclass',
         'master-1 & master-2 --- etcd',
@@ -101,7 +101,7 @@ describe('cluster with the boxes of hosts', () => {
   });
 
   it('draws a load balancer before the master whose host it shares', () => {
-    const drawn = lines(topology().stacked(1).loadBalancersOnMasters().build(), 'cluster');
+    const drawn = mermaidLinesOf(topology().stacked(1).loadBalancersOnMasters().build(), 'cluster');
     expect(drawn.slice(1, 4)).toEqual([
       'lb-1["lb-1<br/>on host master-1"]',
       'subgraph master-1',
@@ -112,10 +112,10 @@ describe('cluster with the boxes of hosts', () => {
 
   it('shows many workers as a number', () => {
     const design = topology().stacked(1).workers(30).build();
-    expect(lines(design, 'cluster')).toContain('workers(30 workers)');
-    expect(lines(design, 'cluster', 'zh')).toContain('workers(30 个工作节点)');
-    expect(notes(design, 'cluster')[0]).toMatch('30 workers');
-    expect(lines(topology().stacked(1).workers(2).build(), 'cluster')).toContain(
+    expect(mermaidLinesOf(design, 'cluster')).toContain('workers(30 workers)');
+    expect(mermaidLinesOf(design, 'cluster', 'zh')).toContain('workers(30 个工作节点)');
+    expect(diagramNotesOf(design, 'cluster')[0]).toMatch('30 workers');
+    expect(mermaidLinesOf(topology().stacked(1).workers(2).build(), 'cluster')).toContain(
       'worker-2(worker-2)',
     );
   });
@@ -125,7 +125,7 @@ describe('load-balancing', () => {
   it('draws the VIP of a pair, with or without masters', () => {
     const pair = topology().loadBalancers(2).vip('10.0.0.100');
     const bare = pair.build();
-    expect(lines(bare, 'load-balancing')).toEqual([
+    expect(mermaidLinesOf(bare, 'load-balancing')).toEqual([
       'flowchart LR',
       'subgraph lb-1',
       'k1(keepalived)',
@@ -144,14 +144,14 @@ describe('load-balancing', () => {
       '',
     ]);
     const served = topology().loadBalancers(2).stacked(1).vip('10.0.0.100').build();
-    expect(lines(served, 'load-balancing')).toEqual(
+    expect(mermaidLinesOf(served, 'load-balancing')).toEqual(
       expect.arrayContaining(['vip --> lb-1', 'vip -.-> lb-2', 'lb-1 & lb-2 --> master-1']),
     );
   });
 
   it('shows no keepalived without a VIP', () => {
     const design = topology().loadBalancers(1, { software: 'nginx' }).stacked(1).build();
-    expect(lines(design, 'load-balancing').slice(1, 4)).toEqual([
+    expect(mermaidLinesOf(design, 'load-balancing').slice(1, 4)).toEqual([
       'subgraph lb-1',
       'f1("nginx :6443")',
       'end',
@@ -160,7 +160,7 @@ describe('load-balancing', () => {
 
   it('shows masters that an endpoint uses directly', () => {
     const design = topology().stacked(2).kubeVip('10.0.0.5').build();
-    expect(lines(design, 'load-balancing')).toEqual(
+    expect(mermaidLinesOf(design, 'load-balancing')).toEqual(
       expect.arrayContaining([
         'master-1(master-1)',
         'master-2(master-2)',
@@ -172,7 +172,7 @@ describe('load-balancing', () => {
 
   it('draws VRRP once between the holder and each other member', () => {
     const design = topology().loadBalancers(3).vip('10.0.0.100').vip('10.0.0.101').build();
-    const vrrp = lines(design, 'load-balancing').filter((line) => line.includes('vrrp'));
+    const vrrp = mermaidLinesOf(design, 'load-balancing').filter((line) => line.includes('vrrp'));
     expect(vrrp).toEqual(['lb-1 <-->|vrrp| lb-2 & lb-3']);
   });
 });
@@ -180,7 +180,7 @@ describe('load-balancing', () => {
 describe('traffic', () => {
   it('shows the VIP even without standby links', () => {
     const design = topology().loadBalancers(2).stacked(2).vip('10.0.0.100').build();
-    expect(lines(design, 'traffic')).toEqual(
+    expect(mermaidLinesOf(design, 'traffic')).toEqual(
       expect.arrayContaining([
         'vip --> lb-1',
         'vip -.-> lb-2',
@@ -197,11 +197,11 @@ describe('traffic', () => {
         );
       })
       .build();
-    expect(lines(standby, 'traffic').filter((line) => line.includes('->'))).toEqual([
+    expect(mermaidLinesOf(standby, 'traffic').filter((line) => line.includes('->'))).toEqual([
       'lb-1 --> master-1 & master-2',
       'lb-2 -.-> master-1 & master-2',
     ]);
-    expect(notes(standby, 'traffic')[0]).toMatch('The VIP vip has no separate shape');
+    expect(diagramNotesOf(standby, 'traffic')[0]).toMatch('The VIP vip has no separate shape');
   });
 });
 
@@ -215,7 +215,7 @@ describe('failure-domains', () => {
       .host('spare')
       .domain('zone', 'empty')
       .build();
-    expect(lines(design, 'failure-domains')).toEqual([
+    expect(mermaidLinesOf(design, 'failure-domains')).toEqual([
       'flowchart TD',
       'subgraph region1[eu]',
       'direction TB',
@@ -246,10 +246,10 @@ describe('failure-domains', () => {
       builder.domain('rack', `rack-${n}`, n % 2 ? 'zone-a' : 'zone-b');
     const racks = Array.from({ length: 200 }, (_, n) => `rack-${n}`);
     const design = builder.stacked(1200, { in: racks }).build();
-    const drawn = lines(design, 'failure-domains');
+    const drawn = mermaidLinesOf(design, 'failure-domains');
     expect(drawn).toContain('rack-7["rack-7<br/>6 masters<br/>6 etcd members"]');
     expect(drawn).toContain('subgraph zone-a');
-    expect(notes(design, 'failure-domains')[0]).toMatch('Each innermost failure domain');
+    expect(diagramNotesOf(design, 'failure-domains')[0]).toMatch('Each innermost failure domain');
   });
 });
 
@@ -262,7 +262,7 @@ describe('etcd', () => {
         if (member !== undefined) member.learner = true;
       })
       .build();
-    expect(lines(design, 'etcd')).toEqual(
+    expect(mermaidLinesOf(design, 'etcd')).toEqual(
       expect.arrayContaining([
         'subgraph etcd["etcd (2 voters, quorum 2)"]',
         'master-1[("master-1<br/>master, etcd")]:::dbclass',
@@ -271,7 +271,7 @@ describe('etcd', () => {
         'master-2 <--> master-3',
       ]),
     );
-    expect(lines(design, 'etcd', 'zh').join('\n')).toMatch('法定人数 2');
+    expect(mermaidLinesOf(design, 'etcd', 'zh').join('\n')).toMatch('法定人数 2');
   });
 });
 
@@ -279,7 +279,7 @@ describe('many masters', () => {
   const many = topology().loadBalancers(2).controlPlanes(12).externalEtcd(3);
 
   it.each(['cluster', 'traffic', 'etcd'] as const)('stand in rows in %s', (view) => {
-    const drawn = lines(many.build(), view);
+    const drawn = mermaidLinesOf(many.build(), view);
     expect(drawn.join()).toContain('subgraph layer-masters[');
     expect(drawn.some((line) => /^master-1 ~~~ master-\d/.test(line))).toBe(true);
     expect(drawn.filter((line) => line.includes('--') && line.includes('master-'))).toEqual([]);
@@ -288,6 +288,6 @@ describe('many masters', () => {
   it('stay apart if their lines differ', () => {
     const design = many.build();
     design.links = design.links.slice(1);
-    expect(lines(design, 'traffic').join()).not.toContain('subgraph layer-masters');
+    expect(mermaidLinesOf(design, 'traffic').join()).not.toContain('subgraph layer-masters');
   });
 });

@@ -28,7 +28,7 @@ export interface SlideOptions {
   readonly language: Language;
 }
 
-/** The proportions of a screen. A slide with very long texts gets higher. */
+/** The size of a slide (16:9). One with very long texts gets taller. */
 const usual = { width: 1600, height: 900 };
 const margin = 48;
 /** The minimum height of the picture. If the texts leave less, the slide grows. */
@@ -59,11 +59,13 @@ export function drawSlide(
   const pictures = widths.map((width) =>
     drawPicture(index, { ...options, title: false, legend: false, width, ...shown }),
   );
-  return pictures.reduce((best, each) => (scaleOf(each) > scaleOf(best) ? each : best));
+  return pictures.reduce((best, each) =>
+    scaleToFitSlide(each) > scaleToFitSlide(best) ? each : best,
+  );
 }
 
 /** The factor that fits a picture into the space below a slide's texts, at most `enoughScale`. */
-function scaleOf({ attributes: { width, height } }: SvgElement): number {
+function scaleToFitSlide({ attributes: { width, height } }: SvgElement): number {
   return Math.min(enoughScale, room / Number(width), (usual.height - 220) / Number(height));
 }
 
@@ -79,22 +81,27 @@ export function slidePicture(
 ): SvgElement {
   const colours = pictureColours[theme];
   const { ground, text, muted } = colours;
-  const say = (each: Message | undefined): string =>
+  const renderOrEmpty = (each: Message | undefined): string =>
     each === undefined ? '' : renderMessage(each, language);
-  const title = plainText(say(told.title));
+  const title = plainText(renderOrEmpty(told.title));
   const separator = inLanguage(semicolon, language);
-  const steps = told.steps.map(say).join(separator);
-  const notes = `${say(told.report.sentence)} ${told.times.map(say).join(separator)}`;
+  const steps = told.steps.map(renderOrEmpty).join(separator);
+  const notes = `${renderOrEmpty(told.report.sentence)} ${told.times.map(renderOrEmpty).join(separator)}`;
 
   const head = [
-    ...linesOf(say(told.result), room, { size: 52, bold: true }, inkOf(colours, told.tone)),
-    ...linesWithBoldLead(say(told.lost), say(told.effect), text),
-    ...linesOf(say(told.note), room, { size: 28 }, text),
-    ...linesOf(steps, room, { size: 24 }, muted),
+    ...wrapStyledLines(
+      renderOrEmpty(told.result),
+      room,
+      { size: 52, bold: true },
+      inkOf(colours, told.tone),
+    ),
+    ...linesWithBoldLead(renderOrEmpty(told.lost), renderOrEmpty(told.effect), text),
+    ...wrapStyledLines(renderOrEmpty(told.note), room, { size: 28 }, text),
+    ...wrapStyledLines(steps, room, { size: 24 }, muted),
   ];
   const number = message(placeText, { number: place.number, of: place.of });
-  const numbers = linesOf(say(number), 200, { size: 18 }, muted);
-  const foot = linesOf(place.design, room - 200, { size: 18 }, muted);
+  const numbers = wrapStyledLines(renderOrEmpty(number), 200, { size: 18 }, muted);
+  const foot = wrapStyledLines(place.design, room - 200, { size: 18 }, muted);
   const top = margin / 2 + heightOf(head) + gap;
   const bottom = gap + heightOf(foot) + margin / 2;
   const height = Math.max(usual.height, top + leastPicture + bottom);
@@ -132,7 +139,12 @@ interface Line extends TextStyle {
 }
 
 /** Wraps a text into styled lines. The first has more space above it. */
-function linesOf(text: string, width: number, style: TextStyle, fill: string): readonly Line[] {
+function wrapStyledLines(
+  text: string,
+  width: number,
+  style: TextStyle,
+  fill: string,
+): readonly Line[] {
   const { size } = style;
   return wrapToWidth(plainText(text), width, style).map((each, at) => ({
     ...style,
@@ -145,7 +157,7 @@ function linesOf(text: string, width: number, style: TextStyle, fill: string): r
 /** A bold sentence, and the text that follows it on the same line. */
 function linesWithBoldLead(lead: string, text: string, fill: string): readonly Line[] {
   let left = plainText(lead);
-  return linesOf(`${lead} ${text}`, room, { size: 28, bold: true }, fill).map((line) => {
+  return wrapStyledLines(`${lead} ${text}`, room, { size: 28, bold: true }, fill).map((line) => {
     const strong = line.text.slice(0, left.length);
     left = left.slice(strong.length).trimStart();
     return Object.assign(line, { text: strong, rest: line.text.slice(strong.length) });

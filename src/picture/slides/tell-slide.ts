@@ -51,7 +51,7 @@ export function tellSlide(index: TopologyIndex, slide: Slide): ToldSlide {
   const scenario = scenarioAfter(slide.steps);
   const { name, steps, example } = slide;
   const told = sayFailure(index, { scenario, report, example });
-  const words = told === undefined ? intactWords(index) : failureWords(told);
+  const words = told === undefined ? verdictSlideTexts(index) : failureSlideTexts(told);
   return {
     slide,
     scenario,
@@ -65,11 +65,11 @@ export function tellSlide(index: TopologyIndex, slide: Slide): ToldSlide {
 
 type Words = Pick<ToldSlide, 'title' | 'result' | 'tone' | 'lost' | 'effect' | 'note'>;
 
-function failureWords({ sentence, result, colour, what, effect, note }: SaidFailure): Words {
+function failureSlideTexts({ sentence, result, colour, what, effect, note }: SaidFailure): Words {
   return { title: sentence, result, tone: colour, lost: what, effect, note };
 }
 
-function intactWords(index: TopologyIndex): Words {
+function verdictSlideTexts(index: TopologyIndex): Words {
   const { sentence, otherwise, notes } = sayVerdict(index);
   const more = otherwise === undefined ? notes : [otherwise, ...notes];
   const note = more.length === 0 ? undefined : asSentences(more);

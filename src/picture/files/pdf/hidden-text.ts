@@ -117,7 +117,7 @@ function unicodeMap(characters: readonly string[]): string {
     return `<${hex(at + 1, 2)}> <${units.join('')}>`;
   });
   const blocks = [];
-  // A block may have 100 entries.
+  // Write the entries in blocks of 100, the limit for one `beginbfchar`.
   for (let at = 0; at < lines.length; at += 100) {
     const own = lines.slice(at, at + 100);
     blocks.push(`${own.length} beginbfchar`, ...own, 'endbfchar');

@@ -33,7 +33,7 @@ export function addPicturePage(
   return { page, unwritten: painter.finish() };
 }
 
-function numberOf({ attributes }: Pick<SvgElement, 'attributes'>, name: string): number {
+function numericAttribute({ attributes }: Pick<SvgElement, 'attributes'>, name: string): number {
   return Number(attributes[name] ?? 0);
 }
 
@@ -71,7 +71,7 @@ class PagePainter {
   }
 
   draw(element: SvgElement, outer: Pen): void {
-    const pen = penOf(element, outer);
+    const pen = graphicsStateOf(element, outer);
     switch (element.name) {
       case 'svg':
       case 'g':
@@ -81,7 +81,7 @@ class PagePainter {
         this.#drawText(element, pen);
         return;
       default: {
-        const d = outlineOf(element);
+        const d = pathDataOf(element);
         if (d !== undefined) this.#drawPath(d, pen);
       }
     }
@@ -112,8 +112,8 @@ class PagePainter {
     const text = element.children.join('');
     const size = Number(attributes['font-size'] ?? 12) * point;
     const font = this.#fonts[attributes['font-weight'] === 'bold' ? 'bold' : 'regular'];
-    const left = (x + numberOf(element, 'x')) * point;
-    const base = this.#page.getHeight() - (y + numberOf(element, 'y')) * point;
+    const left = (x + numericAttribute(element, 'x')) * point;
+    const base = this.#page.getHeight() - (y + numericAttribute(element, 'y')) * point;
     const share = { middle: 0.5, end: 1 }[String(attributes['text-anchor'])] ?? 0;
     if ([...text].every((character) => this.#covered.has(character.codePointAt(0) ?? 0))) {
       this.#page.drawText(text, {
@@ -127,13 +127,16 @@ class PagePainter {
     }
     const start = left - share * widthOf(text, { size });
     this.#page.pushOperators(...this.#hidden.operatorsFor(text, start, base, size));
-    const shifted = { x: x + numberOf(element, 'x'), y: y + numberOf(element, 'y') };
+    const shifted = {
+      x: x + numericAttribute(element, 'x'),
+      y: y + numericAttribute(element, 'y'),
+    };
     this.#unwritten.push(
       svgElement('text', { ...element.attributes, ...shifted }, ...element.children),
     );
   }
 
-  /** @param hex three or six digits. Other values are black */
+  /** Converts `#rgb` or `#rrggbb` to a PDF colour. */
   #parseColour(hex: string) {
     const digits = /^#[\da-f]{3}$/i.test(hex) ? hex.replace(/[\da-f]/gi, '$&$&') : hex;
     const [red = 0, green = 0, blue = 0] = [1, 3, 5].map(
@@ -143,8 +146,8 @@ class PagePainter {
   }
 }
 
-/** Returns the pen inside an element. Its own attributes override inherited ones. */
-function penOf({ attributes }: SvgElement, outer: Pen): Pen {
+/** Combines the transform and attributes of an element with those that it inherits in `outer`. */
+function graphicsStateOf({ attributes }: SvgElement, outer: Pen): Pen {
   const transform = String(attributes['transform'] ?? '');
   const [, x = 0, y = 0] = /translate\((\S+) (\S+)\)/.exec(transform)?.map(Number) ?? [];
   const [, scale = 1] = /scale\((\S+)\)/.exec(transform)?.map(Number) ?? [];
@@ -157,8 +160,8 @@ function penOf({ attributes }: SvgElement, outer: Pen): Pen {
 }
 
 /** The outline of a shape as path data. */
-function outlineOf(shape: SvgElement): string | undefined {
-  const number = (name: string): number => numberOf(shape, name);
+function pathDataOf(shape: SvgElement): string | undefined {
+  const number = (name: string): number => numericAttribute(shape, name);
   switch (shape.name) {
     case 'path':
       return String(shape.attributes['d'] ?? '');
@@ -181,8 +184,10 @@ function outlineOf(shape: SvgElement): string | undefined {
 
 /** A rectangle with round corners. */
 function rectPath(rect: SvgElement): string {
-  const [x, y, width, height] = ['x', 'y', 'width', 'height'].map((name) => numberOf(rect, name));
-  const radius = Math.min(numberOf(rect, 'rx'), (width ?? 0) / 2, (height ?? 0) / 2);
+  const [x, y, width, height] = ['x', 'y', 'width', 'height'].map((name) =>
+    numericAttribute(rect, name),
+  );
+  const radius = Math.min(numericAttribute(rect, 'rx'), (width ?? 0) / 2, (height ?? 0) / 2);
   const [across, down] = [(width ?? 0) - 2 * radius, (height ?? 0) - 2 * radius];
   if (radius === 0) return `M${x} ${y}h${across}v${down}h${-across}z`;
   const corner = (dx: number, dy: number): string =>

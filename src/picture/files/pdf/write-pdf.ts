@@ -17,7 +17,7 @@ const mostPixels = 16_000_000;
 
 export interface PdfJob extends PdfFacts {
   readonly picture: SvgElement;
-  /** For people who cannot see the picture. */
+  /** Alternative text for screen readers. */
   readonly description: string;
   /** Pixels for each unit of the picture, for names that the fonts of the PDF lack. */
   readonly scale?: number | undefined;

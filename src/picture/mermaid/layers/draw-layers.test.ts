@@ -10,12 +10,12 @@ const linesOf = (design: Topology): string[] =>
   textOf(design)
     .split('\n')
     .map((line) => line.trim());
-const pair = () =>
+const withBalancerPair = () =>
   topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100', { name: 'api' });
 
 it('draws one frame for each layer, and one arrow between neighbours', () => {
   expect(
-    linesOf(pair().workers(1).build()).filter(
+    linesOf(withBalancerPair().workers(1).build()).filter(
       (line) => !/^(?:class|%%|direction|end|$)/.test(line),
     ),
   ).toEqual([
@@ -53,7 +53,7 @@ it.each([
   ['clients -->|directly to master-1| layer-masters', topology().stacked(3).workers(1).nodeProxy()],
   [
     '|"each via its own proxy<br/>(k3s agent)"| layer-masters',
-    pair().workers(1).cluster({ installer: 'k3s' }),
+    withBalancerPair().workers(1).cluster({ installer: 'k3s' }),
   ],
   [
     'Appliances: needs 1 of 2',
@@ -61,14 +61,14 @@ it.each([
   ],
   [
     '|"• to lb-2<br/>• to lb-1 (standby)"|',
-    pair().with(({ components }) => Object.assign(components[1]!, { priority: 200 })),
+    withBalancerPair().with(({ components }) => Object.assign(components[1]!, { priority: 200 })),
   ],
 ])('says %s', (words, design) => {
   expect(textOf(design.build())).toContain(words);
 });
 
 it('names the masters of a load balancer that reaches only some', () => {
-  const design = pair().build();
+  const design = withBalancerPair().build();
   design.links = design.links.filter(({ from, to }) => from !== 'lb2' || to === 'm2');
   expect(linesOf(design)).toContain(
     'layer-balancers -->|"• lb-1 to each<br/>• lb-2 to master-2"| layer-masters',
@@ -90,7 +90,7 @@ it('counts the workers of many racks in one shape', async () => {
 });
 
 it('keeps the grouping that the design stores', () => {
-  expect(textOf({ ...pair().build(), views: { cluster: { grouping: 'host' } } })).not.toContain(
-    'zone-a',
-  );
+  expect(
+    textOf({ ...withBalancerPair().build(), views: { cluster: { grouping: 'host' } } }),
+  ).not.toContain('zone-a');
 });
