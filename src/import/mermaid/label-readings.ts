@@ -1,4 +1,4 @@
-/** The roles that a shape can inherit from the title of its box or from another name. */
+/** Interprets a shape from its label alone. `readings.ts` also uses the rest of the diagram. */
 import { message } from '../../design/model/message.ts';
 import { countIn, componentOfRole, type LabelReading, type LabelRole } from './labels.ts';
 import { readingTexts, unread, type ShapeReading } from './reading.ts';
