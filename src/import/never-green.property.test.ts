@@ -13,7 +13,7 @@ vi.mock('../testing/rule-tester.ts', () => import('../testing/rule-cases.ts'));
 
 import.meta.glob('../verdict/diagnostics/rules/*/*.test.ts', { eager: true });
 
-const isGreen = (design: Topology | undefined): boolean =>
+const hasGreenVerdict = (design: Topology | undefined): boolean =>
   design !== undefined && sayVerdict(indexTopology(design)).state === 'survives';
 
 const rejected = collectedTables(rules).flatMap(({ rule, invalid }) =>
@@ -29,7 +29,7 @@ const rejected = collectedTables(rules).flatMap(({ rule, invalid }) =>
  */
 const filesWithFault = memoizeWeak(async (design: Topology) => {
   const files = hostFilesOf(design);
-  return isGreen(await importedDesign(files)) ? undefined : files;
+  return hasGreenVerdict(await importedDesign(files)) ? undefined : files;
 });
 
 it('never calls a design that fails green, from whichever of its files it is imported', () =>
@@ -46,7 +46,9 @@ it('never calls a design that fails green, from whichever of its files it is imp
         // can look like a complete, healthy cluster.
         const hasKubeVip = (list: typeof files) => list.some(({ file }) => /kube-vip/.test(file));
         fc.pre(rule !== 'lb/vip-duplicate' || !hasKubeVip(files) || hasKubeVip(some));
-        const green = isGreen(await importedDesign(some)) ? some.map(({ file }) => file) : [];
+        const green = hasGreenVerdict(await importedDesign(some))
+          ? some.map(({ file }) => file)
+          : [];
         expect({ rule, green }).toEqual({ rule, green: [] });
       },
     ),

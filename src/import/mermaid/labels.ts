@@ -76,7 +76,10 @@ export function rolesInLabel(label: string): LabelReading {
     .filter((text) => /[\p{L}]/u.test(text))
     .slice(0, 24);
   const [first] = parts;
-  if (first === undefined || (otherCategoryOf(first) !== undefined && !hasDominantRole(first)))
+  if (
+    first === undefined ||
+    (otherCategoryOf(first) !== undefined && !roleOutranksOtherWords(first))
+  )
     return none;
   const vrrp = / keepalived | ha ?proxy | vrrp /.test(wordsOf(label));
   const found: { text: string; word: RoleWord; first: boolean }[] = [];
@@ -90,7 +93,7 @@ export function rolesInLabel(label: string): LabelReading {
     const local = word.role === 'proxy' && / localhost | 127 0 0 1 /.test(wordsOf(label));
     if (
       at > 0 &&
-      (remarked || local || (otherCategoryOf(text) !== undefined && !hasDominantRole(text)))
+      (remarked || local || (otherCategoryOf(text) !== undefined && !roleOutranksOtherWords(text)))
     )
       continue;
     found.push({ text, word, first: at === 0 });
@@ -102,7 +105,7 @@ export function rolesInLabel(label: string): LabelReading {
  * Whether a role counts although the text also names something else. `etcd snapshots` are not etcd,
  * but an `HAProxy gateway` is a load balancer.
  */
-function hasDominantRole(text: string): boolean {
+function roleOutranksOtherWords(text: string): boolean {
   const role = roleWordOf(text)?.role;
   const other = otherCategoryOf(text);
   if (role === undefined || other === 'pipeline' || other === 'database') return false;
@@ -148,7 +151,8 @@ function combineRoles(
   }
   if (groups.has('control-plane'))
     for (const role of ['worker', 'kube-vip'] as const) {
-      // A master also has a kubelet, and kube-vip is one of its pods.
+      // Drops the roles that a kubelet or kube-vip in a master's label would add, because both are
+      // part of that master.
       const group = groups.get(role);
       if (group !== undefined && !group.roles.has('worker') && headIs !== role) groups.delete(role);
     }

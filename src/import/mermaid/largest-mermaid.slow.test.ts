@@ -3,7 +3,7 @@ import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { importMermaidFile } from './mermaid-file.ts';
 
 /** Wraps the lines of `part` in `count` nested subgraphs. */
-const nested = (count: number, part: readonly string[]): string[] => [
+const nestInSubgraphs = (count: number, part: readonly string[]): string[] => [
   ...Array.from({ length: count }, (_, n) => `subgraph s${n}["Control plane etcd ${n} x3"]`),
   ...part,
   ...Array.from({ length: count }, () => 'end'),
@@ -13,7 +13,7 @@ it.each([
   [
     'deep',
     [
-      ...nested(
+      ...nestInSubgraphs(
         60,
         Array.from({ length: 500 }, (_, n) => `v${n}[node-${n}<br/>10.0.0.1 x4]`),
       ),

@@ -30,7 +30,7 @@ export async function importMermaidFile(
 ): Promise<readonly ImportCandidate[]> {
   const candidates: ImportCandidate[] = [];
   for (const block of diagramsOf(text, name))
-    candidates.push(await candidateOf(block, name, parse, corrections));
+    candidates.push(await importDiagramBlock(block, name, parse, corrections));
   return candidates;
 }
 
@@ -41,7 +41,7 @@ function diagramsOf(text: string, name: string): readonly CodeBlock[] {
   return isDiagram ? [{ text, line: 1, heading: '', mermaid: true, design: '' }] : [];
 }
 
-async function candidateOf(
+async function importDiagramBlock(
   block: CodeBlock,
   file: string,
   parse: FlowchartParser,

@@ -32,10 +32,10 @@ export function readMermaidLink(text: string): MermaidLink | undefined {
   }
   const { characters: limit } = flowchartLimits;
   try {
-    const bytes = bytesOf(data);
+    const bytes = decodeBase64(data);
     const plain = kind === 'pako' ? inflateUpTo(bytes, limit * 4, Unzlib) : bytes;
     if (plain === 'too-large') return { ok: false, message: message(texts.tooLarge, { limit }) };
-    const code = plain === 'damaged' ? undefined : codeIn(strFromU8(plain));
+    const code = plain === 'damaged' ? undefined : diagramCodeInPayload(strFromU8(plain));
     if (code !== undefined) return { ok: true, text: code };
   } catch {
     // The error is returned below.
@@ -44,13 +44,13 @@ export function readMermaidLink(text: string): MermaidLink | undefined {
 }
 
 /** Decodes base64, including the variant for URLs. Throws for other text. */
-function bytesOf(data: string): Uint8Array {
+function decodeBase64(data: string): Uint8Array {
   const plain = data.replace(/(?<!=)=+$/, '');
   return /[-_]/.test(plain) ? base64urlnopad.decode(plain) : base64nopad.decode(plain);
 }
 
 /** Returns the diagram: the key `code` of the editor's state, or in older links the whole text. */
-function codeIn(text: string): string | undefined {
+function diagramCodeInPayload(text: string): string | undefined {
   if (!/^\s*\{/.test(text)) return text.trim() === '' ? undefined : text;
   const state: unknown = JSON.parse(text);
   const code: unknown =

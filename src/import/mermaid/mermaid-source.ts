@@ -19,13 +19,13 @@ export function bareMermaid(original: string): MermaidSource {
     .map((text, index) => ({ text: text.trimEnd(), line: index + 1 }))
     .filter(({ text, line }) => line > start && text !== '' && !/^\s*%%/.test(text));
   return {
-    text: withoutAttributes(kept.map(({ text }) => text).join('\n')),
+    text: blankHtmlAttributes(kept.map(({ text }) => text).join('\n')),
     lines: kept.map(({ line }) => line),
   };
 }
 
 /** Replaces the attributes of HTML tags by spaces, so that all text positions stay the same. */
-function withoutAttributes(text: string): string {
+function blankHtmlAttributes(text: string): string {
   return text.replace(/<(\/?[A-Za-z][^<>]*)>/g, (_, inside: string) => {
     const name = /^\/?[A-Za-z0-9]+/.exec(inside)?.[0] ?? '';
     return `<${name}${inside.slice(name.length).replace(/[^\n/]/g, ' ')}>`;

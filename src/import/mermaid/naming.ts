@@ -22,8 +22,10 @@ export function namesOfParts(
 ): PartNames {
   const hostOf = new Map(hosts.flatMap((host) => host.parts.map((part) => [part, host] as const)));
   const uses = new Map<string, number>();
-  const key = (part: DiagramPart): string => `${part.kind} ${nameIn(part.label).toLowerCase()}`;
-  for (const part of parts) uses.set(key(part), (uses.get(key(part)) ?? 0) + 1);
+  const kindAndNameKey = (part: DiagramPart): string =>
+    `${part.kind} ${nameIn(part.label).toLowerCase()}`;
+  for (const part of parts)
+    uses.set(kindAndNameKey(part), (uses.get(kindAndNameKey(part)) ?? 0) + 1);
   const counters = new Map<string, number>();
   const nextNumberedName = (part: DiagramPart): string => {
     const prefix = prefixOf(part.kind);
@@ -33,7 +35,7 @@ export function namesOfParts(
   };
   const wanted = parts.map((part) => {
     const label = nameIn(part.label);
-    if (label !== '' && uses.get(key(part)) === 1) return label;
+    if (label !== '' && uses.get(kindAndNameKey(part)) === 1) return label;
     const host = hostOf.get(part);
     const box = part.box === undefined ? undefined : outline.boxes.get(part.box);
     // The title of a box inside a host names the component, if it is more than the role. The title

@@ -1,6 +1,6 @@
 import { localizedTexts } from '../../design/model/message.ts';
 
-/** Texts for assumptions, missing values and unknown parts. */
+/** The import notes for a diagram: assumptions, missing values and unrecognised parts. */
 export const noteTexts = localizedTexts({
   vipAddress: 'The diagram has no address for VIP {name}. Enter it.',
   vipAssumed: 'The diagram has no VIP for {members}. {name} is assumed.',

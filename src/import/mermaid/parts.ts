@@ -53,14 +53,14 @@ export function diagramParts(drawing: ReadDiagram): DiagramPart[] {
       ...groupProcesses('control-plane', box, vertices, controlPlaneParts),
       ...groupProcesses('load-balancer', box, vertices, proxyParts),
     );
-    const apart = mergedMaster(box, vertices, parts);
+    const apart = mergeMasterWithProcesses(box, vertices, parts);
     for (const [vertex, role] of vertices) {
-      const kind = role === undefined || vertex === apart ? undefined : kindOf(role);
-      if (kind !== undefined) parts.push(singlePart(drawing, kind, vertex, box));
+      const kind = role === undefined || vertex === apart ? undefined : standaloneKindOf(role);
+      if (kind !== undefined) parts.push(componentFromShape(drawing, kind, vertex, box));
     }
     parts.push(...workerFromProcesses(box, vertices));
   }
-  parts.push(...boxesAsParts(drawing, parts));
+  parts.push(...boxesAsComponents(drawing, parts));
   const textOrderOf = (part: DiagramPart): number =>
     Math.min(...part.shapes.map((id) => outline.order.get(id) ?? Number.MAX_SAFE_INTEGER));
   return parts.toSorted((a, b) => textOrderOf(a) - textOrderOf(b));
@@ -68,14 +68,14 @@ export function diagramParts(drawing: ReadDiagram): DiagramPart[] {
 
 type Candidate = readonly [vertex: FlowchartVertex, role: ShapeRole | undefined];
 
-function kindOf(role: ShapeRole): PartKind | undefined {
+function standaloneKindOf(role: ShapeRole): PartKind | undefined {
   if (controlPlaneParts.has(role) || proxyParts.has(role) || role === 'worker-part') {
     return undefined;
   }
   return componentOfRole(role);
 }
 
-function singlePart(
+function componentFromShape(
   drawing: ReadDiagram,
   kind: PartKind,
   vertex: FlowchartVertex,
@@ -140,7 +140,7 @@ function groupProcesses(
  * If a shape such as `Control plane` is in the same box as the processes of one master, it is the
  * same master. Merges the two, and returns the shape.
  */
-function mergedMaster(
+function mergeMasterWithProcesses(
   box: SubgraphBox | undefined,
   candidates: readonly Candidate[],
   parts: DiagramPart[],
@@ -190,7 +190,7 @@ function workerFromProcesses(
  * Returns boxes that are themselves components, because they are named like one and contain nothing
  * known. A box named like a master may contain other components, for example its etcd member.
  */
-function boxesAsParts(drawing: ReadDiagram, parts: readonly DiagramPart[]): DiagramPart[] {
+function boxesAsComponents(drawing: ReadDiagram, parts: readonly DiagramPart[]): DiagramPart[] {
   const { outline } = drawing;
   const filled = new Set<string>();
   const withMaster = new Set<string>();

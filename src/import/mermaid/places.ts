@@ -91,8 +91,8 @@ export function diagramHosts(
   }
   const canJoinMaster = ([member, master]: readonly [DiagramPart, DiagramPart]): boolean =>
     placed.get(member)?.box === undefined &&
-    new Set([member, master].map((each) => domainAround(drawing, [], undefined, [each]))).size ===
-      1;
+    new Set([member, master].map((each) => enclosingDomainOf(drawing, [], undefined, [each])))
+      .size === 1;
   for (const [member, master] of [...pairs].every(canJoinMaster) ? pairs : []) {
     const place = placed.get(master);
     // Reinserts the etcd member after its master, because the first component gives the host its
@@ -102,7 +102,7 @@ export function diagramHosts(
   }
   // A component that was moved to a host comes after the one that gives the host its name.
   const places = [...placed]
-    .map(([part, place]) => [part, correctedPlace(part, place), place] as const)
+    .map(([part, place]) => [part, correctedHostOf(part, place), place] as const)
     .toSorted((a, b) => Number(isMovedToOtherHost(a)) - Number(isMovedToOtherHost(b)));
   const groups = new Map<string, { box: SubgraphBox | undefined; parts: DiagramPart[] }>();
   for (const [part, { key, box }] of places) {
@@ -113,7 +113,7 @@ export function diagramHosts(
   const list = [...groups.values()];
   const drawnNames = list.map(({ box, parts: inside }) => drawnNameOf(box, inside));
   const names = uniqueNames(
-    list.map((group, at) => hostName(drawnNames[at] ?? '', group.parts[0], at + 1)),
+    list.map((group, at) => toValidHostname(drawnNames[at] ?? '', group.parts[0], at + 1)),
     (name) => name,
   );
   return list.map(({ box, parts: inside }, at) => {
@@ -129,7 +129,7 @@ export function diagramHosts(
           ...inside.flatMap((part) => part.addresses),
         ]),
       ],
-      domain: domainAround(drawing, corrections, box, inside),
+      domain: enclosingDomainOf(drawing, corrections, box, inside),
       parts: inside,
       evidence:
         box === undefined
@@ -139,11 +139,11 @@ export function diagramHosts(
                 : texts.own,
               { part: drawnName === '' ? name : oneLine(drawnName) },
             )
-          : message(texts.machine, { box: oneLine(box.title), kinds: kindsIn(inside) }),
+          : message(texts.machine, { box: oneLine(box.title), kinds: kindNamesOf(inside) }),
     };
   });
 
-  function correctedPlace(part: DiagramPart, place: Place): Place {
+  function correctedHostOf(part: DiagramPart, place: Place): Place {
     const origin = originOf(drawing, part.shapes[0] ?? '');
     const said = corrections.find(({ node, host }) => node === origin && host !== undefined)?.host;
     if (said === undefined) return place;
@@ -167,7 +167,7 @@ interface Place {
 /**
  * Returns the box of the host's innermost failure domain, or the one that the user has selected.
  */
-function domainAround(
+function enclosingDomainOf(
   drawing: ReadDiagram,
   corrections: readonly Correction[],
   box: SubgraphBox | undefined,
@@ -182,7 +182,7 @@ function domainAround(
   return around.find(({ id }) => domainOf(drawing, id) !== undefined)?.id;
 }
 
-function kindsIn(parts: readonly DiagramPart[]): readonly Localized[] {
+function kindNamesOf(parts: readonly DiagramPart[]): readonly Localized[] {
   return parts.flatMap(({ kind }) =>
     kind in componentKindNames ? [componentKindNames[kind as ComponentKind]] : [],
   );
@@ -245,7 +245,7 @@ function drawnNameOf(box: SubgraphBox | undefined, parts: readonly DiagramPart[]
   return box === undefined ? nameIn(parts[0]?.label ?? '') : nameIn(box.title) || box.title;
 }
 
-function hostName(drawn: string, part: DiagramPart | undefined, position: number): string {
+function toValidHostname(drawn: string, part: DiagramPart | undefined, position: number): string {
   const prefix = part === undefined ? 'host' : prefixOf(part.kind);
   const fallback = `${prefix}-${position}`;
   const slug = hostnameSlug(drawn, fallback);

@@ -6,7 +6,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import type { ImportedDesign } from '../importer.ts';
 import { importMermaidFile } from './mermaid-file.ts';
 
-async function designs(page: string): Promise<ImportedDesign[]> {
+async function importPage(page: string): Promise<ImportedDesign[]> {
   const candidates = await importMermaidFile(page, 'page.md', parseFlowchartInNode);
   return candidates.map(({ result }) => {
     if (!result.ok) throw new Error(renderMessage(result.failure.message, 'en'));
@@ -14,13 +14,13 @@ async function designs(page: string): Promise<ImportedDesign[]> {
   });
 }
 
-async function design(...lines: string[]): Promise<ImportedDesign> {
-  const [only] = await designs(['```mermaid', ...lines, '```'].join('\n'));
+async function importLines(...lines: string[]): Promise<ImportedDesign> {
+  const [only] = await importPage(['```mermaid', ...lines, '```'].join('\n'));
   if (only === undefined) throw new Error('no design');
   return only;
 }
 
-async function refusal(...lines: string[]): Promise<string> {
+async function importErrorOf(...lines: string[]): Promise<string> {
   const page = ['```mermaid', ...lines, '```'].join('\n');
   const [only] = await importMermaidFile(page, 'page.md', parseFlowchartInNode);
   if (only === undefined || only.result.ok) throw new Error('was read');
@@ -28,7 +28,7 @@ async function refusal(...lines: string[]): Promise<string> {
 }
 
 /** `host: component(kind) …` for each host, in order. */
-function hostsOf({ hosts, components }: Topology): string[] {
+function hostSummariesOf({ hosts, components }: Topology): string[] {
   return hosts.map((host) => {
     const on = components.filter((component) => component.host === host.id);
     return `${host.name}: ${on.map(({ name, kind }) => `${name}(${kind})`).join(' ')}`;
@@ -36,7 +36,7 @@ function hostsOf({ hosts, components }: Topology): string[] {
 }
 
 /** `from>to` by name, `~` for standby. */
-function linksOf(topology: Topology): string[] {
+function linkSummariesOf(topology: Topology): string[] {
   const name = (id: string): string =>
     [...topology.components, ...topology.endpoints, ...topology.etcdClusters].find(
       (element) => element.id === id,
@@ -47,7 +47,7 @@ function linksOf(topology: Topology): string[] {
   );
 }
 
-function clustersOf(topology: Topology): string[] {
+function etcdSummariesOf(topology: Topology): string[] {
   return topology.etcdClusters.map(
     ({ name, placement, members }) =>
       `${name} ${placement}: ${members
@@ -66,7 +66,7 @@ beforeAll(async () => {
 });
 
 it('names a component after its host if its own box contains only the role', async () => {
-  const { topology } = await design(
+  const { topology } = await importLines(
     'flowchart LR',
     ...[1, 2].flatMap((n) => [
       `subgraph node-${n}`,
@@ -79,7 +79,7 @@ it('names a component after its host if its own box contains only the role', asy
       'end',
     ]),
   );
-  expect(hostsOf(topology)).toEqual([
+  expect(hostSummariesOf(topology)).toEqual([
     'node-1: node-1(control-plane) store-1(etcd)',
     'node-2: node-2(control-plane) store-2(etcd)',
   ]);
@@ -87,10 +87,13 @@ it('names a component after its host if its own box contains only the role', asy
 
 describe('reference drawings', () => {
   it('opens the VRRP pair', async () => {
-    const [pair] = await designs(seedPage());
+    const [pair] = await importPage(seedPage());
     if (pair === undefined) throw new Error('no design');
     const { topology } = pair;
-    expect(hostsOf(topology)).toEqual(['lb1: LB1(load-balancer)', 'lb2: LB2(load-balancer)']);
+    expect(hostSummariesOf(topology)).toEqual([
+      'lb1: LB1(load-balancer)',
+      'lb2: LB2(load-balancer)',
+    ]);
     expect(topology.components.map((c) => c.kind === 'load-balancer' && c.priority)).toEqual([
       110, 100,
     ]);
@@ -104,17 +107,17 @@ describe('reference drawings', () => {
   });
 
   it('opens the active and the standby load balancer', async () => {
-    const [, traffic] = await designs(seedPage());
+    const [, traffic] = await importPage(seedPage());
     if (traffic === undefined) throw new Error('no design');
     const { topology } = traffic;
-    expect(hostsOf(topology).toSorted()).toEqual([
+    expect(hostSummariesOf(topology).toSorted()).toEqual([
       'loadbalancer1: loadbalancer1(load-balancer)',
       'loadbalancer2: loadbalancer2(load-balancer)',
       'master1: master1(control-plane)',
       'master2: master2(control-plane)',
       'master3: master3(control-plane)',
     ]);
-    expect(linksOf(topology)).toEqual([
+    expect(linkSummariesOf(topology)).toEqual([
       'loadbalancer1>master1',
       'loadbalancer1>master2',
       'loadbalancer1>master3',
@@ -130,34 +133,34 @@ describe('reference drawings', () => {
   });
 
   it('opens the stacked masters', async () => {
-    const topology = (await designs(seedPage()))[2]?.topology;
+    const topology = (await importPage(seedPage()))[2]?.topology;
     if (topology === undefined) throw new Error('no design');
-    expect(hostsOf(topology)).toEqual([
+    expect(hostSummariesOf(topology)).toEqual([
       ...[1, 2, 3].map((n) => `node${n}: master${n}(control-plane) etcd-node${n}(etcd)`),
       'lb: LB(load-balancer)',
     ]);
-    expect(clustersOf(topology)).toEqual(['etcd stacked: etcd-node1 etcd-node2 etcd-node3']);
-    expect(linksOf(topology)).toEqual(['LB>master1', 'LB>master2', 'LB>master3']);
+    expect(etcdSummariesOf(topology)).toEqual(['etcd stacked: etcd-node1 etcd-node2 etcd-node3']);
+    expect(linkSummariesOf(topology)).toEqual(['LB>master1', 'LB>master2', 'LB>master3']);
     expect(topology.endpoints).toEqual([]);
   });
 
   it('opens the masters with an external cluster', async () => {
-    const topology = (await designs(seedPage()))[3]?.topology;
+    const topology = (await importPage(seedPage()))[3]?.topology;
     if (topology === undefined) throw new Error('no design');
-    expect(hostsOf(topology)).toEqual([
+    expect(hostSummariesOf(topology)).toEqual([
       ...[1, 2, 3].map((n) => `master${n}: service${n}(control-plane)`),
       'lb: LB(load-balancer)',
       ...[1, 2, 3].map((n) => `node${n}: node${n}(etcd)`),
     ]);
-    expect(clustersOf(topology)).toEqual(['db-cluster external: node1 node2 node3']);
-    expect(linksOf(topology)).toEqual([
+    expect(etcdSummariesOf(topology)).toEqual(['db-cluster external: node1 node2 node3']);
+    expect(linkSummariesOf(topology)).toEqual([
       ...[1, 2, 3].map((n) => `LB>service${n}`),
       ...[1, 2, 3].map((n) => `service${n}>db-cluster`),
     ]);
   });
 
   it('uses the headings as names, and explains every element in both languages', async () => {
-    for (const { name, topology, elements, notes } of await designs(seedPage())) {
+    for (const { name, topology, elements, notes } of await importPage(seedPage())) {
       expect(name).toMatch(/高可用|ETCD/);
       expect(topology.metadata.name).toBe(name);
       const ids = elements.map(({ id }) => id);
@@ -177,7 +180,7 @@ describe('reference drawings', () => {
 
 describe('other drawings', () => {
   it('reads addresses, zones and a VIP from a Chinese drawing', async () => {
-    const { topology } = await design(
+    const { topology } = await importLines(
       'graph TB',
       'client[客户端] --> vip((虚拟IP<br/>10.0.0.100))',
       'vip --> lba[负载均衡1 10.0.0.11] & lbb[负载均衡2 10.0.0.12]',
@@ -217,11 +220,11 @@ describe('other drawings', () => {
     expect(topology.endpoints).toEqual([
       expect.objectContaining({ kind: 'vip', address: '10.0.0.100', members: ['lb-1', 'lb-2'] }),
     ]);
-    expect(clustersOf(topology)).toEqual(['etcd stacked: master-1 master-2']);
+    expect(etcdSummariesOf(topology)).toEqual(['etcd stacked: master-1 master-2']);
   });
 
   it('reads load balancers on the hosts of masters', async () => {
-    const read = await design(
+    const read = await importLines(
       'flowchart TD',
       ...[1, 2].flatMap((n) => [
         `subgraph node${n}`,
@@ -234,7 +237,7 @@ describe('other drawings', () => {
       'ha1 & ha2 --> api1 & api2',
       'ka1 <-. VRRP .-> ka2',
     );
-    expect(hostsOf(read.topology)).toEqual(
+    expect(hostSummariesOf(read.topology)).toEqual(
       [1, 2].map((n) => `node${n}: node${n}(load-balancer) node${n}(control-plane) node${n}(etcd)`),
     );
     expect(
@@ -245,7 +248,7 @@ describe('other drawings', () => {
   });
 
   it('reads kube-vip, cloud load balancers and links to single etcd members', async () => {
-    const { topology } = await design(
+    const { topology } = await importLines(
       'graph LR',
       'users --> nlb[AWS NLB] --> cp1[Control Plane 1] & cp2[Control Plane 2]',
       'kv[kube-vip 10.0.0.5] --> cp1 & cp2',
@@ -256,7 +259,7 @@ describe('other drawings', () => {
       'cp1 --> e0',
       'cp2 --> e0 & e1',
     );
-    expect(linksOf(topology)).toEqual([
+    expect(linkSummariesOf(topology)).toEqual([
       'AWS NLB>Control Plane 1',
       'AWS NLB>Control Plane 2',
       'Control Plane 1>etcd-0',
@@ -268,7 +271,7 @@ describe('other drawings', () => {
   });
 
   it('takes the cloud of the only endpoint as the environment', async () => {
-    const { topology } = await design(
+    const { topology } = await importLines(
       'graph LR',
       'nlb[AWS NLB] --> cp1[Control Plane 1] & cp2[Control Plane 2]',
     );
@@ -278,30 +281,30 @@ describe('other drawings', () => {
   it.each(['F5 BIG-IP', 'Citrix ADC', 'NetScaler', 'Hardware load balancer', '硬件负载均衡'])(
     'reads %s as an external load balancer',
     async (label) => {
-      const { topology } = await design(
+      const { topology } = await importLines(
         'graph LR',
         `lb["${label}<br/>10.0.0.5"] --> m1[Master 1] & m2[Master 2]`,
       );
       expect(topology.endpoints).toMatchObject([{ kind: 'external-lb', address: '10.0.0.5' }]);
-      expect(linksOf(topology)).toHaveLength(2);
+      expect(linkSummariesOf(topology)).toHaveLength(2);
     },
   );
 
   it.each(['proxy on each node local', 'NGINX on every node', 'KubePrism', '节点本地代理'])(
     'reads %s as a proxy on each node',
     async (label) => {
-      const { topology } = await design(
+      const { topology } = await importLines(
         'graph LR',
         `p["${label}"] --> m1[Master 1] & m2[Master 2]`,
       );
       expect(topology.endpoints).toMatchObject([{ kind: 'node-proxy' }]);
-      expect(linksOf(topology)).toHaveLength(2);
+      expect(linkSummariesOf(topology)).toHaveLength(2);
     },
   );
 
   it('names what it omits and what is uncertain', async () => {
     const notes = notesOf(
-      await design(
+      await importLines(
         'graph TD',
         'users[Users] --> lb[Load balancer] --> auth[Firewall] --> api[kube-apiserver 1]',
         'api --> db[etcd 集群]',
@@ -330,11 +333,11 @@ describe('other drawings', () => {
       ],
     ],
   ])('refuses a drawing that has no hosts of one cluster: %s', async (reason, lines) => {
-    expect(await refusal('graph TD', ...lines)).toMatch(reason);
+    expect(await importErrorOf('graph TD', ...lines)).toMatch(reason);
   });
 
   it('reads the programs after the name of a master', async () => {
-    const { topology } = await design(
+    const { topology } = await importLines(
       'graph TD',
       'a[master-1 apiserver etcd]',
       'b[master-2 apiserver etcd]',
@@ -350,11 +353,11 @@ describe('other drawings', () => {
 
   it('refuses drawings of something else', async () => {
     const web = ['flowchart TD', 'A[Load balancer] --> B[web server]', 'B --> D[(database)]'];
-    expect(await refusal(...web)).toMatch('not about a control plane');
-    expect(await refusal('flowchart TD', 'master --> feature --> master')).toMatch(
+    expect(await importErrorOf(...web)).toMatch('not about a control plane');
+    expect(await importErrorOf('flowchart TD', 'master --> feature --> master')).toMatch(
       'not about a control plane',
     );
-    expect(await refusal('flowchart TD', 'a --> b')).toMatch('not about a control plane');
-    expect(await refusal('pie', '"a": 1')).toMatch('This is a pie chart');
+    expect(await importErrorOf('flowchart TD', 'a --> b')).toMatch('not about a control plane');
+    expect(await importErrorOf('pie', '"a": 1')).toMatch('This is a pie chart');
   });
 });

@@ -11,7 +11,7 @@ async function readFixture(fixture: ReadingFixture): Promise<FlowchartReading> {
   return readFlowchart(parsed.flowchart, fixture.name);
 }
 
-function readAs({ readAs: as, count }: ImportedShape): string {
+function formatKindAndCount({ readAs: as, count }: ImportedShape): string {
   return count > 1 ? `${as} ×${count}` : as;
 }
 
@@ -38,7 +38,7 @@ describe.each(['tuned', 'held-out'] as const)('the %s drawings', (set) => {
     if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
     const { shapes, topology } = reading.design;
     const got = new Map([
-      ...shapes.map((shape) => [shape.node, readAs(shape)] as const),
+      ...shapes.map((shape) => [shape.node, formatKindAndCount(shape)] as const),
       ['totals', totalsOf(topology)] as const,
     ]);
     expect(Object.fromEntries(got)).toEqual(Object.fromEntries(fixture.expected));

@@ -24,7 +24,10 @@ export interface Relations {
   readonly unread: readonly FlowchartEdge[];
 }
 
-/** Maximum number of pairs for one edge between two groups. An edge with more is meaningless. */
+/**
+ * The maximum number of connections that one edge between two boxes may represent. An edge with
+ * more gives no links.
+ */
 const mostPairs = 2_500;
 
 const entries: readonly PartKind[] = endpointKindsWith('holders');

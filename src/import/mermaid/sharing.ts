@@ -10,7 +10,7 @@ export interface DrawnVip {
   readonly part: DiagramPart | undefined;
   /** `kube-vip` if masters hold it. */
   readonly kind: EndpointKindWith<'holders'>;
-  /** Active ones first. */
+  /** The load balancers or masters that can hold the VIP, the active ones first. */
   readonly members: readonly DiagramPart[];
   readonly evidence: Message;
   readonly assumed: boolean;
@@ -34,11 +34,11 @@ export function diagramVips(
   const groups = connectedGroups(loadBalancers, relations.vrrp);
   const shared = new Set<DiagramPart>();
   const vips: DrawnVip[] = [];
-  const add = (vip: Omit<DrawnVip, 'members'>, members: readonly DiagramPart[]): void => {
+  const addVip = (vip: Omit<DrawnVip, 'members'>, members: readonly DiagramPart[]): void => {
     for (const member of members) shared.add(member);
     vips.push({ ...vip, members: activeFirst(members, relations) });
   };
-  const names = (members: readonly DiagramPart[]): { members: readonly string[] } => ({
+  const memberNamesData = (members: readonly DiagramPart[]): { members: readonly string[] } => ({
     members: shortList(members.map(nameOf)),
   });
 
@@ -59,20 +59,20 @@ export function diagramVips(
     }
     // A VRRP edge adds all load balancers that it connects.
     const all = new Set(balancers.flatMap((each) => groups.get(each) ?? [each]));
-    add(
+    addVip(
       { part, kind: 'vip', evidence, assumed: false },
       loadBalancers.filter((each) => all.has(each)),
     );
   }
   for (const group of new Set(groups.values())) {
     if (group.length < 2 || group.some((each) => shared.has(each))) continue;
-    const evidence = message(texts.vrrp, names(group));
-    add({ part: undefined, kind: 'vip', evidence, assumed: true }, group);
+    const evidence = message(texts.vrrp, memberNamesData(group));
+    addVip({ part: undefined, kind: 'vip', evidence, assumed: true }, group);
   }
   const keepalived = loadBalancers.filter((each) => each.keepalived && !shared.has(each));
   if (keepalived.length > 0) {
-    const evidence = message(texts.keepalived, names(keepalived));
-    add({ part: undefined, kind: 'vip', evidence, assumed: true }, keepalived);
+    const evidence = message(texts.keepalived, memberNamesData(keepalived));
+    addVip({ part: undefined, kind: 'vip', evidence, assumed: true }, keepalived);
   }
   const led = new Set(
     relations.forwards.filter(({ to }) => to.kind === 'load-balancer').map(({ to }) => to),
@@ -81,8 +81,8 @@ export function diagramVips(
     (each) => !shared.has(each) && !led.has(each) && modeOf(each, relations) !== undefined,
   );
   if (rest.length > 1 && rest.some((each) => modeOf(each, relations) === 'standby')) {
-    const evidence = message(texts.standby, names(rest));
-    add({ part: undefined, kind: 'vip', evidence, assumed: true }, rest);
+    const evidence = message(texts.standby, memberNamesData(rest));
+    addVip({ part: undefined, kind: 'vip', evidence, assumed: true }, rest);
   }
   return vips;
 }

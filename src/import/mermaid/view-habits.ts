@@ -62,7 +62,7 @@ export function withAscendingBoxes(flowchart: Flowchart): Flowchart {
     const isDeclared = frames.length > 1;
     const row = isDeclared ? frames : all;
     if (row.length < 2) continue;
-    if (!isDeclared && !row.slice(1).every((id, at) => isBefore(id, row[at] ?? ''))) continue;
+    if (!isDeclared && !row.slice(1).every((id, at) => hasLowerSuffix(id, row[at] ?? ''))) continue;
     const reverseBoxes = <Shape extends { readonly id: string }>(
       shapes: readonly Shape[],
     ): Shape[] => {
@@ -81,7 +81,7 @@ export function withAscendingBoxes(flowchart: Flowchart): Flowchart {
 }
 
 /** Whether two ids differ only in the number or letter at their end, and the first is lower. */
-function isBefore(one: string, other: string): boolean {
+function hasLowerSuffix(one: string, other: string): boolean {
   const [a, b] = [one, other].map((id) => /(?<!\d)\d+$|(?<=[-_])[a-z]$/.exec(id));
   if (!a || !b || one.slice(0, a.index) !== other.slice(0, b.index)) return false;
   return a[0].padStart(9, '0') < b[0].padStart(9, '0');

@@ -17,7 +17,7 @@ const textOf = ({ files }: Collected, end: string): string =>
   files.find(({ file }) => file.endsWith(end))?.text ?? '';
 
 /** A load balancer that Quorate did not install. */
-function plainBalancer(number: number, password: string): void {
+function writeHandMadeBalancer(number: number, password: string): void {
   const files = {
     '/proc/sys/kernel/hostname': `edge-${number}\n`,
     '/etc/hosts': '127.0.0.1 localhost\n10.0.0.21 cp-a\n10.0.0.22 cp-b\n10.9.9.9 payroll\n',
@@ -56,8 +56,8 @@ async function compareWithDesign(design: Topology, files: readonly GivenConfig[]
 
 describe('collect.sh without a design', () => {
   it('brings includes, scripts and names, through a jump host and with sudo', async () => {
-    plainBalancer(1, 'opensesame1');
-    plainBalancer(2, 'opensesame2');
+    writeHandMadeBalancer(1, 'opensesame1');
+    writeHandMadeBalancer(2, 'opensesame2');
     const got = hosts.runAndCollect(
       'collect.sh',
       '-p',
@@ -88,8 +88,8 @@ describe('collect.sh without a design', () => {
   });
 
   it('keeps different passwords different', async () => {
-    plainBalancer(1, 'one');
-    plainBalancer(2, '"two"');
+    writeHandMadeBalancer(1, 'one');
+    writeHandMadeBalancer(2, '"two"');
     expect(
       (await importDesign(hosts.runAndCollect('collect.sh', 'running', ...pair).files)).notes,
     ).toMatch(/auth_pass/);
@@ -126,7 +126,7 @@ http-check send hdr Authorization "Bearer ${secret}"`,
   });
 
   it('copies no notify script, and names one that stops the load balancer', async () => {
-    plainBalancer(1, 'one');
+    writeHandMadeBalancer(1, 'one');
     hosts.addToHost('10.0.0.11', {
       '/mail.sh': 'ROBOT_PASS=hunter2',
       '/off.sh': 'systemctl stop nginx # hunter2',
@@ -140,7 +140,7 @@ http-check send hdr Authorization "Bearer ${secret}"`,
   });
 
   it('fails instead of leaving empty files', () => {
-    plainBalancer(1, 'one');
+    writeHandMadeBalancer(1, 'one');
     hosts.write('bin/awk', '#!/bin/sh\nexit 127\n');
     const got = hosts.runAndCollect('collect.sh', 'running', pair[0]!);
     expect(got).toMatchObject({ status: 1, output: expect.stringMatching(/empty/), files: [{}] });
@@ -183,8 +183,8 @@ http-check send hdr Authorization "Bearer ${secret}"`,
   });
 
   it('names a host that it could not read, and leaves other folders alone', async () => {
-    plainBalancer(1, 'one');
-    plainBalancer(2, 'one');
+    writeHandMadeBalancer(1, 'one');
+    writeHandMadeBalancer(2, 'one');
     const got = hosts.runAndCollect('collect.sh', 'running', pair[0]!, 'guest@10.0.0.12');
     expect(got).toMatchObject({ status: 1, output: expect.stringMatching(/12: not collected/) });
     const { design } = await importDesign(got.files);

@@ -41,7 +41,7 @@ export interface ComparedProgram {
   readonly differences: readonly HostDifference[];
 }
 
-/** A host that was not compared, or only in part. */
+/** A host that was not fully compared with the design, and the reason. */
 export interface NotCompared {
   readonly host: string;
   readonly message: Message;
@@ -60,7 +60,7 @@ const isClusterList = ({ kind }: HostProgram): boolean =>
   (listKinds as readonly string[]).includes(kind);
 const isKubeadmInput = ({ kind }: HostProgram): boolean => kind === 'kubeadm';
 /** Whether the program is a static pod. */
-const isPod = ({ source }: HostProgram): boolean => source.file.includes('/manifests/');
+const isStaticPod = ({ source }: HostProgram): boolean => source.file.includes('/manifests/');
 
 /**
  * Compares each program on each host with the design. A file that could not be read counts as not
@@ -100,7 +100,7 @@ class Comparison {
     const faults = faultyElements(indexTopology(design)).flatMap((each) => each.faults);
     this.#faults = new Set(faults.map(({ kind }) => kind));
     this.#vips = new Set(
-      designed.flatMap(({ programs }) => programs.filter(isVip).map(({ key }) => key)),
+      designed.flatMap(({ programs }) => programs.filter(isVipProgram).map(({ key }) => key)),
     );
   }
 
@@ -157,7 +157,7 @@ class Comparison {
         }
         const free = this.#designed
           .filter(
-            ({ host }) => !this.#programsOn(host).some((each) => isCounterpart(each, running)),
+            ({ host }) => !this.#programsOn(host).some((each) => isSameProgram(each, running)),
           )
           .flatMap(({ programs }) => programs);
         const host = this.#sortedBySimilarity(free, running)[0]?.source.host?.names[0];
@@ -189,12 +189,12 @@ class Comparison {
         this.#comparePair(host, designed, running, scripts, isStopped ? [stopped] : []);
         if (isCheckUnknown(running)) addNotCompared(message(texts.noScript, { host }));
       } else if (isKubeadmInput(designed)) continue;
-      else if (record !== undefined && isAbsent(designed, given)) {
+      else if (record !== undefined && isProgramConfirmedAbsent(designed, given)) {
         const differences = [createDifference(host, designed, 'program', message(texts.absent))];
         this.#programs.push({ host, designed, running, scripts, differences });
       } else unread.push(designed);
     }
-    const replaced = hasInput ? unread.filter(isPod) : [];
+    const replaced = hasInput ? unread.filter(isStaticPod) : [];
     if (replaced.length > 0) this.#onlyInputs.push(host);
     const programs = unread.filter((each) => !replaced.includes(each)).map(({ name }) => name);
     const isListed = this.#programs.some(({ running }) => running?.kind === 'nodes');
@@ -209,7 +209,7 @@ class Comparison {
     }
     // With an installer other than kubeadm, the bundle has no static pods, so the master's control
     // plane programs cannot be compared.
-    const isForeign = isMaster && !(own?.programs ?? []).some(isPod);
+    const isForeign = isMaster && !(own?.programs ?? []).some(isStaticPod);
     const foreign = isForeign ? left.filter(({ kind }) => /^(?:kube-|etcd)/.test(kind)) : [];
     if (isForeign && isRead) {
       addNotCompared(message(texts.noCounterpart, { host, programs: ['kube-apiserver'] }));
@@ -236,7 +236,7 @@ class Comparison {
    */
   #takeCounterpart(left: HostProgram[], designed: HostProgram): HostProgram | undefined {
     const isNewVip = (each: HostProgram): boolean =>
-      each.kind === designed.kind && isVip(each) && !this.#vips.has(each.key);
+      each.kind === designed.kind && isVipProgram(each) && !this.#vips.has(each.key);
     const same = this.#sortedBySimilarity(left, designed).find(({ key }) => key === designed.key);
     const found = same ?? left.find(isNewVip);
     if (found !== undefined) left.splice(left.indexOf(found), 1);
@@ -244,12 +244,13 @@ class Comparison {
   }
 
   #sortedBySimilarity(all: readonly HostProgram[], wanted: HostProgram): HostProgram[] {
-    const distance = (each: HostProgram) => differencesOf('', each, wanted, this.#faults).length;
+    const differenceCount = (each: HostProgram) =>
+      differencesOf('', each, wanted, this.#faults).length;
     return all
       .filter(
         (each) => each.kind === wanted.kind && (!isKubeadmInput(each) || each.key === wanted.key),
       )
-      .toSorted((a, b) => distance(a) - distance(b));
+      .toSorted((a, b) => differenceCount(a) - differenceCount(b));
   }
 
   #comparePair(
@@ -271,7 +272,7 @@ class Comparison {
   ): void {
     // Ignores an extra program that is stopped, because its config is only a leftover.
     if (record?.programs.get(running.name) === 'stopped') return;
-    if (isVip(running) && !this.#vips.has(running.key)) {
+    if (isVipProgram(running) && !this.#vips.has(running.key)) {
       this.#notes.push(message(texts.otherVip, { address: running.key, host }));
     } else if (isKubeadmInput(running) && text !== texts.stranger) {
       this.#notes.push(message(texts.unplaced, { file: running.source.file }));
@@ -288,16 +289,16 @@ class Comparison {
   }
 }
 
-function isVip({ kind }: HostProgram): boolean {
+function isVipProgram({ kind }: HostProgram): boolean {
   return kind === 'keepalived' || kind === 'kube-vip';
 }
 
-function isCounterpart(a: HostProgram, b: HostProgram): boolean {
+function isSameProgram(a: HostProgram, b: HostProgram): boolean {
   return a.kind === b.kind && a.key === b.key;
 }
 
 /** Whether `collect.sh` looked for a program and found none, as opposed to one that was not read. */
-function isAbsent({ name }: HostProgram, given: readonly HostFiles[]): boolean {
+function isProgramConfirmedAbsent({ name }: HostProgram, given: readonly HostFiles[]): boolean {
   return given.every(({ record, programs }) => {
     const isUnread = record?.programs.has(name) && !programs.some((each) => each.name === name);
     return isUnread !== true;

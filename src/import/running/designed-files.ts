@@ -14,7 +14,7 @@ import { vrrpPasswordFile } from '../../bundle/shell/remote.ts';
 export interface DesignedFiles {
   readonly topology: Topology;
   readonly site: Site;
-  /** Cluster-wide lists, such as the nodes, have no `host`. */
+  /** The expected files. Cluster-wide lists, such as the nodes, have no `host`. */
   readonly files: readonly GivenConfig[];
 }
 
@@ -32,24 +32,28 @@ export function designedFiles(design: Topology): DesignedFiles {
       const [, checked] = /^hosts\/([^/]+)\/etc\/keepalived\/.*\.sh$/.exec(path) ?? [];
       const own = host ?? checked;
       if (own === undefined) return [];
-      return [{ file: path, host: hostNamed(own), text: withPassword(content, topology, site) }];
+      return [
+        { file: path, host: hostNamed(own), text: withDummyVrrpPassword(content, topology, site) },
+      ];
     },
   );
-  const config = clusterConfiguration(exported);
+  const config = findClusterConfiguration(exported);
   const lists = {
-    'nodes.yaml': nodeList(topology, site),
-    'kubeadm-config.yaml': configMap(config),
+    'nodes.yaml': expectedNodeListYaml(topology, site),
+    'kubeadm-config.yaml': kubeadmConfigMapYaml(config),
   };
   const members = topology.etcdClusters.map(({ members: listed }, at) => [
     `members-${at + 1}.txt`,
-    memberList(listed, site),
+    expectedMemberList(listed, site),
   ]);
   return {
     topology,
     site,
     files: [
       ...exported,
-      ...site.controlPlanes.flatMap((at) => (config ? staticPods(at, config, topology) : [])),
+      ...site.controlPlanes.flatMap((at) =>
+        config ? expectedStaticPods(at, config, topology) : [],
+      ),
       ...[...Object.entries(lists), ...members].flatMap(([name = '', text = '']) =>
         text === '' ? [] : [{ file: `hosts/${name}`, text }],
       ),
@@ -69,7 +73,7 @@ export function withInstalledPasswords(
   return given.map((each) => {
     const script = each.file.replace(/etc[/\\]keepalived[/\\]keepalived\.conf$/, 'install.sh');
     return script !== each.file && scripts.has(script)
-      ? { ...each, text: withPassword(each.text, topology, site) }
+      ? { ...each, text: withDummyVrrpPassword(each.text, topology, site) }
       : each;
   });
 }
@@ -78,7 +82,7 @@ export function withInstalledPasswords(
  * Inserts a dummy VRRP password into keepalived.conf where install.sh adds the real one, which no
  * bundle contains.
  */
-function withPassword(text: string, { endpoints }: Topology, { vrrpNames }: Site): string {
+function withDummyVrrpPassword(text: string, { endpoints }: Topology, { vrrpNames }: Site): string {
   return text.replaceAll(/^vrrp_instance (\S+) \{$/gm, (line, name) => {
     const vip = endpoints.find(({ id }) => vrrpNames.get(id) === name);
     const { authentication, vrrpVersion } = vip?.kind === 'vip' ? vrrpSettings(vip) : {};
@@ -88,19 +92,23 @@ function withPassword(text: string, { endpoints }: Topology, { vrrpNames }: Site
   });
 }
 
-function clusterConfiguration(files: readonly GivenConfig[]): ClusterConfiguration | undefined {
+function findClusterConfiguration(files: readonly GivenConfig[]): ClusterConfiguration | undefined {
   const init = files.find(({ file }) => file.endsWith('/kubeadm/init.yaml'));
   const documents = parseAllDocuments(init?.text ?? '');
   return documents.find((each) => each.get('kind') === 'ClusterConfiguration')?.toJS();
 }
 
-function configMap(config: ClusterConfiguration | undefined): string {
+function kubeadmConfigMapYaml(config: ClusterConfiguration | undefined): string {
   if (config === undefined) return '';
   const data = { ClusterConfiguration: stringify(config) };
   return stringify({ kind: 'ConfigMap', metadata: { name: 'kubeadm-config' }, data });
 }
 
-function staticPods(at: SiteHost, config: ClusterConfiguration, design: Topology): GivenConfig[] {
+function expectedStaticPods(
+  at: SiteHost,
+  config: ClusterConfiguration,
+  design: Topology,
+): GivenConfig[] {
   const tag = nodeTag(design.cluster, at.controlPlane?.version);
   const master = { name: at.name, address: at.address, port: design.cluster.apiServerPort };
   return kubeadmCommands(config, master).map((command) => {
@@ -116,7 +124,7 @@ function staticPods(at: SiteHost, config: ClusterConfiguration, design: Topology
   });
 }
 
-function nodeList({ cluster }: Topology, { controlPlanes, workers }: Site): string {
+function expectedNodeListYaml({ cluster }: Topology, { controlPlanes, workers }: Site): string {
   const role = 'node-role.kubernetes.io/control-plane';
   const items = [...controlPlanes, ...workers].map(({ name, address, controlPlane, worker }) => ({
     kind: 'Node',
@@ -130,7 +138,10 @@ function nodeList({ cluster }: Topology, { controlPlanes, workers }: Site): stri
   return items.length === 0 ? '' : stringify({ apiVersion: 'v1', kind: 'List', items });
 }
 
-function memberList(members: Topology['etcdClusters'][number]['members'], site: Site): string {
+function expectedMemberList(
+  members: Topology['etcdClusters'][number]['members'],
+  site: Site,
+): string {
   const hosts = new Map(site.hosts.map((at) => [at.etcd?.id, at]));
   return members
     .flatMap(({ component, learner }) => {

@@ -18,7 +18,7 @@ export interface HostDifference {
   /** Absent for a list of the whole cluster. */
   readonly host?: string;
   readonly program: string;
-  /** A key that stays the same in all languages. */
+  /** The setting that differs, as a key that is the same in all languages. */
   readonly setting: string;
   readonly designed?: string;
   readonly running?: string;

@@ -74,7 +74,11 @@ const changes: readonly Change[] = [
   },
 ];
 
-async function linesOf(hosts: FolderHosts, design: Topology, ...only: string[]): Promise<string[]> {
+async function collectDriftLines(
+  hosts: FolderHosts,
+  design: Topology,
+  ...only: string[]
+): Promise<string[]> {
   const { status, output, files } = hosts.runAndCollect('tools/collect.sh', 'running', ...only);
   expect([
     status,
@@ -107,7 +111,7 @@ it('is silent after an installation, and names each change by hand', async () =>
       const hosts = new FolderHosts();
       try {
         const site = hosts.install(design);
-        expect(await linesOf(hosts, design)).toEqual([]);
+        expect(await collectDriftLines(hosts, design)).toEqual([]);
         const possible = changes.flatMap((change) =>
           site.hosts
             .filter((at) => canApplyChange(hosts, at, change))
@@ -120,7 +124,9 @@ it('is silent after an installation, and names each change by hand', async () =>
           if (edit === undefined) hosts.removeFromHost(address, file, process);
           else hosts.edit(address, file, (text) => text.replace(...edit));
           const wanted = new RegExp(said.source.replace('HOST', name));
-          expect(await linesOf(hosts, design, name)).toEqual([expect.stringMatching(wanted)]);
+          expect(await collectDriftLines(hosts, design, name)).toEqual([
+            expect.stringMatching(wanted),
+          ]);
           hosts.addToHost(address, { [file]: before }, ...(process === undefined ? [] : [process]));
           hosts.runAndCollect('tools/collect.sh', 'running', name);
         }

@@ -40,8 +40,12 @@ export function kubeadmCommands(config: ClusterConfiguration, master: Master): s
   const { etcd } = config;
   return [
     buildCommand('kube-apiserver', apiServerFlags(config, master, pki), config.apiServer),
-    buildCommand('kube-controller-manager', managerFlags(config, pki), config.controllerManager),
-    buildCommand('kube-scheduler', clientFlags('scheduler'), config.scheduler),
+    buildCommand(
+      'kube-controller-manager',
+      controllerManagerFlags(config, pki),
+      config.controllerManager,
+    ),
+    buildCommand('kube-scheduler', commonControllerFlags('scheduler'), config.scheduler),
     ...(etcd?.external ? [] : [buildCommand('etcd', etcdFlags(config, master, pki), etcd?.local)]),
   ];
 }
@@ -97,7 +101,7 @@ function apiServerFlags(config: ClusterConfiguration, master: Master, pki: strin
   };
 }
 
-function clientFlags(name: string): Flags {
+function commonControllerFlags(name: string): Flags {
   const kubeconfig = `/etc/kubernetes/${name}.conf`;
   return {
     'authentication-kubeconfig': kubeconfig,
@@ -108,9 +112,12 @@ function clientFlags(name: string): Flags {
   };
 }
 
-function managerFlags({ clusterName, networking }: ClusterConfiguration, pki: string): Flags {
+function controllerManagerFlags(
+  { clusterName, networking }: ClusterConfiguration,
+  pki: string,
+): Flags {
   return {
-    ...clientFlags('controller-manager'),
+    ...commonControllerFlags('controller-manager'),
     ...(networking?.podSubnet && {
       'allocate-node-cidrs': 'true',
       'cluster-cidr': networking.podSubnet,

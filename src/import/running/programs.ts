@@ -95,16 +95,16 @@ export async function hostProgramsIn(
   const judged = await judgeFacts(files.flatMap(({ facts }) => facts));
   return files.flatMap((file) => [
     ...file.facts.flatMap((fact) => {
-      if (fact.kind === 'proxy') return proxyProgram(fact, file.source, nameOf);
+      if (fact.kind === 'proxy') return comparableProxy(fact, file.source, nameOf);
       return fact.kind === 'virtual-address' && /^(?:keepalived|kube-vip)/.test(file.reader)
-        ? vipProgram(fact, judged.get(fact), file.source, nameOf)
+        ? comparableVipProgram(fact, judged.get(fact), file.source, nameOf)
         : [];
     }),
-    ...programOfFile(file, nameOf),
+    ...comparableProgramOf(file, nameOf),
   ]);
 }
 
-function proxyProgram(fact: ProxyFact, source: GivenConfig, nameOf: HostNaming): HostProgram {
+function comparableProxy(fact: ProxyFact, source: GivenConfig, nameOf: HostNaming): HostProgram {
   const backends = fact.backends.map(({ machine, port = '?', standby }): Entry => {
     const host = nameOf(machine);
     const shown = message(standby ? texts.standby : texts.port, { port });
@@ -117,15 +117,15 @@ function proxyProgram(fact: ProxyFact, source: GivenConfig, nameOf: HostNaming):
     key: '',
     source,
     values: new Map([
-      ...settingsOf('load-balancer', fact.settings),
-      ...listEntry('boundTo', texts.listens, fact.boundTo),
+      ...comparableSettings('load-balancer', fact.settings),
+      ...comparableList('boundTo', texts.listens, fact.boundTo),
       ...backends,
     ]),
     faults: fact.settings.faults ?? [],
   };
 }
 
-function vipProgram(
+function comparableVipProgram(
   fact: VirtualAddressFact,
   judged: JudgedCommands | undefined,
   source: GivenConfig,
@@ -140,17 +140,17 @@ function vipProgram(
     key: settings.address ?? '',
     source,
     values: new Map([
-      ...settingsOf(by === 'keepalived' ? 'vip' : 'kube-vip', { ...settings, ...check }),
-      ...settingsOf('load-balancer', { priority }),
-      ...settingsOf('host', { interface: fact.interface }),
-      ...listEntry('peers', texts.peers, peers.map(nameOf)),
+      ...comparableSettings(by === 'keepalived' ? 'vip' : 'kube-vip', { ...settings, ...check }),
+      ...comparableSettings('load-balancer', { priority }),
+      ...comparableSettings('host', { interface: fact.interface }),
+      ...comparableList('peers', texts.peers, peers.map(nameOf)),
     ]),
     faults,
     password,
   };
 }
 
-function kindOf({ reader, source, facts }: ReadFile): HostProgram['kind'] | undefined {
+function programKindOf({ reader, source, facts }: ReadFile): HostProgram['kind'] | undefined {
   switch (reader) {
     case 'kubectl':
       return 'nodes';
@@ -172,35 +172,37 @@ function kindOf({ reader, source, facts }: ReadFile): HostProgram['kind'] | unde
   }
 }
 
-function programOfFile(file: ReadFile, nameOf: HostNaming): HostProgram[] {
-  const kind = kindOf(file);
+function comparableProgramOf(file: ReadFile, nameOf: HostNaming): HostProgram[] {
+  const kind = programKindOf(file);
   if (kind === undefined) return [];
   const { source, facts } = file;
   const values = facts.flatMap((fact): readonly Entry[] => {
-    if (kind === 'nodes') return fact.kind === 'machine' ? nodeEntries(fact, nameOf) : [];
-    if (kind === 'members') return fact.kind === 'etcd' ? memberEntries(fact, nameOf) : [];
+    if (kind === 'nodes') return fact.kind === 'machine' ? comparableNodeValues(fact, nameOf) : [];
+    if (kind === 'members') return fact.kind === 'etcd' ? comparableMemberValues(fact, nameOf) : [];
     switch (fact.kind) {
       case 'machine':
         return fact.isOnlyOwn === true || kind === 'etcd'
-          ? asOptional(listEntry('address', texts.address, fact.machine.addresses.slice(0, 1)))
+          ? asOptional(comparableList('address', texts.address, fact.machine.addresses.slice(0, 1)))
           : [];
       case 'cluster':
         return [
           // Drops `--advertise-address`, which is already compared as the host's address.
-          ...withOptionalScalars(settingsOf('cluster', fact.settings), kind).filter(
+          ...markNonFlagsOptional(comparableSettings('cluster', fact.settings), kind).filter(
             ([key]) => !key.endsWith(' --advertise-address'),
           ),
           ...asOptional(
-            listEntry('endpointPort', texts.endpointPort, [fact.endpointPort ?? []].flat()),
+            comparableList('endpointPort', texts.endpointPort, [fact.endpointPort ?? []].flat()),
           ),
         ];
       case 'etcd': {
         // Ignores etcd's `initial-cluster`, which it reads only at its first start.
         const servers = kind === 'etcd' ? [] : fact.members.map(nameOf);
-        const settings = settingsOf('etcd-cluster', fact.settings);
+        const settings = comparableSettings('etcd-cluster', fact.settings);
         return [
           ...settings.flatMap((each) => (each[0] === 'version' ? asOptional([each]) : [each])),
-          ...(fact.placement === 'external' ? listEntry('etcdServers', texts.etcd, servers) : []),
+          ...(fact.placement === 'external'
+            ? comparableList('etcdServers', texts.etcd, servers)
+            : []),
         ];
       }
       default:
@@ -222,7 +224,10 @@ function programOfFile(file: ReadFile, nameOf: HostNaming): HostProgram[] {
   return [{ kind, name: kind, key, source, values: new Map([...own, ...flags]), faults: [] }];
 }
 
-function nodeEntries(fact: Extract<Fact, { kind: 'machine' }>, nameOf: HostNaming): Entry[] {
+function comparableNodeValues(
+  fact: Extract<Fact, { kind: 'machine' }>,
+  nameOf: HostNaming,
+): Entry[] {
   const host = nameOf(fact.machine);
   const isMaster = fact.roles.includes('control-plane');
   const raw = isMaster ? (fact.roles.includes('worker') ? 'both' : 'master') : 'worker';
@@ -230,12 +235,15 @@ function nodeEntries(fact: Extract<Fact, { kind: 'machine' }>, nameOf: HostNamin
   const version = [fact.version ?? []].flat();
   return [
     [`node ${host}`, { label: message(texts.node, { host }), raw, shown: texts[raw] }],
-    ...asOptional(listEntry(`address ${host}`, message(texts.nodeAddress, { host }), address)),
-    ...asOptional(listEntry(`version ${host}`, message(texts.nodeVersion, { host }), version)),
+    ...asOptional(comparableList(`address ${host}`, message(texts.nodeAddress, { host }), address)),
+    ...asOptional(comparableList(`version ${host}`, message(texts.nodeVersion, { host }), version)),
   ];
 }
 
-function memberEntries(fact: Extract<Fact, { kind: 'etcd' }>, nameOf: HostNaming): Entry[] {
+function comparableMemberValues(
+  fact: Extract<Fact, { kind: 'etcd' }>,
+  nameOf: HostNaming,
+): Entry[] {
   return fact.members.map((member) => {
     const host = nameOf(member);
     const raw = member.learner === true ? 'learner' : 'voter';
@@ -244,7 +252,11 @@ function memberEntries(fact: Extract<Fact, { kind: 'etcd' }>, nameOf: HostNaming
 }
 
 /** Returns one entry with `items` sorted, so that their order is not a difference. */
-function listEntry(key: string, label: MessageValue, items: readonly (string | number)[]): Entry[] {
+function comparableList(
+  key: string,
+  label: MessageValue,
+  items: readonly (string | number)[],
+): Entry[] {
   const raw = items.map(String).toSorted().join(', ');
   return items.length === 0 ? [] : [[key, { label, raw, shown: raw }]];
 }
@@ -257,7 +269,7 @@ function asOptional(entries: readonly Entry[]): Entry[] {
  * Marks cluster settings as optional, because each file has only some of them. Flags stay required,
  * as does kubeadm's `imageRegistry`, whose absence means the public registry.
  */
-function withOptionalScalars(entries: readonly Entry[], kind: HostProgram['kind']): Entry[] {
+function markNonFlagsOptional(entries: readonly Entry[], kind: HostProgram['kind']): Entry[] {
   const isRequired = (key: string): boolean =>
     key.includes('--') || (key === 'imageRegistry' && kind.startsWith('kubeadm'));
   return entries.flatMap((each) => (isRequired(each[0]) ? [each] : asOptional([each])));
@@ -270,7 +282,7 @@ const isFlag = (item: unknown): item is { name: string; value: string } =>
  * Converts the settings that are design properties to comparable entries, with a separate entry for
  * each flag.
  */
-function settingsOf(owner: PropertyOwner, settings: object): Entry[] {
+function comparableSettings(owner: PropertyOwner, settings: object): Entry[] {
   return Object.entries(settings).flatMap(([key, value]: [string, unknown]): Entry[] => {
     const property = propertyOf(owner, key);
     if (property === undefined || value === undefined || key === 'faults') return [];
@@ -283,7 +295,7 @@ function settingsOf(owner: PropertyOwner, settings: object): Entry[] {
     }
     if (typeof value === 'object' && value !== null) {
       const items = Array.isArray(value) ? value : Object.entries(value).map((at) => at.join('='));
-      return listEntry(key, label, items);
+      return comparableList(key, label, items);
     }
     const raw = String(value);
     const plain = typeof value === 'boolean' ? texts[value ? 'yes' : 'no'] : raw;

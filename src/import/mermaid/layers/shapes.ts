@@ -43,7 +43,7 @@ export class LayerHosts {
     // Indexes masters and etcd first, so that a co-located component with the same name does not
     // shadow its host.
     const shapes = layers
-      .toSorted((a, b) => rankOf(a) - rankOf(b))
+      .toSorted((a, b) => layerPriorityOf(a) - layerPriorityOf(b))
       .flatMap((layer) => layer.shapes);
     const named = shapes.filter(({ label }) => !layerPatterns.on.test(label));
     // Indexes by label, then by shape ID. After a label is renamed, other labels still use the old
@@ -89,7 +89,7 @@ export class LayerHosts {
   }
 }
 
-const rankOf = ({ kind }: TextLayer): number =>
+const layerPriorityOf = ({ kind }: TextLayer): number =>
   kind === 'control-plane' ? 0 : kind === 'etcd' ? 1 : 2;
 
 /**
@@ -114,7 +114,7 @@ export function readLayerShape(
   const { on, alsoWorker, learner } = layerPatterns;
   const isUnnamed = on.test(vertex.label);
   const lines = vertex.label.split('\n', 30).slice(isUnnamed ? 0 : 1);
-  const placeOf = (line: string): NamedPlace | undefined => {
+  const locationOfLine = (line: string): NamedPlace | undefined => {
     if (!on.test(line)) return placeInShortLine(line);
     const name = line.replace(on, '');
     const host = hosts.findFullName(name);
@@ -122,12 +122,15 @@ export function readLayerShape(
       ? (placeInLine(line) ?? { kind: 'host', name })
       : { kind: 'host', name: host };
   };
-  const places = lines.flatMap((line) => placeOf(line) ?? []);
+  const places = lines.flatMap((line) => locationOfLine(line) ?? []);
   const host = places.find((each) => each.kind === 'host');
   const name = isUnnamed && host !== undefined ? host.name : hosts.nameOf(vertex);
   const others = lines.filter(
     (line) =>
-      !placeOf(line) && !fixedLines.has(line) && !alsoWorker.test(line) && !learner.test(line),
+      !locationOfLine(line) &&
+      !fixedLines.has(line) &&
+      !alsoWorker.test(line) &&
+      !learner.test(line),
   );
   const role = kind === 'device' ? 'load-balancer' : kind;
   const isAlsoWorker = kind !== 'worker' && lines.some((line) => alsoWorker.test(line));

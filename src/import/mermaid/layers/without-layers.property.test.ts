@@ -32,11 +32,11 @@ import { ordinaryDesign } from '../../../testing/ordinary-design.ts';
 import { readFlowchart } from '../read-flowchart.ts';
 
 /** All that decides which failures a design survives, by the names of its hosts. */
-function factsOf(design: Topology): string[] {
+function redundancySummaryOf(design: Topology): string[] {
   const index = withDeviceCards(indexTopology(design));
   const nameOf = (each: Component): string => `${each.kind} on ${hostOf(index, each)?.name}`;
-  const names = (list: readonly Component[]): string => list.map(nameOf).toSorted().join();
-  const reached = (list: readonly Backend[]): string =>
+  const sortedNames = (list: readonly Component[]): string => list.map(nameOf).toSorted().join();
+  const describeBackends = (list: readonly Backend[]): string =>
     [...new Set(list.map(({ component, link }) => `${nameOf(component)} ${link.mode}`))]
       .toSorted()
       .join();
@@ -50,15 +50,18 @@ function factsOf(design: Topology): string[] {
     ),
     ...index.loadBalancers.map(
       (each) =>
-        `${nameOf(each)}: ${each.software} to ${reached(controlPlaneBackendsOf(index, each.id))}`,
+        `${nameOf(each)}: ${each.software} to ${describeBackends(controlPlaneBackendsOf(index, each.id))}`,
     ),
     ...index.controlPlanes.map(
-      (each) => `${nameOf(each)} stores in ${names(etcdAccessOf(index, each)?.members ?? [])}`,
+      (each) =>
+        `${nameOf(each)} stores in ${sortedNames(etcdAccessOf(index, each)?.members ?? [])}`,
     ),
-    ...design.etcdClusters.map((each) => `${each.placement} with ${names(votersOf(index, each))}`),
+    ...design.etcdClusters.map(
+      (each) => `${each.placement} with ${sortedNames(votersOf(index, each))}`,
+    ),
     ...design.endpoints.map(
       (each) =>
-        `${endpointKindWords(index, each, 'en')} ${addressIn(each)} held by ${names(possibleHolders(index, each))} to ${reached(backendsOf(index, each.id))}`,
+        `${endpointKindWords(index, each, 'en')} ${addressIn(each)} held by ${sortedNames(possibleHolders(index, each))} to ${describeBackends(backendsOf(index, each.id))}`,
     ),
   ].toSorted();
 }
@@ -123,7 +126,7 @@ it('says all that the verdict needs: the text alone imports as the same hosts an
         const { text } = drawView(indexTopology(design), 'cluster', { language, colours });
         const read = readFlowchart(await flowchartOf(forOlderMermaid(text)), 'page');
         expect(read.ok).toBe(true);
-        expect(factsOf(read.design.topology)).toEqual(factsOf(design));
+        expect(redundancySummaryOf(read.design.topology)).toEqual(redundancySummaryOf(design));
       },
     ),
     { numRuns: 150, endOnFailure: true },
@@ -136,6 +139,6 @@ it.each(['en', 'zh'] as const)('keeps an assumed place of etcd open (%s)', async
     const { text } = drawView(indexTopology({ ...design, checks }), 'cluster', { language });
     const read = readFlowchart(await flowchartOf(forOlderMermaid(text)), 'page');
     expect(isUnknown(read.design.topology, 'etcd-placement')).toBe(isAssumed);
-    expect(factsOf(read.design.topology)).toEqual(factsOf(design));
+    expect(redundancySummaryOf(read.design.topology)).toEqual(redundancySummaryOf(design));
   }
 });

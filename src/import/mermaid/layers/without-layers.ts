@@ -46,7 +46,7 @@ export function flattenLayers(
   // Uses the DNS suffixes from before the edit, so that deleting their Mermaid comment renames no
   // host.
   const hosts = new LayerHosts(layers, earlier.nameEndings ?? [], before);
-  const shapes = readShapes(flowchart, layers, hosts);
+  const shapes = readLayeredShapes(flowchart, layers, hosts);
   const byId = new Map(layers.map((layer) => [layer.frame.id, layer]));
   const shapesAt = (id: string): FlowchartVertex[] =>
     byId.get(id)?.shapes.flatMap((each) => shapes.get(each.id) ?? []) ?? [
@@ -55,7 +55,7 @@ export function flattenLayers(
   const remarks: Message[] = [];
   const onUnknown = (name: string): void =>
     void remarks.push(message(texts.unknownName, { name: oneLine(name) }));
-  const clients = new Set(flowchart.vertices.filter(isClients).map(({ id }) => id));
+  const clients = new Set(flowchart.vertices.filter(isClientsShape).map(({ id }) => id));
   const edges: FlowchartEdge[] = [];
   for (const edge of flowchart.edges) {
     const [from, to] = [byId.get(edge.from), byId.get(edge.to)];
@@ -79,7 +79,7 @@ export function flattenLayers(
   const subgraphs = flowchart.subgraphs.flatMap((frame) => {
     const layer = byId.get(frame.id);
     if (layer === undefined) return frame;
-    return layer.kind === 'etcd' ? clusterFrame(flowchart, frame, shapesAt(frame.id)) : [];
+    return layer.kind === 'etcd' ? etcdClusterSubgraph(flowchart, frame, shapesAt(frame.id)) : [];
   });
   const installer = installerInTitle(
     layers.find(({ kind }) => kind === 'control-plane')?.frame.title ?? '',
@@ -124,7 +124,7 @@ function withRestoredLabels(
   return layers.map((layer) => ({ ...layer, shapes: layer.shapes.map(restoreLines) }));
 }
 
-function isClients({ id, label, shape }: FlowchartVertex): boolean {
+function isClientsShape({ id, label, shape }: FlowchartVertex): boolean {
   return layerPatterns.clients.test(label) || (id === 'clients' && shape === 'stadium');
 }
 
@@ -135,7 +135,7 @@ function layersIn({ vertices, subgraphs, edges }: Flowchart): TextLayer[] {
   const { needs } = layerPatterns;
   return subgraphs.flatMap((frame): TextLayer[] => {
     const inside = frame.members.flatMap((id) => byId.get(id) ?? []);
-    const shapes = inside.filter((each) => !isNoteShape(each) && !isClients(each));
+    const shapes = inside.filter((each) => !isNoteShape(each) && !isClientsShape(each));
     const isNamedEtcd =
       needs.test(frame.title) ||
       edges.some(
@@ -150,7 +150,7 @@ function layersIn({ vertices, subgraphs, edges }: Flowchart): TextLayer[] {
 }
 
 /** Returns all shapes by ID, with `stated` facts for layer members, endpoints and notes. */
-function readShapes(
+function readLayeredShapes(
   { vertices }: Flowchart,
   layers: readonly TextLayer[],
   hosts: LayerHosts,
@@ -162,7 +162,7 @@ function readShapes(
   /**
    * Returns `place` with its enclosing locations, taken from the most detailed label that has it.
    */
-  const chainTo = (
+  const locationChainTo = (
     place: NamedPlace | undefined,
     among = chains,
   ): readonly NamedPlace[] | undefined => {
@@ -177,7 +177,9 @@ function readShapes(
     const owner = heading.slice(0, -1);
     const name = hosts.findFullName(owner);
     const places =
-      name === undefined ? chainTo(placeInShortLine(owner)) : [{ kind: 'host', name } as const];
+      name === undefined
+        ? locationChainTo(placeInShortLine(owner))
+        : [{ kind: 'host', name } as const];
     return places
       ? { ...note, label: lines.join('\n'), stated: { roles: [], places, settings: {} } }
       : note;
@@ -194,7 +196,7 @@ function readShapes(
     .map((each) => each.slice(0, 2));
   for (const shape of framed) {
     const [first, ...inner] = shape.stated.places;
-    const outer = chainTo(first, inRegions);
+    const outer = locationChainTo(first, inRegions);
     shapes.set(
       shape.id,
       outer === undefined
@@ -235,8 +237,11 @@ function movePortsToBalancers(
   }
 }
 
-/** The frame of etcd with the name of the cluster as title, and the placement that its arrow states. */
-function clusterFrame(
+/**
+ * Returns the etcd subgraph with the cluster's name as title, and the `placement` from the label of
+ * its incoming arrow.
+ */
+function etcdClusterSubgraph(
   { edges }: Flowchart,
   frame: FlowchartSubgraph,
   members: readonly FlowchartVertex[],

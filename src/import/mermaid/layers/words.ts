@@ -29,7 +29,10 @@ type StatedEndpoint = readonly [
   settings: StatedFacts['settings'],
 ];
 
-/** Reads the result of `endpointKindWords`, such as `AWS load balancer`. */
+/**
+ * Parses an endpoint's kind and settings from words such as `AWS load balancer`, which
+ * `endpointKindWords` writes.
+ */
 export function endpointOfWords(words: string): StatedEndpoint | undefined {
   if (words === 'VIP') return ['vip', {}];
   if (words === 'kube-vip' || words.endsWith(' VIP')) return ['kube-vip', {}];
