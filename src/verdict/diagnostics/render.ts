@@ -57,7 +57,10 @@ export function renderDiagnostic(diagnostic: Diagnostic, language: Language): Re
 
 const uncertain: Localized = { en: '{problem} This does not apply if {condition}.' };
 
-/** A problem that depends on an unknown fact, with the answer that removes it. */
+/**
+ * Returns the message of a problem that depends on an open question, followed by “This does not
+ * apply if …”.
+ */
 export function describeConditional(diagnostic: ConditionalDiagnostic): Message {
   return message(uncertain, { problem: textsOf(diagnostic).message, condition: diagnostic.unless });
 }

@@ -8,7 +8,7 @@ import { rules } from './registry.ts';
 import { runRule } from './run.ts';
 
 /** A thousand hosts, all with the same addresses and names, and dozens of VIPs and firewalls. */
-function everythingWrong(): Topology {
+function hugeBrokenDesign(): Topology {
   const builder = topology().zones(5).stacked(250).loadBalancers(25).workers(725);
   for (let n = 0; n < 40; n += 1) builder.vip('10.0.0.100');
   return builder
@@ -27,7 +27,7 @@ function everythingWrong(): Topology {
 }
 
 it('every rule ends on a design where everything is wrong, and names existing elements', () => {
-  const context = ruleContext(indexTopology(everythingWrong()), { today: releasesReadOn });
+  const context = ruleContext(indexTopology(hugeBrokenDesign()), { today: releasesReadOn });
   const { elements } = context.index;
   const wrong = rules.filter((rule) =>
     runRule(rule, context).some(({ targets }) =>

@@ -2,11 +2,11 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './api-down.ts';
 
-const pair = () => topology().stacked(3).loadBalancers(2);
+const withTwoBalancers = () => topology().stacked(3).loadBalancers(2);
 
 ruleTester(rule, {
   valid: [
-    { name: 'a working design', topology: pair().vip('10.0.0.100') },
+    { name: 'a working design', topology: withTwoBalancers().vip('10.0.0.100') },
     { name: 'a sketch without masters', topology: topology().loadBalancers(2).vip('10.0.0.100') },
     { name: 'a sketch without etcd', topology: topology().controlPlanes(3).loadBalancers(2) },
   ],
@@ -22,7 +22,7 @@ ruleTester(rule, {
     },
     {
       name: 'a VIP far from all its hosts',
-      topology: pair().vip('10.9.0.10'),
+      topology: withTwoBalancers().vip('10.9.0.10'),
       diagnostics: [{ messageId: 'down' }],
       fix: 'none',
     },

@@ -5,19 +5,19 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './api-version.ts';
 
-const stacked = (kubernetesVersion: string) =>
+const withVersion = (kubernetesVersion: string) =>
   topology().cluster({ kubernetesVersion }).stacked(3).loadBalancers(2).vip('10.0.0.100');
 
 ruleTester(rule, {
   valid: [
-    { name: 'the first version with v1beta4', topology: stacked('1.31.0') },
-    { name: 'a minor version without a patch number', topology: stacked('1.31') },
-    { name: 'a future version', topology: stacked('1.99.1') },
+    { name: 'the first version with v1beta4', topology: withVersion('1.31.0') },
+    { name: 'a minor version without a patch number', topology: withVersion('1.31') },
+    { name: 'a future version', topology: withVersion('1.99.1') },
   ],
   invalid: [
     {
       name: '1.30',
-      topology: stacked('1.30.14'),
+      topology: withVersion('1.30.14'),
       diagnostics: [
         {
           messageId: 'old',
@@ -31,7 +31,7 @@ ruleTester(rule, {
     },
     {
       name: '1.9',
-      topology: stacked('1.9'),
+      topology: withVersion('1.9'),
       diagnostics: [{ messageId: 'old' }],
       fix: 'suggestion',
     },
@@ -52,7 +52,7 @@ ruleTester(rule, {
     },
     {
       name: '1.30 with a worker that would become too old',
-      topology: stacked('1.30.4').with(({ components, hosts: [first] }) => {
+      topology: withVersion('1.30.4').with(({ components, hosts: [first] }) => {
         components.push({
           kind: 'worker',
           id: 'w',

@@ -10,7 +10,7 @@ const withBindAddress = (value: string) =>
 type Options = 'apiServerOptions' | 'controllerManagerOptions' | 'schedulerOptions';
 const withSharedFlag = (list: Options, name: string, value: string) =>
   topology().cluster({ [list]: [{ name, value }] });
-const stackedEtcd = (value: string) =>
+const withEtcdListenUrl = (value: string) =>
   topology()
     .stacked(3)
     .with(({ etcdClusters }) => {
@@ -35,7 +35,7 @@ ruleTester(rule, {
         'https://10.0.0.11:2379',
       ).stacked(3),
     },
-    { name: 'etcd on loopback', topology: stackedEtcd('https://127.0.0.1:2379') },
+    { name: 'etcd on loopback', topology: withEtcdListenUrl('https://127.0.0.1:2379') },
     { name: 'not set', topology: topology().stacked(3).kubeVip('10.0.0.100') },
     {
       name: 'all IPv4 addresses',
@@ -86,7 +86,7 @@ ruleTester(rule, {
     },
     {
       name: 'one address on which all stacked members listen',
-      topology: stackedEtcd('https://127.0.0.1:2379,https://10.0.0.11:2379'),
+      topology: withEtcdListenUrl('https://127.0.0.1:2379,https://10.0.0.11:2379'),
       diagnostics: [{ messageId: 'shared', targets: ['cluster', 'host-m2', 'host-m3'] }],
       fix: 'none',
     },

@@ -4,7 +4,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './colocated.ts';
 
-const onFirstHost =
+const moveToFirstHost =
   (...ids: string[]) =>
   (design: Topology) => {
     for (const component of design.components) {
@@ -22,7 +22,7 @@ ruleTester(rule, {
         .externalEtcd(3)
         .loadBalancers(2)
         .vip('10.0.0.100')
-        .with(onFirstHost('m2'))
+        .with(moveToFirstHost('m2'))
         .with((design) => {
           design.hosts = design.hosts.filter(({ id }) => id !== 'host-m2');
         }),
@@ -44,7 +44,7 @@ ruleTester(rule, {
         .stacked(3)
         .loadBalancers(2)
         .vip('10.0.0.100')
-        .with(onFirstHost('m2', 'e2')),
+        .with(moveToFirstHost('m2', 'e2')),
       diagnostics: [{ messageId: 'colocated', targets: ['host-m1', 'm1', 'm2'] }],
       fix: 'suggestion',
       fixed: (design) => {

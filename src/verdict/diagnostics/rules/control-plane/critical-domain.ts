@@ -9,10 +9,10 @@ import { spreadLayer } from '../../../../design/commands/layers/spread-layer.ts'
 const kinds: readonly FailureDomainKind[] = ['zone', 'rack', 'power', 'switch', 'hypervisor'];
 
 /**
- * Other rules report a single master (control-plane/single-master), a single host
- * (control-plane/colocated), a design with one zone (failure-domain/one-zone), a zone whose loss
- * affects the masters (failure-domain/zone-not-survived), and domains whose loss also takes down
- * stacked etcd (etcd/critical-domain or failure-domain/hypervisor). A single region is correct.
+ * Reports a failure domain that holds all masters. One region is normal. Skips cases that other
+ * rules report: a single master or host, a design with one zone, a zone that
+ * failure-domain/zone-not-survived reports for its masters, and a domain that also holds all of
+ * stacked etcd.
  */
 export const rule = ruleOnDesign({
   id: 'control-plane/critical-domain',

@@ -3,16 +3,19 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './endpoint-mismatch.ts';
 
-const pair = (endpoint: string) =>
+const withEndpoint = (endpoint: string) =>
   topology().cluster({ endpoint }).stacked(3).loadBalancers(2).vip('10.0.0.100');
 
 ruleTester(rule, {
   valid: [
-    { name: 'a DNS name', topology: pair('api.example.internal') },
-    { name: 'the VIP', topology: pair('10.0.0.100') },
-    { name: 'the address of a load balancer', topology: pair('10.0.0.14') },
-    { name: 'the address of a master (reported by another rule)', topology: pair('10.0.0.11') },
-    { name: 'an empty endpoint', topology: pair('') },
+    { name: 'a DNS name', topology: withEndpoint('api.example.internal') },
+    { name: 'the VIP', topology: withEndpoint('10.0.0.100') },
+    { name: 'the address of a load balancer', topology: withEndpoint('10.0.0.14') },
+    {
+      name: 'the address of a master (reported by another rule)',
+      topology: withEndpoint('10.0.0.11'),
+    },
+    { name: 'an empty endpoint', topology: withEndpoint('') },
     {
       name: 'a VIP without an address',
       topology: topology().cluster({ endpoint: '10.0.0.9' }).stacked(3).kubeVip(''),
@@ -29,7 +32,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'an address that nothing in the design has',
-      topology: pair('10.0.0.101'),
+      topology: withEndpoint('10.0.0.101'),
       diagnostics: [
         {
           messageId: 'nowhere',

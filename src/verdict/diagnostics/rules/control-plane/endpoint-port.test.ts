@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './endpoint-port.ts';
 
-const pair = (first: number, second: number) =>
+const withBalancerPorts = (first: number, second: number) =>
   topology()
     .stacked(3)
     .loadBalancers(1, { port: first })
@@ -12,8 +12,8 @@ const pair = (first: number, second: number) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'the same port', topology: pair(6443, 6443) },
-    { name: 'a different port than the API server', topology: pair(8443, 8443) },
+    { name: 'the same port', topology: withBalancerPorts(6443, 6443) },
+    { name: 'a different port than the API server', topology: withBalancerPorts(8443, 8443) },
     {
       name: 'two VIPs with one port each',
       topology: topology()
@@ -41,7 +41,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'two ports behind one VIP',
-      topology: pair(6443, 8443),
+      topology: withBalancerPorts(6443, 8443),
       diagnostics: [
         {
           messageId: 'differ',

@@ -12,21 +12,21 @@ function addDirectEndpoint(design: Topology): void {
   design.links.push({ kind: 'forwards', id: 'old-m1', from: 'old', to: 'm1', mode: 'active' });
 }
 
-const usedBy = (design: Topology) => endpointTargetOf(indexTopology(design))?.id;
-const pair = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
+const usedEndpointId = (design: Topology) => endpointTargetOf(indexTopology(design))?.id;
+const vipDesign = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
 
 ruleTester(rule, {
   valid: [
-    { name: 'the only endpoint', topology: pair() },
+    { name: 'the only endpoint', topology: vipDesign() },
     {
       name: 'an address of a master, which another rule reports',
-      topology: pair().cluster({ endpoint: '10.0.0.11' }),
+      topology: vipDesign().cluster({ endpoint: '10.0.0.11' }),
     },
   ],
   invalid: [
     {
       name: 'a VIP beside a name that points to one master',
-      topology: pair().with(addDirectEndpoint),
+      topology: vipDesign().with(addDirectEndpoint),
       diagnostics: [
         {
           messageId: 'single',
@@ -38,25 +38,25 @@ ruleTester(rule, {
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.endpoints.map(({ id }) => id)).toEqual(['vip']);
-        expect(usedBy(design)).toBe('vip');
+        expect(usedEndpointId(design)).toBe('vip');
       },
     },
     {
       name: 'a VIP of which clients know only one load balancer',
-      topology: pair().cluster({ endpoint: '10.0.0.15' }),
+      topology: vipDesign().cluster({ endpoint: '10.0.0.15' }),
       diagnostics: [{ messageId: 'single', severity: 'error', targets: ['vip', 'lb2'] }],
       fix: 'suggestion',
-      fixed: (design) => expect(usedBy(design)).toBe('vip'),
+      fixed: (design) => expect(usedEndpointId(design)).toBe('vip'),
     },
     {
       name: 'a second endpoint for others',
-      topology: pair().cloudLoadBalancer('other', { address: '192.0.2.1' }),
+      topology: vipDesign().cloudLoadBalancer('other', { address: '192.0.2.1' }),
       diagnostics: [{ messageId: 'other', severity: 'info', targets: ['cloud', 'vip'] }],
       fix: 'none',
     },
     {
       name: 'a second VIP whose address clients use',
-      topology: pair().vip('10.0.0.101').cluster({ endpoint: '10.0.0.101' }),
+      topology: vipDesign().vip('10.0.0.101').cluster({ endpoint: '10.0.0.101' }),
       diagnostics: [{ messageId: 'other', targets: ['vip', 'vip-2'] }],
       fix: 'none',
     },

@@ -10,25 +10,25 @@ const goawayOptions = (value: string) => ({
   ],
 });
 
-const stacked = (value: string, masters = 3) =>
+const withGoawayChance = (value: string, masters = 3) =>
   topology().cluster(goawayOptions(value)).stacked(masters);
 
 ruleTester(rule, {
   valid: [
     {
       name: 'several masters behind load balancers',
-      topology: stacked('0.001').loadBalancers(2).vip('10.0.0.100'),
+      topology: withGoawayChance('0.001').loadBalancers(2).vip('10.0.0.100'),
     },
-    { name: 'several masters in a cloud', topology: stacked('0.001').cloudLoadBalancer() },
-    { name: 'zero', topology: stacked('0', 1) },
-    { name: 'not a number', topology: stacked('often', 1) },
+    { name: 'several masters in a cloud', topology: withGoawayChance('0.001').cloudLoadBalancer() },
+    { name: 'zero', topology: withGoawayChance('0', 1) },
+    { name: 'not a number', topology: withGoawayChance('often', 1) },
     { name: 'not set', topology: topology().stacked(1) },
     { name: 'no master', topology: topology().cluster(goawayOptions('0.001')).workers(1) },
   ],
   invalid: [
     {
       name: 'one master behind load balancers',
-      topology: stacked('0.001', 1).loadBalancers(2).vip('10.0.0.100'),
+      topology: withGoawayChance('0.001', 1).loadBalancers(2).vip('10.0.0.100'),
       diagnostics: [
         {
           messageId: 'oneMaster',
@@ -43,7 +43,7 @@ ruleTester(rule, {
     },
     {
       name: 'masters behind kube-vip, which does not balance',
-      topology: stacked('0.02').kubeVip('10.0.0.100'),
+      topology: withGoawayChance('0.02').kubeVip('10.0.0.100'),
       diagnostics: [{ messageId: 'noBalancer' }],
       fix: 'safe',
     },

@@ -26,13 +26,13 @@ export const rule = ruleOnDesign({
           suggestion: 'Use the installer’s port',
           cluster: { apiServerPort: Number(data['fixed']) },
         }
-      : { suggestion: 'Remove the installer’s own flags', edit: removeFlags },
+      : { suggestion: 'Remove the installer’s own flags', edit: removeTalosFlags },
 });
 
 const withoutTalosFlags = (program: string, options: readonly ProgramOption[]): ProgramOption[] =>
   options.filter(({ name }) => !isTalosFlag(program, name));
 
-function removeFlags(draft: DesignDraft): void {
+function removeTalosFlags(draft: DesignDraft): void {
   const { cluster, etcdClusters } = draft.index.topology;
   const patch = Object.fromEntries(
     Object.entries(controlPlanePrograms).map(([program, { options }]) => [

@@ -4,7 +4,7 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { Cluster } from '../../../../design/model/topology.ts';
 import { rule } from './leader-elect-off.ts';
 
-const design = (cluster: Partial<Cluster>, masters = 3) =>
+const withSettings = (cluster: Partial<Cluster>, masters = 3) =>
   topology().cluster(cluster).stacked(masters).loadBalancers(2).vip('10.0.0.100');
 
 const leaderElectFlags = (...values: string[]) =>
@@ -12,26 +12,32 @@ const leaderElectFlags = (...values: string[]) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'not set', topology: design({}) },
+    { name: 'not set', topology: withSettings({}) },
     {
       name: 'leader election on',
-      topology: design({ controllerManagerOptions: leaderElectFlags('true') }),
+      topology: withSettings({ controllerManagerOptions: leaderElectFlags('true') }),
     },
     {
       name: 'a later flag that turns it on',
-      topology: design({ schedulerOptions: leaderElectFlags('false', 'true') }),
+      topology: withSettings({ schedulerOptions: leaderElectFlags('false', 'true') }),
     },
-    { name: 'one master', topology: design({ schedulerOptions: leaderElectFlags('false') }, 1) },
-    { name: 'no flags at all', topology: design({ schedulerOptions: leaderElectFlags('never') }) },
+    {
+      name: 'one master',
+      topology: withSettings({ schedulerOptions: leaderElectFlags('false') }, 1),
+    },
+    {
+      name: 'no flags at all',
+      topology: withSettings({ schedulerOptions: leaderElectFlags('never') }),
+    },
     {
       name: 'a flag of the API server',
-      topology: design({ apiServerOptions: leaderElectFlags('false') }),
+      topology: withSettings({ apiServerOptions: leaderElectFlags('false') }),
     },
   ],
   invalid: [
     {
       name: 'controller managers',
-      topology: design({
+      topology: withSettings({
         controllerManagerOptions: [
           { name: 'profiling', value: 'false' },
           ...leaderElectFlags('false'),
@@ -51,7 +57,7 @@ ruleTester(rule, {
     },
     {
       name: 'both programs',
-      topology: design(
+      topology: withSettings(
         {
           controllerManagerOptions: leaderElectFlags('F'),
           schedulerOptions: leaderElectFlags('true', '0'),

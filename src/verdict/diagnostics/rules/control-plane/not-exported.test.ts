@@ -3,33 +3,33 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './not-exported.ts';
 
-const encrypted = (installer: InstallerId) =>
+const withEncryption = (installer: InstallerId) =>
   topology().cluster({ installer, encryptSecrets: true }).stacked(3);
-const external = (installer: InstallerId) =>
+const withExternalEtcd = (installer: InstallerId) =>
   topology().cluster({ installer }).controlPlanes(3).externalEtcd(3);
 
 ruleTester(rule, {
   valid: [
-    { name: 'encrypted Secrets with k3s', topology: encrypted('k3s') },
-    { name: 'servers of RKE2 with only etcd', topology: external('rke2') },
-    { name: 'an etcd that Talos refuses, which is an error', topology: external('talos') },
+    { name: 'encrypted Secrets with k3s', topology: withEncryption('k3s') },
+    { name: 'servers of RKE2 with only etcd', topology: withExternalEtcd('rke2') },
+    { name: 'an etcd that Talos refuses, which is an error', topology: withExternalEtcd('talos') },
   ],
   invalid: [
     {
       name: 'encrypted Secrets with k0s',
-      topology: encrypted('k0s'),
+      topology: withEncryption('k0s'),
       diagnostics: [{ messageId: 'settings' }],
       fix: 'none',
     },
     {
       name: 'an external etcd with k0s',
-      topology: external('k0s'),
+      topology: withExternalEtcd('k0s'),
       diagnostics: [{ messageId: 'etcd' }],
       fix: 'none',
     },
     {
       name: 'hosts without IPv4 with kubeasz',
-      topology: external('kubeasz').with(({ hosts }) => {
+      topology: withExternalEtcd('kubeasz').with(({ hosts }) => {
         for (const [at, host] of hosts.entries()) host.addresses = [`fd00::${at + 1}`];
       }),
       diagnostics: [{ messageId: 'address' }],

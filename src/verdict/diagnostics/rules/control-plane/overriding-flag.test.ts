@@ -7,7 +7,7 @@ const withFlag = (list: string, name: string, value: string) =>
   topology()
     .cluster({ [list]: [{ name, value }] })
     .stacked(3);
-const inFolder = (value: string) => externalEtcd({ options: [{ name: 'data-dir', value }] });
+const withEtcdDataDir = (value: string) => externalEtcd({ options: [{ name: 'data-dir', value }] });
 
 ruleTester(rule, {
   valid: [
@@ -19,7 +19,7 @@ ruleTester(rule, {
       name: 'the pod network of the design',
       topology: withFlag('controllerManagerOptions', 'cluster-cidr', '10.244.0.0/16'),
     },
-    { name: 'the usual folder', topology: inFolder('/var/lib/etcd/') },
+    { name: 'the usual folder', topology: withEtcdDataDir('/var/lib/etcd/') },
   ],
   invalid: [
     {
@@ -36,7 +36,7 @@ ruleTester(rule, {
     },
     {
       name: 'another folder of etcd',
-      topology: inFolder('/data/etcd'),
+      topology: withEtcdDataDir('/data/etcd'),
       diagnostics: [{ messageId: 'folder', targets: ['etcd'] }],
       fix: 'suggestion',
     },

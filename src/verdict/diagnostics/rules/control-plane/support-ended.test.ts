@@ -4,19 +4,19 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import { newKubernetesVersion } from '../../../../design/model/releases/newest.ts';
 import { rule } from './support-ended.ts';
 
-const stacked = (kubernetesVersion: string) =>
+const withVersion = (kubernetesVersion: string) =>
   topology().cluster({ kubernetesVersion }).stacked(3).loadBalancers(2).vip('10.0.0.100');
 
 ruleTester(rule, {
   valid: [
-    { name: 'the version of new designs', topology: stacked(newKubernetesVersion) },
-    { name: 'a future version', topology: stacked('1.49.1') },
-    { name: 'a version that control-plane/api-version reports', topology: stacked('1.30.14') },
+    { name: 'the version of new designs', topology: withVersion(newKubernetesVersion) },
+    { name: 'a future version', topology: withVersion('1.49.1') },
+    { name: 'a version that control-plane/api-version reports', topology: withVersion('1.30.14') },
   ],
   invalid: [
     {
       name: 'a version without support',
-      topology: stacked('1.34.9'),
+      topology: withVersion('1.34.9'),
       diagnostics: [
         {
           messageId: 'ended',
@@ -30,7 +30,7 @@ ruleTester(rule, {
     },
     {
       name: 'a running cluster with a very old version',
-      topology: stacked('1.23.0').with(({ checks }) => {
+      topology: withVersion('1.23.0').with(({ checks }) => {
         checks.runningVersion = '1.23.0';
       }),
       diagnostics: [{ messageId: 'longAgo', data: { version: '1.23.0' } }],

@@ -21,7 +21,8 @@ export const rule = ruleOnDesign({
     const day = supportEnd(release);
     if (today === undefined) return false;
     if (day !== undefined) return day < today && { says: 'ended', data: { version, day } };
-    // For a cluster that does not run yet, control-plane/api-version reports an error.
+    // Report such an old version only if the cluster already runs it. Otherwise
+    // control-plane/api-version reports an error.
     const isOld = release.minor < firstMinorWithV1beta4 && checks.runningVersion === version;
     return isOld && { says: 'longAgo', data: { version } };
   },

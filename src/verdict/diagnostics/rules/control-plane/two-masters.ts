@@ -2,7 +2,10 @@ import { growLayer } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
-/** For masters with an external etcd. control-plane/two-masters-stacked covers stacked ones. */
+/**
+ * Reports exactly two masters with external etcd. Skips stacked ones, which
+ * control-plane/two-masters-stacked reports.
+ */
 export const rule = ruleOnDesign({
   id: 'control-plane/two-masters',
   severity: 'info',

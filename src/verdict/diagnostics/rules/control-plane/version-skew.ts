@@ -2,9 +2,9 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 import { unsupportedSkews, skewLimits } from '../../support/version-skew.ts';
 
 /**
- * Masters may differ by one minor version, because every upgrade has this state: their
- * kube-controller-manager and kube-scheduler use the API server on the same host. So does the
- * kubelet, unless control-plane/local-mode-off reports otherwise.
+ * Reports versions that break Kubernetes' version skew policy. Masters may differ by one minor
+ * version, as in every upgrade, because their controllers and kubelet use the local API server (see
+ * control-plane/local-mode-off).
  */
 export const rule = ruleOnDesign({
   id: 'control-plane/version-skew',

@@ -3,18 +3,18 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './critical-domain.ts';
 
-const racks = () =>
+const threeRacks = () =>
   topology().domain('rack', 'rack-1').domain('rack', 'rack-2').domain('rack', 'rack-3');
 
 ruleTester(rule, {
   valid: [
     {
       name: 'one rack per member',
-      topology: racks().stacked(3, { in: ['rack-1', 'rack-2', 'rack-3'] }),
+      topology: threeRacks().stacked(3, { in: ['rack-1', 'rack-2', 'rack-3'] }),
     },
     {
       name: 'two members (reported by another rule)',
-      topology: racks()
+      topology: threeRacks()
         .controlPlanes(2)
         .externalEtcd(2, { in: ['rack-1'] }),
     },
@@ -32,7 +32,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'two of three members in one rack',
-      topology: racks()
+      topology: threeRacks()
         .stacked(3, { in: ['rack-1', 'rack-1', 'rack-2'] })
         .loadBalancers(2)
         .vip('10.0.0.100'),

@@ -16,7 +16,7 @@ const withTimers = (heartbeatInterval: number, electionTimeout: number, roundTri
       design.network.roundTripTimes.push({ from: 'zone-a', to: 'zone-b', milliseconds: roundTrip });
     });
 
-const electionTimeout = (expected: number) => (design: Topology) =>
+const expectElectionTimeout = (expected: number) => (design: Topology) =>
   expect(design.etcdClusters[0]?.electionTimeout).toBe(expected);
 
 ruleTester(rule, {
@@ -38,21 +38,21 @@ ruleTester(rule, {
         },
       ],
       fix: 'safe',
-      fixed: electionTimeout(1000),
+      fixed: expectElectionTimeout(1000),
     },
     {
       name: 'a round trip longer than the heartbeat',
       topology: withTimers(100, 300, 150),
       diagnostics: [{ messageId: 'ratio' }],
       fix: 'safe',
-      fixed: electionTimeout(1500),
+      fixed: expectElectionTimeout(1500),
     },
     {
       name: 'only a heartbeat of which etcd allows only five in a timeout',
       topology: withTimers(9000, 1000),
       diagnostics: [{ messageId: 'ratio' }],
       fix: 'safe',
-      fixed: electionTimeout(50_000),
+      fixed: expectElectionTimeout(50_000),
     },
     {
       name: 'a heartbeat too long for any timeout',

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './election-rtt.ts';
 
-const design = (roundTrip: number, timers: object = {}) =>
+const withRoundTrip = (roundTrip: number, timers: object = {}) =>
   topology()
     .zones(3)
     .stacked(3)
@@ -30,19 +30,19 @@ const withFarZone = (domain: string) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'ten round trips', topology: design(100) },
+    { name: 'ten round trips', topology: withRoundTrip(100) },
     { name: 'no round-trip time set', topology: topology().zones(3).stacked(3) },
     { name: 'a far zone without a voter', topology: withFarZone('far') },
     { name: 'a round trip within one region', topology: withFarZone('north-a') },
     {
       name: 'a timeout that etcd rejects anyway',
-      topology: design(200, { heartbeatInterval: 300, electionTimeout: 1000 }),
+      topology: withRoundTrip(200, { heartbeatInterval: 300, electionTimeout: 1000 }),
     },
   ],
   invalid: [
     {
       name: 'less than ten round trips',
-      topology: design(100.1),
+      topology: withRoundTrip(100.1),
       diagnostics: [
         {
           messageId: 'short',
@@ -56,14 +56,14 @@ ruleTester(rule, {
     },
     {
       name: 'a heartbeat longer than the round trip',
-      topology: design(200, { heartbeatInterval: 250, electionTimeout: 1500 }),
+      topology: withRoundTrip(200, { heartbeatInterval: 250, electionTimeout: 1500 }),
       diagnostics: [{ messageId: 'short' }],
       fix: 'safe',
       fixed: ({ etcdClusters: [cluster] }) => expect(cluster?.electionTimeout).toBe(2500),
     },
     {
       name: 'a round trip too long for any timeout',
-      topology: design(5001),
+      topology: withRoundTrip(5001),
       diagnostics: [{ messageId: 'short' }],
       fix: 'none',
     },

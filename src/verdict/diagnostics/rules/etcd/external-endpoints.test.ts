@@ -3,9 +3,9 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './external-endpoints.ts';
 
-const external = () =>
+const withExternalEtcd = () =>
   topology().controlPlanes(3).externalEtcd(3).loadBalancers(2).vip('10.0.0.100');
-const storeIn =
+const setEtcdLinks =
   (master: string, ...targets: string[]) =>
   (design: Topology) => {
     design.links = design.links.filter(({ from }) => from !== master);
@@ -16,8 +16,11 @@ const storeIn =
 
 ruleTester(rule, {
   valid: [
-    { name: 'links to the whole cluster', topology: external() },
-    { name: 'links to each member', topology: external().with(storeIn('m1', 'e1', 'e2', 'e3')) },
+    { name: 'links to the whole cluster', topology: withExternalEtcd() },
+    {
+      name: 'links to each member',
+      topology: withExternalEtcd().with(setEtcdLinks('m1', 'e1', 'e2', 'e3')),
+    },
     { name: 'stacked masters', topology: topology().stacked(3) },
     {
       name: 'the only member (reported by another rule)',
@@ -27,7 +30,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'one endpoint of three',
-      topology: external().with(storeIn('m2', 'e1')),
+      topology: withExternalEtcd().with(setEtcdLinks('m2', 'e1')),
       diagnostics: [
         {
           messageId: 'some',
@@ -40,7 +43,7 @@ ruleTester(rule, {
     },
     {
       name: 'no endpoint at all',
-      topology: external().with(storeIn('m3')),
+      topology: withExternalEtcd().with(setEtcdLinks('m3')),
       diagnostics: [{ messageId: 'none', severity: 'error', targets: ['m3', 'etcd'] }],
       fix: 'safe',
     },

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './external-on-masters.ts';
 
-const onMasters = (count: number) =>
+const withMembersOnMasters = (count: number) =>
   topology()
     .controlPlanes(3)
     .externalEtcd(3)
@@ -18,13 +18,13 @@ const onMasters = (count: number) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'separate hosts', topology: onMasters(0) },
+    { name: 'separate hosts', topology: withMembersOnMasters(0) },
     { name: 'stacked members', topology: topology().stacked(3) },
   ],
   invalid: [
     {
       name: 'a member on every master, so the cluster is stacked in fact',
-      topology: onMasters(3),
+      topology: withMembersOnMasters(3),
       diagnostics: [{ messageId: 'shared', severity: 'info', targets: ['etcd', 'e1', 'e2', 'e3'] }],
       fix: 'suggestion',
       fixed: (design) => {
@@ -34,7 +34,7 @@ ruleTester(rule, {
     },
     {
       name: 'some members on masters',
-      topology: onMasters(1),
+      topology: withMembersOnMasters(1),
       diagnostics: [{ messageId: 'shared', data: { count: 1 } }],
       fix: 'none',
     },

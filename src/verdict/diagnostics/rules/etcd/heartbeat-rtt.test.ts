@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './heartbeat-rtt.ts';
 
-const design = (roundTrip: number, timers: object = {}) =>
+const withRoundTrip = (roundTrip: number, timers: object = {}) =>
   topology()
     .zones(3)
     .stacked(3)
@@ -16,11 +16,11 @@ const design = (roundTrip: number, timers: object = {}) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'nearby zones with the default', topology: design(1) },
-    { name: 'two heartbeats per round trip', topology: design(200) },
+    { name: 'nearby zones with the default', topology: withRoundTrip(1) },
+    { name: 'two heartbeats per round trip', topology: withRoundTrip(200) },
     {
       name: 'one and a half round trips',
-      topology: design(200, { heartbeatInterval: 300, electionTimeout: 3000 }),
+      topology: withRoundTrip(200, { heartbeatInterval: 300, electionTimeout: 3000 }),
     },
     {
       name: 'a long heartbeat without a round-trip time',
@@ -35,7 +35,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'more than two heartbeats per round trip',
-      topology: design(201),
+      topology: withRoundTrip(201),
       diagnostics: [
         {
           messageId: 'short',
@@ -50,7 +50,7 @@ ruleTester(rule, {
     },
     {
       name: 'a long heartbeat between nearby zones',
-      topology: design(1, { heartbeatInterval: 101 }),
+      topology: withRoundTrip(1, { heartbeatInterval: 101 }),
       diagnostics: [{ messageId: 'long', data: { heartbeat: 101, rtt: 1, fitting: 100 } }],
       fix: 'safe',
       fixed: ({ etcdClusters: [cluster] }) =>
@@ -58,7 +58,7 @@ ruleTester(rule, {
     },
     {
       name: 'a round trip too long for any heartbeat',
-      topology: design(5001),
+      topology: withRoundTrip(5001),
       diagnostics: [{ messageId: 'short' }],
       fix: 'none',
     },

@@ -4,7 +4,10 @@ import { dropOptions } from '../../support/etcd-options.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
-/** etcd/plain-http reports URLs without TLS, and etcd/advertise-loopback reports loopback URLs. */
+/**
+ * Reports an `initial-cluster` flag that differs from the members. Skips URLs without TLS and
+ * loopback URLs, which etcd/plain-http and etcd/advertise-loopback report.
+ */
 export const rule = ruleOnEtcd({
   id: 'etcd/initial-cluster',
   severity: 'error',

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './installer-placement.ts';
 
-const external = (installer: InstallerId) =>
+const withExternalEtcd = (installer: InstallerId) =>
   topology().cluster({ installer }).controlPlanes(3).externalEtcd(3);
 const withEtcdOnlyHost = (installer: InstallerId) =>
   topology()
@@ -19,13 +19,13 @@ ruleTester(rule, {
       name: 'stacked etcd of Talos',
       topology: topology().cluster({ installer: 'talos' }).stacked(3),
     },
-    { name: 'external etcd of k0s', topology: external('k0s') },
+    { name: 'external etcd of k0s', topology: withExternalEtcd('k0s') },
     { name: 'a server of k3s with only etcd', topology: withEtcdOnlyHost('k3s') },
   ],
   invalid: [
     {
       name: 'external etcd of Talos',
-      topology: external('talos'),
+      topology: withExternalEtcd('talos'),
       diagnostics: [{ messageId: 'external' }],
       fix: 'suggestion',
     },

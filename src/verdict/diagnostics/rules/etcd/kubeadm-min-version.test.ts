@@ -4,7 +4,7 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import { goodEtcd } from '../../../../design/model/releases/etcd.ts';
 import { rule } from './kubeadm-min-version.ts';
 
-const external = (version: string, kubernetesVersion: string) =>
+const withExternalEtcd = (version: string, kubernetesVersion: string) =>
   topology()
     .cluster({ kubernetesVersion })
     .controlPlanes(3)
@@ -17,7 +17,7 @@ const external = (version: string, kubernetesVersion: string) =>
 
 const validCase = (version: string, kubernetesVersion: string) => ({
   name: `etcd ${version} with Kubernetes ${kubernetesVersion}`,
-  topology: external(version, kubernetesVersion),
+  topology: withExternalEtcd(version, kubernetesVersion),
 });
 
 const invalidCase = (version: string, kubernetesVersion: string, least: string) => ({

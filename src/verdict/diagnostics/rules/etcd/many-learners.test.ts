@@ -4,7 +4,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './many-learners.ts';
 
-const learners = (count: number) =>
+const withLearners = (count: number) =>
   topology()
     .controlPlanes(3)
     .externalEtcd(3 + count)
@@ -16,17 +16,19 @@ const learners = (count: number) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'no learner', topology: learners(0) },
-    { name: 'one learner', topology: learners(1) },
+    { name: 'no learner', topology: withLearners(0) },
+    { name: 'one learner', topology: withLearners(1) },
     {
       name: 'two, and etcd is configured to accept two',
-      topology: withCluster(learners(2), { options: toProgramOptions({ 'max-learners': '2' }) }),
+      topology: withCluster(withLearners(2), {
+        options: toProgramOptions({ 'max-learners': '2' }),
+      }),
     },
   ],
   invalid: [
     {
       name: 'two learners',
-      topology: learners(2),
+      topology: withLearners(2),
       diagnostics: [
         { messageId: 'many', severity: 'error', targets: ['etcd', 'e4', 'e5'], data: { count: 2 } },
       ],
@@ -42,7 +44,7 @@ ruleTester(rule, {
     },
     {
       name: 'more than etcd is configured to accept',
-      topology: withCluster(learners(3), {
+      topology: withCluster(withLearners(3), {
         options: toProgramOptions({ 'experimental-max-learners': '2', 'max-request-bytes': '1' }),
       }),
       diagnostics: [{ messageId: 'many', data: { count: 3, most: 2 } }],
@@ -52,7 +54,9 @@ ruleTester(rule, {
     },
     {
       name: 'two, with an invalid number in the flag',
-      topology: withCluster(learners(2), { options: toProgramOptions({ 'max-learners': 'many' }) }),
+      topology: withCluster(withLearners(2), {
+        options: toProgramOptions({ 'max-learners': 'many' }),
+      }),
       diagnostics: [{ messageId: 'many', data: { most: 1 } }],
       fix: 'suggestion',
     },

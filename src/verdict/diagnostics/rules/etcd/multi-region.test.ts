@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './multi-region.ts';
 
-const regions = () =>
+const twoRegions = () =>
   topology()
     .domain('region', 'north')
     .domain('region', 'south')
@@ -14,13 +14,13 @@ const regions = () =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'one region', topology: regions().stacked(3, { in: ['north-a', 'north-b'] }) },
+    { name: 'one region', topology: twoRegions().stacked(3, { in: ['north-a', 'north-b'] }) },
     { name: 'no region', topology: topology().zones(3).stacked(3) },
   ],
   invalid: [
     {
       name: 'one voter in another region',
-      topology: regions()
+      topology: twoRegions()
         .stacked(3, { in: ['north-a', 'north-b', 'south-a'] })
         .loadBalancers(2, { in: ['north-a', 'north-b'] })
         .vip('10.0.0.100'),

@@ -2,7 +2,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './no-backup.ts';
 
-const backup = (target: string | undefined) =>
+const withBackupTarget = (target: string | undefined) =>
   topology()
     .stacked(3)
     .with(({ etcdClusters: [cluster] }) => {
@@ -12,11 +12,11 @@ const backup = (target: string | undefined) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'a bucket', topology: backup('s3://backups/etcd') },
-    { name: 'a learning design', topology: backup(undefined).profile('learning') },
+    { name: 'a bucket', topology: withBackupTarget('s3://backups/etcd') },
+    { name: 'a learning design', topology: withBackupTarget(undefined).profile('learning') },
     {
       name: 'a cluster without members (reported by another rule)',
-      topology: backup(undefined).with(({ etcdClusters: [cluster] }) => {
+      topology: withBackupTarget(undefined).with(({ etcdClusters: [cluster] }) => {
         if (cluster) cluster.members = [];
       }),
     },
@@ -25,19 +25,19 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'not set',
-      topology: backup(undefined),
+      topology: withBackupTarget(undefined),
       diagnostics: [{ messageId: 'none', severity: 'warning', targets: ['etcd'] }],
       fix: 'none',
     },
     {
       name: 'only spaces',
-      topology: backup('  ').profile('multi-zone'),
+      topology: withBackupTarget('  ').profile('multi-zone'),
       diagnostics: [{ messageId: 'none', severity: 'warning' }],
       fix: 'none',
     },
     {
       name: 'only the snapshots of k3s',
-      topology: backup(undefined).cluster({ installer: 'k3s' }),
+      topology: withBackupTarget(undefined).cluster({ installer: 'k3s' }),
       diagnostics: [{ messageId: 'local' }],
       fix: 'none',
     },

@@ -6,8 +6,8 @@ import { ruleOnEtcd } from '../../support/rule-on.ts';
 const guards = ['client-cert-auth', 'peer-client-cert-auth'];
 
 /**
- * The bundle and kubeadm turn client and peer certificate checks on, so only a user's flag can turn
- * them off.
+ * Reports flags that turn off etcd's client or peer certificate checks. The bundle and kubeadm turn
+ * both on by default.
  */
 export const rule = ruleOnEtcd({
   id: 'etcd/no-client-auth',

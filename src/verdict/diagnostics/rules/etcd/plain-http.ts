@@ -3,8 +3,8 @@ import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
 /**
- * Metrics URLs are excluded, because metrics contain no cluster data and kubeadm serves them
- * without TLS on loopback.
+ * The etcd flags whose URLs must use TLS. Metrics URLs need not: they expose no cluster data, and
+ * kubeadm serves them over HTTP on loopback.
  */
 const urlOptions = [
   'listen-client-urls',

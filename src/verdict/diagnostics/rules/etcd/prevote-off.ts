@@ -3,7 +3,10 @@ import { isOff } from '../../../../design/model/etcd-options.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
-/** For every etcd version: pre-vote is off by default in 3.4, but the bundle switches it on. */
+/**
+ * Reports pre-vote only if a flag turns it off. It is off by default in etcd 3.4, but the bundle
+ * turns it on.
+ */
 export const rule = ruleOnEtcd({
   id: 'etcd/prevote-off',
   severity: 'warning',

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './quota-large.ts';
 
-const quota = (quotaBackendBytes: number) =>
+const withQuota = (quotaBackendBytes: number) =>
   topology()
     .stacked(3)
     .loadBalancers(2)
@@ -15,13 +15,13 @@ const quota = (quotaBackendBytes: number) =>
 
 ruleTester(rule, {
   valid: [
-    { name: '8 GiB', topology: quota(8_589_934_592) },
-    { name: 'the default of etcd', topology: quota(0) },
+    { name: '8 GiB', topology: withQuota(8_589_934_592) },
+    { name: 'the default of etcd', topology: withQuota(0) },
   ],
   invalid: [
     {
       name: 'one byte more',
-      topology: quota(8_589_934_593),
+      topology: withQuota(8_589_934_593),
       diagnostics: [
         { messageId: 'large', severity: 'warning', targets: ['etcd'], data: { size: 8.1 } },
       ],
@@ -30,7 +30,7 @@ ruleTester(rule, {
     },
     {
       name: '16 GiB',
-      topology: quota(17_179_869_184),
+      topology: withQuota(17_179_869_184),
       diagnostics: [{ messageId: 'large', data: { size: 16 } }],
       fix: 'suggestion',
     },

@@ -1,7 +1,7 @@
 import { GIBIBYTE, SUGGESTED_MOST_QUOTA } from '../../support/etcd-quota.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
-/** etcd starts with a larger quota, but warns that it exceeds the suggested maximum. */
+/** etcd's suggested maximum quota. With a larger one, etcd starts but logs a warning. */
 const thresholds = {
   quota: {
     value: SUGGESTED_MOST_QUOTA / GIBIBYTE,

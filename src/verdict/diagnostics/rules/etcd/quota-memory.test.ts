@@ -11,24 +11,30 @@ const withMemory = (design: TopologyBuilder, sizes: Record<string, number>, quot
     }
     if (cluster && quota !== undefined) cluster.quotaBackendBytes = quota;
   });
-const stacked = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
-const external = () => topology().controlPlanes(3).externalEtcd(3).loadBalancers(2);
+const stackedDesign = () => topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
+const withExternalEtcd = () => topology().controlPlanes(3).externalEtcd(3).loadBalancers(2);
 
 ruleTester(rule, {
   valid: [
-    { name: 'unknown memory', topology: stacked() },
-    { name: 'enough memory for 8 GiB and a master', topology: withMemory(stacked(), { all: 14 }) },
-    { name: 'enough memory for 8 GiB', topology: withMemory(external(), { all: 10 }) },
-    { name: 'enough memory for the default', topology: withMemory(external(), { all: 4 }, 0) },
+    { name: 'unknown memory', topology: stackedDesign() },
+    {
+      name: 'enough memory for 8 GiB and a master',
+      topology: withMemory(stackedDesign(), { all: 14 }),
+    },
+    { name: 'enough memory for 8 GiB', topology: withMemory(withExternalEtcd(), { all: 10 }) },
+    {
+      name: 'enough memory for the default',
+      topology: withMemory(withExternalEtcd(), { all: 4 }, 0),
+    },
     {
       name: 'little memory on hosts without etcd',
-      topology: withMemory(external(), { 'host-m1': 4, 'host-lb1': 1 }),
+      topology: withMemory(withExternalEtcd(), { 'host-m1': 4, 'host-lb1': 1 }),
     },
   ],
   invalid: [
     {
       name: 'hosts with memory for the database, but not for the master',
-      topology: withMemory(stacked(), { all: 13.9 }),
+      topology: withMemory(stackedDesign(), { all: 13.9 }),
       diagnostics: [
         {
           messageId: 'tight',
@@ -42,7 +48,7 @@ ruleTester(rule, {
     },
     {
       name: 'one small host among three',
-      topology: withMemory(external(), { 'host-e2': 8, 'host-e3': 9, all: 16 }),
+      topology: withMemory(withExternalEtcd(), { 'host-e2': 8, 'host-e3': 9, all: 16 }),
       diagnostics: [
         {
           messageId: 'tight',
@@ -55,7 +61,7 @@ ruleTester(rule, {
     },
     {
       name: 'too little even for the default, so only more memory helps',
-      topology: withMemory(external(), { all: 3 }, 0),
+      topology: withMemory(withExternalEtcd(), { all: 3 }, 0),
       diagnostics: [{ messageId: 'tight', data: { quota: 2, needed: 4, memory: 3 } }],
       fix: 'none',
     },

@@ -8,9 +8,9 @@ import {
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './removed-flag.ts';
 
-const external = (version: string, values: Record<string, string>) =>
+const externalWithFlags = (version: string, values: Record<string, string>) =>
   externalEtcd({ version, options: toProgramOptions(values) });
-const stacked = (kubernetesVersion: string, values: Record<string, string>) =>
+const stackedWithFlags = (kubernetesVersion: string, values: Record<string, string>) =>
   stackedEtcdDesign({ options: toProgramOptions(values) }).cluster({ kubernetesVersion });
 const expectFlags =
   (values: Record<string, string>) =>
@@ -19,27 +19,33 @@ const expectFlags =
 
 ruleTester(rule, {
   valid: [
-    { name: '3.5 with the v2 API', topology: external('3.5.33', { 'enable-v2': 'true' }) },
+    { name: '3.5 with the v2 API', topology: externalWithFlags('3.5.33', { 'enable-v2': 'true' }) },
     {
       name: '3.6 with an experimental flag',
-      topology: external('3.6.14', { 'experimental-max-learners': '2' }),
+      topology: externalWithFlags('3.6.14', { 'experimental-max-learners': '2' }),
     },
-    { name: '3.7 with the current names', topology: external('3.7.1', { 'max-learners': '2' }) },
+    {
+      name: '3.7 with the current names',
+      topology: externalWithFlags('3.7.1', { 'max-learners': '2' }),
+    },
     {
       name: 'an experimental flag on masters whose kubeadm installs 3.6',
-      topology: stacked('1.36.8', { 'experimental-max-learners': '2' }),
+      topology: stackedWithFlags('1.36.8', { 'experimental-max-learners': '2' }),
     },
-    { name: 'kubeadm with etcd 3.5', topology: stacked('1.33.4', { 'enable-v2': 'false' }) },
+    {
+      name: 'kubeadm with etcd 3.5',
+      topology: stackedWithFlags('1.33.4', { 'enable-v2': 'false' }),
+    },
     {
       name: 'a Kubernetes version with an unknown etcd version',
-      topology: stacked('1.49.0', { 'enable-v2': 'false' }),
+      topology: stackedWithFlags('1.49.0', { 'enable-v2': 'false' }),
     },
-    { name: 'an invalid version', topology: external('newest', { proxy: 'on' }) },
+    { name: 'an invalid version', topology: externalWithFlags('newest', { proxy: 'on' }) },
   ],
   invalid: [
     {
       name: 'a flag that 3.6 removed, on masters',
-      topology: stacked('1.34.9', { 'enable-v2': 'false', 'snapshot-count': '5000' }),
+      topology: stackedWithFlags('1.34.9', { 'enable-v2': 'false', 'snapshot-count': '5000' }),
       diagnostics: [
         {
           messageId: 'stops',
@@ -53,14 +59,14 @@ ruleTester(rule, {
     },
     {
       name: 'an experimental flag on masters whose kubeadm installs 3.7',
-      topology: stacked('1.37.1', { 'experimental-max-learners': '2' }),
+      topology: stackedWithFlags('1.37.1', { 'experimental-max-learners': '2' }),
       diagnostics: [{ messageId: 'stops', data: { version: '3.7.0' } }],
       fix: 'suggestion',
       fixed: expectFlags({ 'max-learners': '2' }),
     },
     {
       name: 'the old discovery service on masters whose kubeadm installs 3.7',
-      topology: stacked('1.37.1', {
+      topology: stackedWithFlags('1.37.1', {
         discovery: 'https://discovery.etcd.io/x',
         'max-learners': '2',
       }),
@@ -70,7 +76,7 @@ ruleTester(rule, {
     },
     {
       name: 'a flag that 3.6 removed, in the environment',
-      topology: external('3.6.14', { proxy: 'off', 'proxy-read-timeout': '0' }),
+      topology: externalWithFlags('3.6.14', { proxy: 'off', 'proxy-read-timeout': '0' }),
       diagnostics: [
         {
           messageId: 'ignored',
@@ -83,7 +89,7 @@ ruleTester(rule, {
     },
     {
       name: 'a flag that 3.7 renamed',
-      topology: external('3.7.1', {
+      topology: externalWithFlags('3.7.1', {
         'experimental-warning-apply-duration': '200ms',
         'experimental-max-learners': '2',
         'max-learners': '3',
@@ -95,7 +101,7 @@ ruleTester(rule, {
     },
     {
       name: 'a flag that became a feature gate, with the gates of the bundle',
-      topology: external('3.7.1', { 'experimental-stop-grpc-service-on-defrag': 'true' }),
+      topology: externalWithFlags('3.7.1', { 'experimental-stop-grpc-service-on-defrag': 'true' }),
       diagnostics: [{ messageId: 'ignored' }],
       fix: 'suggestion',
       fixed: expectFlags({
@@ -104,7 +110,7 @@ ruleTester(rule, {
     },
     {
       name: 'a flag that became a feature gate, with the gates of the user',
-      topology: external('3.7.1', {
+      topology: externalWithFlags('3.7.1', {
         'feature-gates': 'LeaseCheckpoint=true,InitialCorruptCheck=true',
         'experimental-initial-corrupt-check': 'false',
       }),

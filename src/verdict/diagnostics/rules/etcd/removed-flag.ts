@@ -5,8 +5,9 @@ import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
 /**
- * kubeadm passes options as flags, and etcd stops at an unknown flag. The bundle passes them as
- * environment variables, and etcd only warns about an unknown one.
+ * Reports flags that the planned etcd version has removed. An error for stacked etcd, which exits
+ * on an unknown flag. A warning for external etcd, which gets environment variables and ignores
+ * unknown ones.
  */
 export const rule = ruleOnEtcd({
   id: 'etcd/removed-flag',

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './rtt-too-high.ts';
 
-const zones = (milliseconds: number) =>
+const withZoneLatency = (milliseconds: number) =>
   topology()
     .zones(3)
     .stacked(3)
@@ -11,7 +11,7 @@ const zones = (milliseconds: number) =>
       network.roundTripTimes.push({ from: 'zone-a', to: 'zone-c', milliseconds });
     });
 
-const regions = (milliseconds: number) =>
+const withRegionLatency = (milliseconds: number) =>
   topology()
     .domain('region', 'north')
     .domain('region', 'south')
@@ -22,9 +22,9 @@ const regions = (milliseconds: number) =>
 
 ruleTester(rule, {
   valid: [
-    { name: '50 ms', topology: zones(50) },
+    { name: '50 ms', topology: withZoneLatency(50) },
     { name: 'no round-trip time set', topology: topology().zones(3).stacked(3) },
-    { name: 'regions (reported by another rule)', topology: regions(120) },
+    { name: 'regions (reported by another rule)', topology: withRegionLatency(120) },
     {
       name: 'a far zone without a voter',
       topology: topology()
@@ -38,7 +38,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: '51 ms',
-      topology: zones(51),
+      topology: withZoneLatency(51),
       diagnostics: [
         {
           messageId: 'slow',
@@ -74,19 +74,19 @@ ruleTester(rule, {
     },
     {
       name: '500 ms',
-      topology: zones(500),
+      topology: withZoneLatency(500),
       diagnostics: [{ messageId: 'slow', severity: 'warning' }],
       fix: 'none',
     },
     {
       name: 'more than 500 ms between zones',
-      topology: zones(501),
+      topology: withZoneLatency(501),
       diagnostics: [{ messageId: 'unusable', severity: 'error', data: { rtt: 501, most: 500 } }],
       fix: 'none',
     },
     {
       name: 'more than 500 ms between regions',
-      topology: regions(600),
+      topology: withRegionLatency(600),
       diagnostics: [{ messageId: 'unusable', severity: 'error', targets: ['etcd'] }],
       fix: 'none',
     },

@@ -2,7 +2,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './shared-disk.ts';
 
-const disk = (etcdDisk: 'dedicated' | 'shared', ...ids: string[]) =>
+const withEtcdDisk = (etcdDisk: 'dedicated' | 'shared', ...ids: string[]) =>
   topology()
     .stacked(3)
     .workers(1)
@@ -13,13 +13,13 @@ const disk = (etcdDisk: 'dedicated' | 'shared', ...ids: string[]) =>
 ruleTester(rule, {
   valid: [
     { name: 'hosts without this setting', topology: topology().stacked(3) },
-    { name: 'a dedicated disk', topology: disk('dedicated', 'host-m1') },
-    { name: 'a host without etcd', topology: disk('shared', 'host-w1') },
+    { name: 'a dedicated disk', topology: withEtcdDisk('dedicated', 'host-m1') },
+    { name: 'a host without etcd', topology: withEtcdDisk('shared', 'host-w1') },
   ],
   invalid: [
     {
       name: 'shared disks',
-      topology: disk('shared', 'host-m1', 'host-m3'),
+      topology: withEtcdDisk('shared', 'host-m1', 'host-m3'),
       diagnostics: [
         { messageId: 'shared', severity: 'info', targets: ['host-m1', 'e1'] },
         { messageId: 'shared', targets: ['host-m3', 'e3'] },

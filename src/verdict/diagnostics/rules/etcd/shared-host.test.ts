@@ -4,7 +4,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './shared-host.ts';
 
-const onOneHost = (from: string, to: string) => (design: Topology) => {
+const moveMemberToHost = (from: string, to: string) => (design: Topology) => {
   const member = design.components.find(({ id }) => id === from);
   if (member) member.host = to;
 };
@@ -21,7 +21,7 @@ ruleTester(rule, {
           const learner = design.etcdClusters[0]?.members[3];
           if (learner) learner.learner = true;
         })
-        .with(onOneHost('e4', 'host-e1')),
+        .with(moveMemberToHost('e4', 'host-e1')),
     },
   ],
   invalid: [
@@ -32,7 +32,7 @@ ruleTester(rule, {
         .externalEtcd(3)
         .loadBalancers(2)
         .vip('10.0.0.100')
-        .with(onOneHost('e2', 'host-e1')),
+        .with(moveMemberToHost('e2', 'host-e1')),
       diagnostics: [
         {
           messageId: 'critical',
@@ -49,7 +49,7 @@ ruleTester(rule, {
         .stacked(5)
         .loadBalancers(2)
         .vip('10.0.0.100')
-        .with(onOneHost('e5', 'host-m1')),
+        .with(moveMemberToHost('e5', 'host-m1')),
       diagnostics: [{ messageId: 'shared', severity: 'error', targets: ['host-m1', 'e1', 'e5'] }],
       fix: 'suggestion',
       fixed: (design) =>

@@ -6,9 +6,8 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 import { nameList } from '../../../conditions/condition.ts';
 
 /**
- * Reports hosts with several voters, even if they are enough to stop the cluster.
- * etcd/critical-domain then ignores the host, because two voters on one host are always wrong and
- * the remedy is the same.
+ * Reports each host with several etcd voters. It also covers a host whose loss breaks the quorum,
+ * so etcd/critical-domain skips single hosts.
  */
 export const rule = ruleOnDesign({
   id: 'etcd/shared-host',

@@ -4,7 +4,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './slow-disk.ts';
 
-const disk = (patch: Partial<Host>, id = 'host-e1') =>
+const withHostDisk = (patch: Partial<Host>, id = 'host-e1') =>
   topology()
     .controlPlanes(3)
     .externalEtcd(3)
@@ -18,26 +18,29 @@ const disk = (patch: Partial<Host>, id = 'host-e1') =>
 ruleTester(rule, {
   valid: [
     { name: 'an unknown disk', topology: topology().stacked(3) },
-    { name: 'an SSD', topology: disk({ disk: 'ssd' }) },
-    { name: '10 ms', topology: disk({ disk: 'ssd', fsyncP99: 10 }) },
+    { name: 'an SSD', topology: withHostDisk({ disk: 'ssd' }) },
+    { name: '10 ms', topology: withHostDisk({ disk: 'ssd', fsyncP99: 10 }) },
     {
       name: 'a hard disk with a fast measured latency',
-      topology: disk({ disk: 'hdd', fsyncP99: 3 }),
+      topology: withHostDisk({ disk: 'hdd', fsyncP99: 3 }),
     },
-    { name: 'a slow disk of a master without etcd', topology: disk({ disk: 'hdd' }, 'host-m1') },
-    { name: 'a slow disk of a learner', topology: disk({ disk: 'hdd' }, 'host-e3') },
+    {
+      name: 'a slow disk of a master without etcd',
+      topology: withHostDisk({ disk: 'hdd' }, 'host-m1'),
+    },
+    { name: 'a slow disk of a learner', topology: withHostDisk({ disk: 'hdd' }, 'host-e3') },
   ],
   invalid: [
     {
       name: 'a hard disk',
-      topology: disk({ disk: 'hdd' }),
+      topology: withHostDisk({ disk: 'hdd' }),
       diagnostics: [{ messageId: 'hdd', severity: 'warning', targets: ['host-e1', 'e1'] }],
       fix: 'suggestion',
       fixed: ({ hosts }) => expect(hosts.find(({ id }) => id === 'host-e1')?.disk).toBe('ssd'),
     },
     {
       name: 'an SSD with a slow measured latency',
-      topology: disk({ disk: 'ssd', fsyncP99: 10.5 }),
+      topology: withHostDisk({ disk: 'ssd', fsyncP99: 10.5 }),
       diagnostics: [{ messageId: 'slow', data: { time: 10.5, most: 10 } }],
       fix: 'none',
     },

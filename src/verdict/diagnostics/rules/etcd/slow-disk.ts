@@ -24,7 +24,7 @@ export const rule = ruleOnEtcdHost({
     'etcd FAQ, "What does the etcd warning “apply entries took too long” mean?" (wal_fsync p99 below 10 ms): https://etcd.io/docs/v3.6/faq/',
     'etcd, Hardware recommendations, "Disks": https://etcd.io/docs/v3.6/op-guide/hardware/',
   ],
-  // If a disk has been measured, its kind does not matter.
+  // A measured `fsyncP99` takes priority. Only without one is an HDD reported.
   wrong: ({ host, member }) => {
     const { disk, fsyncP99: time } = host;
     const most = thresholds.fsync.value;

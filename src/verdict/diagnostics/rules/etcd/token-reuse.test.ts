@@ -6,13 +6,13 @@ import {
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './token-reuse.ts';
 
-const token = (value: string) => ({
+const tokenOption = (value: string) => ({
   options: toProgramOptions({ 'initial-cluster-token': value }),
 });
 
 /** Two clusters, the second one for events. */
 const twoClusters = (first: string, second: string) =>
-  externalEtcd(token(first)).with(({ etcdClusters }) => {
+  externalEtcd(tokenOption(first)).with(({ etcdClusters }) => {
     const [cluster] = etcdClusters;
     if (cluster)
       etcdClusters.push({
@@ -20,24 +20,24 @@ const twoClusters = (first: string, second: string) =>
         id: 'events',
         name: 'events',
         members: [],
-        ...token(second),
+        ...tokenOption(second),
       });
   });
 
 ruleTester(rule, {
   valid: [
     { name: 'the token from the bundle', topology: externalEtcd() },
-    { name: 'a unique token', topology: externalEtcd(token('paris-1')) },
+    { name: 'a unique token', topology: externalEtcd(tokenOption('paris-1')) },
     { name: 'two unique tokens', topology: twoClusters('paris-1', 'paris-2') },
     {
       name: 'the default token, as kubeadm leaves it',
-      topology: stackedEtcdDesign(token('etcd-cluster')),
+      topology: stackedEtcdDesign(tokenOption('etcd-cluster')),
     },
   ],
   invalid: [
     {
       name: 'the default token',
-      topology: externalEtcd(token('etcd-cluster')),
+      topology: externalEtcd(tokenOption('etcd-cluster')),
       diagnostics: [{ messageId: 'default', severity: 'warning', targets: ['etcd'] }],
       fix: 'suggestion',
     },

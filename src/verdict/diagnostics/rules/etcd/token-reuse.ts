@@ -7,7 +7,10 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 
 const OPTION = 'initial-cluster-token';
 
-/** etcd's default token. kubeadm uses it too, and keeps its clusters apart in other ways. */
+/**
+ * etcd's default `initial-cluster-token`. It is accepted for stacked etcd, because kubeadm always
+ * uses it.
+ */
 const DEFAULT_TOKEN = 'etcd-cluster';
 
 export const rule = ruleOnDesign({

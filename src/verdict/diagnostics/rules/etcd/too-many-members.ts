@@ -4,7 +4,10 @@ import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
 const thresholds = {
-  /** "An etcd cluster probably should have no more than seven nodes" (etcd FAQ). */
+  /**
+   * The recommended maximum of voters: "An etcd cluster probably should have no more than seven
+   * nodes" (etcd FAQ).
+   */
   members: {
     value: 7,
     about: { en: 'voters: this many give a note, more a warning' },

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './two-zones.ts';
 
-const withLoadBalancers = () => topology().zones(2);
+const twoZones = () => topology().zones(2);
 
 ruleTester(rule, {
   valid: [
@@ -24,7 +24,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: '2+1',
-      topology: withLoadBalancers().stacked(3).loadBalancers(2).vip('10.0.0.100'),
+      topology: twoZones().stacked(3).loadBalancers(2).vip('10.0.0.100'),
       diagnostics: [
         {
           messageId: 'larger',
@@ -43,11 +43,7 @@ ruleTester(rule, {
     },
     {
       name: '2+2, which becomes 2+2+1',
-      topology: withLoadBalancers()
-        .controlPlanes(2)
-        .externalEtcd(4)
-        .loadBalancers(2)
-        .vip('10.0.0.100'),
+      topology: twoZones().controlPlanes(2).externalEtcd(4).loadBalancers(2).vip('10.0.0.100'),
       diagnostics: [{ messageId: 'equal', data: { count: 2 } }],
       fix: 'suggestion',
       fixed: (design) => expect(design.etcdClusters[0]?.members).toHaveLength(5),

@@ -5,9 +5,9 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { newestEtcd } from '../../../../design/model/releases/etcd.ts';
 import { rule } from './upgrade-path.ts';
 
-const upgrade = (runningVersion: string, version: string) =>
+const externalUpgrade = (runningVersion: string, version: string) =>
   externalEtcd({ runningVersion, version });
-const stacked = (runningVersion: string, kubernetesVersion: string) =>
+const stackedUpgrade = (runningVersion: string, kubernetesVersion: string) =>
   stackedEtcdDesign({ runningVersion }).cluster({ kubernetesVersion });
 const expectNewestPatch =
   (minor: number) =>
@@ -17,23 +17,26 @@ const expectNewestPatch =
 ruleTester(rule, {
   valid: [
     { name: 'a new cluster', topology: externalEtcd() },
-    { name: 'one minor version up from a safe version', topology: upgrade('3.5.32', '3.6.14') },
-    { name: 'the next minor version', topology: upgrade('v3.6.11', '3.7.1') },
-    { name: 'a patch release', topology: upgrade('3.6.1', '3.6.14') },
-    { name: '3.4 to 3.5', topology: upgrade('3.4.45', '3.5.33') },
-    { name: 'the same version', topology: upgrade('3.5.9', '3.5.9') },
-    { name: 'one minor version down', topology: upgrade('3.6.14', '3.5.33') },
+    {
+      name: 'one minor version up from a safe version',
+      topology: externalUpgrade('3.5.32', '3.6.14'),
+    },
+    { name: 'the next minor version', topology: externalUpgrade('v3.6.11', '3.7.1') },
+    { name: 'a patch release', topology: externalUpgrade('3.6.1', '3.6.14') },
+    { name: '3.4 to 3.5', topology: externalUpgrade('3.4.45', '3.5.33') },
+    { name: 'the same version', topology: externalUpgrade('3.5.9', '3.5.9') },
+    { name: 'one minor version down', topology: externalUpgrade('3.6.14', '3.5.33') },
     {
       name: 'a minor version without a patch number, which may be the latest',
-      topology: upgrade('3.5', '3.6.14'),
+      topology: externalUpgrade('3.5', '3.6.14'),
     },
-    { name: 'an invalid version', topology: upgrade('latest', '3.6.14') },
-    { name: 'masters that keep 3.5', topology: stacked('3.5.15', '1.33.9') },
+    { name: 'an invalid version', topology: externalUpgrade('latest', '3.6.14') },
+    { name: 'masters that keep 3.5', topology: stackedUpgrade('3.5.15', '1.33.9') },
   ],
   invalid: [
     {
       name: '3.5, too old for 3.6',
-      topology: upgrade('3.5.31', '3.6.14'),
+      topology: externalUpgrade('3.5.31', '3.6.14'),
       diagnostics: [
         {
           messageId: 'patch',
@@ -47,41 +50,41 @@ ruleTester(rule, {
     },
     {
       name: '3.6, too old for 3.7',
-      topology: upgrade('3.6.10', '3.7.1'),
+      topology: externalUpgrade('3.6.10', '3.7.1'),
       diagnostics: [{ messageId: 'patch', data: { least: '3.6.11' } }],
       fix: 'suggestion',
       fixed: expectNewestPatch(6),
     },
     {
       name: 'two minor versions at once',
-      topology: upgrade('3.4.45', '3.6.14'),
+      topology: externalUpgrade('3.4.45', '3.6.14'),
       diagnostics: [{ messageId: 'skips', severity: 'error' }],
       fix: 'suggestion',
       fixed: expectNewestPatch(5),
     },
     {
       name: 'two minor versions at once from a safe version',
-      topology: upgrade('3.5.33', '3.7.1'),
+      topology: externalUpgrade('3.5.33', '3.7.1'),
       diagnostics: [{ messageId: 'skips' }],
       fix: 'suggestion',
       fixed: expectNewestPatch(6),
     },
     {
       name: 'two minor versions at once from a version that needs a patch first',
-      topology: upgrade('3.5.9', '3.7.1'),
+      topology: externalUpgrade('3.5.9', '3.7.1'),
       diagnostics: [{ messageId: 'skips' }],
       fix: 'suggestion',
       fixed: expectNewestPatch(5),
     },
     {
       name: 'an unknown version',
-      topology: upgrade('3.3.10', '3.5.33'),
+      topology: externalUpgrade('3.3.10', '3.5.33'),
       diagnostics: [{ messageId: 'skips' }],
       fix: 'none',
     },
     {
       name: 'masters with a kubeadm that installs 3.6',
-      topology: stacked('3.5.21', '1.34.9'),
+      topology: stackedUpgrade('3.5.21', '1.34.9'),
       diagnostics: [
         { messageId: 'patch', data: { running: '3.5.21', version: '3.6.5', least: '3.5.24' } },
       ],
@@ -89,13 +92,13 @@ ruleTester(rule, {
     },
     {
       name: 'masters with the newest etcd that kubeadm installs of 3.5',
-      topology: stacked('3.5.24', '1.34.9'),
+      topology: stackedUpgrade('3.5.24', '1.34.9'),
       diagnostics: [{ messageId: 'kubeadm', severity: 'warning', data: { least: '3.5.32' } }],
       fix: 'none',
     },
     {
       name: 'masters with the newest etcd that kubeadm installs of 3.6',
-      topology: stacked('3.6.8', '1.37.4'),
+      topology: stackedUpgrade('3.6.8', '1.37.4'),
       diagnostics: [
         {
           messageId: 'kubeadm',

@@ -13,7 +13,10 @@ import { plannedRelease } from '../../../conditions/etcd.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
-/** For existing clusters. A lower target version is not an upgrade, so it is ignored. */
+/**
+ * Reports an unsafe upgrade from the running etcd version to the planned one. Ignores new clusters
+ * and downgrades.
+ */
 export const rule = ruleOnEtcd({
   id: 'etcd/upgrade-path',
   severity: 'error',

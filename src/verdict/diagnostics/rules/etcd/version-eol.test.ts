@@ -4,7 +4,7 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import { goodEtcd } from '../../../../design/model/releases/etcd.ts';
 import { rule } from './version-eol.ts';
 
-const external = (version: string, kubernetesVersion = '1.30.4') =>
+const withExternalEtcd = (version: string, kubernetesVersion = '1.30.4') =>
   topology()
     .cluster({ kubernetesVersion })
     .controlPlanes(3)
@@ -17,10 +17,13 @@ const external = (version: string, kubernetesVersion = '1.30.4') =>
 
 ruleTester(rule, {
   valid: [
-    { name: '3.5', topology: external('3.5.0') },
-    { name: '3.6', topology: external('3.6.14') },
-    { name: 'an invalid version', topology: external('3.x') },
-    { name: 'a version that kubeadm rejects anyway', topology: external('3.4.45', '1.34.9') },
+    { name: '3.5', topology: withExternalEtcd('3.5.0') },
+    { name: '3.6', topology: withExternalEtcd('3.6.14') },
+    { name: 'an invalid version', topology: withExternalEtcd('3.x') },
+    {
+      name: 'a version that kubeadm rejects anyway',
+      topology: withExternalEtcd('3.4.45', '1.34.9'),
+    },
     {
       name: 'stacked etcd, whose version kubeadm chooses',
       topology: topology()
@@ -34,7 +37,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'the last 3.4 version',
-      topology: external('v3.4.45'),
+      topology: withExternalEtcd('v3.4.45'),
       diagnostics: [
         {
           messageId: 'ended',

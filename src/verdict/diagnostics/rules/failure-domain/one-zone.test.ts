@@ -3,19 +3,20 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './one-zone.ts';
 
-const design = () => topology().zones(1).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment();
+const oneZoneDesign = () =>
+  topology().zones(1).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment();
 
 ruleTester(rule, {
   valid: [
     { name: 'two zones', topology: topology().zones(2).stacked(3).loadBalancers(2) },
-    { name: 'a learning design', topology: design().profile('learning') },
+    { name: 'a learning design', topology: oneZoneDesign().profile('learning') },
     { name: 'no zone', topology: topology().stacked(3) },
     { name: 'only load balancers', topology: topology().zones(1).loadBalancers(2) },
   ],
   invalid: [
     {
       name: 'everything in the only zone, a warning in production',
-      topology: design(),
+      topology: oneZoneDesign(),
       diagnostics: [{ messageId: 'one', severity: 'warning', targets: ['zone-a'] }],
       fix: 'suggestion',
       fixed: (fixed) =>

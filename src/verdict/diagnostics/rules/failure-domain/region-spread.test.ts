@@ -2,7 +2,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './region-spread.ts';
 
-const regions = () =>
+const twoRegions = () =>
   topology()
     .domain('region', 'north')
     .domain('region', 'south')
@@ -11,10 +11,10 @@ const regions = () =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'one region', topology: regions().stacked(3, { in: ['north-a'] }) },
+    { name: 'one region', topology: twoRegions().stacked(3, { in: ['north-a'] }) },
     {
       name: 'a round-trip time between zones of the regions',
-      topology: regions()
+      topology: twoRegions()
         .stacked(3)
         .with((design) =>
           design.network.roundTripTimes.push({ from: 'south-a', to: 'north-a', milliseconds: 9 }),
@@ -24,7 +24,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'masters in two regions without a round-trip time',
-      topology: regions().stacked(3),
+      topology: twoRegions().stacked(3),
       diagnostics: [
         { messageId: 'unknown', severity: 'warning', targets: ['network', 'north', 'south'] },
       ],

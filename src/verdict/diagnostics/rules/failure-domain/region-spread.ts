@@ -5,10 +5,7 @@ import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { nameList, networkSettings } from '../../../conditions/condition.ts';
 
-/**
- * Reports regions without a round-trip time between them. etcd/multi-region reports that etcd spans
- * regions.
- */
+/** Reports regions with masters or etcd members that have no round-trip time between them. */
 export const rule = ruleOnDesign({
   id: 'failure-domain/region-spread',
   severity: 'warning',

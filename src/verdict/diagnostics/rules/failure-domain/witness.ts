@@ -5,8 +5,8 @@ import { ruleOnEtcd } from '../../support/rule-on.ts';
 import { growIntoZone } from '../../../../design/commands/layers/witness.ts';
 
 /**
- * Reports a third zone without a voter, which could be the witness site. etcd/two-zones reports on
- * the cluster that two zones are not enough.
+ * Reports a third zone without a voter, which could be the tie-breaker for an etcd cluster in two
+ * zones.
  */
 export const rule = ruleOnEtcd({
   id: 'failure-domain/witness',

@@ -3,7 +3,10 @@ import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { spreadLayer } from '../../../../design/commands/layers/spread-layer.ts';
 
-/** Only if the design has another zone. failure-domain/one-zone covers designs with one zone. */
+/**
+ * Reports workers that are all in one of several zones. Skips designs with one zone, which
+ * failure-domain/one-zone reports.
+ */
 export const rule = ruleOnDesign({
   id: 'failure-domain/workers-one-zone',
   severity: 'info',

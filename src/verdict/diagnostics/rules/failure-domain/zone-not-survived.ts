@@ -6,10 +6,8 @@ import { surviveLoss } from '../../support/zone-fix.ts';
 import type { Localized } from '../../../../design/model/message.ts';
 
 /**
- * Reports each zone whose loss takes the API down, with the first cause. etcd/critical-domain and
- * control-plane/critical-domain then ignore the zone for the same cause. etcd/two-zones,
- * etcd/unbalanced and lb/shared-domain report the badly distributed layer and how to fix it. If
- * there is only one zone, failure-domain/one-zone reports it instead.
+ * Reports each zone whose loss takes the API down, with the first cause. This replaces the matching
+ * `critical-domain` problems. Skips designs with one zone, which failure-domain/one-zone reports.
  */
 export const rule = ruleOnDesign({
   id: 'failure-domain/zone-not-survived',

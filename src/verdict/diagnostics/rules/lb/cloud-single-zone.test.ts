@@ -5,12 +5,12 @@ import { rule } from './cloud-single-zone.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'all zones of the region', topology: inZones([]) },
-    { name: 'two zones', topology: inZones(['zone-a', 'zone-b']) },
-    { name: 'a zone that is not in the design', topology: inZones(['elsewhere']) },
+    { name: 'all zones of the region', topology: withBalancerZones([]) },
+    { name: 'two zones', topology: withBalancerZones(['zone-a', 'zone-b']) },
+    { name: 'a zone that is not in the design', topology: withBalancerZones(['elsewhere']) },
     {
       name: 'masters only in that zone',
-      topology: inZones(
+      topology: withBalancerZones(
         ['zone-a'],
         topology()
           .zones(3)
@@ -22,7 +22,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'one zone, given twice',
-      topology: inZones(['zone-b', 'zone-b']),
+      topology: withBalancerZones(['zone-b', 'zone-b']),
       diagnostics: [
         {
           messageId: 'oneZone',
@@ -38,7 +38,7 @@ ruleTester(rule, {
   ],
 });
 
-function inZones(zones: string[], design?: TopologyBuilder): TopologyBuilder {
+function withBalancerZones(zones: string[], design?: TopologyBuilder): TopologyBuilder {
   const base =
     design ??
     topology()

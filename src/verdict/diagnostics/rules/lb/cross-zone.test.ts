@@ -6,22 +6,25 @@ import { rule } from './cross-zone.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'not set', topology: cloud(3, {}) },
-    { name: 'turned on', topology: cloud(3, { crossZone: true }) },
-    { name: 'off, with two masters in every zone', topology: cloud(6, { crossZone: false }) },
+    { name: 'not set', topology: withAwsBalancer(3, {}) },
+    { name: 'turned on', topology: withAwsBalancer(3, { crossZone: true }) },
+    {
+      name: 'off, with two masters in every zone',
+      topology: withAwsBalancer(6, { crossZone: false }),
+    },
     {
       name: 'another provider',
-      topology: cloud(3, { crossZone: false, provider: 'other' }),
+      topology: withAwsBalancer(3, { crossZone: false, provider: 'other' }),
     },
     {
       name: 'off, in the zones with redundancy',
-      topology: cloud(5, { crossZone: false, zones: ['zone-a', 'zone-b'] }),
+      topology: withAwsBalancer(5, { crossZone: false, zones: ['zone-a', 'zone-b'] }),
     },
   ],
   invalid: [
     {
       name: 'off, one master per zone',
-      topology: cloud(3, { crossZone: false }),
+      topology: withAwsBalancer(3, { crossZone: false }),
       diagnostics: [
         {
           messageId: 'noSpare',
@@ -35,20 +38,20 @@ ruleTester(rule, {
     },
     {
       name: 'off, one of its zones without redundancy',
-      topology: cloud(5, { crossZone: false }),
+      topology: withAwsBalancer(5, { crossZone: false }),
       diagnostics: [{ messageId: 'noSpare', targets: ['cloud', 'zone-c'] }],
       fix: 'suggestion',
     },
     {
       name: 'the same on Alibaba Cloud',
-      topology: cloud(3, { crossZone: false, provider: 'alibaba' }),
+      topology: withAwsBalancer(3, { crossZone: false, provider: 'alibaba' }),
       diagnostics: [{ messageId: 'noSpare' }],
       fix: 'suggestion',
     },
   ],
 });
 
-function cloud(masters: number, patch: Partial<CloudLoadBalancer>) {
+function withAwsBalancer(masters: number, patch: Partial<CloudLoadBalancer>) {
   return topology()
     .zones(3)
     .stacked(masters)

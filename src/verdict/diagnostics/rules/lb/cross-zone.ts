@@ -14,7 +14,10 @@ const thresholds = {
   },
 } as const;
 
-/** Only for AWS and Alibaba Cloud. Others always use the targets in all zones. */
+/**
+ * Checks only AWS and Alibaba Cloud. The load balancers of other providers always balance across
+ * zones.
+ */
 export const rule = ruleOnCloudBalancer({
   id: 'lb/cross-zone',
   severity: 'warning',
@@ -33,7 +36,7 @@ export const rule = ruleOnCloudBalancer({
   wrong: (endpoint, { index }) => {
     if (endpoint.provider !== 'aws' && endpoint.provider !== 'alibaba') return false;
     if (endpoint.crossZone !== false) return false;
-    const zones = zonesWithoutSpare(index, endpoint);
+    const zones = zonesWithTooFewMasters(index, endpoint);
     return (
       zones.length > 0 && {
         data: { zones: nameList(zones), most: thresholds.spare.value },
@@ -51,7 +54,10 @@ export const rule = ruleOnCloudBalancer({
  * Returns zones where the load balancer has a node, but too few masters. Without its own zones, it
  * has a node in every zone.
  */
-function zonesWithoutSpare(index: TopologyIndex, endpoint: CloudLoadBalancer): FailureDomain[] {
+function zonesWithTooFewMasters(
+  index: TopologyIndex,
+  endpoint: CloudLoadBalancer,
+): FailureDomain[] {
   const masters = controlPlaneBackendsOf(index, endpoint.id).map(({ component }) => component);
   if (masters.length === 0) return [];
   const { groups } = groupByDomain(index, masters, 'zone');

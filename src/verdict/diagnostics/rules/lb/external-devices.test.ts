@@ -4,7 +4,7 @@ import { rule } from './external-devices.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'devices in two zones', topology: devicesIn('zone-a', 'zone-b') },
+    { name: 'devices in two zones', topology: withDeviceZones('zone-a', 'zone-b') },
     {
       name: 'unknown locations, with all masters in one zone',
       topology: topology()
@@ -17,7 +17,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'both devices in one zone',
-      topology: devicesIn('zone-a', 'zone-a'),
+      topology: withDeviceZones('zone-a', 'zone-a'),
       diagnostics: [
         {
           messageId: 'oneZone',
@@ -30,19 +30,19 @@ ruleTester(rule, {
     },
     {
       name: 'a single device',
-      topology: devicesIn('zone-a'),
+      topology: withDeviceZones('zone-a'),
       diagnostics: [{ messageId: 'single', severity: 'warning', targets: ['f5'] }],
       fix: 'suggestion',
     },
     {
       name: 'unknown locations',
-      topology: devicesIn(),
+      topology: withDeviceZones(),
       diagnostics: [{ messageId: 'unknown', targets: ['f5'] }],
       fix: 'none',
     },
   ],
 });
 
-function devicesIn(...zones: string[]): TopologyBuilder {
+function withDeviceZones(...zones: string[]): TopologyBuilder {
   return topology().zones(3).stacked(3).externalLoadBalancer(zones);
 }

@@ -4,21 +4,22 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import { rule } from './fd-limit.ts';
 
-const balancer = (patch: Partial<LoadBalancer>) => topology().stacked(3).loadBalancers(1, patch);
+const withBalancer = (patch: Partial<LoadBalancer>) =>
+  topology().stacked(3).loadBalancers(1, patch);
 
 ruleTester(rule, {
   valid: [
-    { name: 'default limits', topology: balancer({}) },
-    { name: 'just enough', topology: balancer({ maxConnections: 20_000, fileLimit: 40_064 }) },
+    { name: 'default limits', topology: withBalancer({}) },
+    { name: 'just enough', topology: withBalancer({ maxConnections: 20_000, fileLimit: 40_064 }) },
     {
       name: 'few files for few connections',
-      topology: balancer({ maxConnections: 400, fileLimit: 1_024 }),
+      topology: withBalancer({ maxConnections: 400, fileLimit: 1_024 }),
     },
   ],
   invalid: [
     {
       name: 'as many files as connections',
-      topology: balancer({ maxConnections: 20_000, fileLimit: 20_000 }),
+      topology: withBalancer({ maxConnections: 20_000, fileLimit: 20_000 }),
       diagnostics: [
         { messageId: 'haproxy', severity: 'error', targets: ['lb1'], data: { needed: 40_064 } },
       ],
@@ -28,7 +29,7 @@ ruleTester(rule, {
     },
     {
       name: 'NGINX, which starts anyway',
-      topology: balancer({ software: 'nginx', fileLimit: 1_024, healthCheck: 'tcp' }),
+      topology: withBalancer({ software: 'nginx', fileLimit: 1_024, healthCheck: 'tcp' }),
       diagnostics: [{ messageId: 'nginx', severity: 'warning' }],
       fix: 'safe',
     },

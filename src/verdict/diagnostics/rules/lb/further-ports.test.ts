@@ -3,16 +3,16 @@ import type { InstallerId } from '../../../../design/model/installer.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './further-ports.ts';
 
-const behindOthers = (installer: InstallerId) =>
+const withExternalBalancer = (installer: InstallerId) =>
   topology().cluster({ installer }).stacked(3).externalLoadBalancer();
 
-const inCloud = (provider: 'aws' | 'other') =>
+const withCloudBalancer = (provider: 'aws' | 'other') =>
   topology().cluster({ installer: 'rke2' }).stacked(3).cloudLoadBalancer(provider);
 
 ruleTester(rule, {
   valid: [
-    { name: 'a load balancer from the exported Terraform', topology: inCloud('aws') },
-    { name: 'k3s, which has one port', topology: behindOthers('k3s') },
+    { name: 'a load balancer from the exported Terraform', topology: withCloudBalancer('aws') },
+    { name: 'k3s, which has one port', topology: withExternalBalancer('k3s') },
     {
       name: 'a VIP on the masters',
       topology: topology().cluster({ installer: 'rke2' }).stacked(3).kubeVip('10.0.0.100'),
@@ -21,19 +21,19 @@ ruleTester(rule, {
   invalid: [
     ...(['rke2', 'k0s'] as const).map((installer) => ({
       name: `${installer} behind an external load balancer`,
-      topology: behindOthers(installer),
+      topology: withExternalBalancer(installer),
       diagnostics: [{ messageId: 'outside' }],
       fix: 'none' as const,
     })),
     {
       name: 'a cloud without Terraform',
-      topology: inCloud('other'),
+      topology: withCloudBalancer('other'),
       diagnostics: [{ messageId: 'outside' }],
       fix: 'none',
     },
     {
       name: 'a cloud load balancer that already runs',
-      topology: inCloud('aws').with(({ checks, cluster }) => {
+      topology: withCloudBalancer('aws').with(({ checks, cluster }) => {
         checks.runningVersion = cluster.kubernetesVersion;
       }),
       diagnostics: [{ messageId: 'outside' }],

@@ -6,14 +6,20 @@ import { rule } from './hairpin.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'AWS with IP targets', topology: cloud('aws', { targetType: 'ip' }) },
-    { name: 'AWS with instance targets', topology: cloud('aws', { targetType: 'instance' }) },
-    { name: 'the NLB of Alibaba Cloud', topology: cloud('alibaba') },
-    { name: 'an unknown provider', topology: cloud('other') },
-    { name: 'Azure with the hosts file', topology: cloud('azure', { selfAccess: 'hosts-file' }) },
+    { name: 'AWS with IP targets', topology: withCloudBalancer('aws', { targetType: 'ip' }) },
+    {
+      name: 'AWS with instance targets',
+      topology: withCloudBalancer('aws', { targetType: 'instance' }),
+    },
+    { name: 'the NLB of Alibaba Cloud', topology: withCloudBalancer('alibaba') },
+    { name: 'an unknown provider', topology: withCloudBalancer('other') },
+    {
+      name: 'Azure with the hosts file',
+      topology: withCloudBalancer('azure', { selfAccess: 'hosts-file' }),
+    },
     {
       name: 'a public load balancer on Azure with masters at other addresses',
-      topology: cloud('azure', { scheme: 'internet-facing' }),
+      topology: withCloudBalancer('azure', { scheme: 'internet-facing' }),
     },
     {
       name: 'Azure in front of your own load balancers',
@@ -39,7 +45,7 @@ ruleTester(rule, {
   invalid: [
     ...(['azure', 'tencent'] as const).map((provider) => ({
       name: `the internal load balancer of ${provider}`,
-      topology: cloud(provider),
+      topology: withCloudBalancer(provider),
       diagnostics: [
         {
           messageId: 'impossible',
@@ -54,25 +60,28 @@ ruleTester(rule, {
     })),
     {
       name: 'Google Cloud, because the master itself responds',
-      topology: cloud('gcp'),
+      topology: withCloudBalancer('gcp'),
       diagnostics: [{ messageId: 'answeredItself', severity: 'warning', targets: ['cloud'] }],
       fix: 'safe',
     },
     {
       name: 'the same for an address on the internet',
-      topology: cloud('gcp', { scheme: 'internet-facing' }),
+      topology: withCloudBalancer('gcp', { scheme: 'internet-facing' }),
       diagnostics: [{ messageId: 'answeredItself', severity: 'warning' }],
       fix: 'safe',
     },
     {
       name: 'an API without a name',
-      topology: cloud('azure', { address: '' }).cluster({ endpoint: '' }),
+      topology: withCloudBalancer('azure', { address: '' }).cluster({ endpoint: '' }),
       diagnostics: [{ messageId: 'impossible' }],
       fix: 'suggestion',
     },
     {
       name: 'a hosts file that does not help, because clients use an address',
-      topology: cloud('azure', { selfAccess: 'hosts-file', address: '10.0.0.99' }).cluster({
+      topology: withCloudBalancer('azure', {
+        selfAccess: 'hosts-file',
+        address: '10.0.0.99',
+      }).cluster({
         endpoint: '10.0.0.99',
       }),
       diagnostics: [{ messageId: 'impossible' }],
@@ -81,7 +90,10 @@ ruleTester(rule, {
   ],
 });
 
-function cloud(provider: CloudLoadBalancer['provider'], patch: Partial<CloudLoadBalancer> = {}) {
+function withCloudBalancer(
+  provider: CloudLoadBalancer['provider'],
+  patch: Partial<CloudLoadBalancer> = {},
+) {
   return topology()
     .stacked(3)
     .cloudLoadBalancer(provider)

@@ -31,7 +31,8 @@ export const rule = ruleOnCloudBalancer({
   wrong: (endpoint, { index }) => {
     const problem = hairpinProblemOf(endpoint);
     if (problem === undefined || reachesItself(index.topology.cluster, endpoint)) return false;
-    // With the installer's built-in proxy, programs on a master never use the endpoint.
+    // Skip installers with a built-in node proxy, because programs on their masters never use the
+    // endpoint.
     if (impliedProxyOf(index) !== undefined) return false;
     if (controlPlaneBackendsOf(index, endpoint.id).length === 0) return false;
     const assumes = ifUnknown(index.topology, 'master-access', endpoint.id);

@@ -17,7 +17,9 @@ const warnings: readonly FaultKind[] = [
   'not-in-certificate',
 ];
 
-/** @param element id of the host, load balancer or VIP */
+/**
+ * Builds a design with faults of `kinds` on the host, load balancer or VIP with the ID `element`.
+ */
 const withFault = (element: string, ...kinds: readonly FaultKind[]) =>
   soundDesign().with(({ hosts, components, endpoints }) => {
     const found = [...hosts, ...components, ...endpoints].find(({ id }) => id === element);

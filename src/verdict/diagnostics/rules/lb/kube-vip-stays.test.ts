@@ -6,20 +6,20 @@ import { rule } from './kube-vip-stays.ts';
 const withKubeVip = (installer: InstallerId) =>
   topology().cluster({ installer }).stacked(3).kubeVip('10.0.0.100');
 
-const imported = (installer: InstallerId) =>
+const importedDesign = (installer: InstallerId) =>
   withKubeVip(installer).with(({ checks, cluster }) => {
     checks.runningVersion = cluster.kubernetesVersion;
   });
 
 ruleTester(rule, {
   valid: [
-    { name: 'the static pod of kubeadm', topology: imported('kubeadm') },
+    { name: 'the static pod of kubeadm', topology: importedDesign('kubeadm') },
     { name: 'the manifest that Quorate writes for RKE2', topology: withKubeVip('rke2') },
   ],
   invalid: [
     {
       name: 'an imported cluster of RKE2',
-      topology: imported('rke2'),
+      topology: importedDesign('rke2'),
       diagnostics: [{ messageId: 'stays' }],
       fix: 'none',
     },

@@ -4,8 +4,8 @@ import { topology, type TopologyBuilder } from '../../../../testing/topology-bui
 import type { LoadBalancer, VipEndpoint } from '../../../../design/model/topology.ts';
 import { rule } from './no-backend-check.ts';
 
-/** Masters in 10.0.0.0/24, load balancers in 10.0.1.0/24, both drawn. */
-const routed = (
+/** A design with two declared subnets: masters in 10.0.0.0/24, load balancers in 10.0.1.0/24. */
+const twoSubnetDesign = (
   patch: Partial<VipEndpoint> = {},
   balancer: Partial<LoadBalancer> = {},
 ): TopologyBuilder =>
@@ -26,15 +26,18 @@ ruleTester(rule, {
     { name: 'one subnet', topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100') },
     {
       name: 'no subnets set',
-      topology: routed().with(({ network }) => {
+      topology: twoSubnetDesign().with(({ network }) => {
         network.hostSubnets = [];
       }),
     },
     {
       name: 'a check that includes the masters',
-      topology: routed({ check: 'backends', checkFall: 4 }),
+      topology: twoSubnetDesign({ check: 'backends', checkFall: 4 }),
     },
-    { name: 'NGINX, which cannot report this', topology: routed({}, { software: 'nginx' }) },
+    {
+      name: 'NGINX, which cannot report this',
+      topology: twoSubnetDesign({}, { software: 'nginx' }),
+    },
     {
       name: 'load balancers on the masters',
       topology: topology()
@@ -47,7 +50,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'a router between the load balancers and the masters',
-      topology: routed(),
+      topology: twoSubnetDesign(),
       diagnostics: [{ messageId: 'routed', severity: 'info', targets: ['vip', 'lb1', 'lb2'] }],
       fix: 'suggestion',
       fixed: ({ endpoints: [endpoint] }) =>

@@ -30,7 +30,7 @@ export const rule = ruleOnFailoverVip({
   references: ['Quorate, simulation of a cut between load balancers and masters'],
   wrong: ({ endpoint, settings, members }, { index }) =>
     settings.check === 'load-balancer' &&
-    members.every((each) => isRouted(index, each)) && { on: [endpoint, ...members] },
+    members.every((each) => reachesMastersViaRouter(index, each)) && { on: [endpoint, ...members] },
   fix: ({ settings, members }) => {
     const windows = members.map((each) => checkWindow(loadBalancerSettings(each)));
     const enough = Math.floor(Math.max(0, ...windows) / settings.checkInterval) + 1;
@@ -45,17 +45,17 @@ export const rule = ruleOnFailoverVip({
 });
 
 /** Whether this is HAProxy without a master on its host or in its declared subnet. */
-function isRouted(index: TopologyIndex, loadBalancer: LoadBalancer): boolean {
+function reachesMastersViaRouter(index: TopologyIndex, loadBalancer: LoadBalancer): boolean {
   if (loadBalancer.software !== 'haproxy') return false;
   const beside = index.componentsOnHost.get(loadBalancer.host) ?? [];
   if (beside.some(({ kind }) => kind === 'control-plane')) return false;
-  const subnet = (address: string | undefined): string | undefined => {
+  const declaredSubnetOf = (address: string | undefined): string | undefined => {
     const found = address === undefined ? undefined : subnetOf(index, address);
     return found?.declared === true ? found.cidr : undefined;
   };
-  const own = subnet(nodeAddress(hostOf(index, loadBalancer)));
+  const own = declaredSubnetOf(nodeAddress(hostOf(index, loadBalancer)));
   const masters = controlPlaneBackendsOf(index, loadBalancer.id).map(({ component }) =>
-    subnet(nodeAddress(hostOf(index, component))),
+    declaredSubnetOf(nodeAddress(hostOf(index, component))),
   );
   return (
     own !== undefined &&

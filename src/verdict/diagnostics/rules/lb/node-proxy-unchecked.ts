@@ -2,7 +2,10 @@ import { answersReadyz } from '../../../../design/model/installer.ts';
 import { nodeProxySettings } from '../../../../design/model/node-proxy.ts';
 import { ruleOnNodeProxy } from '../../support/rule-on.ts';
 
-/** Only for HAProxy, because NGINX has no active health checks. lb/tcp-check covers NGINX. */
+/**
+ * Reports an HAProxy node proxy without a health check. Skips NGINX, which has no active checks and
+ * is left to lb/tcp-check.
+ */
 export const rule = ruleOnNodeProxy({
   id: 'lb/node-proxy-unchecked',
   severity: 'warning',

@@ -12,7 +12,10 @@ const thresholds = {
   highest: { value: priorityLimits.highest, about: { en: 'Highest recommended priority' } },
 } as const;
 
-/** Load balancers without a VIP run no keepalived, so their priority does not matter. */
+/**
+ * Reports a VRRP priority outside 1 to 254. Skips load balancers without a VIP, which run no
+ * keepalived.
+ */
 export const rule = ruleOnLoadBalancer({
   id: 'lb/priority-255',
   severity: 'error',

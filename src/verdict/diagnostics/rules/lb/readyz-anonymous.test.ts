@@ -12,7 +12,7 @@ const withAnonymousAuth = (...values: string[]) =>
 
 const designFor = (installer: InstallerId, ...apiServerOptions: ProgramOption[]) =>
   topology().cluster({ installer, apiServerOptions }).stacked(3);
-const flag = (value: string) => ({ name: 'anonymous-auth', value });
+const anonymousAuthFlag = (value: string) => ({ name: 'anonymous-auth', value });
 
 ruleTester(rule, {
   valid: [
@@ -23,10 +23,10 @@ ruleTester(rule, {
     },
     {
       name: 'k3s that allows anonymous access',
-      topology: designFor('k3s', flag('true')).loadBalancers(1),
+      topology: designFor('k3s', anonymousAuthFlag('true')).loadBalancers(1),
     },
     { name: 'the proxy of k3s itself', topology: designFor('k3s').workers(1).nodeProxy() },
-    { name: 'a service without probes', topology: designFor('manual', flag('false')) },
+    { name: 'a service without probes', topology: designFor('manual', anonymousAuthFlag('false')) },
     { name: 'anonymous access allowed', topology: withAnonymousAuth('true').loadBalancers(2) },
     {
       name: 'a flag that a later one overrides',
@@ -58,7 +58,12 @@ ruleTester(rule, {
     ...(
       [
         ['RKE2', designFor('rke2'), 'installer', 'error'],
-        ['a service with the flag', designFor('manual', flag('false')), 'flag', 'error'],
+        [
+          'a service with the flag',
+          designFor('manual', anonymousAuthFlag('false')),
+          'flag',
+          'error',
+        ],
         ['an unknown installer', designFor('other'), 'unsure', 'warning'],
         [
           'k0s with a file',

@@ -13,7 +13,10 @@ const thresholds = {
   },
 } as const;
 
-/** Other rules report settings that never move the VIP. */
+/**
+ * Reports a VIP failover that takes more than 10 s. Ignores health checks that never move the VIP,
+ * which other rules report.
+ */
 export const rule = ruleOnFailoverVip({
   id: 'lb/slow-failover',
   severity: 'info',

@@ -3,21 +3,21 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './timeout-short.ts';
 
-const idle = (idleTimeout?: number, software: 'haproxy' | 'nginx' = 'haproxy') =>
+const withIdleTimeout = (idleTimeout?: number, software: 'haproxy' | 'nginx' = 'haproxy') =>
   topology()
     .stacked(3)
     .loadBalancers(1, { software, ...(idleTimeout === undefined ? {} : { idleTimeout }) });
 
 ruleTester(rule, {
   valid: [
-    { name: 'default timeout', topology: idle() },
-    { name: 'ten minutes', topology: idle(600) },
-    { name: 'a year', topology: idle(31_536_000) },
+    { name: 'default timeout', topology: withIdleTimeout() },
+    { name: 'ten minutes', topology: withIdleTimeout(600) },
+    { name: 'a year', topology: withIdleTimeout(31_536_000) },
   ],
   invalid: [
     {
       name: 'the 35 s from a guide',
-      topology: idle(35),
+      topology: withIdleTimeout(35),
       diagnostics: [
         { messageId: 'short', severity: 'warning', targets: ['lb1'], data: { seconds: 35 } },
       ],
@@ -27,7 +27,7 @@ ruleTester(rule, {
     },
     {
       name: 'the 3 s from a guide, with NGINX',
-      topology: idle(3, 'nginx'),
+      topology: withIdleTimeout(3, 'nginx'),
       diagnostics: [{ messageId: 'short', data: { seconds: 3 } }],
       fix: 'safe',
     },

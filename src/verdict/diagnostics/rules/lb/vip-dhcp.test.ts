@@ -5,18 +5,18 @@ import { rule } from './vip-dhcp.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'no range set', topology: withRanges() },
-    { name: 'a range without the VIP', topology: withRanges('10.0.0.101-10.0.0.200') },
-    { name: 'an invalid range', topology: withRanges('pool', '10.0.0.200-10.0.0.1') },
+    { name: 'no range set', topology: withDhcpRanges() },
+    { name: 'a range without the VIP', topology: withDhcpRanges('10.0.0.101-10.0.0.200') },
+    { name: 'an invalid range', topology: withDhcpRanges('pool', '10.0.0.200-10.0.0.1') },
     {
       name: 'a host in the range, which may have a fixed lease',
-      topology: withRanges('10.0.0.1-10.0.0.50'),
+      topology: withDhcpRanges('10.0.0.1-10.0.0.50'),
     },
   ],
   invalid: [
     {
       name: 'an address in the middle of a range',
-      topology: withRanges('10.0.0.50 - 10.0.0.200'),
+      topology: withDhcpRanges('10.0.0.50 - 10.0.0.200'),
       diagnostics: [
         {
           messageId: 'inside',
@@ -43,7 +43,7 @@ ruleTester(rule, {
   ],
 });
 
-function withRanges(...ranges: string[]) {
+function withDhcpRanges(...ranges: string[]) {
   return topology()
     .stacked(3)
     .loadBalancers(2)

@@ -3,13 +3,13 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './vip-l2-stretch.ts';
 
-const pair = () => topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100');
+const vipAcrossZones = () => topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100');
 
 ruleTester(rule, {
   valid: [
     {
       name: 'a stretched subnet',
-      topology: pair().with(({ network }) =>
+      topology: vipAcrossZones().with(({ network }) =>
         network.hostSubnets.push({ cidr: '10.0.0.0/24', stretched: true }),
       ),
     },
@@ -25,18 +25,18 @@ ruleTester(rule, {
     { name: 'no address', topology: topology().zones(3).stacked(3).loadBalancers(2).vip('') },
     {
       name: 'members in two subnets (reported by another rule)',
-      topology: pair().with((design) => {
+      topology: vipAcrossZones().with((design) => {
         const host = design.hosts.find(({ id }) => id === 'host-lb2');
         if (host) host.addresses = ['10.0.2.12'];
       }),
     },
     {
       name: 'a public cloud (reported by another rule)',
-      topology: pair().cluster({ environment: 'aws' }),
+      topology: vipAcrossZones().cluster({ environment: 'aws' }),
     },
     {
       name: 'a stretched subnet that contains the addresses',
-      topology: pair().with(({ network }) =>
+      topology: vipAcrossZones().with(({ network }) =>
         network.hostSubnets.push(
           { cidr: '10.0.0.0/24', stretched: false },
           { cidr: '10.0.0.0/16', stretched: true },
@@ -47,7 +47,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'members in two zones, without network settings',
-      topology: pair(),
+      topology: vipAcrossZones(),
       diagnostics: [
         {
           messageId: 'apart',

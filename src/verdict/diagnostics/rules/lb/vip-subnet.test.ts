@@ -3,34 +3,37 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './vip-subnet.ts';
 
-const pair = () => topology().stacked(3).loadBalancers(2);
+const withTwoBalancers = () => topology().stacked(3).loadBalancers(2);
 
 ruleTester(rule, {
   valid: [
-    { name: 'the assumed /24', topology: pair().vip('10.0.0.100') },
+    { name: 'the assumed /24', topology: withTwoBalancers().vip('10.0.0.100') },
     {
       name: 'a larger subnet from its own prefix length',
-      topology: pair().vip('10.0.7.1', { prefixLength: 16 }),
+      topology: withTwoBalancers().vip('10.0.7.1', { prefixLength: 16 }),
     },
     {
       name: 'a subnet from the design',
-      topology: pair()
+      topology: withTwoBalancers()
         .vip('10.0.7.1')
         .with((design) =>
           design.network.hostSubnets.push({ cidr: '10.0.0.0/16', stretched: true }),
         ),
     },
-    { name: 'another IP family (reported by another rule)', topology: pair().vip('fd00::10') },
-    { name: 'no address', topology: pair().vip('') },
+    {
+      name: 'another IP family (reported by another rule)',
+      topology: withTwoBalancers().vip('fd00::10'),
+    },
+    { name: 'no address', topology: withTwoBalancers().vip('') },
     {
       name: 'the full prefix length, which keepalived accepts',
-      topology: pair().vip('10.0.0.100', { prefixLength: 32 }),
+      topology: withTwoBalancers().vip('10.0.0.100', { prefixLength: 32 }),
     },
   ],
   invalid: [
     {
       name: 'an address in another /24',
-      topology: pair().vip('10.0.1.100'),
+      topology: withTwoBalancers().vip('10.0.1.100'),
       diagnostics: [
         {
           messageId: 'assumed',
@@ -61,7 +64,7 @@ ruleTester(rule, {
     },
     {
       name: 'members in two subnets, for which no address is right',
-      topology: pair()
+      topology: withTwoBalancers()
         .vip('10.0.0.100')
         .with((design) => {
           const host = design.hosts.find(({ id }) => id === 'host-lb2');
@@ -72,7 +75,7 @@ ruleTester(rule, {
     },
     {
       name: 'members in two subnets, before the VIP has an address',
-      topology: pair()
+      topology: withTwoBalancers()
         .vip('')
         .with(({ hosts }) => Object.assign(hosts.at(-1)!, { addresses: ['10.0.2.12'] })),
       diagnostics: [{ messageId: 'apart', targets: ['vip', 'host-lb2'] }],

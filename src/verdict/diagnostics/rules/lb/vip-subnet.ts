@@ -4,9 +4,9 @@ import { ruleOnVirtualIp } from '../../support/rule-on.ts';
 import { freeAddressFix } from '../../support/virtual-ips.ts';
 
 /**
- * Uses the declared host subnets. If none contains a member's address, the VIP's prefix length
- * applies within one zone, otherwise /24 or /64. network/family-mismatch covers members of the
- * other address family.
+ * Reports a VIP outside the subnet of a member. Without a declared subnet, it assumes the VIP's
+ * prefix length within one zone, otherwise /24 or /64. Skips members of the other IP family, which
+ * network/family-mismatch reports.
  */
 export const rule = ruleOnVirtualIp({
   id: 'lb/vip-subnet',

@@ -2,7 +2,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './vrid-collision.ts';
 
-const twoGroups = (second: string, unicast = true) =>
+const withTwoVips = (second: string, unicast = true) =>
   topology()
     .stacked(3)
     .loadBalancers(4)
@@ -15,19 +15,19 @@ ruleTester(rule, {
       name: 'different ids',
       topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100').vip('10.0.0.101'),
     },
-    { name: 'two segments', topology: twoGroups('10.0.9.100', false) },
-    { name: 'two address families', topology: twoGroups('fd00::10', false) },
+    { name: 'two segments', topology: withTwoVips('10.0.9.100', false) },
+    { name: 'two address families', topology: withTwoVips('fd00::10', false) },
   ],
   invalid: [
     {
       name: 'multicast groups on one segment',
-      topology: twoGroups('10.0.0.101', false),
+      topology: withTwoVips('10.0.0.101', false),
       diagnostics: [{ messageId: 'mixed', severity: 'error', targets: ['vip-2', 'vip'] }],
       fix: 'safe',
     },
     {
       name: 'unicast groups with different peers, a warning',
-      topology: twoGroups('10.0.0.101'),
+      topology: withTwoVips('10.0.0.101'),
       diagnostics: [{ messageId: 'unicast', severity: 'warning', targets: ['vip-2', 'vip'] }],
       fix: 'safe',
     },

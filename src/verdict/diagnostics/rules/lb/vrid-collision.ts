@@ -4,8 +4,9 @@ import { freeRouterIdFix } from '../../support/router-ids.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 
 /**
- * This is an error if the advertisements of two VIPs really meet: one of them uses multicast, or
- * one host would run two instances with the same id. VRRP for IPv4 and IPv6 are independent.
+ * Reports two VIPs with the same virtual router ID on one segment and in one IP family. Only a
+ * warning if both use unicast and share no member, because they then never see each other's
+ * advertisements.
  */
 export const rule = ruleOnVip({
   id: 'lb/vrid-collision',

@@ -5,10 +5,10 @@ import { rule } from './vrrp-firewall.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'no firewall', topology: pair() },
-    { name: 'VRRP allowed', topology: pair('zone-a', ['tcp/1-65535', 'vrrp']) },
-    { name: 'both members behind the firewall', topology: pair('region') },
-    { name: 'both members outside the firewall', topology: pair('zone-c') },
+    { name: 'no firewall', topology: withFirewall() },
+    { name: 'VRRP allowed', topology: withFirewall('zone-a', ['tcp/1-65535', 'vrrp']) },
+    { name: 'both members behind the firewall', topology: withFirewall('region') },
+    { name: 'both members outside the firewall', topology: withFirewall('zone-c') },
     {
       name: 'kube-vip, which does not use VRRP',
       topology: topology()
@@ -21,7 +21,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'one member behind a firewall that allows only TCP',
-      topology: pair('zone-a', ['tcp/1-65535']),
+      topology: withFirewall('zone-a', ['tcp/1-65535']),
       diagnostics: [
         {
           messageId: 'blocked',
@@ -34,7 +34,7 @@ ruleTester(rule, {
     },
     {
       name: 'the protocol number instead of its name',
-      topology: pair('zone-b', ['112']),
+      topology: withFirewall('zone-b', ['112']),
       diagnostics: [{ messageId: 'blocked', targets: ['zone-b', 'vip', 'host-lb2', 'host-lb1'] }],
       fix: 'suggestion',
     },
@@ -52,7 +52,7 @@ ruleTester(rule, {
   ],
 });
 
-function pair(failureDomain?: string, allow: string[] = []) {
+function withFirewall(failureDomain?: string, allow: string[] = []) {
   const design = topology()
     .domain('region', 'region')
     .zones(3, 'region')

@@ -2,7 +2,10 @@ import { strictMode } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 
-/** Strict mode works only with multicast and VRRP version 3, where the bundle adds `accept`. */
+/**
+ * Reports `vrrp_strict`, unless the VIP uses IPv4, multicast and VRRP 3. That works, because the
+ * bundle adds `accept`.
+ */
 export const rule = ruleOnVip({
   id: 'lb/vrrp-strict',
   severity: 'error',

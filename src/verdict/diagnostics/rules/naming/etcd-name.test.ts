@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './etcd-name.ts';
 
-const named = (...names: string[]) =>
+const withMemberNames = (...names: string[]) =>
   topology()
     .controlPlanes(3)
     .externalEtcd(3)
@@ -17,13 +17,13 @@ const named = (...names: string[]) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'different names', topology: named() },
-    { name: 'the names of masters', topology: named('master-1', 'master-2', 'master-3') },
+    { name: 'different names', topology: withMemberNames() },
+    { name: 'the names of masters', topology: withMemberNames('master-1', 'master-2', 'master-3') },
   ],
   invalid: [
     {
       name: 'the same name for two members',
-      topology: named('etcd', 'etcd'),
+      topology: withMemberNames('etcd', 'etcd'),
       diagnostics: [{ messageId: 'duplicate', severity: 'error', targets: ['e2', 'e1', 'etcd'] }],
       fix: 'safe',
       fixed: (design) =>

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './haproxy-server.ts';
 
-const named = (first: string, second: string) =>
+const withMasterNames = (first: string, second: string) =>
   topology()
     .stacked(3)
     .loadBalancers(2)
@@ -18,10 +18,10 @@ const named = (first: string, second: string) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'different names', topology: named('m1', 'm2') },
+    { name: 'different names', topology: withMasterNames('m1', 'm2') },
     {
       name: 'masters without a load balancer',
-      topology: named('m1', 'm1').with((design) => {
+      topology: withMasterNames('m1', 'm1').with((design) => {
         design.links = [];
       }),
     },
@@ -29,7 +29,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'names that differ only in symbols, reported once for both load balancers',
-      topology: named('api (east)', 'api east'),
+      topology: withMasterNames('api (east)', 'api east'),
       diagnostics: [
         {
           messageId: 'duplicate',

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './hostname-duplicate.ts';
 
-const named = (...names: string[]) =>
+const withHostNames = (...names: string[]) =>
   topology()
     .stacked(3)
     .with((design) => {
@@ -16,12 +16,15 @@ const named = (...names: string[]) =>
 ruleTester(rule, {
   valid: [
     { name: 'different names', topology: topology().stacked(3) },
-    { name: 'two hosts without a name (reported by another rule)', topology: named('', '') },
+    {
+      name: 'two hosts without a name (reported by another rule)',
+      topology: withHostNames('', ''),
+    },
   ],
   invalid: [
     {
       name: 'the same name twice, and once in upper case',
-      topology: named('node', 'node', 'Node'),
+      topology: withHostNames('node', 'node', 'Node'),
       diagnostics: [
         { messageId: 'duplicate', severity: 'error', targets: ['host-m2', 'host-m1'] },
         { messageId: 'case', targets: ['host-m3', 'host-m1'] },

@@ -4,8 +4,8 @@ import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 /**
- * Reports each host with the same name as an earlier one. naming/hostname-invalid reports empty
- * names.
+ * Reports each host with the same name as an earlier one. Skips empty names, which
+ * naming/hostname-invalid reports.
  */
 export const rule = ruleOnDesign({
   id: 'naming/hostname-duplicate',

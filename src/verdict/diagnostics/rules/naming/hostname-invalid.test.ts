@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './hostname-invalid.ts';
 
-const named = (name: string) =>
+const withHostName = (name: string) =>
   topology()
     .stacked(3)
     .with((design) => {
@@ -13,22 +13,22 @@ const named = (name: string) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'a short name', topology: named('node-1') },
-    { name: 'a fully qualified name', topology: named('node-1.dc.example.internal') },
-    { name: 'a path (reported by another rule)', topology: named('../etc') },
+    { name: 'a short name', topology: withHostName('node-1') },
+    { name: 'a fully qualified name', topology: withHostName('node-1.dc.example.internal') },
+    { name: 'a path (reported by another rule)', topology: withHostName('../etc') },
   ],
   invalid: [
     ...['Node', 'node_1', '-node', 'node.', 'a b', '主机', 'x'.repeat(64), '$(reboot)'].map(
       (name) => ({
         name,
-        topology: named(name),
+        topology: withHostName(name),
         diagnostics: [{ messageId: 'invalid', severity: 'error' as const, targets: ['host-m1'] }],
         fix: 'safe' as const,
       }),
     ),
     {
       name: 'no name',
-      topology: named(' '),
+      topology: withHostName(' '),
       diagnostics: [{ messageId: 'empty' }],
       fix: 'safe',
       fixed: (design) => expect(design.hosts[0]?.name).toBe('host'),

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './reserved.ts';
 
-const named = (name: string) =>
+const withHostName = (name: string) =>
   topology()
     .stacked(1)
     .with((design) => {
@@ -13,19 +13,19 @@ const named = (name: string) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'master-1', topology: named('master-1') },
-    { name: 'a name that contains a reserved word', topology: named('kubernetes-1') },
+    { name: 'master-1', topology: withHostName('master-1') },
+    { name: 'a name that contains a reserved word', topology: withHostName('kubernetes-1') },
   ],
   invalid: [
     ...['localhost', 'kubernetes', 'LOCALHOST', 'localhost.localdomain'].map((name) => ({
       name,
-      topology: named(name),
+      topology: withHostName(name),
       diagnostics: [{ messageId: 'reserved', severity: 'warning' as const, targets: ['host-m1'] }],
       fix: 'suggestion' as const,
     })),
     ...['7', '10.0.0.7'].map((name) => ({
       name,
-      topology: named(name),
+      topology: withHostName(name),
       diagnostics: [{ messageId: 'digits' }],
       fix: 'suggestion' as const,
     })),

@@ -4,8 +4,8 @@ import { references } from '../../support/references.ts';
 import { ruleOnHost } from '../../support/rule-on.ts';
 
 /**
- * kube-vip writes "kubernetes" into the hosts file of its pod. The other names exist on every
- * system.
+ * Host names that already resolve to something else: the usual loopback names, and `kubernetes`,
+ * which kube-vip writes into its pod's hosts file.
  */
 const RESERVED = /^(?:localhost(?:\..*)?|ip6-(?:localhost|loopback)|kubernetes)$/i;
 

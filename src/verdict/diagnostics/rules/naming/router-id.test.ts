@@ -2,7 +2,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './router-id.ts';
 
-const named = (first: string, second: string) =>
+const withHostNames = (first: string, second: string) =>
   topology()
     .stacked(3)
     .loadBalancers(2)
@@ -17,10 +17,10 @@ const named = (first: string, second: string) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'different host names', topology: named('lb-1', 'lb-2') },
+    { name: 'different host names', topology: withHostNames('lb-1', 'lb-2') },
     {
       name: 'two load balancers on one host, with one keepalived',
-      topology: named('lb-1', 'lb-2').with((design) => {
+      topology: withHostNames('lb-1', 'lb-2').with((design) => {
         const second = design.components.find(({ id }) => id === 'lb2');
         if (second) second.host = 'host-lb1';
       }),
@@ -29,7 +29,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'host names that differ only in symbols',
-      topology: named('lb 1', 'lb_1'),
+      topology: withHostNames('lb 1', 'lb_1'),
       diagnostics: [
         {
           messageId: 'equal',

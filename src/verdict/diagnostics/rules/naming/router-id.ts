@@ -7,7 +7,8 @@ import { vipEndpoints } from '../../../../design/graph/load-balancing.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 /**
- * Reported on the load balancers, because it affects their logs. Equal host names are another rule.
+ * Reports load balancers whose host names give the same keepalived `router_id`. This affects only
+ * their logs.
  */
 export const rule = ruleOnDesign({
   id: 'naming/router-id',

@@ -19,16 +19,16 @@ export const rule = ruleOnDesign({
   remedy: 'Choose another network, or change Docker’s bridge network (bip).',
   references: ['Docker, dockerd: --bip, default address pools'],
   wrong: ({ topology: { cluster, network } }) => {
-    const clashes = (cidrs: readonly string[]): string[] =>
+    const overlappingBridge = (cidrs: readonly string[]): string[] =>
       [...new Set(cidrs)].filter((cidr) => cidrsOverlap(cidr, BRIDGE));
     const hostSubnets = network.hostSubnets.map(({ cidr }) => cidr);
     return [
-      ...clashes(cluster.podSubnets).map((cidr) => ({ data: { cidr, bridge: BRIDGE } })),
-      ...clashes(cluster.serviceSubnets).map((cidr) => ({
+      ...overlappingBridge(cluster.podSubnets).map((cidr) => ({ data: { cidr, bridge: BRIDGE } })),
+      ...overlappingBridge(cluster.serviceSubnets).map((cidr) => ({
         says: 'services' as const,
         data: { cidr, bridge: BRIDGE },
       })),
-      ...clashes(hostSubnets).map((cidr) => ({
+      ...overlappingBridge(hostSubnets).map((cidr) => ({
         says: 'hosts' as const,
         data: { cidr, bridge: BRIDGE },
         on: [networkSettings] as const,

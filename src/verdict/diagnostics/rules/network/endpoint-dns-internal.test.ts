@@ -4,11 +4,11 @@ import { rule } from './endpoint-dns-internal.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'no servers set', topology: cloud() },
-    { name: 'two servers', topology: cloud('10.0.0.53', '10.0.1.53') },
+    { name: 'no servers set', topology: withDnsServers() },
+    { name: 'two servers', topology: withDnsServers('10.0.0.53', '10.0.1.53') },
     {
       name: 'one address of a cloud’s resolver',
-      topology: cloud('10.0.0.2').cluster({ environment: 'aws' }),
+      topology: withDnsServers('10.0.0.2').cluster({ environment: 'aws' }),
     },
     {
       name: 'a VIP, which the nodes find in /etc/hosts',
@@ -20,14 +20,14 @@ ruleTester(rule, {
     },
     {
       name: 'an address as the endpoint',
-      topology: cloud('10.0.0.53').cluster({ endpoint: '10.0.0.99' }),
+      topology: withDnsServers('10.0.0.53').cluster({ endpoint: '10.0.0.99' }),
     },
-    { name: 'invalid addresses', topology: cloud('dns-1') },
+    { name: 'invalid addresses', topology: withDnsServers('dns-1') },
   ],
   invalid: [
     {
       name: 'one server, written twice',
-      topology: cloud('10.0.0.53', '10.0.0.53'),
+      topology: withDnsServers('10.0.0.53', '10.0.0.53'),
       diagnostics: [
         {
           messageId: 'one',
@@ -40,14 +40,14 @@ ruleTester(rule, {
     },
     {
       name: 'the cluster’s own DNS, also in a cloud',
-      topology: cloud('10.0.0.53', '10.96.0.10').cluster({ environment: 'gcp' }),
+      topology: withDnsServers('10.0.0.53', '10.96.0.10').cluster({ environment: 'gcp' }),
       diagnostics: [{ messageId: 'inside', data: { server: '10.96.0.10', cidr: '10.96.0.0/16' } }],
       fix: 'none',
     },
   ],
 });
 
-function cloud(...servers: string[]) {
+function withDnsServers(...servers: string[]) {
   return topology()
     .stacked(3)
     .cloudLoadBalancer('other')

@@ -5,24 +5,24 @@ import { rule } from './etcd-exposed.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'default settings with the bundle’s firewall rules', topology: design({}) },
-    { name: 'the bundle’s firewall rules', topology: design({ hostFirewall: true }) },
+    { name: 'default settings with the bundle’s firewall rules', topology: withFirewalls({}) },
+    { name: 'the bundle’s firewall rules', topology: withFirewalls({ hostFirewall: true }) },
     {
       name: 'no firewall rules, but a firewall that blocks etcd’s ports',
-      topology: design({
+      topology: withFirewalls({
         hostFirewall: false,
         firewalls: [{ failureDomain: 'region', allow: ['tcp/6443'] }],
       }),
     },
     {
       name: 'a firewall between members, which must allow them',
-      topology: design({
+      topology: withFirewalls({
         firewalls: [{ failureDomain: 'zone-a', allow: ['tcp/1-65535'] }],
       }),
     },
     {
       name: 'a wide firewall around a zone without etcd',
-      topology: design({
+      topology: withFirewalls({
         firewalls: [{ failureDomain: 'zone-d', allow: ['tcp/1-65535'] }],
       }),
     },
@@ -30,7 +30,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'no firewall rules and no firewall',
-      topology: design({ hostFirewall: false }),
+      topology: withFirewalls({ hostFirewall: false }),
       diagnostics: [
         {
           messageId: 'unfiltered',
@@ -43,7 +43,7 @@ ruleTester(rule, {
     },
     {
       name: 'no firewall rules, and a firewall that blocks only one of the two ports',
-      topology: design({
+      topology: withFirewalls({
         hostFirewall: false,
         firewalls: [
           { failureDomain: 'zone-a', allow: ['tcp/2379'] },
@@ -55,7 +55,7 @@ ruleTester(rule, {
     },
     {
       name: 'a firewall around all of them that allows etcd’s ports',
-      topology: design({
+      topology: withFirewalls({
         firewalls: [{ failureDomain: 'region', allow: ['tcp/6443', 'tcp/2000-3000'] }],
       }),
       diagnostics: [{ messageId: 'needless', severity: 'warning', targets: ['region'] }],
@@ -64,7 +64,7 @@ ruleTester(rule, {
   ],
 });
 
-function design(network: {
+function withFirewalls(network: {
   readonly hostFirewall?: boolean;
   readonly firewalls?: { failureDomain: string; allow: string[] }[];
 }) {
