@@ -65,7 +65,7 @@ export function reachableGoal(
   dead: ReadonlySet<string>,
 ): { readonly goal: Topology; readonly obstacles: readonly Obstacle[] } {
   const obstacles: Obstacle[] = [];
-  const refuse = (text: Localized, was: unknown, wanted: unknown, host = ''): void => {
+  const addObstacle = (text: Localized, was: unknown, wanted: unknown, host = ''): void => {
     const formatValue = (value: unknown): string =>
       Array.isArray(value) ? value.join(', ') : String(value);
     obstacles.push({
@@ -83,32 +83,32 @@ export function reachableGoal(
   for (const key of settingsWith('lasting')) {
     if (!hasChanged(key, from.cluster, to.cluster)) continue;
     const text = key === 'apiServerPort' && !usesKubeadm ? texts.portElsewhere : texts[key];
-    refuse(text, from.cluster[key], to.cluster[key]);
+    addObstacle(text, from.cluster[key], to.cluster[key]);
     keepRunningValue(key);
   }
   const [running, next] = [from.cluster.kubernetesVersion, to.cluster.kubernetesVersion];
   if (isOlder(next, running)) {
-    refuse(texts.kubernetes, running, next);
+    addObstacle(texts.kubernetes, running, next);
     keepRunningValue('kubernetesVersion');
   }
   let goal: Topology = { ...to, cluster };
   const [old, wanted] = [mainCluster(from), mainCluster(to)];
   if (old && wanted && !sameValue(etcdFolderFlags(old), etcdFolderFlags(wanted))) {
-    refuse(texts.folder, '', '');
+    addObstacle(texts.folder, '', '');
     const moving = etcdFolderFlags(wanted);
     const options = [
       ...wanted.options.filter((each) => !moving.includes(each)),
       ...etcdFolderFlags(old),
     ];
-    goal = withEtcd(goal, { ...wanted, options });
+    goal = replaceEtcdCluster(goal, { ...wanted, options });
   }
   if (old?.placement === 'external' && wanted?.placement === 'stacked') {
-    refuse(usesKubeadm ? texts.stacked : texts.stackedElsewhere, '', '');
+    addObstacle(usesKubeadm ? texts.stacked : texts.stackedElsewhere, '', '');
     goal = withExternalEtcd(goal, from, dead);
   } else if (old?.placement === 'external' && wanted !== undefined) {
     if (isOlder(wanted.version, old.version)) {
-      refuse(texts.etcd, old.version, wanted.version);
-      goal = withEtcd(goal, { ...(mainCluster(goal) ?? wanted), version: old.version });
+      addObstacle(texts.etcd, old.version, wanted.version);
+      goal = replaceEtcdCluster(goal, { ...(mainCluster(goal) ?? wanted), version: old.version });
     }
   }
   const refused =
@@ -122,7 +122,7 @@ export function reachableGoal(
   for (const [host, was] of irreplaceableHosts(indexTopology(from), indexTopology(goal), dead)) {
     const stuck = goal.hosts.find(({ id }) => id === host);
     if (stuck === undefined) continue;
-    refuse(texts.onlyMaster, was.join(', '), stuck.addresses.join(', '), stuck.name);
+    addObstacle(texts.onlyMaster, was.join(', '), stuck.addresses.join(', '), stuck.name);
     goal = {
       ...goal,
       hosts: goal.hosts.map((each) => (each === stuck ? { ...each, addresses: was } : each)),
@@ -131,7 +131,7 @@ export function reachableGoal(
   return { goal, obstacles };
 }
 
-function withEtcd(design: Topology, cluster: EtcdCluster): Topology {
+function replaceEtcdCluster(design: Topology, cluster: EtcdCluster): Topology {
   const etcdClusters = design.etcdClusters.map((each) => (each.id === cluster.id ? cluster : each));
   return { ...design, etcdClusters };
 }

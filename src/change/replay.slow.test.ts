@@ -56,7 +56,7 @@ it('every host can get every other role', () => {
   let carriedOut = 0;
   fc.assert(
     fc.property(arbitraryCast, arbitraryCast, fc.boolean(), (one, other, shares) => {
-      // A load balancer can share the host of a master only with another port.
+      // Uses 8443 if load balancers share hosts with masters, whose API servers have 6443.
       const port = shares ? 8443 : 6443;
       const [from, to] = [one, other].map((roles) =>
         castDesign(

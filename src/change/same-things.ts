@@ -27,7 +27,7 @@ import type { Component, Endpoint, EtcdCluster, Host, Topology } from '../design
 export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string>): Topology {
   const names = new Map<string, string>();
   const newIdOf = (id: string): string => names.get(id) ?? id;
-  const match = <T extends { readonly id: string }>(
+  const matchElements = <T extends { readonly id: string }>(
     olds: readonly T[],
     news: readonly T[],
     keys: readonly ((element: T, isOld: boolean) => string | undefined)[],
@@ -50,11 +50,11 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
   };
   const byId = ({ id }: { readonly id: string }): string => id;
 
-  match(from.failureDomains, to.failureDomains, [
+  matchElements(from.failureDomains, to.failureDomains, [
     ({ kind, id }) => `${kind} ${id}`,
     ({ kind, name }) => `${kind} ${name}`,
   ]);
-  match(
+  matchElements(
     from.hosts,
     to.hosts,
     [byId, ({ name }) => normaliseName(name), addressOf],
@@ -62,12 +62,12 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
   );
   const hostId = (id: string, isOld: boolean): string => (isOld ? newIdOf(id) : id);
   const [oldMain, newMain] = [mainCluster(from), mainCluster(to)];
-  match(from.etcdClusters, to.etcdClusters, [
+  matchElements(from.etcdClusters, to.etcdClusters, [
     (cluster) =>
       cluster.id === oldMain?.id || cluster.id === newMain?.id ? undefined : cluster.id,
   ]);
   if (oldMain !== undefined && newMain !== undefined) names.set(oldMain.id, newMain.id);
-  match<Component>(
+  matchElements<Component>(
     from.components,
     to.components,
     [byId, ({ kind, host }, isOld) => `${kind} ${hostId(host, isOld)}`],
@@ -76,7 +76,7 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
     (old, now) =>
       old.kind === now.kind &&
       names.get(old.host) === now.host &&
-      newIdOf(clusterOf(from, old.id)) === clusterOf(to, now.id) &&
+      newIdOf(etcdClusterIdOf(from, old.id)) === etcdClusterIdOf(to, now.id) &&
       runModeOf(from, old) === runModeOf(to, now),
   );
   // A VIP with another port counts as a new endpoint, because its load balancer listens on only one
@@ -85,7 +85,7 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
     old.kind !== 'vip' ||
     virtualAddress(old) === undefined ||
     endpointPort(indexTopology(from), old) === endpointPort(indexTopology(to), now);
-  match<Endpoint>(
+  matchElements<Endpoint>(
     from.endpoints,
     to.endpoints,
     [byId, ({ kind }) => kind],
@@ -112,21 +112,21 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
   ]) {
     for (const { id } of list) avoidIdClash(id);
   }
-  match(from.links, to.links, [linkKey]);
+  matchElements(from.links, to.links, [linkKey]);
   for (const { id } of from.links) avoidIdClash(id);
   return withMappedIds(from, newIdOf);
 }
 
 /** Id of the etcd cluster that a component is a member of. Empty if there is none. */
-function clusterOf({ etcdClusters }: Topology, component: string): string {
+function etcdClusterIdOf({ etcdClusters }: Topology, component: string): string {
   const isMember = (member: EtcdCluster['members'][number]): boolean =>
     member.component === component;
   return etcdClusters.find(({ members }) => members.some(isMember))?.id ?? '';
 }
 
 /**
- * Returns how a component runs, in the respects that cannot change in place: whether a worker's
- * node is also a master, and whether an etcd member is a kubeadm pod.
+ * Returns `master` or `worker` for a worker component, depending on whether its host is also a
+ * master, `pod` for a stacked etcd member, and otherwise ''. None of these can change in place.
  */
 function runModeOf({ components, etcdClusters }: Topology, { id, kind, host }: Component): string {
   const isMaster = components.some((each) => each.kind === 'control-plane' && each.host === host);

@@ -7,7 +7,11 @@ const withCluster = (patch: Partial<Cluster>, design = stackedDesign(3)): Topolo
   cluster: { ...design.cluster, ...patch },
 });
 
-function withFirst(part: 'endpoints' | 'etcdClusters', patch: object, design = stackedDesign(3)) {
+function patchFirstElement(
+  part: 'endpoints' | 'etcdClusters',
+  patch: object,
+  design = stackedDesign(3),
+) {
   Object.assign(design[part][0] ?? {}, patch);
   return design;
 }
@@ -40,16 +44,16 @@ it('has no step for the public source written out, or for another comment', () =
   for (const to of [
     withCluster({ packageSource: 'https://pkgs.k8s.io' }),
     withCluster({ packageSource: 'https://pkgs.k8s.io/core:/stable:/' }),
-    withFirst('etcdClusters', { backupTarget: 'backup.example.com' }),
+    patchFirstElement('etcdClusters', { backupTarget: 'backup.example.com' }),
   ])
     expect(planWithTexts(stackedDesign(3), to).titles).toEqual([]);
 });
 
 it.each([2, 3])('makes the VRRP password once, coming from version %i', (vrrpVersion) => {
-  const guarded = withFirst('endpoints', { vrrpVersion: 2, authentication: true });
+  const guarded = patchFirstElement('endpoints', { vrrpVersion: 2, authentication: true });
   const run = (from: Topology, to: Topology) =>
     planWithTexts(from, to).steps('install-files')[0]?.run;
-  expect(run(withFirst('endpoints', { vrrpVersion }), guarded)).toMatch(
+  expect(run(patchFirstElement('endpoints', { vrrpVersion }), guarded)).toMatch(
     /urandom[^]*lb-2 .*vrrp-password[^]*lb-1\/install.sh[^]*stop keepalived/,
   );
   expect(run(guarded, withCluster({ httpProxy }, guarded))).not.toContain('vrrp-password');
@@ -59,9 +63,9 @@ it('asks for the key of the etcd CA only if members or masters change', () => {
   const asks = (to: Topology, dead: string[] = []) =>
     JSON.stringify(planWithTexts(externalDesign(3), to, dead).plan.steps).includes('/ca.key');
   expect(asks(withCluster({ httpProxy }, externalDesign(3)))).toBe(false);
-  expect(asks(withFirst('etcdClusters', { quotaBackendBytes: 2 ** 32 }, externalDesign(3)))).toBe(
-    false,
-  );
+  expect(
+    asks(patchFirstElement('etcdClusters', { quotaBackendBytes: 2 ** 32 }, externalDesign(3))),
+  ).toBe(false);
   expect(asks(externalDesign(5))).toBe(true);
   expect(asks(externalDesign(3), ['host-m1'])).toBe(true);
 });

@@ -21,7 +21,7 @@ export function upgradeVersions(draft: PlanDraft): void {
 }
 
 /** The version of each node by its host: its own, or otherwise that of the cluster. */
-function versionsIn({ components, cluster }: Topology): Map<string, string> {
+function nodeVersionsByHost({ components, cluster }: Topology): Map<string, string> {
   return new Map(
     components.flatMap((each) => {
       if (each.kind !== 'control-plane' && each.kind !== 'worker') return [];
@@ -37,7 +37,7 @@ function versionsIn({ components, cluster }: Topology): Map<string, string> {
  */
 function upgradeNodes(draft: PlanDraft, stacked: boolean): void {
   const [from, to] = [draft.now.cluster.kubernetesVersion, draft.goal.cluster.kubernetesVersion];
-  const [running, target] = [versionsIn(draft.now), versionsIn(draft.goal)];
+  const [running, target] = [nodeVersionsByHost(draft.now), nodeVersionsByHost(draft.goal)];
   const nodes = livingNodes(draft).map((at) => {
     const has = running.get(at.host.id) ?? from;
     const isStated = draft.now.components.some(

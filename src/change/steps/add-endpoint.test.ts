@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { withAddressesByName, planWithTexts } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
-const designBehind = (way: 'vip' | 'kube-vip' | 'cloud' | 'external') => {
+const designWithEndpoint = (way: 'vip' | 'kube-vip' | 'cloud' | 'external') => {
   const design = topology()
     .stacked(3)
     .loadBalancers(way === 'vip' ? 2 : 0);
@@ -14,7 +14,10 @@ const designBehind = (way: 'vip' | 'kube-vip' | 'cloud' | 'external') => {
 };
 
 it('has the new endpoint working before the old one is removed', () => {
-  const { titles, steps, plan } = planWithTexts(designBehind('vip'), designBehind('kube-vip'));
+  const { titles, steps, plan } = planWithTexts(
+    designWithEndpoint('vip'),
+    designWithEndpoint('kube-vip'),
+  );
   const places = ['Add kube-vip', 'Point api', 'Remove load balancer lb-1'].map((start) =>
     titles.findIndex((title) => title.startsWith(start)),
   );
@@ -27,22 +30,24 @@ it('has the new endpoint working before the old one is removed', () => {
 });
 
 it('refers to the Terraform files for a cloud load balancer', () => {
-  const [step] = planWithTexts(designBehind('vip'), designBehind('cloud')).steps('add-endpoint');
+  const [step] = planWithTexts(designWithEndpoint('vip'), designWithEndpoint('cloud')).steps(
+    'add-endpoint',
+  );
   expect(step?.run).toContain('`files-1/cloud/`');
 });
 
 it('names no folder for a load balancer without files', () => {
-  const design = designBehind('cloud');
+  const design = designWithEndpoint('cloud');
   for (const each of design.endpoints) if (each.kind === 'cloud-lb') each.provider = 'other';
-  const [step] = planWithTexts(designBehind('vip'), design).steps('add-endpoint');
+  const [step] = planWithTexts(designWithEndpoint('vip'), design).steps('add-endpoint');
   expect(step?.run).toContain('forward TCP 6443 to port 6443');
   expect(step?.run).not.toContain('cloud/');
 });
 
 it('has a person test a load balancer whose address the design lacks', () => {
-  const design = designBehind('cloud');
+  const design = designWithEndpoint('cloud');
   Object.assign(design.endpoints[0]!, { provider: 'other', address: '' });
-  const { steps, titles } = planWithTexts(designBehind('vip'), design);
+  const { steps, titles } = planWithTexts(designWithEndpoint('vip'), design);
   const [step] = steps('add-endpoint');
   expect(step?.run).toContain('https://ADDRESS:6443/readyz');
   expect(step?.check).toContain('only the old endpoint');
@@ -51,10 +56,10 @@ it('has a person test a load balancer whose address the design lacks', () => {
 });
 
 it('gives the page about an external load balancer to the network team, and leaves it again', () => {
-  const there = planWithTexts(designBehind('vip'), designBehind('external'));
+  const there = planWithTexts(designWithEndpoint('vip'), designWithEndpoint('external'));
   expect(there.steps('add-endpoint')[0]?.run).toContain('`files-1/network-team.md`');
   expect(there.plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
-  const back = planWithTexts(designBehind('external'), designBehind('vip'));
+  const back = planWithTexts(designWithEndpoint('external'), designWithEndpoint('vip'));
   expect(back.steps('remove-endpoint')[0]?.run).toContain('Ask the network team to remove');
   expect(back.plan.steps.some(({ losesApi }) => losesApi)).toBe(false);
 });

@@ -39,7 +39,7 @@ export function planAddEndpoint(
   const host = dnsNameOrIp(endpoint.address);
   const port = endpointPort(indexTopology(after), endpoint);
   const address = canonicalIp(endpoint.address);
-  // On a master that this plan has added, join.sh has already started kube-vip.
+  // Whether an earlier step added this master. Its join.sh has then already started kube-vip.
   const hasJoined = (at: SiteHost): boolean =>
     draft.steps.some(({ kind, hosts }) => kind === 'add-master' && hosts.includes(at.host.id));
   draft.installed.recordStart(

@@ -21,7 +21,7 @@ import { withPreparation } from './install-files.ts';
  * @param files the design whose files the host gets
  */
 export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: Topology): void {
-  // install.sh also starts the load balancer of the host.
+  // The host's new load balancers are added in this step too, because install.sh starts them.
   const balancers = missingComponents(draft, 'load-balancer').filter(
     ({ host }) => host === member.host,
   );

@@ -28,7 +28,7 @@ export function untilResponds(master: SiteHost, server: string): string {
   return retryCommand(onHost(master, askOnce(`https://${server}/readyz`)));
 }
 
-/** `name:port` as kubeconfigs have it. */
+/** Returns `host:port`, as in the `server` URL of a kubeconfig. */
 export function serverOf({ host, port }: Pick<ApiEndpoint, 'host' | 'port'>): string {
   return `${urlHost(host ?? '')}:${port}`;
 }

@@ -33,7 +33,7 @@ export interface HostUpdate {
 const proxyConfigs = { haproxy: haproxyConfPath, nginx: nginxConfPath } as const;
 type ProxyProgram = keyof typeof proxyConfigs;
 
-function proxyIn(files: FileTexts): ProxyProgram | undefined {
+function balancerSoftwareIn(files: FileTexts): ProxyProgram | undefined {
   return (['haproxy', 'nginx'] as const).find((program) => proxyConfigs[program] in files);
 }
 
@@ -41,9 +41,9 @@ function proxyIn(files: FileTexts): ProxyProgram | undefined {
  * Returns the old program if a load balancer switches between HAProxy and NGINX. It must be stopped
  * first, because it holds the ports.
  */
-function replacedProxy({ at, old, wanted }: HostUpdate): ProxyProgram | undefined {
-  const former = proxyIn(old);
-  return at.loadBalancer && former !== proxyIn(wanted) ? former : undefined;
+function replacedSoftwareOf({ at, old, wanted }: HostUpdate): ProxyProgram | undefined {
+  const former = balancerSoftwareIn(old);
+  return at.loadBalancer && former !== balancerSoftwareIn(wanted) ? former : undefined;
 }
 
 /** The commands that install the files of hosts, one host at a time. */
@@ -51,7 +51,7 @@ export function installCommands(updates: readonly HostUpdate[], folder: string):
   const [first, ...others] = changedRouters(updates);
   return updates.flatMap((update) => {
     const { at } = update;
-    const former = replacedProxy(update);
+    const former = replacedSoftwareOf(update);
     return [
       ...installOn(at, folder, former && `systemctl disable --now ${former}`),
       // Stops keepalived on the other hosts only once the first has its files, so that they keep
@@ -66,7 +66,7 @@ export function undoStops(updates: readonly HostUpdate[]): PlanItem[] {
   const routers = changedRouters(updates).slice(1);
   const commands = [
     ...updates.flatMap((update) => {
-      const [former, next] = [replacedProxy(update), proxyIn(update.wanted)];
+      const [former, next] = [replacedSoftwareOf(update), balancerSoftwareIn(update.wanted)];
       if (former === undefined) return [];
       const stop = next === undefined ? '' : `systemctl disable --now ${next}; `;
       return onHost(update.at, `${stop}systemctl enable --now ${former}`);
@@ -82,27 +82,27 @@ export function undoStops(updates: readonly HostUpdate[]): PlanItem[] {
  */
 export function restartsProxy(update: HostUpdate): boolean {
   const { at, old, wanted } = update;
-  const program = proxyIn(old);
+  const program = balancerSoftwareIn(old);
   if (at.loadBalancer === undefined || program === undefined) return false;
   const [was, becomes] = [old, wanted].map((files) => withoutComments(files[dropInPath(program)]));
-  return program !== proxyIn(wanted) || !sameValue(was, becomes);
+  return program !== balancerSoftwareIn(wanted) || !sameValue(was, becomes);
 }
 
 /**
  * Whether a host uses a VRRP password. Looks in install.sh, which inserts the password, because the
  * exported keepalived.conf has none.
  */
-function usesPassword(files: FileTexts): boolean {
+function hasVrrpPassword(files: FileTexts): boolean {
   return files['install.sh']?.includes(vrrpPasswordFile) === true;
 }
 
 /** Gives the VRRP password to the hosts that need it for the first time. */
 export function providePassword(draft: PlanDraft, updates: readonly HostUpdate[]): PlanItem[] {
   const hosts = updates.flatMap(({ at, old, wanted }) =>
-    usesPassword(wanted) && !usesPassword(old) ? at : [],
+    hasVrrpPassword(wanted) && !hasVrrpPassword(old) ? at : [],
   );
   const partner = draft.site.loadBalancers.find(
-    ({ host }) => !draft.isDead(host.id) && usesPassword(draft.installed.filesOn(host.id)),
+    ({ host }) => !draft.isDead(host.id) && hasVrrpPassword(draft.installed.filesOn(host.id)),
   );
   return partner ? hosts.map((at) => sendVrrpPassword(partner, at)) : createVrrpPassword(hosts);
 }
@@ -126,7 +126,7 @@ function sharedVrrpSettings(files: FileTexts): ReadonlyMap<string, string> {
       const terms = withoutComments(text).flatMap(
         (line) => sharedSettingPattern.exec(line)?.[1] ?? [],
       );
-      return [address, [version, usesPassword(files), ...terms].join()];
+      return [address, [version, hasVrrpPassword(files), ...terms].join()];
     }),
   );
 }
@@ -149,7 +149,7 @@ export function changedRouters(updates: readonly HostUpdate[]): SiteHost[] {
  * Whether a leftover file would stay in effect, and so must be removed: the settings for the HTTP
  * proxy and registry mirrors.
  */
-function staysInEffect(path: string): boolean {
+function isProxyOrMirrorFile(path: string): boolean {
   return path === proxyFile || path === proxyDropIn || path.startsWith(`${mirrorsFolder}/`);
 }
 
@@ -173,14 +173,14 @@ function removeFiles(
   updates: readonly HostUpdate[],
   remove: (paths: string) => string,
 ): PlanItem[] {
-  const commandOf = ({ old, wanted }: HostUpdate): string => {
-    const gone = Object.keys(old).filter((path) => staysInEffect(path) && !(path in wanted));
+  const removalCommandOf = ({ old, wanted }: HostUpdate): string => {
+    const gone = Object.keys(old).filter((path) => isProxyOrMirrorFile(path) && !(path in wanted));
     const restart = gone.includes(proxyDropIn)
       ? ' && systemctl daemon-reload && systemctl try-restart containerd'
       : '';
     return gone.length === 0 ? '' : remove(gone.map(sh).join(' ')) + restart;
   };
-  const lines = [...groupBy(updates, commandOf)].flatMap(([remote, own]) =>
+  const lines = [...groupBy(updates, removalCommandOf)].flatMap(([remote, own]) =>
     remote === ''
       ? []
       : onAll(

@@ -54,7 +54,7 @@ export function planRelocation(draft: PlanDraft, hosts: readonly Host[]): void {
   );
   draft.add({
     kind: 'carry-host',
-    title: titleOf(draft, hosts, first),
+    title: relocationTitle(draft, hosts, first),
     hosts: hosts.map(({ id }) => id),
     after,
     away: hosts.map(({ id }) => [id]),
@@ -102,7 +102,7 @@ export function planRelocation(draft: PlanDraft, hosts: readonly Host[]): void {
   });
 }
 
-function titleOf({ goal }: PlanDraft, hosts: readonly Host[], { name }: SiteHost): Message {
+function relocationTitle({ goal }: PlanDraft, hosts: readonly Host[], { name }: SiteHost): Message {
   const [host] = hosts;
   if (hosts.length > 1) {
     return message({ en: 'Move {count} workers, one at a time' }, { count: hosts.length });

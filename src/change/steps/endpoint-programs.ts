@@ -30,9 +30,9 @@ export function startEndpoint(
   const holders = holderHosts(draft, design, endpoint.id);
   switch (endpoint.kind) {
     case 'vip':
-      return onHolders(holders, 'systemctl enable --now keepalived');
+      return runOnVipHolders(holders, 'systemctl enable --now keepalived');
     case 'kube-vip':
-      return onHolders(holders, `cp ${kubeVipFile} ${kubeVipManifest}`);
+      return runOnVipHolders(holders, `cp ${kubeVipFile} ${kubeVipManifest}`);
     case 'external-lb':
       return [
         byHand(
@@ -76,9 +76,9 @@ export function stopEndpoint(
   );
   switch (endpoint.kind) {
     case 'vip':
-      return onHolders(holders, 'systemctl disable --now keepalived');
+      return runOnVipHolders(holders, 'systemctl disable --now keepalived');
     case 'kube-vip':
-      return onHolders(holders, `rm -f ${kubeVipManifest}`);
+      return runOnVipHolders(holders, `rm -f ${kubeVipManifest}`);
     case 'external-lb':
       return [byHand({ en: 'Ask the network team to remove the virtual server and its pool.' })];
     case 'cloud-lb':
@@ -92,6 +92,6 @@ export function stopEndpoint(
   }
 }
 
-function onHolders(holders: readonly SiteHost[], remote: string): PlanItem[] {
+function runOnVipHolders(holders: readonly SiteHost[], remote: string): PlanItem[] {
   return holders.length === 0 ? [] : [stepCommands(onAll(holders, remote))];
 }

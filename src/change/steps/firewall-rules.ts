@@ -7,7 +7,7 @@ import type { PlanDraft } from '../draft.ts';
 /** Roles whose firewall rules protect etcd. Each has its own nftables table. */
 type GuardedRole = 'master' | 'etcd';
 
-const tableOf = (role: GuardedRole | 'lb'): string => `k8s_ha_${role}`;
+const nftTableName = (role: GuardedRole | 'lb'): string => `k8s_ha_${role}`;
 
 const unit = 'k8s-ha-firewall.service';
 
@@ -15,8 +15,8 @@ const unit = 'k8s-ha-firewall.service';
  * Adds the nftables table before deleting it, so that the command also succeeds if it does not
  * exist.
  */
-const deleteTable = (role: GuardedRole | 'lb'): string =>
-  `add table inet ${tableOf(role)}; delete table inet ${tableOf(role)}`;
+const deleteNftTable = (role: GuardedRole | 'lb'): string =>
+  `add table inet ${nftTableName(role)}; delete table inet ${nftTableName(role)}`;
 
 export function hasHostFirewall({ goal }: PlanDraft): boolean {
   return goal.network.hostFirewall !== false;
@@ -34,7 +34,10 @@ export function allowEtcdAccess(
 ): string {
   const family = others.some(({ address }) => address?.includes(':')) ? '6' : '4';
   const addresses = others.flatMap(({ address }) => address ?? []).join(', ');
-  return onHost(at, `nft add element inet ${tableOf(role)} ${set}${family} "{ ${addresses} }"`);
+  return onHost(
+    at,
+    `nft add element inet ${nftTableName(role)} ${set}${family} "{ ${addresses} }"`,
+  );
 }
 
 /**
@@ -45,7 +48,7 @@ export function allowEtcdAccess(
 export function dropRules(draft: PlanDraft, at: SiteHost, role: GuardedRole): string[] {
   const stays = draft.goal.components.some(({ host }) => host === at.host.id);
   if (!stays || !hasHostFirewall(draft)) return [];
-  return [onHost(at, `nft "${deleteTable(role)}"; systemctl disable ${unit}`)];
+  return [onHost(at, `nft "${deleteNftTable(role)}"; systemctl disable ${unit}`)];
 }
 
 /**
@@ -58,7 +61,7 @@ export function removeFirewall(draft: PlanDraft): void {
       (at.loadBalancer ?? at.controlPlane ?? at.etcd) !== undefined && !draft.isDead(at.host.id),
   );
   if (hasHostFirewall(draft) || hosts.length === 0) return;
-  const tables = (['lb', 'master', 'etcd'] as const).map(deleteTable).join('; ');
+  const tables = (['lb', 'master', 'etcd'] as const).map(deleteNftTable).join('; ');
   const runIfRulesExist = (remote: string) =>
     stepCommands(onAll(hosts, `if [ -e /etc/systemd/system/${unit} ]; then ${remote}; fi`));
   draft.add({

@@ -20,7 +20,10 @@ import { holderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts
 import { hostsToInstall, planInstallation } from './install-files.ts';
 import { clientChange, undoClientChange } from './move-clients.ts';
 
-/** An endpoint of the running design, and its successor. See `predecessorOf`. */
+/**
+ * A running endpoint (`old`), and the target's endpoint that takes over its VIP (`next`). See
+ * `predecessorOf`.
+ */
 export interface Handover {
   readonly old: AddressedEndpoint;
   readonly next: AddressedEndpoint;

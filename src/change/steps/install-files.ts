@@ -179,12 +179,12 @@ export function planInstallation(
   );
   // `unpinned` are the nodes that switch to a DNS name with health checks. They lose the API's line
   // in /etc/hosts, so the name must be in DNS first.
-  const name = checkedNameOf(site);
+  const name = healthCheckedApiName(site);
   const unpinned = hosts.filter(
     (at) =>
       name !== undefined &&
       (at.controlPlane ?? at.worker) !== undefined &&
-      checkedNameOf(draft.siteOf(draft.installed.designOn(at.host.id))) !== name,
+      healthCheckedApiName(draft.siteOf(draft.installed.designOn(at.host.id))) !== name,
   );
   const living = unpinned.length === 0 ? undefined : livingMaster(draft);
   const password = providePassword(draft, updates);
@@ -224,15 +224,15 @@ export function planInstallation(
     undo: undoStops(updates),
     restarted,
     warnings: [
-      ...warningAbout(restarted, {
+      ...warningForHosts(restarted, {
         en: 'The load balancer restarts on {hosts}. Its connections break, and clients must connect again.',
       }),
-      ...warningAbout(stopped, {
+      ...warningForHosts(stopped, {
         en: 'With old and new VRRP settings, two hosts would hold the VIP. So keepalived stops on {hosts} as soon as the first load balancer has its files, and starts with the new ones. Clients can lose the API for a few seconds.',
       }),
     ],
     record: [
-      ...(master === undefined ? [] : uploadSettingsItems(master, folder)),
+      ...(master === undefined ? [] : kubeadmUploadItems(master, folder)),
       ...(living === undefined ? [] : renewKubeProxyNames(living)),
     ],
     check: [
@@ -244,11 +244,11 @@ export function planInstallation(
   };
 }
 
-function checkedNameOf({ endpoint: { endpoint, host = '' } }: Site): string | undefined {
+function healthCheckedApiName({ endpoint: { endpoint, host = '' } }: Site): string | undefined {
   return isCheckedName(endpoint) ? dnsName(host) : undefined;
 }
 
-function warningAbout(hosts: readonly SiteHost[], text: Localized): Message[] {
+function warningForHosts(hosts: readonly SiteHost[], text: Localized): Message[] {
   return hosts.length === 0 ? [] : [message(text, { hosts: hosts.map(({ host }) => host.name) })];
 }
 
@@ -282,12 +282,12 @@ export function withPreparation(
     ...createCertificates(draft, draft.siteOf(files), folder),
     ...run,
     ...(existing.controlPlane && draft.wouldServe(draft.now)
-      ? uploadSettingsItems(existing, folder)
+      ? kubeadmUploadItems(existing, folder)
       : []),
   ];
 }
 
-function uploadSettingsItems(master: SiteHost, folder: string): PlanItem[] {
+function kubeadmUploadItems(master: SiteHost, folder: string): PlanItem[] {
   const before = `/root/kubeadm-config.before-${folder.slice(0, -1)}`;
   return [
     stepText(

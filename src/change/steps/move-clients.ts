@@ -46,7 +46,7 @@ function isPortChange(from: ApiEndpoint, to: ApiEndpoint): boolean {
  * Returns the manual task that changes the port of a cloud or external load balancer, which no file
  * on the hosts controls.
  */
-function changePortOutside({ endpoint, port }: ApiEndpoint): PlanItem[] {
+function changeBalancerPortTask({ endpoint, port }: ApiEndpoint): PlanItem[] {
   if (endpoint === undefined || !isOutsideBalancer(endpoint)) return [];
   return [
     byHand(
@@ -96,7 +96,7 @@ export function moveClients(
     hosts,
     losesApi: portChanges,
     warnings: portChanges ? [message(texts.port)] : [],
-    run: [...(portChanges ? changePortOutside(to) : []), ...run, ...oldName.remove, ...others],
+    run: [...(portChanges ? changeBalancerPortTask(to) : []), ...run, ...oldName.remove, ...others],
     check,
     undo: [
       stepText({
@@ -149,7 +149,7 @@ function dnsRecordChange(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): 
       stepCommands(
         ...(gone.length === 0
           ? []
-          : [retryCommand(onHost(master, isNotInDns(to.host ?? '', gone)))]),
+          : [retryCommand(onHost(master, dnsLacksAddressesCheck(to.host ?? '', gone)))]),
         onHost(master, readyzCheck(to)),
         onEveryWorker(master, readyzCheck(to)),
       ),
@@ -206,7 +206,7 @@ function editConfigMap(master: SiteHost, namespace: string, name: string, swap: 
  * Returns a command that fails while DNS resolves `name` to one of `addresses`. `-s dns` skips the
  * lookup in `/etc/hosts`. An unknown name (status 2) passes.
  */
-function isNotInDns(name: string, addresses: readonly string[]): string {
+function dnsLacksAddressesCheck(name: string, addresses: readonly string[]): string {
   const patterns = addresses.flatMap((address) => ['-e', address]);
   const found = `found=$(${command('getent', '-s', 'dns', 'ahosts', name)} || [ $? -eq 2 ])`;
   return `${found} && ! echo "$found" | ${command('grep', '-wF', ...patterns)}`;
@@ -237,7 +237,7 @@ function kubeconfigChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint):
   // Leaves `kubelet.conf` unchanged if the old endpoint is this master's own address. A master's
   // controller manager and scheduler use its own API server, and so does its kubelet since
   // Kubernetes 1.33.
-  const onMaster = (at: SiteHost): string => {
+  const switchMasterKubeconfigs = (at: SiteHost): string => {
     const own = `${urlHost(at.address ?? at.name)}:${draft.now.cluster.apiServerPort}`;
     const files = ['*admin.conf', ...(old === own ? [] : ['kubelet.conf'])];
     return retryCommand(
@@ -253,7 +253,7 @@ function kubeconfigChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint):
         en: 'kubeadm has no command for this. First change the kubeconfigs of the masters, then those that the cluster distributes, and last those of the workers:',
       }),
       stepCommands(
-        ...masters.map(onMaster),
+        ...masters.map(switchMasterKubeconfigs),
         editConfigMap(master, 'kube-public', 'cluster-info', swap),
         editConfigMap(master, 'kube-system', 'kube-proxy', swap),
         onHost(master, restartKubeProxy),

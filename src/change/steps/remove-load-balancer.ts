@@ -21,7 +21,7 @@ export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): vo
   const vips = draft.index.vipsOf.get(balancer.id) ?? [];
   const hasVip = vips.length > 0;
   const units = balancerUnits(balancer, hasVip);
-  // Stopping the load balancer affects clients only if one of its VIPs stays. Clients of removed
+  // Whether clients still use this load balancer: only if one of its VIPs stays. Clients of removed
   // endpoints have already moved.
   const isUsed = vips.some(({ id }) => draft.goal.endpoints.some((each) => each.id === id));
   draft.add({

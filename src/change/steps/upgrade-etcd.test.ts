@@ -3,14 +3,17 @@ import { externalDesign, planWithTexts } from '../../testing/planned.ts';
 import { newestEtcd } from '../../design/model/releases/etcd.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
-const withEtcdAt = (version: string): Topology => {
+const designWithEtcdVersion = (version: string): Topology => {
   const design = externalDesign(3);
   design.etcdClusters[0]!.version = version;
   return design;
 };
 
 it('includes the patch release that the next minor version requires', () => {
-  const { titles, steps } = planWithTexts(withEtcdAt('3.5.16'), withEtcdAt('3.6.14'));
+  const { titles, steps } = planWithTexts(
+    designWithEtcdVersion('3.5.16'),
+    designWithEtcdVersion('3.6.14'),
+  );
   expect(titles.slice(1, 3)).toEqual([
     `Upgrade etcd to ${newestEtcd(5)}`,
     'Upgrade etcd to 3.6.14',
@@ -21,6 +24,9 @@ it('includes the patch release that the next minor version requires', () => {
 });
 
 it('does not downgrade', () => {
-  const { titles, obstacles } = planWithTexts(withEtcdAt('3.6.14'), withEtcdAt('3.5.32'));
+  const { titles, obstacles } = planWithTexts(
+    designWithEtcdVersion('3.6.14'),
+    designWithEtcdVersion('3.5.32'),
+  );
   expect([titles, obstacles]).toEqual([[], [expect.stringContaining('etcd stays at 3.6.14')]]);
 });
