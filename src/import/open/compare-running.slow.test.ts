@@ -10,7 +10,7 @@ import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { compareRunning } from './compare-running.ts';
 
-function filesOf(design: Topology): GivenConfig[] {
+function hostConfigFilesOf(design: Topology): GivenConfig[] {
   return buildBundle(design, { language: 'en' })
     .files.filter(({ path }) => path.startsWith('hosts/'))
     .map(({ path, content }) => ({ file: path.replace('hosts/', 'running/'), text: content }))
@@ -36,12 +36,12 @@ describe('a running cluster and its design', () => {
     'are the same after the files of %s are installed',
     async (_id, template) => {
       const design = template.build();
-      expect(await describeDifferences(design, filesOf(design))).toEqual([]);
+      expect(await describeDifferences(design, hostConfigFilesOf(design))).toEqual([]);
     },
   );
 
   it('differ in what somebody changed on a host', async () => {
-    const files = filesOf(pair).map(({ file, text }) => ({
+    const files = hostConfigFilesOf(pair).map(({ file, text }) => ({
       file,
       text: /lb-1.*haproxy\.cfg$/.test(file)
         ? text.replace(/^.*server master-3 .*\n/m, '')
@@ -54,12 +54,12 @@ describe('a running cluster and its design', () => {
 
   it('are not compared if the bundle has no such file', async () => {
     const design = topology().stacked(3).kubeVip('10.0.0.100').build();
-    const other = filesOf(pair).filter(({ file }) => file.endsWith('haproxy.cfg'));
+    const other = hostConfigFilesOf(pair).filter(({ file }) => file.endsWith('haproxy.cfg'));
     await expect(describeDifferences(design, other)).rejects.toThrow(/^Nothing was compared/);
   });
 
   it('are compared only where files were collected', async () => {
-    const some = filesOf(pair).filter(({ file }) => /lb-2.*haproxy/.test(file));
+    const some = hostConfigFilesOf(pair).filter(({ file }) => /lb-2.*haproxy/.test(file));
     expect(await describeDifferences(pair, some)).toEqual([]);
     const result = await compareRunning(pair, some);
     expect(result.ok && result.notCompared.map(({ host }) => host).toSorted()).toEqual([

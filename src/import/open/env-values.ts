@@ -33,10 +33,15 @@ export function withEnvValues(
   });
   return files.map((given) => {
     if (!envFiles.includes(given))
-      return { ...given, text: expandConfig(given, envsFor(fullPath(given.file), envs)) };
+      return {
+        ...given,
+        text: substituteEnvInConfig(given, envFilesFor(fullPath(given.file), envs)),
+      };
     // Keeps an env file whole if it is also a config, like `etcd.env`. Others keep only their
     // addresses.
-    return isConfig(given) ? given : { ...given, text: onlyAddresses(given.text), isEnv: true };
+    return isConfig(given)
+      ? given
+      : { ...given, text: keepOnlyAddressLines(given.text), isEnv: true };
   });
 }
 
@@ -58,7 +63,7 @@ function splitPath(file: string): { folder: string; name: string } {
  * The `.env` files that apply to `file`, the nearest first. One in an unrelated folder is skipped
  * if that folder has a config of the same name, because it then belongs to another host.
  */
-function envsFor(file: string, envs: readonly EnvFile[]) {
+function envFilesFor(file: string, envs: readonly EnvFile[]) {
   const { folder, name } = splitPath(file);
   return envs
     .map((env) => ({ ...env, depth: folder.startsWith(env.folder) ? env.folder.length : -1 }))
@@ -123,13 +128,14 @@ function expandVariables(
 }
 
 /**
- * No variables are substituted in longer files. They are lists or data, and could grow much larger.
+ * The most characters of a file in which variables are substituted. Longer files are lists or data,
+ * and could grow much larger.
  */
 const longestConfig = 200_000;
 
-function expandConfig(given: GivenConfig, envs: ReturnType<typeof envsFor>): string {
+function substituteEnvInConfig(given: GivenConfig, envs: ReturnType<typeof envFilesFor>): string {
   if (given.text.length > longestConfig || !given.text.includes('$')) return given.text;
-  const isOwn = ownVariableTest(given);
+  const isOwn = createIsOwnVariable(given);
   return expandVariables(given.text, (name, fallback) => {
     if (isOwn(name) || envs.length === 0) return undefined;
     const [nearest, ...others] = envs.filter(({ values }) => values.has(name));
@@ -150,7 +156,7 @@ const setByScript = /(?<![\w$-])\w+(?=\+?=)|\b(?:for|read)(?: +[\w-]+){1,9}/g;
  * Returns a test for variables that belong to the script, Terraform or NGINX itself, and must not
  * be filled from a `.env`.
  */
-function ownVariableTest(given: GivenConfig): (name: string) => boolean {
+function createIsOwnVariable(given: GivenConfig): (name: string) => boolean {
   const { file, text } = given;
   const kinds = kindsOf(given);
   if (kinds.includes('terraform')) return () => true;
@@ -166,7 +172,7 @@ function ownVariableTest(given: GivenConfig): (name: string) => boolean {
  * Blanks all lines of a `.env` except those that assign an IP address. An unused address can reveal
  * a missing host, but other values must never appear in an import note.
  */
-function onlyAddresses(text: string): string {
+function keepOnlyAddressLines(text: string): string {
   const isAddress = (line: string): boolean =>
     ipFamily(assignmentIn(line)?.value ?? '') !== undefined;
   return text

@@ -12,7 +12,7 @@ import { listAsDrawing } from './list-as-drawing.ts';
 import { candidatesOf, readAnyFile } from './read-any-file.ts';
 
 /** Reads a host list the way `edit --start` does. */
-async function openList(text: string) {
+async function importHostList(text: string) {
   const read = await readAnyFile(new TextEncoder().encode(text), 'list.txt', () => {
     throw new Error('no diagram');
   });
@@ -29,7 +29,7 @@ const sketch = pasteRows(blankTopology(), 'name,role,zone\nmaster-1,master,x\nma
 async function openAndPaste(text: string): Promise<Topology[]> {
   const listed = await listedDesign(text);
   return [
-    (await openList(text)).topology,
+    (await importHostList(text)).topology,
     ...[blankTopology(), sketch].map((each) => withListedHosts(each, listed)),
   ];
 }
@@ -109,7 +109,7 @@ it('does not take the VIP of the ingress for that of the API', async () => {
 });
 
 it('asks which of two columns has the locations', async () => {
-  const read = await openList(
+  const read = await importHostList(
     'name,role,Zone,Site\nm1,master,LAN,Leeds\nm2,master,DMZ,Leeds\nm3,master,DMZ,York',
   );
   expect(read.topology.failureDomains).toEqual([]);
@@ -130,7 +130,7 @@ it.each([
   ['40 columns', masters.replaceAll('\n', `${',x'.repeat(44)}\n`)],
   ['Terraform file is too long', `locals {\n${'  a = 1\n'.repeat(70_000)}}`],
 ])('refuses with the reason: %s', async (reason, text) => {
-  await expect(openList(text)).rejects.toThrow(reason);
+  await expect(importHostList(text)).rejects.toThrow(reason);
 });
 
 it('gives each row an element or an entry of “Incomplete”', async () => {
@@ -159,7 +159,10 @@ it('gives each row an element or an entry of “Incomplete”', async () => {
           keys
             .map(([name, address], at) => chosen[at]?.replaceAll('N', name).replace('A', address))
             .join('\n');
-        for (const design of [(await openList(text)).topology, addList(blankTopology(), text)]) {
+        for (const design of [
+          (await importHostList(text)).topology,
+          addList(blankTopology(), text),
+        ]) {
           const stored = JSON.stringify(design);
           expect(keys.filter((row) => !row.some((key) => stored.includes(`"${key}"`)))).toEqual([]);
           reached(text);

@@ -75,7 +75,7 @@ const foreignKinds: readonly ForeignKind[] = [
 
 /** Says what a file is and what to import instead. Undefined for an unknown kind. */
 export function foreignKind(text: string, file: string): Message | undefined {
-  return refusalOf(foreignKinds, text.slice(0, 100_000).replaceAll('\r', ''), file);
+  return unsupportedFileMessage(foreignKinds, text.slice(0, 100_000).replaceAll('\r', ''), file);
 }
 
 /**
@@ -108,10 +108,18 @@ const officeKinds: readonly ForeignKind[] = [
 /** Like {@link foreignKind}, for files that are not text. */
 export function foreignBytes(bytes: Uint8Array, file: string): Message | undefined {
   const ends = [bytes.subarray(0, 1_000), bytes.subarray(-50_000)];
-  return refusalOf(officeKinds, ends.map((part) => strFromU8(part, true)).join(''), file);
+  return unsupportedFileMessage(
+    officeKinds,
+    ends.map((part) => strFromU8(part, true)).join(''),
+    file,
+  );
 }
 
-function refusalOf(kinds: readonly ForeignKind[], text: string, file: string): Message | undefined {
+function unsupportedFileMessage(
+  kinds: readonly ForeignKind[],
+  text: string,
+  file: string,
+): Message | undefined {
   const found = kinds.find(({ marks }) => marks.every((mark) => mark.test(text)));
   return found && message(texts.refused, { file, kind: found.kind, bring: found.bring });
 }

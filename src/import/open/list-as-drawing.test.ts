@@ -18,7 +18,7 @@ import { listAsDrawing } from './list-as-drawing.ts';
 import { readWorkbook } from './workbook.ts';
 
 const buildTemplate = (id = 'stacked-3-zones'): Topology => templateById(id)!.build();
-const pastedOn = async (design: Topology, text: string): Promise<Topology> =>
+const pasteListOver = async (design: Topology, text: string): Promise<Topology> =>
   withListedHosts(design, await listedDesign(text));
 const errorsOf = (design: Topology): string[] =>
   runDiagnostics(indexTopology(design)).flatMap(({ severity, isGap, rule }) =>
@@ -75,12 +75,12 @@ w[01-02],10.0.0.21-22,GPU worker
 the others,10.0.0.31-32,worker`;
     const lines = hostsAsLines((await importList(text)).design);
     expect(lines.map((line) => line.split(' ')[0]).join()).toBe('m1,w01,w02,worker-1,worker-2');
-    expect(hostsAsLines(await pastedOn(buildTemplate(), text))).toEqual(lines);
+    expect(hostsAsLines(await pasteListOver(buildTemplate(), text))).toEqual(lines);
   });
 
   it('names hosts by their role if only a number of the name can stay', async () => {
     const text = 'name,ip,role\n控制节点1,10.0.0.1,master\n业务节点1,10.0.0.2,worker\n';
-    const index = indexTopology(await pastedOn(blankTopology(), text));
+    const index = indexTopology(await pasteListOver(blankTopology(), text));
     const names = ['master-1', 'worker-1'];
     expect(index.topology.hosts.map(({ id }) => proposedHostName(index, id))).toEqual(names);
     expect((await importList(text)).design.hosts.map(({ name }) => name)).toEqual(names);
@@ -115,7 +115,7 @@ the others,10.0.0.31-32,worker`;
 
 describe('a list over a template', () => {
   it('takes the stacked etcd off the masters', async () => {
-    const after = await pastedOn(buildTemplate(), threeSites);
+    const after = await pasteListOver(buildTemplate(), threeSites);
     expect(hostsAsLines(after)).toEqual(hostsAsLines((await importList(threeSites)).design));
     expect(after.etcdClusters).toMatchObject([{ placement: 'external', members: { length: 3 } }]);
     expect(errorsOf(after)).toEqual([]);
@@ -132,7 +132,7 @@ describe('a list over a template', () => {
 
   it('keeps no zone that the list does not have', async () => {
     const list = 'name,ip,role,zone\na,10.0.0.1,master,FRA\nb,10.0.0.2,master,TBD\n';
-    const after = await pastedOn(buildTemplate(), list);
+    const after = await pasteListOver(buildTemplate(), list);
     expect(after.failureDomains).toMatchObject([{ name: 'FRA' }]);
     expect(after.hosts[1]).not.toHaveProperty('failureDomain');
   });
@@ -145,7 +145,7 @@ describe('a list over a template', () => {
       .cluster({ sshUser: 'ops' })
       .with(({ etcdClusters }) => Object.assign(etcdClusters[0]!, { backupTarget: 's3://b' }))
       .build();
-    const after = await pastedOn(before, threeSites);
+    const after = await pasteListOver(before, threeSites);
     const { loadBalancers } = indexTopology(after);
     expect(after.cluster).toEqual(before.cluster);
     expect(after.etcdClusters).toMatchObject([{ backupTarget: 's3://b' }]);
@@ -156,15 +156,15 @@ describe('a list over a template', () => {
   });
 
   it('keeps neither the subnet nor the address of the VIP that the hosts have left', async () => {
-    const after = await pastedOn(buildTemplate(), threeSites);
+    const after = await pasteListOver(buildTemplate(), threeSites);
     expect(after.network.hostSubnets).toEqual([]);
     expect(after.endpoints).toMatchObject([{ name: 'api-vip', address: '' }]);
-    const withVip = await pastedOn(buildTemplate(), `${threeSites}api,10.40.1.10,,VIP`);
+    const withVip = await pasteListOver(buildTemplate(), `${threeSites}api,10.40.1.10,,VIP`);
     expect(withVip.endpoints).toMatchObject([{ name: 'api', address: '10.40.1.10' }]);
   });
 
   it('keeps no VIP without load balancers, and finds roles in names', async () => {
-    const after = await pastedOn(
+    const after = await pasteListOver(
       buildTemplate(),
       '10.0.0.1 k8s-cp1\n10.0.0.2 k8s-cp2\n10.0.0.3 k8s-cp3',
     );

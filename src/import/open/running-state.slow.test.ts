@@ -11,13 +11,16 @@ import { comparableTo, isClusterOf, isSameDesign } from './same-design.ts';
 const buildTemplate = (id: string): Topology => templates.find((each) => each.id === id)!.build();
 const design = buildTemplate('stacked-3-zones');
 
-function filesOf(running: Topology, folder = 'hosts/') {
+function hostConfigFilesOf(running: Topology, folder = 'hosts/') {
   return buildBundle(running, { language: 'en' })
     .files.map(({ path, content }) => ({ file: path, text: content }))
     .filter((config) => config.file.startsWith(folder) && isConfig(config));
 }
 
-async function changedKeys(files: ReturnType<typeof filesOf>, of = design): Promise<string[]> {
+async function changedKeys(
+  files: ReturnType<typeof hostConfigFilesOf>,
+  of = design,
+): Promise<string[]> {
   const running = await runningState(of, files);
   return listChanges(of, running!.topology).map(({ key }) => key);
 }
@@ -25,7 +28,7 @@ async function changedKeys(files: ReturnType<typeof filesOf>, of = design): Prom
 it.each(['stacked-3-zones', 'lb-on-masters', 'external-5-5-3-zones'])(
   'finds no change in the files of %s itself',
   async (id) => {
-    expect(await changedKeys(filesOf(buildTemplate(id)), buildTemplate(id))).toEqual([]);
+    expect(await changedKeys(hostConfigFilesOf(buildTemplate(id)), buildTemplate(id))).toEqual([]);
   },
 );
 
@@ -39,7 +42,7 @@ it('finds a setting that differs, also in the files of one host', async () => {
     patch,
   });
   for (const folder of ['hosts/', 'hosts/lb-1/']) {
-    expect(await changedKeys(filesOf(running, folder))).toEqual([
+    expect(await changedKeys(hostConfigFilesOf(running, folder))).toEqual([
       `property ${vip} virtualRouterId`,
     ]);
   }
@@ -48,16 +51,16 @@ it('finds a setting that differs, also in the files of one host', async () => {
 it('finds a master that gets no requests, and one that the design lacks', async () => {
   const host = design.hosts.find(({ name }) => name === 'master-3')?.id ?? '';
   const smaller = runCommands(design, { type: 'remove', ids: [host] });
-  expect(await changedKeys(filesOf(smaller, 'hosts/lb-'))).toEqual([
+  expect(await changedKeys(hostConfigFilesOf(smaller, 'hosts/lb-'))).toEqual([
     'link forwards lb-1 master-3',
     'link forwards lb-2 master-3',
   ]);
-  const running = await runningState(smaller, filesOf(design));
+  const running = await runningState(smaller, hostConfigFilesOf(design));
   expect(running?.topology.hosts.map(({ name }) => name)).toContain('master-3');
 });
 
 it('recognises the cluster of a design by its addresses, whatever the ids', async () => {
-  const { result } = await importConfigs(filesOf(design));
+  const { result } = await importConfigs(hostConfigFilesOf(design));
   const imported = result.design!.topology;
   expect(isClusterOf(design, imported)).toBe(true);
   const elsewhere = imported.hosts.map((host, at) => ({ ...host, addresses: [`10.9.9.${at}`] }));

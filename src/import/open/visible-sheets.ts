@@ -24,7 +24,7 @@ export async function readVisibleSheets(bytes: Uint8Array, file: string): Promis
   });
   if (typeof parts === 'string') return readWorkbook(bytes, file);
   const textOf = (path: string): string => strFromU8(parts.get(path) ?? new Uint8Array());
-  const struck = struckStyles(textOf('xl/styles.xml'));
+  const struck = strikethroughStyleIds(textOf('xl/styles.xml'));
   const isAddress = xmlElements(textOf('xl/sharedStrings.xml'), 'si').map((each) =>
     address.test(each),
   );
@@ -98,7 +98,7 @@ export async function readVisibleSheets(bytes: Uint8Array, file: string): Promis
 }
 
 /** The numbers of the cell styles whose font is struck through. */
-function struckStyles(xml: string): ReadonlySet<number> {
+function strikethroughStyleIds(xml: string): ReadonlySet<number> {
   const contentOfTag = (tag: string): string =>
     xmlElements(xml, tag)[0]?.split(`</${tag}>`, 1)[0] ?? '';
   const isStruck = xmlElements(contentOfTag('fonts'), 'font').map((font) =>

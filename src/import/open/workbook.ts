@@ -96,8 +96,8 @@ function withMergedLocations(rows: string[][], merged: readonly MergedCells[]): 
   if (reading?.ok !== true) return rows;
   const { fields, heads } = reading.table;
   const filled = rows.map((row) => [...row]);
-  // The loop below is capped against malformed files. A valid column has fewer merged ranges than
-  // rows.
+  // The merged ranges in location columns. The loop caps their number against malformed files: a
+  // valid column has fewer ranges than rows.
   const located = merged.filter(({ column }) =>
     placeFields.some((each) => each === fields[column]),
   );

@@ -100,14 +100,17 @@ export function locationQuestion(
     kind: failureDomainKindNames[first.kind],
     count: group.length,
     name: first.whole.name,
-    names: namesOf(group),
+    names: truncatedNameList(group),
   };
   const furtherAnswers = (): FurtherAnswer[] => {
     const places = candidateLocations(index, first);
-    const placeAnswers = (text: keyof typeof words, some: readonly Unplaced[]): FurtherAnswer[] =>
+    const locationAnswers = (
+      text: keyof typeof words,
+      some: readonly Unplaced[],
+    ): FurtherAnswer[] =>
       places.map((place) => [
         message(words[text], { ...data, place: place.name }),
-        (draft) => some.forEach((each) => putInto(draft, each, place)),
+        (draft) => some.forEach((each) => moveIntoLocation(draft, each, place)),
         `${some.length > 1 ? 'all-in' : 'in'}-${place.name}`,
       ]);
     const elsewhere: FurtherAnswer[] =
@@ -120,10 +123,10 @@ export function locationQuestion(
             ],
           ]
         : [];
-    if (isOne) return [...placeAnswers('there', group), ...elsewhere];
+    if (isOne) return [...locationAnswers('there', group), ...elsewhere];
     return [
-      ...(places.length === 1 ? placeAnswers('allThere', group) : []),
-      ...placeAnswers('firstThere', [first]),
+      ...(places.length === 1 ? locationAnswers('allThere', group) : []),
+      ...locationAnswers('firstThere', [first]),
       [message(words.firstApart, data), (draft) => placeSeparately(draft, first), 'first-separate'],
       ...elsewhere,
     ];
@@ -142,7 +145,7 @@ export function locationQuestion(
   };
 }
 
-function namesOf(group: readonly Unplaced[]): Message {
+function truncatedNameList(group: readonly Unplaced[]): Message {
   const names = group.map(({ whole }) => whole.name);
   const others = message(texts.others, { count: names.length - 2 });
   return joinWithAnd(names.length > mostNames ? [...names.slice(0, 2), others] : names);
@@ -176,7 +179,7 @@ function elementToMove(
   return own.every(canNest) ? (own.at(-1) ?? host).id : undefined;
 }
 
-function putInto(draft: DesignDraft, unplaced: Unplaced, place: FailureDomain): void {
+function moveIntoLocation(draft: DesignDraft, unplaced: Unplaced, place: FailureDomain): void {
   const id = elementToMove(draft.index, unplaced, place);
   if (id === undefined) draft.refuse();
   else moveElement(draft, id, place.id);
@@ -195,10 +198,10 @@ function placeEachSeparately(draft: DesignDraft, group: readonly Unplaced[]): vo
     const { index } = draft;
     const empty = domainsOfKind(index, unplaced.kind).find(
       ({ id, parent }) =>
-        parent === parentForSeparate(index, unplaced) && isBlankLocation(index, id),
+        parent === newLocationParentId(index, unplaced) && isBlankLocation(index, id),
     );
     if (empty === undefined || unplaced.kind === 'hypervisor') placeSeparately(draft, unplaced);
-    else putInto(draft, unplaced, empty);
+    else moveIntoLocation(draft, unplaced, empty);
   }
 }
 
@@ -216,14 +219,14 @@ function isBlankLocation({ topology, hostsIn, domainsIn }: TopologyIndex, id: st
 /**
  * The id of the parent for a new location around `whole`, which is the host or a domain around it.
  */
-function parentForSeparate(index: TopologyIndex, { host, whole }: Unplaced): string | undefined {
+function newLocationParentId(index: TopologyIndex, { host, whole }: Unplaced): string | undefined {
   const around = whole === host ? host.failureDomain : index.domains.get(whole.id)?.parent;
   return around ?? regionOfAllZones(index)?.id;
 }
 
 function addLocation(draft: DesignDraft, unplaced: Unplaced): void {
   const { kind, whole } = unplaced;
-  const parent = parentForSeparate(draft.index, unplaced);
+  const parent = newLocationParentId(draft.index, unplaced);
   const added = draft.create({ type: 'add-failure-domain', kind, ...(parent && { parent }) });
   moveElement(draft, whole.id, added);
 }

@@ -16,7 +16,9 @@ const spellings = memoizeWeak(({ name }: FailureDomain) => spellingsOf(name));
 /**
  * Maps each location that the API uses to the similarly named locations that may be the same one.
  */
-function namesakesIn(index: TopologyIndex): ReadonlyMap<FailureDomain, Set<FailureDomain>> {
+function similarlyNamedLocations(
+  index: TopologyIndex,
+): ReadonlyMap<FailureDomain, Set<FailureDomain>> {
   const used = [
     ...hostsOf(index, apiComponents(index)).map((host) => host.failureDomain),
     ...index.topology.endpoints.flatMap(locationsOf),
@@ -66,13 +68,14 @@ function isInParentOf(
  * One pair to ask about from each group of similarly named locations. A third is asked about after
  * the answer.
  */
-const doubtfulPairs = memoizeWeak((index: TopologyIndex) => {
-  const namesakes = namesakesIn(index);
+const similarLocationPairs = memoizeWeak((index: TopologyIndex) => {
+  const namesakes = similarlyNamedLocations(index);
   const seen = new Set<FailureDomain>();
   return [...namesakes].flatMap(([one, [other]]) => {
     if (other === undefined || seen.has(one)) return [];
     const all = new Set([one]);
-    // Iterating a set also visits what the loop adds.
+    // Collects all transitively similar locations. Iterating a set also visits the items that the
+    // loop adds.
     for (const each of all) {
       seen.add(each);
       for (const next of namesakes.get(each) ?? []) all.add(next);
@@ -82,7 +85,7 @@ const doubtfulPairs = memoizeWeak((index: TopologyIndex) => {
 });
 
 export function doubtfulLocations(index: TopologyIndex): readonly CommonLoss[] {
-  return doubtfulPairs(index).map(({ other, elements }) => ({
+  return similarLocationPairs(index).map(({ other, elements }) => ({
     fact: { fact: 'same-location', element: other.id },
     elements,
   }));
@@ -97,7 +100,7 @@ export function namesakesOf(
   { element }: UnknownFact,
   locations: readonly string[],
 ): readonly string[] {
-  const pair = doubtfulPairs(index).find(({ other }) => other.id === element);
+  const pair = similarLocationPairs(index).find(({ other }) => other.id === element);
   const ids = pair?.elements.map(({ id }) => id) ?? [];
   const around = ids.flatMap((id) => domainChain(index, id));
   return around.some(({ id }) => locations.includes(id)) ? ids : [];
@@ -107,7 +110,7 @@ export function namesakesOf(
  * The name of a host, device or endpoint in `domain`, to distinguish two locations of the same
  * name.
  */
-function occupantOf(index: TopologyIndex, domain: FailureDomain): string {
+function firstOccupantName(index: TopologyIndex, domain: FailureDomain): string {
   const { endpoints } = index.topology;
   const isInside = (id: string | undefined): boolean => domainChain(index, id).includes(domain);
   const occupant =
@@ -122,7 +125,7 @@ export function sameLocationQuestion(
   index: TopologyIndex,
   { element }: UnknownFact,
 ): Definition | undefined {
-  const pair = doubtfulPairs(index).find(({ other }) => other.id === element);
+  const pair = similarLocationPairs(index).find(({ other }) => other.id === element);
   if (pair === undefined) return undefined;
   const { one, other } = pair;
   const [stays, goes] = isInParentOf(index, one, other) ? [one, other] : [other, one];
@@ -146,8 +149,8 @@ export function sameLocationQuestion(
     data: {
       one: one.name,
       other: other.name,
-      inOne: occupantOf(index, one),
-      inOther: occupantOf(index, other),
+      inOne: firstOccupantName(index, one),
+      inOther: firstOccupantName(index, other),
       kind: failureDomainKindNames[one.kind],
     },
     yes: [

@@ -118,7 +118,8 @@ export function kubesprayFacts(variables: Variables, file: string, notes: FileNo
   const isLocal = variableText('loadbalancer_apiserver_localhost')?.toLowerCase();
   const isKubespray = [...variables.keys()].some((name) => kubesprayVariables.test(name));
   if (isKubespray && isLocal !== 'false' && balancer === undefined) {
-    // Every node except the masters has its own proxy.
+    // Without an external load balancer, kubespray runs a local proxy on every node except the
+    // masters.
     const software =
       variableText('loadbalancer_apiserver_type') === 'haproxy' ? 'haproxy' : 'nginx';
     facts.push({
@@ -130,7 +131,7 @@ export function kubesprayFacts(variables: Variables, file: string, notes: FileNo
       backends: [],
     });
   }
-  const etcd = etcdOf(variableText);
+  const etcd = kubesprayEtcdSettings(variableText);
   if (etcd !== undefined) {
     facts.push({ kind: 'etcd', at: fileLineOf('etcd_deployment_type'), members: [], ...etcd });
   }
@@ -160,7 +161,7 @@ export function kubesprayFacts(variables: Variables, file: string, notes: FileNo
  * Reads the etcd settings. Only `etcd_deployment_type: kubeadm` is `stacked`, because there each
  * API server uses only its local member. etcd as a service is used by all of them.
  */
-function etcdOf(
+function kubesprayEtcdSettings(
   text: (name: string) => string | undefined,
 ): Pick<EtcdFact, 'placement' | 'settings'> | undefined {
   const type = text('etcd_deployment_type');

@@ -36,9 +36,9 @@ export function loginFacts(logins: readonly GivenLogin[], file: string, notes: F
   const user = sharedValue('user');
   const port = readPort(sharedValue('port'));
   const settings = omitUndefined<Pick<Cluster, 'sshUser' | 'sshPort' | 'sshJumpHost'>>({
-    sshUser: user === usualAccess.sshUser ? undefined : validSetting('sshUser', user),
+    sshUser: user === usualAccess.sshUser ? undefined : validSshSetting('sshUser', user),
     sshPort: port === usualAccess.sshPort ? undefined : port,
-    sshJumpHost: validSetting('sshJumpHost', sharedValue('jumpHost')),
+    sshJumpHost: validSshSetting('sshJumpHost', sharedValue('jumpHost')),
   });
   if (differ) notes.add(first?.line ?? 1, texts.logins);
   return Object.keys(settings).length === 0
@@ -46,7 +46,7 @@ export function loginFacts(logins: readonly GivenLogin[], file: string, notes: F
     : [{ kind: 'cluster', at: { file, line: first?.line ?? 1 }, settings }];
 }
 
-function validSetting(
+function validSshSetting(
   name: 'sshUser' | 'sshJumpHost',
   text: string | undefined,
 ): string | undefined {

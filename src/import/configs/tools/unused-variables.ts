@@ -14,7 +14,7 @@ import { listOfUnusedValues } from './table-columns.ts';
  * Whether a value is a boolean, a path, an interface or a role (`state=MASTER`), and so not a
  * location.
  */
-const isSetting = (value: string): boolean =>
+const isNonLocationValue = (value: string): boolean =>
   /^(?:true|false|yes|no)$|^[/~$-]/i.test(value) ||
   usualInterface.test(value) ||
   (isMaster(value) && !isNumbered(value));
@@ -23,7 +23,7 @@ const isSetting = (value: string): boolean =>
  * Returns the unused inventory variables that may name locations, as unused columns of a host list.
  */
 export function listOfUnusedVariables(hosts: readonly (readonly [HostFact, InventoryHost])[]) {
-  const valueOf = ([fact, { variables }]: (typeof hosts)[number], name: string): string => {
+  const unusedValueOf = ([fact, { variables }]: (typeof hosts)[number], name: string): string => {
     const value = variables.get(name)?.text() ?? '';
     const read = [
       ...fact.machine.names,
@@ -41,10 +41,11 @@ export function listOfUnusedVariables(hosts: readonly (readonly [HostFact, Inven
     // For a group variable, compares only the masters, because values that differ by role do not
     // indicate locations.
     const values = [
-      ...new Set((isOwn ? hosts : masters).flatMap((host) => valueOf(host, name) || [])),
+      ...new Set((isOwn ? hosts : masters).flatMap((host) => unusedValueOf(host, name) || [])),
     ];
     const [first, second] = values;
-    if (first === undefined || name.startsWith('ansible_') || values.some(isSetting)) return false;
+    if (first === undefined || name.startsWith('ansible_') || values.some(isNonLocationValue))
+      return false;
     // A variable with a single value could be a password, so it is kept only if its name or value
     // suggests a server, location or storage.
     return (
@@ -55,6 +56,6 @@ export function listOfUnusedVariables(hosts: readonly (readonly [HostFact, Inven
   });
   return listOfUnusedValues(
     heads,
-    hosts.map((host) => [host[0], heads.map((name) => valueOf(host, name))]),
+    hosts.map((host) => [host[0], heads.map((name) => unusedValueOf(host, name))]),
   );
 }
