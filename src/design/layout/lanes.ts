@@ -5,8 +5,8 @@ import type { Position, Rect } from './rect.ts';
 import type { SizedTable, TableLink } from './table.ts';
 
 /**
- * The route of links between two rows. They run horizontally only in the gaps between rows, and
- * bypass a row on the left of the table.
+ * The route that links share between two rows of cards. They run horizontally only in the gaps
+ * between rows, and bypass a row on the left of the table.
  */
 export interface LinkLane {
   /** The y position of the horizontal segment, which all links of the lane share. */
@@ -22,9 +22,9 @@ export interface LinkLane {
   readonly passes?: { readonly x: number; readonly y: number; readonly offset: number };
 }
 
-/** The lanes of a table whose rows have no heights yet. */
+/** The planned routes (lanes) of all links, before the rows have y positions. */
 export interface LanePlan {
-  /** For each row, the number of levels of buses (shared horizontal lines) in the gap above it. */
+  /** For each row, how many horizontal link lines are stacked in the gap above it. */
   readonly levels: readonly number[];
   readonly groups: readonly PlannedGroup[];
 }
@@ -57,7 +57,7 @@ const corridorStep = 5;
 const middleOf = ({ x, width }: Span): number => x + width / 2;
 
 export function planLanes(table: SizedTable, spans: ReadonlyMap<string, Span>): LanePlan {
-  const groups: PlannedGroup[] = groupLinks(table, spans);
+  const groups: PlannedGroup[] = groupLinksByLane(table, spans);
   const left = [...spans.values()].reduce((least, { x }) => Math.min(least, x), 0);
   const passing = groups.filter(({ from, to }) => to > from + 1);
   for (const group of passing) {
@@ -83,8 +83,8 @@ export function planLanes(table: SizedTable, spans: ReadonlyMap<string, Span>): 
 }
 
 /**
- * Turns a `LanePlan` into the lane of each link, once the rows have their positions.
- * @param heightOf the y position of a bus level in the gap above a row
+ * Turns a `LanePlan` into the route (lane) of each link, once the rows have their positions.
+ * @param heightOf the y position of the `level`-th horizontal line in the gap above `row`
  */
 export function lanesAt(
   { groups }: LanePlan,
@@ -105,7 +105,10 @@ export function lanesAt(
   );
 }
 
-function groupLinks({ links, rows, bars }: SizedTable, spans: ReadonlyMap<string, Span>): Group[] {
+function groupLinksByLane(
+  { links, rows, bars }: SizedTable,
+  spans: ReadonlyMap<string, Span>,
+): Group[] {
   const rowOf = new Map([
     ...bars.map(({ id }) => [id, -1] as const),
     ...rows.flatMap(({ cards }, row) => cards.map(({ id }) => [id, row] as const)),
@@ -120,15 +123,15 @@ function groupLinks({ links, rows, bars }: SizedTable, spans: ReadonlyMap<string
   });
   return Array.from(alike.values(), (lists): Group => {
     const all = lists.flat();
-    const spansAt = (end: 'from' | 'to'): Span[] =>
+    const spansOfLinkEnd = (end: 'from' | 'to'): Span[] =>
       [...new Set(all.map((link) => link[end]))].flatMap((id) => spans.get(id) ?? []);
     const [[{ from, to }]] = lists;
     return {
       links: all,
       from: rowOf.get(from) ?? 0,
       to: rowOf.get(to) ?? 0,
-      sources: spansAt('from'),
-      targets: spansAt('to'),
+      sources: spansOfLinkEnd('from'),
+      targets: spansOfLinkEnd('to'),
     };
   });
 }
@@ -142,16 +145,18 @@ function canRunStraightDown(groups: readonly PlannedGroup[]): boolean {
   return (
     new Set(targets).size === targets.length &&
     groups.every(({ sources: [source, ...others], targets: own, corridor }) => {
-      const isBelow = (x: number): boolean =>
+      const isUnderSource = (x: number): boolean =>
         source !== undefined && x > source.x && x < source.x + source.width;
-      return corridor === undefined && others.length === 0 && own.map(middleOf).every(isBelow);
+      return (
+        corridor === undefined && others.length === 0 && own.map(middleOf).every(isUnderSource)
+      );
     })
   );
 }
 
 /**
- * The corners of a link in its lane. Undefined if the lane is not between the cards, for example
- * while one of them is dragged.
+ * Returns the corner points of the link from card `a` to card `b` along the route `lane`. Undefined
+ * if that route is not between the cards, for example during a drag.
  */
 export function cornersInLane(a: Rect, b: Rect, lane: LinkLane): readonly Position[] | undefined {
   const top = a.y + a.height;

@@ -21,7 +21,7 @@ export interface Shape {
   /** The id of the element shown. A stack of workers has the id of its first host. */
   readonly id: string;
   readonly kind: ShapeKind;
-  /** Relative to the canvas, not to the parent. */
+  /** Position and size, relative to the canvas and not to the parent. */
   readonly rect: Rect;
   /** The domain or host that contains the shape. Undefined on the canvas. */
   readonly parent: string | undefined;
@@ -34,11 +34,11 @@ export interface Shape {
 }
 
 export interface Layout {
-  /** By id. A parent always precedes its contents. */
+  /** All shapes by id. A parent always precedes its contents. */
   readonly shapes: ReadonlyMap<string, Shape>;
   /** Maps each host and component in a collapsed stack to the id of that stack. */
   readonly stackOf: ReadonlyMap<string, string>;
-  /** The lanes of the links that run downwards, by connection id. */
+  /** The routes of the links that run downwards, by connection id. */
   readonly lanes: ReadonlyMap<string, LinkLane>;
   /** The smallest rectangle around all shapes. */
   readonly bounds: Rect;
@@ -46,7 +46,10 @@ export interface Layout {
   readonly isColumn?: true;
 }
 
-/** The shape that shows an element: its own, or its stack. */
+/**
+ * Returns the shape that shows an element: its own, or the collapsed stack of workers that contains
+ * it.
+ */
 export function shapeShowing({ shapes, stackOf }: Layout, id: string): Shape | undefined {
   return shapes.get(stackOf.get(id) ?? id);
 }
@@ -132,7 +135,10 @@ export function kindOfCard({ hosts }: GridCard): Pick<Shape, 'kind' | 'hosts'> {
   return hosts.length > 1 ? { kind: 'stack', hosts: hosts.map(({ id }) => id) } : { kind: 'host' };
 }
 
-/** Adds the components to placed frames, cards and endpoints. */
+/**
+ * Builds the `Layout` from the `placed` domains, hosts and endpoints, adding a shape for each
+ * component.
+ */
 export function completeLayout(
   index: TopologyIndex,
   placed: readonly Shape[],

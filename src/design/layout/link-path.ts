@@ -62,12 +62,13 @@ function lanePath(from: RouteEnd, to: RouteEnd, lane: LinkLane): LinkPath | unde
   const spots = cornersInLane(from.card, to.card, lane);
   const end = spots?.at(-1);
   return (
-    spots && end && [`M${onlyCorners(spots).map(svgPoint).join(' L')}`, end.x, end.y - labelAbove]
+    spots &&
+    end && [`M${withoutCollinearPoints(spots).map(svgPoint).join(' L')}`, end.x, end.y - labelAbove]
   );
 }
 
 /** Joins two shapes side by side, such as the members of a cluster, with a step if one is lower. */
-function peerPath({ shape: a }: RouteEnd, { shape: b }: RouteEnd): LinkPath {
+function peerLinkPath({ shape: a }: RouteEnd, { shape: b }: RouteEnd): LinkPath {
   const [left, right] = a.x < b.x ? [a, b] : [b, a];
   const from = { x: left.x + left.width, y: left.y + left.height / 2 };
   const to = { x: right.x, y: right.y + right.height / 2 };
@@ -95,13 +96,13 @@ export function canvasPath(
 ): LinkPath {
   if (
     detour !== undefined &&
-    isSameSpot(from.card, detour.from) &&
-    isSameSpot(to.card, detour.to)
+    isSamePoint(from.card, detour.from) &&
+    isSamePoint(to.card, detour.to)
   ) {
-    return detourPath(onlyCorners(detour.spots));
+    return detourPath(withoutCollinearPoints(detour.spots));
   }
   if (kind === 'move') return archPath(from, to);
-  if (joinsPeers(kind)) return peerPath(from, to);
+  if (isPeerLinkKind(kind)) return peerLinkPath(from, to);
   return (lane && lanePath(from, to, lane)) ?? linkPath(from, to);
 }
 
@@ -117,11 +118,11 @@ export function detourOf(
   const usual = spotsOnPath(canvasPath(from, to, kind, lane)[0]);
   // Peer lines run from side to side, so if one card is above the other, the line passes behind
   // both.
-  const isStacked = joinsPeers(kind) && rectsOverlap({ ...from.card, y: to.card.y }, to.card);
+  const isStacked = isPeerLinkKind(kind) && rectsOverlap({ ...from.card, y: to.card.y }, to.card);
   const isInTheWay = (card: Rect): boolean =>
     card === from.card || card === to.card ? isStacked : passesBehind(usual, card);
   if (!cards.some(isInTheWay)) return undefined;
-  const spots = routeAroundCards(from, to, joinsPeers(kind) ? 'peer' : 'request', cards);
+  const spots = routeAroundCards(from, to, isPeerLinkKind(kind) ? 'peer' : 'request', cards);
   return spots && { spots, from: from.card, to: to.card };
 }
 
@@ -154,11 +155,11 @@ export function spotsOnPath(path: string): readonly Spot[] {
   });
 }
 
-function joinsPeers(kind: string | undefined): boolean {
+function isPeerLinkKind(kind: string | undefined): boolean {
   return kind === 'member' || kind === 'peer';
 }
 
-function isSameSpot(a: Spot, b: Spot): boolean {
+function isSamePoint(a: Spot, b: Spot): boolean {
   return Math.abs(a.x - b.x) + Math.abs(a.y - b.y) < 1;
 }
 
@@ -197,18 +198,18 @@ function distanceAlong(spot: Spot, from: Spot, side: Side): number {
   return (spot.x - from.x) * x + (spot.y - from.y) * y;
 }
 
-function pointFrom({ x, y, side }: Anchor, far: number): Spot {
+function pointOutFromAnchor({ x, y, side }: Anchor, far: number): Spot {
   return { x: x + directions[side].x * far, y: y + directions[side].y * far };
 }
 
 /** Control point of a curve at one of its ends. */
 function controlPoint(anchor: Anchor, other: Spot): Spot {
   const far = distanceAlong(other, anchor, anchor.side);
-  return pointFrom(anchor, far >= 0 ? far / 2 : swing * Math.sqrt(-far));
+  return pointOutFromAnchor(anchor, far >= 0 ? far / 2 : swing * Math.sqrt(-far));
 }
 
 /** Removes the spots where the line does not turn. */
-function onlyCorners(spots: readonly Spot[]): readonly Spot[] {
+function withoutCollinearPoints(spots: readonly Spot[]): readonly Spot[] {
   return spots.filter((spot, n) => {
     const [before, after] = [spots[n - 1], spots[n + 1]];
     if (before === undefined || after === undefined) return true;

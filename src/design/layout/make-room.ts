@@ -1,7 +1,7 @@
 import { shapeGap } from './metrics.ts';
 import { rectsOverlap, type Rect } from './rect.ts';
 
-/** With more shapes than this, `makeRoom` does not move overlapping ones apart. */
+/** Maximum number of shapes whose overlaps are resolved. With more, they stay where they are. */
 const mostSeparated = 1000;
 
 /**

@@ -1,4 +1,4 @@
-/** Sizes on the canvas, in canvas units (CSS pixels at zoom 1). */
+/** This file has the sizes on the canvas, in canvas units (CSS pixels at zoom 1). */
 import type { Rect } from './rect.ts';
 import type { TableSizes } from './table.ts';
 import { widthOf } from './text-size.ts';

@@ -7,7 +7,10 @@ export interface Span {
   readonly width: number;
 }
 
-/** Returns the x and width of every frame, card and bar, by id. The columns begin at x = 0. */
+/**
+ * Returns the x and width of every location frame, host card and endpoint bar, by id. The columns
+ * begin at x = 0.
+ */
 export function placeColumns(table: SizedTable, sizes: TableSizes): ReadonlyMap<string, Span> {
   const { spans, cells, whole } = placeFrames(table, sizes.gap);
   for (const { cards, isAbove, cardGap } of table.rows) {
@@ -18,7 +21,7 @@ export function placeColumns(table: SizedTable, sizes: TableSizes): ReadonlyMap<
       for (const [at, { id }] of own.entries()) spans.set(id, run[at] ?? cell);
     }
   }
-  for (const [id, span] of placeBars(table, spans, whole, sizes)) spans.set(id, span);
+  for (const [id, span] of placeEndpointBars(table, spans, whole, sizes)) spans.set(id, span);
   return spans;
 }
 
@@ -82,7 +85,7 @@ function widestRowByFrame(rows: readonly TableRow[]): Map<string, number> {
  * Stretches each endpoint bar over the columns of its targets. If bars would overlap, all share the
  * table's width equally.
  */
-function placeBars(
+function placeEndpointBars(
   { bars, frames, rows }: SizedTable,
   spans: ReadonlyMap<string, Span>,
   whole: Span,
@@ -102,7 +105,7 @@ function placeBars(
   }
   const wished = bars.map(({ id, reaches, leastWidth }): [string, Span] => {
     const columns = reaches.flatMap((card) => spans.get(columnOf.get(card) ?? '') ?? []);
-    return [id, widenSpan(columns.length === 0 ? whole : spanAround(columns), leastWidth, whole)];
+    return [id, widenSpan(columns.length === 0 ? whole : boundingSpan(columns), leastWidth, whole)];
   });
   const fromLeft = wished.map(([, span]) => span).toSorted((a, b) => a.x - b.x);
   const areApart = fromLeft.every(({ x }, at) => {
@@ -120,7 +123,7 @@ function placeBars(
   );
 }
 
-function spanAround(spans: readonly Span[]): Span {
+function boundingSpan(spans: readonly Span[]): Span {
   const x = Math.min(...spans.map((span) => span.x));
   return { x, width: Math.max(...spans.map((span) => span.x + span.width)) - x };
 }
@@ -132,12 +135,11 @@ function widenSpan(span: Span, width: number, whole: Span): Span {
   return { x: width > whole.width ? x : Math.max(0, Math.min(x, whole.width - width)), width };
 }
 
-/** The width of things side by side. */
 function totalWidth(widths: readonly number[], gap: number): number {
   return widths.reduce((sum, width) => sum + width, Math.max(0, widths.length - 1) * gap);
 }
 
-/** Puts things side by side in the middle of a span. */
+/** Lays out `widths` side by side, centred in `around`. */
 function centredSpans(widths: readonly number[], gap: number, around: Span): Span[] {
   let x = around.x + Math.round((around.width - totalWidth(widths, gap)) / 2);
   return widths.map((width) => {

@@ -14,7 +14,7 @@ const withoutSuffix = (name: string): string =>
   name.slice(0, name.length - dnsSuffixOf(name).length);
 
 /** The DNS suffixes that several hosts share and without which their names are still unique. */
-const sharedSuffixes = memoizeWeak((hosts: readonly Host[]): readonly string[] => {
+const sharedDnsSuffixes = memoizeWeak((hosts: readonly Host[]): readonly string[] => {
   const names = hosts.map(({ name }) => name);
   if (!names.some((name) => name.includes('.'))) return [];
   const alike = groupBy(names, withoutSuffix);
@@ -26,7 +26,7 @@ const sharedSuffixes = memoizeWeak((hosts: readonly Host[]): readonly string[] =
 
 /** A name as a card shows it: `cp-1` for `cp-1.eu-central-1.compute.internal`. */
 export function shortHostName({ topology }: TopologyIndex, name: string): string {
-  const endings = sharedSuffixes(topology.hosts);
+  const endings = sharedDnsSuffixes(topology.hosts);
   return endings.length > 0 && endings.includes(dnsSuffixOf(name)) ? withoutSuffix(name) : name;
 }
 
@@ -62,7 +62,7 @@ export interface ShortNames {
 
 export function withShortNames(index: TopologyIndex): ShortNames {
   const { hosts, components } = index.topology;
-  const endings = sharedSuffixes(hosts);
+  const endings = sharedDnsSuffixes(hosts);
   if (endings.length === 0) return { index, endings };
   const withShortName = <Named extends { readonly name: string }>(each: Named): Named => ({
     ...each,

@@ -4,7 +4,9 @@
  * input.
  */
 export interface SizedTable {
-  /** Parents before their children, and siblings from left to right. */
+  /**
+   * The frames of the locations: parents before their children, and siblings from left to right.
+   */
   readonly frames: readonly TableFrame[];
   /** Ordered from top to bottom. */
   readonly rows: readonly TableRow[];
@@ -69,7 +71,7 @@ export interface TableLink {
   /** `from` is the id of a bar or card, `to` that of a card. */
   readonly from: string;
   readonly to: string;
-  /** Links of different kinds never share a line. */
+  /** The kind of link. Different kinds never share a line. */
   readonly kind: string;
   readonly standby: boolean;
 }
@@ -84,8 +86,8 @@ export interface TableSizes {
   readonly emptyFrame: number;
   /** Minimum width of endpoint bars that share the width of the table. */
   readonly narrowestBar: number;
-  /** Gap between a row and the first bus (shared horizontal line) below it. */
+  /** Gap between a row and the first horizontal link line below it. */
   readonly aboveBus: number;
-  /** Gap between the last bus and the cards or frames below it. */
+  /** Gap between the last horizontal link line and the cards or frames below it. */
   readonly belowBus: { readonly cards: number; readonly frames: number };
 }

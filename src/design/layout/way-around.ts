@@ -51,8 +51,8 @@ export function routeAroundCards(
   const area = inflateRect(boundsOf([from.card, to.card]), reach);
   const near = cards.filter((card) => rectsOverlap(card, area));
   const blocked = near.map((card) => inflateRect(card, clearance));
-  const starts = exitsOf(from, kind, 'bottom');
-  const ends = exitsOf(to, kind, 'top');
+  const starts = cardExitSteps(from, kind, 'bottom');
+  const ends = cardExitSteps(to, kind, 'top');
   const gridLines = (axis: 'x' | 'y', size: 'width' | 'height'): readonly number[] => {
     const apart = distances[kind][axis];
     const beside = near.flatMap((card) => [card[axis] - apart, card[axis] + card[size] + apart]);
@@ -63,34 +63,34 @@ export function routeAroundCards(
   const [xs, ys] = [gridLines('x', 'width'), gridLines('y', 'height')];
   if (xs.length * ys.length > mostCrossings) return undefined;
 
-  const best = new Map(starts.map((step) => [keyOf(step), step]));
+  const best = new Map(starts.map((step) => [routeStepKey(step), step]));
   const open = [...starts];
   for (const step of open) {
-    if (best.get(keyOf(step)) !== step) continue;
+    if (best.get(routeStepKey(step)) !== step) continue;
     const [column, row] = [xs.indexOf(step.x), ys.indexOf(step.y)];
     for (const [x, y] of [-1, 1].flatMap((by) => [
       [xs[column + by], step.y],
       [step.x, ys[row + by]],
     ])) {
       if (x === undefined || y === undefined) continue;
-      const next = stepTo(step, { x, y });
-      if (next.cost >= (best.get(keyOf(next))?.cost ?? Infinity)) continue;
+      const next = extendRouteTo(step, { x, y });
+      if (next.cost >= (best.get(routeStepKey(next))?.cost ?? Infinity)) continue;
       const line = rectBetween(step, next);
       if (blocked.some((card) => rectsOverlap(line, card))) continue;
-      best.set(keyOf(next), next);
+      best.set(routeStepKey(next), next);
       open.push(next);
     }
   }
 
   const arrivals = ends.flatMap((end) =>
     [true, false].flatMap((isLevel) => {
-      const reached = best.get(keyOf({ ...end, isLevel }));
+      const reached = best.get(routeStepKey({ ...end, isLevel }));
       if (reached === undefined) return [];
-      return stepTo({ ...reached, cost: reached.cost + end.cost }, end.before ?? end);
+      return extendRouteTo({ ...reached, cost: reached.cost + end.cost }, end.before ?? end);
     }),
   );
   const [shortest] = arrivals.toSorted((a, b) => a.cost - b.cost);
-  return shortest && pathUpTo(shortest);
+  return shortest && routePointsUpTo(shortest);
 }
 
 /**
@@ -98,7 +98,7 @@ export function routeAroundCards(
  * the top or enter at the bottom, because incoming and outgoing lines would merge and seem to skip
  * the card.
  */
-function exitsOf(end: RouteEnd, kind: keyof typeof distances, usual: Side): readonly Step[] {
+function cardExitSteps(end: RouteEnd, kind: keyof typeof distances, usual: Side): readonly Step[] {
   const { x, y } = distances[kind];
   const moves = { left: [-x, 0], right: [x, 0], top: [0, -y], bottom: [0, y] } as const;
   const sides: readonly Side[] = kind === 'peer' ? ['left', 'right'] : ['left', 'right', usual];
@@ -106,23 +106,26 @@ function exitsOf(end: RouteEnd, kind: keyof typeof distances, usual: Side): read
     const edge = anchorAt(end, side);
     const [right, down] = moves[side];
     const cost = side === usual ? 0 : sideCost;
-    return stepTo({ ...edge, isLevel: down === 0, cost }, { x: edge.x + right, y: edge.y + down });
+    return extendRouteTo(
+      { ...edge, isLevel: down === 0, cost },
+      { x: edge.x + right, y: edge.y + down },
+    );
   });
 }
 
-function stepTo(before: Step, { x, y }: Position): Step {
+function extendRouteTo(before: Step, { x, y }: Position): Step {
   const isLevel = y === before.y;
   const length = Math.abs(x - before.x) + Math.abs(y - before.y);
   const cost = before.cost + length + (isLevel === before.isLevel ? 0 : turnCost);
   return { x, y, isLevel, cost, before };
 }
 
-function keyOf({ x, y, isLevel }: Step): string {
+function routeStepKey({ x, y, isLevel }: Step): string {
   return `${x} ${y} ${isLevel}`;
 }
 
-function pathUpTo({ x, y, before }: Step): readonly Position[] {
-  return [...(before === undefined ? [] : pathUpTo(before)), { x, y }];
+function routePointsUpTo({ x, y, before }: Step): readonly Position[] {
+  return [...(before === undefined ? [] : routePointsUpTo(before)), { x, y }];
 }
 
 function rectBetween(a: Position, b: Position): Rect {

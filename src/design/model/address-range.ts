@@ -13,12 +13,12 @@ export function parseAddressRange(text: string): AddressRange | undefined {
   if (network !== undefined) {
     const first = network.text.slice(0, network.text.indexOf('/'));
     const bits = (network.family === 'IPv4' ? 32 : 128) - network.prefixLength;
-    return { first, last: fromNumber(toNumber(first) + 2n ** BigInt(bits) - 1n, first) };
+    return { first, last: bigIntToIp(ipToBigInt(first) + 2n ** BigInt(bits) - 1n, first) };
   }
   const [from = '', to = '', ...more] = text.split('-').map((end) => end.trim());
   const [first, last] = [canonicalIp(from), canonicalIp(to)];
   if (first === undefined || last === undefined || more.length > 0) return undefined;
-  if (ipFamily(first) !== ipFamily(last) || toNumber(first) > toNumber(last)) return undefined;
+  if (ipFamily(first) !== ipFamily(last) || ipToBigInt(first) > ipToBigInt(last)) return undefined;
   return { first, last };
 }
 
@@ -29,10 +29,10 @@ export function rangeContains(text: string, address: string): boolean {
   if (range === undefined || ip === undefined || ipFamily(ip) !== ipFamily(range.first)) {
     return false;
   }
-  return toNumber(range.first) <= toNumber(ip) && toNumber(ip) <= toNumber(range.last);
+  return ipToBigInt(range.first) <= ipToBigInt(ip) && ipToBigInt(ip) <= ipToBigInt(range.last);
 }
 
-function toNumber(address: string): bigint {
+function ipToBigInt(address: string): bigint {
   return ipaddr
     .parse(address)
     .toByteArray()
@@ -40,7 +40,7 @@ function toNumber(address: string): bigint {
 }
 
 /** Converts a number to an address of the same family as `like`. */
-function fromNumber(number: bigint, like: string): string {
+function bigIntToIp(number: bigint, like: string): string {
   const length = ipFamily(like) === 'IPv4' ? 4 : 16;
   const bytes = Array.from({ length }, (_, at) =>
     Number((number >> BigInt(8 * (length - 1 - at))) & 255n),
@@ -52,6 +52,6 @@ function fromNumber(number: bigint, like: string): string {
 export function addressAfter(address: string): string | undefined {
   const ip = canonicalIp(address);
   if (ip === undefined) return undefined;
-  const next = toNumber(ip) + 1n;
-  return next < 2n ** (ipFamily(ip) === 'IPv4' ? 32n : 128n) ? fromNumber(next, ip) : undefined;
+  const next = ipToBigInt(ip) + 1n;
+  return next < 2n ** (ipFamily(ip) === 'IPv4' ? 32n : 128n) ? bigIntToIp(next, ip) : undefined;
 }

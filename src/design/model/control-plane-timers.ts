@@ -30,12 +30,12 @@ export function goSeconds(text: string | undefined): number | undefined {
  * defaults apply.
  */
 export function controllerLeaseOf(options: readonly ProgramOption[]): LeaseTimers {
-  const read = (name: string): number | undefined =>
+  const electionFlagSeconds = (name: string): number | undefined =>
     goSeconds(optionValue(options, `leader-elect-${name}`));
   const lease = {
-    duration: read('lease-duration') ?? controllerLease.duration,
-    renewDeadline: read('renew-deadline') ?? controllerLease.renewDeadline,
-    retryPeriod: read('retry-period') ?? controllerLease.retryPeriod,
+    duration: electionFlagSeconds('lease-duration') ?? controllerLease.duration,
+    renewDeadline: electionFlagSeconds('renew-deadline') ?? controllerLease.renewDeadline,
+    retryPeriod: electionFlagSeconds('retry-period') ?? controllerLease.retryPeriod,
   };
   const isUsable = lease.duration > lease.renewDeadline && lease.renewDeadline > lease.retryPeriod;
   return isUsable ? lease : controllerLease;

@@ -24,14 +24,14 @@ export function devicesOf(endpoint: Endpoint): readonly BalancerDevice[] {
   });
 }
 
-const byId = memoizeWeak(
+const devicesById = memoizeWeak(
   (endpoints: readonly Endpoint[]): ReadonlyMap<string, BalancerDevice> =>
     new Map(endpoints.flatMap(devicesOf).map((device) => [device.id, device])),
 );
 
-/** All devices of a design, by id. */
+/** The appliances of all external load balancers in a design, by id. */
 export function devicesIn({ endpoints }: Topology): ReadonlyMap<string, BalancerDevice> {
-  return byId(endpoints);
+  return devicesById(endpoints);
 }
 
 /**
@@ -41,7 +41,10 @@ export function deviceIdOf(drawnId: string): string | undefined {
   return /^[^:]+:device-\d+(?=:|$)/.exec(drawnId)?.[0];
 }
 
-/** Whether a drawn host or load balancer is a device. */
+/**
+ * Whether a drawn host or load balancer represents an appliance of an external load balancer, such
+ * as an F5.
+ */
 export function isDevice(drawnId: string): boolean {
   return deviceIdOf(drawnId) !== undefined;
 }

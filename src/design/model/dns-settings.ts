@@ -9,7 +9,7 @@ export function timeToLiveOf({ ttl = usualDns.ttl }: DnsEndpoint): number {
   return ttl;
 }
 
-/** A name whose DNS servers leave out the targets that fail a health check (GSLB). */
+/** Whether `endpoint` is a DNS name whose servers omit targets that fail a health check (GSLB). */
 export function isCheckedName(
   endpoint: Endpoint | undefined,
 ): endpoint is DnsEndpoint & { readonly healthChecks: true } {

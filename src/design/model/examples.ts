@@ -5,7 +5,10 @@ import type { Topology, Host } from './topology.ts';
 // This file handles example values: placeholders that Quorate generated. For unknown values, see
 // `unknown.ts`.
 
-/** Names in this domain are examples in every design, whoever wrote them. */
+/**
+ * The DNS domain of placeholder names. A name in it always counts as an example, even if the user
+ * typed it.
+ */
 export const exampleDomain = 'example.internal';
 
 /** The placeholder network interface of a host, until the user enters one. */

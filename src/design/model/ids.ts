@@ -2,10 +2,9 @@ import { devicesIn, deviceIdOf } from './devices.ts';
 import { memoizeWeak } from './memoize.ts';
 import { elementCollections, type Topology } from './topology.ts';
 
-/** All lists with ids: the elements and the saved scenarios. */
+/** The names of a design's lists whose entries have ids. */
 export const identified = [...elementCollections, 'scenarios'] as const;
 
-/** The ids in a list. */
 export const idsIn: (list: readonly { readonly id: string }[]) => ReadonlySet<string> = memoizeWeak(
   (list) => new Set(list.map(({ id }) => id)),
 );

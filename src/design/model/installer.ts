@@ -78,7 +78,9 @@ export interface Installer {
    * port.
    */
   readonly hasKubeletTunnel?: true;
-  /** Whether it installs metrics-server, and only its workers have a kubelet. */
+  /**
+   * Whether the installer runs metrics-server on the workers, because its masters have no kubelet.
+   */
   readonly hasMetricsOnWorkers?: true;
   /** TCP ports that nodes use directly, so that firewalls must allow them. */
   readonly hostPorts?: readonly {
@@ -93,19 +95,19 @@ export interface Installer {
   readonly etcd?: {
     readonly placement: 'stacked' | 'external';
     readonly folder: string;
-    /** In milliseconds. Absent if the installer keeps etcd's defaults. */
+    /** The installer's etcd timers in milliseconds. Absent if it keeps etcd's defaults. */
     readonly timers?: { readonly heartbeatInterval: number; readonly electionTimeout: number };
   };
-  /** Whether it can set up nodes that run etcd and no API server. */
+  /** Whether the installer can set up nodes that run etcd and no API server. */
   readonly hasEtcdServers?: true;
   /** Whether a node exits unless it has an address in each family of the pod networks. */
   readonly needsEachFamily?: true;
   readonly hasOnlyStackedEtcd?: true;
-  /** Whether its own etcd serves clients only on 127.0.0.1. */
+  /** Whether the installer's etcd serves clients only on 127.0.0.1. */
   readonly hasLocalEtcdClients?: true;
   /** Whether kube-apiserver, the controllers and a stacked etcd member are one process. */
   readonly isOneProcess?: true;
-  /** Whether it saves snapshots of etcd on the masters. */
+  /** Whether the installer saves etcd snapshots on the masters. */
   readonly savesSnapshots?: true;
   /**
    * How the masters elect the holder of the installer's built-in VIP, which the design stores as a

@@ -69,7 +69,7 @@ export function findIntegrityIssues(topology: Topology): DocumentIssue[] {
   const toMasters = toIdSet(
     topology.endpoints.filter((each) => !hasHolders(each) && !leadsToBalancers(each)),
   );
-  // Created only once, because a design may have ten thousand links.
+  // The sets of valid link ends. They are built once, because a design may have ten thousand links.
   const stores = mergeSets(clusters, etcdMembers);
   const forwarders = mergeSets(loadBalancers, cloudOrDns, toMasters);
   const mastersAndBalancers = mergeSets(controlPlanes, loadBalancers);
@@ -217,7 +217,7 @@ function domainsInCycles({ failureDomains }: Topology): number[] {
       trail.add(at);
       at = parent.get(at);
     }
-    // The path has returned to itself: from here on it is circular.
+    // The chain of parents has returned to `at`, so mark every domain in that cycle.
     if (at !== undefined && trail.has(at)) {
       for (let next: string | undefined = at; next !== undefined && !circular.has(next);) {
         circular.add(next);

@@ -99,7 +99,10 @@ export function cidrsOverlap(left: string, right: string): boolean {
   return cidrContains(wide.text, narrow.text.slice(0, narrow.text.indexOf('/')));
 }
 
-/** Documentation networks (RFC 5737, RFC 3849, RFC 9637). In examples, hosts own such addresses. */
+/**
+ * The networks reserved for documentation (RFC 5737, RFC 3849, RFC 9637). They count as valid for
+ * hosts, because examples use them.
+ */
 const documentationNetworks = [
   '192.0.2.0/24',
   '198.51.100.0/24',

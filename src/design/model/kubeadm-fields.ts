@@ -12,13 +12,13 @@ export type FieldTree = Readonly<Record<string, unknown>>;
 /** Preserved kubeadm fields by document kind, such as `ClusterConfiguration`. */
 export type KubeadmFields = Readonly<Record<string, FieldTree>>;
 
-/** Documents that apply to the whole cluster. */
+/** The kinds of kubeadm config document that apply to the whole cluster. */
 export const clusterKinds = [
   'ClusterConfiguration',
   'KubeletConfiguration',
   'KubeProxyConfiguration',
 ] as const;
-/** Documents that apply to one host. */
+/** The kinds of kubeadm config document that apply to one host. */
 export const hostKinds = ['InitConfiguration', 'JoinConfiguration'] as const;
 
 export type KubeadmKind = (typeof clusterKinds)[number] | (typeof hostKinds)[number];
@@ -169,7 +169,10 @@ export interface FieldLine {
   readonly value: string;
 }
 
-/** Lists the fields of all documents. A list is one field. */
+/**
+ * Flattens the preserved kubeadm fields into one entry per leaf, for display. A list counts as one
+ * leaf.
+ */
 export function fieldLines(fields: KubeadmFields | undefined): FieldLine[] {
   const flattenField = (value: unknown, path: readonly string[]): FieldLine[] =>
     isRecord(value) && Object.keys(value).length > 0

@@ -106,7 +106,10 @@ export interface LeftOut {
   readonly about?: string | undefined;
 }
 
-/** An entry as it is stored. Newer versions of Quorate may store other kinds. */
+/**
+ * A part of the files that an import skipped, as stored in `checks.leftOut`. Newer versions of
+ * Quorate may store other kinds.
+ */
 export type StoredLeftOut = NonNullable<Topology['checks']['leftOut']>[number];
 
 /**

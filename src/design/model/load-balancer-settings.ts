@@ -26,15 +26,15 @@ export interface LoadBalancerSettings {
   readonly fileLimit: number;
   /** Seconds, limited to the range that HAProxy and NGINX accept. */
   readonly idleTimeout: number;
-  /** Seconds. */
+  /** Seconds between health checks. */
   readonly checkInterval: number;
   readonly checkFall: number;
   readonly metrics: 'off' | 'loopback' | 'any';
 }
 
 /**
- * Range in seconds. 24 days is the most that 32 bits of milliseconds hold. 0 would mean "no
- * timeout" to one program and "time out at once" to the other.
+ * Allowed range of the idle timeout, in seconds. 24 days is the most that 32 bits of milliseconds
+ * hold. 0 is excluded, because HAProxy and NGINX disagree on whether it means "never" or "at once".
  */
 const idleRange = { least: 1, most: 24 * 86_400 } as const;
 
