@@ -66,24 +66,24 @@ export async function hostFilesIn(
     if (name === undefined) loose.push(source);
     else groups.set(name, [...(groups.get(name) ?? []), source]);
   }
-  const scripts = loose.filter((each) => readFiles([each]).read.some(isScript));
+  const scripts = loose.filter((each) => parseConfigFiles([each]).read.some(isScript));
   const all: HostFiles[] = [];
-  for (const [name, files] of groups) all.push(await hostFiles(name, files, scripts, hosts));
-  for (const file of loose) all.push(await hostFiles(undefined, [file], scripts, hosts));
+  for (const [name, files] of groups) all.push(await readFilesOfHost(name, files, scripts, hosts));
+  for (const file of loose) all.push(await readFilesOfHost(undefined, [file], scripts, hosts));
   return all;
 }
 
 const isScript = ({ facts }: ReadFile): boolean => facts.some(({ kind }) => kind === 'script');
 
-async function hostFiles(
+async function readFilesOfHost(
   name: string | undefined,
   files: readonly GivenConfig[],
   shared: readonly GivenConfig[],
   hosts: DesignHosts,
 ): Promise<HostFiles> {
   const record = files.map(({ text }) => readHostRecord(text)).find(Boolean);
-  const { read, refused } = readFiles([...files, ...shared]);
-  const addresses = [...read.flatMap(ownAddresses), ...(record?.addresses ?? [])];
+  const { read, refused } = parseConfigFiles([...files, ...shared]);
+  const addresses = [...read.flatMap(addressesOfFileHost), ...(record?.addresses ?? [])];
   const host = [name ?? '', ...addresses].map((each) => hosts.findName(each)).find(Boolean);
   const isStranger = host === undefined && (record !== undefined || addresses.length > 0);
   return {
@@ -96,7 +96,7 @@ async function hostFiles(
   };
 }
 
-function ownAddresses({ reader, facts }: ReadFile): readonly string[] {
+function addressesOfFileHost({ reader, facts }: ReadFile): readonly string[] {
   return facts.flatMap((fact) => {
     if (fact.kind === 'virtual-address') return fact.machine?.addresses ?? [];
     return fact.kind === 'machine' && (fact.isOnlyOwn === true || reader === 'etcd')
@@ -105,7 +105,7 @@ function ownAddresses({ reader, facts }: ReadFile): readonly string[] {
   });
 }
 
-function readFiles(files: readonly GivenConfig[]) {
+function parseConfigFiles(files: readonly GivenConfig[]) {
   const read: ReadFile[] = [];
   const refused: HostFiles['refused'][number][] = [];
   for (const source of files) {

@@ -11,7 +11,7 @@ import { likelyCase, sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { importConfigs } from '../configs/read-configs.ts';
 
 const vip = '10.0.0.100';
-const pod = (name: string) => [
+const staticPodCase = (name: string) => [
   name,
   `/etc/kubernetes/manifests/${name}.yaml`,
   'control-plane',
@@ -19,7 +19,7 @@ const pod = (name: string) => [
 ];
 /** The process, its file, and the component and part that fail with it. */
 const programs = [
-  ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-vip'].map(pod),
+  ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-vip'].map(staticPodCase),
   ['etcd', '/etc/kubernetes/manifests/etcd.yaml', 'etcd', ''],
   ['etcd', '/etc/systemd/system/etcd.service', 'etcd', ''],
   ['haproxy', '/etc/haproxy/haproxy.cfg', 'load-balancer', ':proxy'],

@@ -75,7 +75,7 @@ const needs: Readonly<Record<string, object>> = {
 const noSettings =
   /^(?:host|members|placement|failureDomain|zones|devices|faults|mode|availability|installer|runningVersion|firewalls|roundTripTimes)$/;
 
-function valuesOf(owner: PropertyOwner, key: string): unknown[] {
+function testValuesFor(owner: PropertyOwner, key: string): unknown[] {
   const sample = samples[`${owner}.${key}`] ?? samples[key];
   if (sample !== undefined) return [sample];
   const { type } = valueType(owner, key);
@@ -144,8 +144,8 @@ it.for(cases)(
     for (const [key, { label }] of Object.entries(properties[owner].rows)) {
       if (noSettings.test(key)) continue;
       const design = withSettings(plain, owner, needs[key]);
-      if (valuesOf(owner, key).length === 0) throw new Error(`${key} needs a sample.`);
-      for (const value of valuesOf(owner, key)) {
+      if (testValuesFor(owner, key).length === 0) throw new Error(`${key} needs a sample.`);
+      for (const value of testValuesFor(owner, key)) {
         const other = withSettings(design, owner, { [key]: value });
         if (!design.hosts.some(({ id }) => hostFilesDiffer(design, other, id))) continue;
         reaching += 1;
@@ -155,7 +155,7 @@ it.for(cases)(
       }
     }
     expect([...silent].join(' ')).toBe('');
-    // The version of a worker is in no file of its host.
+    // A worker is the exception: its version is in no file of its host.
     expect(reaching > 0).toBe(owner !== 'worker');
   },
 );

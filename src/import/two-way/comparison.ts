@@ -88,10 +88,10 @@ export function compareCharts(old: Chart, edited: Chart): ShapeDifferences {
   );
   // If a role has equally many removed and added shapes, pairs them in order. A “Replace all”
   // changes IDs and names together, but keeps the order.
-  const roleOf = ({ stated, label }: TextShape): string =>
+  const roleKeyOf = ({ stated, label }: TextShape): string =>
     stated && workersIn(label) === undefined ? `${stated.roles[0]} ${stated.isUnnamed}` : '';
-  for (const [role, shapes] of groupBy(added, roleOf)) {
-    const olds = removed.filter((each) => roleOf(each) === role);
+  for (const [role, shapes] of groupBy(added, roleKeyOf)) {
+    const olds = removed.filter((each) => roleKeyOf(each) === role);
     if (role === '' || olds.length !== shapes.length) continue;
     for (const [at, { id }] of shapes.entries()) before.set(id, olds[at]!.id);
     removed = removed.filter((each) => !olds.includes(each));
@@ -100,11 +100,11 @@ export function compareCharts(old: Chart, edited: Chart): ShapeDifferences {
   // Outer subgraphs first, because their contents can be matched by location afterwards.
   for (const shape of added) {
     const isCandidate = (candidate: TextShape): boolean =>
-      isAlike(old, edited, before, candidate, shape);
+      mayBeRenamedShape(old, edited, before, candidate, shape);
     const candidates = removed.filter(isCandidate);
     const [match] = candidates;
     const rivals = added.filter(
-      (rival) => match !== undefined && isAlike(old, edited, before, match, rival),
+      (rival) => match !== undefined && mayBeRenamedShape(old, edited, before, match, rival),
     );
     if (match === undefined || candidates.length > 1 || rivals.length > 1) continue;
     before.set(shape.id, match.id);
@@ -116,7 +116,7 @@ export function compareCharts(old: Chart, edited: Chart): ShapeDifferences {
   return { before, added, removed };
 }
 
-function isAlike(
+function mayBeRenamedShape(
   old: Chart,
   edited: Chart,
   before: ReadonlyMap<string, string>,

@@ -43,7 +43,7 @@ export function planCount(
   const named = findNamedPlace(plan.index, is.stated?.places ?? [])?.id ?? '';
   const domain = [named, ...(around?.elements ?? [])].find((id) => plan.index.domains.has(id));
   for (let n = before; n < after; n += 1) {
-    const failureDomain = domain ?? emptiestPlace(plan);
+    const failureDomain = domain ?? domainWithFewestWorkers(plan);
     const target: DropTarget = failureDomain === undefined ? {} : { failureDomain };
     if (plan.run({ type: 'add-component', kind: 'worker', target }, label) === undefined) break;
   }
@@ -54,7 +54,7 @@ export function planCount(
  * Returns the location with the fewest workers, among those that have any. Undefined means outside
  * all failure domains.
  */
-function emptiestPlace({ index }: TextEdits): string | undefined {
+function domainWithFewestWorkers({ index }: TextEdits): string | undefined {
   const counts = new Map<string | undefined, number>();
   for (const { host } of index.workers) {
     const place = index.hosts.get(host)?.failureDomain;

@@ -55,14 +55,14 @@ export function describeTextEdits(before: Topology, after: Topology): Message {
     ...new Map(
       isNamed
         .toSorted((a, b) => Number(b.change === 'removed') - Number(a.change === 'removed'))
-        .flatMap(describeElement)
+        .flatMap(describeElementChange)
         .map((each) => [JSON.stringify(each), each]),
     ).values(),
-    ...describeCounts(
+    ...describeChangeCounts(
       'Links',
       isNamed.flatMap((each) => (each.collection === 'links' ? [each.change] : [])),
     ),
-    ...describeCounts('Notes', noteChanges(before, after)),
+    ...describeChangeCounts('Notes', diffDesignNotes(before, after)),
   ];
   const changes = joinMessagesWith(texts.pair, parts.slice(0, mostNamed));
   if (parts.length <= mostNamed) {
@@ -96,7 +96,7 @@ function isSideEffect(
   });
 }
 
-function describeElement({ collection, change, before, after }: ElementChange): Message[] {
+function describeElementChange({ collection, change, before, after }: ElementChange): Message[] {
   const element = after ?? before;
   if (element === null || collection === 'links') return [];
   const name = nameOf(element);
@@ -116,7 +116,7 @@ function nameOf(element: TopologyElement): string {
   return typeof element['name'] === 'string' ? element['name'] : element.id;
 }
 
-function noteChanges(before: Topology, after: Topology): DiffKind[] {
+function diffDesignNotes(before: Topology, after: Topology): DiffKind[] {
   const old = new Map(notesInDesign(before).map((note) => [note.id, note]));
   const changes = notesInDesign(after).flatMap(({ id, text, on }): DiffKind[] => {
     const was = old.get(id);
@@ -127,7 +127,7 @@ function noteChanges(before: Topology, after: Topology): DiffKind[] {
   return [...changes, ...[...old.keys()].map(() => 'removed' as const)];
 }
 
-function describeCounts(what: 'Links' | 'Notes', changes: readonly DiffKind[]): Message[] {
+function describeChangeCounts(what: 'Links' | 'Notes', changes: readonly DiffKind[]): Message[] {
   return (['added', 'removed', 'changed'] as const).flatMap((change) => {
     const count = changes.filter((each) => each === change).length;
     return count === 0 ? [] : [message(texts[`${change}${what}`], { count })];

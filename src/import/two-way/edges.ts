@@ -33,7 +33,7 @@ function undirectedEdgesOf(
   for (const edge of chart.flowchart.edges) {
     const a = nameOf(edge.from);
     const b = nameOf(edge.to);
-    const key = keyOf(a, b);
+    const key = undirectedKeyOf(a, b);
     const known = joints.get(key);
     const dotted = isDotted(edge) && (known?.dotted ?? true);
     joints.set(key, { a: known?.a ?? a, b: known?.b ?? b, dotted });
@@ -58,9 +58,9 @@ export function planEdges(edit: EdgeEdit): void {
   const was = undirectedEdgesOf(old, (id) => id);
   // Identifies a shape by its previous ID. New shapes get a prefix, because they can reuse the ID
   // of an old one.
-  const nameOf = (id: string): string => before.get(id) ?? `new ${id}`;
-  const is = undirectedEdgesOf(edited, nameOf);
-  const byName = new Map([...edited.shapes.keys()].map((id) => [nameOf(id), id]));
+  const stableIdOf = (id: string): string => before.get(id) ?? `new ${id}`;
+  const is = undirectedEdgesOf(edited, stableIdOf);
+  const byName = new Map([...edited.shapes.keys()].map((id) => [stableIdOf(id), id]));
   const meaningOf = (name: string): ShapeMeaning | undefined =>
     shapes.get(byName.get(name) ?? '') ?? oldShapes.get(name);
   const labelOf = (name: string): string => {
@@ -90,7 +90,7 @@ export function planEdges(edit: EdgeEdit): void {
   removeUndrawnLinks(edit, is, byName);
 }
 
-function keyOf(a: string, b: string): string {
+function undirectedKeyOf(a: string, b: string): string {
   return [a, b].toSorted().join('\n');
 }
 
@@ -101,7 +101,7 @@ function hasRemovedEnd({ edited, before }: EdgeEdit, { a, b }: UndirectedEdge): 
 }
 
 /** Returns the components, endpoints or clusters that an edge to a shape refers to. */
-function endsOf(index: TopologyIndex, meaning: ShapeMeaning | undefined): readonly string[] {
+function linkableIdsOf(index: TopologyIndex, meaning: ShapeMeaning | undefined): readonly string[] {
   if (meaning === undefined) return [];
   const own = meaning.elements.filter((id) => !index.hosts.has(id) && index.elements.has(id));
   if (own.length > 0) return own;
@@ -115,8 +115,8 @@ function linksBetween(
   a: ShapeMeaning | undefined,
   b: ShapeMeaning | undefined,
 ): readonly Link[] {
-  const left = new Set(endsOf(index, a));
-  const right = new Set(endsOf(index, b));
+  const left = new Set(linkableIdsOf(index, a));
+  const right = new Set(linkableIdsOf(index, b));
   return index.topology.links.filter(
     ({ from, to }) => (left.has(from) && right.has(to)) || (right.has(from) && left.has(to)),
   );
@@ -126,13 +126,13 @@ function linksBetween(
  * Returns the VIP memberships that an edge represents. An edge between two holders of a VIP
  * represents the membership of the standby.
  */
-function membershipsBetween(
+function vipMembershipsBetween(
   index: TopologyIndex,
   a: ShapeMeaning | undefined,
   b: ShapeMeaning | undefined,
 ): readonly { readonly endpoint: string; readonly member: string }[] {
-  const left = endsOf(index, a);
-  const right = endsOf(index, b);
+  const left = linkableIdsOf(index, a);
+  const right = linkableIdsOf(index, b);
   return index.topology.endpoints.flatMap((endpoint) => {
     if (!hasHolders(endpoint)) return [];
     const other = left.includes(endpoint.id) ? right : right.includes(endpoint.id) ? left : [];
@@ -163,7 +163,7 @@ function planEdgeRemoval(
   names: Names,
 ): void {
   const links = linksBetween(plan.index, a, b);
-  const memberships = membershipsBetween(plan.index, a, b);
+  const memberships = vipMembershipsBetween(plan.index, a, b);
   if (links.length > 0)
     plan.run({ type: 'remove', ids: links.map(({ id }) => id) }, edgeName(names));
   for (const membership of memberships) {
@@ -179,15 +179,18 @@ function planNewEdge(
   dotted: boolean,
   names: Names,
 ): void {
-  const from = endsOf(plan.index, a);
-  const to = endsOf(plan.index, b);
+  const from = linkableIdsOf(plan.index, a);
+  const to = linkableIdsOf(plan.index, b);
   if (a?.part === true || b?.part === true || from.length === 0 || to.length === 0) {
     plan.addNote(texts.unknownEnd, names);
     return;
   }
   const known = linksBetween(plan.index, a, b);
   if (known.length === 0) {
-    if (membershipsBetween(plan.index, a, b).length > 0 || isImplied(plan.index, from, to)) {
+    if (
+      vipMembershipsBetween(plan.index, a, b).length > 0 ||
+      isImplicitEtcdLink(plan.index, from, to)
+    ) {
       return;
     }
     // For a shape with several components, passes its host to `connect`, which picks the matching
@@ -208,7 +211,11 @@ function planNewEdge(
  * Whether an edge shows a connection that needs no link: between a master and its own etcd member,
  * or between members of one cluster.
  */
-function isImplied(index: TopologyIndex, from: readonly string[], to: readonly string[]): boolean {
+function isImplicitEtcdLink(
+  index: TopologyIndex,
+  from: readonly string[],
+  to: readonly string[],
+): boolean {
   return from.some((a) =>
     to.some((b) => {
       const cluster = index.clusterOfMember.get(a) ?? index.clusterOfMember.get(b);
@@ -236,7 +243,7 @@ function planLinkMode(
     const patch = { mode };
     plan.run({ type: 'update-element', collection: 'links', id: link.id, patch }, edgeName(names));
   }
-  if (links.length === 0 && membershipsBetween(plan.index, a, b).length > 0) {
+  if (links.length === 0 && vipMembershipsBetween(plan.index, a, b).length > 0) {
     plan.noteIfUnchanged(texts.holder, names);
   }
 }
@@ -256,7 +263,9 @@ function removeUndrawnLinks(
     const right = shapes.get(byName.get(b) ?? '');
     for (const { id } of linksBetween(plan.index, left, right)) drawn.add(id);
   }
-  const visible = new Set([...shapes.values()].flatMap((meaning) => endsOf(plan.index, meaning)));
+  const visible = new Set(
+    [...shapes.values()].flatMap((meaning) => linkableIdsOf(plan.index, meaning)),
+  );
   for (const id of made) {
     for (const kind of ['forwards', 'stores-in'] as const) {
       for (const end of ['from', 'to'] as const) {

@@ -35,15 +35,16 @@ export function planLabel(
   const element = index.elements.get(meaning?.elements[0] ?? '');
   const refuse = (text: Localized, data: MessageData): void => plan.addNote(text, data);
   if (meaning === undefined || element === undefined || meaning.part) {
-    if (!planSoftware(plan, element, is)) refuse(texts.notAName, { label: oneLine(was.label) });
+    if (!planProxySoftwareEdit(plan, element, is))
+      refuse(texts.notAName, { label: oneLine(was.label) });
     return;
   }
   if (is.label.trim() === '') return refuse(texts.noName, { shape: is.id });
-  // A shape that appears only in an edge has its id as label, which is not a new name.
+  // Refuses a label that equals the ID, which Mermaid gives a shape that appears only in an edge.
   if (!is.box && is.label === is.id && is.form === 'rect')
     return refuse(texts.noLabel, { shape: is.id });
   const name = 'name' in element && typeof element.name === 'string' ? element.name : '';
-  const address = addressOf(index, meaning);
+  const address = editableAddressOf(index, meaning);
   const read = readChangedLabel(
     was.label,
     is.label,
@@ -87,7 +88,7 @@ export function readChangedLabel(
   const between = was.slice(at + name.length, addressAt < 0 ? undefined : addressAt);
   const tail = addressAt < 0 || address === undefined ? '' : was.slice(addressAt + address.length);
   const match = new RegExp(
-    `^${patternOf(head)}([^\\n]+?)${patternOf(between)}${addressAt < 0 ? '' : `([^\\n]+?)${patternOf(tail)}`}$`,
+    `^${regexWithAnyNumbers(head)}([^\\n]+?)${regexWithAnyNumbers(between)}${addressAt < 0 ? '' : `([^\\n]+?)${regexWithAnyNumbers(tail)}`}$`,
     'u',
   ).exec(is);
   if (match !== null) {
@@ -105,14 +106,14 @@ export function readChangedLabel(
  * Returns a pattern for the text that the view adds around a name. Numbers may differ, because they
  * follow from the design.
  */
-function patternOf(text: string): string {
+function regexWithAnyNumbers(text: string): string {
   return text
     .replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')
     .replace(/(?<!\d)\d+( [a-z]+?)s?\b/g, '\\d+$1s?')
     .replace(/\d+/g, '\\d+');
 }
 
-function addressOf(
+function editableAddressOf(
   index: TopologyIndex,
   { elements }: ShapeMeaning,
 ): { readonly value: string; readonly change: (address: string) => Command } | undefined {
@@ -156,7 +157,7 @@ function addressOf(
   return undefined;
 }
 
-function planSoftware(
+function planProxySoftwareEdit(
   plan: TextEdits,
   element: TopologyElement | undefined,
   is: TextShape,

@@ -28,7 +28,7 @@ const bank = topology()
   .externalLoadBalancer(['zone-a', 'zone-b'])
   .build();
 
-async function edit(base: Topology, from: string | RegExp, to: string) {
+async function editClusterText(base: Topology, from: string | RegExp, to: string) {
   const drawn = drawView(indexTopology(base), 'cluster', {});
   const typed = drawn.text.replace(from, to);
   expect(typed).not.toBe(drawn.text);
@@ -144,7 +144,7 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
     /Appliances: needs 1 of 3[^]*f3<br\/>in zone-c/,
   ],
 ])('applies %s', async (_, base, from, to, result) => {
-  const { text, notes } = await edit(base, from, to);
+  const { text, notes } = await editClusterText(base, from, to);
   expect(notes).toEqual([]);
   expect(text).toMatch(result);
 });
@@ -161,12 +161,12 @@ it.each([
   ['(VIP)', '(kube-vip)', 'keeps its role'],
   ['(kubeadm)', '(k3s)', 'cannot change the installer'],
 ])('says why %s cannot become %s', async (from, to, reason) => {
-  const { commands, notes } = await edit(design, from, to);
+  const { commands, notes } = await editClusterText(design, from, to);
   expect({ commands, notes }).toEqual({ commands: [], notes: [expect.stringContaining(reason)] });
 });
 
 it('names a host on an arrow that the text does not have', async () => {
-  const { notes } = await edit(design, '|to each|', '|"to master-1, mastr-2"|');
+  const { notes } = await editClusterText(design, '|to each|', '|"to master-1, mastr-2"|');
   expect(notes).toEqual([expect.stringContaining('“mastr-2”')]);
 });
 
@@ -176,5 +176,5 @@ it('names the line that lacks a quote', async () => {
 });
 
 it('changes nothing when the comments are deleted', async () => {
-  expect(await edit(design, /%%.*/g, '')).toMatchObject({ commands: [], notes: [] });
+  expect(await editClusterText(design, /%%.*/g, '')).toMatchObject({ commands: [], notes: [] });
 });

@@ -30,24 +30,26 @@ export function planMoves(edit: PlaceEdit): void {
   const { old, edited, comparison, shapes } = edit;
   for (const shape of edited.shapes.values()) {
     const was = old.shapes.get(comparison.before.get(shape.id) ?? '');
-    // Edges that still use the old id of a renamed box look like a shape outside all boxes.
+    // Skips a box that seems to have become a plain shape: that is an edge with the old ID of a
+    // renamed box.
     if (was?.box === true && !shape.box) continue;
     // Entering or leaving a layer's subgraph is not a move, because a layer is not a location.
     if (was?.stated !== undefined && (shape.parent === undefined || was.parent === undefined))
       continue;
-    if (was === undefined || !isMoved(edit, was, shape)) continue;
+    if (was === undefined || !hasChangedSubgraph(edit, was, shape)) continue;
     planMove(edit, shape, shapes.get(shape.id), was);
   }
 }
 
-function isMoved(
+function hasChangedSubgraph(
   { comparison, oldShapes, old }: PlaceEdit,
   was: TextShape,
   is: TextShape,
 ): boolean {
   const place = is.parent === undefined ? undefined : (comparison.before.get(is.parent) ?? 'new');
   if (place === was.parent) return false;
-  // The contents of a deleted domain move up automatically and keep their position on the canvas.
+  // Leaving a deleted failure domain is not a move, because its contents go to its parent
+  // automatically and keep their position.
   const removed = new Set(comparison.removed.map(({ id }) => id));
   let outer = was.parent;
   while (outer !== undefined && removed.has(outer) && oldShapes.has(outer)) {
@@ -71,16 +73,18 @@ function planMove(
   if (meaning.part) {
     const owner = index.elements.get(meaning.elements[0] ?? '');
     const stays = shape.parent === undefined ? undefined : shapes.get(shape.parent);
-    // The user may add or remove a box around the processes of a component.
+    // Adds no note if the process is still inside its component or host: the user only added or
+    // removed a box around it.
     if (owner === undefined || isShapeOrHostOf(plan, owner.id, stays)) return;
     plan.addNote(texts.part, { shape: label });
     return;
   }
   const around = shape.parent === undefined ? undefined : shapes.get(shape.parent);
-  const find = (test: (id: string) => boolean): string | undefined => around?.elements.find(test);
-  const toHost = find((id) => index.hosts.has(id));
-  const toDomain = find((id) => index.domains.has(id));
-  const toCluster = find((id) => index.clusters.has(id));
+  const findInParent = (test: (id: string) => boolean): string | undefined =>
+    around?.elements.find(test);
+  const toHost = findInParent((id) => index.hosts.has(id));
+  const toDomain = findInParent((id) => index.domains.has(id));
+  const toCluster = findInParent((id) => index.clusters.has(id));
   const free = shape.parent === undefined;
   const host = meaning.elements.find((id) => index.hosts.has(id));
   const component = meaning.elements.find((id) => index.components.has(id));
@@ -93,7 +97,7 @@ function planMove(
     run({ type: 'move-host', host, failureDomain: toDomain ?? null });
   } else if (component !== undefined && toCluster !== undefined) {
     if (!moveToCluster(plan, component, toCluster, label)) {
-      plan.addNote(texts.nowhere, { shape: label, place: placeName(edited, shape) });
+      plan.addNote(texts.nowhere, { shape: label, place: parentLabelOf(edited, shape) });
     }
   } else if (component !== undefined && toHost !== undefined) {
     run({ type: 'move-component', component, target: { host: toHost } });
@@ -102,7 +106,7 @@ function planMove(
   } else if (component !== undefined && free && was.parent !== undefined) {
     run({ type: 'move-component', component, target: {} });
   } else {
-    plan.addNote(texts.nowhere, { shape: label, place: placeName(edited, shape) });
+    plan.addNote(texts.nowhere, { shape: label, place: parentLabelOf(edited, shape) });
   }
 }
 
@@ -112,7 +116,7 @@ function isShapeOrHostOf(plan: TextEdits, id: string, shape: ShapeMeaning | unde
   return shape?.elements.some((each) => each === id || each === host) ?? false;
 }
 
-function placeName(edited: Chart, shape: TextShape): string {
+function parentLabelOf(edited: Chart, shape: TextShape): string {
   const around = shape.parent === undefined ? undefined : edited.shapes.get(shape.parent);
   return around === undefined ? '–' : oneLine(around.label);
 }
@@ -157,7 +161,7 @@ export function planRemovals({ plan, comparison, old, oldShapes, edited }: Place
     const label = oneLine(shape.label);
     if (meaning === undefined) plan.addNote(texts.summary, { shape: label });
     else if (!meaning.part && !meaning.elements.some((id) => partsOf.has(id))) {
-      if (canRemove(plan, meaning, comparison, oldShapes))
+      if (areEtcdMembersDeleted(plan, meaning, comparison, oldShapes))
         for (const id of meaning.elements) ids.add(id);
       else plan.addNote(texts.clusterStays, { shape: label });
     }
@@ -183,7 +187,7 @@ export function planRemovals({ plan, comparison, old, oldShapes, edited }: Place
 /**
  * Removing a cluster also removes its members, so this is allowed only if they were deleted too.
  */
-function canRemove(
+function areEtcdMembersDeleted(
   plan: TextEdits,
   meaning: ShapeMeaning,
   { before }: ShapeDifferences,

@@ -18,7 +18,7 @@ import { reconcileTextEdits, type KnownText } from './reconcile.ts';
 
 const design = fc.oneof(arbitraryDesign, arbitrarySoundDesign);
 
-async function knownTextOf(topology: Topology, view: ViewId): Promise<KnownText> {
+async function drawAndParseView(topology: Topology, view: ViewId): Promise<KnownText> {
   const drawn = drawView(indexTopology(topology), view, {
     language: 'en',
     ...(view !== 'cluster' && { detail: 'components' }),
@@ -27,7 +27,7 @@ async function knownTextOf(topology: Topology, view: ViewId): Promise<KnownText>
 }
 
 /** The text of a chart, as a person could have written it. */
-function textOf(flowchart: Flowchart): string {
+function printFlowchart(flowchart: Flowchart): string {
   const { shapes, children } = chartOf(flowchart);
   const print = (shape: TextShape): MermaidStatement =>
     shape.box
@@ -60,7 +60,7 @@ function textOf(flowchart: Flowchart): string {
 }
 
 /** The content of a text, whatever its ids are: names, locations, lines. */
-function contentOf({ flowchart, shapes }: KnownText): readonly string[] {
+function comparableContentOf({ flowchart, shapes }: KnownText): readonly string[] {
   const chart = chartOf(flowchart);
   const key = (id: string | undefined): string =>
     id === undefined ? '' : (shapes.get(id)?.elements.toSorted().join('+') ?? '?');
@@ -116,12 +116,12 @@ const anyView = fc.constantFrom(...viewIds);
 it('gives no commands for an unchanged text', async () => {
   await fc.assert(
     fc.asyncProperty(design, anyView, async (topology, view) => {
-      const text = await knownTextOf(topology, view);
+      const text = await drawAndParseView(topology, view);
       const again = reconcileTextEdits(
         topology,
         view,
         text,
-        await flowchartOf(textOf(text.flowchart)),
+        await flowchartOf(printFlowchart(text.flowchart)),
       );
       expect(again).toMatchObject({ commands: [], notes: [] });
       expect(again.topology).toBe(topology);
@@ -132,7 +132,7 @@ it('gives no commands for an unchanged text', async () => {
 it('renames the element of a label, and nothing else', async () => {
   await fc.assert(
     fc.asyncProperty(design, anyView, fc.nat(), async (topology, view, pick) => {
-      const text = await knownTextOf(topology, view);
+      const text = await drawAndParseView(topology, view);
       const shapes = editableShapes(text).filter(({ meaning }) => meaning.names.length > 0);
       const shape = shapes[pick % Math.max(1, shapes.length)];
       fc.pre(shape !== undefined);
@@ -143,7 +143,12 @@ it('renames the element of a label, and nothing else', async () => {
         vertices: text.flowchart.vertices.map((each) => relabel(each, { label: 'Ünï "x"' })),
         subgraphs: text.flowchart.subgraphs.map((each) => relabel(each, { title: 'Ünï "x"' })),
       };
-      const result = reconcileTextEdits(topology, view, text, await flowchartOf(textOf(edited)));
+      const result = reconcileTextEdits(
+        topology,
+        view,
+        text,
+        await flowchartOf(printFlowchart(edited)),
+      );
       expect(result.notes).toEqual([]);
       const expected = applyCommands(
         topology,
@@ -157,13 +162,18 @@ it('renames the element of a label, and nothing else', async () => {
 it('removes elements that are missing in the text, with their contents', async () => {
   await fc.assert(
     fc.asyncProperty(design, anyView, fc.nat(), async (topology, view, pick) => {
-      const text = await knownTextOf(topology, view);
+      const text = await drawAndParseView(topology, view);
       const shapes = editableShapes(text);
       const shape = shapes[pick % Math.max(1, shapes.length)];
       fc.pre(shape !== undefined);
       const gone = subtreeIds(text.flowchart, shape.id);
       const edited = withoutShapes(text.flowchart, gone);
-      const result = reconcileTextEdits(topology, view, text, await flowchartOf(textOf(edited)));
+      const result = reconcileTextEdits(
+        topology,
+        view,
+        text,
+        await flowchartOf(printFlowchart(edited)),
+      );
       const ids = [...gone].flatMap((id) => {
         const meaning = text.shapes.get(id);
         return meaning === undefined || meaning.part ? [] : meaning.elements;
@@ -185,7 +195,7 @@ it('moves hosts and domains to their location in the text', async () => {
   await fc.assert(
     fc.asyncProperty(design, fc.nat(), fc.nat(), async (topology, pick, place) => {
       const view = 'failure-domains';
-      const text = await knownTextOf(topology, view);
+      const text = await drawAndParseView(topology, view);
       const index = indexTopology(topology);
       const hosts = editableShapes(text).filter(({ meaning }) =>
         index.hosts.has(meaning.elements[0] ?? ''),
@@ -209,9 +219,14 @@ it('moves hosts and domains to their location in the text', async () => {
           };
         }),
       };
-      // An empty box is a different case.
+      // Skips edits that leave a subgraph empty.
       fc.pre(edited.subgraphs.every(({ members }) => members.length > 0));
-      const result = reconcileTextEdits(topology, view, text, await flowchartOf(textOf(edited)));
+      const result = reconcileTextEdits(
+        topology,
+        view,
+        text,
+        await flowchartOf(printFlowchart(edited)),
+      );
       expect(result.notes).toEqual([]);
       const failureDomain = zone?.meaning.elements[0] ?? null;
       const id = host.meaning.elements[0] ?? '';
@@ -230,7 +245,7 @@ it('adds and removes links to match the text, or says why not', async () => {
       fc.array(fc.record({ a: fc.nat(), b: fc.nat(), dotted: fc.boolean() }), { maxLength: 2 }),
       fc.array(fc.nat(), { maxLength: 2 }),
       async (topology, view, drawn, erased) => {
-        const text = await knownTextOf(topology, view);
+        const text = await drawAndParseView(topology, view);
         const shapes = editableShapes(text);
         const { edges } = text.flowchart;
         const gone = new Set(erased.map((n) => n % Math.max(1, edges.length)));
@@ -245,12 +260,14 @@ it('adds and removes links to match the text, or says why not', async () => {
           ...text.flowchart,
           edges: [...edges.filter((_, at) => !gone.has(at)), ...more],
         };
-        const flowchart = await flowchartOf(textOf(edited));
+        const flowchart = await flowchartOf(printFlowchart(edited));
         const result = reconcileTextEdits(topology, view, text, flowchart);
         expect(applyCommands(topology, result.commands)).toEqual(result.topology);
         fc.pre(result.notes.length === 0);
-        const after = await knownTextOf(result.topology, view);
-        const unsaid = contentOf(after).filter((said) => !contentOf(text).includes(said));
+        const after = await drawAndParseView(result.topology, view);
+        const unsaid = comparableContentOf(after).filter(
+          (said) => !comparableContentOf(text).includes(said),
+        );
         expect(more.length > 0 || unsaid.length === 0).toBe(true);
       },
     ),
@@ -274,11 +291,13 @@ it('reverts an edit of the design if the text is reverted', async () => {
       fc.pre(command !== undefined);
       const applied = applyCommand(topology, command);
       fc.pre(applied.ok);
-      const before = await knownTextOf(topology, view);
-      const wanted = await knownTextOf(applied.topology, view);
+      const before = await drawAndParseView(topology, view);
+      const wanted = await drawAndParseView(applied.topology, view);
       const result = reconcileTextEdits(topology, view, before, wanted.flowchart);
       fc.pre(result.notes.length === 0);
-      expect(contentOf(await knownTextOf(result.topology, view))).toEqual(contentOf(wanted));
+      expect(comparableContentOf(await drawAndParseView(result.topology, view))).toEqual(
+        comparableContentOf(wanted),
+      );
     }),
   );
 });

@@ -154,8 +154,8 @@ function labelsIn({
 }
 
 /**
- * Splits off notes, appliances and the location lines of labels, which are compared separately from
- * the other shapes.
+ * Splits off notes, load balancer appliances and the location lines of labels, which are compared
+ * separately.
  */
 function splitAnnotations(flowchart: Flowchart) {
   const { rest, notes } = splitNotes(withoutJunctions(flowchart));

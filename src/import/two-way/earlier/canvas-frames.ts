@@ -26,14 +26,14 @@ export const earlierGridOf = memoizeWeak((index: TopologyIndex): Grid => {
   const used = domainIdsOfHosts(index, () => true);
   const isEmpty = (each: FailureDomain): boolean => !used.has(each.id) && !isZoneOrRegion(each);
   const filled = domains.filter((each) => !isEmpty(each));
-  const grid = narrowGrid(index, filled, used);
+  const grid = dropFramesUntilGridFits(index, filled, used);
   if (filled.length === domains.length) return grid;
   const shown = new Set(grid.frames.map(({ id }) => id));
   for (const { id, parent = '' } of domains.toReversed()) {
     if (!used.has(id) || shown.has(id)) shown.add(id).add(parent);
   }
   const framed = domains.filter(({ id }) => shown.has(id));
-  return gridWith(index, framed);
+  return buildGridWithFrames(index, framed);
 });
 
 /**
@@ -41,27 +41,27 @@ export const earlierGridOf = memoizeWeak((index: TopologyIndex): Grid => {
  * workers, then all frames inside zones, then zones with only workers. Their hosts move to the
  * enclosing frame.
  */
-function narrowGrid(
+function dropFramesUntilGridFits(
   index: TopologyIndex,
   domains: readonly FailureDomain[],
   used: ReadonlySet<string>,
 ): Grid {
-  const whole = gridWith(index, domains);
-  if (cardsAcross(whole) <= mostCardsAcross) return whole;
+  const whole = buildGridWithFrames(index, domains);
+  if (gridWidthInCards(whole) <= mostCardsAcross) return whole;
 
-  const needed = domainIdsOfHosts(index, (host) => !canStack(index, host));
+  const needed = domainIdsOfHosts(index, (host) => !canCollapseHost(index, host));
   const large = domains.filter(isZoneOrRegion);
-  const aroundLarge = new Set(large.flatMap(({ id }) => idsUpFrom(index, id)));
+  const aroundLarge = new Set(large.flatMap(({ id }) => domainAndAncestorIds(index, id)));
   const isNeeded = ({ id }: FailureDomain): boolean => needed.has(id) || !used.has(id);
   const kept = domains.filter((each) => aroundLarge.has(each.id) || isNeeded(each));
-  const narrower = gridWith(index, kept);
-  if (cardsAcross(narrower) <= mostCardsAcross || large.every(({ kind }) => kind !== 'zone'))
+  const narrower = buildGridWithFrames(index, kept);
+  if (gridWidthInCards(narrower) <= mostCardsAcross || large.every(({ kind }) => kind !== 'zone'))
     return narrower;
   const outer = domains.filter(({ id }) => aroundLarge.has(id));
-  const ofZones = gridWith(index, outer);
-  return cardsAcross(ofZones) <= mostZonesAcross
+  const ofZones = buildGridWithFrames(index, outer);
+  return gridWidthInCards(ofZones) <= mostZonesAcross
     ? ofZones
-    : gridWith(index, outer.filter(isNeeded));
+    : buildGridWithFrames(index, outer.filter(isNeeded));
 }
 
 function isZoneOrRegion({ kind }: FailureDomain): boolean {
@@ -77,7 +77,7 @@ function outermostFirst(index: TopologyIndex): FailureDomain[] {
   return found;
 }
 
-function idsUpFrom(index: TopologyIndex, id: string | undefined): string[] {
+function domainAndAncestorIds(index: TopologyIndex, id: string | undefined): string[] {
   return domainChain(index, id).map((domain) => domain.id);
 }
 
@@ -87,16 +87,16 @@ function idsUpFrom(index: TopologyIndex, id: string | undefined): string[] {
  */
 function domainIdsOfHosts(index: TopologyIndex, isMeant: (host: Host) => boolean): Set<string> {
   const places = new Set(index.topology.hosts.filter(isMeant).map((host) => host.failureDomain));
-  return new Set([...places].flatMap((id) => idsUpFrom(index, id)));
+  return new Set([...places].flatMap((id) => domainAndAncestorIds(index, id)));
 }
 
-function canStack(index: TopologyIndex, host: Host): boolean {
+function canCollapseHost(index: TopologyIndex, host: Host): boolean {
   const components = index.componentsOnHost.get(host.id) ?? [];
   const isPlain = components.length <= 1 && components.every(({ kind }) => kind === 'worker');
   return isPlain && !isFreeHost(index, host);
 }
 
-function gridWith(index: TopologyIndex, candidates: readonly FailureDomain[]): Grid {
+function buildGridWithFrames(index: TopologyIndex, candidates: readonly FailureDomain[]): Grid {
   const drawn = new Set<string>();
   const frames = candidates.filter(({ id, parent = '' }) => {
     const isDrawn = drawn.has(parent) || !index.domains.has(parent);
@@ -104,7 +104,7 @@ function gridWith(index: TopologyIndex, candidates: readonly FailureDomain[]): G
     return isDrawn;
   });
   const frameOf = ({ failureDomain: id = '' }: Host): string =>
-    drawn.has(id) ? id : (idsUpFrom(index, id).find((each) => drawn.has(each)) ?? '');
+    drawn.has(id) ? id : (domainAndAncestorIds(index, id).find((each) => drawn.has(each)) ?? '');
   const layers = groupBy(index.topology.hosts, ({ id }) =>
     layerOfHost(index, index.componentsOnHost.get(id)),
   );
@@ -118,16 +118,16 @@ function gridWith(index: TopologyIndex, candidates: readonly FailureDomain[]): G
     const isAbove = layer === 'load-balancer' && isOutside;
     return cards.length === 0 ? [] : [{ layer, isAbove, cards }];
   });
-  const room = widestCells(rows.filter((row) => !isOfWorkers(row)));
-  const gridStackingAbove = (few: number): Grid => ({
+  const room = maxCardsPerColumn(rows.filter((row) => !isWorkerRow(row)));
+  const gridWithWorkerLimit = (few: number): Grid => ({
     frames,
-    rows: rows.map((row) => (isOfWorkers(row) ? stackWorkers(index, row, room, few) : row)),
+    rows: rows.map((row) => (isWorkerRow(row) ? collapseWorkerCards(index, row, room, few) : row)),
   });
-  const roomy = gridStackingAbove(fewWorkers);
-  return cardsAcross(roomy) <= roomyCardsAcross ? roomy : gridStackingAbove(1);
+  const roomy = gridWithWorkerLimit(fewWorkers);
+  return gridWidthInCards(roomy) <= roomyCardsAcross ? roomy : gridWithWorkerLimit(1);
 }
 
-function isOfWorkers({ layer }: GridRow): boolean {
+function isWorkerRow({ layer }: GridRow): boolean {
   return layer === 'worker' || layer === 'empty';
 }
 
@@ -135,9 +135,14 @@ function isOfWorkers({ layer }: GridRow): boolean {
  * Collapses the workers of each column into one card if any column has too many, so that the row
  * looks even.
  */
-function stackWorkers(index: TopologyIndex, row: GridRow, room: CardCounts, few: number): GridRow {
+function collapseWorkerCards(
+  index: TopologyIndex,
+  row: GridRow,
+  room: CardCounts,
+  few: number,
+): GridRow {
   const cells = groupBy(
-    row.cards.filter(({ hosts }) => hosts.every((host) => canStack(index, host))),
+    row.cards.filter(({ hosts }) => hosts.every((host) => canCollapseHost(index, host))),
     ({ frame }) => frame,
   );
   const isCrowded = [...cells].some(
@@ -155,7 +160,7 @@ function stackWorkers(index: TopologyIndex, row: GridRow, room: CardCounts, few:
 type CardCounts = ReadonlyMap<string, number>;
 
 /** For each column, the most cards that one of its rows has. */
-function widestCells(rows: readonly GridRow[]): CardCounts {
+function maxCardsPerColumn(rows: readonly GridRow[]): CardCounts {
   const most = new Map<string, number>();
   for (const { cards } of rows.filter(({ isAbove }) => !isAbove)) {
     for (const [frame, { length }] of groupBy(cards, (card) => card.frame)) {
@@ -166,8 +171,8 @@ function widestCells(rows: readonly GridRow[]): CardCounts {
 }
 
 /** Returns the width of the grid in cards. An empty frame counts as one card. */
-function cardsAcross({ frames, rows }: Grid): number {
-  const cells = widestCells(rows);
+function gridWidthInCards({ frames, rows }: Grid): number {
+  const cells = maxCardsPerColumn(rows);
   const parents = new Set(frames.map(({ parent }) => parent));
   const empty = frames.filter(({ id }) => !cells.has(id) && !parents.has(id));
   return [...cells.values()].reduce((sum, count) => sum + count, empty.length);

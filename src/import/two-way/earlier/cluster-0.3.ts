@@ -195,12 +195,13 @@ export class ClusterOfVersion3 {
 
   #processShapes(component: Component): MermaidStatement[] {
     const n = this.#numbers.get(component.id) ?? 0;
-    const id = (letter: string): string => this.#drawing.newId(`${letter}${n}`, partOf(component));
-    if (component.kind === 'etcd') return [databaseVertex(id('d'), processNames.etcd)];
+    const newProcessId = (letter: string): string =>
+      this.#drawing.newId(`${letter}${n}`, partOf(component));
+    if (component.kind === 'etcd') return [databaseVertex(newProcessId('d'), processNames.etcd)];
     return [
-      mermaidVertex(id('a'), processNames.apiServer, 'stadium'),
-      mermaidVertex(id('c'), processNames.controllerManager, 'round'),
-      mermaidVertex(id('s'), processNames.scheduler, 'round'),
+      mermaidVertex(newProcessId('a'), processNames.apiServer, 'stadium'),
+      mermaidVertex(newProcessId('c'), processNames.controllerManager, 'round'),
+      mermaidVertex(newProcessId('s'), processNames.scheduler, 'round'),
     ];
   }
 

@@ -66,7 +66,7 @@ export class ClusterOfVersion4 {
   constructor(drawing: EarlierWriter, index: TopologyIndex, rolesOnly: boolean) {
     this.#drawing = drawing;
     this.#index = index;
-    // Many masters with their processes would not fit into a page.
+    // Omits the processes if there are many masters, which would not fit into a page with them.
     this.#rolesOnly = rolesOnly || index.controlPlanes.length > mostMastersInRow;
     this.#numbers = new Map(
       [index.controlPlanes, index.etcdMembers].flatMap((list) => [...numbersOf(list)]),
@@ -178,12 +178,13 @@ export class ClusterOfVersion4 {
 
   #processShapes(component: Component): MermaidStatement[] {
     const n = this.#numbers.get(component.id) ?? 0;
-    const id = (letter: string): string => this.#drawing.newId(`${letter}${n}`, partOf(component));
-    if (component.kind === 'etcd') return [databaseVertex(id('d'), processNames.etcd)];
+    const newProcessId = (letter: string): string =>
+      this.#drawing.newId(`${letter}${n}`, partOf(component));
+    if (component.kind === 'etcd') return [databaseVertex(newProcessId('d'), processNames.etcd)];
     return [
-      mermaidVertex(id('a'), processNames.apiServer, 'stadium'),
-      mermaidVertex(id('c'), processNames.controllerManager, 'round'),
-      mermaidVertex(id('s'), processNames.scheduler, 'round'),
+      mermaidVertex(newProcessId('a'), processNames.apiServer, 'stadium'),
+      mermaidVertex(newProcessId('c'), processNames.controllerManager, 'round'),
+      mermaidVertex(newProcessId('s'), processNames.scheduler, 'round'),
     ];
   }
 

@@ -25,7 +25,7 @@ export function drawEarlierView(
 ): Diagram {
   const hasNotes = options.beforeNotes !== true;
   const index = hasNotes ? withDeviceCards(design) : design;
-  for (const detail of detailsOf(index, view, options)) {
+  for (const detail of renderersByDetailLevel(index, view, options)) {
     for (const noted of hasNotes ? [index, undefined] : [undefined]) {
       const drawing = new EarlierWriter(options, index.topology);
       detail(drawing);
@@ -46,7 +46,11 @@ const countedKinds = {
   etcd: ['control-plane', 'etcd'],
 } as const;
 
-function detailsOf(index: TopologyIndex, view: ViewId, options: EarlierOptions): EarlierDetail[] {
+function renderersByDetailLevel(
+  index: TopologyIndex,
+  view: ViewId,
+  options: EarlierOptions,
+): EarlierDetail[] {
   switch (view) {
     case 'cluster': {
       const Cluster = options.beforeHostIds === true ? ClusterOfVersion3 : ClusterOfVersion4;

@@ -110,7 +110,7 @@ export function drawEarlierEtcd(
   }
   const fans = masters.map(({ id, controlPlane }): Fan => ({
     from: id,
-    to: targetsOf(index, controlPlane)
+    to: etcdIdsUsedBy(index, controlPlane)
       .flatMap((target) => shapes.get(target) ?? [])
       .filter((to) => to !== id),
     style: { head: 'open' },
@@ -137,7 +137,7 @@ function peerEdges(members: readonly string[], mostMeshed: number): MermaidEdge[
 }
 
 /** Ids of the cluster or members that a master uses. */
-function targetsOf(index: TopologyIndex, controlPlane: ControlPlane): readonly string[] {
+function etcdIdsUsedBy(index: TopologyIndex, controlPlane: ControlPlane): readonly string[] {
   const access = etcdAccessOf(index, controlPlane);
   const own = access?.placement === 'stacked' ? access.members.map(({ id }) => id) : [];
   return [...new Set([...own, ...storesInLinks(index, controlPlane.id).map(({ to }) => to)])];

@@ -139,13 +139,13 @@ export function inFrames(
     inside.set(around, own);
     own.push(shape);
   }
-  const contents = (id: string | undefined): MermaidStatement[] => {
+  const contentsOfFrame = (id: string | undefined): MermaidStatement[] => {
     const frames = index.topology.failureDomains
       .filter((domain) => innerFrames.get(id)?.has(domain) === true)
       .map((domain) =>
-        mermaidBox(drawing.domainId(domain), drawing.nameOf(domain), contents(domain.id)),
+        mermaidBox(drawing.domainId(domain), drawing.nameOf(domain), contentsOfFrame(domain.id)),
       );
     return [...frames, ...(inside.get(id) ?? [])];
   };
-  return contents(undefined);
+  return contentsOfFrame(undefined);
 }

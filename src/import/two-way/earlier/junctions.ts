@@ -2,8 +2,8 @@ import { type Fan, mermaidVertex } from '../../../picture/mermaid/drawing.ts';
 import type { EarlierWriter } from './writer.ts';
 
 /**
- * In a top-down diagram, Mermaid can route this many edges between two layers without crossing a
- * shape.
+ * The most edges between two layers that a top-down diagram draws without a junction. With more,
+ * Mermaid routes some across a shape.
  */
 const mostDirectLines = 6;
 

@@ -54,7 +54,7 @@ export function drawEarlierLoadBalancing(drawing: EarlierWriter, index: Topology
       ? drawing.hostId(host, meaningOfHostBox(host, [balancer], balancer))
       : drawing.newId(name, meaningOfElements(balancer));
     shapes.set(balancer.id, id);
-    const parts = proxyParts(drawing, index, balancer, numbers.get(balancer.id) ?? 0);
+    const parts = balancerProcessShapes(drawing, index, balancer, numbers.get(balancer.id) ?? 0);
     const shape = mermaidBox(id, drawing.titleWithAddress(name, host), parts);
     if (isEarlier) {
       drawing.recordZone(id, index, host);
@@ -80,7 +80,7 @@ export function drawEarlierLoadBalancing(drawing: EarlierWriter, index: Topology
   drawing.statements.push(...fanEdges([...fans, ...lines]), ...vrrp);
 }
 
-function proxyParts(
+function balancerProcessShapes(
   drawing: EarlierWriter,
   index: TopologyIndex,
   loadBalancer: LoadBalancer,

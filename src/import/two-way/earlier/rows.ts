@@ -3,7 +3,7 @@ import { haveSameLines } from '../../../picture/mermaid/request-path.ts';
 import { countOf } from '../../../picture/mermaid/summary.ts';
 import type { EarlierWriter } from './writer.ts';
 
-/** With more masters side by side, the diagram is too wide to be read on a page. */
+/** The maximum number of masters side by side. More make the diagram too wide for a page. */
 export const mostMastersInRow = 8;
 
 /**

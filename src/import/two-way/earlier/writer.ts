@@ -27,7 +27,10 @@ import { edgeCount, withoutClasses } from '../../../picture/mermaid/statements.t
 import type { Diagram, EarlierOptions, ShapeMeaning } from '../../../picture/mermaid/view.ts';
 
 const longestName = 60;
-/** Leaves room for a number within the 63 characters of a printed id. */
+/**
+ * The maximum length of a Mermaid ID before a number is appended. A printed ID has at most 63
+ * characters.
+ */
 const longestId = 56;
 /**
  * The prefix lengths to try when a long name is shortened in the middle. The first that gives a
