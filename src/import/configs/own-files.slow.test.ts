@@ -124,7 +124,7 @@ describe('exported files give the same design when imported', () => {
         };
         for (const [tool, path, ...untold] of tools) {
           const facts = readFactsFromBundle(bundle, path);
-          // Expects no etcd role from kubeadm's files: they list only external members, and kubeadm
+          // Ignores the etcd role in kubeadm's files: they list only external members, and kubeadm
           // creates stacked ones itself.
           const kinds = [...node, ...(tool === 'kubeadm' ? [] : ['etcd'])];
           const roles = roleAddressesInFacts(facts).filter((role) =>
