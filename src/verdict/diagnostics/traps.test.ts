@@ -11,7 +11,7 @@ import { runDiagnostics } from './run.ts';
  */
 
 /** Three stacked masters behind two load balancers with a VIP, on one segment. */
-function pair(
+function vipDesign(
   vip: Partial<VipEndpoint> = {},
   ...balancers: readonly Partial<LoadBalancer>[]
 ): TopologyBuilder {
@@ -38,29 +38,29 @@ function pair(
 }
 
 const traps: readonly (readonly [name: string, design: TopologyBuilder])[] = [
-  ['the pair itself', pair()],
+  ['the pair itself', vipDesign()],
   [
     'a weight of -2 between priorities 101 and 100',
-    pair({ preempt: true, checkWeight: -2 }, { priority: 101 }, { priority: 100 }),
+    vipDesign({ preempt: true, checkWeight: -2 }, { priority: 101 }, { priority: 100 }),
   ],
   [
     'a weight larger than the gap, with the address taken back',
-    pair({ preempt: true, checkWeight: -60 }, { priority: 150 }, { priority: 100 }),
+    vipDesign({ preempt: true, checkWeight: -60 }, { priority: 150 }, { priority: 100 }),
   ],
-  ['the same state BACKUP on all, without preemption', pair({ preempt: false })],
+  ['the same state BACKUP on all, without preemption', vipDesign({ preempt: false })],
   [
     'the highest priority starting as MASTER where it may take the address back',
-    pair({ preempt: true, initialState: 'master' }),
+    vipDesign({ preempt: true, initialState: 'master' }),
   ],
-  ['a password of VRRP version 2', pair({ vrrpVersion: 2, authentication: true })],
-  ['multicast on one segment', pair({ unicast: false })],
+  ['a password of VRRP version 2', vipDesign({ vrrpVersion: 2, authentication: true })],
+  ['multicast on one segment', vipDesign({ unicast: false })],
   [
     'the VIP bound alone, by hosts that may bind it',
-    pair({}, { bindTo: 'vip', nonlocalBind: true }, { bindTo: 'vip', nonlocalBind: true }),
+    vipDesign({}, { bindTo: 'vip', nonlocalBind: true }, { bindTo: 'vip', nonlocalBind: true }),
   ],
   [
     'the API on a port of its own before masters on 6443',
-    pair({}, { port: 16_443 }, { port: 16_443 }),
+    vipDesign({}, { port: 16_443 }, { port: 16_443 }),
   ],
   [
     'load balancers on the masters, on another port',
@@ -68,25 +68,25 @@ const traps: readonly (readonly [name: string, design: TopologyBuilder])[] = [
   ],
   [
     'an endpoint name that only clients resolve',
-    pair().cluster({ endpoint: 'master.cluster.local' }),
+    vipDesign().cluster({ endpoint: 'master.cluster.local' }),
   ],
-  ['the VIP itself as the endpoint', pair().cluster({ endpoint: '10.0.0.100' })],
+  ['the VIP itself as the endpoint', vipDesign().cluster({ endpoint: '10.0.0.100' })],
   [
     'masters that also run workloads',
-    pair().with(({ components }) => {
+    vipDesign().with(({ components }) => {
       components.push({ kind: 'worker', id: 'w9', host: 'host-m1', name: 'worker-9' });
     }),
   ],
   [
     'two networks for pods and services, nodes of the first family alone',
-    pair().cluster({
+    vipDesign().cluster({
       podSubnets: ['10.244.0.0/16', 'fd00:10:244::/56'],
       serviceSubnets: ['10.96.0.0/16', 'fd00:10:96::/112'],
     }),
   ],
   [
     'private addresses that a cloud also uses by default',
-    pair().with(({ hosts, endpoints, network }) => {
+    vipDesign().with(({ hosts, endpoints, network }) => {
       const moved = (text: string): string => text.replace('10.0.0.', '10.138.0.');
       for (const host of hosts) host.addresses = host.addresses.map(moved);
       for (const endpoint of endpoints) {

@@ -21,7 +21,8 @@ describe('waivers', () => {
   it('hide problems and keep them with the reason', () => {
     const before = checkWithWaivers(lonely);
     const after = checkWithWaivers(lonely, single);
-    // The waiver accepts the cause. The goal is still missed, so the loss is reported instead.
+    // With `etcd/single-member` waived, its effect is reported instead: the host is a single point
+    // of failure.
     const loss = 'failure-domain/host-not-survived no-quorum host host-m1';
     expect(after.diagnostics.map(diagnosticKey)).toContain(loss);
     expect(after.diagnostics.map(diagnosticKey).filter((key) => key !== loss)).toEqual(

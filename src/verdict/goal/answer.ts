@@ -13,7 +13,7 @@ import type { Message } from '../../design/model/message.ts';
 export interface GoalAnswer {
   readonly goal: Goal;
   readonly heading: Message;
-  /** The recommended design first. */
+  /** The designs that meet the goal, the recommended one first. */
   readonly choices: readonly GoalChoice[];
   readonly impossible: (Impossible & { readonly proof: Proof | undefined }) | undefined;
 }

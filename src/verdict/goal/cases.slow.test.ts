@@ -18,10 +18,10 @@ import { sum, type GoalLayout } from './layout.ts';
 import { whyImpossible } from './why-impossible.ts';
 
 const inEnglish = (told: Message): string => renderMessage(told, 'en');
-const zones = (name: string, ...room: number[]): readonly GoalZone[] =>
+const zonesWithRoom = (name: string, ...room: number[]): readonly GoalZone[] =>
   room.map((n, at) => ({ name: `${name}-${'abcde'[at]}`, room: n }));
-const hosts = (n: number): Survival => ({ hosts: n, zones: 0, hostToo: false });
-const existing = (...names: string[]): Pick<GoalZone, 'room' | 'hosts'> => ({
+const surviveHosts = (n: number): Survival => ({ hosts: n, zones: 0, hostToo: false });
+const existingHosts = (...names: string[]): Pick<GoalZone, 'room' | 'hosts'> => ({
   room: names.length,
   hosts: names.map((name) => ({ name, addresses: [] })),
 });
@@ -55,7 +55,7 @@ const cases: readonly Case[] = [
   },
   {
     asks: 'a small company with three servers in one room, any one may fail',
-    goal: { zones: zones('room', 3), survive: hosts(1), mostHosts: 3, nodes: 10 },
+    goal: { zones: zonesWithRoom('room', 3), survive: surviveHosts(1), mostHosts: 3, nodes: 10 },
     designs: [
       '3 kube-vip: Survives any one host, Under 1 minute down a year, without zone failures',
       '3 on-masters: Survives any one host, Under 1 minute down a year, without zone failures',
@@ -63,7 +63,7 @@ const cases: readonly Case[] = [
   },
   {
     asks: 'two data centres only, either may fail',
-    goal: { zones: zones('dc', 5, 5), mostHosts: 10 },
+    goal: { zones: zonesWithRoom('dc', 5, 5), mostHosts: 10 },
     reason:
       'With two zones, one of them always holds at least half of the etcd members. If it fails, the rest is no majority.',
     remedies: [
@@ -75,19 +75,19 @@ const cases: readonly Case[] = [
   },
   {
     asks: 'two data centres and a small host in a third place',
-    goal: { zones: [...zones('dc', 4, 4), { name: 'witness', room: 1 }], roundTrip: 3 },
+    goal: { zones: [...zonesWithRoom('dc', 4, 4), { name: 'witness', room: 1 }], roundTrip: 3 },
     designs: threeZones,
   },
   {
     asks: 'an edge site with one server',
-    goal: { zones: zones('site', 1), survive: hosts(0), mostHosts: 1, nodes: 1 },
+    goal: { zones: zonesWithRoom('site', 1), survive: surviveHosts(0), mostHosts: 1, nodes: 1 },
     designs: ['1 direct: Survives no failure, About 7 hours down a year, without zone failures'],
   },
   {
     asks: 'a bank with three regions 20 ms apart, any one region and any two hosts may fail',
     goal: {
       kind: 'region',
-      zones: zones('region', 5, 5, 5),
+      zones: zonesWithRoom('region', 5, 5, 5),
       survive: { hosts: 2, zones: 1, hostToo: false },
       mostHosts: 15,
       roundTrip: 20,
@@ -108,7 +108,12 @@ const cases: readonly Case[] = [
   },
   {
     asks: 'five racks, any one may fail, and a host more during an upgrade',
-    goal: { kind: 'rack', zones: zones('rack', 4, 4, 4, 4, 4), survive: upgrade, roundTrip: 0.2 },
+    goal: {
+      kind: 'rack',
+      zones: zonesWithRoom('rack', 4, 4, 4, 4, 4),
+      survive: upgrade,
+      roundTrip: 0.2,
+    },
     designs: [
       '1+1+1+1+1 kube-vip: Survives any two hosts or racks, Under 1 minute down a year, without zone failures',
       '1+1+1+1+1 on-masters: Survives any two hosts or racks, Under 1 minute down a year, without zone failures',
@@ -119,9 +124,9 @@ const cases: readonly Case[] = [
     asks: 'seven hosts that exist in three towns, any town may fail',
     goal: {
       zones: [
-        { name: 'berlin', ...existing('ber-01', 'ber-02', 'ber-03', 'ber-04') },
-        { name: 'potsdam', ...existing('pot-01', 'pot-02') },
-        { name: 'leipzig', ...existing('lej-01') },
+        { name: 'berlin', ...existingHosts('ber-01', 'ber-02', 'ber-03', 'ber-04') },
+        { name: 'potsdam', ...existingHosts('pot-01', 'pot-02') },
+        { name: 'leipzig', ...existingHosts('lej-01') },
       ],
       mostHosts: 7,
       roundTrip: 4,
@@ -162,7 +167,7 @@ const cases: readonly Case[] = [
   },
   {
     asks: 'only two machines',
-    goal: { zones: zones('room', 2), survive: hosts(1), mostHosts: 2 },
+    goal: { zones: zonesWithRoom('room', 2), survive: surviveHosts(1), mostHosts: 2 },
     reason:
       'To survive any one host, etcd needs three members on three hosts, because two must remain. There is room for only two.',
     remedies: [
@@ -173,7 +178,7 @@ const cases: readonly Case[] = [
   },
   {
     asks: 'four hosts in one room, any two may fail',
-    goal: { zones: zones('room', 4), survive: hosts(2), mostHosts: 4 },
+    goal: { zones: zonesWithRoom('room', 4), survive: surviveHosts(2), mostHosts: 4 },
     reason:
       'To survive any two hosts, etcd needs five members on five hosts, because three must remain. There is room for only four.',
     remedies: ['Provide five hosts', 'Survive any one host instead of two'],
@@ -187,7 +192,10 @@ const cases: readonly Case[] = [
   },
   {
     asks: 'zones with room for six, one and one hosts, any zone and any two hosts may fail',
-    goal: { zones: zones('zone', 6, 1, 1), survive: { hosts: 2, zones: 1, hostToo: false } },
+    goal: {
+      zones: zonesWithRoom('zone', 6, 1, 1),
+      survive: { hosts: 2, zones: 1, hostToo: false },
+    },
     reason:
       'To survive any two hosts and any one zone, etcd needs five members on five hosts, because three must remain. One zone may hold at most two of them, so there is room for only four.',
     remedies: [
@@ -298,7 +306,7 @@ it('recommends no design with a warning or a note on size if another has none', 
 });
 
 it('recommends one host if nothing must be survived', () => {
-  expect(chooseDesigns({ ...usualGoal, survive: hosts(0) })[0]?.hosts).toBe(1);
+  expect(chooseDesigns({ ...usualGoal, survive: surviveHosts(0) })[0]?.hosts).toBe(1);
 });
 
 it.each([

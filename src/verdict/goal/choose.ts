@@ -24,7 +24,7 @@ export interface GoalChoice {
   readonly design: Topology;
   readonly hosts: number;
   readonly survives: Survival;
-  /** Null if the analysis exceeded its budget. */
+  /** The expected downtime. Null if the analysis exceeded its budget. */
   readonly downtime: OwnDowntime | null;
   readonly verdict: SaidVerdict;
   /** The errors and warnings of this design, and the notes that matter for choosing it. */
@@ -50,10 +50,9 @@ export type GoalOffer = (typeof offers | typeof routedFronts)[number];
 const mostChoices = 5;
 
 /**
- * The designs worth choosing between. The first one is recommended: the fewest problems, of those the
- * fewest hosts, and of those the fewest parts. Another design is a choice only if it offers something
- * that no earlier one does. Less downtime alone is no reason: its figures are assumptions, and a
- * design that halves it always survives more, too.
+ * Returns the designs to propose for `goal`. The first is recommended: fewest problems, then fewest
+ * hosts, then the simplest. Each further one needs an advantage over all earlier ones. Less
+ * downtime alone is none, because it rests on assumed figures.
  */
 export function chooseDesigns(goal: Goal): readonly GoalChoice[] {
   const candidates = [...survivingLayouts(goal)];
@@ -95,7 +94,7 @@ function evaluateLayout(goal: Goal, { size, layout }: Survivor): GoalChoice | un
   const index = indexTopology(design);
   const found = runDiagnostics(index).filter(
     ({ rule, severity, isGap }) =>
-      !isGap && (severity !== 'info' || isAboutSize(rule) || rule === 'lb/outside-clients'),
+      !isGap && (severity !== 'info' || isClusterSizeRule(rule) || rule === 'lb/outside-clients'),
   );
   const problems = [...groupBy(found, ({ rule }) => rule).values()].map(([first]) => ({
     rule: first.rule,
@@ -115,7 +114,7 @@ function evaluateLayout(goal: Goal, { size, layout }: Survivor): GoalChoice | un
   };
 }
 
-const isAboutSize = (rule: string): boolean => rule === 'sizing/stacked-large';
+const isClusterSizeRule = (rule: string): boolean => rule === 'sizing/stacked-large';
 
 /** Rules that are ignored in the ranking if the goal asks for no redundancy. */
 const noRedundancy: ReadonlySet<string> = new Set([
@@ -136,7 +135,9 @@ function penaltyOf(goal: Goal, { problems, layout }: GoalChoice): number {
     Number(isOptInBalancing(goal, layout)) +
     sum(
       problems.map(({ rule, severity }) =>
-        isAccepted(rule) || (severity === 'info' && !isAboutSize(rule)) ? 0 : weights[severity],
+        isAccepted(rule) || (severity === 'info' && !isClusterSizeRule(rule))
+          ? 0
+          : weights[severity],
       ),
     )
   );
@@ -167,7 +168,7 @@ function newAdvantages(
   const survives = survivalOf(layout);
   const survivesMore = (of: 'hosts' | 'zones'): boolean =>
     chosen.every((choice) => survives[of] > choice.survives[of]);
-  const isFirst = (test: (layout: GoalLayout) => boolean): boolean =>
+  const isFirstChoiceWith = (test: (layout: GoalLayout) => boolean): boolean =>
     test(layout) && !chosen.some((choice) => test(choice.layout));
   const isNew: Readonly<Record<(typeof offers)[number], boolean>> = {
     fewer: chosen.every(({ hosts }) => hostTotal(size) < hosts),
@@ -176,9 +177,9 @@ function newAdvantages(
     hostToo: survives.hostToo && !chosen.some((choice) => choice.survives.hostToo),
     // The first choice that balances requests. kube-vip does not count, because it sends all of
     // them to one master.
-    shared: isFirst(({ front }) => front !== 'kube-vip' && front !== 'direct'),
-    separate: isFirst(({ front }) => front === 'own-hosts'),
-    etcd: isFirst(({ etcd }) => sum(etcd) > 0),
+    shared: isFirstChoiceWith(({ front }) => front !== 'kube-vip' && front !== 'direct'),
+    separate: isFirstChoiceWith(({ front }) => front === 'own-hosts'),
+    etcd: isFirstChoiceWith(({ etcd }) => sum(etcd) > 0),
   };
   return offers.filter((offer) => isNew[offer]);
 }

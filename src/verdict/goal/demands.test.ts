@@ -14,9 +14,12 @@ import { usualGoal, zonesNamed, type Goal } from './goal.ts';
 const inEnglish = (text: Message | undefined): string => (text ? renderMessage(text, 'en') : '');
 const anyHost = { hosts: 1, zones: 0, hostToo: false };
 const oneSite = { zones: zonesNamed(['room']), survive: anyHost };
-const withRoom = (...rooms: number[]) => rooms.map((room, at) => ({ name: `dc-${at}`, room }));
+const zonesWithRoom = (...rooms: number[]) => rooms.map((room, at) => ({ name: `dc-${at}`, room }));
 
-/** What a reader sees of an answer: its heading, and its reason or its first card. */
+/**
+ * Returns the visible text of the answer to a goal: the heading, then the first design or why there
+ * is none.
+ */
 function answerText(special: Partial<Goal>): string {
   const goal = { ...usualGoal, ...special };
   const { heading, impossible, choices } = answerTo(goal);
@@ -37,7 +40,7 @@ function answerText(special: Partial<Goal>): string {
 
 it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
   ['one site', oneSite, ['Three hosts are enough', 'kube-vip', 'without zone failures']],
-  ['two zones', { zones: withRoom(5, 5) }, ['Two zones are not enough', 'no majority']],
+  ['two zones', { zones: zonesWithRoom(5, 5) }, ['Two zones are not enough', 'no majority']],
   ['at most two hosts', { ...oneSite, mostHosts: 2 }, ['Two hosts are not enough']],
   [
     'a zone and a host of three zones',
@@ -68,7 +71,7 @@ it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([
   ],
   [
     '400 nodes in zones with their own networks',
-    { zones: withRoom(4, 4, 1), sharedNetwork: false, nodes: 400 },
+    { zones: zonesWithRoom(4, 4, 1), sharedNetwork: false, nodes: 400 },
     ['two load balancers with one DNS name'],
   ],
   ['2,000 nodes', { nodes: 2000 }, ['Six hosts are enough\n', 'etcd has three separate hosts']],

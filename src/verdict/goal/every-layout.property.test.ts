@@ -39,7 +39,7 @@ function* allLayouts(zones: number): Generator<GoalLayout> {
   }
 }
 
-const goalWith = (zones: number): Goal => ({
+const goalWithZones = (zones: number): Goal => ({
   ...usualGoal,
   zones: zonesNamed(['zone-a', 'zone-b', 'zone-c'].slice(0, zones)),
   mostHosts,
@@ -50,7 +50,7 @@ const goalWith = (zones: number): Goal => ({
  * `survivalOf`.
  */
 function exactSurvivalOf(layout: GoalLayout): Survival {
-  const index = indexTopology(buildGoalDesign(goalWith(layout.masters.length), layout));
+  const index = indexTopology(buildGoalDesign(goalWithZones(layout.masters.length), layout));
   const { host, zone } = computeTolerances(index);
   const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, relevantElements(plan));
@@ -67,7 +67,7 @@ const known = [1, 2, 3].map((zones) =>
   [...allLayouts(zones)].map((layout) => ({ layout, survives: exactSurvivalOf(layout) })),
 );
 
-const isEnough = (has: Survival, needs: Survival): boolean =>
+const survivesAtLeast = (has: Survival, needs: Survival): boolean =>
   has.hosts >= needs.hosts && has.zones >= needs.zones && (has.hostToo || !needs.hostToo);
 
 it('finds a design whenever there is one, and the smallest', () => {
@@ -88,11 +88,11 @@ it('finds a design whenever there is one, and the smallest', () => {
       };
       const fitting = known[room.length - 1]!.filter(
         ({ layout, survives }) =>
-          isEnough(survives, survive) &&
+          survivesAtLeast(survives, survive) &&
           hostTotal(sizeOf(layout)) <= most &&
           room.every((free, at) => layout.masters[at]! + layout.balancers[at]! <= free),
       );
-      const usual = goalWith(room.length);
+      const usual = goalWithZones(room.length);
       const choices = chooseDesigns({
         ...usual,
         mostHosts: most,

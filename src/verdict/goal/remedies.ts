@@ -44,7 +44,7 @@ export function remediesFor(goal: Goal, core: readonly GoalPart[]): readonly Rem
     moreHostsRemedy(goal),
     moreDowntimeRemedy(goal),
     ...lowerToleranceRemedies(goal),
-    ...adviceForTwo(goal, isPair).map((label) => ({ label })),
+    ...adviceForTwoHostsOrZones(goal, isPair).map((label) => ({ label })),
   ];
   return remedies
     .filter((remedy) => remedy !== undefined)
@@ -55,7 +55,10 @@ export function remediesFor(goal: Goal, core: readonly GoalPart[]): readonly Rem
  * Returns advice for users with only two hosts or two zones: the best possible setup, and its
  * drawback.
  */
-function adviceForTwo({ zones, kind, mostHosts, survive }: Goal, hasTwoZones: boolean): Message[] {
+function adviceForTwoHostsOrZones(
+  { zones, kind, mostHosts, survive }: Goal,
+  hasTwoZones: boolean,
+): Message[] {
   const hosts = Math.min(mostHosts, sum(zones.map(({ room }) => room)));
   if (hosts === 2 && survive.hosts <= 1)
     return [message(texts.smallVoter), message(texts.oneMaster)];

@@ -8,14 +8,14 @@ import { warningOn } from './describe.ts';
 import { goalOfDesign } from './goal-of-design.ts';
 import { usualGoal, withKind, zonesNamed, type Goal } from './goal.ts';
 
-const regions = (environment: Goal['environment'], ...names: string[]): Goal => ({
+const goalWithRegions = (environment: Goal['environment'], ...names: string[]): Goal => ({
   ...usualGoal,
   kind: 'region',
   environment,
   zones: zonesNamed(names),
 });
-const warning = (goal: Goal): string => renderMessage(warningOn(goal)!, 'en');
-const trips = (goal: Goal): readonly number[] =>
+const warningText = (goal: Goal): string => renderMessage(warningOn(goal)!, 'en');
+const roundTripsOf = (goal: Goal): readonly number[] =>
   chooseDesigns(goal)[0]!.design.network.roundTripTimes.map(({ milliseconds }) => milliseconds);
 
 it('has a figure for every pair of a continent', () => {
@@ -26,27 +26,29 @@ it('has a figure for every pair of a continent', () => {
 });
 
 it('takes the round trips of Azure regions from their source, unless one is given', () => {
-  const goal = regions('azure', 'westeurope', 'North Europe', 'uk-south');
-  expect(trips(goal)).toEqual([21, 17, 13]);
-  expect(warning(goal)).toMatch(/waits 13 to 21 ms .*Microsoft/);
-  expect(trips({ ...goal, roundTrip: 30 })).toEqual([30, 30, 30]);
+  const goal = goalWithRegions('azure', 'westeurope', 'North Europe', 'uk-south');
+  expect(roundTripsOf(goal)).toEqual([21, 17, 13]);
+  expect(warningText(goal)).toMatch(/waits 13 to 21 ms .*Microsoft/);
+  expect(roundTripsOf({ ...goal, roundTrip: 30 })).toEqual([30, 30, 30]);
 });
 
 it.each([
-  regions('aws', 'eu-west-1', 'eu-west-2', 'eu-west-3'),
-  regions('gcp', 'West Europe', 'North Europe', 'UK South'),
-  regions('azure', 'West Europe', 'East US', 'Japan East'),
+  goalWithRegions('aws', 'eu-west-1', 'eu-west-2', 'eu-west-3'),
+  goalWithRegions('gcp', 'West Europe', 'North Europe', 'UK South'),
+  goalWithRegions('azure', 'West Europe', 'East US', 'Japan East'),
   withKind(usualGoal, 'region'),
 ])('invents no round trip between regions: $environment', (goal) => {
-  expect(trips(goal)).toEqual([]);
-  expect(warning(goal)).toContain('Enter the round trip');
+  expect(roundTripsOf(goal)).toEqual([]);
+  expect(warningText(goal)).toContain('Enter the round trip');
   expect(goalOfDesign(chooseDesigns(goal)[0]!.design).roundTrip).toBeUndefined();
 });
 
 it.each(['azure', 'on-premises'] as const)(
   'needs neither a VIP nor the load balancer of one region: %s',
   (environment) => {
-    const choices = chooseDesigns(regions(environment, 'East US', 'Central US', 'West US 2'));
+    const choices = chooseDesigns(
+      goalWithRegions(environment, 'East US', 'Central US', 'West US 2'),
+    );
     expect(choices.map(({ design }) => design.endpoints[0]?.kind)).toEqual([
       'dns',
       'node-proxy',

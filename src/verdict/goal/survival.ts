@@ -2,7 +2,10 @@ import { quorumSize } from '../../design/graph/topology-index.ts';
 import type { Survival } from '../../design/model/demand.ts';
 import { hasBalancerHosts, sum, type GoalLayout } from './layout.ts';
 
-/** Whether enough hosts of a role remain after the worst failures that must be survived. */
+/**
+ * Whether at least `needs` hosts remain after the worst case of the given failures. `counts` has
+ * the number of hosts in each zone.
+ */
 export function enoughHostsRemain(
   counts: readonly number[],
   needs: number,

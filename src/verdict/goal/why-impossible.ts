@@ -65,13 +65,16 @@ export function whyImpossible(goal: Goal): Impossible | undefined {
   const core = goalParts.filter((demand) => !given.includes(demand));
   return {
     demands: core,
-    heading: headingFor(goal, core),
-    reason: reasonFor(relaxedGoal(goal, given), core),
+    heading: impossibleGoalHeading(goal, core),
+    reason: impossibleGoalReason(relaxedGoal(goal, given), core),
     remedies: remediesFor(goal, core),
   };
 }
 
-function headingFor({ zones, kind, mostHosts }: Goal, core: readonly GoalPart[]): Message {
+function impossibleGoalHeading(
+  { zones, kind, mostHosts }: Goal,
+  core: readonly GoalPart[],
+): Message {
   const isLimited = core.includes('minutes') || core.includes('room');
   const countData = (count: number): MessageData => ({
     Number: capitalNumberWord(count),
@@ -84,7 +87,7 @@ function headingFor({ zones, kind, mostHosts }: Goal, core: readonly GoalPart[])
     : message(isLimited ? texts.none : texts.upToSeven);
 }
 
-function reasonFor(goal: Goal, core: readonly GoalPart[]): Message {
+function impossibleGoalReason(goal: Goal, core: readonly GoalPart[]): Message {
   const { survive, zones, kind } = goal;
   if (core.includes('minutes')) return downtimeReason(goal, core);
   const open = zones.filter(({ room }) => room > 0).length;
@@ -105,7 +108,7 @@ function reasonFor(goal: Goal, core: readonly GoalPart[]): Message {
   }
   const voters = smallest.size.masters;
   return message(texts.need, {
-    losses: describeLosses(survive, kind, core),
+    losses: describeDemandedFailures(survive, kind, core),
     voters: smallNumberWord(voters),
     rest: smallNumberWord((voters + 1) / 2),
     limit: hostLimitReason(goal, core, voters),
@@ -133,7 +136,7 @@ function hostLimitReason(
   return message(texts.share, data);
 }
 
-function describeLosses(
+function describeDemandedFailures(
   { hosts, zones }: Survival,
   kind: ZoneKind,
   core: readonly GoalPart[],

@@ -30,8 +30,8 @@ const mastersIn = (...sites: readonly string[]) =>
         hosts[at]!.failureDomain = name;
       }),
     );
-const zoned = () => topology().zones(3).stacked(3);
-const sketch = zoned()
+const threeZoneDesign = () => topology().zones(3).stacked(3);
+const sketch = threeZoneDesign()
   .loadBalancers(2)
   .vip('')
   .with(({ hosts }) => {
@@ -49,7 +49,7 @@ it.each([
     'moves between sites',
     'zone-a',
     'zone-c',
-    zoned().externalLoadBalancer(['zone-a', 'zone-b'], { siteFailover: undefined }),
+    threeZoneDesign().externalLoadBalancer(['zone-a', 'zone-b'], { siteFailover: undefined }),
   ],
 ])('says “%s” for %s, but not for %s', (condition, doubtful, safe, design) => {
   const index = indexTopology(design.build());

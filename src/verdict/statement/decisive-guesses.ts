@@ -9,7 +9,7 @@ import { namesakesOf } from '../unknown/same-location-question.ts';
 import { allGuesses } from './place-facts.ts';
 
 /** For each guessed fact, the designs that result from each possible answer to its question. */
-const answeredGuesses = memoizeWeak((index: TopologyIndex) =>
+const designsPerAnswer = memoizeWeak((index: TopologyIndex) =>
   allGuesses(index).map((fact) => ({
     fact,
     designs: (questionOf(index, fact)?.answers ?? []).map(({ commands }) => {
@@ -29,7 +29,7 @@ export function decisiveGuesses(
   scenario: Scenario,
   isWorse: (design: TopologyIndex, scenario: Scenario) => boolean,
 ): readonly UnknownFact[] {
-  const guesses = answeredGuesses(index).map((guess) => ({
+  const guesses = designsPerAnswer(index).map((guess) => ({
     ...guess,
     lost: possiblyAlsoFailed(index, guess.fact, scenario.failed),
   }));

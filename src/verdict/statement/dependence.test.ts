@@ -13,7 +13,11 @@ import { ruleById } from '../diagnostics/registry.ts';
 import { afterAnswer, openSentence } from '../../testing/open-verdict.ts';
 
 /** Three zones, with one load balancer in each of the first two. */
-const spread = (addresses: readonly [string, string], vip: string, names = ['FRA-1', 'MUC-2']) =>
+const vipAcrossZones = (
+  addresses: readonly [string, string],
+  vip: string,
+  names = ['FRA-1', 'MUC-2'],
+) =>
   topology()
     .zones(3)
     .stacked(3)
@@ -31,16 +35,16 @@ describe('a VIP whose hosts may be in two subnets', () => {
   const both = 'Survives any one host or zone, if FRA-1 and MUC-2 share a subnet.';
 
   it.each<[string, TopologyBuilder, string]>([
-    ['in two zones', spread(['10.20.1.5', '10.20.2.5'], '10.20.1.100'), both],
+    ['in two zones', vipAcrossZones(['10.20.1.5', '10.20.2.5'], '10.20.1.100'), both],
     [
       'in the other order',
-      spread(['10.20.2.5', '10.20.1.5'], '10.20.1.100'),
+      vipAcrossZones(['10.20.2.5', '10.20.1.5'], '10.20.1.100'),
       'Survives any one host or zone, if MUC-2 and FRA-1 share a subnet.',
     ],
-    ['with IPv6', spread(['2001:db8:1::5', '2001:db8:2::5'], '2001:db8:1::100'), both],
+    ['with IPv6', vipAcrossZones(['2001:db8:1::5', '2001:db8:2::5'], '2001:db8:1::100'), both],
     [
       'with other names',
-      spread(['192.0.2.5', '198.51.100.5'], '192.0.2.100', ['North', '机房二']),
+      vipAcrossZones(['192.0.2.5', '198.51.100.5'], '192.0.2.100', ['North', '机房二']),
       'Survives any one host or zone, if North and 机房二 share a subnet.',
     ],
     [
@@ -80,7 +84,7 @@ describe('a VIP whose hosts may be in two subnets', () => {
   });
 
   it('takes an answer', () => {
-    const design = spread(['10.20.1.5', '10.20.2.5'], '10.20.1.100').build();
+    const design = vipAcrossZones(['10.20.1.5', '10.20.2.5'], '10.20.1.100').build();
     const yes = afterAnswer(design, 'They do');
     expect(yes.after.network.hostSubnets).toEqual([{ cidr: '10.20.0.0/22', stretched: true }]);
     expect([yes.rules.includes('lb/vip-subnet'), yes.unknown, yes.sentence]).toEqual([
@@ -242,7 +246,7 @@ it.each([
 
 describe('a wide prefix length of a VIP', () => {
   const wide = (addresses: readonly [string, string], vip: string, prefixLength: number) =>
-    spread(addresses, vip).with(({ endpoints }) => {
+    vipAcrossZones(addresses, vip).with(({ endpoints }) => {
       Object.assign(endpoints[0] ?? {}, { prefixLength });
     });
   const subnets = ({ network }: Topology) => network.hostSubnets.map(({ cidr }) => cidr);

@@ -79,20 +79,20 @@ export function allConditions(conditions: readonly Message[]): Message {
   return joinMessagesWith(texts.both, conditions);
 }
 
-/** Unknown facts with which the design would survive more if their answer were good. */
+/** Returns the unknown facts whose favourable answer could improve the verdict. */
 export function openFacts(index: TopologyIndex): readonly UnknownFact[] {
   const assumed = stopsOf(index).flatMap(({ assumes }) => assumes ?? []);
   const facts = [...openLayers(index), ...assumed];
   return [...new Map(facts.map((fact) => [factKey(fact), fact])).values()];
 }
 
-const casesOf = memoizeWeak<TopologyIndex, Map<string, TopologyIndex>>(() => new Map());
+const bestCaseCacheOf = memoizeWeak<TopologyIndex, Map<string, TopologyIndex>>(() => new Map());
 
-/** The design as if these facts had their good answer. */
+/** Returns the design as it would be with the favourable answer to each of `facts`. Cached. */
 export function ifGood(index: TopologyIndex, facts: readonly UnknownFact[]): TopologyIndex {
   if (facts.length === 0) return index;
   const keys = facts.map(factKey).toSorted();
-  const cases = casesOf(index);
+  const cases = bestCaseCacheOf(index);
   let found = cases.get(keys.join());
   if (found === undefined) {
     const isGood = (fact: UnknownFact | undefined): boolean =>

@@ -18,7 +18,10 @@ interface Failing {
   readonly cause: Pick<Stop, 'rule' | 'about'>;
 }
 
-/** Requests that fail although every part runs. The analysis does not count them. */
+/**
+ * Returns notes on requests that fail although every part runs, such as x509 errors. The failure
+ * analysis does not model these.
+ */
 export function failingRequests(index: TopologyIndex): Failing[] {
   const { cluster, checks } = index.topology;
   const usesName = Boolean(cluster.endpoint) && canonicalIp(cluster.endpoint) === undefined;

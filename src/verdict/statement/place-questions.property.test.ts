@@ -113,7 +113,7 @@ it('any answers end the questions, and each keeps the stated locations', () => {
         const after = afterCommand(index, { type: 'batch', label, commands });
         asked(design);
         expect(unplacedHosts(after).length).toBeLessThan(unplacedHosts(index).length);
-        expect(locationsIn(after)).toEqual(expect.arrayContaining(locationsIn(index)));
+        expect(hostDomainPairs(after)).toEqual(expect.arrayContaining(hostDomainPairs(index)));
         index = after;
       }
     }),
@@ -149,7 +149,7 @@ it('a failure that answers make fatal is amber and has a condition', () => {
   );
 });
 
-function locationsIn(index: TopologyIndex): string[] {
+function hostDomainPairs(index: TopologyIndex): string[] {
   return index.topology.hosts.flatMap((host) =>
     domainChain(index, host.failureDomain).map(({ id }) => `${host.id} ${id}`),
   );

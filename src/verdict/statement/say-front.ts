@@ -23,7 +23,10 @@ const texts = localizedTexts({
 
 /** The verdict on the load balancing alone: the API endpoint and its load balancers. */
 export interface FrontMark {
-  /** Undefined while no master works. */
+  /**
+   * The traffic-light rating. Undefined if the load balancing cannot be rated, as without a working
+   * master.
+   */
   readonly colour: VerdictColour | undefined;
   readonly sentence: Message;
 }

@@ -1,7 +1,10 @@
 import type { EtcdCluster } from '../../../design/model/topology.ts';
 import type { RuleFix } from '../rule.ts';
 
-/** The fix that removes flags, so that the bundle sets them to match the design. */
+/**
+ * Returns the fix that removes these etcd flags, so that the bundle's own values apply. Undefined
+ * if none is set.
+ */
 export function dropOptions(
   { options }: EtcdCluster,
   names: readonly string[],

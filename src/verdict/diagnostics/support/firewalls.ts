@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { RuleFix } from '../rule.ts';
 
-/** Adds entries to the firewall around a domain. */
+/** Returns a fix that allows `entries`, such as `tcp/6443`, in the firewall of `domain`. */
 export function allowFix(
   { topology }: TopologyIndex,
   domain: string,

@@ -1,13 +1,13 @@
 import type { RuleContext, RuleFix } from '../rule.ts';
 import { vipEndpoints } from '../../../design/graph/load-balancing.ts';
 
-/** A virtual router id is one byte, and 0 is reserved (RFC 9568, section 5.2.3). */
+/** The valid VRRP virtual router IDs: one byte, except 0 (RFC 9568, section 5.2.3). */
 export const routerIdRange = {
   least: { value: 1, about: { en: 'Lowest virtual router ID' } },
   most: { value: 255, about: { en: 'Highest virtual router ID' } },
 } as const;
 
-/** keepalived's usual first id. */
+/** The first virtual router ID that the fix tries, the usual one in keepalived configs. */
 const FIRST_PROPOSED = 51;
 
 /** Gives a VIP the next unused virtual router id, from 51 up and then from 1. */

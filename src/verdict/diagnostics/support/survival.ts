@@ -21,7 +21,6 @@ function lossCausesOf({ causes }: ClusterState): LossCause[] {
   return causes.filter((cause) => cause !== 'no-space');
 }
 
-/** Whether the design works without any failure. If not, single failures say little. */
 export function isAvailableWithoutFailures(context: RuleContext): boolean {
   return lossIn(context.verdict().intact) === undefined;
 }

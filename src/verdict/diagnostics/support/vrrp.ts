@@ -8,7 +8,7 @@ import { vipEndpoints } from '../../../design/graph/load-balancing.ts';
 export interface ConfiguredVip {
   readonly endpoint: VipEndpoint;
   readonly settings: VrrpSettings;
-  /** Highest priority first. */
+  /** The load balancers that can hold the VIP, highest priority first. */
   readonly members: readonly LoadBalancer[];
 }
 
@@ -20,7 +20,7 @@ export function configuredVips(index: TopologyIndex): ConfiguredVip[] {
   }));
 }
 
-/** Returns the VIPs with several members. Other rules check the rest. */
+/** Returns the keepalived VIPs that can fail over, because they have several members. */
 export function failoverVips(index: TopologyIndex): ConfiguredVip[] {
   return configuredVips(index).filter(({ members }) => members.length > 1);
 }

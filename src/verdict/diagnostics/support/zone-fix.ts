@@ -13,9 +13,9 @@ import { lossIn } from './survival.ts';
  * `zone`. Rejects the draft if that is not enough.
  */
 export function surviveLoss(draft: DesignDraft, zone: string): void {
-  const stateNow = () => evaluateScenario(draft.index, { failed: [zone] })[0];
+  const stateWithoutZone = () => evaluateScenario(draft.index, { failed: [zone] })[0];
   const failsWith = (cause: UnavailabilityCause): boolean =>
-    stateNow()?.causes.includes(cause) === true;
+    stateWithoutZone()?.causes.includes(cause) === true;
   const spread = (layer: readonly Component[]): void =>
     spreadLayer(draft, layer, 'zone', layer.length - 1);
   for (const cluster of failsWith('no-quorum') ? draft.index.topology.etcdClusters : []) {
@@ -30,6 +30,6 @@ export function surviveLoss(draft: DesignDraft, zone: string): void {
     else if (loadBalancers.length > 0) growLayer(draft, 'load-balancer');
   }
   if (failsWith('no-control-plane')) spread(draft.index.controlPlanes);
-  const state = stateNow();
+  const state = stateWithoutZone();
   if (state === undefined || lossIn(state) !== undefined) draft.refuse();
 }

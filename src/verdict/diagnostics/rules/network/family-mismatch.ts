@@ -43,10 +43,13 @@ export const rule = ruleOnDesign({
   },
 });
 
-/** Gives pods and services one network for each family of the masters, and keeps those that fit. */
+/**
+ * Returns a fix that gives pods and services one network for each IP family of the masters. It
+ * keeps networks that already match.
+ */
 function matchMasterFamiliesFix(index: TopologyIndex): RuleFix | undefined {
   const families = familiesOfMasters(index);
-  const networks = (purpose: 'pod' | 'service', now: readonly string[]): string[] =>
+  const onePerFamily = (purpose: 'pod' | 'service', now: readonly string[]): string[] =>
     families.flatMap(
       (family) =>
         now.find((cidr) => parseCidr(cidr)?.family === family) ??
@@ -54,8 +57,8 @@ function matchMasterFamiliesFix(index: TopologyIndex): RuleFix | undefined {
         [],
     );
   const { cluster } = index.topology;
-  const podSubnets = networks('pod', cluster.podSubnets);
-  const serviceSubnets = networks('service', cluster.serviceSubnets);
+  const podSubnets = onePerFamily('pod', cluster.podSubnets);
+  const serviceSubnets = onePerFamily('service', cluster.serviceSubnets);
   if (families.length === 0 || podSubnets.length + serviceSubnets.length < 2 * families.length)
     return undefined;
   return {

@@ -50,7 +50,7 @@ export const rule = ruleOnDesign({
     const host = index.hosts.get(target.id);
     const written = data['address'];
     if (messageId !== 'notAnAddress' || typeof written !== 'string') return undefined;
-    const plain = withoutPrefix(written);
+    const plain = withoutPrefixLength(written);
     const addresses = host?.addresses.map((each) => (each === written ? plain : each));
     return (
       plain !== undefined && {
@@ -76,7 +76,7 @@ function invalidSubnets({ topology }: TopologyIndex): Violation<'notANetwork'>[]
  * Strips spaces and a prefix length: `10.0.0.5/24` becomes `10.0.0.5`. Undefined if the rest is not
  * an IP address.
  */
-function withoutPrefix(text: string): string | undefined {
+function withoutPrefixLength(text: string): string | undefined {
   const [plain = ''] = text.trim().split('/');
   return ipFamily(plain) === undefined ? undefined : plain;
 }

@@ -4,7 +4,7 @@ import type { Topology } from '../../../../design/model/topology.ts';
 import { rule } from './other-subnet.ts';
 
 /** A master and a subnet in each of three zones: 10.0.1.11, 10.0.2.11 and 10.0.3.11. */
-const zoned = (change: (design: Topology) => void = () => undefined) =>
+const subnetPerZone = (change: (design: Topology) => void = () => undefined) =>
   topology()
     .zones(3)
     .stacked(3)
@@ -16,27 +16,30 @@ const zoned = (change: (design: Topology) => void = () => undefined) =>
       change(design);
     });
 
-const moved = ({ hosts }: Topology): void => void (hosts[0]!.failureDomain = 'zone-b');
+const moveFirstHost = ({ hosts }: Topology): void => void (hosts[0]!.failureDomain = 'zone-b');
 
 ruleTester(rule, {
   valid: [
-    { name: 'each host in the subnet of its zone', topology: zoned() },
-    { name: 'AWS with a subnet for each zone', topology: zoned().cluster({ environment: 'aws' }) },
+    { name: 'each host in the subnet of its zone', topology: subnetPerZone() },
+    {
+      name: 'AWS with a subnet for each zone',
+      topology: subnetPerZone().cluster({ environment: 'aws' }),
+    },
     { name: 'no subnets', topology: topology().zones(3).stacked(3) },
     {
       name: 'a stretched subnet',
-      topology: zoned((design) => {
-        moved(design);
+      topology: subnetPerZone((design) => {
+        moveFirstHost(design);
         design.network.hostSubnets[0]!.stretched = true;
       }),
     },
     {
       name: 'a host without a zone',
-      topology: zoned(({ hosts }) => delete hosts[0]!.failureDomain),
+      topology: subnetPerZone(({ hosts }) => delete hosts[0]!.failureDomain),
     },
     {
       name: 'a host in a rack of the zone',
-      topology: zoned(({ hosts, failureDomains }) => {
+      topology: subnetPerZone(({ hosts, failureDomains }) => {
         failureDomains.push({ id: 'rack-1', kind: 'rack', name: 'rack-1', parent: 'zone-a' });
         hosts[0]!.failureDomain = 'rack-1';
       }),
@@ -45,7 +48,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'a host that was moved to another zone',
-      topology: zoned(moved),
+      topology: subnetPerZone(moveFirstHost),
       diagnostics: [
         {
           messageId: 'other',

@@ -12,7 +12,7 @@ const withFirewall = (allow: string[] = [], zones = ['zone-a', 'zone-b', 'zone-c
     .with(({ network }) =>
       network.firewalls.push({ failureDomain: 'zone-a', allow: [...others, ...allow] }),
     );
-const imported = () =>
+const importedDesign = () =>
   withFirewall().with(({ checks, cluster }) => {
     checks.runningVersion = cluster.kubernetesVersion;
   });
@@ -26,7 +26,7 @@ ruleTester(rule, {
       name: 'the default of Kubespray',
       topology: withFirewall().cluster({ installer: 'kubespray' }),
     },
-    { name: 'a running cluster that names no plugin', topology: imported() },
+    { name: 'a running cluster that names no plugin', topology: importedDesign() },
   ],
   invalid: [
     {
@@ -43,7 +43,7 @@ ruleTester(rule, {
     },
     {
       name: 'a running cluster with Cilium',
-      topology: imported().cluster({ podNetwork: 'cilium' }),
+      topology: importedDesign().cluster({ podNetwork: 'cilium' }),
       diagnostics: [{ messageId: 'blocked' }],
       fix: 'suggestion',
       fixed: ({ network }) =>

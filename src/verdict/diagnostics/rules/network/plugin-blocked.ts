@@ -4,7 +4,10 @@ import { hostsWithPlugin, pluginForFirewalls } from '../../../../design/site/plu
 import { allowFix } from '../../support/firewalls.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
-/** Not part of network/port-blocked, so that a waiver of this warning hides no error. */
+/**
+ * Reports firewalls that block the network plugin's ports. It is separate from
+ * network/port-blocked, so that waiving this warning hides no error.
+ */
 export const rule = ruleOnDesign({
   id: 'network/plugin-blocked',
   severity: 'warning',

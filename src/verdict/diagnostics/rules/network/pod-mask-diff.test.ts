@@ -6,12 +6,15 @@ import { rule } from './pod-mask-diff.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'default networks', topology: design({}) },
-    { name: 'exactly sixteen bits', topology: design({ podSubnets: ['10.0.0.0/8'] }) },
-    { name: 'an IPv6 /48 with a /64 per node', topology: design({ podSubnets: ['fd00::/48'] }) },
+    { name: 'default networks', topology: withSettings({}) },
+    { name: 'exactly sixteen bits', topology: withSettings({ podSubnets: ['10.0.0.0/8'] }) },
+    {
+      name: 'an IPv6 /48 with a /64 per node',
+      topology: withSettings({ podSubnets: ['fd00::/48'] }),
+    },
     {
       name: 'a network plugin that assigns addresses itself',
-      topology: design({
+      topology: withSettings({
         podSubnets: ['fd00::/32'],
         controllerManagerOptions: [{ name: 'allocate-node-cidrs', value: 'false' }],
       }),
@@ -20,7 +23,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'an IPv6 /40 with a /64 per node',
-      topology: design({ podSubnets: ['fd00::/40'] }),
+      topology: withSettings({ podSubnets: ['fd00::/40'] }),
       diagnostics: [
         {
           messageId: 'apart',
@@ -37,7 +40,7 @@ ruleTester(rule, {
     },
     {
       name: 'small subnets of a large network',
-      topology: design({
+      topology: withSettings({
         podSubnets: ['172.16.0.0/12'],
         controllerManagerOptions: [
           { name: 'node-cidr-mask-size', value: '30' },
@@ -55,6 +58,6 @@ ruleTester(rule, {
   ],
 });
 
-function design(cluster: Partial<Cluster>) {
+function withSettings(cluster: Partial<Cluster>) {
   return topology().cluster(cluster).stacked(3);
 }

@@ -8,32 +8,35 @@ const option = (name: string, value: string) => ({ name, value });
 
 ruleTester(rule, {
   valid: [
-    { name: 'default networks', topology: design({}) },
-    { name: 'as many nodes as fit', topology: design({ plannedNodes: 256 }) },
+    { name: 'default networks', topology: withSettings({}) },
+    { name: 'as many nodes as fit', topology: withSettings({ plannedNodes: 256 }) },
     {
       name: 'a network plugin that assigns addresses itself',
-      topology: design({
+      topology: withSettings({
         podSubnets: ['10.244.0.0/24'],
         controllerManagerOptions: [option('allocate-node-cidrs', 'false')],
       }),
     },
     {
       name: 'smaller subnets of a small network',
-      topology: design({
+      topology: withSettings({
         podSubnets: ['10.244.0.0/24'],
         controllerManagerOptions: [option('node-cidr-mask-size', '26')],
       }),
     },
-    { name: 'no network and invalid ones', topology: design({ podSubnets: ['pods'] }) },
+    { name: 'no network and invalid ones', topology: withSettings({ podSubnets: ['pods'] }) },
     {
       name: 'both families, both large enough',
-      topology: design({ podSubnets: ['10.244.0.0/16', 'fd00:10:244::/56'], plannedNodes: 200 }),
+      topology: withSettings({
+        podSubnets: ['10.244.0.0/16', 'fd00:10:244::/56'],
+        plannedNodes: 200,
+      }),
     },
   ],
   invalid: [
     {
       name: 'one subnet for three masters',
-      topology: design({ podSubnets: ['10.32.0.0/24'] }),
+      topology: withSettings({ podSubnets: ['10.32.0.0/24'] }),
       diagnostics: [
         {
           messageId: 'tooSmall',
@@ -47,13 +50,13 @@ ruleTester(rule, {
     },
     {
       name: 'more planned nodes than any suggestion supports',
-      topology: design({ plannedNodes: 1000 }),
+      topology: withSettings({ plannedNodes: 1000 }),
       diagnostics: [{ messageId: 'tooSmall', data: { parts: 256, nodes: 1000 } }],
       fix: 'none',
     },
     {
       name: 'node subnets larger than the network',
-      topology: design({
+      topology: withSettings({
         podSubnets: ['10.32.0.0/22'],
         controllerManagerOptions: [option('node-cidr-mask-size-ipv4', '20')],
       }),
@@ -62,7 +65,7 @@ ruleTester(rule, {
     },
     {
       name: 'an IPv6 network of one /64, with a flag that applies only to a single network',
-      topology: design({
+      topology: withSettings({
         podSubnets: ['10.244.0.0/16', 'fd00::/64'],
         controllerManagerOptions: [option('node-cidr-mask-size', '80')],
       }),
@@ -72,6 +75,6 @@ ruleTester(rule, {
   ],
 });
 
-function design(cluster: Partial<Cluster>) {
+function withSettings(cluster: Partial<Cluster>) {
   return topology().cluster(cluster).stacked(3);
 }

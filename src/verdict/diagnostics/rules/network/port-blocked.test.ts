@@ -5,8 +5,8 @@ import { topology, type TopologyBuilder } from '../../../../testing/topology-bui
 import { rule } from './port-blocked.ts';
 
 const allNeeded = ['tcp/6443', 'tcp/10250', 'tcp/2379-2380'];
-const stacked = () => topology().zones(3).stacked(3).cloudLoadBalancer('other');
-const external = () =>
+const stackedDesign = () => topology().zones(3).stacked(3).cloudLoadBalancer('other');
+const withExternalEtcd = () =>
   topology()
     .zones(2)
     .controlPlanes(1, { in: ['zone-a'] })
@@ -16,18 +16,18 @@ const external = () =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'no firewall', topology: stacked() },
+    { name: 'no firewall', topology: stackedDesign() },
     {
       name: 'a firewall that allows all needed connections',
-      topology: withFirewall(stacked(), 'zone-a', allNeeded),
+      topology: withFirewall(stackedDesign(), 'zone-a', allNeeded),
     },
     {
       name: 'the spelling of firewalld',
-      topology: withFirewall(stacked(), 'zone-a', ['6443/tcp', '2379-10250/tcp']),
+      topology: withFirewall(stackedDesign(), 'zone-a', ['6443/tcp', '2379-10250/tcp']),
     },
     {
       name: 'a wide port range',
-      topology: withFirewall(stacked(), 'zone-a', ['TCP/1-65535']),
+      topology: withFirewall(stackedDesign(), 'zone-a', ['TCP/1-65535']),
     },
     {
       name: 'a firewall around everything',
@@ -45,13 +45,13 @@ ruleTester(rule, {
     },
     {
       name: 'etcd behind a firewall that no etcd connection crosses',
-      topology: withFirewall(external(), 'zone-a', ['tcp/6443', 'tcp/10250']),
+      topology: withFirewall(withExternalEtcd(), 'zone-a', ['tcp/6443', 'tcp/10250']),
     },
   ],
   invalid: [
     {
       name: 'stacked masters behind a firewall that allows nothing',
-      topology: withFirewall(stacked(), 'zone-a', ['udp/6443', 'https']),
+      topology: withFirewall(stackedDesign(), 'zone-a', ['udp/6443', 'https']),
       diagnostics: [
         {
           messageId: 'api',
@@ -77,7 +77,7 @@ ruleTester(rule, {
     {
       name: 'a load balancer with another port than the masters',
       topology: withFirewall(
-        external().with((design) =>
+        withExternalEtcd().with((design) =>
           design.components.forEach((each) => {
             if (each.kind === 'load-balancer') each.port = 8443;
           }),
@@ -93,7 +93,7 @@ ruleTester(rule, {
     },
     {
       name: 'the kubelets of k3s, which only metrics need',
-      topology: withFirewall(stacked().cluster({ installer: 'k3s' }), 'zone-a', [
+      topology: withFirewall(stackedDesign().cluster({ installer: 'k3s' }), 'zone-a', [
         'tcp/6443',
         'tcp/2379',
         'tcp/2380',
@@ -103,13 +103,13 @@ ruleTester(rule, {
     },
     {
       name: 'two ports of Talos in one problem',
-      topology: withFirewall(stacked().cluster({ installer: 'talos' }), 'zone-a', allNeeded),
+      topology: withFirewall(stackedDesign().cluster({ installer: 'talos' }), 'zone-a', allNeeded),
       diagnostics: [{ messageId: 'installer' }],
       fix: 'suggestion',
     },
     {
       name: 'the supervisor of RKE2',
-      topology: withFirewall(stacked().cluster({ installer: 'rke2' }), 'zone-a', allNeeded),
+      topology: withFirewall(stackedDesign().cluster({ installer: 'rke2' }), 'zone-a', allNeeded),
       diagnostics: [{ messageId: 'installer', data: { ports: 'tcp/9345' } }],
       fix: 'suggestion',
     },

@@ -5,13 +5,16 @@ import { rule } from './service-large.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'the largest networks', topology: withServices('10.96.0.0/12', 'fd00:10:96::/108') },
-    { name: 'an invalid network', topology: withServices('services') },
+    {
+      name: 'the largest networks',
+      topology: withServiceSubnets('10.96.0.0/12', 'fd00:10:96::/108'),
+    },
+    { name: 'an invalid network', topology: withServiceSubnets('services') },
   ],
   invalid: [
     {
       name: 'an IPv4 /11',
-      topology: withServices('10.96.0.0/11'),
+      topology: withServiceSubnets('10.96.0.0/11'),
       diagnostics: [
         {
           messageId: 'tooLarge',
@@ -25,13 +28,13 @@ ruleTester(rule, {
     },
     {
       name: 'an IPv6 /64',
-      topology: withServices('10.96.0.0/16', 'fd00:10:96::/64'),
+      topology: withServiceSubnets('10.96.0.0/16', 'fd00:10:96::/64'),
       diagnostics: [{ messageId: 'tooLarge', data: { cidr: 'fd00:10:96::/64', largest: 108 } }],
       fix: 'suggestion',
     },
   ],
 });
 
-function withServices(...serviceSubnets: string[]) {
+function withServiceSubnets(...serviceSubnets: string[]) {
   return topology().cluster({ serviceSubnets }).stacked(3);
 }

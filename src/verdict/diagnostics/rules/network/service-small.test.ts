@@ -6,13 +6,13 @@ import { rule } from './service-small.ts';
 ruleTester(rule, {
   valid: [
     { name: 'default networks', topology: topology().stacked(3) },
-    { name: 'sixteen addresses', topology: withServices('10.96.0.0/28', 'fd00:10:96::/124') },
-    { name: 'an invalid network', topology: withServices('services') },
+    { name: 'sixteen addresses', topology: withServiceSubnets('10.96.0.0/28', 'fd00:10:96::/124') },
+    { name: 'an invalid network', topology: withServiceSubnets('services') },
   ],
   invalid: [
     {
       name: 'eight addresses',
-      topology: withServices('10.96.0.0/29'),
+      topology: withServiceSubnets('10.96.0.0/29'),
       diagnostics: [
         {
           messageId: 'tooSmall',
@@ -26,13 +26,13 @@ ruleTester(rule, {
     },
     {
       name: 'the IPv6 network of two',
-      topology: withServices('10.96.0.0/16', 'fd00:10:96::/125'),
+      topology: withServiceSubnets('10.96.0.0/16', 'fd00:10:96::/125'),
       diagnostics: [{ messageId: 'tooSmall', data: { cidr: 'fd00:10:96::/125', count: 8 } }],
       fix: 'suggestion',
     },
   ],
 });
 
-function withServices(...serviceSubnets: string[]) {
+function withServiceSubnets(...serviceSubnets: string[]) {
   return topology().cluster({ serviceSubnets }).stacked(3);
 }

@@ -2,7 +2,9 @@ import { optionValue } from '../../../../design/model/control-plane-timers.ts';
 import { apiServerFlags } from '../../support/api-server-flags.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
-/** Without a policy, kube-apiserver logs nothing, whatever the other flags say. */
+/**
+ * Checks only for `audit-policy-file`, because kube-apiserver writes no audit log without a policy.
+ */
 export const rule = ruleOnDesign({
   id: 'security/audit-log-off',
   severity: 'info',

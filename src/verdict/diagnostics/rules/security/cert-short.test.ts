@@ -3,24 +3,24 @@ import { externalEtcd, stackedEtcdDesign } from '../../../../testing/etcd-design
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './cert-short.ts';
 
-const certificates = (certificateDays?: number, more: Partial<EtcdCluster> = {}) =>
+const withCertificateDays = (certificateDays?: number, more: Partial<EtcdCluster> = {}) =>
   externalEtcd({ certificateDays, ...more });
 
 ruleTester(rule, {
   valid: [
-    { name: 'more than a year', topology: certificates(366) },
+    { name: 'more than a year', topology: withCertificateDays(366) },
     {
       name: 'certificates that a job renews',
-      topology: certificates(90, { certificateRenewal: true }),
+      topology: withCertificateDays(90, { certificateRenewal: true }),
     },
     { name: 'stacked etcd, whose certificates kubeadm renews', topology: stackedEtcdDesign() },
-    { name: 'a learning design', topology: certificates(30).profile('learning') },
-    { name: 'a cluster without members', topology: certificates(30, { members: [] }) },
+    { name: 'a learning design', topology: withCertificateDays(30).profile('learning') },
+    { name: 'a cluster without members', topology: withCertificateDays(30, { members: [] }) },
   ],
   invalid: [
     {
       name: 'the default lifetime of one year',
-      topology: certificates(),
+      topology: withCertificateDays(),
       diagnostics: [
         { messageId: 'short', severity: 'warning', targets: ['etcd'], data: { days: 365 } },
       ],
@@ -28,7 +28,7 @@ ruleTester(rule, {
     },
     {
       name: 'a shorter lifetime, without automatic renewal',
-      topology: certificates(90, { certificateRenewal: false }).profile('multi-zone'),
+      topology: withCertificateDays(90, { certificateRenewal: false }).profile('multi-zone'),
       diagnostics: [{ messageId: 'short', data: { days: 90 } }],
       fix: 'suggestion',
     },

@@ -3,7 +3,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './metrics-open.ts';
 
-const etcd = (...urls: string[]) =>
+const withMetricsUrls = (...urls: string[]) =>
   topology()
     .controlPlanes(3)
     .externalEtcd(3)
@@ -22,11 +22,14 @@ ruleTester(rule, {
       name: 'NGINX, which has none',
       topology: topology().stacked(3).loadBalancers(2, { metrics: 'any', software: 'nginx' }),
     },
-    { name: 'etcd on loopback', topology: etcd('http://127.0.0.1:2381,http://[::1]:2381') },
-    { name: 'etcd with TLS', topology: etcd('https://10.0.0.14:2381') },
+    {
+      name: 'etcd on loopback',
+      topology: withMetricsUrls('http://127.0.0.1:2381,http://[::1]:2381'),
+    },
+    { name: 'etcd with TLS', topology: withMetricsUrls('https://10.0.0.14:2381') },
     {
       name: 'a flag that a later one overrides',
-      topology: etcd('http://0.0.0.0:2381', 'http://localhost:2381'),
+      topology: withMetricsUrls('http://0.0.0.0:2381', 'http://localhost:2381'),
     },
   ],
   invalid: [
@@ -38,7 +41,7 @@ ruleTester(rule, {
     },
     {
       name: 'etcd',
-      topology: etcd('http://127.0.0.1:2381, http://0.0.0.0:2381'),
+      topology: withMetricsUrls('http://127.0.0.1:2381, http://0.0.0.0:2381'),
       diagnostics: [
         { messageId: 'etcd', targets: ['etcd'], data: { urls: 'http://0.0.0.0:2381' } },
       ],

@@ -14,7 +14,10 @@ import { ruleOnDesign } from '../../support/rule-on.ts';
 /** Maximum number of locations in the message. The fix covers all of them. */
 const NAMED = 3;
 
-/** Quorate's own files contain no secrets. This rule is about data from users or other programs. */
+/**
+ * Reports keys, tokens and passwords that a user or another program has put into the design.
+ * Quorate itself never writes any.
+ */
 export const rule = ruleOnDesign({
   id: 'security/secret-in-bundle',
   severity: 'error',

@@ -6,32 +6,32 @@ import { rule } from './vrrp-no-filter.ts';
 
 ruleTester(rule, {
   valid: [
-    { name: 'the bundle’s firewall rules', topology: pair({ unicast: false }) },
-    { name: 'unicast peers without firewall rules', topology: pair({ unicast: true }, false) },
+    { name: 'the bundle’s firewall rules', topology: withVip({ unicast: false }) },
+    { name: 'unicast peers without firewall rules', topology: withVip({ unicast: true }, false) },
     {
       name: 'a password with VRRP 2',
-      topology: pair({ unicast: false, vrrpVersion: 2, authentication: true }, false),
+      topology: withVip({ unicast: false, vrrpVersion: 2, authentication: true }, false),
     },
-    { name: 'no members', topology: pair({ unicast: false, members: [] }, false) },
+    { name: 'no members', topology: withVip({ unicast: false, members: [] }, false) },
   ],
   invalid: [
     {
       name: 'multicast without firewall rules',
-      topology: pair({ unicast: false }, false),
+      topology: withVip({ unicast: false }, false),
       diagnostics: [{ messageId: 'open', severity: 'warning', targets: ['vip'] }],
       fix: 'suggestion',
       fixed: ({ network }) => expect(network.hostFirewall).toBe(true),
     },
     {
       name: 'a password that VRRP 3 ignores',
-      topology: pair({ unicast: false, vrrpVersion: 3, authentication: true }, false),
+      topology: withVip({ unicast: false, vrrpVersion: 3, authentication: true }, false),
       diagnostics: [{ messageId: 'open' }],
       fix: 'suggestion',
     },
   ],
 });
 
-function pair(patch: Partial<VipEndpoint>, hostFirewall?: boolean) {
+function withVip(patch: Partial<VipEndpoint>, hostFirewall?: boolean) {
   return topology()
     .stacked(3)
     .loadBalancers(2)

@@ -8,7 +8,7 @@ interface Size {
   readonly memoryGiB?: number;
 }
 
-const external = (size: Size, plannedNodes?: number) =>
+const withEtcdHostSize = (size: Size, plannedNodes?: number) =>
   topology()
     .cluster(plannedNodes === undefined ? {} : { plannedNodes })
     .controlPlanes(3)
@@ -22,13 +22,16 @@ const external = (size: Size, plannedNodes?: number) =>
 
 ruleTester(rule, {
   valid: [
-    { name: 'hosts of unknown size', topology: external({}, 5000) },
-    { name: 'enough for few nodes', topology: external({ cpus: 2, memoryGiB: 8 }) },
-    { name: 'enough for 50 nodes', topology: external({ cpus: 2, memoryGiB: 8 }, 50) },
-    { name: 'enough for 250 nodes', topology: external({ cpus: 4, memoryGiB: 16 }, 250) },
-    { name: 'enough for 1000 nodes', topology: external({ cpus: 8, memoryGiB: 32 }, 1000) },
-    { name: 'enough for any number', topology: external({ cpus: 16, memoryGiB: 64 }, 5000) },
-    { name: 'only CPUs set, and enough', topology: external({ cpus: 4 }, 51) },
+    { name: 'hosts of unknown size', topology: withEtcdHostSize({}, 5000) },
+    { name: 'enough for few nodes', topology: withEtcdHostSize({ cpus: 2, memoryGiB: 8 }) },
+    { name: 'enough for 50 nodes', topology: withEtcdHostSize({ cpus: 2, memoryGiB: 8 }, 50) },
+    { name: 'enough for 250 nodes', topology: withEtcdHostSize({ cpus: 4, memoryGiB: 16 }, 250) },
+    { name: 'enough for 1000 nodes', topology: withEtcdHostSize({ cpus: 8, memoryGiB: 32 }, 1000) },
+    {
+      name: 'enough for any number',
+      topology: withEtcdHostSize({ cpus: 16, memoryGiB: 64 }, 5000),
+    },
+    { name: 'only CPUs set, and enough', topology: withEtcdHostSize({ cpus: 4 }, 51) },
     {
       name: 'a stacked master that kubeadm rejects (reported by another rule)',
       topology: topology()
@@ -39,7 +42,7 @@ ruleTester(rule, {
     },
     {
       name: 'a small host without etcd',
-      topology: external({}).with(({ hosts: [first] }) => {
+      topology: withEtcdHostSize({}).with(({ hosts: [first] }) => {
         if (first) Object.assign(first, { cpus: 2, memoryGiB: 2 });
       }),
     },
@@ -47,7 +50,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: 'too few CPUs for 51 nodes',
-      topology: external({ cpus: 2, memoryGiB: 16 }, 51),
+      topology: withEtcdHostSize({ cpus: 2, memoryGiB: 16 }, 51),
       diagnostics: [
         {
           messageId: 'cpus',
@@ -60,13 +63,13 @@ ruleTester(rule, {
     },
     {
       name: 'too little memory',
-      topology: external({ memoryGiB: 4 }),
+      topology: withEtcdHostSize({ memoryGiB: 4 }),
       diagnostics: [{ messageId: 'memory', data: { memory: 4, nodes: 3, neededMemory: 8 } }],
       fix: 'none',
     },
     {
       name: 'too few CPUs and too little memory for more than 1000 nodes',
-      topology: external({ cpus: 8, memoryGiB: 32 }, 1001),
+      topology: withEtcdHostSize({ cpus: 8, memoryGiB: 32 }, 1001),
       diagnostics: [{ messageId: 'both', data: { neededCpus: 16, neededMemory: 64 } }],
       fix: 'none',
     },

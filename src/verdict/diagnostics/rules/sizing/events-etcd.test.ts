@@ -3,20 +3,20 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import type { Cluster } from '../../../../design/model/topology.ts';
 import { rule } from './events-etcd.ts';
 
-const design = (cluster: Partial<Cluster>) =>
+const withSettings = (cluster: Partial<Cluster>) =>
   topology().cluster(cluster).controlPlanes(3).externalEtcd(3).loadBalancers(2).vip('10.0.0.100');
 
 ruleTester(rule, {
   valid: [
-    { name: 'as many nodes as in the design', topology: design({}) },
-    { name: '1000 nodes', topology: design({ plannedNodes: 1000 }) },
+    { name: 'as many nodes as in the design', topology: withSettings({}) },
+    { name: '1000 nodes', topology: withSettings({ plannedNodes: 1000 }) },
     {
       name: 'a separate etcd for events',
-      topology: design({ plannedNodes: 5000, eventsEtcd: true }),
+      topology: withSettings({ plannedNodes: 5000, eventsEtcd: true }),
     },
     {
       name: 'a flag that sets a separate etcd',
-      topology: design({
+      topology: withSettings({
         plannedNodes: 5000,
         apiServerOptions: [
           { name: 'etcd-servers-overrides', value: '/events#https://10.0.9.1:2379' },
@@ -27,7 +27,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: '1001 nodes',
-      topology: design({ plannedNodes: 1001 }),
+      topology: withSettings({ plannedNodes: 1001 }),
       diagnostics: [
         {
           messageId: 'events',
@@ -40,7 +40,7 @@ ruleTester(rule, {
     },
     {
       name: 'explicitly no separate etcd for events',
-      topology: design({ plannedNodes: 2000, eventsEtcd: false }),
+      topology: withSettings({ plannedNodes: 2000, eventsEtcd: false }),
       diagnostics: [{ messageId: 'events' }],
       fix: 'none',
     },

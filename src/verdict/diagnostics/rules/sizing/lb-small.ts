@@ -33,6 +33,6 @@ export const rule = ruleOnDesign({
       });
       return says === undefined ? [] : [{ says, data: hardwareOf(host), on: [host, component] }];
     }),
-  // No edit of the design can change the hardware.
+  // No fix, because editing the design cannot change the hardware.
   fix: null,
 });

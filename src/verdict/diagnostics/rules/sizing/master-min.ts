@@ -27,6 +27,6 @@ export const rule = ruleOnDesign({
     'kubeadm, preflight checks NumCPU and Mem; kubernetes/cmd/kubeadm/app/constants/constants.go, ControlPlaneNumCPU and ControlPlaneMem',
   ],
   wrong: smallMaster,
-  // No edit of the design can change the hardware.
+  // No fix, because editing the design cannot change the hardware.
   fix: null,
 });

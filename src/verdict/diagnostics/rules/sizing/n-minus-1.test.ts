@@ -2,7 +2,7 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './n-minus-1.ts';
 
-const masters = (cpus: readonly (number | undefined)[], controlPlaneCpus?: number) =>
+const withMasterCpus = (cpus: readonly (number | undefined)[], controlPlaneCpus?: number) =>
   topology()
     .cluster(controlPlaneCpus === undefined ? {} : { controlPlaneCpus })
     .stacked(cpus.length)
@@ -17,16 +17,19 @@ const masters = (cpus: readonly (number | undefined)[], controlPlaneCpus?: numbe
 
 ruleTester(rule, {
   valid: [
-    { name: 'an unknown requirement', topology: masters([2, 2, 2]) },
-    { name: 'enough CPUs on the others', topology: masters([4, 4, 4], 8) },
-    { name: 'fractions that add up', topology: masters([0.1, 0.2, 4], 0.3) },
-    { name: 'one master with an unknown number of CPUs', topology: masters([2, 2, undefined], 8) },
-    { name: 'a single master', topology: masters([4], 4) },
+    { name: 'an unknown requirement', topology: withMasterCpus([2, 2, 2]) },
+    { name: 'enough CPUs on the others', topology: withMasterCpus([4, 4, 4], 8) },
+    { name: 'fractions that add up', topology: withMasterCpus([0.1, 0.2, 4], 0.3) },
+    {
+      name: 'one master with an unknown number of CPUs',
+      topology: withMasterCpus([2, 2, undefined], 8),
+    },
+    { name: 'a single master', topology: withMasterCpus([4], 4) },
   ],
   invalid: [
     {
       name: 'too few CPUs without the largest master',
-      topology: masters([4, 8, 4], 10),
+      topology: withMasterCpus([4, 8, 4], 10),
       diagnostics: [
         {
           messageId: 'short',
@@ -39,7 +42,7 @@ ruleTester(rule, {
     },
     {
       name: 'two masters, one of which is too small for everything',
-      topology: masters([4, 4], 5),
+      topology: withMasterCpus([4, 4], 5),
       diagnostics: [{ messageId: 'short', data: { left: 4 } }],
       fix: 'none',
     },

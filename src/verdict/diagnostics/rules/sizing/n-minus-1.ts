@@ -3,7 +3,10 @@ import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';
 
-/** control-plane/single-master covers designs with only one master. */
+/**
+ * Reports masters with too few CPUs left after the largest one fails. Skips a single master, which
+ * control-plane/single-master reports.
+ */
 export const rule = ruleOnDesign({
   id: 'sizing/n-minus-1',
   severity: 'warning',
@@ -30,6 +33,6 @@ export const rule = ruleOnDesign({
     if (largest === undefined || left >= needed) return false;
     return { data: { host: largest.name, left, needed }, on: [clusterSettings, largest] };
   },
-  // No edit of the design can change the hardware.
+  // No fix, because editing the design cannot change the hardware.
   fix: null,
 });

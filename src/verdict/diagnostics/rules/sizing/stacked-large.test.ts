@@ -2,12 +2,12 @@ import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './stacked-large.ts';
 
-const stacked = (plannedNodes: number) =>
+const withPlannedNodes = (plannedNodes: number) =>
   topology().cluster({ plannedNodes }).stacked(3).loadBalancers(2).vip('10.0.0.100');
 
 ruleTester(rule, {
   valid: [
-    { name: '250 nodes', topology: stacked(250) },
+    { name: '250 nodes', topology: withPlannedNodes(250) },
     { name: 'as many as in the design', topology: topology().stacked(3).workers(20) },
     {
       name: 'an external etcd',
@@ -15,7 +15,7 @@ ruleTester(rule, {
     },
     {
       name: 'a dedicated disk for every member',
-      topology: stacked(900).with(({ hosts }) => {
+      topology: withPlannedNodes(900).with(({ hosts }) => {
         for (const host of hosts) host.etcdDisk = 'dedicated';
       }),
     },
@@ -23,7 +23,7 @@ ruleTester(rule, {
   invalid: [
     {
       name: '251 nodes',
-      topology: stacked(251),
+      topology: withPlannedNodes(251),
       diagnostics: [
         {
           messageId: 'large',
@@ -36,7 +36,7 @@ ruleTester(rule, {
     },
     {
       name: 'one member with a shared disk',
-      topology: stacked(900).with(({ hosts }) => {
+      topology: withPlannedNodes(900).with(({ hosts }) => {
         for (const host of hosts) host.etcdDisk = host.id === 'host-m2' ? 'shared' : 'dedicated';
       }),
       diagnostics: [{ messageId: 'large' }],
