@@ -18,7 +18,7 @@ import { hostTotal, sum, type GoalLayout } from './layout.ts';
 import { survivalOf } from './survival.ts';
 import { hasCloudBalancer, survivingLayouts, type Survivor } from './survivors.ts';
 
-/** A design that reaches the goal. */
+/** A proposed design that meets the user's goal. */
 export interface GoalChoice {
   readonly layout: GoalLayout;
   readonly design: Topology;
@@ -56,11 +56,11 @@ const mostChoices = 5;
  */
 export function chooseDesigns(goal: Goal): readonly GoalChoice[] {
   const candidates = [...survivingLayouts(goal)];
-  const judged = memoizeWeak((candidate: Survivor) => evaluateLayout(goal, candidate));
+  const evaluateOnce = memoizeWeak((candidate: Survivor) => evaluateLayout(goal, candidate));
   const penalty = (choice: GoalChoice): number => penaltyOf(goal, choice);
   let best: GoalChoice | undefined;
   for (const candidate of candidates) {
-    const choice = judged(candidate);
+    const choice = evaluateOnce(candidate);
     if (choice !== undefined && (best === undefined || penalty(choice) < penalty(best)))
       best = choice;
     if (best !== undefined && penalty(best) === 0) break;
@@ -69,13 +69,13 @@ export function chooseDesigns(goal: Goal): readonly GoalChoice[] {
   for (const candidate of candidates) {
     if (best === undefined || chosen.length === mostChoices) break;
     const found = newAdvantages(chosen, candidate);
-    const choice = found.length === 0 ? undefined : judged(candidate);
+    const choice = found.length === 0 ? undefined : evaluateOnce(candidate);
     if (choice !== undefined) chosen.push({ ...choice, offers: found });
   }
   for (const front of best === undefined ? [] : routedFronts) {
     if (chosen.some(({ layout }) => layout.front === front)) continue;
     const smallest = candidates.find(({ layout }) => layout.front === front);
-    const choice = smallest && judged(smallest);
+    const choice = smallest && evaluateOnce(smallest);
     if (choice !== undefined) chosen.push({ ...choice, offers: [front] });
   }
   return chosen;

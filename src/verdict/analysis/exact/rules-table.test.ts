@@ -7,8 +7,8 @@ const zones = (count: number): TopologyBuilder => topology().zones(count);
 const inOneZone = { in: ['zone-a'] };
 
 /**
- * The table of the domain rules, section 3, rounded as there. Its figures are the defaults: host
- * 99.94%, zone 99.95%, component 99.99%.
+ * The expected availability and yearly downtime of reference designs, rounded. They use the
+ * defaults: host 99.94%, zone 99.95%, component 99.99%.
  */
 const table: readonly [string, TopologyBuilder, percent: string, minutes: string][] = [
   ['1 master, no LB', zones(1).stacked(1), '99.870', '683'],
