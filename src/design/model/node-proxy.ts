@@ -4,7 +4,7 @@ import type { Endpoint, LoadBalancer, NodeProxy } from './topology.ts';
 
 export interface NodeProxySettings {
   readonly healthCheck: NonNullable<NodeProxy['healthCheck']>;
-  /** All times are in seconds. */
+  /** Seconds between health checks. The timeouts below are in seconds too. */
   readonly checkInterval: number;
   readonly checkFall: number;
   readonly connectTimeout: number;
@@ -51,7 +51,8 @@ export function asLoadBalancer(proxy: NodeProxy): LoadBalancer {
     kind: 'load-balancer',
     host: '',
     priority: 100,
-    // NGINX, and HAProxy without checks, notice only that a connection fails.
+    // Treat NGINX, and HAProxy without checks, as a `tcp` check: they notice only that a connection
+    // fails.
     healthCheck: software === 'nginx' ? 'tcp' : healthCheck === 'none' ? 'tcp' : healthCheck,
   };
 }

@@ -1,7 +1,9 @@
 import { hasDevices, type EndpointWith } from './schema/endpoint-traits.ts';
 import type { Endpoint } from './topology.ts';
 
-/** A load balancer that is no host of the design: the cloud provider's, or the company's own. */
+/**
+ * A load balancer that runs outside the design's hosts: the cloud provider's, or the company's own.
+ */
 export type OutsideBalancer = EndpointWith<'outside'>;
 
 /** Ids of the failure domains that an endpoint names: its zones, or the locations of its devices. */

@@ -106,7 +106,7 @@ function foreignDocumentIssue(value: unknown): DocumentIssue | undefined {
   return undefined;
 }
 
-/** Converts a zod issue to a message in both languages. */
+/** Converts a zod issue to a field path and a translatable message. */
 export function describeIssue(issue: z.core.$ZodIssue, root: unknown): DocumentIssue {
   return { path: pathText(issue.path), message: issueMessage(issue, root) };
 }
@@ -114,11 +114,11 @@ export function describeIssue(issue: z.core.$ZodIssue, root: unknown): DocumentI
 function issueMessage(issue: z.core.$ZodIssue, root: unknown): Message {
   switch (issue.code) {
     case 'invalid_type':
-      return typeMessage(issue.expected, valueAt(root, issue.path));
+      return wrongTypeMessage(issue.expected, valueAt(root, issue.path));
     case 'invalid_value':
       return message(texts.value, { values: issue.values.map(String) });
     case 'invalid_union':
-      return message(texts.value, { values: optionsOf(issue) });
+      return message(texts.value, { values: unionOptionsOf(issue) });
     case 'too_big':
       return message(texts.tooLong, { limit: String(issue.maximum) });
     case 'too_small':
@@ -130,14 +130,15 @@ function issueMessage(issue: z.core.$ZodIssue, root: unknown): Message {
   }
 }
 
-function optionsOf(issue: z.core.$ZodIssueInvalidUnion): string[] {
+function unionOptionsOf(issue: z.core.$ZodIssueInvalidUnion): string[] {
   const { options } = issue as { options?: unknown };
   return Array.isArray(options) ? options.map(String) : [];
 }
 
-function typeMessage(expected: string, found: unknown): Message {
+function wrongTypeMessage(expected: string, found: unknown): Message {
   if (found === undefined) return message(texts.missing, { expected });
-  // YAML reads an unquoted 1.34 as a number and 1.30 as 1.3. Only the user knows the original text.
+  // Ask for quotes instead of converting to text, because YAML has already read an unquoted 1.30 as
+  // 1.3.
   const bare = expected === 'string' && ['number', 'boolean'].includes(typeof found);
   return bare ? message(texts.unquoted) : message(texts.type, { expected });
 }

@@ -113,7 +113,7 @@ export function valueText(
   if (typeof value === 'boolean') return inLanguage(value ? yes : no, language);
   if (typeof value === 'object' && value !== null) {
     const items = Array.isArray(value)
-      ? value.map(itemText)
+      ? value.map(formatListEntry)
       : Object.entries(value).map(([key, each]) => `${key}=${String(each)}`);
     return items.filter((item) => item !== '').join(', ') || undefined;
   }
@@ -124,7 +124,7 @@ export function valueText(
  * Formats one list item: an address, subnet, device or flag. Empty for other objects, which are too
  * long to show.
  */
-function itemText(item: unknown): string {
+function formatListEntry(item: unknown): string {
   if (typeof item !== 'object' || item === null) return String(item);
   if ('cidr' in item) return String(item.cidr);
   if (!('name' in item)) return '';

@@ -87,7 +87,10 @@ const passwordKeys = /(?:^|-)(?:password|passwd|passphrase|auth-?pass)$/;
  */
 const secretKeys = /(?:^|-)(?:secret|token|secret-key|access-key|api-key|private-key)$/;
 
-/** The token of an etcd cluster only identifies the cluster. It grants no access. */
+/**
+ * Matches etcd's `…cluster-token` keys, which are not secrets: the token only identifies the
+ * cluster.
+ */
 const clusterToken = /(?:^|-)cluster-token$/;
 
 /** Values that refer to a secret stored elsewhere: a path, a variable or a placeholder. */

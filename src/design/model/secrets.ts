@@ -24,7 +24,8 @@ export function findSecrets(document: unknown): FoundSecret[] {
     } else if (typeof value === 'object' && value !== null && path.length < DEEPEST) {
       for (const [key, child] of entriesOf(value)) {
         path.push(key);
-        const kind = typeof key === 'string' ? secretUnder(keyOf(value, key), child) : undefined;
+        const kind =
+          typeof key === 'string' ? secretUnder(keyOrFlagName(value, key), child) : undefined;
         if (kind === undefined) visit(child);
         else found.push({ kind, path: [...path] });
         path.pop();
@@ -62,14 +63,14 @@ function stripSecrets(value: unknown, path: Path): unknown {
   if (Array.isArray(value)) {
     return value.flatMap((item: unknown, at) => {
       const inside = [...path, at];
-      if (isOption(item) && findSecrets(item).length > 0) return [];
+      if (isNameValuePair(item) && findSecrets(item).length > 0) return [];
       const left = stripSecrets(item, inside);
       return left === undefined ? [] : [left];
     });
   }
   return Object.fromEntries(
     Object.entries(value).flatMap(([key, child]) => {
-      if (secretUnder(keyOf(value, key), child) !== undefined) return [];
+      if (secretUnder(keyOrFlagName(value, key), child) !== undefined) return [];
       const left = stripSecrets(child, [...path, key]);
       return left === undefined ? [] : [[key, left]];
     }),
@@ -77,11 +78,13 @@ function stripSecrets(value: unknown, path: Path): unknown {
 }
 
 /** The key of a value. For the value of a flag, the name of the flag. */
-function keyOf(owner: object, key: string): string {
-  return key === 'value' && isOption(owner) ? owner.name : key;
+function keyOrFlagName(owner: object, key: string): string {
+  return key === 'value' && isNameValuePair(owner) ? owner.name : key;
 }
 
-function isOption(item: unknown): item is { readonly name: string; readonly value: unknown } {
+function isNameValuePair(
+  item: unknown,
+): item is { readonly name: string; readonly value: unknown } {
   return (
     typeof item === 'object' &&
     item !== null &&

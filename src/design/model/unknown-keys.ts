@@ -27,7 +27,7 @@ export const unknownKeys = memoizeWeak((topology: Topology): UnknownKey[] => {
     value: object,
     schema: Schema | undefined,
   ): UnknownKey[] => {
-    const shape = schema && shapeFor(value, schema);
+    const shape = schema && zodShapeFor(value, schema);
     return Object.entries(value).flatMap(([key, each]) =>
       shape === undefined || Object.hasOwn(shape, key) || isExtensionKey(key) || each === undefined
         ? []
@@ -53,10 +53,10 @@ export const unknownKeys = memoizeWeak((topology: Topology): UnknownKey[] => {
  * Returns the zod object shape that applies to `value`, by unwrapping defaults, arrays and unions
  * on `kind`.
  */
-function shapeFor(value: { readonly kind?: unknown }, { def }: Schema): object | undefined {
+function zodShapeFor(value: { readonly kind?: unknown }, { def }: Schema): object | undefined {
   const inner =
     def.innerType ??
     def.element ??
     def.options?.find((option) => option.def.shape?.['kind']?.def.values?.includes(value.kind));
-  return inner === undefined ? def.shape : shapeFor(value, inner);
+  return inner === undefined ? def.shape : zodShapeFor(value, inner);
 }

@@ -7,7 +7,7 @@ import type { ElementCollection, Topology } from './topology.ts';
 /** A fact about the cluster that neither an imported file nor the user has given. */
 export interface UnknownFact {
   readonly fact: FactId;
-  /** Absent if the fact is about the whole design. */
+  /** Id of the element that the fact is about. Absent if it is about the whole design. */
   readonly element?: string | undefined;
   /** The column and cell value in the imported host list. Only for {@link cellFacts}. */
   readonly column?: string | undefined;
@@ -62,8 +62,8 @@ export const factNames = localizedTexts({
 export type FactId = keyof typeof factNames;
 
 /**
- * Facts that are unknown because the imported files cast doubt on them, such as the state of a node
- * that is not ready. Rules report these, because they are a problem either way.
+ * Facts that the imported files cast doubt on, such as the state of a node that is not ready. A
+ * problem that depends on one of them counts as certain, without waiting for the user's answer.
  */
 export const contradictions: ReadonlySet<FactId> = new Set<FactId>(['host-state']);
 
@@ -128,7 +128,10 @@ const places: Readonly<Partial<Record<FactId, Place>>> = {
   },
 };
 
-/** Returns the collection and properties that store a fact, if any. */
+/**
+ * Returns the collection and properties in which the design stores the answer to an unknown fact,
+ * if any.
+ */
 export function placeOfFact({ fact }: UnknownFact): Place | undefined {
   return places[fact];
 }
@@ -142,7 +145,11 @@ export function listedUnknown({ checks }: Topology): readonly UnknownFact[] {
 
 type Values = Readonly<Record<string, unknown>>;
 
-function ownerOf(topology: Topology, { list }: Place, element: string | undefined): Values {
+function objectStoringFact(
+  topology: Topology,
+  { list }: Place,
+  element: string | undefined,
+): Values {
   if (list === 'cluster') return topology.cluster;
   return (byId(topology[list]).get(element ?? '') ?? {}) as Values;
 }
@@ -213,7 +220,7 @@ export function filledFactProperties(
   { fact, element }: UnknownFact,
 ): readonly (readonly [property: string, value: unknown])[] {
   const place = places[fact];
-  const owner = place === undefined ? {} : ownerOf(topology, place, element);
+  const owner = place === undefined ? {} : objectStoringFact(topology, place, element);
   return (place?.properties ?? []).flatMap((property) => {
     const value = owner[property];
     return value === undefined || String(value) === '' ? [] : [[property, value] as const];

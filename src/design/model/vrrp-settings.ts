@@ -3,11 +3,11 @@ import type { VipEndpoint, VrrpCheck } from './topology.ts';
 
 export interface VrrpSettings {
   readonly preempt: boolean;
-  /** Seconds. 0 means immediately. */
+  /** Seconds that a recovered host waits before it takes the VIP back. */
   readonly preemptDelay: number;
   readonly initialState: 'backup' | 'master';
   readonly check: VrrpCheck;
-  /** Seconds. */
+  /** Seconds between health checks. */
   readonly checkInterval: number;
   /** Timeout of one check in seconds. */
   readonly checkTimeout: number;
@@ -15,7 +15,7 @@ export interface VrrpSettings {
   /** Added to the priority while the check fails. 0: a failed check always releases the VIP. */
   readonly checkWeight: number;
   readonly checkUser: string;
-  /** Seconds, as keepalived accepts them: whole ones in version 2, at most 40.95 in version 3. */
+  /** Seconds between VRRP advertisements: whole ones in version 2, at most 40.95 in version 3. */
   readonly advertInterval: number;
   readonly vrrpVersion: 2 | 3;
   readonly authentication: boolean;
@@ -23,9 +23,9 @@ export interface VrrpSettings {
 }
 
 /**
- * Returns the keepalived settings of a VIP. Defaults: no host takes the VIP back, and a failed
- * check of the local load balancer releases it. This is the only pair of settings that moved the
- * VIP in every measured case (domain facts). VRRP is version 3, between known peers.
+ * Returns the keepalived settings of a VIP, with defaults: VRRP version 3, no preemption, and a
+ * failed check of the local load balancer releases the VIP. Only this combination of preemption and
+ * check moved the VIP in every measured case.
  */
 export function vrrpSettings(vip: VipEndpoint): VrrpSettings {
   const checkInterval = vip.checkInterval ?? vrrpCheckTimers.interval;
@@ -40,14 +40,17 @@ export function vrrpSettings(vip: VipEndpoint): VrrpSettings {
     checkFall: vip.checkFall ?? vrrpCheckTimers.fall,
     checkWeight: vip.checkWeight ?? 0,
     checkUser: vip.checkUser ?? 'root',
-    advertInterval: advertInterval(vip.advertInterval ?? vrrpTimers.advertInterval, vrrpVersion),
+    advertInterval: roundAdvertInterval(
+      vip.advertInterval ?? vrrpTimers.advertInterval,
+      vrrpVersion,
+    ),
     vrrpVersion,
     authentication: vip.authentication ?? false,
     strict: vip.strict ?? false,
   };
 }
 
-function advertInterval(seconds: number, version: 2 | 3): number {
+function roundAdvertInterval(seconds: number, version: 2 | 3): number {
   if (version === 2) return Math.max(1, Math.round(seconds));
   return Math.min(40.95, Math.round(seconds * 100) / 100);
 }

@@ -91,7 +91,8 @@ export function checkTakeover(
     return { min: noticed.min + skew, max: noticed.max + skew };
   }
   if (!settings.preempt || !weightCoversPriorityGap(settings, from, to)) return undefined;
-  // The next host still receives advertisements, but ignores them because of their lower priority.
+  // The next host ignores the holder's lower-priority advertisements, so it waits as long as if the
+  // holder were silent.
   const silence = silenceTakeover(settings, to);
   const delay = preemptDelaySeconds(settings);
   return { min: noticed.min + silence.min + delay, max: noticed.max + silence.max + delay };

@@ -79,7 +79,7 @@ export function isRemoved(name: string, { major, minor }: Release): boolean {
   );
 }
 
-/** The gates of a `feature-gates` option that the bundle and kubeadm set. */
+/** The value of etcd's `feature-gates` flag that the bundle and kubeadm set by default. */
 const usualGates = 'InitialCorruptCheck=true';
 
 /**

@@ -16,9 +16,9 @@ const leastBeforeNext: Readonly<Record<number, string>> = { 5: '3.5.32', 6: '3.6
 const oldestMaintained = '3.5.0';
 
 /**
- * From this version on, the image that kubeadm runs is a copy of etcd's own, which has etcdutl. The
- * images that Kubernetes built before can lack it.
- * Sources: kubernetes/k8s.io, pull request 8530 (2025-09-20); etcd-io/etcd, Dockerfile, of 2026-08-20.
+ * The first etcd version whose kubeadm image is a copy of etcd's own, and so has etcdutl. Earlier
+ * images can lack it. Sources: kubernetes/k8s.io, pull request 8530 (2025-09-20); etcd-io/etcd,
+ * Dockerfile, of 2026-08-20.
  */
 export const firstImageWithEtcdutl = '3.6.5';
 

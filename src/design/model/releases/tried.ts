@@ -30,7 +30,7 @@ export type InstallationTrait =
 
 /** A cluster that `setup.sh` has installed in the lab. */
 export interface PlayedCluster {
-  /** Its name in e2e/lab/whole/designs.ts. */
+  /** The name of the design in e2e/lab/whole/designs.ts. */
   readonly design: string;
   readonly release: string;
   readonly traits: readonly InstallationTrait[];

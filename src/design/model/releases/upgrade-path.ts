@@ -7,7 +7,7 @@ import { isOlder, parseRelease, releaseText, type Release } from './release.ts';
  * Empty if `to` is not newer.
  */
 export function etcdPath(from: string, to: string): readonly string[] {
-  return upgradeSteps(from, to, newestEtcd, (start) => {
+  return upgradeVersionSequence(from, to, newestEtcd, (start) => {
     const least = leastBeforeUpgrade(start);
     return least !== undefined && (start.patch === undefined || isOlder(start, least));
   });
@@ -19,7 +19,7 @@ export function etcdPath(from: string, to: string): readonly string[] {
  * With older patches, etcd members become learners again (etcd issue 20793).
  */
 export function kubernetesPath(from: string, to: string, stacked: boolean): readonly string[] {
-  return upgradeSteps(from, to, newestPatch, (start) => {
+  return upgradeVersionSequence(from, to, newestPatch, (start) => {
     const newest = newestPatch(start.minor);
     if (!stacked || newest === undefined) return false;
     const [now, next] = [newest, newestPatch(start.minor + 1) ?? ''].map(stackedEtcd);
@@ -32,7 +32,7 @@ export function kubernetesPath(from: string, to: string, stacked: boolean): read
  * @param newest the newest patch of a minor version
  * @param isTooOld whether `from` needs a newer patch before the next minor version
  */
-function upgradeSteps(
+function upgradeVersionSequence(
   from: string,
   to: string,
   newest: (minor: number) => string | undefined,

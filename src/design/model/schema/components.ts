@@ -18,11 +18,15 @@ const componentBase = {
   id,
   host: id,
   name,
-  /** Probability that the component itself is up while its host is up. Overrides the assumption. */
+  /**
+   * Probability that the component is up while its host is up. Overrides the default for its kind.
+   */
   availability: z.optional(availability),
 };
 
-/** `model/load-balancer-settings.ts` has the defaults of absent fields. */
+/**
+ * A load balancer on a host. `model/load-balancer-settings.ts` has the defaults of absent fields.
+ */
 export const loadBalancerSchema = z.looseObject({
   ...componentBase,
   kind: z.literal('load-balancer'),
@@ -50,7 +54,7 @@ export const loadBalancerSchema = z.looseObject({
   checkFall: z.optional(wholeBetween(1, 1_000)),
   /** Addresses at which Prometheus can read the load balancer's metrics. */
   metrics: z.optional(z.enum(['off', 'loopback', 'any'])),
-  /** Faults that an import found in its files. */
+  /** Misconfigurations that an import found in the load balancer's config files. */
   faults: faults(loadBalancerFaults),
 });
 

@@ -16,7 +16,7 @@ interface Traits<Kind> {
   readonly holders: Declares<Kind, 'members'>;
   /** The endpoint has `devices`: the appliances of the company's own load balancer. */
   readonly devices: Declares<Kind, 'devices'>;
-  /** Faults that an import found in its files. */
+  /** The endpoint can store `faults`: misconfigurations that an import found. */
   readonly faults: Declares<Kind, 'faults'>;
   /**
    * The endpoint is only a name or address: clients connect directly to the targets of its links.
@@ -145,22 +145,22 @@ export function endpointKindsWith<T extends Trait>(trait: T): EndpointKindWith<T
 }
 
 /** @__NO_SIDE_EFFECTS__ */
-function guardFor<T extends Trait>(trait: T) {
+function endpointTraitGuard<T extends Trait>(trait: T) {
   return <Element extends { readonly kind: string }>(
     element: Element | undefined,
   ): element is Element & { readonly kind: EndpointKindWith<T> } => kindHas(element?.kind, trait);
 }
 
-export const hasAddress = guardFor('address');
-export const hasChosenAddress = guardFor('chosenAddress');
-export const hasHolders = guardFor('holders');
-export const hasDevices = guardFor('devices');
-export const canHaveFaults = guardFor('faults');
-export const isOnlyAName = guardFor('onlyAName');
-export const isOutsideBalancer = guardFor('outside');
-export const isBalancingEndpoint = guardFor('balances');
-export const failsOverByItself = guardFor('failsOver');
-export const leadsToBalancers = guardFor('leadsToBalancers');
+export const hasAddress = endpointTraitGuard('address');
+export const hasChosenAddress = endpointTraitGuard('chosenAddress');
+export const hasHolders = endpointTraitGuard('holders');
+export const hasDevices = endpointTraitGuard('devices');
+export const canHaveFaults = endpointTraitGuard('faults');
+export const isOnlyAName = endpointTraitGuard('onlyAName');
+export const isOutsideBalancer = endpointTraitGuard('outside');
+export const isBalancingEndpoint = endpointTraitGuard('balances');
+export const failsOverByItself = endpointTraitGuard('failsOver');
+export const leadsToBalancers = endpointTraitGuard('leadsToBalancers');
 
 /** Ids of the load balancers or masters that may hold the address of an endpoint. */
 export function holderIds(endpoint: Endpoint | undefined): readonly string[] {

@@ -23,7 +23,7 @@ export const cloudThreeZones: Template = {
         workerHost(3, 'c'),
       ],
       etcd: { name: 'etcd-cluster', placement: 'stacked' },
-      // On AWS, a subnet is in one zone.
+      // One subnet per zone, because an AWS subnet cannot span zones.
       separateSubnets: true,
       endpoint: 'cloud-lb',
       cluster: { environment: 'aws' },
