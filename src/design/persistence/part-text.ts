@@ -19,7 +19,7 @@ export type PartResult =
   | { readonly ok: false; readonly message: Message };
 
 /**
- * Reads a part that `writePart` wrote. Never throws.
+ * Parses the clipboard text of a copied selection. Never throws.
  * @param file source of the text, for the error message
  */
 export function readPart(text: string, file: string): PartResult {
@@ -37,12 +37,12 @@ export function readPart(text: string, file: string): PartResult {
     ok: true,
     part: {
       topology,
-      carriers: idsOf(part?.carriers).filter((id) => hosts.has(id)),
-      partial: idsOf(part?.partial).filter((id) => clusters.has(id)),
+      carriers: stringsInArray(part?.carriers).filter((id) => hosts.has(id)),
+      partial: stringsInArray(part?.partial).filter((id) => clusters.has(id)),
     },
   };
 }
 
-function idsOf(value: unknown): string[] {
+function stringsInArray(value: unknown): string[] {
   return Array.isArray(value) ? value.filter((id): id is string => typeof id === 'string') : [];
 }

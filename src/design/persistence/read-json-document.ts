@@ -9,7 +9,10 @@ import { readText } from './read-text.ts';
 export const readDecoded = (value: unknown): ReturnType<typeof parseTopology> =>
   parseTopology(isRecord(value) ? migrate(value) : value);
 
-/** Larger files are left to `readDocument`, which checks all limits. */
+/**
+ * The largest file for the fast path, in bytes. Larger ones are left to `readDocument`, which
+ * checks all limits.
+ */
 const mostBytes = 5_000_000;
 
 /**

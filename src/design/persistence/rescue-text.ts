@@ -15,8 +15,8 @@ export interface Rescued {
 type Container = Record<string, unknown>;
 
 /**
- * Maximum number of passes, because removing a part can invalidate another. It exceeds the number
- * of kinds of parts.
+ * Maximum number of passes that remove invalid entries. Several are needed, because removing a host
+ * invalidates its components, and so on.
  */
 const mostRounds = 20;
 
@@ -34,7 +34,9 @@ export function rescueText(text: string): Rescued | undefined {
     const result = parseTopology(document);
     if (result.ok) return { topology: result.topology, leftOut };
     const lists = new Set<unknown[]>();
-    const removed = new Set(result.issues.map(({ path }) => removePart(document, path, lists)));
+    const removed = new Set(
+      result.issues.map(({ path }) => removeEntryAtPath(document, path, lists)),
+    );
     removed.delete(undefined);
     if (removed.size === 0) return undefined;
     leftOut += removed.size;
@@ -51,7 +53,11 @@ export function rescueText(text: string): Rescued | undefined {
  * so that the other items keep their positions, and its list is added to `lists`. Undefined if the
  * part does not exist.
  */
-function removePart(document: Container, path: string, lists: Set<unknown[]>): string | undefined {
+function removeEntryAtPath(
+  document: Container,
+  path: string,
+  lists: Set<unknown[]>,
+): string | undefined {
   const end = path.lastIndexOf(']');
   if (end >= 0) {
     const keys = path.slice(0, end).split(/[.[\]]+/);

@@ -1,7 +1,9 @@
 import { decodeText } from './decode-text.ts';
 import { sourceTree, type SourceNode } from './source-tree.ts';
 
-/** Lines and columns from 1, columns in UTF-16 units. The end is after the last character. */
+/**
+ * A range in a text. Lines and columns count from 1, columns in UTF-16 units. The end is exclusive.
+ */
 export interface SourceRegion {
   readonly startLine: number;
   readonly startColumn: number;

@@ -17,16 +17,16 @@ export interface SourceNode {
  * accepted. The value of a YAML alias has no position.
  */
 export function sourceTree(text: string): SourceNode | undefined {
-  if (looksLikeJson(text)) return jsonTree(text);
+  if (looksLikeJson(text)) return jsonPositionTree(text);
   const { contents } = parseYaml(text.replace(/^\uFEFF/, ' '));
-  return yamlTree(text, contents);
+  return yamlPositionTree(text, contents);
 }
 
-function yamlTree(text: string, node: Node | null): SourceNode | undefined {
+function yamlPositionTree(text: string, node: Node | null): SourceNode | undefined {
   if (node === null || !('range' in node) || !node.range) return undefined;
   const children = new Map<string | number, SourceNode>();
   const add = (key: string | number, child: unknown): void => {
-    const tree = yamlTree(text, child as Node | null);
+    const tree = yamlPositionTree(text, child as Node | null);
     if (tree !== undefined) children.set(key, tree);
   };
   if (isMap(node)) {
@@ -44,7 +44,7 @@ interface Growing extends SourceNode {
   readonly children: Map<string | number, Growing>;
 }
 
-function jsonTree(text: string): SourceNode | undefined {
+function jsonPositionTree(text: string): SourceNode | undefined {
   /** Open containers, innermost last. `key` is the key or index of the next value. */
   const open: { readonly node: Growing; key: string | number | undefined }[] = [];
   let root: Growing | undefined;

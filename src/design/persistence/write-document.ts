@@ -34,7 +34,7 @@ function withCanonicalOrder(value: unknown, schema: z.core.$ZodType | undefined)
   }
   const keys = Object.keys(object);
   if (keys.length > entries.length) {
-    // By code unit, so that the order is the same in every locale.
+    // Append the unknown keys, sorted by code unit so that the order is the same in every locale.
     for (const key of keys.toSorted((a, b) => (a < b ? -1 : 1))) {
       if (!Object.hasOwn(shape, key)) entries.push([key, withCanonicalOrder(object[key], each)]);
     }

@@ -5,8 +5,8 @@ import { elementCollections } from '../model/topology.ts';
 export const partMark = 'part';
 
 /**
- * Prints a part as text for the clipboard: a topology document that contains only the part's
- * elements, and the key `part` ({ carriers, partial }). Quorate can also open it as a file.
+ * Serialises a copied selection for the clipboard: a topology document with only its elements, plus
+ * the key `part`. Quorate can also open it as a file.
  */
 export function writePart({ topology, carriers, partial }: CopiedPart): string {
   const { apiVersion, kind, metadata, notes, layout } = topology;

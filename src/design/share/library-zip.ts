@@ -61,7 +61,10 @@ const versionFolder = 'versions/';
  * separate designs.
  */
 const versionEnding = '.version.json';
-/** Earliest time that a zip can store, so that the same designs give the same bytes. */
+/**
+ * The timestamp of every zip entry. It is fixed at the earliest possible one, so that the same
+ * designs give the same bytes.
+ */
 const entryTime = new Date(1980, 0, 1);
 
 const texts = localizedTexts({
@@ -169,15 +172,15 @@ function readManifest(text = ''): Map<string, Listed> {
     if (typeof file !== 'string') continue;
     known.set(file, {
       ...(isId(id) && { id }),
-      ...(isTime(savedAt) && { savedAt }),
+      ...(isTimestamp(savedAt) && { savedAt }),
       versions: recordsOf(versions).flatMap((version) =>
-        isId(version['id']) && isTime(version['savedAt'])
+        isId(version['id']) && isTimestamp(version['savedAt'])
           ? [
               {
-                file: textOf(version['file'], 200),
+                file: truncatedString(version['file'], 200),
                 id: version['id'],
-                name: textOf(version['name'], 120),
-                note: textOf(version['note'], 2000),
+                name: truncatedString(version['name'], 120),
+                note: truncatedString(version['note'], 2000),
                 savedAt: version['savedAt'],
                 origin:
                   version['origin'] === 'user' || version['origin'] === 'export'
@@ -201,10 +204,10 @@ function isId(value: unknown): value is string {
   return typeof value === 'string' && /^[\w-]{1,64}$/.test(value);
 }
 
-function isTime(value: unknown): value is number {
+function isTimestamp(value: unknown): value is number {
   return typeof value === 'number' && value >= 0 && value <= 8.64e15;
 }
 
-function textOf(value: unknown, longest: number): string {
+function truncatedString(value: unknown, longest: number): string {
   return typeof value === 'string' ? value.slice(0, longest) : '';
 }

@@ -4,7 +4,7 @@ import { findSecrets, quotedPathText } from '../model/secrets.ts';
 import type { Topology } from '../model/topology.ts';
 import { encodeTopology } from '../persistence/encoded-topology.ts';
 
-/** From this length on, some chat and mail programs truncate a link. */
+/** The link length, in characters, from which some chat and mail programs truncate it. */
 export const longLink = 2000;
 
 /**

@@ -59,7 +59,7 @@ export function resolveApiEndpoint(
   return {
     host: read(apiNameOf(index)) ?? drawn,
     drawn,
-    port: portOf(index, endpoint),
+    port: clientPortOf(index, endpoint),
     addresses: front.addresses,
     endpoint,
   };
@@ -74,7 +74,7 @@ export function pinnedAddresses({ endpoint, addresses }: ApiEndpoint): readonly 
   return endpoint.healthChecks === true ? [] : addresses;
 }
 
-function portOf(index: TopologyIndex, endpoint: Endpoint | undefined): number {
+function clientPortOf(index: TopologyIndex, endpoint: Endpoint | undefined): number {
   const { apiServerPort } = index.topology.cluster;
   if (endpoint === undefined) return index.loadBalancers[0]?.port ?? apiServerPort;
   // With node proxies, use the API server port, because each master resolves the API's name to

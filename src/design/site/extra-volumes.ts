@@ -46,8 +46,8 @@ export const logOption = 'audit-log-path';
 export const plainPath = /^(?:\/(?!\.{1,2}(?:\/|$))[A-Za-z0-9._-]+)+$/;
 
 /**
- * kubeadm already mounts this folder into kube-apiserver and kube-controller-manager, but not
- * kube-scheduler.
+ * The certificate folder, which needs no extra volume except for kube-scheduler, because kubeadm
+ * already mounts it.
  */
 const certificates = '/etc/kubernetes/pki/';
 

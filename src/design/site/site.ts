@@ -48,7 +48,7 @@ function safeHostName(text: string): string {
   return DEVICE.test(slug) ? `host-${slug}` : slug;
 }
 
-function roleOf({ componentsOnHost }: TopologyIndex, host: string): string {
+function rolePrefixOf({ componentsOnHost }: TopologyIndex, host: string): string {
   const kinds = componentsOnHost.get(host)?.map(({ kind }) => kind) ?? [];
   const kind = kinds.includes('control-plane') ? 'control-plane' : kinds[0];
   return kind === undefined ? 'host' : componentPrefixes[kind];
@@ -57,7 +57,7 @@ function roleOf({ componentsOnHost }: TopologyIndex, host: string): string {
 export const buildSite = memoizeWeak((index: TopologyIndex): Site => {
   const drawn = [...index.hosts.values()];
   const names = uniqueNames(
-    drawn.map(({ id, name }) => withRoleIfNumber(name, roleOf(index, id))),
+    drawn.map(({ id, name }) => withRoleIfNumber(name, rolePrefixOf(index, id))),
     safeHostName,
   );
   const access = accessOf(index.topology.cluster);
@@ -73,42 +73,42 @@ export const buildSite = memoizeWeak((index: TopologyIndex): Site => {
       folder: `hosts/${name}`,
       address: first === undefined ? undefined : canonicalIp(first),
       addresses: [...new Set(host.addresses.flatMap((address) => canonicalIp(address) ?? []))],
-      loadBalancer: firstOf(components, 'load-balancer'),
-      controlPlane: firstOf(components, 'control-plane'),
-      worker: firstOf(components, 'worker'),
-      etcd: firstOf(components, 'etcd'),
-      mayRunKubeVip: hasKubeVip && firstOf(components, 'control-plane') !== undefined,
+      loadBalancer: firstComponentOfKind(components, 'load-balancer'),
+      controlPlane: firstComponentOfKind(components, 'control-plane'),
+      worker: firstComponentOfKind(components, 'worker'),
+      etcd: firstComponentOfKind(components, 'etcd'),
+      mayRunKubeVip: hasKubeVip && firstComponentOfKind(components, 'control-plane') !== undefined,
     };
   });
   const hostById = new Map(hosts.map((at) => [at.host.id, at]));
-  const memberNames = namesById(index.etcdMembers, (name) => hostnameSlug(name, 'etcd'));
+  const memberNames = uniqueSlugsById(index.etcdMembers, (name) => hostnameSlug(name, 'etcd'));
   const controlPlanes = hosts.filter(({ controlPlane }) => controlPlane !== undefined);
   const loadBalancers = hosts.filter(({ loadBalancer }) => loadBalancer !== undefined);
   return {
     access,
     hosts,
     hostById,
-    serverNames: namesById(index.controlPlanes, (name) => identifierSlug(name, 'master')),
+    serverNames: uniqueSlugsById(index.controlPlanes, (name) => identifierSlug(name, 'master')),
     memberNames,
-    vrrpNames: namesById(
+    vrrpNames: uniqueSlugsById(
       index.topology.endpoints.filter(({ kind }) => kind === 'vip'),
       (name) => identifierSlug(name, 'vip'),
     ),
-    controlPlanes: inDocumentOrder(index.controlPlanes, controlPlanes, hostById),
-    loadBalancers: inDocumentOrder(index.loadBalancers, loadBalancers, hostById),
+    controlPlanes: hostsInComponentOrder(index.controlPlanes, controlPlanes, hostById),
+    loadBalancers: hostsInComponentOrder(index.loadBalancers, loadBalancers, hostById),
     workers: hosts.filter(
       ({ worker, controlPlane }) => worker !== undefined && controlPlane === undefined,
     ),
     externalClusters: [...index.clusters.values()].flatMap((cluster) =>
       cluster.placement === 'external'
-        ? [{ cluster, members: membersOf(index, cluster, hostById, memberNames) }]
+        ? [{ cluster, members: externalEtcdMembersOf(index, cluster, hostById, memberNames) }]
         : [],
     ),
     endpoint: resolveApiEndpoint(index, hostById),
   };
 });
 
-function firstOf<K extends Component['kind']>(
+function firstComponentOfKind<K extends Component['kind']>(
   components: readonly Component[],
   kind: K,
 ): Extract<Component, { kind: K }> | undefined {
@@ -117,7 +117,7 @@ function firstOf<K extends Component['kind']>(
   );
 }
 
-function namesById(
+function uniqueSlugsById(
   elements: readonly { readonly id: string; readonly name: string }[],
   slug: (name: string) => string,
 ): Map<string, string> {
@@ -129,7 +129,7 @@ function namesById(
 }
 
 /** Returns hosts in the order of their components. The first master initialises the cluster. */
-function inDocumentOrder(
+function hostsInComponentOrder(
   components: readonly Component[],
   hosts: readonly SiteHost[],
   hostById: ReadonlyMap<string, SiteHost>,
@@ -143,7 +143,7 @@ function inDocumentOrder(
   return [...ordered];
 }
 
-function membersOf(
+function externalEtcdMembersOf(
   index: TopologyIndex,
   cluster: EtcdCluster,
   hostById: ReadonlyMap<string, SiteHost>,

@@ -35,7 +35,7 @@ export function whyEtcdFlagIsSkipped({
   value,
 }: ProgramOption): 'setting' | 'member' | 'character' | undefined {
   if (Object.hasOwn(etcdOptionsWithProperty, name)) return 'setting';
-  // Every member needs a different name, so one value for all members is useless.
+  // Skip `name`, because the flags apply to all members and each needs a different name.
   if (name === 'name') return 'member';
   return isPrintable(value) ? undefined : 'character';
 }

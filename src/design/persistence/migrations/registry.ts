@@ -4,7 +4,7 @@ export interface Migration {
   readonly from: string;
   /** The `apiVersion` that it writes. */
   readonly to: string;
-  /** Pure. Takes and returns plain JSON values. */
+  /** Converts the document. Pure: takes and returns plain JSON values. */
   readonly up: (document: Readonly<Record<string, unknown>>) => Record<string, unknown>;
 }
 
