@@ -35,13 +35,13 @@ try {
   const product = /** @type {typeof import('../src/testing/product-texts.ts')} */ (
     await server.ssrLoadModule('/src/testing/product-texts.ts')
   );
-  const { openTranslations, updateTranslations } =
+  const { pendingTranslationTasks, updateTranslations } =
     /** @type {typeof import('../src/testing/update-translations.ts')} */ (
       await server.ssrLoadModule('/src/testing/update-translations.ts')
     );
   const { chineseFile, reviewFile, textsInCode } = product;
-  const code = { texts: product.englishTexts(), needed: product.namesToTranslate() };
-  let files = { texts: product.chineseTexts(), review: product.earlierChineseTexts() };
+  const code = { texts: product.englishTexts(), needed: product.requiredTranslationKeys() };
+  let files = { texts: product.chineseTexts(), review: product.chineseTextsToReview() };
 
   if (!checks) {
     const translated = git('log', '-1', '--format=%H', '--', chineseFile);
@@ -59,7 +59,7 @@ try {
     writeFileSync(path.join(ROOT, reviewFile), json(files.review));
   }
 
-  const open = [...openTranslations(files, code)];
+  const open = [...pendingTranslationTasks(files, code)];
   await server.ssrLoadModule('/src/testing/load-texts.ts');
   const { rules } = await server.ssrLoadModule('/src/verdict/diagnostics/registry.ts');
   const { ruleLists } = await server.ssrLoadModule('/src/help/rule-pages/files.ts');

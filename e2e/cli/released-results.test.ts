@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { runCommandLine } from '../../src/cli/run.ts';
-import { runHere, workInEmptyFolder } from '../../src/cli/testing/run-here.ts';
+import { runCli, workInEmptyFolder } from '../../src/cli/testing/run-here.ts';
 import { releasedLines, resultOfLine, writeReleasedInputs } from './released-lines.ts';
 
 /** Written by tools/record-release.mjs, from the built releases. Never edit them by hand. */
@@ -43,7 +43,7 @@ it.each(Object.keys(releasedLines))('quorate %s gives the released result', asyn
 });
 
 it('has a line for every command', async () => {
-  const commands = (await runHere('--help')).out.match(/(?<=^ {2})[a-z]+(?= {2})/gm) ?? [];
+  const commands = (await runCli('--help')).out.match(/(?<=^ {2})[a-z]+(?= {2})/gm) ?? [];
   const covered = new Set(Object.keys(releasedLines).map((line) => line.split(' ')[0]));
   expect(commands.length).toBeGreaterThan(15);
   expect(commands.filter((each) => !covered.has(each))).toEqual([]);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { collectScript } from '../../src/bundle/operator-tools/collect-script.ts';
+import { standaloneCollectScript } from '../../src/bundle/operator-tools/collect-script.ts';
 import { compareRunning } from '../../src/import/open/compare-running.ts';
 import { sh } from '../../src/format/shell.ts';
 import { withAddressesByName } from '../../src/testing/planned.ts';
@@ -73,7 +73,7 @@ find running -type f | sort`,
 describeWith(['shellcheck'], 'collect.sh without a design', () => {
   it('pleases shellcheck', async () => {
     const check = 'printf %s "$1" | "$0" -';
-    const words = ['-c', check, programPath('shellcheck'), collectScript()];
+    const words = ['-c', check, programPath('shellcheck'), standaloneCollectScript()];
     expect(await runProgram('sh', words)).toMatchObject({ status: 0, stdout: '' });
   });
 });

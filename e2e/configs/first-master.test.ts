@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { kubeletUsesProxy } from '../../src/bundle/install-script/names.ts';
+import { kubeletProxyCheck } from '../../src/bundle/install-script/names.ts';
 import { initScript } from '../../src/bundle/kubernetes/init-script.ts';
 import { topology, type TopologyBuilder } from '../../src/testing/topology-builder.ts';
 import { interfacesOf, unpackBundle } from './bundles.ts';
@@ -116,7 +116,7 @@ kubelet_to() {
 }
 for address in 10.0.0.11 127.0.0.1; do ${process.execPath} -e "${listen}" $address & done
 until [ "$(ss -Hltn | grep -c 6443)" = 2 ]; do sleep 0.1; done
-report() { install; grep -c 'restart kubelet' /run/calls; ${kubeletUsesProxy(6443)}; echo "proxy $?"; }
+report() { install; grep -c 'restart kubelet' /run/calls; ${kubeletProxyCheck(6443)}; echo "proxy $?"; }
 cp /etc/kubernetes/kubeadm/node-proxy.yaml /etc/kubernetes/manifests/
 kubelet_to 10.0.0.11; report; after_reboot
 kill $kubelet; wait $kubelet 2>/dev/null; kubelet_to 127.0.0.1; report`,

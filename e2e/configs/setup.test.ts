@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { buildBundle } from '../../src/bundle/bundle.ts';
-import { hasNoNeighbour } from '../../src/bundle/runbook/free-address.ts';
-import { runnerParts, runnerSource } from '../../src/bundle/runner/runner-files.ts';
-import { tellFunction } from '../../src/bundle/runner/texts.ts';
+import { unusedAddressCheck } from '../../src/bundle/runbook/free-address.ts';
+import { runnerParts, runnerScriptLines } from '../../src/bundle/runner/runner-files.ts';
+import { messageShellFunction } from '../../src/bundle/runner/texts.ts';
 import { checkedPlan } from '../../src/change/checked-plan.ts';
 import { planBundle } from '../../src/change/plan-bundle.ts';
 import { stackedDesign } from '../../src/testing/planned.ts';
@@ -48,8 +48,8 @@ describeWith(['shellcheck'], 'the runner', () => {
     ];
     const script = files.find((file) => file.path === `${kind}.sh`)?.content ?? '';
     const stdin = [
-      ...tellFunction(kind, 'en'),
-      ...runnerParts[kind].flatMap(runnerSource),
+      ...messageShellFunction(kind, 'en'),
+      ...runnerParts[kind].flatMap(runnerScriptLines),
       ...(script.match(/^page=.*(?:\n\w+=.*)*/m) ?? []),
     ].join('\n');
     // Texts have curly quotes. Each script leaves the step settings of the other one unused.
@@ -76,7 +76,7 @@ sleep 2
 describeWith(['namespaces', 'nsenter'], 'the check that the VIP is free', () => {
   it('fails if a device has the address, in IPv4 and IPv6', async () => {
     const asks = ['10.9.0.100', '10.9.0.99', 'fd09::100', 'fd09::99'].map(
-      (address) => `sh -c ${sh(hasNoNeighbour(address))} >/dev/null && echo free || echo used`,
+      (address) => `sh -c ${sh(unusedAddressCheck(address))} >/dev/null && echo free || echo used`,
     );
     const { stdout, stderr } = await inNetns(`${neighbours}${asks.join('\n')}`);
     expect({ stdout, stderr }).toEqual({ stdout: 'used\nfree\nused\nfree\n', stderr: '' });

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import type { ExportContext } from '../../src/bundle/exporter.ts';
-import { printKubeconfig } from '../../src/bundle/kubernetes/company-ca.ts';
-import { authorityStep } from '../../src/bundle/runbook/authority-step.ts';
+import { printKubeconfigCommand } from '../../src/bundle/kubernetes/company-ca.ts';
+import { companyCaStep } from '../../src/bundle/runbook/authority-step.ts';
 import { indexTopology } from '../../src/design/graph/topology-index.ts';
 import { buildSite } from '../../src/design/site/site.ts';
 import { describeWith } from '../configs/tools.ts';
@@ -42,7 +42,7 @@ describeWith(['namespaces', 'openssl', 'curl', 'python3'], 'the company’s CA',
     const { design, unpacked, run } = await bankMaster();
     const index = indexTopology(design);
     const context = { index, site: buildSite(index) } as ExportContext;
-    const step = authorityStep(context, unpacked.bundle.files);
+    const step = companyCaStep(context, unpacked.bundle.files);
     const [request, place, check] = [...(step?.run ?? []), ...(step?.check ?? [])].flatMap((item) =>
       'commands' in item ? `{ ${item.commands.join('\n')}; }` : [],
     );
@@ -59,7 +59,7 @@ cp alone.crt kubernetes.crt; ${place} >/dev/null && ${check} >/dev/null && echo 
 ${cluster}
 echo "the authority alone: $(ask /etc/kubernetes/pki/ca.crt | xargs)"
 echo "pods: $(ask $(sed -n 's/.*--root-ca-file=//p' /etc/kubernetes/manifests/kube-controller-manager.yaml) | xargs)"
-{ ${printKubeconfig(context)}; } | sed -n 's/.*certificate-authority-data: //p' | base64 -d >from-kubeconfig.crt
+{ ${printKubeconfigCommand(context)}; } | sed -n 's/.*certificate-authority-data: //p' | base64 -d >from-kubeconfig.crt
 echo "kubeconfig: $(ask from-kubeconfig.crt | xargs)"
 grep -c 'BEGIN CERT' $(sed -n 's/.*--client-ca-file=//p' /etc/kubernetes/manifests/kube-apiserver.yaml)
 `,

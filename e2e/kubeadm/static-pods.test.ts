@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { renderMessage } from '../../src/design/model/message.ts';
 import { hostNamed } from '../../src/import/configs/tools/collected.ts';
 import { compareHosts } from '../../src/import/running/compare-hosts.ts';
-import { designedFiles } from '../../src/import/running/designed-files.ts';
+import { expectedInstalledFiles } from '../../src/import/running/designed-files.ts';
 import { configDesigns } from '../configs/designs.ts';
 import { runProgram } from '../configs/tools.ts';
 import { toolsFolder } from '../lab/programs.ts';
@@ -24,7 +24,9 @@ it.skipIf(!existsSync(program)).each(designs)(
     const { stdout } = await runProgram(program, ['version', '-o', 'short']);
     design.cluster.kubernetesVersion = stdout.trim().replace(/^v/, '');
     delete design.cluster.featureGates;
-    const init = designedFiles(design).files.find(({ file }) => file.endsWith('/init.yaml'));
+    const init = expectedInstalledFiles(design).files.find(({ file }) =>
+      file.endsWith('/init.yaml'),
+    );
     if (init === undefined) throw new Error('no init.yaml');
     const folder = mkdtempSync(path.join(tmpdir(), 'quorate-pods-'));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { changeDesign } from '../cli/edit/change-design.ts';
-import { voiceIn } from '../cli/edit/voice.ts';
+import { messageRenderer } from '../cli/edit/voice.ts';
 import { renderMessage } from '../design/model/message.ts';
 import { newKubernetesVersion } from '../design/model/releases/newest.ts';
 import { templateById } from '../design/model/templates/registry.ts';
@@ -32,7 +32,9 @@ cp3,master,10.20.0.23
 
 it('points the nodes of a list of hosts to its VIP, and installs the newest version', async () => {
   const { topology: listed } = await importFiles({ 'hosts.csv': hosts });
-  const { file, chosen } = bundleOf(changeDesign(listed, { vip: '10.20.0.10' }, voiceIn('en')));
+  const { file, chosen } = bundleOf(
+    changeDesign(listed, { vip: '10.20.0.10' }, messageRenderer('en')),
+  );
   expect(file('init.yaml')).toContain('controlPlaneEndpoint: 10.20.0.10:6443');
   expect(file('init.yaml')).toContain(`kubernetesVersion: v${newKubernetesVersion}`);
   expect(chosen).toEqual(

@@ -1,22 +1,30 @@
 import { DesignDraft } from '../design/commands/draft.ts';
-import { acceptValue, usualValue } from '../design/commands/state-value.ts';
+import { planConfirmValue, defaultForOpenValue } from '../design/commands/state-value.ts';
 import { takenAddresses } from '../design/commands/parts/free-addresses.ts';
-import { addressIn, apiAddressOf, endpointTargetOf } from '../design/graph/endpoint-target.ts';
+import {
+  configuredEndpointAddress,
+  apiAddressOf,
+  endpointTargetOf,
+} from '../design/graph/endpoint-target.ts';
 import { nameOf } from '../design/graph/name-of.ts';
-import { isSketch } from '../design/graph/sketch.ts';
-import { statedIndex } from '../design/graph/stated.ts';
+import { lacksMastersOrEtcd } from '../design/graph/sketch.ts';
+import { indexWithoutAssumptions } from '../design/graph/stated.ts';
 import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
 import { virtualIps } from '../design/graph/virtual-ips.ts';
-import { exampleDomain, isExample, withExamples } from '../design/model/examples.ts';
+import { exampleDomain, isExample, withExampleValues } from '../design/model/examples.ts';
 import { cidrContains, ipFamily, nthAddress, parseCidr } from '../design/model/ip.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { isUnknown, listedUnknown, type FactId } from '../design/model/unknown.ts';
-import { openValueName, openValues, type OpenValue } from '../design/site/open-values.ts';
+import { isUnknown, listedUnknownFacts, type FactId } from '../design/model/unknown.ts';
+import {
+  unfilledValueLabel,
+  unfilledValuesOf,
+  type OpenValue,
+} from '../design/site/open-values.ts';
 import { buildSite } from '../design/site/site.ts';
 import { addAsExisting } from '../verdict/unknown/as-found.ts';
-import { addPartner } from '../verdict/unknown/best-case.ts';
-import { addProxies } from './load-balancer/with-proxies.ts';
+import { addRedundantBalancer } from '../verdict/unknown/best-case.ts';
+import { addMissingHaproxy } from './load-balancer/with-proxies.ts';
 
 const texts = localizedTexts({
   value: { en: '{name}: {value}', as: 'chosen' },
@@ -64,12 +72,13 @@ export function completeDesign(topology: Topology): CompleteDesign {
   const draft = new DesignDraft(start);
   const sharesVip = isUnknown(topology, 'load-balancers') && start.loadBalancers.length > 1;
   const isEndpointOpen = isUnknown(topology, 'endpoint');
-  if (sharesVip) addAsExisting(start, addPartner)(draft);
+  if (sharesVip) addAsExisting(start, addRedundantBalancer)(draft);
   const drawn = draft.index;
-  const proxies = addProxies(draft);
-  const open = openValues(drawn);
+  const proxies = addMissingHaproxy(draft);
+  const open = unfilledValuesOf(drawn);
   for (const value of open) {
-    const command = value.example === undefined ? acceptValue(drawn.topology, value) : undefined;
+    const command =
+      value.example === undefined ? planConfirmValue(drawn.topology, value) : undefined;
     if (command !== undefined) draft.run(command);
   }
   const filled = withoutEmptyExampleSubnets(fillMissingAddresses(draft.index, open));
@@ -81,7 +90,7 @@ export function completeDesign(topology: Topology): CompleteDesign {
       ? start
       : indexTopology({ ...filled, checks: { ...filled.checks, unknown } });
   const valueOf = (value: OpenValue): string =>
-    value.example ?? usualValue(filled, value) ?? chosenAddress(index, value);
+    value.example ?? defaultForOpenValue(filled, value) ?? chosenAddress(index, value);
   const isListed = open.some(({ what }) => what === 'endpoint' || what === 'api-name');
   const endpoint: OpenValue[] =
     isEndpointOpen && !isListed ? [{ what: 'endpoint', example: undefined }] : [];
@@ -92,7 +101,7 @@ export function completeDesign(topology: Topology): CompleteDesign {
       ...proxies,
       ...describeAssumptions(drawn),
       ...[...open, ...endpoint].map((value) =>
-        message(texts.value, { name: openValueName(index, value), value: valueOf(value) }),
+        message(texts.value, { name: unfilledValueLabel(index, value), value: valueOf(value) }),
       ),
     ],
   };
@@ -100,8 +109,8 @@ export function completeDesign(topology: Topology): CompleteDesign {
 
 function describeAssumptions(index: TopologyIndex): Message[] {
   // A design without masters or etcd installs no cluster, so there are no assumptions to report.
-  if (isSketch(index)) return [];
-  return listedUnknown(index.topology).flatMap(({ fact, element = '' }) => {
+  if (lacksMastersOrEtcd(index)) return [];
+  return listedUnknownFacts(index.topology).flatMap(({ fact, element = '' }) => {
     const answer = asDrawn.find((each) => each === fact);
     return answer === undefined ? [] : [message(texts[answer], { name: nameOf(index, element) })];
   });
@@ -110,7 +119,11 @@ function describeAssumptions(index: TopologyIndex): Message[] {
 function chosenAddress(index: TopologyIndex, { what, element = '' }: OpenValue): string {
   if (what !== 'address') return buildSite(index).endpoint.host ?? '';
   const endpoint = index.endpoints.get(element);
-  return (endpoint && addressIn(endpoint)) ?? index.hosts.get(element)?.addresses[0] ?? '';
+  return (
+    (endpoint && configuredEndpointAddress(endpoint)) ??
+    index.hosts.get(element)?.addresses[0] ??
+    ''
+  );
 }
 
 /** Networks for examples and for tests (RFC 5737, 2544, 3849), so no real host has such an address. */
@@ -169,7 +182,7 @@ function fillMissingAddresses(index: TopologyIndex, open: readonly OpenValue[]):
       given.has(each.id) ? { ...each, address: given.get(each.id) ?? '' } : each,
     ),
   };
-  return withExamples(filled, [...(topology.checks.examples ?? []), ...examples]);
+  return withExampleValues(filled, [...(topology.checks.examples ?? []), ...examples]);
 }
 
 /**
@@ -179,7 +192,7 @@ function fillMissingAddresses(index: TopologyIndex, open: readonly OpenValue[]):
 function ownerOfApiAddress(
   index: TopologyIndex,
 ): readonly [id: string, address: string] | undefined {
-  const [address, target] = [apiAddressOf(statedIndex(index)), endpointTargetOf(index)];
+  const [address, target] = [apiAddressOf(indexWithoutAssumptions(index)), endpointTargetOf(index)];
   if (address === undefined || target === undefined) return undefined;
   return [index.components.get(target.id)?.host ?? target.id, address];
 }

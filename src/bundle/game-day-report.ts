@@ -6,14 +6,17 @@ import { heading, tableBlock, type BlockPart } from '../report/blocks/block.ts';
 import { inlineCode, type Inline } from '../report/blocks/inline.ts';
 import { printMarkdown } from '../report/blocks/print-markdown.ts';
 import { durationText } from '../verdict/analysis/duration-text.ts';
-import { explainOutcome } from '../verdict/analysis/scenario/explain-scenario.ts';
-import { describeOpenRecovery, recoveryOf } from '../verdict/analysis/scenario/tell-failure.ts';
+import { explainScenarioOutcome } from '../verdict/analysis/scenario/explain-scenario.ts';
+import {
+  describeUncertainRecovery,
+  recoveryTimeOf,
+} from '../verdict/analysis/scenario/tell-failure.ts';
 import type { Scenario } from '../verdict/analysis/verdict.ts';
 import { nodeOfStoppedMaster } from './runbook/operation-steps.ts';
 import { buildSite, type SiteHost } from '../design/site/site.ts';
 import {
   etcdAccessOf,
-  hostsBelow,
+  allHostsInDomain,
   vipMembers,
   domainChain,
   type TopologyIndex,
@@ -144,14 +147,14 @@ function drillTableRows(
 
 /** Returns two table cells: the expected outcome of `scenario`, and the recovery time. */
 function outcomeCells(index: TopologyIndex, scenario: Scenario, language: Language): string[] {
-  const { sentence, sides } = explainOutcome(index, scenario);
+  const { sentence, sides } = explainScenarioOutcome(index, scenario);
   const times = sides.flatMap(({ moves, interruptions }) =>
     [...moves, ...interruptions].flatMap(({ takes }) => (takes === null ? [] : [takes.max])),
   );
   const longest = Math.max(0, ...times);
   const known =
     longest === 0 ? message(texts.atOnce) : durationText({ min: longest, max: longest });
-  const time = describeOpenRecovery(recoveryOf(sides)) ?? known;
+  const time = describeUncertainRecovery(recoveryTimeOf(sides)) ?? known;
   return [renderMessage(sentence, language), renderMessage(time, language)];
 }
 
@@ -217,7 +220,7 @@ function hostsForDrills(index: TopologyIndex): SiteHost[] {
 function failureDomainDrills(index: TopologyIndex): Drill[] {
   let ofWorkers = 0;
   return index.topology.failureDomains.flatMap(({ id, name }): Drill[] => {
-    const inside = hostsBelow(index, id);
+    const inside = allHostsInDomain(index, id);
     if (inside.length === 0 || inside.length === index.hosts.size) return [];
     const repeats = hasOnlyWorkers(index, id) && ofWorkers++ > 0;
     return [
@@ -248,7 +251,7 @@ function hasOnlyWorkers(index: TopologyIndex, domain: string): boolean {
     .some(({ failureDomain }) => domainChain(index, failureDomain).some(({ id }) => id === domain));
   return (
     !hasDevice &&
-    hostsBelow(index, domain).every(({ id }) =>
+    allHostsInDomain(index, domain).every(({ id }) =>
       (index.componentsOnHost.get(id) ?? []).every(isWorker),
     )
   );

@@ -4,9 +4,9 @@ import type { SiteHost } from '../design/site/site.ts';
 import type { ExportContext, Exporter } from './exporter.ts';
 import { markFile, servedPorts } from './host-mark.ts';
 import { nodeProxyHosts } from './load-balancer/node-proxy.ts';
-import { downloadCheckPath, downloadersOn } from './downloads/check-script.ts';
-import { askHostNeeds } from './host-needs.ts';
-import { printPluginManifest } from './pod-network/pod-network.ts';
+import { downloadCheckPath, downloadRolesOf } from './downloads/check-script.ts';
+import { hostRequirementChecks } from './host-needs.ts';
+import { cniManifestCommand } from './pod-network/pod-network.ts';
 
 export const hostChecksPath = 'checks/hosts.sh';
 
@@ -32,7 +32,7 @@ const remoteCheckScript = (context: ExportContext): string => `disk=$1
 shift
 problems= note=
 wrong() { problems="$problems\${problems:+; }$*"; }
-${askHostNeeds(context).join('\n')}
+${hostRequirementChecks(context).join('\n')}
 # The ports of a marked host are those of the cluster itself.
 [ ! -s ${markFile} ] || set --
 for port; do
@@ -81,7 +81,7 @@ function hostChecksScript(context: ExportContext): string {
     ].join(' '),
   );
   const manifest =
-    site.controlPlanes.length === 0 ? undefined : printPluginManifest(index.topology.cluster);
+    site.controlPlanes.length === 0 ? undefined : cniManifestCommand(index.topology.cluster);
   return script(
     [
       header,
@@ -114,7 +114,7 @@ function hostChecksScript(context: ExportContext): string {
  * roles.
  */
 function downloadCheckCommands(context: ExportContext): string[] {
-  const byRoles = groupBy(context.site.hosts, (at) => downloadersOn(context, at).join(' '));
+  const byRoles = groupBy(context.site.hosts, (at) => downloadRolesOf(context, at).join(' '));
   return Array.from(byRoles, ([roles, hosts]) => {
     const remote = sh(`sh -s -- ${roles}`.trim());
     return `${askAll} ${sh(joinHostNames(hosts))} ${remote} <${downloadCheckPath} || failed=1`;

@@ -7,12 +7,12 @@ import { plainText } from '../format/text.ts';
 export const markFile = '/etc/quorate/cluster';
 
 /** The cluster name in `markFile`. The operator must type it to confirm a destructive action. */
-export function markedName({ clusterName }: Cluster): string {
+export function markerClusterName({ clusterName }: Cluster): string {
   return plainText(clusterName).trim() || 'kubernetes';
 }
 
 /** The masters' addresses for `markFile`, which distinguish clusters with the same name. */
-export function markedMasters({ controlPlanes }: Site): string {
+export function markerMasterAddresses({ controlPlanes }: Site): string {
   return controlPlanes.map(({ name, address = name }) => address).join(' ');
 }
 

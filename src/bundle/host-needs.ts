@@ -4,10 +4,10 @@ import { firstMinorWithoutCgroupV1 } from '../design/model/releases/kubernetes.t
 import type { Site, SiteHost } from '../design/site/site.ts';
 import { assignment, sh } from '../format/shell.ts';
 import type { ExportContext } from './exporter.ts';
-import { printInterfaceWith } from './install-script/find-interface.ts';
-import { nodeTag } from './kubernetes/versions.ts';
-import { keptHostFields } from './kubernetes/with-kept-fields.ts';
-import { findsInterface, interfaceOf } from './load-balancer/keepalived.ts';
+import { interfaceLookupCommand } from './install-script/find-interface.ts';
+import { nodeVersionTag } from './kubernetes/versions.ts';
+import { importedHostFields } from './kubernetes/with-kept-fields.ts';
+import { autoDetectsInterface, interfaceOf } from './load-balancer/keepalived.ts';
 import { hasHolders } from '../design/model/schema/endpoint-traits.ts';
 
 /**
@@ -27,7 +27,7 @@ export const hostNeeds = {
   ],
   interface: [
     'ip link show dev "$interface" >/dev/null 2>&1 ||',
-    `    wrong "this host has no network interface $interface: correct it in the design. Its address is on $(${printInterfaceWith('"${address:-0}"')})"`,
+    `    wrong "this host has no network interface $interface: correct it in the design. Its address is on $(${interfaceLookupCommand('"${address:-0}"')})"`,
   ],
   clock: [
     '[ "$(timedatectl show -p NTPSynchronized --value)" = yes ] || wrong "the clock is not in sync"',
@@ -47,7 +47,7 @@ export const hostNeeds = {
 } as const satisfies Record<string, readonly string[]>;
 
 /** Returns shell code that runs the `hostNeeds` checks that apply to the host named in `$host`. */
-export function askHostNeeds(context: ExportContext): string[] {
+export function hostRequirementChecks(context: ExportContext): string[] {
   const shellIf = (condition: string, lines: readonly string[]): string[] => [
     `if ${condition}; then`,
     ...lines.map((line) => `    ${line}`),
@@ -78,11 +78,11 @@ function requirementVariables({ index, site }: ExportContext, at: SiteHost): str
       hasHolders(each) && each.members.some((id) => index.components.get(id)?.host === at.host.id),
   );
   const takesV1 =
-    Number(nodeTag(cluster, node?.version).split('.')[1]) < firstMinorWithoutCgroupV1 ||
+    Number(nodeVersionTag(cluster, node?.version).split('.')[1]) < firstMinorWithoutCgroupV1 ||
     cluster.kubeadm?.['KubeletConfiguration']?.['failCgroupV1'] === false;
   return Object.entries({
     address: at.address,
-    interface: holdsVip && !findsInterface(index, at) ? interfaceOf(at) : undefined,
+    interface: holdsVip && !autoDetectsInterface(index, at) ? interfaceOf(at) : undefined,
     kubelet: node && !takesV1 ? 'cgroup2' : undefined,
     needs_cpus: enforcesPreflightCheck(site, at, 'numcpu') ? 'yes' : undefined,
     needs_memory: enforcesPreflightCheck(site, at, 'mem') ? 'yes' : undefined,
@@ -93,7 +93,7 @@ function requirementVariables({ index, site }: ExportContext, at: SiteHost): str
 function enforcesPreflightCheck({ controlPlanes }: Site, at: SiteHost, check: string): boolean {
   if (at.controlPlane === undefined) return false;
   const kind = at === controlPlanes[0] ? 'InitConfiguration' : 'JoinConfiguration';
-  const registration = keptHostFields(kind, at.host.kubeadm)['nodeRegistration'];
+  const registration = importedHostFields(kind, at.host.kubeadm)['nodeRegistration'];
   const ignored = isRecord(registration) ? [registration['ignorePreflightErrors']].flat() : [];
   return !ignored.some(
     (name) => typeof name === 'string' && ['all', check].includes(name.toLowerCase()),

@@ -1,9 +1,9 @@
-import { holdersOf, virtualIps } from '../design/graph/virtual-ips.ts';
+import { vipHostsOf, virtualIps } from '../design/graph/virtual-ips.ts';
 import { exampleInterface } from '../design/model/examples.ts';
 import {
   installers,
   isDistribution,
-  usualPluginName,
+  defaultCniName,
   type InstallerId,
 } from '../design/model/installer.ts';
 import { localizedTexts, message, verbatim, type Message } from '../design/model/message.ts';
@@ -11,7 +11,7 @@ import { propertyLabels } from '../design/model/properties.ts';
 import type { Cluster } from '../design/model/topology.ts';
 import { settingIgnoredBy } from '../design/site/ignored-settings.ts';
 import { namedPluginOf } from '../design/site/network-plugin.ts';
-import { usesProxy } from '../design/site/proxy.ts';
+import { usesHttpProxy } from '../design/site/proxy.ts';
 import type { SiteHost } from '../design/site/site.ts';
 import { k0sBastion } from './distribution-configs/k0s.ts';
 import { userInstallsPodNetwork } from './distribution-configs/nodes.ts';
@@ -75,7 +75,7 @@ function ignoredClusterKeys(id: InstallerId, { index, site }: ExportContext): st
   const inThisDesign: Readonly<Record<string, boolean>> = {
     podNetwork: ignoresPodNetwork(id, cluster),
     etcdSource: site.externalClusters.length === 0,
-    noProxy: !usesProxy(cluster),
+    noProxy: !usesHttpProxy(cluster),
     sshJumpHost: id === 'k0s' && k0sBastion(cluster) === undefined,
     apiServerPort: (installers[id].fixedApiPort ?? cluster.apiServerPort) !== cluster.apiServerPort,
   };
@@ -86,7 +86,7 @@ function ignoredClusterKeys(id: InstallerId, { index, site }: ExportContext): st
 
 function ignoresPodNetwork(id: InstallerId, cluster: Cluster): boolean {
   const named = namedPluginOf(cluster);
-  if (isDistribution(id)) return named === 'flannel' && usualPluginName(cluster) !== 'Flannel';
+  if (isDistribution(id)) return named === 'flannel' && defaultCniName(cluster) !== 'Flannel';
   return id !== 'kubeadm' && named === undefined;
 }
 
@@ -104,7 +104,7 @@ function ignoredEtcdKeys(id: InstallerId, context: ExportContext): string[] {
 function hostsWithIgnoredInterface(id: InstallerId, { index, site }: ExportContext): SiteHost[] {
   const vipHolders = new Set(
     virtualIps(index).flatMap((vip) => {
-      const holders = holdersOf(index, vip);
+      const holders = vipHostsOf(index, vip);
       if (vip.kind === 'vip' || id === 'kubeadm' || id === 'talos') return holders;
       // With the other installers, the interface takes effect only if all VIP holders have the same
       // one, and never with KubeKey or kubeasz.

@@ -1,11 +1,11 @@
 import { shellComments } from '../format/shell.ts';
-import { fileText, plainText } from '../format/text.ts';
+import { joinFileLines, plainText } from '../format/text.ts';
 import { domainOfKind } from '../design/graph/topology-index.ts';
 import { message } from '../design/model/message.ts';
-import { findsInterface } from './load-balancer/keepalived.ts';
+import { autoDetectsInterface } from './load-balancer/keepalived.ts';
 import type { Host } from '../design/model/topology.ts';
 import type { ExportContext, Exporter, Note } from './exporter.ts';
-import { secondOnHost } from './notes.ts';
+import { duplicateRoleMessage } from './notes.ts';
 import type { SiteHost } from '../design/site/site.ts';
 
 /**
@@ -42,7 +42,7 @@ export const inventoryExporter: Exporter = {
       files: [
         {
           path: 'inventory.txt',
-          content: fileText([
+          content: joinFileLines([
             ...shellComments(context.header, 'Columns are separated by spaces. - means empty.'),
             formatRow(head),
             ...rows.map(formatRow),
@@ -75,7 +75,7 @@ function inventoryRow({ index }: ExportContext, at: SiteHost): string[] {
   return [
     at.name,
     at.address ?? '-',
-    findsInterface(index, at) ? '-' : asOneWord(at.host.interface),
+    autoDetectsInterface(index, at) ? '-' : asOneWord(at.host.interface),
     asOneWord(zone),
     rolesOn(at).join(',') || '-',
   ];
@@ -109,7 +109,7 @@ function renamedOrSkippedNotes({ index, site }: ExportContext): Note[] {
       ...(at.host.name === at.name
         ? []
         : [message(renamed, { host: at.host.name, name: at.name })]),
-      ...extra.map(({ name }) => secondOnHost(at, name)),
+      ...extra.map(({ name }) => duplicateRoleMessage(at, name)),
     ];
     return said.map((each): Note => ({ ...each, host: at.host.id }));
   });

@@ -59,7 +59,7 @@ export function dependentFileNotes(
 }
 
 /** Text for a host without a valid address, which a file needs. */
-export function missingAddress(at: SiteHost, file: string): Message {
+export function missingAddressMessage(at: SiteHost, file: string): Message {
   return message(
     {
       en: 'Host “{host}”: {file} is missing, because the host has no valid IP address. Enter its first address.',
@@ -69,7 +69,7 @@ export function missingAddress(at: SiteHost, file: string): Message {
 }
 
 /** Text for a host that is missing from a list in another host's file. */
-export function leftOutOfList(at: SiteHost, list: string): Message {
+export function omittedHostMessage(at: SiteHost, list: string): Message {
   return message(
     {
       en: 'Host “{host}” is missing from {list}, because it has no valid IP address. Enter its first address.',
@@ -79,7 +79,7 @@ export function leftOutOfList(at: SiteHost, list: string): Message {
 }
 
 /** Text for a second component of the same kind on one host, which gets no files. */
-export function secondOnHost(at: SiteHost, name: string): Message {
+export function duplicateRoleMessage(at: SiteHost, name: string): Message {
   return message(
     {
       en: 'Host “{host}” has several components of the same kind, so nothing is written for “{component}”. Move it to its own host.',

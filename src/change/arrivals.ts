@@ -3,7 +3,7 @@ import {
   hasAddress,
   isOutsideBalancer,
   failsOverByItself,
-  holderIds,
+  vipMemberIds,
 } from '../design/model/schema/endpoint-traits.ts';
 import type { Component, EtcdCluster, Link, Topology } from '../design/model/topology.ts';
 import { message } from '../design/model/message.ts';
@@ -13,19 +13,24 @@ import { planAddLoadBalancer } from './steps/add-load-balancer.ts';
 import { planAddMaster } from './steps/add-master.ts';
 import { planAddWorkers } from './steps/add-workers.ts';
 import { installFiles } from './steps/install-files.ts';
-import { switchEtcd } from './steps/switch-etcd.ts';
+import { switchEtcdServers } from './steps/switch-etcd.ts';
 import type { PlanDraft } from './draft.ts';
-import { withArrivals, withoutElements, withLinks, predecessorOf } from './evolve.ts';
-import { filesDesign } from './files-design.ts';
-import { canTakeTargetRoles, leaveAsWorker, workersInTheWay } from './host-roles.ts';
+import {
+  withAddedElements,
+  withoutElements,
+  withTargetLinks,
+  endpointReplacedBy,
+} from './evolve.ts';
+import { designForConfigFiles } from './files-design.ts';
+import { canTakeTargetRoles, removeBlockingWorker, blockingWorkerIds } from './host-roles.ts';
 import { missingComponents } from './hosts.ts';
-import { mainCluster } from './same-things.ts';
+import { mainEtcdCluster } from './same-things.ts';
 
 /**
  * Plans the steps that add what the running design lacks on the hosts that `isMeant` selects: load
  * balancers, endpoints, external etcd members, masters and workers.
  */
-export function planArrivals(draft: PlanDraft, isMeant: (host: string) => boolean): void {
+export function planNewComponents(draft: PlanDraft, isMeant: (host: string) => boolean): void {
   const free = new Set(
     draft.goal.hosts.flatMap(({ id }) =>
       isMeant(id) && canTakeTargetRoles(draft, id) ? [id] : [],
@@ -43,22 +48,22 @@ export function planArrivals(draft: PlanDraft, isMeant: (host: string) => boolea
     (endpoint) =>
       !draft.index.endpoints.has(endpoint.id) &&
       endpoint.kind !== 'node-proxy' &&
-      predecessorOf(draft.now, draft.goal, endpoint) === undefined,
+      endpointReplacedBy(draft.now, draft.goal, endpoint) === undefined,
   );
   if (coming.length === 0 && waysIn.length === 0) return;
   const all = [...coming, ...waysIn.map(({ id }) => id)];
-  const promoted = [...free].flatMap((host) => workersInTheWay(draft, host));
+  const promoted = [...free].flatMap((host) => blockingWorkerIds(draft, host));
   const filesWithAdditions = (): Topology =>
-    filesDesign(
+    designForConfigFiles(
       draft,
-      withArrivals(withoutElements(draft.now, draft.goal, promoted), draft.goal, all),
+      withAddedElements(withoutElements(draft.now, draft.goal, promoted), draft.goal, all),
     );
   let files = filesWithAdditions();
   const workersOnly = waysIn.length === 0 && arriving.every(({ kind }) => kind === 'worker');
   // The new endpoints that need no new host. Any other VIP is added with its first load balancer or
   // master. A cloud or external load balancer gets its own step.
   const atOnce = waysIn.filter((endpoint) => {
-    const holders = holderIds(endpoint);
+    const holders = vipMemberIds(endpoint);
     const isHeld = holders.some((id) => draft.index.components.has(id));
     return endpoint.kind === 'vip' ? isHeld || holders.length === 0 : holders.length === 0;
   });
@@ -66,7 +71,7 @@ export function planArrivals(draft: PlanDraft, isMeant: (host: string) => boolea
     draft,
     message({ en: 'Prepare the existing hosts for the new ones' }),
     files,
-    withArrivals(
+    withAddedElements(
       draft.now,
       draft.goal,
       atOnce.flatMap((each) => (isOutsideBalancer(each) ? [] : [each.id])),
@@ -103,7 +108,7 @@ export function planArrivals(draft: PlanDraft, isMeant: (host: string) => boolea
   // Adds no master while the switch to external etcd is pending, because kubeadm would give it a
   // stacked member.
   for (const master of isEtcdSwitchPending(draft) ? [] : masters) {
-    leaveAsWorker(draft, master.host);
+    removeBlockingWorker(draft, master.host);
     if (!draft.index.components.has(master.id)) planAddMaster(draft, master, files);
   }
   for (const endpoint of waysIn) {
@@ -120,19 +125,19 @@ export function planArrivals(draft: PlanDraft, isMeant: (host: string) => boolea
  * that join later use it. Returns whether it did.
  */
 function switchToExternalEtcd(draft: PlanDraft): boolean {
-  const [now, goal] = [mainCluster(draft.now), mainCluster(draft.goal)];
+  const [now, goal] = [mainEtcdCluster(draft.now), mainEtcdCluster(draft.goal)];
   if (now === undefined || goal === undefined || !isEtcdSwitchPending(draft)) return false;
   const known = new Set(now.members.map(({ component }) => component));
   if (!goal.members.every(({ component }) => known.has(component))) return false;
   const etcdClusters = draft.now.etcdClusters.map((cluster) =>
     cluster.id === now.id ? { ...cluster, placement: 'external' as const } : cluster,
   );
-  const external = withLinks(
+  const external = withTargetLinks(
     { ...draft.now, etcdClusters },
     draft.goal,
     ({ kind }) => kind === 'stores-in',
   );
-  switchEtcd(draft, {
+  switchEtcdServers(draft, {
     ...external,
     links: [...external.links, ...etcdLinksOfOldMasters(external, now)],
   });
@@ -141,7 +146,9 @@ function switchToExternalEtcd(draft: PlanDraft): boolean {
 
 /** Whether the masters still use the stacked etcd that an external one will replace. */
 function isEtcdSwitchPending({ now, goal }: PlanDraft): boolean {
-  return mainCluster(now)?.placement === 'stacked' && mainCluster(goal)?.placement === 'external';
+  return (
+    mainEtcdCluster(now)?.placement === 'stacked' && mainEtcdCluster(goal)?.placement === 'external'
+  );
 }
 
 /**

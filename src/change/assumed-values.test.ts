@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { DesignDraft } from '../design/commands/draft.ts';
 import { growLayer } from '../design/commands/layers/grow.ts';
-import { acceptValue } from '../design/commands/state-value.ts';
+import { planConfirmValue } from '../design/commands/state-value.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { templateById } from '../design/model/templates/registry.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { openValues } from '../design/site/open-values.ts';
+import { unfilledValuesOf } from '../design/site/open-values.ts';
 import { importFiles } from '../testing/imported.ts';
 import { planWithTexts, stackedDesign } from '../testing/planned.ts';
 import { runCommands } from '../testing/run-commands.ts';
@@ -56,9 +56,9 @@ it('does not give a new master of a real cluster an address that it chose', () =
   expect(planWithTexts(running, target).obstacles).toEqual([
     expect.stringContaining('Address of master-4'),
   ]);
-  const [open] = openValues(indexTopology(target));
+  const [open] = unfilledValuesOf(indexTopology(target));
   expect(
-    planWithTexts(running, runCommands(target, acceptValue(target, open!)!)).obstacles,
+    planWithTexts(running, runCommands(target, planConfirmValue(target, open!)!)).obstacles,
   ).toEqual([]);
 });
 

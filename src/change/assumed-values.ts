@@ -1,12 +1,16 @@
 import { nameOf } from '../design/graph/name-of.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
-import { virtualIps, holdersOf } from '../design/graph/virtual-ips.ts';
+import { virtualIps, vipHostsOf } from '../design/graph/virtual-ips.ts';
 import { isExample } from '../design/model/examples.ts';
 import { hasProxy } from '../design/model/load-balancer-settings.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import type { Topology, Host } from '../design/model/topology.ts';
-import { factNames, isUnknown, listedUnknown } from '../design/model/unknown.ts';
-import { openValueName, openValues, type OpenValue } from '../design/site/open-values.ts';
+import { factNames, isUnknown, listedUnknownFacts } from '../design/model/unknown.ts';
+import {
+  unfilledValueLabel,
+  unfilledValuesOf,
+  type OpenValue,
+} from '../design/site/open-values.ts';
 import { buildSite } from '../design/site/site.ts';
 
 const texts = localizedTexts({
@@ -23,7 +27,7 @@ const texts = localizedTexts({
  * a load balancer runs neither HAProxy nor NGINX. Empty if there are none.
  * @param steps the steps of the plan
  */
-export function assumedValues(
+export function guessedValueObstacles(
   from: Topology,
   to: Topology,
   steps: readonly unknown[],
@@ -66,7 +70,7 @@ function runningInterfaces(from: Topology): (host: Host | undefined) => string |
   const index = indexTopology(from);
   const byAddress = new Map(
     virtualIps(index)
-      .flatMap((vip) => holdersOf(index, vip))
+      .flatMap((vip) => vipHostsOf(index, vip))
       .filter((host) => !isExample(from, host.interface))
       .map((host) => [host.addresses[0], host.interface]),
   );
@@ -83,20 +87,22 @@ function unconfirmedValueNames(from: Topology, to: Topology): readonly Message[]
   );
   // Example values that the running design also has are allowed, because a cluster installed from a
   // draft really uses them.
-  const running = new Set(openValues(indexTopology(from)).flatMap(({ example }) => example ?? []));
+  const running = new Set(
+    unfilledValuesOf(indexTopology(from)).flatMap(({ example }) => example ?? []),
+  );
   const isAssumed = ({ example, what }: OpenValue): boolean =>
     // A missing address or API name does not count here, because rules already report it.
     example === undefined
       ? what !== 'address' && what !== 'api-name'
       : what !== 'interface' && !isRehearsal && !running.has(example);
-  const invented = listedUnknown(to).filter(
+  const invented = listedUnknownFacts(to).filter(
     ({ fact, element = '' }) =>
       (fact === 'invented' || fact === 'port') && index.components.has(element),
   );
   return [
-    ...openValues(index)
+    ...unfilledValuesOf(index)
       .filter(isAssumed)
-      .map((value) => openValueName(index, value)),
+      .map((value) => unfilledValueLabel(index, value)),
     ...invented.map(({ fact, element = '' }) =>
       message(factNames[fact], { name: nameOf(index, element) }),
     ),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { castDesign, type CastRole } from '../testing/cast-design.ts';
+import { designFromRoles, type CastRole } from '../testing/cast-design.ts';
 import { planWithTexts } from '../testing/planned.ts';
 import { replayPlan } from '../testing/replay-plan.ts';
 
@@ -19,8 +19,8 @@ it.each<[string, Roles, Roles]>([
   ['a worker beside a load balancer and a master', [M, LW, L, W], [M, M, L, LW]],
 ])('%s: the host gives up its old role first, in both directions', (_, one, other) => {
   for (const [from, to] of [
-    [castDesign(one), castDesign(other)],
-    [castDesign(other), castDesign(one)],
+    [designFromRoles(one), designFromRoles(other)],
+    [designFromRoles(other), designFromRoles(one)],
   ] as const) {
     const { plan, obstacles } = planWithTexts(from, to);
     expect(obstacles).toEqual([]);
@@ -33,7 +33,10 @@ it.each<[string, Roles, Roles]>([
 });
 
 it('drains and resets a worker right before it joins as a master', () => {
-  const { titles, steps } = planWithTexts(castDesign([M, W, W, L]), castDesign([M, M, M, L]));
+  const { titles, steps } = planWithTexts(
+    designFromRoles([M, W, W, L]),
+    designFromRoles([M, M, M, L]),
+  );
   expect(titles.slice(2)).toEqual([
     'Remove 1 worker',
     'Add master host-2',
@@ -47,14 +50,14 @@ it('drains and resets a worker right before it joins as a master', () => {
 });
 
 it('lets a former master join again as a worker', () => {
-  const { titles } = planWithTexts(castDesign([M, M, M, L]), castDesign([M, W, W, L]));
+  const { titles } = planWithTexts(designFromRoles([M, M, M, L]), designFromRoles([M, W, W, L]));
   expect(titles.slice(1, 3)).toEqual(['Remove master host-2', 'Remove master host-3']);
   expect(titles).toContain('Add 2 workers');
 });
 
 it('moves a member from the pod of a master to a service, before the masters use it', () => {
-  const from = castDesign([M, M, M, none, none, L]);
-  const { plan, titles } = planWithTexts(from, castDesign([M, M, E, E, E, L]));
+  const from = designFromRoles([M, M, M, none, none, L]);
+  const { plan, titles } = planWithTexts(from, designFromRoles([M, M, E, E, E, L]));
   const [left, came, used] = [
     'Remove master host-3',
     'Add etcd member e-3',
@@ -65,14 +68,17 @@ it('moves a member from the pod of a master to a service, before the masters use
 });
 
 it('keeps the data of an etcd service when kubeadm resets its host', () => {
-  const { steps } = planWithTexts(castDesign([M, M, E, E, E, L]), castDesign([M, E, E, E, E, L]));
+  const { steps } = planWithTexts(
+    designFromRoles([M, M, E, E, E, L]),
+    designFromRoles([M, E, E, E, E, L]),
+  );
   expect(steps('remove-master')[0]?.run).toContain(
     'kubeadm reset -f --skip-phases=remove-etcd-member',
   );
 });
 
 it('says which hosts cannot change, and does not pretend that they have', () => {
-  const [from, to] = [castDesign([M, L]), castDesign([M, L])];
+  const [from, to] = [designFromRoles([M, L]), designFromRoles([M, L])];
   to.etcdClusters[0]!.placement = 'external';
   to.links.push({ kind: 'stores-in', id: 'm1-etcd', from: 'm1', to: 'etcd' });
   const { plan, obstacles } = planWithTexts(from, to);

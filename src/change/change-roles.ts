@@ -1,6 +1,6 @@
 import type { Component } from '../design/model/topology.ts';
-import { planArrivals } from './arrivals.ts';
-import { planDepartures } from './departures.ts';
+import { planNewComponents } from './arrivals.ts';
+import { planComponentRemovals } from './departures.ts';
 import type { PlanDraft } from './draft.ts';
 import { withoutElements } from './evolve.ts';
 import { canTakeTargetRoles } from './host-roles.ts';
@@ -13,7 +13,7 @@ const order: readonly Component['kind'][] = ['control-plane', 'etcd', 'load-bala
  * the API needs its old role.
  * @param isMeant selects hosts by a component that they get
  */
-export function changeRoles(draft: PlanDraft, isMeant: (coming: Component) => boolean): void {
+export function planRoleChanges(draft: PlanDraft, isMeant: (coming: Component) => boolean): void {
   for (;;) {
     const next = draft.goal.components
       .filter(({ id }) => !draft.index.components.has(id))
@@ -27,8 +27,8 @@ export function changeRoles(draft: PlanDraft, isMeant: (coming: Component) => bo
     if (next === undefined) return;
     const { steps } = draft;
     const before = steps.length;
-    planDepartures(draft, (host) => host === next.host);
-    planArrivals(draft, (host) => host === next.host);
+    planComponentRemovals(draft, (host) => host === next.host);
+    planNewComponents(draft, (host) => host === next.host);
     if (steps.length === before) return;
   }
 }
@@ -39,5 +39,5 @@ function canDropOldRoles(draft: PlanDraft, host: string): boolean {
   const leaving = (draft.index.componentsOnHost.get(host) ?? []).flatMap(({ id }) =>
     wanted.has(id) ? [] : [id],
   );
-  return leaving.length > 0 && draft.wouldServe(withoutElements(draft.now, draft.goal, leaving));
+  return leaving.length > 0 && draft.wouldServeApi(withoutElements(draft.now, draft.goal, leaving));
 }

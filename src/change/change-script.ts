@@ -1,11 +1,11 @@
 import { completeDesign } from '../bundle/complete-design.ts';
 import type { BundleFile } from '../bundle/exporter.ts';
-import { markedMasters, markedName } from '../bundle/host-mark.ts';
-import { inGroups } from '../bundle/runbook/step.ts';
-import { settingsRecord } from '../bundle/runner/settings-record.ts';
+import { markerMasterAddresses, markerClusterName } from '../bundle/host-mark.ts';
+import { splitIntoBatches } from '../bundle/runbook/step.ts';
+import { settingsChecksumFile } from '../bundle/runner/settings-record.ts';
 import { stepScriptFiles } from '../bundle/runner/step-script.ts';
-import { untilNodesReady } from '../bundle/shell/nodes.ts';
-import { ifItFails, stepCommands } from '../bundle/shell/step.ts';
+import { waitForNodesReady } from '../bundle/shell/nodes.ts';
+import { failureHint, stepCommands } from '../bundle/shell/step.ts';
 import { withoutPasswords } from '../bundle/topology-json.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import type { Language, Message } from '../design/model/message.ts';
@@ -51,12 +51,12 @@ export function changeScriptFiles(
       ({ host }) => at > lastLoss || !lost.has(host.id),
     ),
   );
-  const groups = inGroups([...site.controlPlanes, ...site.workers]);
+  const groups = splitIntoBatches([...site.controlPlanes, ...site.workers]);
   const allReady = master && [
-    ifItFails({
+    failureHint({
       en: 'At the end, every node of the target design must be Ready. If one is missing, repeat its step with `--from`.',
     }),
-    stepCommands(...groups.map((nodes) => untilNodesReady(master, nodes))),
+    stepCommands(...groups.map((nodes) => waitForNodesReady(master, nodes))),
   ];
   return [
     ...stepScriptFiles({
@@ -65,8 +65,8 @@ export function changeScriptFiles(
       language,
       errors: plan.problems.map(problemText),
       variables: {
-        cluster: markedName(goal.cluster),
-        masters: markedMasters(site),
+        cluster: markerClusterName(goal.cluster),
+        masters: markerMasterAddresses(site),
         all_masters: addressList([...keepers.flat(), ...site.controlPlanes]),
         lost_hosts: addressList(running.filter(({ host }) => plan.dead?.includes(host.id))),
         new_hosts: addressList(finalHosts.filter(({ address }) => !addresses.has(address))),
@@ -84,8 +84,8 @@ export function changeScriptFiles(
       })),
       procedures: { check: allReady ?? [] },
     }),
-    settingsRecord(completeDesign(plan.running).index, header, 'running-settings.txt'),
-    settingsRecord(completeDesign(goal).index, header, 'target/settings.txt'),
+    settingsChecksumFile(completeDesign(plan.running).index, header, 'running-settings.txt'),
+    settingsChecksumFile(completeDesign(goal).index, header, 'target/settings.txt'),
     {
       path: 'target/topology.json',
       content: writeDocument(withoutPasswords(goal)),

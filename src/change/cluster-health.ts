@@ -1,10 +1,10 @@
-import { elementsOfKind, relevantElements } from '../verdict/analysis/elements.ts';
+import { elementsOfKind, elementsAffectingApi } from '../verdict/analysis/elements.ts';
 import { ScenarioEvaluator } from '../verdict/analysis/evaluate.ts';
 import { failureModelOf } from '../verdict/analysis/structure/failure-model.ts';
 import type { ClusterState } from '../verdict/analysis/verdict.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import type { ClusterHealth } from './change-plan.ts';
-import { mainCluster } from './same-things.ts';
+import { mainEtcdCluster } from './same-things.ts';
 
 /** Computes the health of one design for different sets of failed elements. */
 export class Assessor {
@@ -14,9 +14,9 @@ export class Assessor {
 
   constructor(index: TopologyIndex) {
     const plan = failureModelOf(index);
-    this.#judge = new ScenarioEvaluator(plan, relevantElements(plan));
+    this.#judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
     this.#hosts = elementsOfKind(plan, 'host');
-    this.#cluster = mainCluster(index.topology)?.id;
+    this.#cluster = mainEtcdCluster(index.topology)?.id;
   }
 
   stateWithout(away: readonly string[]): ClusterState {

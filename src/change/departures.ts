@@ -1,7 +1,7 @@
 import { message } from '../design/model/message.ts';
 import { hasAddress, failsOverByItself } from '../design/model/schema/endpoint-traits.ts';
-import { withLinks } from './evolve.ts';
-import { filesDesign } from './files-design.ts';
+import { withTargetLinks } from './evolve.ts';
+import { designForConfigFiles } from './files-design.ts';
 import { installFiles } from './steps/install-files.ts';
 import { removeEndpoint } from './steps/remove-endpoint.ts';
 import { removeEtcdMember } from './steps/remove-etcd-member.ts';
@@ -15,7 +15,7 @@ import { surplusComponents } from './hosts.ts';
  * Plans the removal of all components that the target design lacks, on the hosts that `isMeant`
  * selects.
  */
-export function planDepartures(draft: PlanDraft, isMeant: (host: string) => boolean): void {
+export function planComponentRemovals(draft: PlanDraft, isMeant: (host: string) => boolean): void {
   // Load balancers first, because the old ones do not forward to the new masters.
   for (const balancer of surplusComponents(draft, 'load-balancer')) {
     if (isMeant(balancer.host)) removeLoadBalancer(draft, balancer);
@@ -45,10 +45,10 @@ export function removeOldEndpoints(draft: PlanDraft): void {
  * Before masters are removed, plans a step that adds the target design's missing backends to the
  * load balancers.
  */
-export function addRoutes(draft: PlanDraft): void {
+export function addMissingBackends(draft: PlanDraft): void {
   const { now, goal } = draft;
   const known = new Set(now.links.map(({ id }) => id));
-  const after = withLinks(now, goal, ({ id, kind }) => kind === 'forwards' && !known.has(id));
+  const after = withTargetLinks(now, goal, ({ id, kind }) => kind === 'forwards' && !known.has(id));
   if (
     after.links.length === now.links.length ||
     surplusComponents(draft, 'control-plane').length === 0
@@ -57,7 +57,7 @@ export function addRoutes(draft: PlanDraft): void {
   installFiles(
     draft,
     message({ en: 'Let the load balancers forward to all masters that stay' }),
-    filesDesign(draft, after),
+    designForConfigFiles(draft, after),
     after,
     { isMeant: ({ loadBalancer }) => loadBalancer !== undefined },
   );

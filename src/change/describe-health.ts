@@ -22,7 +22,7 @@ export function describeClusterHealth({ api, etcd, spareMembers }: ClusterHealth
 }
 
 /** Whether the state during a step is worse than the state after it. */
-export function hasWorseMoment({ during, after }: ChangeStep): boolean {
+export function isWorseDuringStep({ during, after }: ChangeStep): boolean {
   return (
     during.spareMembers < after.spareMembers ||
     (during.api === 'unavailable') !== (after.api === 'unavailable')

@@ -8,21 +8,21 @@ import type {
   Host,
   Topology,
 } from '../design/model/topology.ts';
-import { inOrderOf } from './difference.ts';
-import { settingsWith } from './settings.ts';
+import { sortElementsLike } from './difference.ts';
+import { settingsTreatedAs } from './settings.ts';
 
 /**
  * Returns the running design with all parts of the target design that need no change on a host:
  * names of domains, hardware facts, assumptions, checks and the layout. Hosts keep their locations.
  */
-export function withDescriptiveChanges(now: Topology, goal: Topology): Topology {
+export function withMetadataChanges(now: Topology, goal: Topology): Topology {
   const hosts = new Map(goal.hosts.map((host) => [host.id, host]));
   const index = indexTopology(goal);
   const domainIdsOf = ({ failureDomain }: Host): string[] =>
     domainChain(index, failureDomain).map(({ id }) => id);
   const places = new Set(goal.failureDomains.map(({ id }) => id));
   const cluster: Record<string, unknown> = { ...goal.cluster };
-  for (const key of settingsWith('running')) {
+  for (const key of settingsTreatedAs('running')) {
     delete cluster[key];
     if (now.cluster[key] !== undefined) cluster[key] = now.cluster[key];
   }
@@ -57,7 +57,7 @@ export function withDescriptiveChanges(now: Topology, goal: Topology): Topology 
  * Fills the running design's missing addresses and interfaces from the target design, and takes its
  * `checks` and order, so that these cause no differences between their files.
  */
-export function withBlanksFilled(now: Topology, goal: Topology): Topology {
+export function fillBlanksFromTarget(now: Topology, goal: Topology): Topology {
   const wanted = new Map(goal.hosts.map((host) => [host.id, host]));
   const hosts = now.hosts.map((host): Host => {
     const { addresses, interface: device } = wanted.get(host.id) ?? host;
@@ -67,7 +67,7 @@ export function withBlanksFilled(now: Topology, goal: Topology): Topology {
       interface: host.interface || device,
     };
   });
-  return inOrderOf(goal, { ...now, hosts, checks: goal.checks });
+  return sortElementsLike(goal, { ...now, hosts, checks: goal.checks });
 }
 
 /**

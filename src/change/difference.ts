@@ -25,7 +25,7 @@ function withSortedMembers(topology: Topology): Topology {
  * Sorts the hosts, components and links of `design` in the order of `model`. Files list hosts in
  * this order, so a different order alone would make them differ.
  */
-export function inOrderOf(model: Topology, design: Topology): Topology {
+export function sortElementsLike(model: Topology, design: Topology): Topology {
   const ids = [...model.hosts, ...model.components, ...model.links].map(({ id }) => id);
   const ranks = new Map(ids.map((id, at) => [id, at]));
   const sorted = <T extends { readonly id: string }>(elements: readonly T[]): T[] =>

@@ -1,19 +1,19 @@
-import { untilEndpointResponds } from '../bundle/procedures/restart.ts';
+import { waitForApiEndpoint } from '../bundle/procedures/restart.ts';
 import { stepCommands } from '../bundle/shell/step.ts';
 import { indexTopology, type TopologyIndex } from '../design/graph/topology-index.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Host, Topology } from '../design/model/topology.ts';
 import { isUnknown } from '../design/model/unknown.ts';
 import { buildSite, type Site, type SiteHost } from '../design/site/site.ts';
-import { withoutStops, stopsOf, type Stop } from '../verdict/conditions/stops.ts';
+import { withoutConfigFaults, configFaultsOf, type Stop } from '../verdict/conditions/stops.ts';
 import type { ChangeStep, PlanFiles, ClusterHealth, PlanStepKind } from './change-plan.ts';
 import { withoutUnusedDomains } from './evolve.ts';
 import { Assessor } from './cluster-health.ts';
-import { withBlanksFilled } from './descriptive-changes.ts';
+import { fillBlanksFromTarget } from './descriptive-changes.ts';
 import { InstalledFiles } from './installed-files.ts';
-import { withLogins } from './logins.ts';
-import { takesApiAway, warningsOf } from './warnings.ts';
-import { failedPartNotes, hostsWithFaults, withFaultsOf } from './failed-parts.ts';
+import { withAddressLogins } from './logins.ts';
+import { causesApiOutage, stepRiskWarnings } from './warnings.ts';
+import { hostFaultNotes, hostsWithFaults, withImportedHostFaults } from './failed-parts.ts';
 
 /** A plan step before `PlanDraft.add` has computed the cluster's health during and after it. */
 export interface StepDraft extends Pick<
@@ -28,7 +28,7 @@ export interface StepDraft extends Pick<
   readonly noReturn?: boolean;
   /** Set if clients lose the API during the step although the analysis finds it available. */
   readonly losesApi?: boolean;
-  /** A warning that says how long the API is down. It replaces the warnings from `warningsOf`. */
+  /** A warning that says how long the API is down. It replaces the warnings from `stepRiskWarnings`. */
   readonly outage?: Message;
 }
 
@@ -76,7 +76,7 @@ export class PlanDraft {
   readonly #end: ClusterHealth;
   readonly #dead: ReadonlySet<string>;
   /**
-   * The conditions that stop a component from ever working (`stopsOf`), in the running and the
+   * The conditions that stop a component from ever working (`configFaultsOf`), in the running and the
    * target design.
    */
   readonly #stated: readonly Stop[];
@@ -86,15 +86,15 @@ export class PlanDraft {
   #assessor: Assessor;
   #site: Site;
 
-  /** @param running the running design before `withDescriptiveChanges` turned it into `from` */
+  /** @param running the running design before `withMetadataChanges` turned it into `from` */
   constructor(from: Topology, goal: Topology, dead: ReadonlySet<string>, running = from) {
-    this.#stated = [running, goal].flatMap((design) => stopsOf(indexTopology(design)));
+    this.#stated = [running, goal].flatMap((design) => configFaultsOf(indexTopology(design)));
     this.goal = goal;
     this.knowsVersion = !isUnknown(running, 'kubernetes-version');
     this.#failed = hostsWithFaults(running, dead);
-    this.notes.push(...failedPartNotes(this.#failed));
+    this.notes.push(...hostFaultNotes(this.#failed));
     this.#goalHosts = buildSite(indexTopology(goal)).hosts;
-    this.installed = new InstalledFiles(withBlanksFilled(running, goal));
+    this.installed = new InstalledFiles(fillBlanksFromTarget(running, goal));
     this.#dead = dead;
     this.#index = indexTopology(from);
     this.#assessor = this.#createAssessor(this.#index);
@@ -120,7 +120,7 @@ export class PlanDraft {
   }
 
   /** Whether the API would be available in another design. */
-  wouldServe(topology: Topology): boolean {
+  wouldServeApi(topology: Topology): boolean {
     return (
       this.#createAssessor(indexTopology(topology)).stateWithout(this.dead).api !== 'unavailable'
     );
@@ -146,7 +146,7 @@ export class PlanDraft {
 
   /** The hosts of another design of this plan, in the form that commands need. */
   siteOf(design: Topology): Site {
-    return withLogins(buildSite(indexTopology(design)), this.#goalHosts);
+    return withAddressLogins(buildSite(indexTopology(design)), this.#goalHosts);
   }
 
   get site(): Site {
@@ -177,14 +177,12 @@ export class PlanDraft {
     const states = { during, after: standing, start: this.start, end: this.#end, inTurns };
     this.steps.push({
       ...step,
-      check: asksEndpoint
-        ? [...step.check, stepCommands(untilEndpointResponds(master))]
-        : step.check,
+      check: asksEndpoint ? [...step.check, stepCommands(waitForApiEndpoint(master))] : step.check,
       during,
       after: standing,
-      losesApi: losesApi || takesApiAway(this.start, during),
+      losesApi: losesApi || causesApiOutage(this.start, during),
       noReturn,
-      warnings: [...(outage ? [outage] : warningsOf(this.#index, states)), ...warnings],
+      warnings: [...(outage ? [outage] : stepRiskWarnings(this.#index, states)), ...warnings],
       topology: this.now,
     });
   }
@@ -210,7 +208,9 @@ export class PlanDraft {
     const isFalseAlarm = ({ rule, about }: Stop): boolean =>
       falseAlarmRules.has(rule) &&
       !this.#stated.some((each) => each.rule === rule && each.about === about);
-    return new Assessor(withoutStops(withFaultsOf(this.#failed, index), isFalseAlarm));
+    return new Assessor(
+      withoutConfigFaults(withImportedHostFaults(this.#failed, index), isFalseAlarm),
+    );
   }
 
   #setTopology(topology: Topology): void {

@@ -53,7 +53,7 @@ const notes = {
  * Returns notes on changed etcd settings that the plan does not apply, or that need care.
  * @param running must use the ids of the target design
  */
-export function etcdNotes(running: Topology, target: Topology): Message[] {
+export function etcdChangeNotes(running: Topology, target: Topology): Message[] {
   return target.etcdClusters.flatMap((wanted) => {
     const old = running.etcdClusters.find(({ id }) => id === wanted.id);
     // No notes if etcd changes between stacked and external, because all members are then new.

@@ -1,11 +1,11 @@
 import { remove } from '../design/commands/remove.ts';
 import { domainChain, indexTopology } from '../design/graph/topology-index.ts';
 import { canonicalIp } from '../design/model/ip.ts';
-import { locationsOf } from '../design/model/outside-balancer.ts';
+import { endpointLocationIds } from '../design/model/outside-balancer.ts';
 import {
   hasAddress,
   hasHolders,
-  holderIds,
+  vipMemberIds,
   type EndpointWith,
 } from '../design/model/schema/endpoint-traits.ts';
 import type { Component, Endpoint, EtcdCluster, Link, Topology } from '../design/model/topology.ts';
@@ -23,7 +23,7 @@ export type AddressedEndpoint = EndpointWith<'address'>;
  * Returns the running endpoint that must be removed before the new `endpoint` can start: it has the
  * same address, or both are kube-vip, of which a master runs only one.
  */
-export function predecessorOf(
+export function endpointReplacedBy(
   now: Topology,
   goal: Topology,
   endpoint: Endpoint,
@@ -44,10 +44,14 @@ export function predecessorOf(
  * Adds components and endpoints of the target design, with their hosts, memberships and links to
  * existing elements. A VIP is added with its first load balancer, unless its address is still taken.
  */
-export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<string>): Topology {
+export function withAddedElements(
+  now: Topology,
+  goal: Topology,
+  arriving: Iterable<string>,
+): Topology {
   const ids = new Set(arriving);
   for (const endpoint of goal.endpoints) {
-    if (endpoint.kind !== 'vip' || predecessorOf(now, goal, endpoint) !== undefined) continue;
+    if (endpoint.kind !== 'vip' || endpointReplacedBy(now, goal, endpoint) !== undefined) continue;
     if (endpoint.members.some((id) => ids.has(id))) ids.add(endpoint.id);
   }
   const components = appendByIds(now.components, goal.components, ids);
@@ -65,7 +69,7 @@ export function withArrivals(now: Topology, goal: Topology, arriving: Iterable<s
       ...endpoint,
       members: isNew
         ? endpoint.members.filter((id) => there.has(id))
-        : mergeMembers(endpoint.members, holderIds(wanted)),
+        : mergeMembers(endpoint.members, vipMemberIds(wanted)),
     };
   });
   const ends = new Set([...there, ...endpoints.map(({ id }) => id)]);
@@ -195,7 +199,7 @@ const keepUnchanged = (topology: Topology): Topology => topology;
 /**
  * Changes the links between existing elements to those of the target design, including their mode.
  */
-export function withLinks(
+export function withTargetLinks(
   now: Topology,
   goal: Topology,
   isMeant: (link: Link) => boolean,
@@ -226,7 +230,7 @@ export function withLinks(
  * still uses locations.
  */
 export function withoutUnusedDomains(now: Topology, goal: Topology): Topology {
-  const served = now.endpoints.flatMap(locationsOf);
+  const served = now.endpoints.flatMap(endpointLocationIds);
   const wanted = new Map(goal.hosts.map((host) => [host.id, host]));
   const hosts = now.hosts.map((host) => {
     const said = wanted.get(host.id);

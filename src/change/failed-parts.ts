@@ -12,7 +12,10 @@ export function hostsWithFaults({ hosts }: Topology, dead: ReadonlySet<string>):
   return hosts.filter(({ id, faults = [] }) => faults.length > 0 && !dead.has(id));
 }
 
-export function withFaultsOf(failed: readonly Host[], index: TopologyIndex): TopologyIndex {
+export function withImportedHostFaults(
+  failed: readonly Host[],
+  index: TopologyIndex,
+): TopologyIndex {
   if (failed.length === 0) return index;
   const hosts = index.topology.hosts.map((host) => {
     const faults = failed.find(({ id }) => id === host.id)?.faults;
@@ -21,7 +24,7 @@ export function withFaultsOf(failed: readonly Host[], index: TopologyIndex): Top
   return indexTopology({ ...index.topology, hosts });
 }
 
-export function failedPartNotes(failed: readonly Host[]): Message[] {
+export function hostFaultNotes(failed: readonly Host[]): Message[] {
   return failed.flatMap(({ name: element, faults = [] }) =>
     faults.map(({ kind, place, about = '' }) =>
       message(staysFailed, { fault: message(faultTexts[kind], { element, place, about }) }),

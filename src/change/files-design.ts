@@ -1,21 +1,21 @@
 import type { Topology } from '../design/model/topology.ts';
-import { inOrderOf } from './difference.ts';
+import { sortElementsLike } from './difference.ts';
 import type { PlanDraft } from './draft.ts';
-import { mainCluster } from './same-things.ts';
+import { mainEtcdCluster } from './same-things.ts';
 import { withRunningVersions } from './versions.ts';
-import { hasOtherProxy } from './steps/change-package-source.ts';
+import { httpProxyDiffers } from './steps/change-package-source.ts';
 
 /**
  * Returns the design for generating the current config files, with the versions that run now.
  * Members on masters and on separate hosts can temporarily form one etcd cluster. The files need
  * two clusters for that: kubeadm runs the former members, and only the latter have their own files.
  */
-export function filesDesign(draft: PlanDraft, topology: Topology): Topology {
-  const files = inOrderOf(
+export function designForConfigFiles(draft: PlanDraft, topology: Topology): Topology {
+  const files = sortElementsLike(
     draft.goal,
     withRunningVersions(withHttpProxyOf(draft.goal, topology), draft.now),
   );
-  const [main, wanted] = [mainCluster(files), mainCluster(draft.goal)];
+  const [main, wanted] = [mainEtcdCluster(files), mainEtcdCluster(draft.goal)];
   if (main === undefined || wanted?.placement !== 'external') return files;
   const isPod = ({ component }: { readonly component: string }): boolean =>
     draft.pods.has(component);
@@ -46,7 +46,7 @@ export function filesDesign(draft: PlanDraft, topology: Topology): Topology {
  * sources.
  */
 function withHttpProxyOf(goal: Topology, design: Topology): Topology {
-  if (!hasOtherProxy(design, goal)) return design;
+  if (!httpProxyDiffers(design, goal)) return design;
   const { httpProxy = '', noProxy = [] } = goal.cluster;
   return { ...design, cluster: { ...design.cluster, httpProxy, noProxy } };
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Topology } from '../design/model/topology.ts';
 import { withAddressesByName } from '../testing/planned.ts';
-import { expectExitStatus, watchedHosts } from '../testing/simulated-cluster.ts';
+import { expectExitStatus, hostsWithHarmCheck } from '../testing/simulated-cluster.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { checkedPlan } from './checked-plan.ts';
 import { planBundle } from './plan-bundle.ts';
@@ -36,7 +36,7 @@ it('begins no plan with an outdated design, a lost host that runs, or a foreign 
   fc.assert(
     fc.property(shapes, (shape) => {
       const design = (workers: number) => designOf(shape, workers);
-      const hosts = watchedHosts(design(1));
+      const hosts = hostsWithHarmCheck(design(1));
       hosts.happen('cluster/dns');
       expectExitStatus(0, hosts.setup());
       hosts.exportDesign(design(2));

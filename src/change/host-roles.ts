@@ -38,20 +38,20 @@ function cannotShareHost(a: Component, b: Component, apiServerPort: number): boo
 
 /**
  * Whether a host can get its target components now. A worker on it does not block that, because
- * {@link leaveAsWorker} removes it first.
+ * {@link removeBlockingWorker} removes it first.
  */
 export function canTakeTargetRoles(draft: PlanDraft, host: string): boolean {
   return blockingComponents(draft, host).every(({ kind }) => kind === 'worker');
 }
 
 /** Returns ids of the workers that leave their host so that it can become something else. */
-export function workersInTheWay(draft: PlanDraft, host: string): readonly string[] {
+export function blockingWorkerIds(draft: PlanDraft, host: string): readonly string[] {
   return blockingComponents(draft, host).flatMap(({ id, kind }) => (kind === 'worker' ? [id] : []));
 }
 
 /** Drains and resets a host that is a worker now and joins again in another role. */
-export function leaveAsWorker(draft: PlanDraft, host: string): void {
-  const ids = new Set(workersInTheWay(draft, host));
+export function removeBlockingWorker(draft: PlanDraft, host: string): void {
+  const ids = new Set(blockingWorkerIds(draft, host));
   const workers = draft.index.workers.filter(({ id }) => ids.has(id));
   if (workers.length > 0) removeWorkers(draft, workers, true);
 }

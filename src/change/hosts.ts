@@ -66,7 +66,7 @@ function componentsNotIn<K extends Component['kind']>(
  * Splits hosts into batches: each master, etcd or load balancer host alone, then all plain workers
  * together.
  */
-export function oneByOne<T extends { readonly id: string }>(
+export function rollingHostBatches<T extends { readonly id: string }>(
   { now, goal }: PlanDraft,
   hosts: readonly T[],
 ): readonly (readonly T[])[] {

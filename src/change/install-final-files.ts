@@ -1,14 +1,19 @@
 import { sameValue } from '../design/diff/same-value.ts';
 import { message } from '../design/model/message.ts';
 import type { EtcdCluster, Topology } from '../design/model/topology.ts';
-import { decryptSecrets, encryptSecrets, keyChange, prepareKeys } from './steps/encrypt-secrets.ts';
+import {
+  decryptSecrets,
+  encryptSecrets,
+  encryptionFileChange,
+  planEncryptionKeys,
+} from './steps/encrypt-secrets.ts';
 import { installFiles } from './steps/install-files.ts';
 import { restartEtcd } from './steps/restart-etcd.ts';
 import { restartKubeVip } from './steps/restart-kube-vip.ts';
 import { restartMasters } from './steps/restart-masters.ts';
-import { switchEtcd } from './steps/switch-etcd.ts';
+import { switchEtcdServers } from './steps/switch-etcd.ts';
 import type { PlanDraft } from './draft.ts';
-import { mainCluster } from './same-things.ts';
+import { mainEtcdCluster } from './same-things.ts';
 import { withRunningVersions } from './versions.ts';
 
 /**
@@ -17,13 +22,13 @@ import { withRunningVersions } from './versions.ts';
  */
 export function installFinalFiles(draft: PlanDraft): void {
   const wanted = withRunningVersions(draft.goal, draft.now);
-  const keys = keyChange(draft.now, wanted);
+  const keys = encryptionFileChange(draft.now, wanted);
   if (keys !== undefined) decryptSecrets(draft, keys);
   installFiles(draft, message({ en: 'Install the files of the target design' }), wanted, wanted, {
     isMeant: () => true,
   });
   restartEtcd(draft);
-  if (keys !== undefined) prepareKeys(draft, keys);
+  if (keys !== undefined) planEncryptionKeys(draft, keys);
   restartMasters(draft);
   restartKubeVip(draft);
   if (keys !== undefined) encryptSecrets(draft, keys);
@@ -31,9 +36,9 @@ export function installFinalFiles(draft: PlanDraft): void {
 
 /** Points the masters to the new members of an external etcd cluster. */
 export function updateEtcdServers(draft: PlanDraft, start: Topology): void {
-  const [then, now, goal] = [start, draft.now, draft.goal].map(mainCluster);
+  const [then, now, goal] = [start, draft.now, draft.goal].map(mainEtcdCluster);
   if (then?.placement !== 'external' || now === undefined || goal === undefined) return;
   const memberIdsOf = (cluster: EtcdCluster): string[] =>
     cluster.members.map(({ component }) => component).toSorted();
-  if (!sameValue(memberIdsOf(then), memberIdsOf(goal))) switchEtcd(draft, draft.now);
+  if (!sameValue(memberIdsOf(then), memberIdsOf(goal))) switchEtcdServers(draft, draft.now);
 }

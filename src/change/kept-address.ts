@@ -21,7 +21,7 @@ export interface KeptAddress {
  *
  * @param dead ids of lost hosts in `from`
  */
-export function findKeptAddress(
+export function findAddressBecomingVip(
   from: Topology,
   to: Topology,
   dead: readonly string[] = [],

@@ -1,4 +1,4 @@
-import { fieldLines, type KubeadmFields } from '../design/model/kubeadm-fields.ts';
+import { flattenKubeadmFields, type KubeadmFields } from '../design/model/kubeadm-fields.ts';
 import { message, type Message } from '../design/model/message.ts';
 
 /** Settings that a restart of the masters does not apply. */
@@ -15,7 +15,10 @@ export function unappliedSettingNotes(
 ): Message[] {
   const valuesOf = (fields: KubeadmFields | undefined): Map<string, string> =>
     new Map(
-      fieldLines(fields).map(({ path, name, value }) => [path.join(' '), `${name}: ${value}`]),
+      flattenKubeadmFields(fields).map(({ path, name, value }) => [
+        path.join(' '),
+        `${name}: ${value}`,
+      ]),
     );
   const [before, after] = [valuesOf(now), valuesOf(goal)];
   const settings = [...new Set([...after.keys(), ...before.keys()])].flatMap((key) =>

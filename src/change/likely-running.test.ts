@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { DesignDraft } from '../design/commands/draft.ts';
-import { separateEtcd } from '../design/commands/layers/etcd-placement.ts';
+import { makeEtcdExternal } from '../design/commands/layers/etcd-placement.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { renderMessage } from '../design/model/message.ts';
 import { externalDesign, planWithTexts, stackedDesign } from '../testing/planned.ts';
 import { checkedPlan } from './checked-plan.ts';
-import { likelyRunning, listAsRunning } from './likely-running.ts';
+import { inferRunningDesign, hostListAsRunningDesign } from './likely-running.ts';
 
 it.each([
   ['1.32.77', '3.4.77'],
@@ -35,7 +35,10 @@ it.each([undefined, 'kubespray'] as const)(
       kubernetesVersion: '1.33.4',
       podSubnets: ['10.42.0.0/16'],
     };
-    const { obstacles, titles } = planWithTexts(listAsRunning(stackedDesign(3), later), later);
+    const { obstacles, titles } = planWithTexts(
+      hostListAsRunningDesign(stackedDesign(3), later),
+      later,
+    );
     expect(obstacles).toEqual([]);
     expect(titles).toContain('Add master master-5');
   },
@@ -44,7 +47,7 @@ it.each([undefined, 'kubespray'] as const)(
 it('keeps the version that a list states for an upgrade', () => {
   const later = stackedDesign(3);
   later.cluster.kubernetesVersion = '1.35.1';
-  const { design } = likelyRunning(listAsRunning(stackedDesign(3), later), later);
+  const { design } = inferRunningDesign(hostListAsRunningDesign(stackedDesign(3), later), later);
   expect(design.cluster.kubernetesVersion).toBe('1.34.9');
 });
 
@@ -52,9 +55,9 @@ it('does not move an etcd that was only assumed on the masters', () => {
   const listed = stackedDesign(3);
   listed.checks.unknown = [{ fact: 'etcd-placement' }];
   const draft = new DesignDraft(indexTopology(listed));
-  separateEtcd(draft, listed.etcdClusters[0]!);
+  makeEtcdExternal(draft, listed.etcdClusters[0]!);
   const later = draft.index.topology;
-  expect(planWithTexts(listAsRunning(listed, later), later)).toMatchObject({
+  expect(planWithTexts(hostListAsRunningDesign(listed, later), later)).toMatchObject({
     titles: [],
     obstacles: [],
   });

@@ -2,9 +2,9 @@ import { blankTopology } from '../design/model/blank-topology.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import { isOlder } from '../design/model/releases/release.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { ifUnknown, isUnknown } from '../design/model/unknown.ts';
+import { findUnknownFact, isUnknown } from '../design/model/unknown.ts';
 import { withExternalEtcd } from './reachable.ts';
-import { mainCluster } from './same-things.ts';
+import { mainEtcdCluster } from './same-things.ts';
 import { withEtcdVersion } from './versions.ts';
 
 const texts = localizedTexts({
@@ -26,7 +26,7 @@ const settings = [
  * Where the running design only guesses a version or network, takes the target's value instead, and
  * lists it in a note. Otherwise a guess could block the plan or end up in a file.
  */
-export function likelyRunning(
+export function inferRunningDesign(
   from: Topology,
   to: Topology,
 ): { readonly design: Topology; readonly notes: readonly Message[] } {
@@ -38,10 +38,10 @@ export function likelyRunning(
     design = { ...design, cluster: { ...design.cluster, [key]: value } };
     if (!isUnknown(to, fact)) values.push(message(texts[key], { value }));
   }
-  const [old, wanted] = [mainCluster(from), mainCluster(to)];
-  if (old && old.placement === wanted?.placement && ifUnknown(from, 'etcd-version', old.id)) {
+  const [old, wanted] = [mainEtcdCluster(from), mainEtcdCluster(to)];
+  if (old && old.placement === wanted?.placement && findUnknownFact(from, 'etcd-version', old.id)) {
     design = withEtcdVersion(design, old.id, wanted.version);
-    if (wanted.placement === 'external' && !ifUnknown(to, 'etcd-version', wanted.id))
+    if (wanted.placement === 'external' && !findUnknownFact(to, 'etcd-version', wanted.id))
       values.push(message(texts.etcd, { value: wanted.version }));
   }
   return { design, notes: values.length === 0 ? [] : [message(texts.taken, { values })] };
@@ -50,12 +50,12 @@ export function likelyRunning(
 /**
  * Turns a design made from a host list into a running design. Its settings are only defaults, so
  * the installer and the etcd placement come from `later`. Versions and networks are marked unknown,
- * for {@link likelyRunning} to fill in.
+ * for {@link inferRunningDesign} to fill in.
  * @param later a later state of the same design
  */
-export function listAsRunning(listed: Topology, later: Topology): Topology {
+export function hostListAsRunningDesign(listed: Topology, later: Topology): Topology {
   const isEtcdApart =
-    isUnknown(listed, 'etcd-placement') && mainCluster(later)?.placement === 'external';
+    isUnknown(listed, 'etcd-placement') && mainEtcdCluster(later)?.placement === 'external';
   // Without links, because `later` may have reused the id of a link that `listed` still has.
   const design = isEtcdApart
     ? withExternalEtcd(listed, { ...later, links: [] }, new Set())

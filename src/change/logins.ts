@@ -5,7 +5,7 @@ import type { Site } from '../design/site/site.ts';
  * Makes commands reach an old host by its address if a new host in `target` takes its name. In a
  * plan, a name always means the host of the target design.
  */
-export function withLogins(site: Site, target: readonly SiteHost[]): Site {
+export function withAddressLogins(site: Site, target: readonly SiteHost[]): Site {
   const owners = new Map(target.map((at) => [at.name, at]));
   const isNameReused = (at: SiteHost): boolean => {
     const { host, address } = owners.get(at.name) ?? at;

@@ -1,6 +1,6 @@
 import { stepCommands, stepText, commandsWithOutput } from '../bundle/shell/step.ts';
 import { parseCidr } from '../design/model/ip.ts';
-import { fieldLines } from '../design/model/kubeadm-fields.ts';
+import { flattenKubeadmFields } from '../design/model/kubeadm-fields.ts';
 import { message } from '../design/model/message.ts';
 import { onHost } from '../bundle/shell/remote.ts';
 import { parseRelease } from '../design/model/releases/release.ts';
@@ -8,9 +8,9 @@ import { dnsName } from '../design/site/api-endpoint.ts';
 import { command } from '../format/shell.ts';
 import type { PlanDraft } from './draft.ts';
 import { livingMaster } from './hosts.ts';
-import { livingMember } from './members.ts';
-import { serverOf } from './steps/api-responds.ts';
-import { createCertificates } from './steps/certificates.ts';
+import { workingEtcdMember } from './members.ts';
+import { apiHostAndPort } from './steps/api-responds.ts';
+import { etcdCertificateItems } from './steps/certificates.ts';
 import { kubeadmSettings, compareHostFiles } from './steps/install-files.ts';
 
 /**
@@ -43,7 +43,7 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
     ...(imageRepository === undefined ? {} : { imageRepository }),
     ...kubeadm?.['ClusterConfiguration'],
   };
-  const settings = fieldLines({ ClusterConfiguration }).map(
+  const settings = flattenKubeadmFields({ ClusterConfiguration }).map(
     ({ name, value }) => `${name}: ${value}`,
   );
   const release = parseRelease(kubernetesVersion);
@@ -54,7 +54,7 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
   ];
   // If the API endpoint is down at the start, kubectl on the master uses that master's own API
   // server.
-  const own = serverOf({
+  const own = apiHostAndPort({
     host: master.address ?? master.name,
     port: start.now.cluster.apiServerPort,
   });
@@ -89,7 +89,9 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
       commandsWithOutput(readSettings),
       // Creates the external etcd's certificates first, because install.sh needs them even for a
       // dry run.
-      ...(livingMember(start)?.runs === 'service' ? createCertificates(start, site, folder) : []),
+      ...(workingEtcdMember(start)?.runs === 'service'
+        ? etcdCertificateItems(start, site, folder)
+        : []),
       stepText({
         en: 'install.sh replaces whole files. This command shows the differences and changes nothing. If the hosts have settings that you still need, such as other services behind the same load balancer, first add them to the files in every `files-…` folder.',
       }),

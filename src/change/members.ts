@@ -1,18 +1,18 @@
-import { untilEtcdHealthy, type RunningMember } from '../bundle/shell/etcd-members.ts';
+import { waitForHealthyEtcd, type RunningMember } from '../bundle/shell/etcd-members.ts';
 import { votersOf } from '../design/graph/topology-index.ts';
 import type { EtcdMember } from '../design/model/topology.ts';
 import { PlanDraft } from './draft.ts';
-import { mainCluster } from './same-things.ts';
+import { mainEtcdCluster } from './same-things.ts';
 
 /**
  * Returns a working member through which etcd is managed, preferably one that stays.
  * @param except components that must not be used, because they will be removed
  */
-export function livingMember(
+export function workingEtcdMember(
   draft: PlanDraft,
   except: readonly string[] = [],
 ): RunningMember | undefined {
-  const cluster = mainCluster(draft.now);
+  const cluster = mainEtcdCluster(draft.now);
   if (cluster === undefined) return undefined;
   const stays = new Set(draft.goal.components.map(({ id }) => id));
   const living = votersOf(draft.index, cluster).filter(
@@ -38,14 +38,16 @@ export function runningMember(
 }
 
 /** A line for `withEtcd` that waits until the etcd of a design is healthy. */
-export function untilHealthyIn(draft: PlanDraft, design = draft.now): string {
-  const hasLearner = mainCluster(design)?.members.some(({ learner }) => learner) === true;
-  return untilEtcdHealthy(!hasLearner && !design.hosts.some(({ id }) => draft.isDead(id)));
+export function etcdHealthWaitLine(draft: PlanDraft, design = draft.now): string {
+  const hasLearner = mainEtcdCluster(design)?.members.some(({ learner }) => learner) === true;
+  return waitForHealthyEtcd(!hasLearner && !design.hosts.some(({ id }) => draft.isDead(id)));
 }
 
 /** The members of the etcd that the masters use now, learners included. */
-export function membersNow(draft: PlanDraft): readonly (RunningMember & { readonly id: string })[] {
-  const ids = new Set(mainCluster(draft.now)?.members.map(({ component }) => component));
+export function currentEtcdMembers(
+  draft: PlanDraft,
+): readonly (RunningMember & { readonly id: string })[] {
+  const ids = new Set(mainEtcdCluster(draft.now)?.members.map(({ component }) => component));
   return draft.index.etcdMembers.flatMap((member) => {
     const running = ids.has(member.id) ? runningMember(draft, member) : undefined;
     return running === undefined ? [] : [{ ...running, id: member.id }];

@@ -11,12 +11,17 @@ import { buildSite } from '../design/site/site.ts';
 import { handOverVip } from './steps/hand-over-vip.ts';
 import { installFiles } from './steps/install-files.ts';
 import { moveClients } from './steps/move-clients.ts';
-import { oldNameLine } from './steps/old-name.ts';
-import { renewNames } from './steps/renew-names.ts';
+import { oldApiNameHostsEntry } from './steps/old-name.ts';
+import { planApiCertRenewal } from './steps/renew-names.ts';
 import type { PlanDraft } from './draft.ts';
 import { startNodeProxies, stopNodeProxies } from './steps/node-proxies.ts';
-import { withoutElements, withArrivals, predecessorOf, withLinks } from './evolve.ts';
-import { filesDesign } from './files-design.ts';
+import {
+  withoutElements,
+  withAddedElements,
+  endpointReplacedBy,
+  withTargetLinks,
+} from './evolve.ts';
+import { designForConfigFiles } from './files-design.ts';
 import { withRunningVersions } from './versions.ts';
 
 /**
@@ -51,17 +56,17 @@ export class Clients {
    * Hands a VIP over to its new endpoint before the old holders are removed, if the API then stays
    * available.
    */
-  handOverEarly(): void {
-    this.#handOverVips((after) => this.#draft.wouldServe(after));
+  handOverVipsEarly(): void {
+    this.#handOverVips((after) => this.#draft.wouldServeApi(after));
   }
 
   #handOverVips(isPossible: (after: Topology) => boolean): void {
     const draft = this.#draft;
     for (const next of draft.goal.endpoints) {
       const { now, goal } = draft;
-      const old = predecessorOf(now, goal, next);
+      const old = endpointReplacedBy(now, goal, next);
       if (old === undefined || !hasAddress(next)) continue;
-      const swapped = withArrivals(withoutElements(now, goal, [old.id]), goal, [next.id]);
+      const swapped = withAddedElements(withoutElements(now, goal, [old.id]), goal, [next.id]);
       const after = withTargetEndpoints(swapped, goal);
       if (!isPossible(after)) continue;
       this.#renewCertificates();
@@ -89,7 +94,12 @@ export class Clients {
     // Collects the old, current and target SANs. The step checks each master's certificate for all
     // of them, because no design shows for certain which it has.
     const names = new Set([this.#certified, apiServerSans(this.#draft), sans].flat());
-    renewNames(this.#draft, { ...front, host }, [...names], this.#certified.includes(host ?? ''));
+    planApiCertRenewal(
+      this.#draft,
+      { ...front, host },
+      [...names],
+      this.#certified.includes(host ?? ''),
+    );
   }
 }
 
@@ -97,11 +107,11 @@ function planClientMigration(draft: PlanDraft, today: ApiEndpoint, front: ApiEnd
   const old = nodeProxyOf(draft.now.endpoints);
   const proxy = nodeProxyOf(draft.goal.endpoints);
   const after = withTargetEndpoints(draft.now, draft.goal);
-  const oldName = oldNameLine(draft, today, front);
+  const oldName = oldApiNameHostsEntry(draft, today, front);
   installFiles(
     draft,
     message({ en: 'Point the cluster’s hosts to the new endpoint' }),
-    filesDesign(draft, after),
+    designForConfigFiles(draft, after),
     after,
     { first: oldName.add },
   );
@@ -152,7 +162,7 @@ export function addImplicitEndpoint(draft: PlanDraft): void {
  */
 function withTargetEndpoints(running: Topology, goal: Topology): Topology {
   const proxy = nodeProxyOf(goal.endpoints);
-  const now = proxy === undefined ? running : withArrivals(running, goal, [proxy.id]);
+  const now = proxy === undefined ? running : withAddedElements(running, goal, [proxy.id]);
   const components = new Set(goal.components.map(({ id }) => id));
   const places = new Map(goal.endpoints.map(({ id }, at) => [id, at]));
   const rank = (id: string): number => places.get(id) ?? places.size;
@@ -179,7 +189,7 @@ function withTargetEndpoints(running: Topology, goal: Topology): Topology {
   const names = new Set(goal.endpoints.filter(isOnlyAName).map(({ id }) => id));
   const others = rest.links.filter(({ from }) => !names.has(from));
   return {
-    ...withLinks({ ...rest, links: others }, goal, ({ from }) => names.has(from)),
+    ...withTargetLinks({ ...rest, links: others }, goal, ({ from }) => names.has(from)),
     cluster,
     // Takes DNS endpoints from the target, because their `healthChecks` decides whether nodes get
     // the new addresses in /etc/hosts.

@@ -22,10 +22,10 @@ const texts = localizedTexts({
  * change. No order of steps is safe then: both would respond, and ssh could reach the VIP's holder
  * instead of the host.
  *
- * @param now the running design, in which the host of `findKeptAddress` has its new address
+ * @param now the running design, in which the host of `findAddressBecomingVip` has its new address
  * @param dead ids of lost hosts in `now`. Their addresses are free.
  */
-export function movingAddressObstacles(
+export function addressClashObstacles(
   now: Topology,
   goal: Topology,
   dead: ReadonlySet<string>,

@@ -1,10 +1,10 @@
 import type { Host } from '../design/model/topology.ts';
-import { planArrivals } from './arrivals.ts';
-import { planDepartures } from './departures.ts';
+import { planNewComponents } from './arrivals.ts';
+import { planComponentRemovals } from './departures.ts';
 import type { PlanDraft } from './draft.ts';
-import { changeRoles } from './change-roles.ts';
+import { planRoleChanges } from './change-roles.ts';
 import { withoutElements } from './evolve.ts';
-import { oneByOne } from './hosts.ts';
+import { rollingHostBatches } from './hosts.ts';
 import { Clients } from './move-clients-to-endpoint.ts';
 import { nodeName } from './same-things.ts';
 
@@ -23,20 +23,21 @@ export function addNewHosts(draft: PlanDraft, clients: Clients): void {
     return old === undefined || draft.index.hosts.has(host.id) ? [] : [{ old, id: host.id }];
   });
   const later = new Set(pairs.map(({ id }) => id));
-  planArrivals(draft, (host) => !later.has(host));
-  for (const group of oneByOne(draft, pairs)) {
+  planNewComponents(draft, (host) => !later.has(host));
+  for (const group of rollingHostBatches(draft, pairs)) {
     const [olds, news] = [new Set(group.map(({ old }) => old)), new Set(group.map(({ id }) => id))];
     const going = draft.now.components.flatMap(({ id, host }) => (olds.has(host) ? [id] : []));
-    if (!draft.wouldServe(withoutElements(draft.now, draft.goal, going))) clients.handOverEarly();
-    planDepartures(draft, (host) => olds.has(host));
-    planArrivals(draft, (host) => news.has(host));
+    if (!draft.wouldServeApi(withoutElements(draft.now, draft.goal, going)))
+      clients.handOverVipsEarly();
+    planComponentRemovals(draft, (host) => olds.has(host));
+    planNewComponents(draft, (host) => news.has(host));
   }
   // Changes hosts into external etcd members and load balancers now, because these must exist
   // before the masters and clients switch to them.
-  changeRoles(draft, ({ id, kind }) =>
+  planRoleChanges(draft, ({ id, kind }) =>
     kind === 'etcd' ? !draft.pods.has(id) : kind === 'load-balancer',
   );
-  planArrivals(draft, () => true);
+  planNewComponents(draft, () => true);
 }
 
 interface Pair {

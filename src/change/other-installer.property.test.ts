@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import {
   arbitraryInstaller,
   arbitraryLikelyDesign,
-  installedBy,
+  designWithInstaller,
   withTcpChecks,
   kubeadmCommand,
 } from '../testing/arbitrary-installer.ts';
@@ -18,7 +18,9 @@ it('has no command in the plan of another installer, and names only folders that
       arbitraryLikelyDesign,
       arbitraryLikelyDesign,
       (installer, a, b) => {
-        const [from, to] = [a, b].map((each) => installedBy(installer, withTcpChecks(each)));
+        const [from, to] = [a, b].map((each) =>
+          designWithInstaller(installer, withTcpChecks(each)),
+        );
         const plan = checkedPlan(from!, to!);
         steps += plan.steps.length;
         const page = planReport(plan, { from: 'a', to: 'b' }, 'en');

@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
 import { renderMessage } from '../design/model/message.ts';
-import { installedBy, withTcpChecks } from '../testing/arbitrary-installer.ts';
+import { designWithInstaller, withTcpChecks } from '../testing/arbitrary-installer.ts';
 import { stackedDesign, planWithTexts, withAddressesByName } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
 import { checkedPlan } from './checked-plan.ts';
 import { planBundle } from './plan-bundle.ts';
 
-const rke2Design = (masters: number) => installedBy('rke2', withTcpChecks(stackedDesign(masters)));
+const rke2Design = (masters: number) =>
+  designWithInstaller('rke2', withTcpChecks(stackedDesign(masters)));
 
 it('keeps the order of the steps, and says why they have no commands', () => {
   const { plan, titles, steps } = planWithTexts(rke2Design(3), rke2Design(5));
@@ -29,7 +30,7 @@ it('has no steps from one installer to another', () => {
   expect(plan.steps).toEqual([]);
   expect(obstacles).toEqual([expect.stringContaining('kubeadm, and the target design RKE2')]);
   expect(
-    planWithTexts(stackedDesign(3), installedBy('kubeadm', stackedDesign(3))).obstacles,
+    planWithTexts(stackedDesign(3), designWithInstaller('kubeadm', stackedDesign(3))).obstacles,
   ).toEqual([]);
 });
 

@@ -45,7 +45,7 @@ export function installerObstacle(from: Topology, to: Topology): Message | undef
  * Adapts a plan for an installer other than kubeadm: replaces the commands with written
  * instructions. The order of the steps and the cluster's health stay the same.
  */
-export function withoutCommands(plan: ChangePlan, from: Topology): ChangePlan {
+export function toManualPlan(plan: ChangePlan, from: Topology): ChangePlan {
   if (plan.steps.length === 0) return plan;
   const used = new Set<string>();
   const steps = plan.steps.map((step, at): ChangeStep => {

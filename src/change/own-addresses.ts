@@ -1,4 +1,4 @@
-import { bindAddress } from '../verdict/conditions/masters.ts';
+import { bindAddressProblems } from '../verdict/conditions/masters.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { message, type Localized, type Message } from '../design/model/message.ts';
 import type { ProgramOption, Topology } from '../design/model/topology.ts';
@@ -18,12 +18,12 @@ const usual = { program: 'kube-apiserver', option: 'bind-address', address: '' }
  * several masters. Otherwise joining masters would get the address of the first one.
  * @param now the running design. Its first master has the flags, but new ones must not get them
  */
-export function withoutOwnAddresses(
+export function dropMasterAddressFlags(
   now: Topology,
   goal: Topology,
 ): { readonly now: Topology; readonly goal: Topology; readonly notes: readonly Message[] } {
   const index = indexTopology(goal);
-  const found = [bindAddress(index, { index })].flat().flatMap((problem) => {
+  const found = [bindAddressProblems(index, { index })].flat().flatMap((problem) => {
     if (typeof problem !== 'object' || problem.says === undefined || problem.says === 'local') {
       return [];
     }

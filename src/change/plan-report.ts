@@ -7,14 +7,14 @@ import {
   warningBlock,
   numberedGroup,
   groupBlock,
-  closeTogether,
+  untitledGroup,
   type BlockPart,
 } from '../report/blocks/block.ts';
 import { joinWithSpaces, withLabel } from '../report/blocks/inline.ts';
 import { printMarkdown } from '../report/blocks/print-markdown.ts';
 import { printTerminal } from '../report/blocks/print-terminal.ts';
 import type { ChangeStep, CheckedPlan, PlanProblem } from './change-plan.ts';
-import { describeClusterHealth, hasWorseMoment } from './describe-health.ts';
+import { describeClusterHealth, isWorseDuringStep } from './describe-health.ts';
 
 export const planTexts = {
   title: { en: 'From {from} to {to}' },
@@ -96,7 +96,7 @@ export function planText(plan: CheckedPlan, language: Language): string {
   const steps = plan.steps.map((step, at) =>
     numberedGroup(at + 1, step.title, describeStepImpact(step), stepBlocks(step, groupBlock)),
   );
-  return printTerminal([closeTogether(head), steps], language);
+  return printTerminal([untitledGroup(head), steps], language);
 }
 
 function describeInitialHealth({ steps, obstacles, notes, start }: CheckedPlan): BlockPart {
@@ -109,7 +109,9 @@ function describeStepImpact(step: ChangeStep): BlockPart {
   return [
     [...warnings, ...(noReturn ? [planTexts.noReturn] : [])].map(warningBlock),
     listBlock([
-      ...(hasWorseMoment(step) ? [withLabel(planTexts.during, describeClusterHealth(during))] : []),
+      ...(isWorseDuringStep(step)
+        ? [withLabel(planTexts.during, describeClusterHealth(during))]
+        : []),
       withLabel(planTexts.after, describeClusterHealth(after)),
     ]),
   ];

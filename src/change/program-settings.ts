@@ -74,7 +74,7 @@ export const controlPlaneSettings = memoizeWeak(
       ...fields,
       featureGates: omitNonPodFields(fields['featureGates']),
       apiServer: omitNonPodFields(fields['apiServer']),
-      // Ignores `etcd.external`, because `switchEtcd` applies its changes.
+      // Ignores `etcd.external`, because `switchEtcdServers` applies its changes.
       etcd: omitNonPodFields(omitNonPodFields(fields['etcd'])['local']),
     };
   },

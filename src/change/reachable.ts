@@ -11,9 +11,9 @@ import { message, type Localized } from '../design/model/message.ts';
 import type { Cluster, EtcdCluster, Topology } from '../design/model/topology.ts';
 import type { Obstacle } from './change-plan.ts';
 import { isOlder } from '../design/model/releases/release.ts';
-import { refusedUpgrade } from './refused-upgrade.ts';
-import { mainCluster, nodeName } from './same-things.ts';
-import { hasChanged, settingsWith, type SettingWith } from './settings.ts';
+import { whyUpgradeIsRefused } from './refused-upgrade.ts';
+import { mainEtcdCluster, nodeName } from './same-things.ts';
+import { hasSettingChanged, settingsTreatedAs, type SettingWith } from './settings.ts';
 
 const texts = {
   podSubnets: {
@@ -59,7 +59,7 @@ const texts = {
  * reasons.
  * @param from the running design, with the ids of `to` for elements that stay
  */
-export function reachableGoal(
+export function achievableTargetDesign(
   from: Topology,
   to: Topology,
   dead: ReadonlySet<string>,
@@ -80,8 +80,8 @@ export function reachableGoal(
     if (from.cluster[key] === undefined) delete cluster[key];
     else cluster[key] = from.cluster[key];
   };
-  for (const key of settingsWith('lasting')) {
-    if (!hasChanged(key, from.cluster, to.cluster)) continue;
+  for (const key of settingsTreatedAs('lasting')) {
+    if (!hasSettingChanged(key, from.cluster, to.cluster)) continue;
     const text = key === 'apiServerPort' && !usesKubeadm ? texts.portElsewhere : texts[key];
     addObstacle(text, from.cluster[key], to.cluster[key]);
     keepRunningValue(key);
@@ -92,7 +92,7 @@ export function reachableGoal(
     keepRunningValue('kubernetesVersion');
   }
   let goal: Topology = { ...to, cluster };
-  const [old, wanted] = [mainCluster(from), mainCluster(to)];
+  const [old, wanted] = [mainEtcdCluster(from), mainEtcdCluster(to)];
   if (old && wanted && !sameValue(etcdFolderFlags(old), etcdFolderFlags(wanted))) {
     addObstacle(texts.folder, '', '');
     const moving = etcdFolderFlags(wanted);
@@ -108,12 +108,15 @@ export function reachableGoal(
   } else if (old?.placement === 'external' && wanted !== undefined) {
     if (isOlder(wanted.version, old.version)) {
       addObstacle(texts.etcd, old.version, wanted.version);
-      goal = replaceEtcdCluster(goal, { ...(mainCluster(goal) ?? wanted), version: old.version });
+      goal = replaceEtcdCluster(goal, {
+        ...(mainEtcdCluster(goal) ?? wanted),
+        version: old.version,
+      });
     }
   }
   const refused =
     usesKubeadm && isOlder(running, goal.cluster.kubernetesVersion)
-      ? refusedUpgrade(goal, running)
+      ? whyUpgradeIsRefused(goal, running)
       : undefined;
   if (refused !== undefined) {
     obstacles.push({ message: refused });
@@ -142,7 +145,7 @@ export function withExternalEtcd(
   from: Topology,
   dead: ReadonlySet<string>,
 ): Topology {
-  const [old, wanted] = [mainCluster(from), mainCluster(goal)];
+  const [old, wanted] = [mainEtcdCluster(from), mainEtcdCluster(goal)];
   if (old === undefined || wanted === undefined) return goal;
   const gone = new Set(wanted.members.map(({ component }) => component));
   const lost = new Set(from.components.flatMap(({ id, host }) => (dead.has(host) ? [id] : [])));
@@ -198,7 +201,7 @@ function irreplaceableHosts(
 ): ReadonlyMap<string, string[]> {
   const stuck = new Map<string, string[]>();
   const masterAndVoterHosts = (index: TopologyIndex): readonly (readonly string[])[] => {
-    const cluster = mainCluster(index.topology);
+    const cluster = mainEtcdCluster(index.topology);
     return [index.controlPlanes, cluster === undefined ? [] : votersOf(index, cluster)].map(
       (components) => [...new Set(components.map(({ host }) => host))],
     );

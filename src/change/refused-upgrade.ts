@@ -1,11 +1,14 @@
 import { etcdOptions } from '../design/model/etcd-settings.ts';
 import { message, type Localized, type Message } from '../design/model/message.ts';
-import { isRemoved } from '../design/model/releases/etcd-flags.ts';
-import { kubeadmRefusesEtcd, stackedEtcd } from '../design/model/releases/etcd.ts';
-import { leastExternalEtcd, refusedGate } from '../design/model/releases/kubernetes.ts';
+import { isEtcdFlagRemoved } from '../design/model/releases/etcd-flags.ts';
+import { kubeadmRefusesEtcd, kubeadmEtcdRelease } from '../design/model/releases/etcd.ts';
+import {
+  minExternalEtcdVersion,
+  whyKubeadmRejectsGate,
+} from '../design/model/releases/kubernetes.ts';
 import { parseRelease } from '../design/model/releases/release.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { mainCluster } from './same-things.ts';
+import { mainEtcdCluster } from './same-things.ts';
 
 const texts = {
   etcd: {
@@ -23,21 +26,21 @@ const texts = {
  * Returns why the Kubernetes version of a design cannot run with its other settings. The rules
  * etcd/kubeadm-min-version, etcd/removed-flag and control-plane/feature-gate read the same facts.
  */
-export function refusedUpgrade(goal: Topology, from: string): Message | undefined {
+export function whyUpgradeIsRefused(goal: Topology, from: string): Message | undefined {
   const { kubernetesVersion: to, featureGates = {} } = goal.cluster;
-  const [kubernetes, main] = [parseRelease(to), mainCluster(goal)];
+  const [kubernetes, main] = [parseRelease(to), mainEtcdCluster(goal)];
   if (main?.placement === 'external' && kubeadmRefusesEtcd(main.version, to)) {
-    const data = { from, to, least: leastExternalEtcd(to) ?? '', etcd: main.version };
+    const data = { from, to, least: minExternalEtcdVersion(to) ?? '', etcd: main.version };
     return message(texts.etcd, data);
   }
-  const etcd = main?.placement === 'stacked' ? stackedEtcd(to) : undefined;
+  const etcd = main?.placement === 'stacked' ? kubeadmEtcdRelease(to) : undefined;
   const flags =
     main === undefined || etcd === undefined
       ? []
-      : etcdOptions(main).flatMap(({ name }) => (isRemoved(name, etcd) ? [name] : []));
+      : etcdOptions(main).flatMap(({ name }) => (isEtcdFlagRemoved(name, etcd) ? [name] : []));
   if (flags.length > 0) return message(texts.flags, { from, to, flags });
   const gates = Object.keys(featureGates).filter(
-    (gate) => kubernetes !== undefined && refusedGate(gate, kubernetes) !== undefined,
+    (gate) => kubernetes !== undefined && whyKubeadmRejectsGate(gate, kubernetes) !== undefined,
   );
   return gates.length > 0 ? message(texts.gates, { from, to, gates }) : undefined;
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitrarySoundDesign } from '../testing/arbitrary-design.ts';
-import { arbitraryCast, castDesign } from '../testing/cast-design.ts';
+import { arbitraryCast, designFromRoles } from '../testing/cast-design.ts';
 import { withAddressesByName } from '../testing/planned.ts';
 import { replayPlan } from '../testing/replay-plan.ts';
 import type { Topology } from '../design/model/topology.ts';
@@ -59,7 +59,7 @@ it('every host can get every other role', () => {
       // Uses 8443 if load balancers share hosts with masters, whose API servers have 6443.
       const port = shares ? 8443 : 6443;
       const [from, to] = [one, other].map((roles) =>
-        castDesign(
+        designFromRoles(
           roles.map((role) => (role === 'balancing master' && !shares ? 'master' : role)),
           port,
         ),

@@ -1,7 +1,7 @@
 import { freeRouterId } from '../design/commands/add-endpoint.ts';
 import { message, type Localized, type Message } from '../design/model/message.ts';
 import type { Endpoint, Topology } from '../design/model/topology.ts';
-import { predecessorOf } from './evolve.ts';
+import { endpointReplacedBy } from './evolve.ts';
 
 const taken: Localized = {
   en: 'VIP {name} gets virtual router ID {free}, because the VIP that it replaces still uses {id}. keepalived runs both until clients have moved. The VIP keeps {free}: set it in your design after the change, or the next plan splits the routers.',
@@ -21,7 +21,7 @@ export function withFreeRouterIds(
   const notes: Message[] = [];
   let endpoints: readonly Endpoint[] = goal.endpoints;
   for (const vip of goal.endpoints) {
-    if (vip.kind !== 'vip' || known.has(vip.id) || predecessorOf(now, goal, vip)) continue;
+    if (vip.kind !== 'vip' || known.has(vip.id) || endpointReplacedBy(now, goal, vip)) continue;
     const { name, virtualRouterId: id } = vip;
     if (!leaving.some((old) => old.kind === 'vip' && old.virtualRouterId === id)) continue;
     const free = freeRouterId({ ...goal, endpoints: [...endpoints, ...now.endpoints] });

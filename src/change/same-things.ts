@@ -9,7 +9,7 @@ import { virtualAddress } from '../design/graph/virtual-ips.ts';
 import { groupBy } from '../design/model/group-by.ts';
 import { freeId, usedIds } from '../design/model/ids.ts';
 import { canonicalIp } from '../design/model/ip.ts';
-import { withLocations } from '../design/model/outside-balancer.ts';
+import { mapEndpointLocations } from '../design/model/outside-balancer.ts';
 import {
   hasAddress,
   hasHolders,
@@ -24,7 +24,7 @@ import type { Component, Endpoint, EtcdCluster, Host, Topology } from '../design
  * Hosts match by first address, or by name if one has no address. A lost host matches none.
  * Components match if they have the same kind and host.
  */
-export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string>): Topology {
+export function withTargetIds(from: Topology, to: Topology, dead: ReadonlySet<string>): Topology {
   const names = new Map<string, string>();
   const newIdOf = (id: string): string => names.get(id) ?? id;
   const matchElements = <T extends { readonly id: string }>(
@@ -61,7 +61,7 @@ export function withIdsOf(from: Topology, to: Topology, dead: ReadonlySet<string
     (old, now) => !dead.has(old.id) && isSameHost(old, now),
   );
   const hostId = (id: string, isOld: boolean): string => (isOld ? newIdOf(id) : id);
-  const [oldMain, newMain] = [mainCluster(from), mainCluster(to)];
+  const [oldMain, newMain] = [mainEtcdCluster(from), mainEtcdCluster(to)];
   matchElements(from.etcdClusters, to.etcdClusters, [
     (cluster) =>
       cluster.id === oldMain?.id || cluster.id === newMain?.id ? undefined : cluster.id,
@@ -168,7 +168,7 @@ function isSameEndpoint(a: Endpoint, b: Endpoint): boolean {
 }
 
 /** Returns the etcd cluster of the first master that has one. */
-export function mainCluster(topology: Topology): EtcdCluster | undefined {
+export function mainEtcdCluster(topology: Topology): EtcdCluster | undefined {
   const index = indexTopology(topology);
   for (const master of index.controlPlanes) {
     const access = etcdAccessOf(index, master);
@@ -209,7 +209,7 @@ function withMappedIds(topology: Topology, nameOf: (id: string) => string): Topo
       members: each.members.map((member) => ({ ...member, component: nameOf(member.component) })),
     })),
     endpoints: topology.endpoints.map((each) => {
-      if (isOutsideBalancer(each)) return withLocations(withNewId(each), nameOf);
+      if (isOutsideBalancer(each)) return mapEndpointLocations(withNewId(each), nameOf);
       return hasHolders(each)
         ? { ...withNewId(each), members: each.members.map(nameOf) }
         : withNewId(each);

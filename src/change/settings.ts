@@ -1,10 +1,10 @@
-import { networkList } from '../design/model/ip.ts';
+import { canonicalCidrList } from '../design/model/ip.ts';
 import { usualAccess } from '../design/site/access.ts';
 import { sameValue } from '../design/diff/same-value.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import type { clusterSchema } from '../design/model/schema/cluster.ts';
 import type { Cluster } from '../design/model/topology.ts';
-import { sourceIn } from '../design/site/package-source.ts';
+import { downloadUrlFor } from '../design/site/package-source.ts';
 import { networkPluginOf } from '../design/site/network-plugin.ts';
 
 /**
@@ -59,16 +59,16 @@ export type SettingWith<T extends Treatments[Setting]> = {
   [Key in Setting]: Treatments[Key] extends T ? Key : never;
 }[Setting];
 
-export function settingsWith<T extends Treatments[Setting]>(treatment: T): SettingWith<T>[] {
+export function settingsTreatedAs<T extends Treatments[Setting]>(treatment: T): SettingWith<T>[] {
   return (Object.keys(treatments) as Setting[]).filter(
     (key): key is SettingWith<T> => treatments[key] === treatment,
   );
 }
 
 /** Whether a setting differs. One that is off is the same as one that is not set. */
-export function hasChanged(key: Setting, from: Cluster, to: Cluster): boolean {
+export function hasSettingChanged(key: Setting, from: Cluster, to: Cluster): boolean {
   if (key === 'podSubnets' || key === 'serviceSubnets')
-    return networkList(from[key]) !== networkList(to[key]);
+    return canonicalCidrList(from[key]) !== canonicalCidrList(to[key]);
   // Compares both plugins for the target's installer, so that a new installer alone does not count
   // as a new pod network.
   if (key === 'podNetwork')
@@ -98,16 +98,16 @@ const notes = {
 } satisfies Record<SettingWith<'noted'>, unknown>;
 
 /** Returns notes on the changed cluster settings that no step applies. */
-export function settingNotes(from: Cluster, to: Cluster): Message[] {
+export function changedSettingNotes(from: Cluster, to: Cluster): Message[] {
   const withDefaults = (cluster: Cluster): Cluster => ({
     ...cluster,
-    containerdSource: sourceIn(cluster, 'containerdSource'),
-    etcdSource: sourceIn(cluster, 'etcdSource'),
+    containerdSource: downloadUrlFor(cluster, 'containerdSource'),
+    etcdSource: downloadUrlFor(cluster, 'etcdSource'),
     sshUser: cluster.sshUser ?? usualAccess.sshUser,
     sshPort: cluster.sshPort ?? usualAccess.sshPort,
   });
-  const changed = settingsWith('noted').filter((key) =>
-    hasChanged(key, withDefaults(from), withDefaults(to)),
+  const changed = settingsTreatedAs('noted').filter((key) =>
+    hasSettingChanged(key, withDefaults(from), withDefaults(to)),
   );
   return Array.from(new Set(changed.map((key) => notes[key])), (text) =>
     message(text, { from: from.clusterName }),

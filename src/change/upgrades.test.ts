@@ -6,7 +6,7 @@ import {
   withAddressesByName,
 } from '../testing/planned.ts';
 import { topology } from '../testing/topology-builder.ts';
-import { newestEtcd } from '../design/model/releases/etcd.ts';
+import { newestEtcdPatch } from '../design/model/releases/etcd.ts';
 import type { Cluster, EtcdCluster, Topology } from '../design/model/topology.ts';
 
 const stackedWith = (cluster: Partial<Cluster>, etcd: Partial<EtcdCluster> = {}): Topology =>
@@ -69,14 +69,14 @@ describe('an upgrade with external etcd', () => {
   it('passes a patch that the next line needs, and gives etcd its new flags', () => {
     const { titles } = planWithTexts(externalWith('3.5.21'), externalWith('3.7.1'));
     expect(titles.slice(1)).toEqual([
-      `Upgrade etcd to ${newestEtcd(5)}`,
-      `Upgrade etcd to ${newestEtcd(6)}`,
+      `Upgrade etcd to ${newestEtcdPatch(5)}`,
+      `Upgrade etcd to ${newestEtcdPatch(6)}`,
       'Upgrade etcd to 3.7.1',
       'Install the files of the target design',
       'Restart etcd with its new settings',
     ]);
     const [, first] = planWithTexts(externalWith('3.6.8'), externalWith('3.7.1')).titles;
-    expect(first).toBe(`Upgrade etcd to ${newestEtcd(6)}`);
+    expect(first).toBe(`Upgrade etcd to ${newestEtcdPatch(6)}`);
   });
 
   it('does not touch the masters for it', () => {

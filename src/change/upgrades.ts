@@ -2,18 +2,18 @@ import { message } from '../design/model/message.ts';
 import { isOlder, parseRelease, releaseText } from '../design/model/releases/release.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { livingMasters, livingNodes } from './hosts.ts';
-import { etcdPath, kubernetesPath } from '../design/model/releases/upgrade-path.ts';
+import { etcdUpgradePath, kubernetesUpgradePath } from '../design/model/releases/upgrade-path.ts';
 import { upgradeEtcd } from './steps/upgrade-etcd.ts';
 import { upgradeKubernetes } from './steps/upgrade-kubernetes.ts';
 import type { PlanDraft } from './draft.ts';
-import { mainCluster } from './same-things.ts';
-import { withEtcdVersion, withVersions } from './versions.ts';
+import { mainEtcdCluster } from './same-things.ts';
+import { withEtcdVersion, withNodeVersionsOf } from './versions.ts';
 
 /** Upgrades one minor version at a time: first external etcd, then Kubernetes. */
 export function upgradeVersions(draft: PlanDraft): void {
-  const [now, goal] = [mainCluster(draft.now), mainCluster(draft.goal)];
+  const [now, goal] = [mainEtcdCluster(draft.now), mainEtcdCluster(draft.goal)];
   if (now?.placement === 'external' && goal !== undefined) {
-    for (const release of etcdPath(now.version, goal.version)) {
+    for (const release of etcdUpgradePath(now.version, goal.version)) {
       upgradeEtcd(draft, release, withEtcdVersion(draft.now, now.id, release));
     }
   }
@@ -53,7 +53,7 @@ function upgradeNodes(draft: PlanDraft, stacked: boolean): void {
     for (const node of behind) node.has = release;
     return behind.map(({ at }) => at);
   };
-  for (const release of kubernetesPath(from, to, stacked)) {
+  for (const release of kubernetesUpgradePath(from, to, stacked)) {
     const after = { ...draft.now, cluster: { ...draft.now.cluster, kubernetesVersion: release } };
     // An intermediate patch release is installed only to update stacked etcd, so the kubelets skip
     // it.
@@ -79,7 +79,10 @@ function upgradeNodes(draft: PlanDraft, stacked: boolean): void {
     if (behind.length === 0) continue;
     const ids = new Set(behind.map(({ host }) => host.id));
     const done = draft.goal.components.filter(({ host }) => ids.has(host));
-    const components = withVersions(draft.now.components, { ...draft.goal, components: done });
+    const components = withNodeVersionsOf(draft.now.components, {
+      ...draft.goal,
+      components: done,
+    });
     const masters = behind.filter(({ controlPlane }) => controlPlane !== undefined);
     upgradeKubernetes(draft, release, { ...draft.now, components }, masters, behind);
   }
@@ -94,7 +97,7 @@ function upgradeNodes(draft: PlanDraft, stacked: boolean): void {
       ),
     );
   }
-  const components = withVersions(draft.now.components, draft.goal);
+  const components = withNodeVersionsOf(draft.now.components, draft.goal);
   if (components.some((each, at) => each !== draft.now.components[at]))
     draft.adoptUnplannedChanges({ ...draft.now, components });
 }

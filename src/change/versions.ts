@@ -1,19 +1,19 @@
 import type { Cluster, Topology, Component } from '../design/model/topology.ts';
-import { mainCluster } from './same-things.ts';
+import { mainEtcdCluster } from './same-things.ts';
 import { kubernetesRelease } from '../bundle/kubernetes/versions.ts';
 import { message, type Message } from '../design/model/message.ts';
 import { parseRelease } from '../design/model/releases/release.ts';
 
 /** Returns `later` with the Kubernetes, etcd and node versions of `now`. */
 export function withRunningVersions(later: Topology, now: Topology): Topology {
-  const main = mainCluster(now);
+  const main = mainEtcdCluster(now);
   const { kubernetesVersion } = now.cluster;
   return {
-    ...(main !== undefined && mainCluster(later)?.placement === main.placement
+    ...(main !== undefined && mainEtcdCluster(later)?.placement === main.placement
       ? withEtcdVersion(later, main.id, main.version)
       : later),
     cluster: { ...later.cluster, kubernetesVersion },
-    components: withVersions(later.components, now),
+    components: withNodeVersionsOf(later.components, now),
   };
 }
 
@@ -25,7 +25,7 @@ export function withEtcdVersion(topology: Topology, id: string, version: string)
 }
 
 /** Gives nodes the version that they have in the other design. */
-export function withVersions(components: readonly Component[], other: Topology): Component[] {
+export function withNodeVersionsOf(components: readonly Component[], other: Topology): Component[] {
   const byId = new Map(other.components.map((component) => [component.id, component]));
   return components.map((component) => {
     const twin = byId.get(component.id);
@@ -40,7 +40,7 @@ export function withVersions(components: readonly Component[], other: Topology):
  * Returns a note if one design has `1.34` and the other a patch release such as `1.34.2`. Neither
  * counts as newer, so the plan has no upgrade.
  */
-export function patchNotes(from: Cluster, to: Cluster): Message[] {
+export function missingPatchVersionNotes(from: Cluster, to: Cluster): Message[] {
   const [old, wanted] = [kubernetesRelease(from), kubernetesRelease(to)];
   const isOpen = [from, to].some(
     (each) => parseRelease(each.kubernetesVersion)?.patch === undefined,

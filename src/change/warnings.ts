@@ -32,7 +32,7 @@ export interface Moments {
 }
 
 /** Whether the API worked before the change but not at this moment. */
-export function takesApiAway(start: ClusterHealth, moment: ClusterHealth): boolean {
+export function causesApiOutage(start: ClusterHealth, moment: ClusterHealth): boolean {
   return (
     (start.api !== 'unavailable' && moment.api === 'unavailable') ||
     (start.etcd?.quorum === true && moment.etcd?.quorum === false)
@@ -40,9 +40,9 @@ export function takesApiAway(start: ClusterHealth, moment: ClusterHealth): boole
 }
 
 /** Returns warnings if a state of the step is worse than the start and the end of the plan. */
-export function warningsOf(index: TopologyIndex, moments: Moments): Message[] {
+export function stepRiskWarnings(index: TopologyIndex, moments: Moments): Message[] {
   const { start, end, during, after } = moments;
-  if (takesApiAway(start, during)) return [message(texts.away)];
+  if (causesApiOutage(start, during)) return [message(texts.away)];
   const voters = after.etcd?.voters ?? 0;
   const least = Math.min(start.spareMembers, end.spareMembers);
   if (voters === 2 && start.etcd?.voters !== 2 && end.etcd?.voters !== 2) {

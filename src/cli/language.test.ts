@@ -1,13 +1,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
-import { runHere, workInEmptyFolder } from './testing/run-here.ts';
+import { runCli, workInEmptyFolder } from './testing/run-here.ts';
 
 workInEmptyFolder();
 
 const markerBlock = (words: string): string => `<!-- quorate: ${words} -->\n<!-- /quorate -->\n`;
 
 beforeAll(async () => {
-  await runHere('new --template stacked-3-zones -o a.json');
+  await runCli('new --template stacked-3-zones -o a.json');
   mkdirSync('bare');
   mkdirSync('other');
   writeFileSync('other/empty.cfg', '');
@@ -74,7 +74,7 @@ it.each([
   'export a.json -o a.zip',
   'plan a.json a.json -o plan.zip',
 ])('"%s" answers in Chinese', async (line) => {
-  const lines = (await runHere(`${line} --language zh`)).err.trimEnd().split('\n');
+  const lines = (await runCli(`${line} --language zh`)).err.trimEnd().split('\n');
   const english = /\b(?:the|is|are|has|not|cannot|works|use|choose|no such|and|or|wrote)\b/i;
   expect(lines.filter((each) => english.test(each) || !/\p{sc=Han}/u.test(each))).toEqual([]);
 });

@@ -2,17 +2,17 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { progressBar } from './output/progress.ts';
-import { runHere, workInEmptyFolder } from './testing/run-here.ts';
+import { runCli, workInEmptyFolder } from './testing/run-here.ts';
 
 workInEmptyFolder();
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 
 beforeAll(async () => {
-  await runHere('new --template stacked-3-zones -o prod.topology.yaml');
-  await runHere('new --template single-master -o one/topology.json');
-  await runHere('export prod.topology.yaml -o prod');
-  await runHere('export prod.topology.yaml -o prod.zip');
+  await runCli('new --template stacked-3-zones -o prod.topology.yaml');
+  await runCli('new --template single-master -o one/topology.json');
+  await runCli('export prod.topology.yaml -o prod');
+  await runCli('export prod.topology.yaml -o prod.zip');
   const rows = [1, 2, 3].map((n) => `m${n},10.0.0.1${n},master+etcd\n`);
   writeFileSync('hosts.csv', `name,address,role\n${rows.join('')}`);
 });
@@ -41,7 +41,7 @@ describe.each([
     'share D',
     'export D -o each.zip',
   ])('is a design for "%s"', async (line) => {
-    const { status, err } = await runHere(line.replaceAll('D', design));
+    const { status, err } = await runCli(line.replaceAll('D', design));
     expect(status === 2 ? err : '').toBe('');
   });
 });
@@ -50,7 +50,7 @@ it('says what an import lacks', async () => {
   mkdirSync('part');
   writeFileSync('part/hosts.csv', read('hosts.csv'));
   writeFileSync('part/settings.yml', 'vip: 10.0.0.10\n');
-  expect((await runHere('analyze part')).err).toMatch(/^Skipped.*\nIncomplete.*\n.*10\.0\.0\.10/);
+  expect((await runCli('analyze part')).err).toMatch(/^Skipped.*\nIncomplete.*\n.*10\.0\.0\.10/);
 });
 
 it.each(['new --template single-master', 'design --zones 3', 'import hosts.csv'])(
@@ -60,7 +60,7 @@ it.each(['new --template single-master', 'design --zones 3', 'import hosts.csv']
       ['out.yaml', 'apiVersion: '],
       ['out.json', '{'],
     ] as const) {
-      const { err } = await runHere(`${line} -o ${file} --force`);
+      const { err } = await runCli(`${line} -o ${file} --force`);
       expect(err).toContain(`Wrote ${file}`);
       expect(read(file).startsWith(start)).toBe(true);
       expect(parse(read(file))).toMatchObject({ kind: 'Topology' });
@@ -83,9 +83,9 @@ describe.each([
 ])('"%s"', (line) => {
   it('writes to a .json file what it prints as JSON', async () => {
     const file = `${line.split(' ')[0]}.json`;
-    const { out } = await runHere(`${line} --format json`);
+    const { out } = await runCli(`${line} --format json`);
     expect(JSON.parse(out)).toBeTypeOf('object');
-    expect(await runHere(`${line} -o ${file}`)).toMatchObject({
+    expect(await runCli(`${line} -o ${file}`)).toMatchObject({
       out: '',
       err: expect.stringContaining(`Wrote ${file}`) as string,
     });
@@ -94,24 +94,24 @@ describe.each([
 
   it('writes the same data to a .yaml file', async () => {
     const file = `${line.split(' ')[0]}.yaml`;
-    await runHere(`${line} -o ${file}`);
+    await runCli(`${line} -o ${file}`);
     expect(read(file)).toMatch(/^(?:- |[$\w]+:)/);
-    expect(parse(read(file))).toEqual(JSON.parse((await runHere(`${line} --format json`)).out));
+    expect(parse(read(file))).toEqual(JSON.parse((await runCli(`${line} --format json`)).out));
   });
 
   it('refuses the extension of a format that it lacks, unless --format is given', async () => {
-    expect(await runHere(`${line} -o lacking.pdf`)).toMatchObject({
+    expect(await runCli(`${line} -o lacking.pdf`)).toMatchObject({
       status: 2,
       err: expect.stringMatching(/^quorate: lacking.pdf: .* formats: .*json.*yaml/) as string,
     });
     expect(existsSync('lacking.pdf')).toBe(false);
-    await runHere(`${line} -o chosen.pdf --format json --force`);
-    expect(read('chosen.pdf')).toBe((await runHere(`${line} --format json`)).out);
+    await runCli(`${line} -o chosen.pdf --format json --force`);
+    expect(read('chosen.pdf')).toBe((await runCli(`${line} --format json`)).out);
   });
 
   it('keeps a file of the user', async () => {
     writeFileSync('mine.txt', 'mine');
-    expect((await runHere(`${line} -o mine.txt`)).status).toBe(2);
+    expect((await runCli(`${line} -o mine.txt`)).status).toBe(2);
     expect(read('mine.txt')).toBe('mine');
   });
 });
@@ -128,35 +128,35 @@ it.each([
   ['export prod.zip --format json', 'no.yaml', 'zip, a folder'],
   ['render prod.zip', 'no.zip', 'drawio, csv'],
 ])('"%s" refuses -o %s, and names its formats', async (line, file, formats) => {
-  const { status, err } = await runHere(`${line} -o ${file}`);
+  const { status, err } = await runCli(`${line} -o ${file}`);
   expect(err).toContain(`${file}: this output cannot be`);
   expect(err).toContain(` ${formats}.`);
   expect([status, existsSync(file)]).toEqual([2, false]);
 });
 
 it('takes a name with a slash at its end for a folder, and .ZIP for a zip', async () => {
-  await runHere('export prod.zip -o site.html/');
+  await runCli('export prod.zip -o site.html/');
   expect(existsSync('site.html/setup.sh')).toBe(true);
-  await runHere('export prod.zip -o UPPER.ZIP');
+  await runCli('export prod.zip -o UPPER.ZIP');
   expect(read('UPPER.ZIP')).toMatch(/^PK/);
 });
 
 it.each(['drawn.json', 'drawn.yaml'])('writes the answer of render to %s', async (file) => {
-  await runHere(`render prod.zip -o ${file}`);
-  expect(parse(read(file))).toMatchObject({ content: (await runHere('render prod.zip')).out });
+  await runCli(`render prod.zip -o ${file}`);
+  expect(parse(read(file))).toMatchObject({ content: (await runCli('render prod.zip')).out });
 });
 
 it('says first that a folder has no design file, and which names those have', async () => {
   mkdirSync('bare');
   const said =
     'quorate: bare has no design file. Design files are named topology.json, *.topology.json or *.topology.yaml.\n';
-  expect(await runHere('check bare')).toMatchObject({ status: 2, err: said });
+  expect(await runCli('check bare')).toMatchObject({ status: 2, err: said });
   writeFileSync('bare/notes.txt', 'Nothing about hosts.');
-  expect((await runHere('check bare')).err).toContain(`${said}bare: `);
+  expect((await runCli('check bare')).err).toContain(`${said}bare: `);
 });
 
 it('lists the files of an export in JSON', async () => {
-  const { out } = await runHere('export prod.zip -o again.zip --format json');
+  const { out } = await runCli('export prod.zip -o again.zip --format json');
   expect(JSON.parse(out)).toMatchObject({
     errors: [],
     files: expect.arrayContaining(['setup.sh']) as string[],
@@ -167,8 +167,8 @@ it.each([
   ['analyze prod.zip', /unavailability|order \d/],
   ['simulate prod.zip --fail lb-1', /skew|advert_int/],
 ])('"%s" has formulas only with --verbose', async (line, formula) => {
-  expect((await runHere(line)).out).not.toMatch(formula);
-  expect((await runHere(`${line} --verbose`)).out).toMatch(formula);
+  expect((await runCli(line)).out).not.toMatch(formula);
+  expect((await runCli(`${line} --verbose`)).out).toMatch(formula);
 });
 
 it.each(['export prod.zip -o shown.zip', 'analyze prod.zip', 'simulate prod.zip --matrix'])(
@@ -177,7 +177,7 @@ it.each(['export prod.zip -o shown.zip', 'analyze prod.zip', 'simulate prod.zip 
     const written = async (step: number): Promise<string[]> => {
       const all: string[] = [];
       let time = 0;
-      await runHere(line, {
+      await runCli(line, {
         progress: progressBar(
           (text) => all.push(text),
           () => (time += step),

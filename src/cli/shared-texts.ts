@@ -1,5 +1,5 @@
 import { joinWithOr } from '../design/model/join-list.ts';
-import { plainPart } from '../format/text.ts';
+import { plainTextUntrimmed } from '../format/text.ts';
 import {
   localizedTexts,
   message,
@@ -29,7 +29,11 @@ export const listOrNone = (names: readonly string[]): MessageValue =>
   names.length > 0 ? names : sharedTexts.none;
 
 /** The error for an invalid option value, which lists the valid ones: “text, json or csv”. */
-export function chooseAmong(name: string, text: string, values: readonly string[]): Message {
+export function invalidChoiceMessage(
+  name: string,
+  text: string,
+  values: readonly string[],
+): Message {
   return message(sharedTexts.choose, { name, text, known: joinWithOr(values) });
 }
 
@@ -37,7 +41,7 @@ export function chooseAmong(name: string, text: string, values: readonly string[
  * Flattens a message's values to one line, so that text from a file cannot imitate a line of
  * Quorate's output.
  */
-export function plainMessage({ text, data = {} }: Message): Message {
+export function singleLineMessage({ text, data = {} }: Message): Message {
   const entries = Object.entries(data).map(
     ([key, value]) => [key, singleLineValue(value)] as const,
   );
@@ -45,7 +49,7 @@ export function plainMessage({ text, data = {} }: Message): Message {
 }
 
 function singleLineValue(value: MessageValue): MessageValue {
-  if (typeof value === 'string') return plainPart(value);
+  if (typeof value === 'string') return plainTextUntrimmed(value);
   if (typeof value === 'number' || 'en' in value) return value;
-  return 'text' in value ? plainMessage(value) : value.map(singleLineValue);
+  return 'text' in value ? singleLineMessage(value) : value.map(singleLineValue);
 }

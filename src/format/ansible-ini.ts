@@ -1,4 +1,4 @@
-import { commentBlock, formatDecimal, fileText, requireMatch } from './text.ts';
+import { commentBlock, formatDecimal, joinFileLines, requireMatch } from './text.ts';
 
 /** One variable. Ansible reads values as Jinja templates, so only plain words are allowed. */
 export interface AnsibleVariable {
@@ -53,7 +53,7 @@ export function printAnsibleIni(inventory: AnsibleIni): string {
       lines.push(printAssignment(variable, '"'));
     }
   }
-  return fileText(lines);
+  return joinFileLines(lines);
 }
 
 function inventoryHostLine({ name, variables = [] }: AnsibleHost): string {

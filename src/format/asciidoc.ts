@@ -1,5 +1,5 @@
 import type { TextSpan } from './span.ts';
-import { plainText, plainPart } from './text.ts';
+import { plainText, plainTextUntrimmed } from './text.ts';
 
 /** ASCII punctuation that AsciiDoc could read as syntax or turn into typographic characters. */
 const syntax = /[!-+/;-@[-`{-~]|-(?![A-Za-z\d])|(?<![A-Za-z\d])-|\.(?=\.)/g;
@@ -27,7 +27,7 @@ export function asciidocLine(spans: readonly TextSpan[]): string {
   const printed = spans.map(({ text, strong, target = '' }) => {
     if (/^https?:/i.test(target)) return asciidocLink(text, target);
     // Also escapes `::`, which would turn the line into a description list.
-    const words = plainPart(text)
+    const words = plainTextUntrimmed(text)
       .replace(syntax, toEntity)
       .replace(/:(?=:)/g, toEntity);
     return strong === true ? `**${words}**` : words;

@@ -1,4 +1,10 @@
-import { commentBlock, formatDecimal, fileText, requireMatch, requirePrintable } from './text.ts';
+import {
+  commentBlock,
+  formatDecimal,
+  joinFileLines,
+  requireMatch,
+  requirePrintable,
+} from './text.ts';
 
 export interface EnvVariable {
   readonly name: string;
@@ -37,5 +43,5 @@ export function printEnvFile(file: EnvFile): string {
     const text = typeof value === 'number' ? formatDecimal(FORMAT, value) : envValue(String(value));
     lines.push(`${requireMatch(FORMAT, name, NAME, 'variable name')}=${text}`);
   }
-  return fileText(lines);
+  return joinFileLines(lines);
 }

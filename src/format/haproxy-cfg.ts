@@ -1,7 +1,7 @@
 import {
   commentBlock,
   formatDecimal,
-  fileText,
+  joinFileLines,
   requireMatch,
   requirePrintable,
   UnprintableError,
@@ -68,7 +68,7 @@ export function printHaproxyCfg(cfg: HaproxyCfg): string {
       lines.push(`    ${directiveLine(directive)}`);
     }
   }
-  return fileText(lines);
+  return joinFileLines(lines);
 }
 
 function sectionLine(section: HaproxySection): string {

@@ -1,4 +1,10 @@
-import { commentBlock, formatDecimal, fileText, requireMatch, requirePrintable } from './text.ts';
+import {
+  commentBlock,
+  formatDecimal,
+  joinFileLines,
+  requireMatch,
+  requirePrintable,
+} from './text.ts';
 
 /**
  * An expression written by the program, such as `aws_lb.api.arn`, printed unchanged. User text goes
@@ -48,7 +54,7 @@ type Line = string | { readonly name: string; readonly value: string };
 export function printHcl(heading: readonly string[], blocks: readonly HclBlock[]): string {
   const lines = [...commentBlock(heading, '#')];
   for (const block of blocks) lines.push('', ...printBlock(block, ''));
-  return fileText(lines);
+  return joinFileLines(lines);
 }
 
 function printBlock({ type, labels = [], body, comment }: HclBlock, indent: string): string[] {

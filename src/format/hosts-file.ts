@@ -1,5 +1,5 @@
 import { hostnameSlug } from './slug.ts';
-import { commentBlock, fileText, requireMatch, UnprintableError } from './text.ts';
+import { commentBlock, joinFileLines, requireMatch, UnprintableError } from './text.ts';
 
 export interface HostsEntry {
   /** IPv4 or IPv6 without prefix length. The caller has parsed it. */
@@ -29,5 +29,5 @@ export function printHostsFile(heading: readonly string[], entries: readonly Hos
     if (hosts.size === 0) throw new UnprintableError('hosts', names.join(' '), 'no host name');
     lines.push([requireMatch('hosts', address, ADDRESS, 'IP address'), ...hosts].join(' '));
   }
-  return fileText(lines);
+  return joinFileLines(lines);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { imagePrefix } from './image-name.ts';
+import { normalizeImageRegistry } from './image-name.ts';
 
 it.each([
   ['registry.example.com', 'registry.example.com'],
@@ -7,7 +7,7 @@ it.each([
   ['localhost/a_b/c--d', 'localhost/a_b/c--d'],
   ['[fd00::5]:5000/k8s', '[fd00::5]:5000/k8s'],
 ])('reads %s', (text, prefix) => {
-  expect(imagePrefix(text)).toBe(prefix);
+  expect(normalizeImageRegistry(text)).toBe(prefix);
 });
 
 it.each([
@@ -23,5 +23,5 @@ it.each([
   'registry.example.com\nx: y',
   '主机.example.com',
 ])('refuses %j', (text) => {
-  expect(imagePrefix(text)).toBeUndefined();
+  expect(normalizeImageRegistry(text)).toBeUndefined();
 });

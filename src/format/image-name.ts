@@ -6,7 +6,7 @@ const FOLDER = /^[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*$/;
  * if it is invalid. The host needs a dot or port, or container runtimes take it for a Docker Hub
  * namespace.
  */
-export function imagePrefix(text: string): string | undefined {
+export function normalizeImageRegistry(text: string): string | undefined {
   const [domain = '', ...folders] = text
     .trim()
     .replace(/^https:\/\//i, '')

@@ -1,7 +1,7 @@
 import {
   commentBlock,
   formatDecimal,
-  fileText,
+  joinFileLines,
   requireMatch,
   requirePrintable,
   UnprintableError,
@@ -61,7 +61,7 @@ export function printKeepalivedConf(conf: KeepalivedConf): string {
     if (index > 0 || lines.length > 0) lines.push('');
     printLine(line, '', lines);
   }
-  return fileText(lines);
+  return joinFileLines(lines);
 }
 
 function printLine(line: KeepalivedLine, indent: string, lines: string[]): void {

@@ -1,6 +1,12 @@
 import { relativeUrl } from './relative-url.ts';
 import type { TextSpan } from './span.ts';
-import { fileText, isPrintable, plainText, UnprintableError, plainPart } from './text.ts';
+import {
+  joinFileLines,
+  isPrintable,
+  plainText,
+  UnprintableError,
+  plainTextUntrimmed,
+} from './text.ts';
 
 /**
  * Prints free text inside a paragraph, heading, list item or link label. It is shown unchanged, and
@@ -48,7 +54,7 @@ function printInline(line: MarkdownLine, code = markdownCode): string {
     if (span.target !== undefined)
       return `${opens}${markdownLink(span.text, span.target)}${closes}`;
     if (span.code === true) return `${opens}${code(span.text)}${closes}`;
-    const text = escapeText(plainPart(span.text));
+    const text = escapeText(plainTextUntrimmed(span.text));
     // Escapes a `!` directly before a link, which would turn the link into an image.
     return `${opens}${next?.target === undefined ? text : text.replace(/!$/, '\\!')}${closes}`;
   });
@@ -59,7 +65,7 @@ function printInline(line: MarkdownLine, code = markdownCode): string {
  * Replaces braces with entities, because MDX and Hugo evaluate them. Only for Markdown without code
  * spans or blocks.
  */
-export function withoutBraces(markdown: string): string {
+export function escapeBraces(markdown: string): string {
   return markdown.replaceAll('{', '&#123;').replaceAll('}', '&#125;');
 }
 
@@ -129,7 +135,7 @@ export function markdownLink(label: string, target: string): string {
  * without punctuation, spaces as hyphens. GitHub numbers equal ones, so link only to a heading that
  * is unique.
  */
-export function headingTarget(text: string): string {
+export function headingAnchor(text: string): string {
   const anchor = plainText(text)
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{Nd}\p{Pc} -]/gu, '')
@@ -142,7 +148,7 @@ export function headingTarget(text: string): string {
  * @param file relative path, see `relativeUrl`
  */
 export function markdownImage(file: string, alternative: string): string {
-  return withoutBraces(`!${markdownLink(alternative, relativeUrl(file))}`);
+  return escapeBraces(`!${markdownLink(alternative, relativeUrl(file))}`);
 }
 
 function percentEncoded(character: string): string {
@@ -191,5 +197,5 @@ export function markdownComment(text: string): string {
 
 /** Joins blocks to a document, with an empty line between them, ended by LF. */
 export function markdownDocument(blocks: readonly string[]): string {
-  return fileText([blocks.join('\n\n')]);
+  return joinFileLines([blocks.join('\n\n')]);
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { printCountedHosts, readCountedHosts } from './mermaid-hosts.ts';
+import { printHostListComments, parseHostListComments } from './mermaid-hosts.ts';
 
 const word = fc.oneof(fc.string({ minLength: 1 }), fc.string({ minLength: 1, unit: 'binary' }));
 const pool = fc
@@ -16,13 +16,13 @@ it('reads back any names, addresses and locations from harmless comments', () =>
     fc.property(pools, address, word, (names, own, rack) => {
       const places = [{ kind: 'rack', name: rack }];
       const hosts = names.flat().map((name) => ({ name, address: own, places }));
-      const lines = printCountedHosts('workers', hosts);
+      const lines = printHostListComments('workers', hosts);
       expect(lines.filter((line) => !/^%% [^%{}<>`\r\n]+$/.test(line))).toEqual([]);
-      expect(readCountedHosts(lines.join('\r\n')).get('workers')).toEqual(hosts);
+      expect(parseHostListComments(lines.join('\r\n')).get('workers')).toEqual(hosts);
     }),
   );
 });
 
 it('limits a range', () => {
-  expect(readCountedHosts('%% hosts of a: w[1-999999999]').get('a')).toHaveLength(3_000);
+  expect(parseHostListComments('%% hosts of a: w[1-999999999]').get('a')).toHaveLength(3_000);
 });

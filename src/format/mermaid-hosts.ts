@@ -62,7 +62,7 @@ function compressHostRanges(hosts: readonly CountedHost[]): string[] {
  * Prints the `%% hosts of` comments for one shape.
  * @param id the shape's id as printed
  */
-export function printCountedHosts(id: string, hosts: readonly CountedHost[]): string[] {
+export function printHostListComments(id: string, hosts: readonly CountedHost[]): string[] {
   const groups = new Map<string, CountedHost[]>();
   for (const host of hosts) {
     const places = host.places.flatMap(({ kind, name }) => [kind, name]).map(escapeWord);
@@ -81,7 +81,7 @@ export function printCountedHosts(id: string, hosts: readonly CountedHost[]): st
 
 const isHostsComment = (line: string): boolean => line.trimStart().startsWith(start);
 
-export function withoutCountedHosts(text: string): string {
+export function stripHostListComments(text: string): string {
   return text
     .split('\n')
     .filter((line) => !isHostsComment(line))
@@ -89,7 +89,7 @@ export function withoutCountedHosts(text: string): string {
 }
 
 /** The hosts that the comments of a text list, by the id of their shape. */
-export function readCountedHosts(text: string): ReadonlyMap<string, readonly CountedHost[]> {
+export function parseHostListComments(text: string): ReadonlyMap<string, readonly CountedHost[]> {
   const found = new Map<string, CountedHost[]>();
   let room = mostHosts;
   for (const line of text.split('\n').filter(isHostsComment)) {
@@ -117,12 +117,12 @@ export function readCountedHosts(text: string): ReadonlyMap<string, readonly Cou
 const endingsStart = 'Host names end with ';
 
 /** The comment text that records the DNS suffixes omitted from labels, such as `.corp.example`. */
-export function printNameEndings(endings: readonly string[]): string {
+export function printDnsSuffixComment(endings: readonly string[]): string {
   return endings.map((ending) => endingsStart + ending).join('\n');
 }
 
-/** Reads the DNS suffixes back from the comments of {@link printNameEndings}. */
-export function readNameEndings(text: string): string[] {
+/** Reads the DNS suffixes back from the comments of {@link printDnsSuffixComment}. */
+export function parseDnsSuffixComments(text: string): string[] {
   return text.split('\n').flatMap((line) => {
     const [before, ending = ''] = line.trim().split(endingsStart);
     return before === '%% ' && /^\.[\w.-]{1,253}$/.test(ending) ? ending : [];

@@ -12,7 +12,7 @@ const RESERVED = new Set(
 );
 
 /** Whether a word of the text, in any case, is a keyword of Mermaid. */
-export function holdsReservedWord(text: string): boolean {
+export function hasMermaidKeyword(text: string): boolean {
   return text.split(/[^A-Za-z0-9]+/).some((word) => RESERVED.has(word.toLowerCase()));
 }
 
@@ -31,7 +31,7 @@ export function mermaidClassName(text: string): string {
 }
 
 /** Maps each id to its printed form, in the order given. Different ids stay different. */
-export function printedIds(names: Iterable<string>): Map<string, string> {
+export function uniqueMermaidIds(names: Iterable<string>): Map<string, string> {
   const list = [...new Set(names)];
   const printed = uniqueNames(list, mermaidId);
   return new Map(list.map((name, index) => [name, printed[index] ?? name]));
@@ -41,6 +41,6 @@ export function printedIds(names: Iterable<string>): Map<string, string> {
  * Whether all letters and digits of `name` survive in a Mermaid id. Non-Latin ones are dropped, so
  * such names could collide.
  */
-export function fitsInId(name: string): boolean {
+export function isLosslessAsMermaidId(name: string): boolean {
   return !/(?![A-Za-z0-9])[\p{L}\p{N}]/u.test(name.normalize('NFKD').replace(/\p{M}+/gu, ''));
 }

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import mermaid from 'mermaid';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { keepFlowchartSettings } from '../import/mermaid/flowchart-settings.ts';
+import { dropNonFlowchartDefaults } from '../import/mermaid/flowchart-settings.ts';
 import {
   mermaidIds,
   printMermaidFlowchart,
@@ -53,7 +53,7 @@ async function parseWithMermaid(text: string): Promise<Parsed> {
 }
 
 beforeAll(() => {
-  keepFlowchartSettings(mermaid.mermaidAPI.defaultConfig);
+  dropNonFlowchartDefaults(mermaid.mermaidAPI.defaultConfig);
   mermaid.initialize({ startOnLoad: false, maxTextSize: 1_000_000, maxEdges: 5000 });
 });
 

@@ -1,6 +1,6 @@
-import { mermaidClassName, printedIds } from './mermaid-id.ts';
-import { bareLabel, mermaidComment, mermaidLabel, quotedLabel } from './mermaid-label.ts';
-import { fileText, requireMatch, UnprintableError } from './text.ts';
+import { mermaidClassName, uniqueMermaidIds } from './mermaid-id.ts';
+import { unquotedLabel, mermaidComment, mermaidLabel, quotedLabel } from './mermaid-label.ts';
+import { joinFileLines, requireMatch, UnprintableError } from './text.ts';
 
 /** Shapes by Mermaid's own names. `cylinder` is `[( )]`, `stadium` is `([ ])`. */
 export type MermaidShape =
@@ -150,7 +150,7 @@ export function printMermaidFlowchart(chart: MermaidFlowchart): string {
     lines.push(`    class ${list} ${mermaidClassName(className)}`);
   }
   if (chart.spacing) lines.push(`    ${spacingDirective(chart.spacing)}`);
-  return fileText(lines);
+  return joinFileLines(lines);
 }
 
 /**
@@ -167,7 +167,7 @@ function spacingDirective(spacing: MermaidSpacing): string {
  * appearance. Different ids stay different.
  */
 export function mermaidIds(chart: MermaidFlowchart): Map<string, string> {
-  return printedIds(collectIds(chart.statements));
+  return uniqueMermaidIds(collectIds(chart.statements));
 }
 
 function subgraphsIn(statements: readonly MermaidStatement[]): MermaidSubgraph[] {
@@ -233,7 +233,9 @@ function printSubgraph(
 ): void {
   const id = printedIdOf(subgraph.id, ids);
   const title = subgraph.title ?? subgraph.id;
-  lines.push(`${indent}subgraph ${bareLabel(title) === id ? id : `${id}[${mermaidLabel(title)}]`}`);
+  lines.push(
+    `${indent}subgraph ${unquotedLabel(title) === id ? id : `${id}[${mermaidLabel(title)}]`}`,
+  );
   if (subgraph.direction !== undefined) lines.push(`${indent}    direction ${subgraph.direction}`);
   printStatements(subgraph.children, `${indent}    `, ids, lines);
   lines.push(`${indent}end`);
@@ -245,7 +247,7 @@ function vertexText(vertex: MermaidVertex, ids: ReadonlyMap<string, string>): st
   const shape = vertex.shape ?? 'rect';
   const [open, close] = BRACKETS[shape];
   const box =
-    shape === 'rect' && bareLabel(label) === id ? '' : `${open}${mermaidLabel(label)}${close}`;
+    shape === 'rect' && unquotedLabel(label) === id ? '' : `${open}${mermaidLabel(label)}${close}`;
   const style = vertex.className === undefined ? '' : `:::${mermaidClassName(vertex.className)}`;
   return `${id}${box}${style}`;
 }

@@ -1,7 +1,7 @@
 import {
   commentBlock,
   formatDecimal,
-  fileText,
+  joinFileLines,
   requireMatch,
   plainText,
   truncateUtf8,
@@ -81,7 +81,7 @@ export function printNftables(file: NftFile): string {
   for (const set of table.sets) printSet(set, lines);
   for (const chain of table.chains) printChain(chain, lines);
   lines.push('}');
-  return fileText(lines);
+  return joinFileLines(lines);
 }
 
 function printSet(set: NftSet, lines: string[]): void {

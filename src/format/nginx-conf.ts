@@ -1,7 +1,7 @@
 import {
   commentBlock,
   formatDecimal,
-  fileText,
+  joinFileLines,
   requireMatch,
   requirePrintable,
   UnprintableError,
@@ -69,7 +69,7 @@ export function printNginxConf(conf: NginxConf): string {
   const lines = commentBlock(conf.heading ?? [], '#');
   if (lines.length > 0) lines.push('');
   printDirectives(conf.directives, '', lines);
-  return fileText(lines);
+  return joinFileLines(lines);
 }
 
 function printDirectives(

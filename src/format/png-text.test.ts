@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isPng, pngText, withPngDensity, withPngText } from './png-text.ts';
+import { isPng, readPngTextChunk, withPngDensity, withPngText } from './png-text.ts';
 
 /** One transparent pixel, as an encoder wrote it. */
 const pixel = Uint8Array.from(
@@ -14,10 +14,10 @@ it('returns the text that was added to the picture', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       const png = withPngText(pixel, 'Quorate', text);
-      expect(pngText(png, 'Quorate')).toBe(
+      expect(readPngTextChunk(png, 'Quorate')).toBe(
         new TextDecoder().decode(new TextEncoder().encode(text)),
       );
-      expect(pngText(png, 'Other')).toBeUndefined();
+      expect(readPngTextChunk(png, 'Other')).toBeUndefined();
     }),
   );
 });
@@ -50,7 +50,7 @@ it('detects files that are not PNG, and handles damaged ones', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       const broken = Uint8Array.from([...pixel.subarray(0, 8), ...bytes]);
-      expect(() => pngText(broken, 'Quorate')).not.toThrow();
+      expect(() => readPngTextChunk(broken, 'Quorate')).not.toThrow();
     }),
   );
 });

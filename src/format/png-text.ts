@@ -87,7 +87,7 @@ function insertPngChunk(
  * Returns the text of an uncompressed iTXt or tEXt chunk by its keyword. Undefined if there is
  * none.
  */
-export function pngText(png: Uint8Array, keyword: string): string | undefined {
+export function readPngTextChunk(png: Uint8Array, keyword: string): string | undefined {
   if (!isPng(png)) return undefined;
   const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
   const start = `${keyword}\0`;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { awkwardText } from '../testing/awkward-text.ts';
-import { promqlString, regexpText, templateText } from './prometheus.ts';
+import { promqlString, escapeRe2, escapeGoTemplate } from './prometheus.ts';
 import { plainText } from './text.ts';
 
 /**
@@ -17,11 +17,11 @@ describe('text in alert rules', () => {
   it('renders unchanged, whatever it contains', () => {
     fc.assert(
       fc.property(awkwardText(), (text) => {
-        expect(renderGoTemplate(templateText(text))).toBe(plainText(text));
-        expect(templateText(text).endsWith('{')).toBe(false);
+        expect(renderGoTemplate(escapeGoTemplate(text))).toBe(plainText(text));
+        expect(escapeGoTemplate(text).endsWith('{')).toBe(false);
       }),
     );
-    expect(templateText('{{ query "up" }}')).toBe('{{"{"}}{{"{"}} query "up" }}');
+    expect(escapeGoTemplate('{{ query "up" }}')).toBe('{{"{"}}{{"{"}} query "up" }}');
   });
 
   it('is a single PromQL string', () => {
@@ -34,10 +34,10 @@ describe('text in alert rules', () => {
   });
 
   it('is a regular expression that matches only itself', () => {
-    expect(regexpText('[fd00::1]:2379')).toBe(String.raw`\[fd00::1\]:2379`);
+    expect(escapeRe2('[fd00::1]:2379')).toBe(String.raw`\[fd00::1\]:2379`);
     fc.assert(
       fc.property(awkwardText(), (text) => {
-        expect(new RegExp(`^(?:${regexpText(text)})$`).test(text)).toBe(true);
+        expect(new RegExp(`^(?:${escapeRe2(text)})$`).test(text)).toBe(true);
       }),
     );
   });

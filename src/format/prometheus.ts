@@ -4,7 +4,7 @@ import { plainText } from './text.ts';
  * Escapes free text for a label or an annotation of an alert rule. Prometheus reads these as Go
  * templates, so each opening brace becomes an action that prints a brace.
  */
-export function templateText(text: string): string {
+export function escapeGoTemplate(text: string): string {
   return plainText(text).replaceAll('{', '{{"{"}}');
 }
 
@@ -16,6 +16,6 @@ export function promqlString(text: string): string {
 }
 
 /** Escapes text for an RE2 regular expression, so that it matches only itself. */
-export function regexpText(text: string): string {
+export function escapeRe2(text: string): string {
   return text.replaceAll(/[\\^$.|?*+()[\]{}]/g, String.raw`\$&`);
 }

@@ -1,6 +1,6 @@
 import {
   commentBlock,
-  fileText,
+  joinFileLines,
   requireMatch,
   requirePrintable,
   UnprintableError,
@@ -104,5 +104,5 @@ export function hereDocument(commandText: string, content: string, label = 'EOF'
 
 /** A script for `/bin/sh` that stops at the first error or unset variable, ended by LF. */
 export function script(heading: readonly string[], lines: readonly string[]): string {
-  return fileText(['#!/bin/sh', ...shellComments(...heading), 'set -eu', ...lines]);
+  return joinFileLines(['#!/bin/sh', ...shellComments(...heading), 'set -eu', ...lines]);
 }

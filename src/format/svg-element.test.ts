@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { awkwardText } from '../testing/awkward-text.ts';
-import { svgElement, svgLine, svgMarkup } from './svg-element.ts';
+import { svgElement, singleLineSvgTag, svgMarkup } from './svg-element.ts';
 
 it('writes each element on its own line, and texts that are never markup', () => {
   const picture = svgElement(
@@ -22,10 +22,10 @@ it('writes each element on its own line, and texts that are never markup', () =>
 });
 
 it('writes an element on one line, whose text is never markup or an attribute', () => {
-  expect(svgLine('g', { x: 1.26, y: undefined })).toBe('<g x="1.3"/>');
+  expect(singleLineSvgTag('g', { x: 1.26, y: undefined })).toBe('<g x="1.3"/>');
   fc.assert(
     fc.property(awkwardText(), (text) => {
-      const line = svgLine('text', { title: text }, text);
+      const line = singleLineSvgTag('text', { title: text }, text);
       expect(line).toMatch(/^<text title="[^"<>]*"(?:\/>|>[^"<>]*<\/text>)$/);
       expect(line.replaceAll(/&(?:amp|lt|gt|quot|#39);/g, '')).not.toContain('&');
     }),

@@ -42,7 +42,7 @@ export function svgMarkup(element: SvgElement): string {
  * Prints one element on one line. Quotation marks in `text` are escaped too, so that a search for
  * attributes in the line never matches the text.
  */
-export function svgLine(name: string, attributes: SvgAttributes, text = ''): string {
+export function singleLineSvgTag(name: string, attributes: SvgAttributes, text = ''): string {
   const start = unclosedTag(svgElement(name, attributes));
   const content = xmlText(text);
   return content === '' ? `${start}/>` : `${start}>${content}</${name}>`;
@@ -77,6 +77,6 @@ function appendMarkup(element: SvgElement, lines: string[]): void {
 }
 
 /** Writes “é” as `&#233;`. Some sites encode an SVG file as Latin-1, and fail on other characters. */
-export function inAsciiMarkup(markup: string): string {
+export function escapeNonAscii(markup: string): string {
   return markup.replace(/\P{ASCII}/gu, (character) => `&#${character.codePointAt(0)};`);
 }

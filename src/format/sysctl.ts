@@ -1,4 +1,4 @@
-import { commentBlock, formatDecimal, fileText, requireMatch } from './text.ts';
+import { commentBlock, formatDecimal, joinFileLines, requireMatch } from './text.ts';
 
 export interface SysctlSetting {
   /** The kernel parameter, such as `net.ipv4.ip_forward`. */
@@ -29,7 +29,7 @@ export function printSysctl(
         : requireMatch('sysctl', value, VALUE, 'kernel setting');
     lines.push(`${requireMatch('sysctl', key, KEY, 'kernel setting name')} = ${text}`);
   }
-  return fileText(lines);
+  return joinFileLines(lines);
 }
 
 /**
@@ -37,7 +37,7 @@ export function printSysctl(
  * @throws UnprintableError for an invalid module name
  */
 export function printModulesLoad(heading: readonly string[], modules: readonly string[]): string {
-  return fileText([
+  return joinFileLines([
     ...commentBlock(heading, '#'),
     ...modules.map((name) => requireMatch('modules-load', name, MODULE, 'kernel module')),
   ]);

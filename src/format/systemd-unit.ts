@@ -1,7 +1,7 @@
 import {
   commentBlock,
   formatDecimal,
-  fileText,
+  joinFileLines,
   requireMatch,
   requirePrintable,
   UnprintableError,
@@ -81,7 +81,7 @@ export function printSystemdUnit(unit: SystemdUnit): string {
       lines.push(`${requireMatch(FORMAT, key, NAME, 'setting')}=${printSettingValue(value)}`);
     }
   }
-  return fileText(lines);
+  return joinFileLines(lines);
 }
 
 function printSettingValue(value: SystemdEntry['value']): string {

@@ -45,11 +45,11 @@ export function isPrintable(text: string): boolean {
  * isPrintable}).
  */
 export function plainText(text: string): string {
-  return plainPart(text).trim();
+  return plainTextUntrimmed(text).trim();
 }
 
 /** Like {@link plainText} for a part of a line, whose blanks at both ends stay. */
-export function plainPart(text: string): string {
+export function plainTextUntrimmed(text: string): string {
   return text.replace(BREAKS, ' ').replace(UNPRINTABLE_ALL, '\ufffd');
 }
 
@@ -149,6 +149,6 @@ export function commentBlock(texts: readonly string[], prefix: string): string[]
 /**
  * Joins lines with LF. The last line also ends in LF, because HAProxy rejects a file without it.
  */
-export function fileText(lines: readonly string[]): string {
+export function joinFileLines(lines: readonly string[]): string {
   return `${lines.join('\n')}\n`;
 }

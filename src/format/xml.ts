@@ -1,4 +1,4 @@
-import { plainText, plainPart } from './text.ts';
+import { plainText, plainTextUntrimmed } from './text.ts';
 
 const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -10,12 +10,12 @@ const entities: Readonly<Record<string, string>> = {
 
 /** Prints free text as text or a quoted attribute of XML and HTML: one line without markup. */
 export function xmlText(text: string): string {
-  return xmlPart(text).trim();
+  return xmlTextUntrimmed(text).trim();
 }
 
 /** Like {@link xmlText} for a part of a line, whose blanks at both ends stay. */
-export function xmlPart(text: string): string {
-  return plainPart(text).replace(/[&<>"']/g, (character) => entities[character] ?? '');
+export function xmlTextUntrimmed(text: string): string {
+  return plainTextUntrimmed(text).replace(/[&<>"']/g, (character) => entities[character] ?? '');
 }
 
 /** Free text between tags: as {@link xmlText}, with quotation marks as they are. */

@@ -27,13 +27,13 @@ export interface Disagreement {
 }
 
 /** Whether the design still has the value that the import chose. */
-export function isUndecided({ about, claims }: Disagreement, topology: Topology): boolean {
+export function isConflictUnresolved({ about, claims }: Disagreement, topology: Topology): boolean {
   if (about === 'port') return endpointsWithPort(topology).length > 0;
   return JSON.stringify(topology.cluster[about]) === JSON.stringify(claims[0]?.value);
 }
 
 /** Returns the edit that applies the value of `claim` to the design. */
-export function applyClaimCommand(
+export function resolveConflictCommand(
   { about }: Disagreement,
   claim: Claim,
   topology: Topology,

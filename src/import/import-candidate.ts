@@ -30,7 +30,7 @@ export interface ImportCandidate {
 }
 
 /** Creates a candidate from a complete topology instead of a diagram. */
-export function wholeCandidate(title: string, topology: Topology): ImportCandidate {
+export function candidateFromTopology(title: string, topology: Topology): ImportCandidate {
   const design = {
     name: topology.metadata.name,
     topology,

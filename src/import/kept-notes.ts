@@ -7,7 +7,10 @@ const heading: Localized = { en: 'In the imported diagram, but not part of the t
 /**
  * Returns the topology of an imported design. Texts that it cannot express go into its description.
  */
-export function withKeptNotes({ topology, kept }: ImportedDesign, language: Language): Topology {
+export function withExtrasInDescription(
+  { topology, kept }: ImportedDesign,
+  language: Language,
+): Topology {
   const items = [...new Set(kept)];
   if (items.length === 0) return topology;
   const lines: string[] = [topology.metadata.description, inLanguage(heading, language)].filter(

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { seedPage } from '../testing/seed-page.ts';
+import { readSampleDocument } from '../testing/seed-page.ts';
 import { mermaidBlocks } from './markdown-blocks.ts';
 
 it('finds the four diagrams of the reference page with their headings', () => {
-  const blocks = mermaidBlocks(seedPage());
+  const blocks = mermaidBlocks(readSampleDocument());
   expect(blocks.map(({ line, heading }) => [line, heading])).toEqual([
     [31, '负载均衡高可用'],
     [51, '负载均衡高可用'],
     [61, 'ETCD 与 master 混合部署高可用(中小规模)'],
     [104, '使用独立的 ETCD 集群(大集群)'],
   ]);
-  const lines = seedPage().split('\n');
+  const lines = readSampleDocument().split('\n');
   for (const { text, line } of blocks) {
     expect(text.split('\n')[0]).toBe(lines[line - 1]);
     expect(text).toMatch(/^flowchart/);

@@ -4,7 +4,7 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import { memoizeWeak } from '../design/model/memoize.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { hostFilesOf, importedDesign } from '../testing/host-files.ts';
-import { collectedTables } from '../testing/rule-cases.ts';
+import { collectedRuleTests } from '../testing/rule-cases.ts';
 import { rules } from '../verdict/diagnostics/registry.ts';
 import { sayVerdict } from '../verdict/statement/say-verdict.ts';
 
@@ -16,7 +16,7 @@ import.meta.glob('../verdict/diagnostics/rules/*/*.test.ts', { eager: true });
 const hasGreenVerdict = (design: Topology | undefined): boolean =>
   design !== undefined && sayVerdict(indexTopology(design)).state === 'survives';
 
-const rejected = collectedTables(rules).flatMap(({ rule, invalid }) =>
+const rejected = collectedRuleTests(rules).flatMap(({ rule, invalid }) =>
   invalid.flatMap(({ topology }) => {
     const { state } = sayVerdict(indexTopology(topology));
     return state === 'fails' || state === 'down' ? [{ rule: rule.id, topology }] : [];

@@ -2,7 +2,7 @@ import { shownKind } from '../design/model/installer.ts';
 import { endpointTargetOf, endpointPort, apiNameOf } from '../design/graph/endpoint-target.ts';
 import { portOf } from '../design/graph/flows.ts';
 import { domainChain, type TopologyIndex } from '../design/graph/topology-index.ts';
-import { holdersOf } from '../design/graph/virtual-ips.ts';
+import { vipHostsOf } from '../design/graph/virtual-ips.ts';
 import { ipFamily } from '../design/model/ip.ts';
 import { joinWithOr } from '../design/model/join-list.ts';
 import { kindNames } from '../design/model/kind-names.ts';
@@ -108,7 +108,7 @@ function endpointRows(index: TopologyIndex, language: Language): string[][] {
   const endpointTarget = endpointTargetOf(index);
   const api = inLanguage(texts.api, language);
   const endpointRow = (endpoint: Endpoint): string[] => {
-    const hosts = hasHolders(endpoint) ? holdersOf(index, endpoint) : [];
+    const hosts = hasHolders(endpoint) ? vipHostsOf(index, endpoint) : [];
     const places = [...new Set(hosts.map((host) => hostLocationText(index, host)))].filter(
       (each) => each !== '',
     );

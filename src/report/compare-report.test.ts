@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../testing/topology-builder.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { compareDesigns } from '../verdict/advice/compare.ts';
-import { compareReport } from './compare-report.ts';
+import { comparisonMarkdown } from './compare-report.ts';
 
 const designWithBalancersIn = (name: string, in_: readonly string[]) =>
   indexTopology(
@@ -13,7 +13,7 @@ const balancersInTwoZones = (name: string) => designWithBalancersIn(name, ['zone
 
 describe('the comparison as Markdown', () => {
   it('lists what got worse first, then every measure', () => {
-    const report = compareReport(
+    const report = comparisonMarkdown(
       compareDesigns(balancersInTwoZones('old'), balancersInOneZone('new')),
       'en',
     );
@@ -30,7 +30,7 @@ describe('the comparison as Markdown', () => {
   });
 
   it('distinguishes designs with the same name, and supports Chinese', () => {
-    const report = compareReport(
+    const report = comparisonMarkdown(
       compareDesigns(balancersInOneZone('x'), balancersInTwoZones('x')),
       'zh',
     );
@@ -40,7 +40,7 @@ describe('the comparison as Markdown', () => {
 
   it('prints names unchanged, whatever they contain', () => {
     const nasty = compareDesigns(balancersInOneZone('a|b <img> {list}'), balancersInTwoZones('c'));
-    const report = compareReport(nasty, 'en');
+    const report = comparisonMarkdown(nasty, 'en');
     expect(report).toContain('a\\|b &lt;img&gt; {list}');
   });
 });

@@ -7,9 +7,9 @@ import {
   type Localized,
 } from '../design/model/message.ts';
 import {
-  inWords,
+  translateLabel,
   properties,
-  valueText,
+  propertyValueLabel,
   type Property,
   type PropertyOwner,
 } from '../design/model/properties.ts';
@@ -42,7 +42,7 @@ const roundTrip: Localized = { en: 'Round-trip time' };
 const firewall: Localized = { en: 'Firewall allows' };
 
 /** Returns the optional facts that the design states, and those that are missing. */
-export function declaredFacts(topology: Topology, language: Language): DeclaredFacts {
+export function declaredProperties(topology: Topology, language: Language): DeclaredFacts {
   const { hosts, components, endpoints, etcdClusters, cluster, network, failureDomains } = topology;
   const names = new Map([...failureDomains, ...hosts].map(({ id, name }) => [id, name]));
   const nameOf = (id: string): string => names.get(id) ?? id;
@@ -95,10 +95,10 @@ function collectDeclaredProperties(
   const rows: Readonly<Record<string, Property>> = properties[owner].rows;
   for (const [key, property] of Object.entries(rows)) {
     if (property.fact === undefined) continue;
-    const name = inWords(property.label, language);
+    const name = translateLabel(property.label, language);
     const byValue = new Map<string, string[]>();
     for (const element of elements) {
-      const value = valueText(property, element[key], language);
+      const value = propertyValueLabel(property, element[key], language);
       if (value === undefined) continue;
       const names = byValue.get(value) ?? [];
       byValue.set(value, names);

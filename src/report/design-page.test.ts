@@ -7,15 +7,15 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import { templateById } from '../design/model/templates/registry.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { addressTable } from './addresses.ts';
-import { designPage } from './design-page.ts';
-import { formattedPage } from './formatted-page.ts';
+import { designSummaryPage } from './design-page.ts';
+import { pageForClipboard } from './formatted-page.ts';
 import { whatIfTable } from './what-if-table.ts';
 
 const buildTemplate = (id: string): Topology => templateById(id)!.build();
 
 function clipboardHtmlOf(design: Topology): HTMLElement {
-  const page = designPage(indexTopology(design), 'en');
-  const { html } = formattedPage(page, 'data:image/png;base64,AA==', { date: 'today' });
+  const page = designSummaryPage(indexTopology(design), 'en');
+  const { html } = pageForClipboard(page, 'data:image/png;base64,AA==', { date: 'today' });
   return new DOMParser().parseFromString(html, 'text/html').body;
 }
 const textsOf = (page: HTMLElement, selector: string) =>

@@ -1,8 +1,8 @@
-import { describeToFill } from '../design/site/open-values.ts';
-import { drawShortView, firstViewOf } from '../picture/mermaid/short-view.ts';
-import { textsOf, describeConditional } from '../verdict/diagnostics/render.ts';
+import { unfilledCountLabel } from '../design/site/open-values.ts';
+import { drawViewWithPanelOptions, defaultViewOf } from '../picture/mermaid/short-view.ts';
+import { diagnosticTextsOf, describeConditionalProblem } from '../verdict/diagnostics/render.ts';
 import { checkDesign } from '../verdict/diagnostics/run.ts';
-import { describeUnknown } from '../verdict/diagnostics/unknown-facts.ts';
+import { describeUnknownFacts } from '../verdict/diagnostics/unknown-facts.ts';
 import { svgMarkup, type SvgElement } from '../format/svg-element.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import {
@@ -14,14 +14,14 @@ import {
 } from '../design/model/message.ts';
 import { captionOf, type Caption } from '../picture/files/drawn/caption.ts';
 import { descriptionOf, drawPicture } from '../picture/drawn/draw-picture.ts';
-import { sayVerdict, likelyCase } from '../verdict/statement/say-verdict.ts';
+import { sayVerdict, withLikelyAnswers } from '../verdict/statement/say-verdict.ts';
 import { apiLikelyWorks, asSentences } from '../verdict/statement/statement.ts';
-import { sayDowntime } from '../verdict/statement/verdict-text.ts';
+import { describeLikelyDowntime } from '../verdict/statement/verdict-text.ts';
 import { addressTable } from './addresses.ts';
-import { assumedSubnets } from './assumed-subnets.ts';
+import { sharedSubnetNotes } from './assumed-subnets.ts';
 import {
   heading,
-  blocksOf,
+  flattenBlocks,
   listBlock,
   type Block,
   type TableBlock,
@@ -29,8 +29,8 @@ import {
 } from './blocks/block.ts';
 import { joinWithSpaces, strongText } from './blocks/inline.ts';
 import { connectionLimits, connectionTable } from './connection-table.ts';
-import { generalNoteBlocks, ownedNoteBlocks } from './note-blocks.ts';
-import { sourcesTable } from './download-sources.ts';
+import { generalNoteBlocks, elementNoteBlocks } from './note-blocks.ts';
+import { downloadSourcesTable } from './download-sources.ts';
 import { whatIfTable } from './what-if-table.ts';
 
 const texts = localizedTexts({
@@ -78,33 +78,34 @@ export interface DesignPage {
   readonly problems: readonly Block[];
 }
 
-export function designPage(index: TopologyIndex, language: Language): DesignPage {
+export function designSummaryPage(index: TopologyIndex, language: Language): DesignPage {
   const caption = captionOf(index, { language });
   const statement = sayVerdict(index);
   const tableSection = (title: Localized, table: TableBlock, note?: BlockPart): BlockPart =>
     table.rows.length > 0 && [heading(2, title), table, note];
   const works = apiLikelyWorks(statement);
-  const downtime = sayDowntime(index);
+  const downtime = describeLikelyDowntime(index);
   const more = [
     ...(downtime === undefined ? [] : [asSentences([downtime])]),
-    ...(works ? assumedSubnets(index) : []),
+    ...(works ? sharedSubnetNotes(index) : []),
   ];
   return {
     language,
     title: caption.heading,
-    lead: blocksOf(
+    lead: flattenBlocks(
       generalNoteBlocks(index.topology),
       caption.verdict !== '' &&
         joinWithSpaces(strongText(caption.verdict), joinMessagesWith(texts.sentences, more)),
     ),
     picture: drawSummaryPicture(index, caption, language),
-    diagram: drawShortView(index, firstViewOf(index), { language, components: false }).text,
-    tables: blocksOf(
-      ownedNoteBlocks(index.topology),
+    diagram: drawViewWithPanelOptions(index, defaultViewOf(index), { language, components: false })
+      .text,
+    tables: flattenBlocks(
+      elementNoteBlocks(index.topology),
       works &&
         tableSection(
           texts.whatIf,
-          whatIfTable(likelyCase(index)),
+          whatIfTable(withLikelyAnswers(index)),
           statement.facts.length > 0 && texts.tableAssumes,
         ),
       tableSection(texts.addresses, addressTable(index, { language, mostOthers: mostWorkers })),
@@ -113,9 +114,9 @@ export function designPage(index: TopologyIndex, language: Language): DesignPage
         connectionTable(index, { language, addresses: false, mostNames: mostWorkers }),
         connectionLimits,
       ),
-      tableSection(texts.sources, sourcesTable(index.topology, language)),
+      tableSection(texts.sources, downloadSourcesTable(index.topology, language)),
     ),
-    problems: blocksOf(heading(2, texts.problems), openProblemBlocks(index)),
+    problems: flattenBlocks(heading(2, texts.problems), openProblemBlocks(index)),
   };
 }
 
@@ -144,14 +145,16 @@ function drawSummaryPicture(
 function openProblemBlocks(index: TopologyIndex): BlockPart {
   const { diagnostics: all, waived, conditional, unknown } = checkDesign(index);
   const diagnostics = all.filter(({ isGap }) => !isGap);
-  const toFill = describeToFill(index);
+  const toFill = unfilledCountLabel(index);
   return [
     listBlock([
-      ...diagnostics.map((each) => message(texts[each.severity], { text: textsOf(each).message })),
-      ...conditional.map(describeConditional),
+      ...diagnostics.map((each) =>
+        message(texts[each.severity], { text: diagnosticTextsOf(each).message }),
+      ),
+      ...conditional.map(describeConditionalProblem),
     ]),
     toFill && message(texts.toFill, { toFill }),
-    describeUnknown(unknown, diagnostics) ?? (diagnostics.length === 0 && texts.none),
+    describeUnknownFacts(unknown, diagnostics) ?? (diagnostics.length === 0 && texts.none),
     waived.length > 0 && message(texts.waived, { count: waived.length }),
   ];
 }

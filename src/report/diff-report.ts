@@ -9,8 +9,8 @@ import {
 import type { Topology } from '../design/model/topology.ts';
 import { describeDiff, type ChangeDescription } from '../design/diff/describe-diff.ts';
 import type { DiffKind, TopologyDiff } from '../design/diff/diff-topologies.ts';
-import { heading, listBlock, groupBlock, closeTogether, type BlockPart } from './blocks/block.ts';
-import { joinWithSpaces, withLabel, withSemicolons } from './blocks/inline.ts';
+import { heading, listBlock, groupBlock, untitledGroup, type BlockPart } from './blocks/block.ts';
+import { joinWithSpaces, withLabel, joinWithSemicolons } from './blocks/inline.ts';
 import { printMarkdown } from './blocks/print-markdown.ts';
 import { printTerminal } from './blocks/print-terminal.ts';
 
@@ -83,7 +83,7 @@ export function diffText(compared: ComparedDesigns, language: Language): string 
     hostDifferenceSections(compared, (title, lines) => groupBlock(title, listBlock(lines))),
     diffSummaryLine(told, compared),
   ];
-  return printTerminal(closeTogether(report), language);
+  return printTerminal(untitledGroup(report), language);
 }
 
 function hostDifferenceSections(
@@ -115,12 +115,12 @@ function sectionsByChangeKind(
   part: (kind: DiffKind, lines: readonly Message[]) => BlockPart,
 ): BlockPart {
   return changeKinds.map((kind) => {
-    const lines = told.filter(({ change }) => change === kind).map(changeLine);
+    const lines = told.filter(({ change }) => change === kind).map(oneLineChangeText);
     return lines.length > 0 && part(kind, lines);
   });
 }
 
 /** One change in one line: `master master-2: from zone zone-a to zone zone-b`. */
-export function changeLine({ title, details }: ChangeDescription): Message {
-  return details.length === 0 ? title : withLabel(title, withSemicolons(details));
+export function oneLineChangeText({ title, details }: ChangeDescription): Message {
+  return details.length === 0 ? title : withLabel(title, joinWithSemicolons(details));
 }

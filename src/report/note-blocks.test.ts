@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { topology } from '../testing/topology-builder.ts';
-import { reviewReport } from './review-report.ts';
+import { designReviewMarkdown } from './review-report.ts';
 
 it('has the notes in a document, as text', () => {
   const design = topology()
@@ -13,7 +13,7 @@ it('has the notes in a document, as text', () => {
       ];
     })
     .build();
-  const report = reviewReport(indexTopology(design), 'en');
+  const report = designReviewMarkdown(indexTopology(design), 'en');
   expect(report).toContain('For the board');
   expect(report).toMatch(/\| master-1 +\| On loan \\\| until May +\|/);
   expect(report).not.toMatch(/^# <|[^\\]<script>/m);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { templates } from '../design/model/templates/registry.ts';
-import { designPage } from './design-page.ts';
+import { designSummaryPage } from './design-page.ts';
 import { designPageFile, type PageFormat } from './page-file.ts';
 
 const template = templates.find(({ id }) => id === 'stacked-3-zones')!.build();
@@ -9,7 +9,7 @@ const foot = { date: '1 May 2026', link: { label: 'Open', url: 'https://example.
 
 function printSummaryPage(format: PageFormat, description = ''): string {
   const topology = { ...template, metadata: { ...template.metadata, description } };
-  return designPageFile(format, designPage(indexTopology(topology), 'en'), foot);
+  return designPageFile(format, designSummaryPage(indexTopology(topology), 'en'), foot);
 }
 
 it.each(['markdown', 'html', 'asciidoc', 'hugo'] as const)('has the whole page as %s', (format) => {

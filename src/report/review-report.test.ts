@@ -9,10 +9,10 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import { languages, type Language } from '../design/model/message.ts';
 import { templates } from '../design/model/templates/registry.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { reviewReport } from './review-report.ts';
+import { designReviewMarkdown } from './review-report.ts';
 
 const reviewOf = (document: Topology, language: Language = 'en'): string =>
-  reviewReport(indexTopology(document), language);
+  designReviewMarkdown(indexTopology(document), language);
 
 const buildTemplate = (id: string): Topology => templates.find((each) => each.id === id)!.build();
 
@@ -24,7 +24,7 @@ function headingsIn(text: string, level: number): string[] {
     .map(({ text: heading }) => String(heading).replaceAll('\\', ''));
 }
 
-describe('reviewReport', () => {
+describe('designReviewMarkdown', () => {
   it('has its sections in the order of a review', () => {
     const document = buildTemplate('bad-two-zones-2-1');
     document.checks.waivers.push({ rule: 'etcd/two-zones', severity: 'off', reason: 'x' });
@@ -89,7 +89,7 @@ describe('reviewReport', () => {
   });
 
   it('includes the drawn picture if it is asked to', () => {
-    const text = reviewReport(
+    const text = designReviewMarkdown(
       indexTopology(buildTemplate('stacked-3-zones')),
       'en',
       undefined,

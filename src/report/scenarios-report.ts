@@ -1,7 +1,7 @@
 import { durationText } from '../verdict/analysis/duration-text.ts';
-import { explainSteps } from '../verdict/analysis/scenario/explain-scenario.ts';
-import { stepClause } from '../verdict/analysis/scenario/explain/step-clause.ts';
-import { spokenName } from '../verdict/analysis/scenario/explain/names.ts';
+import { explainScenarioSteps } from '../verdict/analysis/scenario/explain-scenario.ts';
+import { scenarioStepClause } from '../verdict/analysis/scenario/explain/step-clause.ts';
+import { nameMessage } from '../verdict/analysis/scenario/explain/names.ts';
 import type { AddressMove, SideReport } from '../verdict/analysis/scenario/scenario-report.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import { localizedTexts, message, type Language, type Message } from '../design/model/message.ts';
@@ -26,7 +26,7 @@ const texts = localizedTexts({
 
 /** Explains the saved scenarios step by step as Markdown. Undefined without scenarios. */
 export function scenariosReport(index: TopologyIndex, language: Language): string | undefined {
-  const parts = scenarioParts(index, 'document');
+  const parts = savedScenarioBlocks(index, 'document');
   return parts === false ? undefined : printMarkdown(parts, language);
 }
 
@@ -34,20 +34,23 @@ export function scenariosReport(index: TopologyIndex, language: Language): strin
 const levels = { document: [1, 2, 3], part: [2, 3, 4] } as const;
 
 /** Explains the saved scenarios. Empty without scenarios. */
-export function scenarioParts(index: TopologyIndex, place: keyof typeof levels): BlockPart {
+export function savedScenarioBlocks(index: TopologyIndex, place: keyof typeof levels): BlockPart {
   const { scenarios } = index.topology;
   const [ofTitle, ofScenario, ofStep] = levels[place];
   let left = mostSteps;
   const told = scenarios.map(({ id, name, steps }): BlockPart => {
     const shown = steps.slice(0, left);
     left -= shown.length;
-    const reports = [...explainSteps(index, shown)];
+    const reports = [...explainScenarioSteps(index, shown)];
     const more = steps.length - shown.length;
     return [
       heading(ofScenario, name || id),
       steps.length === 0 && texts.noSteps,
       shown.map((step, at) => [
-        heading(ofStep, message(texts.step, { number: at + 1, what: stepClause(index, step) })),
+        heading(
+          ofStep,
+          message(texts.step, { number: at + 1, what: scenarioStepClause(index, step) }),
+        ),
         reports[at]?.sides.map((side) => partitionSideBlocks(index, side)),
       ]),
       more > 0 && message(texts.more, { count: more }),
@@ -72,10 +75,10 @@ function describeVipMove(
   index: TopologyIndex,
   { endpoint, from, to, takes, why }: AddressMove,
 ): Message {
-  const said = { endpoint: spokenName(index, endpoint), why };
+  const said = { endpoint: nameMessage(index, endpoint), why };
   if (to === null || takes === null) return message(texts.lost, said);
-  const taken = { ...said, to: spokenName(index, to), time: durationText(takes) };
+  const taken = { ...said, to: nameMessage(index, to), time: durationText(takes) };
   return from === null
     ? message(texts.taken, taken)
-    : message(texts.moves, { ...taken, from: spokenName(index, from) });
+    : message(texts.moves, { ...taken, from: nameMessage(index, from) });
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { topologySchema, type Topology } from '../design/model/topology.ts';
-import { arbitraryTopology, pick } from './arbitrary-topology.ts';
+import { arbitraryTopology, elementAtModulo } from './arbitrary-topology.ts';
 
 const anyIndex = () => fc.nat(30);
 
@@ -20,12 +20,12 @@ export function arbitraryBrokenTopology(): fc.Arbitrary<Topology> {
 }
 
 function breakReference(topology: Topology, what: number, at: number, id: string): void {
-  const domain = pick(topology.failureDomains, at);
-  const host = pick(topology.hosts, at);
-  const component = pick(topology.components, at);
-  const cluster = pick(topology.etcdClusters, at);
-  const endpoint = pick(topology.endpoints, at);
-  const link = pick(topology.links, at);
+  const domain = elementAtModulo(topology.failureDomains, at);
+  const host = elementAtModulo(topology.hosts, at);
+  const component = elementAtModulo(topology.components, at);
+  const cluster = elementAtModulo(topology.etcdClusters, at);
+  const endpoint = elementAtModulo(topology.endpoints, at);
+  const link = elementAtModulo(topology.links, at);
   if (what === 0 && domain) domain.parent = id;
   if (what === 1 && host) host.failureDomain = id;
   if (what === 2 && component) component.host = id;
@@ -36,7 +36,7 @@ function breakReference(topology: Topology, what: number, at: number, id: string
   if (what === 5 && link) link.from = id;
   if (what === 6 && link) link.to = id;
   if (what === 7) {
-    const twin = pick([domain, host, component, endpoint], at);
+    const twin = elementAtModulo([domain, host, component, endpoint], at);
     if (twin) twin.id = id;
   }
 }

@@ -19,12 +19,12 @@ export const arbitraryLikelyDesign = fc.oneof(
  * Varies `designs` like imported clusters: any installer, and also LVS or keepalived alone. Not for
  * round-trip tests, because the export of such a design builds a different cluster.
  */
-export function asRunning(designs: fc.Arbitrary<Topology>): fc.Arbitrary<Topology> {
+export function withImportedVariants(designs: fc.Arbitrary<Topology>): fc.Arbitrary<Topology> {
   const software = fc.constantFrom(undefined, undefined, undefined, 'lvs', 'none');
   const running = fc
     .tuple(designs, fc.constantFrom('k3s', 'rke2', ...installerIds), fc.boolean(), software)
     .map(([design, installer, isChecked, program]): Topology => {
-      const installed = installedBy(installer, isChecked ? design : withTcpChecks(design));
+      const installed = designWithInstaller(installer, isChecked ? design : withTcpChecks(design));
       const components = installed.components.map((each) =>
         each.kind === 'load-balancer' ? { ...each, software: program ?? each.software } : each,
       );
@@ -33,7 +33,7 @@ export function asRunning(designs: fc.Arbitrary<Topology>): fc.Arbitrary<Topolog
   return fc.oneof(designs, running);
 }
 
-export function installedBy(installer: InstallerId, design: Topology): Topology {
+export function designWithInstaller(installer: InstallerId, design: Topology): Topology {
   return { ...design, cluster: { ...design.cluster, installer } };
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { withDesignNotes } from '../design/model/notes.ts';
 import type { Topology } from '../design/model/topology.ts';
-import { pick } from './arbitrary-topology.ts';
+import { elementAtModulo } from './arbitrary-topology.ts';
 
 /**
  * Generates functions that add notes to a design: on hosts, on failure domains and on the whole
@@ -17,7 +17,7 @@ export function arbitraryNotes(
       return withDesignNotes(
         design,
         notes.map(([words, at], n) => {
-          const on = pick(owners, at)?.id;
+          const on = elementAtModulo(owners, at)?.id;
           return { id: `note-${n}`, text: words.slice(0, 1000), ...(on && { on }) };
         }),
       );

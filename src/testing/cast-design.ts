@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { topologySchema, type Topology, type TopologyInput } from '../design/model/topology.ts';
 
-/** The role of a host in `castDesign`. A “balancing” host also runs a load balancer. */
+/** The role of a host in `designFromRoles`. A “balancing” host also runs a load balancer. */
 export type CastRole =
   | 'master'
   | 'worker'
@@ -14,7 +14,7 @@ export type CastRole =
  * Builds a design in which `host-N` has the N-th of `roles`, or is absent for undefined. Two such
  * designs share hosts, so a plan between them changes roles. Any `etcd` role makes etcd external.
  */
-export function castDesign(roles: readonly (CastRole | undefined)[], port = 6443): Topology {
+export function designFromRoles(roles: readonly (CastRole | undefined)[], port = 6443): Topology {
   const hostNumbersWithRole = (...wanted: readonly CastRole[]): number[] =>
     roles.flatMap((role, at) => (role !== undefined && wanted.includes(role) ? [at + 1] : []));
   const masters = hostNumbersWithRole('master', 'balancing master');

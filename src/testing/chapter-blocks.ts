@@ -5,7 +5,7 @@ import { assignment } from '../format/shell.ts';
  * The shell code blocks in one part of a chapter of the English RUNBOOK.md.
  * @param values replaces the values in lines such as `NAME=…`
  */
-export function chapterBlocks(
+export function runbookShellBlocks(
   files: readonly BundleFile[],
   title: string,
   part: 'Run' | 'Verify' | 'Roll back',
@@ -23,6 +23,6 @@ export function chapterBlocks(
 }
 
 /** One command that runs blocks in the same shell, until one fails. */
-export function inOneShell(blocks: readonly string[]): string {
+export function chainShellBlocks(blocks: readonly string[]): string {
   return `{ ${blocks.map((block) => `{ ${block}\n}`).join(' && ')}; }`;
 }

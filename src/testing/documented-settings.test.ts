@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { inWords } from '../design/model/properties.ts';
+import { translateLabel } from '../design/model/properties.ts';
 import { settingsIn } from '../design/model/settings.ts';
 import { bankDesign } from './bank-design.ts';
 
@@ -11,6 +11,8 @@ it.each([
   const pages = ['designs', 'bundle'].map((name) => readFileSync(`docs/${name}${ending}`, 'utf8'));
   const rows = pages.join('').match(/(?<=^\| )[^|]+(?= \|)/gm) ?? [];
   const listed = rows.flatMap((row) => row.split(/, |、/));
-  const labels = settingsIn(bankDesign()).map(({ property }) => inWords(property.label, language));
+  const labels = settingsIn(bankDesign()).map(({ property }) =>
+    translateLabel(property.label, language),
+  );
   expect(labels.filter((label) => !listed.includes(label))).toEqual([]);
 });

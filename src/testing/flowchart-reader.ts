@@ -1,9 +1,9 @@
 import mermaid from 'mermaid';
 import { createFlowchartParser } from '../import/mermaid/flowchart-parser.ts';
-import { keepFlowchartSettings } from '../import/mermaid/flowchart-settings.ts';
+import { dropNonFlowchartDefaults } from '../import/mermaid/flowchart-settings.ts';
 import { flowchartLimits, type Flowchart, type FlowchartParser } from '../import/flowchart.ts';
 
-keepFlowchartSettings(mermaid.mermaidAPI.defaultConfig);
+dropNonFlowchartDefaults(mermaid.mermaidAPI.defaultConfig);
 
 /** Parses a flowchart with the real Mermaid library, so a test that calls it needs a DOM. */
 export const readWithMermaid: FlowchartParser = createFlowchartParser(() => {

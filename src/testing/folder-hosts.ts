@@ -1,5 +1,8 @@
 /** Simulates running hosts as folders, with stubs of the programs that `collect.sh` calls. */
-import { kubeadmCommands, type ClusterConfiguration } from '../import/running/kubeadm-flags.ts';
+import {
+  kubeadmStaticPodCommands,
+  type ClusterConfiguration,
+} from '../import/running/kubeadm-flags.ts';
 import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,8 +10,8 @@ import path from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
 import { buildBundle } from '../bundle/bundle.ts';
 import { completeDesign } from '../bundle/complete-design.ts';
-import { collectScript } from '../bundle/operator-tools/collect-script.ts';
-import { nodeTag } from '../bundle/kubernetes/versions.ts';
+import { standaloneCollectScript } from '../bundle/operator-tools/collect-script.ts';
+import { nodeVersionTag } from '../bundle/kubernetes/versions.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { buildSite, urlHost, type Site, type SiteHost } from '../design/site/site.ts';
 import type { GivenConfig } from '../import/configs/facts.ts';
@@ -43,7 +46,7 @@ export class FolderHosts {
     for (const [name, text] of Object.entries(programs)) {
       this.write(`bin/${name}`, `#!/bin/sh\n${text}\n`);
     }
-    this.write('collect.sh', collectScript());
+    this.write('collect.sh', standaloneCollectScript());
   }
 
   write(file: string, text: string): void {
@@ -191,7 +194,7 @@ function staticPodCommands(
     `--initial-cluster=${name}=https://${urlHost(address ?? '')}:2380`,
     '--snapshot-count=10000',
   ];
-  return kubeadmCommands(config, { name, address, port: cluster.apiServerPort }).map(
+  return kubeadmStaticPodCommands(config, { name, address, port: cluster.apiServerPort }).map(
     ([program = '', ...flags]) => [program, ...(program === 'etcd' ? ofEtcd : []), ...flags],
   );
 }
@@ -210,7 +213,7 @@ function kubectlNodesYaml({ cluster }: Topology, { controlPlanes, workers }: Sit
     status: {
       addresses: [{ address, type: 'InternalIP' }],
       images: [{ names: ['pause'] }],
-      nodeInfo: { kubeletVersion: nodeTag(cluster, undefined) },
+      nodeInfo: { kubeletVersion: nodeVersionTag(cluster, undefined) },
     },
   }));
   return toYaml({ apiVersion: 'v1', items, kind: 'List' });

@@ -1,7 +1,7 @@
 import { computeVerdict } from '../verdict/analysis/compute-verdict.ts';
 import type { Verdict } from '../verdict/analysis/verdict.ts';
-import { refusalsOf } from '../verdict/conditions/refusals.ts';
-import { stopsOf } from '../verdict/conditions/stops.ts';
+import { installBlockersOf } from '../verdict/conditions/refusals.ts';
+import { configFaultsOf } from '../verdict/conditions/stops.ts';
 import type { Diagnostic } from '../verdict/diagnostics/diagnostic.ts';
 import { applyFix } from '../verdict/diagnostics/fix.ts';
 import type { Rule } from '../verdict/diagnostics/rule.ts';
@@ -22,8 +22,8 @@ export function isReflectedInVerdict(
   // `lastResort` rules only restate the verdict, so they always agree with it.
   if (lastResort !== undefined) return true;
   const index = indexTopology(design);
-  if (stopsOf(index).some(({ rule }) => rule === id)) return true;
-  if (refusalsOf(index).some(({ rule }) => rule === id)) return true;
+  if (configFaultsOf(index).some(({ rule }) => rule === id)) return true;
+  if (installBlockersOf(index).some(({ rule }) => rule === id)) return true;
   const verdict = computeVerdict(index);
   if (verdict.intact.api === 'unavailable') return true;
   const solved = found.fix && applyFix(design, found.fix);

@@ -17,7 +17,7 @@ export interface Made {
  * Applies each change that `family` offers to the original design, except those marked `onRequest`.
  * Throws if one is refused.
  */
-export function offersOf(family: OfferFamily, topology: Topology): Made[] {
+export function applyEachOffer(family: OfferFamily, topology: Topology): Made[] {
   const index = indexTopology(topology);
   const isWanted = ({ onRequest }: Offer): boolean => onRequest !== true;
   return [...possibleOffers(index, family(index), isWanted)].map(

@@ -7,7 +7,7 @@ import { questionOf } from '../verdict/unknown/questions.ts';
 import { sayVerdict } from '../verdict/statement/say-verdict.ts';
 
 /** The verdict, if it depends on an open question. */
-export const openSentence = (design: Topology): string | undefined => {
+export const conditionalVerdictText = (design: Topology): string | undefined => {
   const { state, sentence: text } = sayVerdict(indexTopology(design));
   return state === 'depends' ? `${inEnglish(text)}.` : undefined;
 };
@@ -16,7 +16,7 @@ export const openSentence = (design: Topology): string | undefined => {
  * Answers the verdict's first open question with `label`. Returns the new design, its problems and
  * its remaining unknown facts.
  */
-export function afterAnswer(design: Topology, label: string) {
+export function answerFirstQuestion(design: Topology, label: string) {
   const index = indexTopology(design);
   const [fact] = sayVerdict(index).facts;
   const answers = fact === undefined ? [] : (questionOf(index, fact)?.answers ?? []);
@@ -28,6 +28,6 @@ export function afterAnswer(design: Topology, label: string) {
     after,
     rules: diagnostics.map(({ rule }) => rule),
     unknown: unknown.map((each) => each.fact),
-    sentence: openSentence(after),
+    sentence: conditionalVerdictText(after),
   };
 }

@@ -11,7 +11,7 @@ export interface PictureShapes {
   readonly texts: readonly { readonly text: string; readonly area: Area; readonly layer: string }[];
 }
 
-export function shapesOf(picture: SvgElement): PictureShapes {
+export function pictureBoundingBoxes(picture: SvgElement): PictureShapes {
   const layers = new Map(
     descendantsOf(picture).flatMap((element) =>
       element.name === 'g' && 'class' in element.attributes

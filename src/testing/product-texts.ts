@@ -38,7 +38,7 @@ export function chineseTexts(): Translations {
   return translationsIn(chineseFile);
 }
 
-export function earlierChineseTexts(): Translations {
+export function chineseTextsToReview(): Translations {
   return translationsIn(reviewFile);
 }
 
@@ -77,7 +77,7 @@ export function englishTexts(): readonly TextInCode[] {
  * The keys that a translation file must have: all texts with letters or language-dependent
  * punctuation.
  */
-export function namesToTranslate(): ReadonlySet<string> {
+export function requiredTranslationKeys(): ReadonlySet<string> {
   const worded = englishTexts().filter(({ text }) =>
     /[\p{L},:;.?!()]/u.test(text.replace(/\{\w+\}/g, '')),
   );

@@ -87,7 +87,7 @@ export class Settings {
  * Returns the lines of a check that fail on the simulated cluster. Unrecognised commands pass, so
  * `replayPlan` reports a check with only those as passing too early.
  */
-export function failingLines(lines: readonly string[], state: ReplayState): string[] {
+export function failingCheckCommands(lines: readonly string[], state: ReplayState): string[] {
   let sent = '';
   return lines.filter((line) => {
     sent = / --send (files-\d+)\//.exec(line)?.[1] ?? sent;

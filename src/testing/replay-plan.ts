@@ -8,7 +8,7 @@ import { urlHost, type Site, type SiteHost } from '../design/site/site.ts';
 import { OwnAddresses } from './replay-addresses.ts';
 import {
   Settings,
-  failingLines,
+  failingCheckCommands,
   everyWorker,
   remoteCommands,
   type ReplayNode,
@@ -34,7 +34,9 @@ export function replayPlan(from: Topology, plan: ChangePlan): string[] {
   return [
     ...steps.flatMap((step, at) => {
       const before = steps[at - 1]?.topology ?? from;
-      return replay.runStep(step, before, folders).map((need) => `${step.title.text.en}: ${need}`);
+      return replay
+        .replayPlanStep(step, before, folders)
+        .map((need) => `${step.title.text.en}: ${need}`);
     }),
     ...(steps.length === 0
       ? []
@@ -92,7 +94,11 @@ class Replay {
     }
   }
 
-  runStep(step: ChangeStep, before: Topology, folders: ReadonlyMap<string, Installed>): string[] {
+  replayPlanStep(
+    step: ChangeStep,
+    before: Topology,
+    folders: ReadonlyMap<string, Installed>,
+  ): string[] {
     const unmet: string[] = [];
     const checkRequirement: ReplayNeed = (isMet, what) => {
       if (!isMet) unmet.push(what);
@@ -102,7 +108,7 @@ class Replay {
     const answering = this.#apiProbeFor(step.kind === 'hand-over-vip' ? topology : before);
     const moment: Moment = { need: checkRequirement, answering, folders, topology };
     const failingChecks = (): string[] =>
-      failingLines(shellCommandsOf(step.check), this.#currentState(folders));
+      failingCheckCommands(shellCommandsOf(step.check), this.#currentState(folders));
     checkRequirement(shellCommandsOf(step.check).length > 0, 'its check has commands');
     checkRequirement(
       step.looks === true || failingChecks().length > 0,
@@ -112,7 +118,7 @@ class Replay {
       const renumbered = 'byHand' in item && this.#own.applyManualTask(item);
       if (renumbered) this.#programs.changeAddress(...renumbered);
       for (const line of shellCommandsOf([item])) this.#simulateShellLine(line, moment);
-      for (const vip of this.#programs.startedVips()) {
+      for (const vip of this.#programs.claimableVips()) {
         checkRequirement(!this.#own.has(vip), `no host has ${vip} as its own address`);
       }
     }
@@ -286,7 +292,7 @@ class Replay {
       this.#programs.resetNode(host, command, need);
       this.#nodes.delete(host);
     }
-    this.#programs.run(host, command, need);
+    this.#programs.simulateHostCommand(host, command, need);
   }
 
   #simulateEtcdMembership(line: string, need: ReplayNeed): void {

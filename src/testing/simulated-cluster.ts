@@ -20,7 +20,7 @@ export function shopDesign(masters: number, workers: number, external = false): 
  * Creates uninstalled simulated hosts for one test. The test fails if a script records a harmful
  * action in `harm`.
  */
-export function watchedHosts(design: Topology): SimulatedHosts {
+export function hostsWithHarmCheck(design: Topology): SimulatedHosts {
   const hosts = simulatedHosts(design);
   onTestFinished(() => {
     const harm = hosts.read('harm');
@@ -37,11 +37,11 @@ export function expectExitStatus(status: number, ran: ReturnType<SimulatedHosts[
 }
 
 export function installedHosts(design: Topology): SimulatedHosts {
-  const hosts = watchedHosts(design);
+  const hosts = hostsWithHarmCheck(design);
   expectExitStatus(0, hosts.setup());
   return hosts;
 }
 
 /** The number of the first step of `setup.sh` whose title has these words. */
-export const stepWithTitle = (hosts: SimulatedHosts, title: string): string =>
+export const setupStepNumber = (hosts: SimulatedHosts, title: string): string =>
   hosts.steps.find((step) => step.title.includes(title))?.number ?? '';

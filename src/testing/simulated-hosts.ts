@@ -17,7 +17,7 @@ import path from 'node:path';
 import { buildBundle } from '../bundle/bundle.ts';
 import type { BundleFile } from '../bundle/exporter.ts';
 import { kubernetesRelease } from '../bundle/kubernetes/versions.ts';
-import { authorityFolder } from '../bundle/shell/etcd-members.ts';
+import { etcdCaFolder } from '../bundle/shell/etcd-members.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { buildSite, urlHost, type SiteHost } from '../design/site/site.ts';
@@ -104,7 +104,7 @@ export function simulatedHosts(design: Topology, exported?: string) {
         HOSTS: path.join(root, 'hosts'),
         API: site.endpoint.addresses.join(' '),
         RELEASE: kubernetesRelease(design.cluster).tag,
-        AUTHORITY: design.etcdClusters.map(authorityFolder)[0],
+        AUTHORITY: design.etcdClusters.map(etcdCaFolder)[0],
         CALLS: calls?.toString(),
         LAZY: lazy[0],
         SKIPS: lazy[1],

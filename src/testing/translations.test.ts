@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { chineseTexts, earlierChineseTexts, englishTexts } from './product-texts.ts';
+import { chineseTexts, chineseTextsToReview, englishTexts } from './product-texts.ts';
 import { hasPlaceholdersOf } from './update-translations.ts';
 
 // The translations that await review because their English text changed. `npm run translations`
 // lists them.
-const earlier = earlierChineseTexts();
+const earlier = chineseTextsToReview();
 const chinese = Object.entries(chineseTexts()).filter(([name, text]) => text !== earlier[name]);
 const english = new Map(englishTexts().map(({ name, text }) => [name, text]));
 const translated = chinese.flatMap(([name, translation]) => {

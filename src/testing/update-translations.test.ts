@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { textsInCode, type TextInCode } from './product-texts.ts';
-import { openTranslations, updateTranslations } from './update-translations.ts';
+import { pendingTranslationTasks, updateTranslations } from './update-translations.ts';
 
 const none = { texts: {}, review: {} };
 
@@ -15,7 +15,7 @@ function runUpdate(
 ) {
   const written = { texts: now, needed: new Set(now.map(({ name }) => name)) };
   const updated = updateTranslations(files, written, before);
-  return { ...updated, open: openTranslations(updated, written) };
+  return { ...updated, open: pendingTranslationTasks(updated, written) };
 }
 
 describe('a changed text', () => {
@@ -80,6 +80,6 @@ it('adds new texts without a translation, and removes unused ones', () => {
 
 it('lists texts that the file does not know yet, and those that the code no longer has', () => {
   const written = { texts: codeWithTexts({ a: 'New' }), needed: new Set(['New']) };
-  const open = openTranslations({ ...none, texts: { Old: '旧' } }, written);
+  const open = pendingTranslationTasks({ ...none, texts: { Old: '旧' } }, written);
   expect(open).toEqual(['translate: New', 'remove: Old']);
 });

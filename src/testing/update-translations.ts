@@ -92,7 +92,7 @@ export function hasPlaceholdersOf(text: string, translation: string): boolean {
 }
 
 /** Lists the texts that must be translated, reviewed or removed before a release, one per line. */
-export function openTranslations(
+export function pendingTranslationTasks(
   { texts, review }: TranslationFiles,
   { texts: now, needed }: Code,
 ): readonly string[] {

@@ -8,7 +8,7 @@ import {
   commandJobs,
   type CommandName,
 } from '../../src/cli/help/commands.ts';
-import { describeCommand, helpTexts, optionRow } from '../../src/cli/help/help.ts';
+import { describeCommand, helpTexts, optionHelpRow } from '../../src/cli/help/help.ts';
 import { inLanguage, type Language } from '../../src/design/model/message.ts';
 import { markdownCode, markdownFence, markdownText } from '../../src/format/markdown.ts';
 
@@ -20,7 +20,7 @@ type Options = typeof shared;
 
 function optionList(name: CommandName, options: Options, language: Language): string {
   const items = Object.keys(options).map((option) => {
-    const [flags, meaning] = optionRow(name, option, options, language);
+    const [flags, meaning] = optionHelpRow(name, option, options, language);
     return `- ${markdownCode(flags)}${language === 'zh' ? '：' : ': '}${markdownText(meaning)}`;
   });
   return items.join('\n');

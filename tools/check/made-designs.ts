@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { CliError } from '../../src/cli/cli-error.ts';
 import { changeDesign } from '../../src/cli/edit/change-design.ts';
 import { hostRoles, type RequestedChanges } from '../../src/cli/edit/changes.ts';
-import { voiceIn } from '../../src/cli/edit/voice.ts';
+import { messageRenderer } from '../../src/cli/edit/voice.ts';
 import { layerChangeIds } from '../../src/design/commands/offers/layer-change-ids.ts';
 import { componentKinds } from '../../src/design/model/schema/components.ts';
 import { endpointKinds } from '../../src/design/model/schema/endpoints.ts';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
-import { afterDrops } from '../../src/page/app/testing/after-drops.ts';
+import { applyPaletteDrops } from '../../src/page/app/testing/after-drops.ts';
 import type { PaletteItem } from '../../src/page/store/session-store.ts';
 import { importedDesign, hostFilesOf } from '../../src/testing/host-files.ts';
 
@@ -128,11 +128,11 @@ export async function makeDesign({ start, edits, keeps }: Making): Promise<Topol
     'template' in start
       ? templates.find(({ id }) => id === start.template)!.build()
       : 'drops' in start
-        ? afterDrops(start.drops.map((item) => ({ item })))
+        ? applyPaletteDrops(start.drops.map((item) => ({ item })))
         : (await importedDesign([{ file: 'hosts.csv', text: start.list }]))!;
   for (const changes of edits) {
     try {
-      design = changeDesign(design, changes, voiceIn('en'));
+      design = changeDesign(design, changes, messageRenderer('en'));
     } catch (error) {
       // Not every edit fits every design.
       if (!(error instanceof CliError)) throw error;

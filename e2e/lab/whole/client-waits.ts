@@ -1,4 +1,4 @@
-import { openConnectionWait, waitForNextAddress } from '../../../src/design/model/dns-settings.ts';
+import { openConnectionWait, dnsFallbackSeconds } from '../../../src/design/model/dns-settings.ts';
 import type { SiteHost } from '../../../src/design/site/site.ts';
 import { LabError } from '../lab-error.ts';
 import { sleep } from '../run.ts';
@@ -27,7 +27,7 @@ async function masterOfKubelet({ design: { site }, hosts }: WholeStage): Promise
 export async function measureClientWaits(stage: WholeStage): Promise<void> {
   const lost = await masterOfKubelet(stage);
   const { host, port, addresses } = stage.design.site.endpoint;
-  const next = waitForNextAddress(1, addresses.length);
+  const next = dnsFallbackSeconds(1, addresses.length);
   const end = Date.now() + (openConnectionWait + next + 3 * leaseInterval) * 1000;
   const longest = async (who: string, predicted: number, measure: () => Promise<number>) => {
     let most = 0;

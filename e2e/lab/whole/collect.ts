@@ -1,7 +1,7 @@
 /** `collect.sh` and `quorate diff` on a running cluster: silent, and right after changes by hand. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { collectScript } from '../../../src/bundle/operator-tools/collect-script.ts';
+import { standaloneCollectScript } from '../../../src/bundle/operator-tools/collect-script.ts';
 import { externalEtcdctl, kubectl, stackedEtcdctl } from '../../../src/bundle/shell/remote.ts';
 import { renderMessage } from '../../../src/design/model/message.ts';
 import type { SiteHost } from '../../../src/design/site/site.ts';
@@ -45,7 +45,7 @@ export function collectPlays(stage: WholeStage): { title: string; run: () => Pro
 /** The script without a design, with the port and the jump host on its command line. */
 async function withLogins(stage: WholeStage): Promise<void> {
   const { hosts, access, controlPlanes } = stage.design.site;
-  await stage.hosts.sh(operatorComputer.name, 'cat >/root/collect.sh', collectScript());
+  await stage.hosts.sh(operatorComputer.name, 'cat >/root/collect.sh', standaloneCollectScript());
   const jump = access.jumpHost === undefined ? [] : ['-J', access.jumpHost];
   const logins = hosts.map(({ address }) => `${access.user}@${address}`);
   const words = ['/root/collect.sh', '-p', access.port, ...jump, 'running', ...logins];

@@ -4,7 +4,7 @@ import { templateById } from '../../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../../src/design/model/topology.ts';
 import { bankSettings } from '../../../src/testing/bank-design.ts';
 import { labReleases } from './cache.ts';
-import { stackedEtcd } from '../../../src/design/model/releases/etcd.ts';
+import { kubeadmEtcdRelease } from '../../../src/design/model/releases/etcd.ts';
 import { releaseText } from '../../../src/design/model/releases/release.ts';
 
 /** A template, in a release that the lab has. */
@@ -17,7 +17,7 @@ function inRelease(template: string, release: string = labReleases.newest): Topo
 /** The same without examples, and with one worker. */
 function small(template: string, release: string = labReleases.newest): Topology {
   const topology = inRelease(template, release);
-  const version = stackedEtcd(release);
+  const version = kubeadmEtcdRelease(release);
   return {
     ...without(topology, /^worker-[23]/),
     etcdClusters: topology.etcdClusters.map((etcd) => ({

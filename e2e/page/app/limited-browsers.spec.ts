@@ -1,6 +1,6 @@
 import type { AddressInfo } from 'node:net';
 import { loadErrorTexts } from '../../../src/page/app/report-load-errors.ts';
-import { storageFault } from '../../../src/page/platform/storage-fault.ts';
+import { storageErrorMessage } from '../../../src/page/platform/storage-fault.ts';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel, wholeLabel } from '../../support/labels.ts';
@@ -32,7 +32,7 @@ test('without storage, clipboard and file access the page says so once and works
   });
   const designer = new DesignerPage(page);
   await designer.open();
-  const fault = storageFault(new DOMException('', 'SecurityError'));
+  const fault = storageErrorMessage(new DOMException('', 'SecurityError'));
   await expect(designer.toast(partOfLabel(fault))).toBeVisible();
   await designer.startFrom(starter);
   await expect(designer.verdict.survives('zone')).toBeVisible();

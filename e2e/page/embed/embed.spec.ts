@@ -4,7 +4,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import type { Language } from '../../../src/design/model/message.ts';
 import { stackedThreeZones } from '../../../src/design/model/templates/stacked-3-zones.ts';
 import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
-import { readLink } from '../../../src/design/share/read-link.ts';
+import { decodeShareLink } from '../../../src/design/share/read-link.ts';
 import { printedVerdict } from '../../../src/testing/printed-verdict.ts';
 import { expect, test as base } from '../../support/fixtures.ts';
 import { label } from '../../support/labels.ts';
@@ -22,7 +22,7 @@ function sentence(language: Language = 'en'): string {
 }
 
 function whyNotRead(link: string): string {
-  const reading = readLink(link);
+  const reading = decodeShareLink(link);
   if (reading.ok) throw new Error('The link can be read.');
   return label(reading.message);
 }

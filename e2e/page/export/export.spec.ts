@@ -1,4 +1,4 @@
-import { readLink } from '../../../src/design/share/read-link.ts';
+import { decodeShareLink } from '../../../src/design/share/read-link.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy } from '../../support/labels.ts';
@@ -161,7 +161,7 @@ test.describe('on a server for others', () => {
     await expect(designer.toast('Confluence')).toBeVisible();
     await page.goto(address.href);
     const link = /href="http:\/\/plain-http\.test\/#([^"]+)"/.exec(await formatted(designer))?.[1];
-    expect(readLink(link ?? '')).toMatchObject({ ok: true });
+    expect(decodeShareLink(link ?? '')).toMatchObject({ ok: true });
   });
 });
 

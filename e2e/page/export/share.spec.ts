@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { receivedTexts } from '../../../src/page/app/receive-design.ts';
-import { readLink } from '../../../src/design/share/read-link.ts';
+import { decodeShareLink } from '../../../src/design/share/read-link.ts';
 import { encodedDesignInLink } from '../../../src/design/share/design-in-link.ts';
 import { expect, test, withoutFileAccess } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel } from '../../support/labels.ts';
@@ -111,7 +111,7 @@ test('an unreadable link gives one message and changes nothing', async ({ design
   await designer.startFrom('single-master');
   const link = await copyLink(designer);
   const refusal = (word: string) => {
-    const reading = readLink(word);
+    const reading = decodeShareLink(word);
     return designer.toast(reading.ok ? '' : label(reading.message));
   };
   const follow = async (address: string): Promise<void> => {

@@ -1,5 +1,5 @@
 import { settingsIn } from '../../../src/design/model/settings.ts';
-import { inWords } from '../../../src/design/model/properties.ts';
+import { translateLabel } from '../../../src/design/model/properties.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label } from '../../support/labels.ts';
 import { bytesOf } from '../../support/pages/designer-page.ts';
@@ -69,7 +69,7 @@ test('the command palette leads to every setting', async ({ designer }) => {
   const { page } = designer;
   await designer.startFrom('stacked-3-zones');
   for (const { property } of settingsIn(await designer.topology())) {
-    const name = inWords(property.label, 'en');
+    const name = translateLabel(property.label, 'en');
     await page.keyboard.press('Control+k');
     await page.keyboard.type(name);
     await page

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
-import { withDesign } from '../../../src/picture/mermaid/design-comment.ts';
+import { appendDesignComment } from '../../../src/picture/mermaid/design-comment.ts';
 import { viewOf, drawView } from '../../../src/picture/mermaid/registry.ts';
 import { viewOptions } from '../../../src/picture/mermaid/view-options.ts';
 import { expect, test } from '../../support/fixtures.ts';
@@ -108,7 +108,11 @@ test('an exported text that was edited elsewhere shows its changes', async ({ de
   const index = indexTopology(design);
   const options = viewOptions(index, viewOf('traffic'), {});
   const drawn = { view: 'traffic', options } as const;
-  const { text } = withDesign(drawView(index, 'traffic', options), encodeTopology(design), drawn);
+  const { text } = appendDesignComment(
+    drawView(index, 'traffic', options),
+    encodeTopology(design),
+    drawn,
+  );
   const edited = text.replace('master-3(master-3)', 'master-3(elsewhere)');
   const open = (content: string) =>
     designer.openFiles({ name: 'page.md', content: `# A\n\n\`\`\`mermaid\n${content}\`\`\`\n` });

@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import fc from 'fast-check';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
-import { drawShortView, offeredViews } from '../../../src/picture/mermaid/short-view.ts';
+import { drawViewWithPanelOptions, offeredViews } from '../../../src/picture/mermaid/short-view.ts';
 import { ordinaryDesign } from '../../../src/testing/ordinary-design.ts';
 import { becomeMermaidSite, measureMermaid } from '../../support/measure-mermaid.ts';
 
@@ -20,7 +20,7 @@ test('a site draws the views without lines through boxes, in order and readable'
       addresses: at % 3 === 0 ? 'all' : 'api',
     } as const;
     for (const view of offeredViews(index)) {
-      const { text, shapes } = drawShortView(index, view, options);
+      const { text, shapes } = drawViewWithPanelOptions(index, view, options);
       const drawn = await measureMermaid(page, text, at % 2 === 0 ? 'default' : 'dark');
       expect(drawn.crossings, text).toEqual([]);
       expect(drawn.width, text).toBeLessThanOrEqual(widest);

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { stackedThreeZones } from '../../../src/design/model/templates/stacked-3-zones.ts';
 import { offeredSlides, type Slide } from '../../../src/picture/slides/slides.ts';
-import { tellSlide } from '../../../src/picture/slides/tell-slide.ts';
+import { simulateSlide } from '../../../src/picture/slides/tell-slide.ts';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
@@ -21,8 +21,9 @@ function slideOf(id: string): Slide {
 const progress = (number: number, of: number): RegExp =>
   wholeLabel('presentation:progress', { number, of });
 
-const detailsOf = (id: string): string => label(tellSlide(index, slideOf(id)).effect ?? { en: id });
-const titleOf = (id: string): string => label(tellSlide(index, slideOf(id)).title);
+const detailsOf = (id: string): string =>
+  label(simulateSlide(index, slideOf(id)).effect ?? { en: id });
+const titleOf = (id: string): string => label(simulateSlide(index, slideOf(id)).title);
 
 test('works by keyboard alone, from start to end', async ({ designer }) => {
   const { page } = designer;
@@ -57,7 +58,7 @@ test('works by keyboard alone, from start to end', async ({ designer }) => {
   await page.keyboard.press('End');
   await expect(show.locator('header')).toContainText(detailsOf('suggested:two'));
   await expect(
-    show.getByText(label(tellSlide(index, slideOf('suggested:two')).report.sentence)).last(),
+    show.getByText(label(simulateSlide(index, slideOf('suggested:two')).report.sentence)).last(),
   ).toBeVisible();
   await page.keyboard.press('ArrowRight');
   await expect(show.getByText(progress(6, 6))).toBeVisible();

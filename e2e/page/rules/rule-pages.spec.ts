@@ -1,7 +1,7 @@
 import { rule as evenMembers } from '../../../src/verdict/diagnostics/rules/etcd/even-members.ts';
 import { rule as sharedDomain } from '../../../src/verdict/diagnostics/rules/lb/shared-domain.ts';
 import { rule as vridRange } from '../../../src/verdict/diagnostics/rules/lb/vrid-range.ts';
-import { fixHeading, pageWords } from '../../../src/help/rule-pages/words.ts';
+import { fixKindPrefix, pageWords } from '../../../src/help/rule-pages/words.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel } from '../../support/labels.ts';
@@ -20,7 +20,7 @@ test('a problem links to the page of its rule, with two pictures, and back', asy
   await expect(rules.title(sharedDomain.title.en)).toBeVisible();
   await expect(rules.rule(rule)).toHaveAttribute('aria-current', 'page');
   await expect(rules.page).toContainText(partOfLabel('rules:here', { count: 1 }));
-  await expect(rules.page).toContainText(fixHeading('suggestion', 'en'));
+  await expect(rules.page).toContainText(fixKindPrefix('suggestion', 'en'));
   await expect(rules.pictures).toHaveCount(2);
   for (const picture of await rules.pictures.all()) {
     const width = await picture.evaluate((image) => (image as HTMLImageElement).naturalWidth);
@@ -78,7 +78,7 @@ test('in Chinese', async ({ designer }) => {
   await rules.rule('lb/vrid-range').click();
   await expect(rules.title(inLanguage(vridRange.title, 'zh'))).toBeVisible();
   await expect(rules.page).toContainText(label('rules:hereNone', {}, 'zh'));
-  await expect(rules.page).toContainText(fixHeading('safe', 'zh'));
+  await expect(rules.page).toContainText(fixKindPrefix('safe', 'zh'));
   await expect(rules.pictures).toHaveCount(2);
 });
 

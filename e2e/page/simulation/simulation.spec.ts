@@ -1,11 +1,11 @@
-import { explainSteps } from '../../../src/verdict/analysis/scenario/explain-scenario.ts';
-import { tellFailure } from '../../../src/verdict/analysis/scenario/tell-failure.ts';
+import { explainScenarioSteps } from '../../../src/verdict/analysis/scenario/explain-scenario.ts';
+import { failureHeadlineOf } from '../../../src/verdict/analysis/scenario/tell-failure.ts';
 import { partId } from '../../../src/design/model/ids.ts';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import type { Message } from '../../../src/design/model/message.ts';
 import { stackedThreeZones } from '../../../src/design/model/templates/stacked-3-zones.ts';
 import type { ScenarioStep } from '../../../src/design/model/topology.ts';
-import { describeStep } from '../../../src/page/store/describe-step.ts';
+import { describeScenarioStep } from '../../../src/page/store/describe-step.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel, type Data, type KeyIn } from '../../support/labels.ts';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
@@ -14,14 +14,14 @@ const index = indexTopology(stackedThreeZones.build());
 
 /** A step in words, as in menus and in the strip above the canvas. */
 function told(action: ScenarioStep['action'], ...targets: readonly string[]): Message {
-  return describeStep(index, { action, targets: [...targets] });
+  return describeScenarioStep(index, { action, targets: [...targets] });
 }
 
 /** What is lost after some failures. */
 function outcomeOf(...targets: readonly string[]): string {
   const steps = targets.map((id): ScenarioStep => ({ action: 'fail', targets: [id] }));
-  const report = [...explainSteps(index, steps)].at(-1);
-  const told = report && tellFailure(index, { scenario: { failed: targets }, report });
+  const report = [...explainScenarioSteps(index, steps)].at(-1);
+  const told = report && failureHeadlineOf(index, { scenario: { failed: targets }, report });
   if (told === undefined) throw new Error('Nothing has failed.');
   return label(told.what);
 }

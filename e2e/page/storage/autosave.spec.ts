@@ -1,5 +1,5 @@
 import { blankTopology } from '../../../src/design/model/blank-topology.ts';
-import { storageFault } from '../../../src/page/platform/storage-fault.ts';
+import { storageErrorMessage } from '../../../src/page/platform/storage-fault.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, partOfLabel, wholeLabel } from '../../support/labels.ts';
 import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
@@ -186,13 +186,13 @@ test('a full storage is reported with advice, and saving resumes once there is s
   await designer.designName.fill('no room');
   await expect(designer.saveState).toHaveText(wholeLabel('app:saveState.failed'));
   await expect(
-    designer.toast(partOfLabel(storageFault(new DOMException('', 'QuotaExceededError')))),
+    designer.toast(partOfLabel(storageErrorMessage(new DOMException('', 'QuotaExceededError')))),
   ).toBeVisible();
   const library = new LibraryDriver(page);
   await library.open();
   await library.button('duplicateNamed', { name: 'single-master' }).click();
   await expect(library.note).toContainText(
-    partOfLabel(storageFault(new DOMException('', 'QuotaExceededError'))),
+    partOfLabel(storageErrorMessage(new DOMException('', 'QuotaExceededError'))),
   );
   await page.keyboard.press('Escape');
 
@@ -221,6 +221,6 @@ test('a newer version in another tab gets the storage, and this tab says what to
   await designer.designName.fill('by the older one');
   await expect(designer.saveState).toHaveText(wholeLabel('app:saveState.failed'));
   await expect(
-    designer.toast(partOfLabel(storageFault(new DOMException('', 'VersionError')))),
+    designer.toast(partOfLabel(storageErrorMessage(new DOMException('', 'VersionError')))),
   ).toBeVisible();
 });

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import {
-  inWords,
+  translateLabel,
   propertyOf,
   type properties,
   type PropertyOwner,
@@ -89,7 +89,7 @@ export class InspectorDriver {
     const [owner = '', name = ''] = label.split('.');
     const choice =
       'value' in option ? propertyOf(owner, name)?.choices?.[option.value]?.label : option.name;
-    const names = languages.map((language) => inWords(choice ?? '', language));
+    const names = languages.map((language) => translateLabel(choice ?? '', language));
     await this.#page.getByRole('option', { name: new RegExp(`^(${names.join('|')})`) }).click();
   }
 }

@@ -4,7 +4,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
-import { closingFiles, dnsScript, labelScript } from './closing-files.ts';
+import { labelAndDnsScripts, dnsScript, labelScript } from './closing-files.ts';
 
 /**
  * A stub of kubectl. It answers queries from environment variables such as `NODES`, and prints the
@@ -40,7 +40,7 @@ function runScript(
   serving = '',
   replicas = 1,
 ) {
-  const file = closingFiles(indexTopology(design), '').find((each) => each.path === path);
+  const file = labelAndDnsScripts(indexTopology(design), '').find((each) => each.path === path);
   return spawnSync('sh', ['-s', '--', ...words], {
     input: `${kubectl}\n${file?.content}`,
     env: {

@@ -3,7 +3,7 @@ import type { SiteHost } from '../../design/site/site-host.ts';
 import { adminKubeconfig, onHost, retryCommand } from '../shell/remote.ts';
 import {
   commandsWithOutput,
-  ifItFails,
+  failureHint,
   stepCommands,
   stepText,
   type StepCommands,
@@ -46,7 +46,7 @@ export interface ClosingScope {
  * Returns the last steps after nodes were installed, added or moved: wait until they are Ready,
  * label them and spread CoreDNS.
  */
-export function closingSteps(
+export function postInstallSteps(
   access: ClusterAccess,
   {
     nodes,
@@ -70,11 +70,11 @@ export function closingSteps(
       stepText(texts.labels),
       stepCommands(labelNodes()),
       stepText(texts.dns),
-      spreadDns(access, dnsOptions),
+      spreadDnsCommands(access, dnsOptions),
     ],
     check: [
       stepText(texts.isSpread),
-      ifItFails(texts.notSpread),
+      failureHint(texts.notSpread),
       commandsWithOutput(
         labelNodes('--check'),
         access.runScript(dnsScript, ['--check', ...dnsOptions]),
@@ -83,7 +83,10 @@ export function closingSteps(
   };
 }
 
-export function spreadDns(access: ClusterAccess, options: readonly string[] = []): StepCommands {
+export function spreadDnsCommands(
+  access: ClusterAccess,
+  options: readonly string[] = [],
+): StepCommands {
   return stepCommands(access.runScript(dnsScript, options));
 }
 

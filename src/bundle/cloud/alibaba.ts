@@ -2,10 +2,10 @@ import { cloudCheckTimers } from '../../design/model/timers.ts';
 import type { HclBlock } from '../../format/hcl.ts';
 import {
   hclCode,
-  objectType,
-  outputBlock,
+  hclObjectType,
+  terraformOutput,
   terraformResource,
-  targetsLocal,
+  targetsLocalsBlock,
   requiredProvider,
   terraformVariable,
   targetPortsOf,
@@ -18,7 +18,7 @@ import {
  * A Network Load Balancer of Alibaba Cloud. Its server groups support only TCP and plain HTTP
  * checks, so an API server that is up but not ready still gets requests.
  */
-export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
+export function alibabaTerraform(site: CloudSite): readonly HclBlock[] {
   const { endpoint, name, byInstance, isInternal, targets } = site;
   const zones = [...site.zones.keys()];
   return [
@@ -26,12 +26,12 @@ export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
     terraformVariable('vpc_id', 'string', 'VPC of the masters'),
     terraformVariable(
       'zone_ids',
-      objectType(zones),
+      hclObjectType(zones),
       'Alibaba Cloud’s name for each zone, at least two',
     ),
     terraformVariable(
       'vswitch_ids',
-      objectType(zones),
+      hclObjectType(zones),
       'vSwitch of the load balancer in each zone',
     ),
     terraformVariable(
@@ -44,12 +44,12 @@ export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
       ? [
           terraformVariable(
             'instance_ids',
-            objectType(targets.map(({ key }) => key)),
+            hclObjectType(targets.map(({ key }) => key)),
             'ECS instance of each target',
           ),
         ]
       : []),
-    targetsLocal(site, ({ key }) => `var.instance_ids.${key}`),
+    targetsLocalsBlock(site, ({ key }) => `var.instance_ids.${key}`),
     terraformResource('alicloud_nlb_load_balancer', 'api', [
       { name: 'load_balancer_name', value: name },
       { name: 'load_balancer_type', value: 'Network' },
@@ -81,7 +81,7 @@ export function alibabaBlocks(site: CloudSite): readonly HclBlock[] {
         'Connections and health checks come from the load balancer.',
       ),
     ),
-    outputBlock(
+    terraformOutput(
       'endpoint',
       'Target for the DNS name of the API',
       'alicloud_nlb_load_balancer.api.dns_name',

@@ -1,4 +1,4 @@
-import { commentBlock, fileText } from '../../format/text.ts';
+import { commentBlock, joinFileLines } from '../../format/text.ts';
 import { ipFamily } from '../../design/model/ip.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { Exporter, ExportResult } from '../exporter.ts';
@@ -32,7 +32,7 @@ export const dnsExporter: Exporter = {
     // Writes no zone file, because static records have no health checks. The page for the network
     // team requests the DNS name instead.
     if (endpoint.healthChecks === true) return { files: [], notes: [] };
-    const content = fileText([
+    const content = joinFileLines([
       ...commentBlock(
         [
           header,

@@ -7,7 +7,7 @@ import {
   arbitraryDistributionShape,
   distributionDesign,
 } from '../../testing/distribution-designs.ts';
-import { refusalsOf } from '../../verdict/conditions/refusals.ts';
+import { installBlockersOf } from '../../verdict/conditions/refusals.ts';
 import { buildBundle } from '../bundle.ts';
 
 it('asks for the ports of k0s at the endpoint only if its nodes get no proxy', () => {
@@ -46,7 +46,7 @@ it.each(['k3s', 'rke2'] as const)(
         const { files } = buildBundle(design, { language: 'en' });
         const lacksOne = files.some(({ content }) => /^node-ip: [\d.]+$/m.test(content));
         if (lacksOne) reached(design);
-        expect(refusalsOf(indexTopology(design)).map(({ rule }) => rule)).toEqual(
+        expect(installBlockersOf(indexTopology(design)).map(({ rule }) => rule)).toEqual(
           lacksOne ? ['network/family-mismatch'] : [],
         );
       }),

@@ -3,9 +3,9 @@ import { localizedTexts } from '../../design/model/message.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
-import { closingSteps, clusterAccess } from '../closing/closing-steps.ts';
+import { postInstallSteps, clusterAccess } from '../closing/closing-steps.ts';
 import { pluginCharts } from '../pod-network/charts.ts';
-import { printPluginManifest } from '../pod-network/pod-network.ts';
+import { cniManifestCommand } from '../pod-network/pod-network.ts';
 import { onHost, retryCommand } from '../shell/remote.ts';
 import { stepCommands, stepText, type StepCommands, type StepText } from '../shell/step.ts';
 import type { ReadmeStep } from './distribution.ts';
@@ -48,13 +48,13 @@ export interface AdminShell {
  */
 const onOwnComputer: AdminShell = { variables: 'env KUBECONFIG=private/kubeconfig' };
 
-/** Returns `closingSteps` for the README of an installer. */
-export function closingReadmeSteps(
+/** Returns `postInstallSteps` for the README of an installer. */
+export function postInstallReadmeSteps(
   id: DistributionId,
   nodes: ClusterNodes,
   shell = onOwnComputer,
 ): ReadmeStep[] {
-  const { run, check } = closingSteps(clusterAccess(shell.variables, shell.through), {
+  const { run, check } = postInstallSteps(clusterAccess(shell.variables, shell.through), {
     podNetwork: installPodNetworkItems(id, nodes, shell),
     // Only on Talos does the script patch the scheduling rules of CoreDNS. The other installers
     // restore their own rules, and on RKE2 and k0s the patch could block a rollout.
@@ -86,7 +86,7 @@ function installPodNetworkItems(
   const waitForApi = retryCommand(kubectl('get --raw /readyz'));
   if (kind !== 'cilium' && kind !== 'calico') {
     const pods = orderedNetworks(cluster, 'podSubnets').map((each) => inlineCode(each));
-    const manifest = printPluginManifest(cluster);
+    const manifest = cniManifestCommand(cluster);
     return [
       stepText(texts.own, { pods }),
       ...(manifest === undefined

@@ -10,7 +10,7 @@ import {
   chooseInstaller,
   distributionDesign,
 } from '../../testing/distribution-designs.ts';
-import { textsOf } from '../../verdict/diagnostics/render.ts';
+import { diagnosticTextsOf } from '../../verdict/diagnostics/render.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { buildBundle, exporterFailed } from '../bundle.ts';
 
@@ -51,7 +51,7 @@ it('names kubeadm in no problem, and writes the files of any design without an e
       (installer, given) => {
         const design = chooseInstaller(installer, given);
         const said = runDiagnostics(indexTopology(design)).map((each) =>
-          renderMessage(textsOf(each).message, 'en'),
+          renderMessage(diagnosticTextsOf(each).message, 'en'),
         );
         if (said.length > 0) reached(given);
         expect(said.filter((text) => /\bkubeadm (?!certificate)/.test(text))).toEqual([]);

@@ -1,7 +1,7 @@
 import { installerOf, isDistribution, type DistributionId } from '../../design/model/installer.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { needsOutsideEtcd } from '../../verdict/conditions/installer-limits.ts';
+import { installerCannotRunEtcd } from '../../verdict/conditions/installer-limits.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import type { Distribution } from './distribution.ts';
@@ -11,8 +11,8 @@ import type { AddressedHost, ClusterNodes } from './nodes.ts';
 import { rancherGuide } from './rancher-steps.ts';
 import { rancherFiles, rancherFolder, type RancherId } from './rancher.ts';
 import { talosGuide } from './talos-steps.ts';
-import { talosFiles, talosHostPatch } from './talos.ts';
-import { distributionLimits } from './limits.ts';
+import { talosFiles, talosHostPatchPath } from './talos.ts';
+import { distributionLimitNotes } from './limits.ts';
 
 const texts = localizedTexts({
   address:
@@ -31,7 +31,7 @@ const rancherDistribution = (id: RancherId): Distribution => ({
 export const distributions: Readonly<Record<DistributionId, Distribution>> = {
   k3s: rancherDistribution('k3s'),
   rke2: rancherDistribution('rke2'),
-  talos: { fileOf: talosHostPatch, files: talosFiles, guide: talosGuide },
+  talos: { fileOf: talosHostPatchPath, files: talosFiles, guide: talosGuide },
   k0s: { fileOf: () => k0sctlPath, files: k0sFiles, guide: k0sGuide },
 };
 
@@ -46,7 +46,7 @@ export const distributionExporter: Exporter = {
     const nodes = clusterNodesOf(context);
     if ('founder' in nodes) {
       const path = fileOf(nodes.founder);
-      const limits = distributionLimits(installer, nodes).map((each) => ({ ...each, path }));
+      const limits = distributionLimitNotes(installer, nodes).map((each) => ({ ...each, path }));
       return { files: files(nodes), notes: [], limits };
     }
     const paths = new Set([...context.site.controlPlanes, ...context.site.workers].map(fileOf));
@@ -83,7 +83,7 @@ export function clusterNodesOf(context: ExportContext): ClusterNodes | Message {
   const founder = all.find((at) => members.includes(at));
   if (etcd === undefined || first === undefined || founder === undefined)
     return message(texts.noEtcd, { installer });
-  if (needsOutsideEtcd(index, etcd)) return message(texts.outside, { installer });
+  if (installerCannotRunEtcd(index, etcd)) return message(texts.outside, { installer });
   const servers = [...new Set([founder, ...all])];
   return {
     ...context,

@@ -1,12 +1,12 @@
 import { distributionTag } from '../../design/model/releases/installers.ts';
-import { usesProxy } from '../../design/site/proxy.ts';
+import { usesHttpProxy } from '../../design/site/proxy.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { sh } from '../../format/shell.ts';
-import { feedHosts, runOnHosts, sendFolders } from '../shell/remote.ts';
+import { pipeStdinToHosts, runOnHosts, uploadHostFolders } from '../shell/remote.ts';
 import type { ClusterNodes } from './nodes.ts';
 import {
   rancherFolder,
-  rancherFurtherFiles,
+  rancherSharedFiles,
   rancherUnit,
   type RancherId,
   type RancherMode,
@@ -19,7 +19,7 @@ export const rancherTokens = { server: ['token', 'agent-token'], agent: ['agent-
  * Returns a command for a node that installs `source` from its uploaded bundle folder `$host` as
  * `path`.
  */
-export function installFromCopy(path: string, source = path): string {
+export function installUploadedFile(path: string, source = path): string {
   return `install -D -m 600 $host${source} ${path}`;
 }
 
@@ -33,7 +33,7 @@ export function copyNodeFiles(
   if (hosts.length === 0) return [];
   const folder = rancherFolder(id);
   const paths = [
-    ...rancherFurtherFiles(id, nodes, mode).map(({ path }) => path),
+    ...rancherSharedFiles(id, nodes, mode).map(({ path }) => path),
     `${folder}/config.yaml`,
   ];
   // Stops on a host where the installer has already run. A new token would make its next start
@@ -41,10 +41,10 @@ export function copyNodeFiles(
   const isUnused = `[ ! -d /var/lib/rancher/${id}/agent ] || { echo "${id} has run on $host already, so these commands must not replace its files"; exit 1; }`;
   return [
     runOnHosts(hosts, isUnused),
-    sendFolders(hosts),
-    ...paths.map((path) => runOnHosts(hosts, installFromCopy(path))),
+    uploadHostFolders(hosts),
+    ...paths.map((path) => runOnHosts(hosts, installUploadedFile(path))),
     ...rancherTokens[mode].map(
-      (name) => `${feedHosts(hosts, `umask 077; cat >${folder}/${name}`)} <private/${name}`,
+      (name) => `${pipeStdinToHosts(hosts, `umask 077; cat >${folder}/${name}`)} <private/${name}`,
     ),
   ];
 }
@@ -68,7 +68,7 @@ export function startRancherNode(
     // `curl -k`, because the host does not have the cluster's CA yet. The request sends no secret.
     joinUrl !== undefined &&
       `timeout 600 sh -c "until curl -gksSf -m 5 -o /dev/null ${sh(`${joinUrl}/cacerts`)}; do sleep 5; done"`,
-    ...loadRancherProxy(id, cluster, mode),
+    ...exportProxyCommands(id, cluster, mode),
     `curl -sSfL https://get.${id}.io >${script}`,
     id === 'k3s'
       ? `INSTALL_K3S_VERSION=${version} sh ${script} ${mode}`
@@ -81,8 +81,8 @@ export function startRancherNode(
 /**
  * Returns commands that export the HTTP proxy variables in a node's shell. Empty without a proxy.
  */
-export function loadRancherProxy(id: RancherId, cluster: Cluster, mode: RancherMode): string[] {
-  return usesProxy(cluster)
+export function exportProxyCommands(id: RancherId, cluster: Cluster, mode: RancherMode): string[] {
+  return usesHttpProxy(cluster)
     ? [`. /etc/default/${rancherUnit(id, mode)}`, 'export HTTP_PROXY HTTPS_PROXY NO_PROXY']
     : [];
 }

@@ -1,6 +1,6 @@
 import { installers } from '../../design/model/installer.ts';
 import { localizedTexts } from '../../design/model/message.ts';
-import { chainCommands, onEach, onHost } from '../shell/remote.ts';
+import { chainCommands, tryOnEachHost, onHost } from '../shell/remote.ts';
 import type { ReadmeStep } from './distribution.ts';
 import type { ClusterNodes } from './nodes.ts';
 import { rancherProgram } from './rancher-commands.ts';
@@ -21,7 +21,7 @@ const texts = localizedTexts({
 });
 
 /** Returns the steps after a lost quorum. Source: rancher/rke2-docs, datastore/backup_restore.md. */
-export function rancherQuorumSteps(
+export function rancherRecoverySteps(
   id: RancherId,
   { founder, servers }: ClusterNodes,
 ): ReadmeStep[] {
@@ -32,7 +32,7 @@ export function rancherQuorumSteps(
   const survivor = { ...founder, login: '${survivor:?}' };
   const other = { ...founder, login: '${other:?}' };
   return [
-    [texts.stop, onEach(servers, `systemctl stop ${unit}`)],
+    [texts.stop, tryOnEachHost(servers, `systemctl stop ${unit}`)],
     [texts.choose, 'survivor='],
     [
       texts.reset,

@@ -3,25 +3,25 @@ import { localizedTexts, message } from '../../design/model/message.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { makeSecretsFolder, type DistributionGuide, type ReadmeStep } from './distribution.ts';
-import { clientUrl, orderedNetworks, type ClusterNodes } from './nodes.ts';
+import { apiUrlForClients, orderedNetworks, type ClusterNodes } from './nodes.ts';
 import {
   firstStartFile,
   rancherFolder,
   registrationUrl,
   serversJoinAtEndpoint,
-  serverToJoin,
+  serverJoinUrl,
   type RancherId,
 } from './rancher.ts';
-import { chainCommands, forgetKey, onAll, onHost, runOnHosts } from '../shell/remote.ts';
+import { chainCommands, forgetSshHostKey, onAll, onHost, runOnHosts } from '../shell/remote.ts';
 import {
   copyNodeFiles,
-  installFromCopy,
-  loadRancherProxy,
+  installUploadedFile,
+  exportProxyCommands,
   rancherTokens,
   startRancherNode,
 } from './rancher-commands.ts';
-import { rancherQuorumSteps } from './rancher-quorum.ts';
-import { closingReadmeSteps } from './closing.ts';
+import { rancherRecoverySteps } from './rancher-quorum.ts';
+import { postInstallReadmeSteps } from './closing.ts';
 
 const texts = localizedTexts({
   tokens:
@@ -51,13 +51,13 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
   const variables = `${id === 'rke2' ? 'PATH=$PATH:/var/lib/rancher/rke2/bin ' : ''}KUBECONFIG=${kubeconfig}`;
   const host = inlineCode(founder.name);
   const [master] = masters;
-  const rejoinAt = serverToJoin(nodes, founder);
+  const rejoinAt = serverJoinUrl(nodes, founder);
   const networks = [
     ...orderedNetworks(cluster, 'podSubnets'),
     ...orderedNetworks(cluster, 'serviceSubnets'),
   ];
   const [, ...others] = servers;
-  const joinAt = others[0] && serverToJoin(nodes, others[0]);
+  const joinAt = others[0] && serverJoinUrl(nodes, others[0]);
   const steps: readonly (ReadmeStep | false)[] = [
     [
       texts.tokens,
@@ -79,7 +79,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
       ...chainCommands([
         ...(rejoinAt === undefined
           ? []
-          : [onHost(founder, installFromCopy(config, `/${firstStartFile}`))]),
+          : [onHost(founder, installUploadedFile(config, `/${firstStartFile}`))]),
         onHost(founder, startRancherNode(id, nodes, 'server')),
       ]),
     ],
@@ -89,7 +89,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
     ],
     rejoinAt !== undefined && [
       message(texts.rejoin, { host }),
-      onHost(founder, installFromCopy(config)),
+      onHost(founder, installUploadedFile(config)),
     ],
     workers.length > 0 && [
       texts.workers,
@@ -97,12 +97,12 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
     ],
     [
       texts.kubeconfig,
-      `(umask 077; ${onHost(master, `sed "s#server: .*#server: ${clientUrl(nodes)}#" ${kubeconfig}`)} >private/kubeconfig)`,
+      `(umask 077; ${onHost(master, `sed "s#server: .*#server: ${apiUrlForClients(nodes)}#" ${kubeconfig}`)} >private/kubeconfig)`,
     ],
-    ...closingReadmeSteps(id, nodes, {
+    ...postInstallReadmeSteps(id, nodes, {
       variables,
       through: master,
-      loadProxy: loadRancherProxy(id, cluster, 'server'),
+      loadProxy: exportProxyCommands(id, cluster, 'server'),
     }),
   ];
   const { etcd } = installers[id];
@@ -117,12 +117,12 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
           masters.find((at) => at !== founder) ?? master,
           `${variables} kubectl delete node --ignore-not-found ${sh(founder.name)}`,
         ),
-        forgetKey(founder),
+        forgetSshHostKey(founder),
         ...copyNodeFiles(id, nodes, 'server', [founder]),
         onHost(founder, startRancherNode(id, nodes, 'server', rejoinAt)),
       ]),
     ],
-    quorumSteps: rejoinAt === undefined ? undefined : rancherQuorumSteps(id, nodes),
+    quorumSteps: rejoinAt === undefined ? undefined : rancherRecoverySteps(id, nodes),
     facts: [message(texts.snapshots, { folder: inlineCode(`${etcd?.folder}/snapshots`) })],
   };
 }

@@ -8,15 +8,15 @@ import { printYaml, type YamlValue } from '../../format/yaml.ts';
 import type { BundleFile } from '../exporter.ts';
 import {
   userInstallsPodNetwork,
-  clientUrl,
+  apiUrlForClients,
   distributionEtcdFlags,
-  flagMapping,
-  frontSans,
+  flagsAsYamlMapping,
+  apiEndpointSans,
   mastersVip,
   orderedNetworks,
-  starredMirrors,
-  unlessBlank,
-  unlessEmpty,
+  mirrorsWithWildcard,
+  omitEmptyObject,
+  omitEmptyList,
   type AddressedHost,
   type ClusterNodes,
 } from './nodes.ts';
@@ -29,10 +29,10 @@ export const talosPatches = {
   masters: 'tools/talos/masters.yaml',
 } as const;
 
-export const talosHostPatch = ({ folder }: Pick<SiteHost, 'folder'>): string =>
+export const talosHostPatchPath = ({ folder }: Pick<SiteHost, 'folder'>): string =>
   `${folder}/talos.yaml`;
 
-export const talosType = ({ controlPlane }: SiteHost): string =>
+export const talosNodeType = ({ controlPlane }: SiteHost): string =>
   controlPlane === undefined ? 'worker' : 'controlplane';
 
 const apiVersion = 'v1alpha1';
@@ -47,7 +47,7 @@ export function talosFiles(nodes: ClusterNodes): BundleFile[] {
     patchFile(talosPatches.all, 'all nodes', talosCommonPatch(nodes)),
     patchFile(talosPatches.masters, 'the masters', [talosMastersPatch(nodes)]),
     ...[...nodes.masters, ...nodes.workers].map((at) =>
-      patchFile(talosHostPatch(at), at.name, talosNodePatch(nodes, at)),
+      patchFile(talosHostPatchPath(at), at.name, talosNodePatch(nodes, at)),
     ),
   ];
 }
@@ -58,22 +58,22 @@ function talosCommonPatch(nodes: ClusterNodes): YamlValue[] {
     {
       machine: {
         features: { kubePrism: { enabled: true, port: installers.talos.proxy?.port } },
-        env: flagMapping(proxyVariables(index, site)),
+        env: flagsAsYamlMapping(proxyVariables(index, site)),
       },
       cluster: {
         controlPlane: {
-          endpoint: clientUrl(nodes),
+          endpoint: apiUrlForClients(nodes),
           localAPIServerPort: cluster.apiServerPort === 6443 ? undefined : cluster.apiServerPort,
         },
         network: {
           dnsDomain: cluster.dnsDomain,
-          podSubnets: unlessEmpty(orderedNetworks(cluster, 'podSubnets')),
-          serviceSubnets: unlessEmpty(orderedNetworks(cluster, 'serviceSubnets')),
+          podSubnets: omitEmptyList(orderedNetworks(cluster, 'podSubnets')),
+          serviceSubnets: omitEmptyList(orderedNetworks(cluster, 'serviceSubnets')),
           cni: userInstallsPodNetwork(cluster) ? { name: 'none' } : undefined,
         },
       },
     },
-    ...starredMirrors(cluster).map(([name, urls]) => ({
+    ...mirrorsWithWildcard(cluster).map(([name, urls]) => ({
       apiVersion,
       kind: 'RegistryMirrorConfig',
       name,
@@ -86,14 +86,16 @@ function talosMastersPatch(nodes: ClusterNodes): YamlValue {
   const { cluster } = nodes;
   return {
     machine: { type: 'controlplane' },
-    cluster: unlessBlank({
-      apiServer: unlessBlank({
-        certSANs: frontSans(nodes),
-        extraArgs: flagMapping(cluster.apiServerOptions),
+    cluster: omitEmptyObject({
+      apiServer: omitEmptyObject({
+        certSANs: apiEndpointSans(nodes),
+        extraArgs: flagsAsYamlMapping(cluster.apiServerOptions),
       }),
-      controllerManager: unlessBlank({ extraArgs: flagMapping(cluster.controllerManagerOptions) }),
-      scheduler: unlessBlank({ extraArgs: flagMapping(cluster.schedulerOptions) }),
-      etcd: unlessBlank({ extraArgs: flagMapping(distributionEtcdFlags(nodes)) }),
+      controllerManager: omitEmptyObject({
+        extraArgs: flagsAsYamlMapping(cluster.controllerManagerOptions),
+      }),
+      scheduler: omitEmptyObject({ extraArgs: flagsAsYamlMapping(cluster.schedulerOptions) }),
+      etcd: omitEmptyObject({ extraArgs: flagsAsYamlMapping(distributionEtcdFlags(nodes)) }),
     }),
   };
 }
@@ -117,9 +119,9 @@ function talosNodePatch(nodes: ClusterNodes, at: AddressedHost): YamlValue[] {
   return [
     {
       machine: {
-        type: talosType(at),
+        type: talosNodeType(at),
         kubelet: { nodeIP: { validSubnets: ips.map(singleAddressCidr) } },
-        nodeLabels: unlessBlank({
+        nodeLabels: omitEmptyObject({
           ...labels,
           ...(at.controlPlane && runsWorkloads && servesLoadBalancers),
         }),

@@ -3,13 +3,13 @@ import type { SiteHost } from '../../design/site/site-host.ts';
 import { shellComments, exportVariables } from '../../format/shell.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
 import { hostScript } from '../install-script/host-script.ts';
-import { findContainerd } from './containerd-source.ts';
+import { detectContainerdLines } from './containerd-source.ts';
 import { downloadsOf, type Downloader } from './list.ts';
 
 export const downloadCheckPath = 'checks/downloads.sh';
 
 /** Returns a host's roles that need downloads. They are the arguments of `checks/downloads.sh`. */
-export function downloadersOn({ site }: ExportContext, at: SiteHost): Downloader[] {
+export function downloadRolesOf({ site }: ExportContext, at: SiteHost): Downloader[] {
   const isMember =
     at.etcd !== undefined &&
     site.externalClusters.some(({ members }) => members.some((each) => each.at.host === at.host));
@@ -89,7 +89,7 @@ function downloadCheckScript(context: ExportContext): string {
       'work=$(mktemp -d)',
       'trap \'rm -rf "$work"\' EXIT',
       'chmod 755 "$work"',
-      ...findContainerd(index.topology.cluster),
+      ...detectContainerdLines(index.topology.cluster),
       ...shellComments('reach OPTIONS URL'),
       'reach() {',
       '    if command -v curl >/dev/null || [ "$manager" != apt ]; then',

@@ -1,13 +1,13 @@
 import { assignment, shellComments } from '../../format/shell.ts';
-import { containerdFor } from '../../design/model/releases/kubernetes.ts';
+import { minContainerdFor } from '../../design/model/releases/kubernetes.ts';
 import { parseRelease } from '../../design/model/releases/release.ts';
 import type { Cluster } from '../../design/model/topology.ts';
-import { mirrorIn, publicSources } from '../../design/site/package-source.ts';
+import { configuredMirrorUrl, publicSources } from '../../design/site/package-source.ts';
 
 /** The oldest containerd for the Kubernetes of a design. */
 export function oldestContainerd({ kubernetesVersion }: Cluster): string {
   const release = parseRelease(kubernetesVersion);
-  return release === undefined ? '' : containerdFor(release).least;
+  return release === undefined ? '' : minContainerdFor(release).least;
 }
 
 /**
@@ -15,10 +15,10 @@ export function oldestContainerd({ kubernetesVersion }: Cluster): string {
  * Undefined if the design has a mirror for Kubernetes packages but none for Docker, because such
  * hosts are not meant to use the Internet.
  */
-export function dockerSource(cluster: Cluster): string | undefined {
-  const isOffline = mirrorIn(cluster, 'packageSource') !== undefined;
+export function dockerRepositoryUrl(cluster: Cluster): string | undefined {
+  const isOffline = configuredMirrorUrl(cluster, 'packageSource') !== undefined;
   const otherwise = isOffline ? undefined : publicSources.containerdSource;
-  return mirrorIn(cluster, 'containerdSource') ?? otherwise;
+  return configuredMirrorUrl(cluster, 'containerdSource') ?? otherwise;
 }
 
 /**
@@ -26,8 +26,8 @@ export function dockerSource(cluster: Cluster): string | undefined {
  * empty), `docker` (Docker's repository for this OS, or empty) and the error message
  * `no_containerd`, and defines `has_containerd` and `offered_containerd`.
  */
-export function findContainerd(cluster: Cluster): string[] {
-  const source = dockerSource(cluster);
+export function detectContainerdLines(cluster: Cluster): string[] {
+  const source = dockerRepositoryUrl(cluster);
   const advice =
     source === undefined
       ? 'enter a containerd source in the design, or add a source that has it'

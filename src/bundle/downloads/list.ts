@@ -5,27 +5,31 @@ import {
   type Localized,
   type Message,
 } from '../../design/model/message.ts';
-import { stackedEtcd, firstImageWithEtcdutl } from '../../design/model/releases/etcd.ts';
+import { kubeadmEtcdRelease, firstImageWithEtcdutl } from '../../design/model/releases/etcd.ts';
 import { isOlder, releaseText } from '../../design/model/releases/release.ts';
 import type { Cluster, Topology } from '../../design/model/topology.ts';
 import {
   endpointImages,
   flannelRelease,
   registryUrl,
-  fullRegistry,
+  registryForAllImages,
   imageRegistry,
   usualRegistry,
 } from '../../design/site/images.ts';
-import { packageFolder, mirrorIn, sourceIn } from '../../design/site/package-source.ts';
+import {
+  minorPackagesUrl,
+  configuredMirrorUrl,
+  downloadUrlFor,
+} from '../../design/site/package-source.ts';
 import { mirrorsOf, anyRegistry } from '../../design/site/registry-mirrors.ts';
 import { command } from '../../format/shell.ts';
-import { etcdPatch } from '../etcd/programs.ts';
+import { resolveEtcdPatchVersion } from '../etcd/programs.ts';
 import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
-import { listImages } from '../shell/copy-images.ts';
-import { packagesOf } from '../shell/nodes.ts';
-import { dockerSource, oldestContainerd } from './containerd-source.ts';
+import { listImagesCommand } from '../shell/copy-images.ts';
+import { packageVersionOf } from '../shell/nodes.ts';
+import { dockerRepositoryUrl, oldestContainerd } from './containerd-source.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf } from '../../design/site/network-plugin.ts';
 import { chartImageRegistry, pluginCharts } from '../pod-network/charts.ts';
@@ -94,8 +98,11 @@ export function downloadsOf(context: ExportContext): readonly Download[] {
 
 function packageDownloads(cluster: Cluster): Download[] {
   const version = kubernetesRelease(cluster).tag.slice(1);
-  const folder = packageFolder(mirrorIn(cluster, 'packageSource'), packagesOf(version).minor);
-  const docker = dockerSource(cluster);
+  const folder = minorPackagesUrl(
+    configuredMirrorUrl(cluster, 'packageSource'),
+    packageVersionOf(version).minor,
+  );
+  const docker = dockerRepositoryUrl(cluster);
   return [
     {
       what: texts.kubernetes,
@@ -125,7 +132,7 @@ function packageDownloads(cluster: Cluster): Download[] {
 }
 
 /** The images that the nodes need besides those of Kubernetes, by their public names. */
-export function otherImages({ cluster, endpoints }: Topology): readonly string[] {
+export function addOnImages({ cluster, endpoints }: Topology): readonly string[] {
   return [
     ...endpointImages(endpoints),
     ...(networkPluginOf(cluster).kind === 'flannel' ? flannelRelease.images : []),
@@ -155,16 +162,16 @@ function imageDownloads({ index: { topology } }: ExportContext): Download[] {
   };
   const { tag } = kubernetesRelease(cluster);
   const others = groupBy(
-    otherImages(topology),
-    (image) => fullRegistry(cluster) ?? image.slice(0, image.indexOf('/')),
+    addOnImages(topology),
+    (image) => registryForAllImages(cluster) ?? image.slice(0, image.indexOf('/')),
   );
   // The chart's public registry is not needed if users have their own registry, which they enter in
   // the chart's values.
   const usesChartRegistry =
-    networkPluginOf(cluster).kind in pluginCharts && fullRegistry(cluster) === undefined;
+    networkPluginOf(cluster).kind in pluginCharts && registryForAllImages(cluster) === undefined;
   return [
     registryDownload(imageRegistry(cluster) ?? usualRegistry, texts.kubernetesImages, [
-      listImages(tag),
+      listImagesCommand(tag),
     ]),
     ...Array.from(others, ([registry, names]) =>
       registryDownload(registry, texts.otherImages, names),
@@ -182,7 +189,7 @@ function imageDownloads({ index: { topology } }: ExportContext): Download[] {
 
 function etcdDownloads(context: ExportContext): Download[] {
   const { cluster } = context.index.topology;
-  const source = sourceIn(cluster, 'etcdSource');
+  const source = downloadUrlFor(cluster, 'etcdSource');
   const archiveDownload = (version: string, what: Localized, by: Downloader): Download => ({
     what,
     names: [`v${version}/etcd-v${version}-linux-ARCH.tar.gz`, `v${version}/SHA256SUMS`],
@@ -192,11 +199,13 @@ function etcdDownloads(context: ExportContext): Download[] {
     proof: texts.sums,
   });
   const external = new Set(
-    context.site.externalClusters.flatMap((each) => etcdPatch(each.cluster.version) ?? []),
+    context.site.externalClusters.flatMap(
+      (each) => resolveEtcdPatchVersion(each.cluster.version) ?? [],
+    ),
   );
   const isStacked =
     context.site.controlPlanes.length > 0 && clusterEtcd(context).placement === 'stacked';
-  const stacked = isStacked ? stackedEtcd(cluster.kubernetesVersion) : undefined;
+  const stacked = isStacked ? kubeadmEtcdRelease(cluster.kubernetesVersion) : undefined;
   return [
     ...Array.from(external, (version) => ({
       ...archiveDownload(version, texts.etcd, 'etcd'),

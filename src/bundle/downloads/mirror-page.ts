@@ -1,6 +1,6 @@
 import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
 import { propertyLabels } from '../../design/model/properties.ts';
-import { fullRegistry } from '../../design/site/images.ts';
+import { registryForAllImages } from '../../design/site/images.ts';
 import { proxyUrl } from '../../design/site/proxy.ts';
 import {
   hiddenComment,
@@ -14,8 +14,8 @@ import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import type { ExportContext, Exporter } from '../exporter.ts';
 import { hostChecksPath } from '../host-checks.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
-import { copyImages } from '../shell/copy-images.ts';
-import { downloadsOf, otherImages, type Download, type Downloader } from './list.ts';
+import { copyImagesCommand } from '../shell/copy-images.ts';
+import { downloadsOf, addOnImages, type Download, type Downloader } from './list.ts';
 
 export const mirrorPage = 'what-to-mirror.md';
 
@@ -61,7 +61,7 @@ function mirrorPageBlocks(context: ExportContext): BlockPart {
   const { topology } = context.index;
   const downloads = downloadsOf(context);
   const proxy = proxyUrl(topology.cluster.httpProxy ?? '');
-  const registry = fullRegistry(topology.cluster);
+  const registry = registryForAllImages(topology.cluster);
   const { tag } = kubernetesRelease(topology.cluster);
   return [
     hiddenComment(context.header),
@@ -76,7 +76,7 @@ function mirrorPageBlocks(context: ExportContext): BlockPart {
       message(texts.architecture, { arch: inlineCode('ARCH') }),
     registry !== undefined && [
       message(texts.copy, { registry: inlineCode(registry), version: tag.slice(1) }),
-      shellBlock([copyImages(registry, tag, otherImages(topology))]),
+      shellBlock([copyImagesCommand(registry, tag, addOnImages(topology))]),
     ],
   ];
 }

@@ -1,5 +1,5 @@
 import type { BundleFile, ExportContext, Note, Remarks } from '../exporter.ts';
-import { pathsOn } from '../files.ts';
+import { hostFilesByPath } from '../files.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { kubeadmFolder } from '../shell/remote.ts';
 import { dependentFileNotes } from '../notes.ts';
@@ -13,14 +13,14 @@ export function stackedMasters(
 ): readonly SiteHost[] {
   const file = joinConfigPathIfStacked(context);
   if (file === undefined) return [];
-  return context.site.hosts.filter((at) => pathsOn(at, written).has(file));
+  return context.site.hosts.filter((at) => hostFilesByPath(at, written).has(file));
 }
 
 /**
  * Reports `paths` as missing on each etcd host whose main config (`etcd.env` or `join.yaml`) could
  * not be written, for the same reason.
  */
-export function absentOnMembers(
+export function missingMemberFileNotes(
   context: ExportContext,
   paths: readonly `/${string}`[],
   remarks: Remarks,

@@ -1,7 +1,7 @@
 import { whyEtcdFlagIsSkipped } from '../../design/site/usable.ts';
 import type { EnvVariable } from '../../format/env-file.ts';
 import { etcdOptions } from '../../design/model/etcd-settings.ts';
-import { withFeatureGates } from '../../design/model/releases/etcd-flags.ts';
+import { convertToEtcdFeatureGates } from '../../design/model/releases/etcd-flags.ts';
 import { parseRelease, type Release } from '../../design/model/releases/release.ts';
 import type { EtcdCluster, ProgramOption } from '../../design/model/topology.ts';
 
@@ -9,23 +9,23 @@ import type { EtcdCluster, ProgramOption } from '../../design/model/topology.ts'
  * Returns the user's extra etcd flags, without those that `whyEtcdFlagIsSkipped` rejects.
  * @param release the etcd version that reads them, which kubeadm chooses for stacked members
  */
-export function writtenOptions(
+export function usableEtcdFlags(
   cluster: EtcdCluster,
   release: Release | undefined,
 ): readonly ProgramOption[] {
   const written = etcdOptions(cluster).filter(
     (option) => whyEtcdFlagIsSkipped(option) === undefined,
   );
-  return release?.minor === 6 ? withFeatureGates(written) : written;
+  return release?.minor === 6 ? convertToEtcdFeatureGates(written) : written;
 }
 
 /** Replaces variables by the user's flags of the same name, and appends the other flags. */
-export function withOptions(
+export function withUserEtcdFlags(
   variables: readonly EnvVariable[],
   cluster: EtcdCluster,
 ): EnvVariable[] {
   const set = new Map(
-    writtenOptions(cluster, parseRelease(cluster.version)).map(
+    usableEtcdFlags(cluster, parseRelease(cluster.version)).map(
       ({ name, value }): [string, EnvVariable] => {
         const variable = `ETCD_${name.toUpperCase().replaceAll('-', '_')}`;
         return [variable, { name: variable, value, comment: 'Set in the design.' }];

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { checkTime, restoreSnapshot } from './restore-lines.ts';
+import { checkTime, restoreSnapshotLines } from './restore-lines.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -38,7 +38,7 @@ esac
     'die() { echo "$*"; exit 1; }',
     `snapshot=snapshot data=data name=a cluster=a=b peer=b mode=--dry-run time=${time}`,
     ...checkTime,
-    ...restoreSnapshot('etcdutl'),
+    ...restoreSnapshotLines('etcdutl'),
   ];
   const { stdout } = spawnSync('sh', ['-c', lines.join('\n')], {
     cwd: folder,

@@ -24,7 +24,7 @@ export const checkSnapshot: readonly string[] = [
  * Returns shell lines that restore `$snapshot` into `$new`, a folder in `$data`, for member `$name`
  * at `$peer` of `$cluster`. If `$mode` is `--dry-run`, they only print the command and exit.
  */
-export function restoreSnapshot(program: 'etcdctl' | 'etcdutl'): string[] {
+export function restoreSnapshotLines(program: 'etcdctl' | 'etcdutl'): string[] {
   return [
     ...(program === 'etcdutl'
       ? shellComments('etcdctl 3.6 can no longer restore. It prints its help and reports success.')
@@ -63,7 +63,7 @@ export function restoreSnapshot(program: 'etcdctl' | 'etcdutl'): string[] {
   ];
 }
 
-/** Replaces the data with the result of {@link restoreSnapshot}. The old data stays next to it. */
+/** Replaces the data with the result of {@link restoreSnapshotLines}. The old data stays next to it. */
 export const takeRestored: readonly string[] = [
   ...shellComments('Stay within one folder, because it may be a separate disk.'),
   'if [ -e "$data/member" ]; then mv "$data/member" "$data/member.before-$stamp"; fi',

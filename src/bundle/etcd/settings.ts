@@ -39,7 +39,7 @@ export function etcdSettingNotes(cluster: EtcdCluster): Message[] {
 }
 
 /** Returns a full version of etcd 3 without the `v`, or undefined for any other text. */
-export function etcdRelease(version: string): string | undefined {
+export function parseFullEtcdVersion(version: string): string | undefined {
   return /^v?(3\.\d{1,3}\.\d{1,3})$/.exec(version.trim())?.[1];
 }
 

@@ -2,7 +2,7 @@ import { assignment, shellComments } from '../../format/shell.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import { hostScript } from '../install-script/host-script.ts';
 import { startMaster, stoppedManifests } from '../procedures/restart.ts';
-import { checkSnapshot, checkTime, restoreSnapshot, takeRestored } from './restore-lines.ts';
+import { checkSnapshot, checkTime, restoreSnapshotLines, takeRestored } from './restore-lines.ts';
 
 const manifests = '/etc/kubernetes/manifests';
 
@@ -59,7 +59,7 @@ export function stackedRestoreScript(header: string, masters: readonly SiteHost[
       '    *",$name=$peer,"*) ;;',
       '    *) die "the member here is $name=$peer, and the new cluster would be $cluster" ;;',
       'esac',
-      ...restoreSnapshot('etcdutl'),
+      ...restoreSnapshotLines('etcdutl'),
       ...shellComments('The kubelet stops pods whose manifest is gone.'),
       'mkdir -p "$stopped"',
       'for each in etcd kube-apiserver; do',

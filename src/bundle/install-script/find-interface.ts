@@ -6,7 +6,7 @@ import { defineFunction, shellComments, sh } from '../../format/shell.ts';
  * Returns a shell command that prints the name of the interface with `address`.
  * @param address already quoted for the shell
  */
-export function printInterfaceWith(address: string): string {
+export function interfaceLookupCommand(address: string): string {
   return `ip -o address show to ${address} | awk '{ print $2; exit }'`;
 }
 
@@ -19,7 +19,7 @@ export const interfaceFunction = defineFunction('fill_in_interface PATH...', [
     'The design names no interface, so the VIP goes to the one with the address of this host.',
   ),
   'command -v ip >/dev/null || return 0',
-  `interface=$(${printInterfaceWith('"$address"')})`,
+  `interface=$(${interfaceLookupCommand('"$address"')})`,
   'case $interface in',
   '    "" | lo | *[!A-Za-z0-9_.-]*) die "the VIP cannot use the interface of $address: name one in the design" ;;',
   'esac',

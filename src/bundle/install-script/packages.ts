@@ -128,5 +128,5 @@ export const packageFunctions: readonly string[] = [
   ]),
 ];
 
-export const installMissing = (...names: readonly ProgramName[]): string =>
+export const installMissingCommand = (...names: readonly ProgramName[]): string =>
   command('install_missing', ...names);

@@ -5,8 +5,8 @@ import { networkPluginPorts } from '../../design/site/network-plugin.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { command, defineFunction, shellComments } from '../../format/shell.ts';
 import type { ExportContext } from '../exporter.ts';
-import { furtherPortsOn } from '../load-balancer/further-ports.ts';
-import { printInterfaceWith } from './find-interface.ts';
+import { extraForwardedPorts } from '../load-balancer/further-ports.ts';
+import { interfaceLookupCommand } from './find-interface.ts';
 
 /** What install.sh sets up on the host. */
 interface Installed {
@@ -46,7 +46,7 @@ export const systemFirewallFunctions: readonly string[] = [
   ),
   'has_firewalld() { firewall-cmd --state >/dev/null 2>&1; }',
   'has_ufw() { LC_ALL=C ufw status 2>/dev/null | grep -q "^Status: active"; }',
-  `devices() { { ${printInterfaceWith('"$address"')}; echo "$interface"; } | sort -u; }`,
+  `devices() { { ${interfaceLookupCommand('"$address"')}; echo "$interface"; } | sort -u; }`,
   '# Adds rules for now and for the next boot. A reload would remove rules that others have added.',
   'allow_in() { run firewall-cmd -q --zone "$@"; run firewall-cmd -q --permanent --zone "$@"; }',
   ...defineFunction('allow_on_devices OPTION...', [
@@ -90,7 +90,7 @@ function portsToOpen(context: ExportContext, at: SiteHost, installed: Installed)
   const tcp = [
     ...(installed.loadBalancer === undefined || at.loadBalancer === undefined
       ? []
-      : [at.loadBalancer, ...furtherPortsOn(context, at)].map(({ port }) => port)),
+      : [at.loadBalancer, ...extraForwardedPorts(context, at)].map(({ port }) => port)),
     ...(isMaster ? [cluster.apiServerPort] : []),
     ...(installed.etcd || (isMaster && at.etcd !== undefined)
       ? [flowPorts.etcdClients, flowPorts.etcdPeers]

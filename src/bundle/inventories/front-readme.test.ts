@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { InstallerId } from '../../design/model/installer.ts';
-import { installedBy, withTcpChecks } from '../../testing/arbitrary-installer.ts';
+import { designWithInstaller, withTcpChecks } from '../../testing/arbitrary-installer.ts';
 import { withAddressesByName } from '../../testing/planned.ts';
 import { TopologyBuilder, topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
@@ -9,7 +9,10 @@ function bundleFileReader(
   installer: InstallerId,
   builder: TopologyBuilder,
 ): (path: string) => string {
-  const design = installedBy(installer, withTcpChecks(withAddressesByName(builder.build())));
+  const design = designWithInstaller(
+    installer,
+    withTcpChecks(withAddressesByName(builder.build())),
+  );
   const { files } = buildDesignBundle(design, 'en');
   return (end) => files.find(({ path }) => path.endsWith(end))?.content ?? '';
 }

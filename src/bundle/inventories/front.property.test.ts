@@ -6,9 +6,9 @@ import { cloudProviders } from '../../design/model/schema/endpoints.ts';
 import {
   arbitraryInstaller,
   arbitraryLikelyDesign,
-  installedBy,
+  designWithInstaller,
   kubeadmCommand,
-  asRunning,
+  withImportedVariants,
   withTcpChecks,
 } from '../../testing/arbitrary-installer.ts';
 import { exporterFailed } from '../bundle.ts';
@@ -41,32 +41,36 @@ function textWithCalledFunctions(path: string, content: string): string {
 
 it('has no command of kubeadm and no script for a node in the bundle of another installer', () => {
   fc.assert(
-    fc.property(arbitraryInstaller, asRunning(arbitraryLikelyDesign), (installer, given) => {
-      const design = installedBy(installer, given);
-      const { files, hosts, notes, isAlsoForKubeadm } = buildDesignBundle(design, 'en');
-      fc.pre(!isAlsoForKubeadm);
-      const balancers = indexTopology(design).loadBalancers.map(({ host }) => host);
-      expect({
-        commands: files.flatMap(({ path, content }) =>
-          isExempt(path)
-            ? []
-            : (kubeadmCommand
-                .exec(textWithCalledFunctions(path, content))
-                ?.map((found) => `${path}: ${found}`) ?? []),
-        ),
-        nodes: hosts.filter(
-          ({ id, folder }) =>
-            !balancers.includes(id) &&
-            (!isDistribution(installer) ||
-              files.some(({ path }) => path === `${folder}install.sh`)),
-        ),
-        failed: notes.filter(({ message }) => message.text === exporterFailed),
-        unexplained: files
-          .filter((file) => explainFile(file) === undefined)
-          .map(({ path }) => path),
-      }).toEqual({ commands: [], nodes: [], failed: [], unexplained: [] });
-      expect(files.find(({ path }) => path === 'README.md')?.content).toContain('Installer: ');
-    }),
+    fc.property(
+      arbitraryInstaller,
+      withImportedVariants(arbitraryLikelyDesign),
+      (installer, given) => {
+        const design = designWithInstaller(installer, given);
+        const { files, hosts, notes, isAlsoForKubeadm } = buildDesignBundle(design, 'en');
+        fc.pre(!isAlsoForKubeadm);
+        const balancers = indexTopology(design).loadBalancers.map(({ host }) => host);
+        expect({
+          commands: files.flatMap(({ path, content }) =>
+            isExempt(path)
+              ? []
+              : (kubeadmCommand
+                  .exec(textWithCalledFunctions(path, content))
+                  ?.map((found) => `${path}: ${found}`) ?? []),
+          ),
+          nodes: hosts.filter(
+            ({ id, folder }) =>
+              !balancers.includes(id) &&
+              (!isDistribution(installer) ||
+                files.some(({ path }) => path === `${folder}install.sh`)),
+          ),
+          failed: notes.filter(({ message }) => message.text === exporterFailed),
+          unexplained: files
+            .filter((file) => explainFile(file) === undefined)
+            .map(({ path }) => path),
+        }).toEqual({ commands: [], nodes: [], failed: [], unexplained: [] });
+        expect(files.find(({ path }) => path === 'README.md')?.content).toContain('Installer: ');
+      },
+    ),
     { numRuns: 40 },
   );
 });
@@ -76,13 +80,13 @@ it('exports no health check that the installer refuses, unless the design has on
   fc.assert(
     fc.property(
       arbitraryInstaller,
-      asRunning(arbitraryLikelyDesign),
+      withImportedVariants(arbitraryLikelyDesign),
       providers,
       (installer, given, provider) => {
         const endpoints = given.endpoints.map((each) =>
           each.kind === 'cloud-lb' ? { ...each, provider } : each,
         );
-        const design = installedBy(installer, withTcpChecks({ ...given, endpoints }));
+        const design = designWithInstaller(installer, withTcpChecks({ ...given, endpoints }));
         fc.pre(answersReadyz(design.cluster) !== true);
         const asking = buildDesignBundle(design, 'en').files.filter(
           ({ path, content }) =>

@@ -10,12 +10,12 @@ export const hostFiles = {
 } as const;
 
 /** Whether the bundle has the files with which this installer sets up the nodes. */
-export function hasHostFile(installer: InstallerId): installer is keyof typeof hostFiles {
+export function hasInventoryFile(installer: InstallerId): installer is keyof typeof hostFiles {
   return Object.hasOwn(hostFiles, installer);
 }
 
 /** The name of the cluster in the folders and commands of kubeasz. */
-export function kubeaszName({ clusterName }: Cluster): string {
+export function kubeaszClusterName({ clusterName }: Cluster): string {
   return identifierSlug(clusterName, 'kubernetes');
 }
 
@@ -28,6 +28,6 @@ export function installCommand(
     kubeadm: 'sh setup.sh',
     kubespray: 'ansible-playbook -i inventory/hosts.yaml -b cluster.yml',
     kubekey: 'kk create cluster -i inventory.yaml -c config.yaml',
-    kubeasz: `ezctl setup ${kubeaszName(cluster)} all`,
+    kubeasz: `ezctl setup ${kubeaszClusterName(cluster)} all`,
   }[installer];
 }

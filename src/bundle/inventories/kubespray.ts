@@ -13,12 +13,12 @@ import { ignoredSettingNotes } from '../ignored-settings.ts';
 import { interfaceOf } from '../load-balancer/keepalived.ts';
 import { namedPluginOf } from '../../design/site/network-plugin.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
-import { proxyException, proxyUrl } from '../../design/site/proxy.ts';
+import { parseNoProxyEntry, proxyUrl } from '../../design/site/proxy.ts';
 import { addressInFamily, urlHost } from '../../design/site/site.ts';
 import {
-  nodeGroupRemarks,
-  nodeGroups,
-  releaseComment,
+  sharedInventoryNotes,
+  inventoryHostGroups,
+  versionWarningLines,
   missingInventoryResult,
   type NodeGroups,
   type ToolNode,
@@ -36,9 +36,9 @@ export const kubesprayExporter: Exporter = {
   id: 'kubespray',
   title: { en: 'kubespray inventory' },
   export: (context) => {
-    const groups = nodeGroups(context);
+    const groups = inventoryHostGroups(context);
     if (groups === undefined) return missingInventoryResult(context, hostFiles.kubespray);
-    const remarks = nodeGroupRemarks(context, groups);
+    const remarks = sharedInventoryNotes(context, groups);
     const yamlFile = (
       path: string,
       entries: readonly YamlEntry[],
@@ -55,7 +55,7 @@ export const kubesprayExporter: Exporter = {
       files: [
         yamlFile('hosts.yaml', inventoryEntries(context, groups), [
           `In a kubespray checkout, run: ${installCommand('kubespray', context.index.topology.cluster)}`,
-          ...releaseComment('kubespray', context),
+          ...versionWarningLines('kubespray', context),
         ]),
         yamlFile('group_vars/all/all.yml', allHostsVariables(context)),
         yamlFile('group_vars/all/etcd.yml', etcdVariables(groups)),
@@ -153,7 +153,7 @@ function allHostsVariables(context: ExportContext): YamlEntry[] {
  */
 function httpProxyVariables({ httpProxy = '', noProxy = [] }: Cluster): YamlEntry[] {
   const url = proxyUrl(httpProxy);
-  const exceptions = noProxy.flatMap((each) => proxyException(each) ?? []);
+  const exceptions = noProxy.flatMap((each) => parseNoProxyEntry(each) ?? []);
   if (url === undefined) return [];
   return [
     { key: 'http_proxy', value: url },

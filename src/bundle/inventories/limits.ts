@@ -1,7 +1,7 @@
 import { localizedTexts } from '../../design/model/message.ts';
 import { hiddenComment, heading } from '../../report/blocks/block.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
-import { noteList } from '../runbook/left-out-section.ts';
+import { uniqueNoteList } from '../runbook/left-out-section.ts';
 import type { Exporter } from '../exporter.ts';
 
 const texts = localizedTexts({
@@ -20,7 +20,7 @@ export const installerLimitsExporter: Exporter = {
   export: ({ language, header }, _written, { limits }) => {
     if (limits.length === 0) return { files: [], notes: [] };
     const content = printMarkdown(
-      [hiddenComment(header), heading(1, texts.title), texts.intro, noteList(limits)],
+      [hiddenComment(header), heading(1, texts.title), texts.intro, uniqueNoteList(limits)],
       language,
     );
     return {

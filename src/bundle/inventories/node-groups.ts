@@ -2,7 +2,10 @@ import { memoizeWeak } from '../../design/model/memoize.ts';
 import { hostFiles } from './host-files.ts';
 import { uniqueNames } from '../../format/slug.ts';
 import { message, renderMessage, type Message } from '../../design/model/message.ts';
-import { installerGap, type ReleasedInstaller } from '../../design/model/releases/installers.ts';
+import {
+  installerVersionGap,
+  type ReleasedInstaller,
+} from '../../design/model/releases/installers.ts';
 import type { Cluster, EtcdCluster } from '../../design/model/topology.ts';
 import type { ExportContext, ExportResult, Note, Remarks } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
@@ -48,7 +51,7 @@ const reserved = new Set(['all', 'ungrouped', 'localhost', 'etcd', 'bastion', 'h
  * Returns the host groups. Undefined without a master that has an address, because then there is
  * nothing to install.
  */
-export const nodeGroups = memoizeWeak((context: ExportContext): NodeGroups | undefined => {
+export const inventoryHostGroups = memoizeWeak((context: ExportContext): NodeGroups | undefined => {
   const { site } = context;
   const names = uniqueNames(
     site.hosts.map(({ name }) => name),
@@ -142,7 +145,7 @@ function unsupportedVersionNote(
   tool: ReleasedInstaller,
   { kubernetesVersion }: Cluster,
 ): Message | undefined {
-  const gap = installerGap(tool, kubernetesVersion);
+  const gap = installerVersionGap(tool, kubernetesVersion);
   return gap && message(texts.release, { tool, version: kubernetesVersion, ...gap });
 }
 
@@ -150,7 +153,7 @@ function unsupportedVersionNote(
  * Returns a warning line for the header of the installer's file, if `tool` does not support the
  * Kubernetes version.
  */
-export function releaseComment(tool: ReleasedInstaller, { index }: ExportContext): string[] {
+export function versionWarningLines(tool: ReleasedInstaller, { index }: ExportContext): string[] {
   const said = unsupportedVersionNote(tool, index.topology.cluster);
   return said === undefined ? [] : [renderMessage(said, 'en')];
 }
@@ -159,7 +162,7 @@ export function releaseComment(tool: ReleasedInstaller, { index }: ExportContext
  * Returns notes on the parts of the design that the files for Kubespray, KubeKey and kubeasz leave
  * out. One call covers all three.
  */
-export function nodeGroupRemarks(context: ExportContext, groups: NodeGroups): Remarks {
+export function sharedInventoryNotes(context: ExportContext, groups: NodeGroups): Remarks {
   const { index, site } = context;
   const { cluster } = index.topology;
   const options = [

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { connectionCsv } from '../../report/connection-table.ts';
-import { usualPluginName } from '../../design/model/installer.ts';
+import { defaultCniName } from '../../design/model/installer.ts';
 import { distributionDesign } from '../../testing/distribution-designs.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
 
@@ -16,7 +16,7 @@ it.each([
   const { files } = buildDesignBundle({ ...design, cluster }, 'en');
   const own = files.filter(({ path }) => path.startsWith(`tools/${installer}/`));
   expect(own.map(({ content }) => content).join('')).toMatch(setting);
-  expect(usualPluginName(cluster)).toBe('Calico');
+  expect(defaultCniName(cluster)).toBe('Calico');
 });
 
 it.each([

@@ -20,7 +20,7 @@ export const keepChainFunction = defineFunction('keep_ca_chain', [
  * Returns a command that prints `admin.conf` on a master. With a company CA, it embeds the whole CA
  * chain, because some clients reject an intermediate CA alone.
  */
-export function printKubeconfig({ index }: ExportContext): string {
+export function printKubeconfigCommand({ index }: ExportContext): string {
   const file = '/etc/kubernetes/admin.conf';
   return index.topology.cluster.companyCa === true
     ? `chain=$(base64 -w 0 ${caChainFile}) && sed "s#certificate-authority-data: .*#certificate-authority-data: $chain#" ${file}`

@@ -25,7 +25,7 @@ export interface Argument {
  * names). Files in the flags are mounted, because a static pod cannot see them otherwise. Empty if
  * there is nothing to set.
  */
-export function componentOptions(
+export function extraArgsAndVolumes(
   program: ControlPlaneProgram,
   own: readonly Argument[],
   cluster: Cluster,
@@ -52,7 +52,7 @@ export function extraArgument({ name, value, comment }: Argument): YamlMapping {
  * Returns notes on control plane flags that need the user's action, such as a flag that names a
  * file that the bundle does not create.
  */
-export function optionNotes(cluster: Cluster): Message[] {
+export function controlPlaneFlagNotes(cluster: Cluster): Message[] {
   const overrides = cluster.apiServerOptions.some(({ name }) => name === 'etcd-servers-overrides');
   const events = cluster.eventsEtcd === true && !overrides ? [message(texts.events)] : [];
   const ofOptions = Object.entries(controlPlanePrograms).flatMap(([program, { options }]) =>

@@ -22,7 +22,7 @@ const endings = {
  * Returns shell lines that wait for a running `kubeadm init` or `join`, and exit with 0 if it has
  * already succeeded on this host.
  */
-export function kubeadmOnlyOnce(action: Action): string[] {
+export function kubeadmRunOnceGuard(action: Action): string[] {
   const { printed, done } = endings[action];
   return [
     assignment('log', `/var/log/kubeadm-${action}.log`),
@@ -39,7 +39,7 @@ export function kubeadmOnlyOnce(action: Action): string[] {
  * Runs kubeadm with `$config`, shows its output, and ends the script with its status.
  * @param pods static pods to start after a success: their files and their manifests
  */
-export function runKubeadm(
+export function runKubeadmLines(
   action: Action,
   pods: readonly (readonly [file: string, manifest: string])[],
 ): string[] {

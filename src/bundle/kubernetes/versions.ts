@@ -1,7 +1,10 @@
-import { isGateName } from '../../design/site/usable.ts';
+import { isFeatureGateName } from '../../design/site/usable.ts';
 import { YamlMapping } from '../../format/yaml.ts';
 import { message, type Message } from '../../design/model/message.ts';
-import { localModeOffByDefault, refusedGate } from '../../design/model/releases/kubernetes.ts';
+import {
+  localModeOffByDefault,
+  whyKubeadmRejectsGate,
+} from '../../design/model/releases/kubernetes.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 
 export interface KubernetesRelease {
@@ -35,7 +38,7 @@ export function kubernetesRelease({
  * Returns the version of a node with a `v`: its own, or otherwise that of the cluster. An invalid
  * version is ignored.
  */
-export function nodeTag(cluster: Cluster, version: string | undefined): string {
+export function nodeVersionTag(cluster: Cluster, version: string | undefined): string {
   const own = /^v?(1\.\d{1,3}(?:\.\d{1,3})?)$/.exec(version?.trim() ?? '')?.[1];
   return kubernetesRelease({ kubernetesVersion: own ?? cluster.kubernetesVersion }).tag;
 }
@@ -50,7 +53,10 @@ export function featureGates(cluster: Cluster): YamlMapping | undefined {
   const { first, last } = localModeOffByDefault;
   if (minor >= first && minor <= last) gates.set('ControlPlaneKubeletLocalMode', true);
   for (const [gate, value] of Object.entries(cluster.featureGates ?? {})) {
-    if (isGateName(gate) && refusedGate(gate, { major: 1, minor, patch: undefined }) === undefined)
+    if (
+      isFeatureGateName(gate) &&
+      whyKubeadmRejectsGate(gate, { major: 1, minor, patch: undefined }) === undefined
+    )
       gates.set(gate, value);
   }
   if (gates.size === 0) return undefined;

@@ -2,7 +2,7 @@ import { isRecord } from '../../design/model/values.ts';
 import { YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import {
-  fieldsToKeep,
+  kubeadmFieldsToKeep,
   type FieldTree,
   type KubeadmFields,
   type KubeadmKind,
@@ -15,7 +15,7 @@ const shared = ['nodeRegistration', 'patches', 'timeouts'] as const;
  * Returns a host's imported kubeadm fields for the document `kind`. If only the other kind was
  * imported, returns the fields that both share.
  */
-export function keptHostFields(
+export function importedHostFields(
   kind: 'InitConfiguration' | 'JoinConfiguration',
   kept: KubeadmFields | undefined,
 ): FieldTree {
@@ -31,12 +31,12 @@ export function keptHostFields(
  * Merges imported kubeadm fields (`kept`) into a generated document (`written`). They override the
  * bundle's defaults, but never a setting of the design. Lists are merged.
  */
-export function withKeptFields(
+export function mergeImportedFields(
   kind: KubeadmKind,
   written: YamlMapping,
   kept: FieldTree | undefined,
 ): YamlMapping {
-  return kept === undefined ? written : mergedMapping(written, fieldsToKeep(kind, kept));
+  return kept === undefined ? written : mergedMapping(written, kubeadmFieldsToKeep(kind, kept));
 }
 
 function mergedMapping(written: YamlMapping, kept: FieldTree): YamlMapping {

@@ -1,7 +1,7 @@
 import { controlPlaneBackendsOf } from '../../design/graph/topology-index.ts';
 import type { Message } from '../../design/model/message.ts';
 import type { ExportContext } from '../exporter.ts';
-import { leftOutOfList } from '../notes.ts';
+import { omittedHostMessage } from '../notes.ts';
 import { usesIpv6, type SiteHost } from '../../design/site/site.ts';
 
 /** A kube-apiserver behind a load balancer. */
@@ -23,7 +23,7 @@ export interface LoadBalancerBackends {
 /**
  * Returns the API servers behind a host's load balancer. Standby links have an effect only if there
  * are active ones too.
- * @param loadBalancer can also be a node-local proxy, converted with `asLoadBalancer`
+ * @param loadBalancer can also be a node-local proxy, converted with `nodeProxyAsBalancer`
  */
 export function apiServersBehind(
   { index, site }: ExportContext,
@@ -40,7 +40,7 @@ export function apiServersBehind(
       if (target === undefined || name === undefined || seen.has(component.id)) return [];
       seen.add(component.id);
       if (target.address === undefined) {
-        notes.push(leftOutOfList(target, `${at.name}: kube-apiservers`));
+        notes.push(omittedHostMessage(target, `${at.name}: kube-apiservers`));
         return [];
       }
       return [{ name, address: target.address, standby: link.mode === 'standby' }];

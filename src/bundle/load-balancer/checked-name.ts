@@ -1,6 +1,6 @@
 import { endpointPort } from '../../design/graph/endpoint-target.ts';
 import { backendsOf } from '../../design/graph/topology-index.ts';
-import { nameAsksReadyz, timeToLiveOf } from '../../design/model/dns-settings.ts';
+import { dnsChecksReadyz, timeToLiveOf } from '../../design/model/dns-settings.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { dnsCheckTimers } from '../../design/model/timers.ts';
 import type { DnsEndpoint } from '../../design/model/topology.ts';
@@ -8,7 +8,7 @@ import { dnsName } from '../../design/site/api-endpoint.ts';
 import { heading, listBlock, tableBlock, type BlockPart } from '../../report/blocks/block.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
-import { requirementsFor, usualTimes } from './requirements.ts';
+import { balancerRequirements, usualTimes } from './requirements.ts';
 
 const texts = localizedTexts({
   title: 'DNS name “{name}”',
@@ -45,7 +45,7 @@ const texts = localizedTexts({
 });
 
 /** Returns the part of `network-team.md` that requests a DNS name with health checks (GSLB). */
-export function checkedNameRequest(
+export function gslbRequestSection(
   { index, site }: ExportContext,
   endpoint: DnsEndpoint,
 ): BlockPart {
@@ -56,8 +56,8 @@ export function checkedNameRequest(
   const members = backendsOf(index, endpoint.id).flatMap(
     ({ component }) => site.hostById.get(component.host) ?? [],
   );
-  const must = requirementsFor({ ...usualTimes, ...dnsCheckTimers });
-  const asksReadyz = nameAsksReadyz(cluster, endpoint);
+  const must = balancerRequirements({ ...usualTimes, ...dnsCheckTimers });
+  const asksReadyz = dnsChecksReadyz(cluster, endpoint);
   const probe = asksReadyz
     ? [must.request, must.status, must.login]
     : [{ ...must.request, value: texts.connection }];

@@ -1,11 +1,14 @@
 import type { HaproxyDirective, HaproxySection } from '../../format/haproxy-cfg.ts';
-import { haproxyPace, loadBalancerSettings } from '../../design/model/load-balancer-settings.ts';
+import {
+  haproxyCheckTiming,
+  loadBalancerSettings,
+} from '../../design/model/load-balancer-settings.ts';
 import { haproxyTimers } from '../../design/model/timers.ts';
 import type { LoadBalancer } from '../../design/model/topology.ts';
 import { urlHost } from '../../design/site/site.ts';
 import type { ApiServer } from './backends.ts';
 import { formatDuration } from './duration.ts';
-import { requirementsFor, type Requirements } from './requirements.ts';
+import { balancerRequirements, type Requirements } from './requirements.ts';
 
 /** Options in which a node-local proxy differs from a load balancer. */
 export interface ForwardingChoices {
@@ -15,14 +18,18 @@ export interface ForwardingChoices {
 }
 
 /** The sections that forward to the masters, for a load balancer and for the proxy of a node. */
-export function haproxyForwarding(
+export function haproxyApiSections(
   loadBalancer: LoadBalancer,
   servers: readonly ApiServer[],
   binds: readonly HaproxyDirective[],
   { connect = haproxyTimers.connect, checks = true }: ForwardingChoices = {},
 ): HaproxySection[] {
   const { idleTimeout } = loadBalancerSettings(loadBalancer);
-  const must = requirementsFor({ ...haproxyPace(loadBalancer), idle: idleTimeout, connect });
+  const must = balancerRequirements({
+    ...haproxyCheckTiming(loadBalancer),
+    idle: idleTimeout,
+    connect,
+  });
   const beforeData = formatDuration(Math.min(3_600, idleTimeout));
   return [
     {
@@ -83,7 +90,7 @@ export function haproxyForwarding(
 }
 
 function healthCheckDirectives(loadBalancer: LoadBalancer, must: Requirements): HaproxyDirective[] {
-  const { fast, whileDown } = haproxyPace(loadBalancer);
+  const { fast, whileDown } = haproxyCheckTiming(loadBalancer);
   const pace = [
     ...must.interval.haproxy,
     'fastinter',

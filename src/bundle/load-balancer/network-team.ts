@@ -1,10 +1,10 @@
-import { furtherPortNames } from '../../design/graph/installer-proxy.ts';
+import { extraEndpointPortNames } from '../../design/graph/installer-proxy.ts';
 import { answersReadyz } from '../../design/model/installer.ts';
 import { command } from '../../format/shell.ts';
 import { backendsOf } from '../../design/graph/topology-index.ts';
 import { canonicalIp, parseCidr } from '../../design/model/ip.ts';
 import { localizedTexts, message, type Localized } from '../../design/model/message.ts';
-import { reachesItself } from '../../design/model/self-access.ts';
+import { mastersBypassBalancer } from '../../design/model/self-access.ts';
 import type { ExternalLoadBalancer } from '../../design/model/topology.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { urlHost } from '../../design/site/site.ts';
@@ -20,15 +20,15 @@ import {
 import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import type { ExportContext, Exporter, Note } from '../exporter.ts';
-import { requirementsFor, usualTimes } from './requirements.ts';
-import { isCheckedName } from '../../design/model/dns-settings.ts';
-import { checkedNameRequest } from './checked-name.ts';
+import { balancerRequirements, usualTimes } from './requirements.ts';
+import { isHealthCheckedDns } from '../../design/model/dns-settings.ts';
+import { gslbRequestSection } from './checked-name.ts';
 import { unknownFailovers } from '../../verdict/unknown/device-question.ts';
 import { isExample } from '../../design/model/examples.ts';
 
 export const networkTeamPage = 'network-team.md';
 
-const serverSettings = Object.values(requirementsFor(usualTimes))
+const serverSettings = Object.values(balancerRequirements(usualTimes))
   .filter(({ part }) => part === 'server')
   .map(({ label, value }) => [label, value] as const);
 
@@ -43,11 +43,11 @@ export const networkTeamExporter: Exporter = {
     const balancers = context.index.topology.endpoints.filter(
       (each) => each.kind === 'external-lb',
     );
-    const names = context.index.topology.endpoints.filter(isCheckedName);
+    const names = context.index.topology.endpoints.filter(isHealthCheckedDns);
     if (balancers.length + names.length === 0) return { files: [], notes: [] };
     const orders = [
       balancers.map((balancer) => new Page(context, balancer).buildSections()),
-      names.map((name) => checkedNameRequest(context, name)),
+      names.map((name) => gslbRequestSection(context, name)),
     ];
     const content = printMarkdown(
       [hiddenComment(context.header), exampleValuesWarning(context, orders), orders],
@@ -156,9 +156,10 @@ class Page {
 
   #healthCheckSection(): BlockPart {
     const { cluster } = this.#context.index.topology;
-    const { request, status, login, interval, timeout, fall, rise } = requirementsFor(usualTimes);
+    const { request, status, login, interval, timeout, fall, rise } =
+      balancerRequirements(usualTimes);
     const asksReadyz = answersReadyz(cluster) === true;
-    const ports = furtherPortNames(this.#context.index).map((port) => inlineCode(port));
+    const ports = extraEndpointPortNames(this.#context.index).map((port) => inlineCode(port));
     const rows = [...(asksReadyz ? [request, status, login] : []), interval, timeout, fall, rise];
     return [
       this.#settingsTable([
@@ -207,7 +208,7 @@ class Page {
     const sources = validIpsAndCidrs(sourceAddresses);
     const front = address.trim() === '' ? name : address.trim();
     const from = sources.length === 0 ? texts.askSources : sources.join(', ');
-    const further = furtherPortNames(this.#context.index);
+    const further = extraEndpointPortNames(this.#context.index);
     const portsCell = (first: number): Inline =>
       inlineCode([`tcp/${first}`, ...further].join(', '));
     return tableBlock(
@@ -244,7 +245,7 @@ class Page {
   }
 
   #usesHostsFile(): boolean {
-    return reachesItself(this.#context.index.topology.cluster, this.#balancer);
+    return mastersBypassBalancer(this.#context.index.topology.cluster, this.#balancer);
   }
 
   #settingsTable(rows: readonly (readonly [Localized, Inline])[]): Block {

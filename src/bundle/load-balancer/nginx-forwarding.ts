@@ -25,7 +25,7 @@ export const loadStreamModule: readonly NginxDirective[] = [
  * The part of `stream` that forwards to the masters, for a load balancer and for the proxy of a node.
  * @param connect seconds to wait for a connection to a master
  */
-export function nginxForwarding(
+export function nginxStreamDirectives(
   loadBalancer: LoadBalancer,
   servers: readonly ApiServer[],
   listen: readonly NginxDirective[],

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
-import { requirementsFor, usualTimes } from './requirements.ts';
+import { balancerRequirements, usualTimes } from './requirements.ts';
 
 const contentOf = (design: TopologyBuilder, end: string): string =>
   buildBundle(design.build(), { language: 'en' }).files.find(({ path }) => path.endsWith(end))
@@ -10,7 +10,7 @@ const contentOf = (design: TopologyBuilder, end: string): string =>
 const config = contentOf(topology().stacked(3).loadBalancers(2).vip('10.0.0.100'), 'haproxy.cfg');
 const page = contentOf(topology().stacked(3).externalLoadBalancer(), 'network-team.md');
 
-it.each(Object.entries(requirementsFor(usualTimes)))(
+it.each(Object.entries(balancerRequirements(usualTimes)))(
   'asks the same of HAProxy and of the network team: %s',
   (_name, { label, haproxy }) => {
     expect(config).toContain(haproxy.join(' '));

@@ -70,7 +70,7 @@ const readableDuration = (seconds: number): string =>
  * Returns the settings that every API load balancer needs. Both `haproxy.cfg` and the page for the
  * network team are printed from them.
  */
-export function requirementsFor({ idle, connect, interval, rise, fall }: RequiredTimes) {
+export function balancerRequirements({ idle, connect, interval, rise, fall }: RequiredTimes) {
   const requirementFactory =
     (part: BalancerRequirement['part']) =>
     (
@@ -119,4 +119,4 @@ export function requirementsFor({ idle, connect, interval, rise, fall }: Require
   } as const;
 }
 
-export type Requirements = ReturnType<typeof requirementsFor>;
+export type Requirements = ReturnType<typeof balancerRequirements>;

@@ -16,7 +16,7 @@ const besideMaster = 8443;
  * Adds HAProxy to load balancers that run only keepalived, because Quorate writes no files for
  * those. Returns a message about the change.
  */
-export function addProxies(draft: DesignDraft): Message[] {
+export function addMissingHaproxy(draft: DesignDraft): Message[] {
   const { loadBalancers, controlPlanes, vipsOf } = draft.index;
   const bare = loadBalancers.filter((each) => !hasProxy(each));
   const [first] = bare;

@@ -3,7 +3,7 @@ import type { Exporter } from '../exporter.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { buildSite, type Site } from '../../design/site/site.ts';
-import { isCheckedName } from '../../design/model/dns-settings.ts';
+import { isHealthCheckedDns } from '../../design/model/dns-settings.ts';
 
 /**
  * Returns the endpoint for clients outside the cluster. They cannot use a node-local proxy, so they
@@ -26,7 +26,7 @@ export const adminHostsExporter: Exporter = {
     const outside = externalClientEndpoint(index, site);
     const name = host === undefined ? undefined : dnsName(host);
     // Skips a DNS name with health checks, because an entry in `/etc/hosts` would bypass them.
-    if (name !== undefined && !isCheckedName(outside.endpoint)) {
+    if (name !== undefined && !isHealthCheckedDns(outside.endpoint)) {
       outside.addresses.forEach((address, at) => {
         const comment = 'The API endpoint. Remove this line if DNS resolves the name.';
         entries.push({ address, names: [name], ...(at === 0 ? { comment } : {}) });

@@ -2,7 +2,7 @@
  * This file has the part of `collect.sh` that runs on a host. Its templates write `@{` for the
  * shell's `${`.
  */
-import { installerPaths, pathsOnHosts } from '../../design/model/installer-paths.ts';
+import { installerPaths, allInstallerPaths } from '../../design/model/installer-paths.ts';
 import { command } from '../../format/shell.ts';
 
 const listExistingFiles = (paths: readonly string[]): string => command('existing', ...paths);
@@ -165,7 +165,7 @@ units() {
     done
 }
 rancher() {
-    for part in $(${listExistingFiles(pathsOnHosts(['configs']))}); do
+    for part in $(${listExistingFiles(allInstallerPaths(['configs']))}); do
         copy "$part"
         installer=yes
     done
@@ -178,7 +178,7 @@ rancher() {
         send "$unit" "$own$nl$(sed -nE 's/^K3S_(DATASTORE_ENDPOINT|CLUSTER_INIT|NODE_NAME|URL)=/Environment=&/p' "$root$unit.env" 2>/dev/null)"
         if runs k3s; then note "runs k3s"; else note "stopped k3s"; fi
     done
-    for part in $(${listExistingFiles([...k3s.pods, ...rke2.pods, ...pathsOnHosts(['addons'])])}); do
+    for part in $(${listExistingFiles([...k3s.pods, ...rke2.pods, ...allInstallerPaths(['addons'])])}); do
         case $part in *.yaml | *.yml | *.json) ;; *) continue ;; esac
         grep -Eqs '^[^#]*image"?:.*kube-vip(-iptables)?([:@"]|$)' "$root$part" || continue
         if grep -Eq 'kind"?: *"?Secret' "$root$part"; then note "unread $part"; else copy "$part"; fi
@@ -256,7 +256,7 @@ ask() {
         !depth')"
 }
 kubernetes() {
-    config=$(${listExistingFiles(pathsOnHosts(['kubeconfig']))} | head -n 1)
+    config=$(${listExistingFiles(allInstallerPaths(['kubeconfig']))} | head -n 1)
     case $config:$programs in :*" kube-apiserver "*) config=$(existing /root/.kube/config) ;; esac
     [ -n "$config" ] || return 0
     cache=$(mktemp -d) || return 0

@@ -15,7 +15,7 @@ const promises = [
 const shellTemplateLines = (text: string): string[] => text.replaceAll('@{', '${').split('\n');
 
 /** Returns the standalone `collect.sh`, which takes ssh logins (`USER@HOST`) as arguments. */
-export function collectScript(): string {
+export function standaloneCollectScript(): string {
   return script(
     [
       `Made by Quorate ${toolVersion}.`,

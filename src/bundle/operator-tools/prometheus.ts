@@ -1,8 +1,8 @@
-import { promqlString, regexpText, templateText } from '../../format/prometheus.ts';
+import { promqlString, escapeRe2, escapeGoTemplate } from '../../format/prometheus.ts';
 import { printYaml, YamlMapping, type YamlValue } from '../../format/yaml.ts';
 import {
   failureTolerance,
-  hostsBelow,
+  allHostsInDomain,
   quorumSize,
   votersOf,
 } from '../../design/graph/topology-index.ts';
@@ -22,7 +22,7 @@ interface Alert {
   readonly for: string;
   readonly severity: 'warning' | 'critical';
   /**
-   * Alert labels besides `severity`. Names from the design are already escaped with `templateText`.
+   * Alert labels besides `severity`. Names from the design are already escaped with `escapeGoTemplate`.
    */
   readonly labels: Readonly<Record<string, string>>;
   readonly summary: string;
@@ -129,7 +129,7 @@ function instanceMatcher(hosts: readonly SiteHost[]): string | undefined {
       : [...addresses.flatMap((each) => [...new Set([urlHost(each), each])]), name],
   );
   if (spellings.length === 0) return undefined;
-  return `instance=~${promqlString(`(${spellings.map(regexpText).join('|')})(:[0-9]+)?`)}`;
+  return `instance=~${promqlString(`(${spellings.map(escapeRe2).join('|')})(:[0-9]+)?`)}`;
 }
 
 /** The hosts of all voters. Empty if one of them has no address. */
@@ -150,7 +150,7 @@ function etcdAlerts(context: ExportContext, cluster: EtcdCluster): Alert[] {
   const withLeader = hosts
     .map((at) => `(max(etcd_server_has_leader{${instanceMatcher([at]) ?? all}}) or vector(0))`)
     .join(' + ');
-  const name = templateText(cluster.name);
+  const name = escapeGoTemplate(cluster.name);
   const labels = { etcd_cluster: name, element: cluster.id };
   const isMain = clusterEtcd(context).cluster === cluster;
   const repair = runbookLink(context, chapters.apiDown);
@@ -203,13 +203,13 @@ function etcdAlerts(context: ExportContext, cluster: EtcdCluster): Alert[] {
 
 function failureDomainAlerts(context: ExportContext, { id, kind, name }: FailureDomain): Alert[] {
   const { index, site } = context;
-  const below = new Set(hostsBelow(index, id));
+  const below = new Set(allHostsInDomain(index, id));
   const masters = site.controlPlanes.filter(
     ({ host, address }) => below.has(host) && address !== undefined,
   );
   const instances = instanceMatcher(masters);
   if (instances === undefined) return [];
-  const text = templateText(name);
+  const text = escapeGoTemplate(name);
   return [
     {
       alert: 'QuorateMastersDown',
@@ -239,11 +239,11 @@ function vipAlerts(
   const matchers = [
     `vrid=${promqlString(String(virtualRouterId))}`,
     // Matches the address too, because an IPv4 and an IPv6 VIP can have the same virtual router ID.
-    ...(ip === undefined ? [] : [`ip_address=~${promqlString(`${regexpText(ip)}(/[0-9]+)?`)}`]),
+    ...(ip === undefined ? [] : [`ip_address=~${promqlString(`${escapeRe2(ip)}(/[0-9]+)?`)}`]),
     holders,
   ];
   const series = `keepalived_vrrp_state{${matchers.join(',')}}`;
-  const text = templateText(name);
+  const text = escapeGoTemplate(name);
   const common = { for: '1m', severity: 'critical', labels: { vip: text, element: id } } as const;
   return [
     {
@@ -273,7 +273,7 @@ function apiAlerts(context: ExportContext): Alert[] {
   return [
     {
       alert: 'QuorateApiUnreachable',
-      expr: `probe_success{instance=~${promqlString(`${regexpText(url)}(/.*)?`)}} == 0`,
+      expr: `probe_success{instance=~${promqlString(`${escapeRe2(url)}(/.*)?`)}} == 0`,
       for: '1m',
       severity: 'critical',
       labels: endpoint === undefined ? {} : { element: endpoint.id },

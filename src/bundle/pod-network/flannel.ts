@@ -1,6 +1,6 @@
 import { parseCidr, type IpFamily } from '../../design/model/ip.ts';
 import type { Cluster } from '../../design/model/topology.ts';
-import { flannelRelease, fullRegistry } from '../../design/site/images.ts';
+import { flannelRelease, registryForAllImages } from '../../design/site/images.ts';
 import { assignment, script, sh, shellComments } from '../../format/shell.ts';
 
 export const flannelScriptPath = 'pod-network/flannel.sh';
@@ -14,7 +14,7 @@ export function flannelScript(header: string, cluster: Cluster): string {
     cluster.podSubnets.find((subnet) => parseCidr(subnet)?.family === family)?.trim();
   const six = subnetOf('IPv6');
   const dual = six === undefined ? '' : `, "EnableIPv6": true, "IPv6Network": "${six}"`;
-  const registry = fullRegistry(cluster);
+  const registry = registryForAllImages(cluster);
   const edits = [
     `s#"Network": "10.244.0.0/16"#"Network": "${subnetOf('IPv4')}"${dual}#`,
     '/^ *env:$/{p;s#env:#- {name: FLANNELD_IFACE, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}#;}',

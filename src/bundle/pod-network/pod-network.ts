@@ -33,7 +33,7 @@ function networkPluginFiles(context: ExportContext): BundleFile[] {
  * The command that prints the plugin's manifest. It runs on the operator's machine, so the hosts need
  * not reach the Internet. Undefined if a person installs the plugin.
  */
-export function printPluginManifest(cluster: Cluster): string | undefined {
+export function cniManifestCommand(cluster: Cluster): string | undefined {
   const plugin = networkPluginOf(cluster);
   if (plugin.kind === 'flannel') return `sh ${flannelScriptPath}`;
   if (plugin.kind !== 'manifest') return undefined;

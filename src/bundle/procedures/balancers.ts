@@ -1,16 +1,16 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { virtualIps, virtualAddress, holdersOf } from '../../design/graph/virtual-ips.ts';
+import { virtualIps, virtualAddress, vipHostsOf } from '../../design/graph/virtual-ips.ts';
 import type { LoadBalancer, VipEndpoint } from '../../design/model/topology.ts';
 import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import type { Site } from '../../design/site/site.ts';
 import {
-  feedHosts,
+  pipeStdinToHosts,
   onAll,
   retryCommand,
   onHost,
   vrrpPasswordFile,
-  installOn,
+  installOnHostCommands,
 } from '../shell/remote.ts';
 import { byHand, stepText, stepCommands, type StepText, type StepCommands } from '../shell/step.ts';
 
@@ -21,16 +21,16 @@ export interface VipHolders {
 }
 
 /** The VIPs of a design that have an address and a host. */
-export function heldAddresses(index: TopologyIndex, site: Site): VipHolders[] {
+export function vipsWithHolders(index: TopologyIndex, site: Site): VipHolders[] {
   return virtualIps(index).flatMap((vip) => {
     const address = virtualAddress(vip);
-    const holders = holdersOf(index, vip).flatMap(({ id }) => site.hostById.get(id) ?? []);
+    const holders = vipHostsOf(index, vip).flatMap(({ id }) => site.hostById.get(id) ?? []);
     return address === undefined || holders.length === 0 ? [] : [{ address, holders }];
   });
 }
 
 /** Returns a command that waits until exactly `count` of the hosts hold the VIP. */
-export function untilHeldBy(count: 0 | 1, { address, holders }: VipHolders): string {
+export function waitForVipHolders(count: 0 | 1, { address, holders }: VipHolders): string {
   const found = onAll(holders, `ip -o address show to ${address}`);
   const counted = `[ "$(echo "$found" | grep -c ' inet')" -eq ${count} ]`;
   return `vip_is_right() { found=$(${found}) && ${counted}; } && ${retryCommand('vip_is_right')}`;
@@ -40,7 +40,7 @@ export function untilHeldBy(count: 0 | 1, { address, holders }: VipHolders): str
 export const balancerResponds = 'curl -fsS http://127.0.0.1:8404/alive';
 
 /** Fails unless the load balancers on these hosts respond. */
-export function balancersRespond(hosts: readonly SiteHost[]): string {
+export function balancersAliveCheck(hosts: readonly SiteHost[]): string {
   return onAll(hosts, balancerResponds);
 }
 
@@ -113,7 +113,7 @@ export function sendVrrpPassword(partner: SiteHost, at: SiteHost): StepCommands 
 export function shareVrrpPassword(partner: SiteHost, hosts: readonly SiteHost[]): StepCommands {
   return stepCommands(
     `password=$(${onHost(partner, `${makePassword} && cat ${vrrpPasswordFile}`)})`,
-    `echo "$password" | ${feedHosts(hosts, writePassword)}`,
+    `echo "$password" | ${pipeStdinToHosts(hosts, writePassword)}`,
   );
 }
 
@@ -152,7 +152,7 @@ export interface NewBalancer {
  * Returns the steps that install a new load balancer. The configs of its peers must already list
  * it.
  */
-export function addBalancer({
+export function installBalancerSteps({
   at,
   balancer,
   vips,
@@ -162,15 +162,18 @@ export function addBalancer({
 }: NewBalancer): Record<'run' | 'check' | 'undo', (StepText | StepCommands)[]> {
   const hasVip = vips.length > 0;
   return {
-    run: [...copyVrrpPassword(vips, at, partner), stepCommands(...installOn(at, folder))],
+    run: [
+      ...copyVrrpPassword(vips, at, partner),
+      stepCommands(...installOnHostCommands(at, folder)),
+    ],
     check: [
       hasVip
         ? stepText({ en: 'The load balancer responds, and exactly one host has the VIP.' })
         : stepText({ en: 'The load balancer responds.' }),
       stepCommands(
-        balancersRespond([at]),
+        balancersAliveCheck([at]),
         ...(hasVip ? [onHost(at, 'systemctl is-active keepalived')] : []),
-        ...held.map((each) => untilHeldBy(1, each)),
+        ...held.map((each) => waitForVipHolders(1, each)),
       ),
     ],
     undo: [stepCommands(stopUnits(at, balancerUnits(balancer, hasVip)))],

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
-import { inOneShell, chapterBlocks } from '../../testing/chapter-blocks.ts';
+import { chainShellBlocks, runbookShellBlocks } from '../../testing/chapter-blocks.ts';
 import { stackedDesign } from '../../testing/planned.ts';
 import { buildBundle } from '../bundle.ts';
 
@@ -39,7 +39,7 @@ function runChapter(
   { down = values['lost'] ?? '', unhealthy = 1 } = {},
 ): { readonly isDone: boolean; readonly calls: string[]; readonly said: string } {
   const { files } = buildBundle(design, { language: 'en' });
-  const script = inOneShell(chapterBlocks(files, title, 'Run', values));
+  const script = chainShellBlocks(runbookShellBlocks(files, title, 'Run', values));
   writeFileSync(path.join(folder, 'calls'), '');
   const env = {
     ...process.env,

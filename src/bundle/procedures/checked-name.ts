@@ -10,7 +10,7 @@ import { byHand, stepCommands, type StepCommands } from '../shell/step.ts';
  * `/etc/hosts`. One pool address is enough, because DNS leaves out masters that have not joined
  * yet.
  */
-export function checkedNameResolves(
+export function gslbLookupCheck(
   { host = '', addresses }: ApiEndpoint,
   nodes: readonly SiteHost[],
 ): StepCommands {
@@ -29,7 +29,7 @@ export function checkedNameResolves(
  * Returns the manual step that asks the network team for a DNS name with health checks.
  * @param page the path of the page for the network team
  */
-export function requestCheckedName(
+export function requestGslbName(
   front: ApiEndpoint,
   page: string,
   isDone?: StepCommands,

@@ -13,7 +13,7 @@ import { stepText, stepCommands, type StepCommands, type StepText } from '../she
  * Returns a placeholder host whose name is a shell variable, such as `$lost`.
  * @param like a real host from which it takes its roles and address family
  */
-export function hostInVariable(
+export function shellVariableHost(
   variable: 'lost' | 'through' | 'host' | 'node',
   like: SiteHost,
 ): SiteHost {
@@ -24,12 +24,12 @@ export function hostInVariable(
  * Returns a block of shell assignments, such as `lost=cp-1`, which the operator edits at the start
  * of a runbook chapter.
  */
-export function setVariables(values: Readonly<Record<string, string>>): StepCommands {
+export function shellVariablesBlock(values: Readonly<Record<string, string>>): StepCommands {
   return { commands: Object.entries(values).map(([name, value]) => assignment(name, value)) };
 }
 
 /** A command that fails with a reason, and leaves the shell open. */
-export function failSaying(reason: string): string {
+export function failWithMessage(reason: string): string {
   return `{ echo "${reason}" >&2; false; }`;
 }
 
@@ -37,7 +37,7 @@ export function failSaying(reason: string): string {
  * Returns a command that fails unless the shell variable names one of `hosts`.
  * @param facts further shell variables to set for the matching host, such as its address
  */
-export function isOneOf(
+export function hostVariableCheck(
   variable: 'lost' | 'through',
   hosts: readonly SiteHost[],
   facts?: (at: SiteHost) => Readonly<Record<string, string>>,
@@ -49,12 +49,15 @@ export function isOneOf(
           const values = Object.entries(facts(at)).map(([name, value]) => assignment(name, value));
           return `${sh(at.name)}) ${values.join(' ')} ;;`;
         });
-  const other = failSaying(`${variable}=$${variable} is none of the hosts for this chapter`);
+  const other = failWithMessage(`${variable}=$${variable} is none of the hosts for this chapter`);
   return `case $${variable} in ${cases.join(' ')} *) ${other} ;; esac`;
 }
 
 /** One line that runs a command on each host that `$lost` does not list, and stops at a failure. */
-export function onRemaining(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
+export function onSurvivingHosts(
+  hosts: readonly SiteHost[],
+  line: (at: SiteHost) => string,
+): string {
   return shellLoopOverHosts(
     hosts,
     (at) => `case " $lost " in (*" $host "*) ;; (*) ${line(at)} || exit ;; esac`,
@@ -64,7 +67,7 @@ export function onRemaining(hosts: readonly SiteHost[], line: (at: SiteHost) => 
 /**
  * Returns a shell loop that runs `line` for each host listed in `$lost`, and stops at a failure.
  */
-export function onLost(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
+export function onLostHosts(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
   return shellLoopOverHosts(
     hosts,
     (at) => `case " $lost " in *" $host "*) { ${line(at)}; } || exit ;; esac`,
@@ -75,7 +78,7 @@ export function onLost(hosts: readonly SiteHost[], line: (at: SiteHost) => strin
  * The start of a chapter that replaces a host: its variables, and a guard against a wrong name.
  * @param isInstalled a command that passes on a working host, and fails on a new one
  */
-export function lostHost(
+export function lostHostPreamble(
   hosts: readonly SiteHost[],
   isInstalled: string,
   facts?: (at: SiteHost) => Readonly<Record<string, string>>,
@@ -84,8 +87,8 @@ export function lostHost(
   | undefined {
   const [first, second] = hosts;
   if (first === undefined) return undefined;
-  const lost = { ...hostInVariable('lost', first), address: '$address' };
-  const through = second && hostInVariable('through', second);
+  const lost = { ...shellVariableHost('lost', first), address: '$address' };
+  const through = second && shellVariableHost('through', second);
   const variablesOf = (at: SiteHost) => ({
     address: urlHost(at.address ?? at.name),
     ...facts?.(at),
@@ -102,21 +105,21 @@ export function lostHost(
               en: 'Enter the names of the lost host and of one that works, and type all blocks in this shell:',
             },
       ),
-      setVariables({ lost: first.name, ...(second && { through: second.name }) }),
+      shellVariablesBlock({ lost: first.name, ...(second && { through: second.name }) }),
       stepText({
         en: 'This fails for a wrong name, or if the lost host still runs. Go on only if it passes:',
       }),
       stepCommands(
-        isOneOf('lost', hosts, variablesOf),
-        ...(through ? [isOneOf('through', hosts), onHost(through, isInstalled)] : []),
-        `if ${stillRuns} 2>/dev/null; then ${failSaying('$lost still runs: switch it off first')}; fi`,
+        hostVariableCheck('lost', hosts, variablesOf),
+        ...(through ? [hostVariableCheck('through', hosts), onHost(through, isInstalled)] : []),
+        `if ${stillRuns} 2>/dev/null; then ${failWithMessage('$lost still runs: switch it off first')}; fi`,
       ),
     ],
   };
 }
 
 /** Returns a shell loop that runs `line` for each of `hosts`, and stops at a failure. */
-export function onEveryOne(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
+export function onHostsInTurn(hosts: readonly SiteHost[], line: (at: SiteHost) => string): string {
   return shellLoopOverHosts(hosts, (at) => `${line(at)} || exit`);
 }
 
@@ -127,7 +130,7 @@ export function forEachNode(
 ): StepCommands {
   const [first, second] = nodes;
   if (first === undefined || second === undefined) return stepCommands(...nodes.flatMap(lines));
-  const body = chainCommands(lines(hostInVariable('node', first)));
+  const body = chainCommands(lines(shellVariableHost('node', first)));
   return {
     commands: [
       `(for node in ${nodes.map(({ name }) => sh(name)).join(' ')}; do`,
@@ -145,5 +148,5 @@ function shellLoopOverHosts(hosts: readonly SiteHost[], body: (at: SiteHost) => 
   const [first] = hosts;
   if (first === undefined) return 'true';
   const names = hosts.map(({ name }) => sh(name)).join(' ');
-  return `(for host in ${names}; do ${body(hostInVariable('host', first))}; done)`;
+  return `(for host in ${names}; do ${body(shellVariableHost('host', first))}; done)`;
 }

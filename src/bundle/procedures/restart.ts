@@ -1,5 +1,12 @@
 import type { SiteHost } from '../../design/site/site-host.ts';
-import { untilReady, onAll, retryCommand, askOnce, kubectl, onHost } from '../shell/remote.ts';
+import {
+  waitForLocalApi,
+  onAll,
+  retryCommand,
+  curlCheck,
+  kubectl,
+  onHost,
+} from '../shell/remote.ts';
 
 const manifests = '/etc/kubernetes/manifests';
 
@@ -38,7 +45,7 @@ export function restartApiServer(
   whileStopped?: string,
 ): string {
   const stop = [stopApiServer(master), apiServerHasEnded, whileStopped ?? []].flat().join(' && ');
-  return `if ${stop}; then ${startMaster} && ${untilReady(port)}; else ${startMaster}; false; fi`;
+  return `if ${stop}; then ${startMaster} && ${waitForLocalApi(port)}; else ${startMaster}; false; fi`;
 }
 
 /** Restarts one kube-apiserver after the other, like {@link restartApiServer}. */
@@ -60,13 +67,13 @@ export const restartOtherPrograms =
 
 /** Fails unless the API server of every master is ready. */
 export function allApiServersReady(masters: readonly SiteHost[], port: number): string {
-  return retryCommand(onAll(masters, askOnce(`https://localhost:${port}/readyz`)));
+  return retryCommand(onAll(masters, curlCheck(`https://localhost:${port}/readyz`)));
 }
 
 /**
  * Waits until the API responds through its endpoint, which `admin.conf` names. Every procedure that
  * restarts or resets a master ends with this, because ready masters do not prove that one has the VIP.
  */
-export function untilEndpointResponds(master: SiteHost): string {
+export function waitForApiEndpoint(master: SiteHost): string {
   return retryCommand(onHost(master, `${kubectl} get --request-timeout=10s --raw /readyz && echo`));
 }

@@ -1,7 +1,7 @@
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { etcdInstallScript } from '../etcd/programs.ts';
 import { restoreScript } from '../etcd/restore.ts';
-import { onHost, askOnce } from '../shell/remote.ts';
+import { onHost, curlCheck } from '../shell/remote.ts';
 import { stepCommands, type StepCommands } from '../shell/step.ts';
 import { stopApiServer, apiServerHasEnded, startMaster } from './restart.ts';
 
@@ -23,7 +23,7 @@ const runOnEachHost = (hosts: OnHosts, remote: string): string => hosts((at) => 
  * `members`.
  * @param file shell code that expands to the snapshot's path on `from`
  */
-export function chooseSnapshot(from: SiteHost, file: string, members: OnHosts): string {
+export function distributeSnapshot(from: SiteHost, file: string, members: OnHosts): string {
   // Writes to `.new` and then renames, because the source can be `chosenSnapshot` itself.
   const take = `umask 077; mkdir -p ${backupFolder} && cat >${chosenSnapshot}.new && [ -s ${chosenSnapshot}.new ] && mv ${chosenSnapshot}.new ${chosenSnapshot}`;
   const source = onHost(from, `cat "${file}"`);
@@ -51,7 +51,7 @@ export function stopAllApiServers(masters: OnHosts): string[] {
  * first, so that nothing is stopped if one is unreachable or not ready.
  * @param names shell code for the remaining masters, if others are lost
  */
-export function restoreStacked(masters: OnHosts, names = ''): StepCommands {
+export function restoreStackedEtcd(masters: OnHosts, names = ''): StepCommands {
   const line = `${restore} ${names}`.trim();
   return stepCommands(
     setTime,
@@ -62,8 +62,8 @@ export function restoreStacked(masters: OnHosts, names = ''): StepCommands {
   );
 }
 
-/** Like {@link restoreStacked}, for external members and the masters that use them, if any. */
-export function restoreExternal(members: OnHosts, masters: OnHosts | undefined): StepCommands {
+/** Like {@link restoreStackedEtcd}, for external members and the masters that use them, if any. */
+export function restoreExternalEtcd(members: OnHosts, masters: OnHosts | undefined): StepCommands {
   return stepCommands(
     setTime,
     runOnEachHost(members, `${restore} --dry-run`),
@@ -81,4 +81,4 @@ export function restoreExternal(members: OnHosts, masters: OnHosts | undefined):
 export const isRestored = `find /var/lib/etcd -maxdepth 1 -name "member.before-*" -cnewer ${chosenSnapshot} | grep .`;
 
 /** Fails unless the member on the same host has a leader and no alarm. */
-export const memberIsHealthy = askOnce('http://localhost:2381/health');
+export const memberIsHealthy = curlCheck('http://localhost:2381/health');

@@ -1,6 +1,6 @@
 import { caChainFile } from '../../design/site/api-server-settings.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
-import { fetchFrom, onHost } from '../shell/remote.ts';
+import { downloadFromHost, onHost } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
@@ -33,7 +33,7 @@ function caFilesToSign(context: ExportContext) {
  * runs before every `kubeadm init`, because `kubeadm reset` deletes them, and kubeadm would then
  * create its own.
  */
-export function placeAuthorities(context: ExportContext, first: SiteHost): readonly string[] {
+export function installSignedCas(context: ExportContext, first: SiteHost): readonly string[] {
   if (context.index.topology.cluster.companyCa !== true) return [];
   const pairs = caFilesToSign(context).map((pair) => pair.join(':'));
   return [
@@ -63,7 +63,7 @@ export function placeAuthorities(context: ExportContext, first: SiteHost): reado
  * The step in which the company signs the cluster's CAs. kubeadm gets their keys, so it can still
  * issue and renew certificates. New masters receive the CAs when they join.
  */
-export const authorityStep: MakeStep = (context, written) => {
+export const companyCaStep: MakeStep = (context, written) => {
   const first = firstMaster(context, written);
   if (first === undefined || context.index.topology.cluster.companyCa !== true) return undefined;
   const names = caFilesToSign(context);
@@ -81,7 +81,7 @@ export const authorityStep: MakeStep = (context, written) => {
           first,
           `umask 077; mkdir -p ${folder} && cd ${folder} && for ca in ${all}; do [ -e $ca.key ] || openssl genrsa -out $ca.key 3072 || exit; openssl req -new -key $ca.key -subj "/CN=$ca-ca" -out $ca.csr || exit; done`,
         ),
-        fetchFrom(
+        downloadFromHost(
           first,
           names.map(([name]) => `${folder}/${name}.csr`),
           '.',
@@ -96,7 +96,7 @@ export const authorityStep: MakeStep = (context, written) => {
       ),
       stepCommands(
         ...answers.map((file) => `${onHost(first, `cat >${folder}/${file}`)} <${file}`),
-        ...placeAuthorities(context, first),
+        ...installSignedCas(context, first),
       ),
       stepReminder(
         {

@@ -2,7 +2,7 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import { encryptionFile } from '../../design/site/api-server-settings.ts';
 import { command } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
-import { backupGroups, backupInstallerPath } from '../etcd/backup-copy.ts';
+import { backupHostsByCluster, backupInstallerPath } from '../etcd/backup-copy.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 
 const texts = localizedTexts({
@@ -22,7 +22,7 @@ const texts = localizedTexts({
 
 /** What the README, the runbook and the last lines of `setup.sh` say about backups. */
 export function backupNotes(context: ExportContext, written: readonly BundleFile[]): Message[] {
-  const groups = backupGroups(context, written);
+  const groups = backupHostsByCluster(context, written);
   if (groups.length === 0) return [];
   const isEncrypted = context.index.topology.cluster.encryptSecrets === true;
   const keys = ['/etc/kubernetes/pki', ...(isEncrypted ? [encryptionFile] : [])];

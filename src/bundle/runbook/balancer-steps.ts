@@ -1,27 +1,27 @@
 import { vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
 import { isPreempting, vrrpSettings } from '../../design/model/vrrp-settings.ts';
-import { checkTakeover } from '../../design/model/vrrp-times.ts';
+import { takeoverTimeAfterFailedCheck } from '../../design/model/vrrp-times.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
-import { fileAt, pathsOn } from '../files.ts';
+import { fileAt, hostFilesByPath } from '../files.ts';
 import {
   stopUnits,
   balancerUnits,
-  balancersRespond,
-  heldAddresses,
-  untilHeldBy,
+  balancersAliveCheck,
+  vipsWithHolders,
+  waitForVipHolders,
   createVrrpPassword,
 } from '../procedures/balancers.ts';
 import {
-  installOn,
-  installTogether,
+  installOnHostCommands,
+  installInParallel,
   onAll,
   onHost,
   retryCommand,
   vrrpPasswordFile,
 } from '../shell/remote.ts';
-import { stepCommands, ifItFails, stepText, type StepItem } from '../shell/step.ts';
+import { stepCommands, failureHint, stepText, type StepItem } from '../shell/step.ts';
 import { hasInstallScript, type MakeStep } from './step.ts';
 
 /**
@@ -32,7 +32,9 @@ function balancersOf({ site }: ExportContext, written: readonly BundleFile[]) {
   const hosts = site.loadBalancers
     .filter((at) => hasInstallScript(at, written))
     .toSorted((a, b) => (b.loadBalancer?.priority ?? 0) - (a.loadBalancer?.priority ?? 0));
-  const guarded = hosts.filter((at) => pathsOn(at, written).has('/etc/keepalived/keepalived.conf'));
+  const guarded = hosts.filter((at) =>
+    hostFilesByPath(at, written).has('/etc/keepalived/keepalived.conf'),
+  );
   return { hosts, guarded };
 }
 
@@ -53,15 +55,19 @@ export const loadBalancerStep: MakeStep = (context, written) => {
     run: [
       ...createVrrpPassword(hosts.filter((at) => usesVrrpPassword(at, written))),
       ...(holder === undefined
-        ? [stepCommands(...installTogether(hosts))]
+        ? [stepCommands(...installInParallel(hosts))]
         : [
             stepText({
               en: 'Install the host with the highest priority first, because it takes the VIP. Then wait until the others could have taken the VIP, too.',
             }),
-            stepCommands(...installOn(holder), ...installTogether(others), 'sleep 10'),
+            stepCommands(
+              ...installOnHostCommands(holder),
+              ...installInParallel(others),
+              'sleep 10',
+            ),
           ]),
     ],
-    check: [stepCommands(retryCommand(balancersRespond(hosts))), ...vipChecks(context, guarded)],
+    check: [stepCommands(retryCommand(balancersAliveCheck(hosts))), ...vipChecks(context, guarded)],
     undo: [
       ...(holder === undefined
         ? []
@@ -94,7 +100,7 @@ function vipChecks(context: ExportContext, guarded: readonly SiteHost[]): StepIt
   }
   return [
     stepText({ en: 'Exactly one host has the VIP.' }),
-    ifItFails({
+    failureHint({
       en: 'If several hosts have the VIP, allow VRRP (IP protocol 112) between them. If none has it, see `journalctl -u keepalived`.',
     }),
     stepCommands(...waitForOneVipHolder(context, guarded)),
@@ -103,10 +109,10 @@ function vipChecks(context: ExportContext, guarded: readonly SiteHost[]): StepIt
 
 /** Returns commands that wait until exactly one of `hosts` holds each of their VIPs. */
 function waitForOneVipHolder({ index, site }: ExportContext, hosts: readonly SiteHost[]): string[] {
-  return heldAddresses(index, site)
+  return vipsWithHolders(index, site)
     .map((vip) => ({ ...vip, holders: vip.holders.filter((at) => hosts.includes(at)) }))
     .filter(({ holders }) => holders.length > 0)
-    .map((vip) => untilHeldBy(1, vip));
+    .map((vip) => waitForVipHolders(1, vip));
 }
 
 /** Whether install.sh of a host reads the password of its VIPs. */
@@ -114,7 +120,7 @@ export function usesVrrpPassword(at: SiteHost, written: readonly BundleFile[]): 
   return fileAt(`${at.folder}/install.sh`, written)?.content.includes(vrrpPasswordFile) === true;
 }
 
-export const failoverStep: MakeStep = (context, written) => {
+export const failoverDrillStep: MakeStep = (context, written) => {
   const { index } = context;
   const { guarded } = balancersOf(context, written);
   const [holder, next] = guarded;
@@ -172,6 +178,6 @@ function failoverSeconds(index: TopologyIndex, vip: VipEndpoint): number | undef
     .map(({ priority }) => priority)
     .toSorted((a, b) => b - a);
   if (first === undefined || second === undefined) return undefined;
-  const takes = checkTakeover(vrrpSettings(vip), first, second);
+  const takes = takeoverTimeAfterFailedCheck(vrrpSettings(vip), first, second);
   return takes === undefined ? undefined : Math.ceil(takes.max);
 }

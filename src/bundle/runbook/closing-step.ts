@@ -3,7 +3,7 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import { locationLabels, type LocationLabel } from '../../design/site/node-description.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { closingExporter, labelScript } from '../closing/closing-files.ts';
-import { closingSteps, kubeadmAccess } from '../closing/closing-steps.ts';
+import { postInstallSteps, kubeadmAccess } from '../closing/closing-steps.ts';
 import type { ExportContext } from '../exporter.ts';
 import { stepReminder, stepText } from '../shell/step.ts';
 import { firstMaster, type MakeStep } from './step.ts';
@@ -33,18 +33,18 @@ const labelsNeedingConsent = (context: ExportContext): string[] =>
  * Returns a message that lists the zone and region labels that look like examples. `setup.sh` sets
  * them only with `--examples-are-right`.
  */
-export function exampleLabels(context: ExportContext): Message[] {
+export function exampleLabelMessages(context: ExportContext): Message[] {
   const names = labelsNeedingConsent(context);
   if (names.length === 0 || isCloud(context.index.topology.cluster.environment)) return [];
   return [message(texts.example, { names })];
 }
 
 /** Says which labels `setup.sh` does not set by itself, and how the operator sets them. */
-export function labelNotes(context: ExportContext): Message[] {
+export function unsetZoneLabelNotes(context: ExportContext): Message[] {
   const names = labelsNeedingConsent(context);
   const [master] = context.site.controlPlanes;
   if (names.length === 0 || master === undefined) return [];
-  if (exampleLabels(context).length > 0) return [message(texts.unconfirmed, { names })];
+  if (exampleLabelMessages(context).length > 0) return [message(texts.unconfirmed, { names })];
   const command = inlineCode(kubeadmAccess(master).runScript(labelScript, ['--all']));
   return [message(texts.cloud, { command })];
 }
@@ -54,8 +54,8 @@ const labelAndSpreadDnsStep: MakeStep = (context, written) => {
   if (through === undefined) return undefined;
   // Whether the script may set example labels too. It does so if `$confirmed` is set, which
   // `--examples-are-right` does.
-  const canConfirm = context.isForScript === true && exampleLabels(context).length > 0;
-  const { run, check } = closingSteps(kubeadmAccess(through), {
+  const canConfirm = context.isForScript === true && exampleLabelMessages(context).length > 0;
+  const { run, check } = postInstallSteps(kubeadmAccess(through), {
     // Waits only for the masters. The previous step has waited for the workers, and `--all` would
     // include nodes outside the design, which may be down.
     awaited: context.site.controlPlanes,
@@ -63,20 +63,23 @@ const labelAndSpreadDnsStep: MakeStep = (context, written) => {
   });
   return {
     title: closingExporter.title,
-    run: [...run, ...labelNotes(context).map(({ text, data }) => stepReminder(text, data))],
+    run: [
+      ...run,
+      ...unsetZoneLabelNotes(context).map(({ text, data }) => stepReminder(text, data)),
+    ],
     check,
     undo: [stepText(texts.undo)],
   };
 };
 
-export const closingStep: MakeStep = (context, written) =>
+export const multiNodeLabelStep: MakeStep = (context, written) =>
   nodeCount(context) > 1 ? labelAndSpreadDnsStep(context, written) : undefined;
 
 /**
  * The step that labels the node of a single-node cluster. It comes last in `setup.sh`, so that it
  * does not shift the step numbers that `--undo` takes.
  */
-export const singleNodeClosingStep: MakeStep = (context, written) =>
+export const singleNodeLabelStep: MakeStep = (context, written) =>
   nodeCount(context) === 1 && labelsOfNodes(context).length > 0
     ? labelAndSpreadDnsStep(context, written)
     : undefined;

@@ -1,19 +1,19 @@
 import { controlPlaneBackendsOf } from '../../design/graph/topology-index.ts';
 import { type OutsideBalancer } from '../../design/model/outside-balancer.ts';
 import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
-import { reachesItself, selfAccessProblem } from '../../design/model/self-access.ts';
+import { mastersBypassBalancer, hairpinWorkaroundProblem } from '../../design/model/self-access.ts';
 import type { CloudLoadBalancer, Cluster } from '../../design/model/topology.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
 import { byHand, stepText, type StepItem } from '../shell/step.ts';
-import { balancerChecks, balancerAccepts } from './network-items.ts';
+import { balancerChecks, balancerConnectCheck } from './network-items.ts';
 import type { MakeStep } from './step.ts';
 
 /**
  * The manual step that creates a cloud load balancer with the provider `other`, which has no
  * Terraform files.
  */
-export const cloudLoadBalancerStep: MakeStep = (context) => {
+export const manualCloudBalancerStep: MakeStep = (context) => {
   const { endpoints } = context.index.topology;
   const items = endpoints.flatMap((endpoint) =>
     endpoint.kind === 'cloud-lb' && endpoint.provider === 'other'
@@ -35,7 +35,7 @@ export const cloudLoadBalancerStep: MakeStep = (context) => {
 };
 
 /** Explains how masters behind a cloud or external load balancer reach their own API server. */
-export function selfAccessItems({ index }: ExportContext): StepItem[] {
+export function masterSelfAccessItems({ index }: ExportContext): StepItem[] {
   const { cluster, endpoints } = index.topology;
   return endpoints.flatMap((endpoint) =>
     isOutsideBalancer(endpoint) ? describeSelfAccess(cluster, endpoint) : [],
@@ -59,7 +59,7 @@ function createBalancerItems(context: ExportContext, endpoint: CloudLoadBalancer
           byHand(
             { en: 'Create “{name}” at the provider, on {listener}.' },
             { name, listener: listener ?? '' },
-            balancerAccepts(context),
+            balancerConnectCheck(context),
           ),
         ]
       : [
@@ -68,7 +68,7 @@ function createBalancerItems(context: ExportContext, endpoint: CloudLoadBalancer
               en: 'Create “{name}” at the provider: forward {listener} to {target} on each master, with health check {readyz}.',
             },
             { name, listener: listener ?? '', target: target ?? '', readyz },
-            balancerAccepts(context),
+            balancerConnectCheck(context),
           ),
         ]),
     ...(zones.length === 0
@@ -99,14 +99,14 @@ function crossZoneItems({ crossZone }: CloudLoadBalancer): StepItem[] {
 }
 
 function describeSelfAccess(cluster: Cluster, endpoint: OutsideBalancer): StepItem[] {
-  if (reachesItself(cluster, endpoint)) {
+  if (mastersBypassBalancer(cluster, endpoint)) {
     return [
       stepText({
         en: '`/etc/hosts` resolves the API name to the master’s own address: on the first master from the start, on the others after they have joined.',
       }),
     ];
   }
-  switch (selfAccessProblem(cluster, endpoint)) {
+  switch (hairpinWorkaroundProblem(cluster, endpoint)) {
     case 'no-name':
       return [
         stepText({

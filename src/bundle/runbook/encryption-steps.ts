@@ -1,6 +1,6 @@
 import { encryptionFileOf, encryptionFile } from '../../design/site/api-server-settings.ts';
-import { restartApiServers, untilEndpointResponds } from '../procedures/restart.ts';
-import { changeKeys, rewriteSecrets, haveSameKeys } from '../shell/encryption.ts';
+import { restartApiServers, waitForApiEndpoint } from '../procedures/restart.ts';
+import { changeEncryptionKeys, rewriteSecrets, sameKeysCheck } from '../shell/encryption.ts';
 import { onHost, retryCommand, kubectl } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
@@ -15,12 +15,12 @@ const usesEncryptionKeys = ({ index }: ExportContext): boolean =>
  * Returns the command that creates the encryption key for Secrets before `kubeadm init`. Other
  * masters get the key when they join.
  */
-export function firstKey(context: ExportContext, at: SiteHost): readonly string[] {
-  return usesEncryptionKeys(context) ? changeKeys([at], 'encrypt') : [];
+export function createEncryptionKey(context: ExportContext, at: SiteHost): readonly string[] {
+  return usesEncryptionKeys(context) ? changeEncryptionKeys([at], 'encrypt') : [];
 }
 
 /** Returns the reminder to back up the encryption key, for the step of the first master. */
-export function keyItems(context: ExportContext): readonly StepItem[] {
+export function keyBackupReminder(context: ExportContext): readonly StepItem[] {
   return usesEncryptionKeys(context)
     ? [
         stepReminder(
@@ -36,7 +36,7 @@ export function keyItems(context: ExportContext): readonly StepItem[] {
 /** A copy of the encryption config from before the key rotation. Older snapshots need its key. */
 const oldKeys = `${encryptionFile}.old`;
 
-export const changeKeyStep: MakeStep = (context) => {
+export const rotateSecretsKeyStep: MakeStep = (context) => {
   const masters = context.site.controlPlanes;
   const [first] = masters;
   if (first === undefined || !usesEncryptionKeys(context)) return undefined;
@@ -52,14 +52,14 @@ export const changeKeyStep: MakeStep = (context) => {
         // Backs up the file only while it has one key, so that a second attempt does not overwrite
         // the backup.
         onHost(first, `! { ${hasOneKey}; } || cp -p ${encryptionFile} ${oldKeys}`),
-        ...changeKeys(masters, 'add-key'),
+        ...changeEncryptionKeys(masters, 'add-key'),
         restart,
       ),
       stepText({ en: 'Then they write with the new key, and every Secret is written again:' }),
       stepCommands(
-        ...changeKeys(masters, 'use-new-key'),
+        ...changeEncryptionKeys(masters, 'use-new-key'),
         restart,
-        untilEndpointResponds(first),
+        waitForApiEndpoint(first),
         rewriteSecrets(first),
       ),
       stepText(
@@ -68,15 +68,15 @@ export const changeKeyStep: MakeStep = (context) => {
         },
         { oldKeys, host: first.name },
       ),
-      stepCommands(...changeKeys(masters, 'remove-old-keys'), restart),
+      stepCommands(...changeEncryptionKeys(masters, 'remove-old-keys'), restart),
     ],
     check: [
       stepText({ en: 'All masters have only the new key, and every Secret can be read with it.' }),
       stepCommands(
         onHost(first, `ls ${oldKeys} && ! cmp -s ${oldKeys} ${encryptionFile} && ${hasOneKey}`),
-        haveSameKeys(masters),
+        sameKeysCheck(masters),
         retryCommand(onHost(first, `${kubectl} get secrets --all-namespaces >/dev/null`)),
-        untilEndpointResponds(first),
+        waitForApiEndpoint(first),
       ),
     ],
     undo: [

@@ -1,32 +1,39 @@
 import { quorumSize, votersOf } from '../../design/graph/topology-index.ts';
 import {
-  hostInVariable,
-  onRemaining,
-  setVariables,
-  onEveryOne,
-  onLost,
-  failSaying,
+  shellVariableHost,
+  onSurvivingHosts,
+  shellVariablesBlock,
+  onHostsInTurn,
+  onLostHosts,
+  failWithMessage,
 } from '../procedures/lost-host.ts';
-import { untilEndpointResponds } from '../procedures/restart.ts';
+import { waitForApiEndpoint } from '../procedures/restart.ts';
 import {
-  chooseSnapshot,
+  distributeSnapshot,
   chosenSnapshot,
-  restoreExternal,
-  restoreStacked,
+  restoreExternalEtcd,
+  restoreStackedEtcd,
   stopAllApiServers,
   memberIsHealthy,
   isRestored,
   type OnHosts,
 } from '../procedures/restore-etcd.ts';
-import { etcdctlOf, withEtcd, type RunningMember } from '../shell/etcd-members.ts';
-import { askOnce, forgetKey, installOn, onHost, retryCommand, onAll } from '../shell/remote.ts';
+import { etcdctlOf, withEtcdctl, type RunningMember } from '../shell/etcd-members.ts';
+import {
+  curlCheck,
+  forgetSshHostKey,
+  installOnHostCommands,
+  onHost,
+  retryCommand,
+  onAll,
+} from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import { stepCommands, stepText, type StepItem } from '../shell/step.ts';
 import { chapters } from './chapters.ts';
-import { replaceMasterStep, certificateItems } from './replace-steps.ts';
-import { externalHosts } from './restore-step.ts';
+import { replaceMasterStep, reissueEtcdCertItems } from './replace-steps.ts';
+import { externalEtcdHosts } from './restore-step.ts';
 import type { MakeStep } from './step.ts';
 
 /**
@@ -47,8 +54,8 @@ export const quorumLostStep: MakeStep = (context, written) => {
   const quorum = quorumSize(voters);
   const stacked = placement === 'stacked';
   const lost = hosts.slice(0, voters - quorum + 1).map(({ name }) => name);
-  const through = hostInVariable('through', last);
-  const onSurvivors: OnHosts = (line) => onRemaining(hosts, line);
+  const through = shellVariableHost('through', last);
+  const onSurvivors: OnHosts = (line) => onSurvivingHosts(hosts, line);
   const masters = context.site.controlPlanes;
   const port = context.index.topology.cluster.apiServerPort;
   const waitFor = (remote: string) => (at: SiteHost) => retryCommand(onHost(at, remote));
@@ -71,7 +78,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
       stepText({
         en: 'Enter the names of all lost hosts and of a member that remains, and type all blocks in this shell:',
       }),
-      setVariables({ lost: lost.join(' '), through: last.name }),
+      shellVariablesBlock({ lost: lost.join(' '), through: last.name }),
       stepText({
         en: 'The remaining members can differ. This prints the raft index of each one. It fails if etcd works, or if `through` is not the one with the highest number, which has the newest data:',
       }),
@@ -79,8 +86,8 @@ export const quorumLostStep: MakeStep = (context, written) => {
         `left=$( ${onSurvivors(() => 'printf "%s " "$host"')} )`,
         `indexes=$( ${onSurvivors((at) => `echo "$(${onHost(at, raftIndex)}) $host"`)} )`,
         'echo "$indexes"',
-        `{ echo "$indexes" | grep -qxF "$(echo "$indexes" | sort -n | tail -n 1 | cut -d' ' -f1) $through" || ${failSaying('set through to the host with the highest number')}; }`,
-        `if ${onHost(through, memberIsHealthy)} 2>/dev/null; then ${failSaying('etcd has its quorum: restore nothing')}; fi`,
+        `{ echo "$indexes" | grep -qxF "$(echo "$indexes" | sort -n | tail -n 1 | cut -d' ' -f1) $through" || ${failWithMessage('set through to the host with the highest number')}; }`,
+        `if ${onHost(through, memberIsHealthy)} 2>/dev/null; then ${failWithMessage('etcd has its quorum: restore nothing')}; fi`,
       ),
       stepText(
         {
@@ -88,7 +95,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
         },
         { file: chosenSnapshot },
       ),
-      stepCommands(chooseSnapshot(through, '/var/lib/etcd/member/snap/db', onSurvivors)),
+      stepCommands(distributeSnapshot(through, '/var/lib/etcd/member/snap/db', onSurvivors)),
       ...(stacked
         ? stackedRecoveryItems(onSurvivors)
         : externalRecoveryItems(context, written, through)),
@@ -100,8 +107,8 @@ export const quorumLostStep: MakeStep = (context, written) => {
         stacked
           ? onSurvivors(waitFor(memberIsHealthy))
           : retryCommand(onAll(hosts, memberIsHealthy)),
-        onRemaining(masters, waitFor(askOnce(`https://localhost:${port}/readyz`))),
-        onRemaining(masters, untilEndpointResponds),
+        onSurvivingHosts(masters, waitFor(curlCheck(`https://localhost:${port}/readyz`))),
+        onSurvivingHosts(masters, waitForApiEndpoint),
       ),
     ],
     undo: [
@@ -118,11 +125,11 @@ export const quorumLostStep: MakeStep = (context, written) => {
 /** The hosts of the etcd that the masters use. */
 export function hostsOfMainEtcd(context: ExportContext): readonly SiteHost[] {
   const { placement } = clusterEtcd(context);
-  return placement === 'stacked' ? context.site.controlPlanes : externalHosts(context);
+  return placement === 'stacked' ? context.site.controlPlanes : externalEtcdHosts(context);
 }
 
 /** Returns the etcd member on `at`, which is one of {@link hostsOfMainEtcd}. */
-export function memberOn(context: ExportContext, at: SiteHost): RunningMember {
+export function runningEtcdMemberOn(context: ExportContext, at: SiteHost): RunningMember {
   return {
     at,
     name: at.name,
@@ -135,7 +142,7 @@ function stackedRecoveryItems(remaining: OnHosts): StepItem[] {
     stepText({
       en: 'Restore it on the remaining masters. The commands first ask each of them, and stop nothing if one is not ready:',
     }),
-    restoreStacked(remaining, '$left'),
+    restoreStackedEtcd(remaining, '$left'),
     stepText(
       { en: 'Then replace each lost master: {replace}.' },
       { replace: chapters.replaceMaster },
@@ -150,9 +157,9 @@ function externalRecoveryItems(
 ): StepItem[] {
   const { controlPlanes } = context.site;
   const hosts = hostsOfMainEtcd(context);
-  const onMembers: OnHosts = (line) => onEveryOne(hosts, line);
+  const onMembers: OnHosts = (line) => onHostsInTurn(hosts, line);
   const masters: OnHosts | undefined =
-    controlPlanes.length === 0 ? undefined : (line) => onRemaining(controlPlanes, line);
+    controlPlanes.length === 0 ? undefined : (line) => onSurvivingHosts(controlPlanes, line);
   return [
     ...(masters === undefined
       ? []
@@ -162,16 +169,20 @@ function externalRecoveryItems(
           }),
           stepCommands(...stopAllApiServers(masters)),
         ]),
-    ...certificateItems(context, through),
+    ...reissueEtcdCertItems(context, through),
     stepText({
       en: 'Then set up new hosts with the names and addresses of the lost members. Their ssh keys are new:',
     }),
-    stepCommands(onLost(hosts, (at) => [`{ ${forgetKey(at)}; }`, ...installOn(at)].join(' && '))),
+    stepCommands(
+      onLostHosts(hosts, (at) =>
+        [`{ ${forgetSshHostKey(at)}; }`, ...installOnHostCommands(at)].join(' && '),
+      ),
+    ),
     stepText({
       en: 'Copy the database to all members, and restore it. The commands first ask every host, and stop nothing if one is not ready:',
     }),
-    stepCommands(chooseSnapshot(through, chosenSnapshot, onMembers)),
-    restoreExternal(onMembers, masters),
+    stepCommands(distributeSnapshot(through, chosenSnapshot, onMembers)),
+    restoreExternalEtcd(onMembers, masters),
     ...(replaceMasterStep(context, written) === undefined
       ? []
       : [
@@ -188,10 +199,10 @@ export const etcdFullStep: MakeStep = (context) => {
   const hosts = hostsOfMainEtcd(context);
   const [first] = hosts;
   if (first === undefined) return undefined;
-  const through = memberOn(context, hostInVariable('through', first));
+  const through = runningEtcdMemberOn(context, shellVariableHost('through', first));
   // Each member is asked on its own host. With `--cluster`, etcdctl waits minutes for a failed one.
   const defragment = (at: SiteHost): string =>
-    onHost(at, `${etcdctlOf(memberOn(context, at))} --command-timeout=10m defrag`);
+    onHost(at, `${etcdctlOf(runningEtcdMemberOn(context, at))} --command-timeout=10m defrag`);
   return {
     title: chapters.etcdFull,
     when: { en: 'objects can be read, but not changed (“database space exceeded”)' },
@@ -199,23 +210,23 @@ export const etcdFullStep: MakeStep = (context) => {
       stepText({
         en: 'The database has reached its size limit, so etcd rejects all writes. Enter the hosts of members that are down, if any, and of one that works. Type all blocks in this shell:',
       }),
-      setVariables({ lost: '', through: first.name }),
+      shellVariablesBlock({ lost: '', through: first.name }),
       stepText({
         en: 'Delete the old versions of all objects, and free their space on one member after the other. Each member does not respond for some seconds. Then etcd accepts writes again.',
       }),
-      withEtcd(
+      withEtcdctl(
         through,
         `revision=$(etcd_ctl endpoint status -w json | grep -Eo '"revision":[0-9]+' | head -n 1 | cut -d: -f2)`,
         // `grep compacted` also accepts the error “has been compacted”, so that the command can be
         // repeated.
         'etcd_ctl --command-timeout=10m compact --physical "$revision" 2>&1 | grep compacted',
-        onRemaining(hosts, defragment),
+        onSurvivingHosts(hosts, defragment),
         'etcd_ctl alarm disarm',
       ),
       stepText({
         en: 'Find out what fills the database, or this happens again. These are the kinds with the most objects:',
       }),
-      withEtcd(
+      withEtcdctl(
         through,
         'etcd_ctl get /registry --prefix --keys-only | cut -d/ -f3 | grep . | sort | uniq -c | sort -n | tail',
       ),
@@ -228,11 +239,11 @@ export const etcdFullStep: MakeStep = (context) => {
     ],
     check: [
       stepText({ en: 'etcd accepts a write, and no member has an alarm.' }),
-      withEtcd(
+      withEtcdctl(
         through,
         'etcd_ctl put quorate works',
         'etcd_ctl del quorate',
-        onRemaining(hosts, (at) => onHost(at, memberIsHealthy)),
+        onSurvivingHosts(hosts, (at) => onHost(at, memberIsHealthy)),
       ),
     ],
     undo: [stepText({ en: 'Not needed. Only old versions of the objects were deleted.' })],

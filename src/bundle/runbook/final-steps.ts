@@ -1,6 +1,6 @@
 import { sh } from '../../format/shell.ts';
 import { fileAt } from '../files.ts';
-import { printKubeconfig } from '../kubernetes/company-ca.ts';
+import { printKubeconfigCommand } from '../kubernetes/company-ca.ts';
 import {
   kubectl,
   makePrivateFolder,
@@ -11,13 +11,13 @@ import {
 } from '../shell/remote.ts';
 import {
   stepCommands,
-  ifItFails,
+  failureHint,
   stepReminder,
   stepText,
   commandsWithOutput,
 } from '../shell/step.ts';
 import { testPods } from '../test-pods.ts';
-import { firstMaster, inGroups, hasInstallScript, type MakeStep } from './step.ts';
+import { firstMaster, splitIntoBatches, hasInstallScript, type MakeStep } from './step.ts';
 
 const inSystem = `${kubectl} -n kube-system`;
 const daemonSet = `daemonset/${testPods.name}`;
@@ -41,7 +41,7 @@ export const testPodsStep: MakeStep = (context, written) => {
     ],
     check: [
       stepText({ en: 'Each pod runs, and resolves the name of a Service.' }),
-      ifItFails(
+      failureHint(
         {
           en: 'If a pod does not start, `kubectl -n kube-system describe pods -l app={name}` shows why. If it cannot resolve the name, allow the traffic of the network plugin between the nodes.',
         },
@@ -54,7 +54,7 @@ export const testPodsStep: MakeStep = (context, written) => {
             `${inSystem} rollout status --timeout=10s ${daemonSet} || { ${inSystem} get pods -l app=${testPods.name} -o wide | grep -vw Running; false; }`,
           ),
         ),
-        ...inGroups(nodes).map((hosts) => runScriptOnHosts(hosts, testPods.ask)),
+        ...splitIntoBatches(nodes).map((hosts) => runScriptOnHosts(hosts, testPods.ask)),
       ),
     ],
     undo: [stepCommands(onHost(first, deletePods))],
@@ -108,7 +108,7 @@ export const kubeconfigStep: MakeStep = (context, written) => {
   const first = firstMaster(context, written);
   const { host } = context.site.endpoint;
   if (first === undefined || host === undefined) return undefined;
-  const fetch = onHost(first, printKubeconfig(context));
+  const fetch = onHost(first, printKubeconfigCommand(context));
   return {
     title: { en: 'Get the kubeconfig' },
     run: [

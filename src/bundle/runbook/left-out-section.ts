@@ -20,7 +20,10 @@ const texts = {
 } as const satisfies Record<string, Localized>;
 
 /** Lists missing files with reason and remedy, then incomplete files. Can be empty. */
-export function leftOutSection(notes: readonly Note[], written: readonly BundleFile[]): BlockPart {
+export function missingFilesSection(
+  notes: readonly Note[],
+  written: readonly BundleFile[],
+): BlockPart {
   if (notes.length === 0) return [];
   const absent = absentFiles(notes, written);
   const told = new Set(absent.flatMap(({ reasons }) => reasons.map(noteTextKey)));
@@ -30,11 +33,11 @@ export function leftOutSection(notes: readonly Note[], written: readonly BundleF
     heading(2, texts.leftOut),
     texts.leftOutIntro,
     rows.length > 0 && tableBlock([texts.file, texts.reason], rows),
-    noteList(others),
+    uniqueNoteList(others),
   ];
 }
 
 /** Returns a list of `notes`, without repeating equal texts. */
-export function noteList(notes: readonly Note[]): Block {
+export function uniqueNoteList(notes: readonly Note[]): Block {
   return listBlock([...new Map(notes.map((note) => [noteTextKey(note), note])).values()]);
 }

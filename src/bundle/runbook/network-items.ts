@@ -1,9 +1,13 @@
-import { crossingOf, declaredFirewalls, requiredFlows } from '../../design/graph/flows.ts';
+import {
+  firstFirewallCrossing,
+  declaredFirewalls,
+  requiredTcpFlows,
+} from '../../design/graph/flows.ts';
 import { vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { rangeContains } from '../../design/model/address-range.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
-import { hostsWithPlugin, pluginForFirewalls } from '../../design/site/plugin-traffic.ts';
+import { hostsRunningCni, pluginForFirewalls } from '../../design/site/plugin-traffic.ts';
 import { urlHost } from '../../design/site/site.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import type { ExportContext } from '../exporter.ts';
@@ -18,17 +22,17 @@ import {
 } from '../shell/step.ts';
 
 /** Lists necessary settings outside the bundle: firewalls between locations, DHCP. */
-export function networkItems(context: ExportContext): StepItem[] {
+export function firewallAndDhcpItems(context: ExportContext): StepItem[] {
   return [...openFirewallItems(context.index), ...dhcpExclusionItems(context.index)];
 }
 
 function openFirewallItems(index: TopologyIndex): StepItem[] {
-  const nodes = hostsWithPlugin(index);
+  const nodes = hostsRunningCni(index);
   const { ports = [] } = pluginForFirewalls(index.topology) ?? {};
   return declaredFirewalls(index).flatMap((firewall) => {
     const needed = new Set(
-      requiredFlows(index).flatMap((flow) =>
-        crossingOf(flow, firewall) === undefined ? [] : [`tcp/${flow.port}`],
+      requiredTcpFlows(index).flatMap((flow) =>
+        firstFirewallCrossing(flow, firewall) === undefined ? [] : [`tcp/${flow.port}`],
       ),
     );
     for (const endpoint of index.topology.endpoints) {
@@ -36,7 +40,7 @@ function openFirewallItems(index: TopologyIndex): StepItem[] {
       const sides = vipMembers(index, endpoint).map(({ host }) => firewall.inside.has(host));
       if (sides.includes(true) && sides.includes(false)) needed.add('vrrp');
     }
-    if (crossingOf({ from: nodes, to: nodes }, firewall) !== undefined)
+    if (firstFirewallCrossing({ from: nodes, to: nodes }, firewall) !== undefined)
       for (const { protocol, port } of ports) needed.add(`${protocol}/${port}`);
     if (needed.size === 0) return [];
     const name = firewall.domain.name;
@@ -69,7 +73,7 @@ function dhcpExclusionItems({ topology }: TopologyIndex): StepItem[] {
  * Returns a check that every master resolves the API's name to all its addresses. It runs on the
  * masters, because the operator's computer can use other DNS servers.
  */
-export function nameResolves({ site }: ExportContext): string[] {
+export function apiNameLookupCheck({ site }: ExportContext): string[] {
   const { host, addresses } = site.endpoint;
   if (host === undefined || dnsName(host) === undefined || site.controlPlanes.length === 0)
     return [];
@@ -84,19 +88,19 @@ export function nameResolves({ site }: ExportContext): string[] {
  * Returns a check that the masters can connect to the load balancer. Without a healthy member, it
  * closes the connection at once, so curl's exit codes 35, 52, 55 and 56 count as success.
  */
-export function balancerAccepts(context: ExportContext): StepCommands | undefined {
+export function balancerConnectCheck(context: ExportContext): StepCommands | undefined {
   const { controlPlanes, endpoint } = context.site;
   if (endpoint.host === undefined || controlPlanes.length === 0) return undefined;
   const url = `https://${urlHost(endpoint.host)}:${endpoint.port}/readyz`;
   const ask = `curl -gksS -m 10 -o /dev/null "${url}"; case $? in 0 | 35 | 52 | 55 | 56) ;; *) exit 1 ;; esac`;
-  return stepCommands(...nameResolves(context), onAll(controlPlanes, ask));
+  return stepCommands(...apiNameLookupCheck(context), onAll(controlPlanes, ask));
 }
 
 /**
  * Returns the “Verify” part of a step in which a cloud or external load balancer is set up by hand.
  */
 export function balancerChecks(context: ExportContext): StepItem[] {
-  const accepts = balancerAccepts(context);
+  const accepts = balancerConnectCheck(context);
   return [
     stepText({
       en: 'The masters can connect to the load balancer. It has no healthy member until the first master runs. If yours refuses connections until then, go on without this check.',

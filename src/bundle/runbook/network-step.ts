@@ -1,19 +1,19 @@
 import { sh } from '../../format/shell.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
-import { usesProxy } from '../../design/site/proxy.ts';
+import { usesHttpProxy } from '../../design/site/proxy.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { pluginCharts } from '../pod-network/charts.ts';
-import { printPluginManifest } from '../pod-network/pod-network.ts';
+import { cniManifestCommand } from '../pod-network/pod-network.ts';
 import { downloadCommand } from '../shell/downloading.ts';
-import { untilNodesReady } from '../shell/nodes.ts';
+import { waitForNodesReady } from '../shell/nodes.ts';
 import { adminKubeconfig, kubectl, onHost, retryCommand, runOnHosts } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { byHand, stepCommands, stepText, type StepItem } from '../shell/step.ts';
-import { firstMaster, inGroups, type MakeStep } from './step.ts';
+import { firstMaster, splitIntoBatches, type MakeStep } from './step.ts';
 import type { ExportContext } from '../exporter.ts';
 
-export const networkStep: MakeStep = (context, written) => {
+export const podNetworkStep: MakeStep = (context, written) => {
   const at = firstMaster(context, written);
   if (at === undefined) return undefined;
   return {
@@ -23,7 +23,7 @@ export const networkStep: MakeStep = (context, written) => {
     check: [
       stepText({ en: 'The node is Ready, and CoreDNS runs, which needs the pod network.' }),
       stepCommands(
-        untilNodesReady(at, [at]),
+        waitForNodesReady(at, [at]),
         retryCommand(
           onHost(
             at,
@@ -37,7 +37,7 @@ export const networkStep: MakeStep = (context, written) => {
 };
 
 function removeCniItems(at: SiteHost, { index, site }: ExportContext): StepItem[] {
-  const manifest = printPluginManifest(index.topology.cluster);
+  const manifest = cniManifestCommand(index.topology.cluster);
   if (manifest === undefined) {
     return [
       stepText({
@@ -51,7 +51,7 @@ function removeCniItems(at: SiteHost, { index, site }: ExportContext): StepItem[
     }),
     stepCommands(
       `${manifest} | ${onHost(at, `${kubectl} delete --ignore-not-found -f -`)}`,
-      ...inGroups([...site.controlPlanes, ...site.workers]).map((nodes) =>
+      ...splitIntoBatches([...site.controlPlanes, ...site.workers]).map((nodes) =>
         runOnHosts(nodes, 'rm -f /etc/cni/net.d/*.conf*'),
       ),
     ),
@@ -61,7 +61,7 @@ function removeCniItems(at: SiteHost, { index, site }: ExportContext): StepItem[
 function installCniItems(at: SiteHost, { index, site }: ExportContext): StepItem[] {
   const { cluster } = index.topology;
   const { kind } = networkPluginOf(cluster);
-  const manifest = printPluginManifest(cluster);
+  const manifest = cniManifestCommand(cluster);
   if (manifest !== undefined) {
     return [
       stepText(
@@ -84,7 +84,7 @@ function installCniItems(at: SiteHost, { index, site }: ExportContext): StepItem
     // Uses the first master's real name, because `at` can be a variable of setup.sh, and the
     // operator types this command in another shell.
     const [named = at] = site.controlPlanes;
-    const line = `${onHost(named, downloadCommand(install(adminKubeconfig), usesProxy(cluster)))} <${sh(path)}`;
+    const line = `${onHost(named, downloadCommand(install(adminKubeconfig), usesHttpProxy(cluster)))} <${sh(path)}`;
     const step = byHand(
       {
         en: 'Install Helm on {host}, and check that {plugin} {version} supports your Kubernetes version. Then run this command in the folder of this bundle: {line}',

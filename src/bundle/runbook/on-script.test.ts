@@ -9,7 +9,7 @@ import type { Cluster, Topology } from '../../design/model/topology.ts';
 import { buildSite } from '../../design/site/site.ts';
 import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
 import { buildBundle } from '../bundle.ts';
-import { loginFiles } from './on-script.ts';
+import { sshHelperFiles } from './on-script.ts';
 import { onHost } from '../shell/remote.ts';
 
 const bank = { sshUser: 'CORP\\ops', sshPort: 2222, sshJumpHost: 'ops@jump.example:2200' };
@@ -44,7 +44,7 @@ function siteWithLogin(login: Partial<Cluster>) {
 
 function runShellLine(line: string, login: Partial<Cluster> = {}) {
   const { access, hosts } = siteWithLogin(login);
-  for (const { path: name, content, mode } of loginFiles('test', access, hosts)) {
+  for (const { path: name, content, mode } of sshHelperFiles('test', access, hosts)) {
     writeFileSync(path.join(folder, name), content, { mode });
   }
   writeFileSync(path.join(folder, 'calls'), '');

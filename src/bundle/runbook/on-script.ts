@@ -1,16 +1,16 @@
 import { usualAccess, type Access } from '../../design/site/access.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { assignment, shellComments, script, sh } from '../../format/shell.ts';
-import { fileText } from '../../format/text.ts';
+import { joinFileLines } from '../../format/text.ts';
 import type { BundleFile, Exporter } from '../exporter.ts';
-import { runnerSource } from '../runner/runner-files.ts';
+import { runnerScriptLines } from '../runner/runner-files.ts';
 
 /** Writes `on` and `ssh_config`, the only files with the ssh login for the hosts. */
 export const loginExporter: Exporter = {
   id: 'login',
   title: { en: 'Login' },
   export: ({ header, site }) => ({
-    files: site.hosts.length === 0 ? [] : loginFiles(header, site.access, site.hosts),
+    files: site.hosts.length === 0 ? [] : sshHelperFiles(header, site.access, site.hosts),
     notes: [],
   }),
 };
@@ -27,7 +27,7 @@ export function addressesByName(hosts: readonly SiteHost[]): ReadonlyMap<string,
  * Returns the script `on` and its `ssh_config`, for a bundle or a plan. `remote.ts` writes the
  * commands that use them.
  */
-export function loginFiles(
+export function sshHelperFiles(
   header: string,
   { user, port, jumpHost }: Access,
   hosts: readonly SiteHost[],
@@ -49,7 +49,7 @@ export function loginFiles(
       '        *) fail "$1 is not a host of this design" ;;',
       '    esac',
       '}',
-      ...runnerSource('on'),
+      ...runnerScriptLines('on'),
     ],
   );
   return [
@@ -75,7 +75,7 @@ const usage = [
  * to the jump host.
  */
 function sshConfig(header: string): string {
-  return fileText([
+  return joinFileLines([
     ...shellComments(
       header,
       'The script “on” uses this file. Your own settings come first, and win.',

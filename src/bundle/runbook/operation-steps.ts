@@ -1,21 +1,21 @@
 import type { Localized } from '../../design/model/message.ts';
 import { timerPath } from '../etcd/backup.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
-import { pathsOn } from '../files.ts';
+import { hostFilesByPath } from '../files.ts';
 import {
   restartApiServer,
   stoppedManifests,
   startMaster,
-  untilEndpointResponds,
+  waitForApiEndpoint,
 } from '../procedures/restart.ts';
-import { untilAllReady } from '../shell/nodes.ts';
-import { onHost, untilReady, runOnHosts, onAll } from '../shell/remote.ts';
+import { waitForAllNodesReady } from '../shell/nodes.ts';
+import { onHost, waitForLocalApi, runOnHosts, onAll } from '../shell/remote.ts';
 import { stepCommands, stepText, stepReminder } from '../shell/step.ts';
 import { backupNotes } from './backup-notes.ts';
 import { hasInstallScript, type MakeStep } from './step.ts';
 
 export const backupStep: MakeStep = (context, written) => {
-  const hosts = context.site.hosts.filter((at) => pathsOn(at, written).has(timerPath));
+  const hosts = context.site.hosts.filter((at) => hostFilesByPath(at, written).has(timerPath));
   if (hosts.length === 0) return undefined;
   return {
     title: { en: 'Backup' },
@@ -95,9 +95,9 @@ export const drillStep: MakeStep = ({ site, index }, written) => {
         en: 'After each drill, every node is Ready, the API returns `ok`, and everything you stopped is running again.',
       }),
       stepCommands(
-        onHost(master, untilReady(port)),
-        untilAllReady(master),
-        untilEndpointResponds(master),
+        onHost(master, waitForLocalApi(port)),
+        waitForAllNodesReady(master),
+        waitForApiEndpoint(master),
       ),
     ],
     undo: [

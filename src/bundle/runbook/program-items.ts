@@ -1,12 +1,15 @@
-import { installPrograms } from '../shell/programs.ts';
+import { installNodePackages } from '../shell/programs.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { ExportContext } from '../exporter.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { stepCommands, type StepItem } from '../shell/step.ts';
 
 /** How to install containerd and the programs of Kubernetes on masters and workers. */
-export function programItems({ index }: ExportContext, hosts: readonly SiteHost[]): StepItem[] {
+export function installPackagesItems(
+  { index }: ExportContext,
+  hosts: readonly SiteHost[],
+): StepItem[] {
   const { tag } = kubernetesRelease(index.topology.cluster);
-  const { text, command } = installPrograms(tag.slice(1), hosts);
+  const { text, command } = installNodePackages(tag.slice(1), hosts);
   return [{ text }, stepCommands(command)];
 }

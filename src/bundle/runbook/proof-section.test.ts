@@ -5,11 +5,11 @@ import { topology, type TopologyBuilder } from '../../testing/topology-builder.t
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { buildBundle } from '../bundle.ts';
 import { buildSite } from '../../design/site/site.ts';
-import { proofSection } from './proof-section.ts';
+import { howTestedSection } from './proof-section.ts';
 
 function howTestedText(builder: TopologyBuilder): string {
   const index = indexTopology(builder.build());
-  return printMarkdown(proofSection(index, buildSite(index)), 'en').trim();
+  return printMarkdown(howTestedSection(index, buildSite(index)), 'en').trim();
 }
 
 describe('tested versions in the README', () => {

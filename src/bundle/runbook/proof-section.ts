@@ -26,7 +26,7 @@ const labVersions = {
 } as const;
 
 /** Explains what was tested with similar bundles, and what was not. */
-export function proofSection(index: TopologyIndex, site: Site): BlockPart {
+export function howTestedSection(index: TopologyIndex, site: Site): BlockPart {
   const kinds = new Set<string>(index.topology.endpoints.map(({ kind }) => kind));
   const usesSoftware = (software: 'haproxy' | 'nginx'): boolean =>
     index.loadBalancers.some((loadBalancer) => loadBalancer.software === software);

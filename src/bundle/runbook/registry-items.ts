@@ -1,6 +1,6 @@
-import { fullRegistry } from '../../design/site/images.ts';
+import { registryForAllImages } from '../../design/site/images.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
-import { otherImages } from '../downloads/list.ts';
+import { addOnImages } from '../downloads/list.ts';
 import { mirrorPage } from '../downloads/mirror-page.ts';
 import type { ExportContext } from '../exporter.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
@@ -11,14 +11,14 @@ import { stepCommands, byHand, type StepItem } from '../shell/step.ts';
  * Returns the step that copies the images to the design's registry, with a check that they are
  * there. It is manual, because the operator's computer may have no Internet access.
  */
-export function registryItems({ index, site }: ExportContext): StepItem[] {
+export function copyImagesItems({ index, site }: ExportContext): StepItem[] {
   const { topology } = index;
-  const registry = fullRegistry(topology.cluster);
+  const registry = registryForAllImages(topology.cluster);
   const [first] = site.controlPlanes;
   if (registry === undefined || first === undefined) return [];
   const [server, ...folders] = registry.split('/');
   const { tag } = kubernetesRelease(topology.cluster);
-  const manifests = [`kube-apiserver:${tag}`, ...otherImages(topology)].map((image) =>
+  const manifests = [`kube-apiserver:${tag}`, ...addOnImages(topology)].map((image) =>
     image.replace(/^.*\//, '').replace(':', '/manifests/'),
   );
   const url = `https://${[server, 'v2', ...folders].join('/')}/$image`;

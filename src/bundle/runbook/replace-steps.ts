@@ -1,35 +1,35 @@
 import { votersOf } from '../../design/graph/topology-index.ts';
 import type { VipEndpoint } from '../../design/model/topology.ts';
-import { closingSteps, kubeadmAccess } from '../closing/closing-steps.ts';
+import { postInstallSteps, kubeadmAccess } from '../closing/closing-steps.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
 import type { ExportContext } from '../exporter.ts';
-import { pathsOn } from '../files.ts';
+import { hostFilesByPath } from '../files.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import {
   copyVrrpPassword,
-  addBalancer,
-  heldAddresses,
+  installBalancerSteps,
+  vipsWithHolders,
   balancerResponds,
 } from '../procedures/balancers.ts';
-import { lostHost } from '../procedures/lost-host.ts';
+import { lostHostPreamble } from '../procedures/lost-host.ts';
 import { allApiServersReady } from '../procedures/restart.ts';
 import {
-  authorityFolder,
-  bringBackAuthority,
-  hasAuthority,
+  etcdCaFolder,
+  askToRestoreEtcdCa,
+  etcdCaCheck,
   removeMember,
   addMember,
   etcdctlOf,
   type RunningMember,
 } from '../shell/etcd-members.ts';
 import { deleteNode } from '../shell/nodes.ts';
-import { forgetKey, kubeadmFolder, onHost, retryCommand } from '../shell/remote.ts';
+import { forgetSshHostKey, kubeadmFolder, onHost, retryCommand } from '../shell/remote.ts';
 import { joinNode } from '../shell/join-node.ts';
 import { stepCommands, stepText, type StepItem } from '../shell/step.ts';
-import { etcdOn } from './cluster-steps.ts';
-import { programItems } from './program-items.ts';
-import { mainExternal } from './restore-step.ts';
+import { etcdRunModeOn } from './cluster-steps.ts';
+import { installPackagesItems } from './program-items.ts';
+import { mainExternalEtcd } from './restore-step.ts';
 import { hasInstallScript, type MakeStep } from './step.ts';
 import { chapters } from './chapters.ts';
 
@@ -39,18 +39,18 @@ function replacementHostItems(at: SiteHost): StepItem[] {
     stepText({
       en: 'Set up a new host with the same name and address. Its ssh key is new, so this machine must forget the old one first. Otherwise ssh refuses to connect:',
     }),
-    stepCommands(forgetKey(at)),
+    stepCommands(forgetSshHostKey(at)),
   ];
 }
 
 /** Returns the steps that issue the external etcd's certificates again, with its existing CA. */
-export function certificateItems(context: ExportContext, member: SiteHost): StepItem[] {
-  const cluster = mainExternal(context)?.cluster;
+export function reissueEtcdCertItems(context: ExportContext, member: SiteHost): StepItem[] {
+  const cluster = mainExternalEtcd(context)?.cluster;
   if (cluster === undefined) return [];
-  const authority = authorityFolder(cluster);
+  const authority = etcdCaFolder(cluster);
   return [
-    bringBackAuthority(authority),
-    stepCommands(...hasAuthority(member, authority), 'sh pki/gen-certs.sh'),
+    askToRestoreEtcdCa(authority),
+    stepCommands(...etcdCaCheck(member, authority), 'sh pki/gen-certs.sh'),
   ];
 }
 
@@ -59,9 +59,13 @@ const vipsOn = ({ index }: ExportContext, { loadBalancer }: SiteHost): readonly 
 
 export const replaceMasterStep: MakeStep = (context, written) => {
   const masters = context.site.controlPlanes.filter((at) =>
-    pathsOn(at, written).has(`${kubeadmFolder}/join.yaml`),
+    hostFilesByPath(at, written).has(`${kubeadmFolder}/join.yaml`),
   );
-  const { items = [], lost, through } = lostHost(masters, 'ls /etc/kubernetes/kubelet.conf') ?? {};
+  const {
+    items = [],
+    lost,
+    through,
+  } = lostHostPreamble(masters, 'ls /etc/kubernetes/kubelet.conf') ?? {};
   if (lost === undefined || through === undefined) return undefined;
   const { placement, cluster } = clusterEtcd(context);
   const stacked = placement === 'stacked';
@@ -69,13 +73,13 @@ export const replaceMasterStep: MakeStep = (context, written) => {
     stacked && cluster !== undefined && votersOf(context.index, cluster).length === 2;
   // The lost master is not known in advance. If any master runs etcd as a service, the rollback
   // must keep the etcd data.
-  const hasService = masters.some((at) => etcdOn(context, at) === 'service');
+  const hasService = masters.some((at) => etcdRunModeOn(context, at) === 'service');
   const join = joinNode({
     at: lost,
     through,
     etcd: hasService ? 'service' : stacked ? 'pod' : 'none',
   });
-  const closing = closingSteps(kubeadmAccess(through), { nodes: [lost] });
+  const closing = postInstallSteps(kubeadmAccess(through), { nodes: [lost] });
   const stackedMember = (at: SiteHost): RunningMember => ({ at, name: at.name, runs: 'pod' });
   const port = context.index.topology.cluster.apiServerPort;
   return {
@@ -108,9 +112,9 @@ export const replaceMasterStep: MakeStep = (context, written) => {
       ),
       ...(stacked ? [removeMember(stackedMember(through), stackedMember(lost))] : []),
       stepCommands(retryCommand(deleteNode(through, lost))),
-      ...(stacked ? [] : certificateItems(context, through)),
+      ...(stacked ? [] : reissueEtcdCertItems(context, through)),
       ...replacementHostItems(lost),
-      ...programItems(context, [lost]),
+      ...installPackagesItems(context, [lost]),
       ...copyVrrpPassword(vipsOn(context, lost), lost, through),
       ...join.run,
       ...closing.run,
@@ -125,11 +129,11 @@ export const replaceMasterStep: MakeStep = (context, written) => {
  * new one (etcd FAQ). In the other order, the cluster could not recover from a second failure.
  */
 export const replaceMemberStep: MakeStep = (context) => {
-  const external = mainExternal(context);
+  const external = mainExternalEtcd(context);
   const voters = external ? addressedMembers(external).filter(({ learner }) => !learner) : [];
   const names = new Map(voters.map(({ at, name }) => [at, name]));
   const variablesOf = (at: SiteHost) => ({ member: names.get(at) ?? at.name });
-  const start = lostHost([...names.keys()], 'ls -d /var/lib/etcd/member', variablesOf);
+  const start = lostHostPreamble([...names.keys()], 'ls -d /var/lib/etcd/member', variablesOf);
   if (start?.through === undefined || voters.length < 3) return undefined;
   const member: RunningMember = { at: start.lost, name: { code: '"$member"' }, runs: 'service' };
   const through: RunningMember = { at: start.through, name: '', runs: 'service' };
@@ -141,7 +145,7 @@ export const replaceMemberStep: MakeStep = (context) => {
       ...start.items,
       stepText({ en: 'Remove the failed member first, so that the quorum does not count it:' }),
       removeMember(through, member),
-      ...certificateItems(context, through.at),
+      ...reissueEtcdCertItems(context, through.at),
       ...replacementHostItems(member.at),
       ...copyVrrpPassword(vipsOn(context, member.at), member.at, through.at),
       ...run,
@@ -164,15 +168,15 @@ export const replaceLoadBalancerStep: MakeStep = (context, written) => {
   const alone = site.loadBalancers.filter(
     (at) => hasInstallScript(at, written) && at.controlPlane === undefined,
   );
-  const start = lostHost(alone, balancerResponds);
+  const start = lostHostPreamble(alone, balancerResponds);
   const balancer = start?.lost.loadBalancer;
   if (start === undefined || balancer === undefined) return undefined;
   const { items, lost, through } = start;
-  const { run, check, undo } = addBalancer({
+  const { run, check, undo } = installBalancerSteps({
     at: lost,
     balancer,
     vips: vipsOn(context, lost),
-    held: heldAddresses(index, site).filter(({ holders }) =>
+    held: vipsWithHolders(index, site).filter(({ holders }) =>
       holders.some((at) => alone.includes(at)),
     ),
     partner: through,

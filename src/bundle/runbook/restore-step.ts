@@ -1,13 +1,13 @@
 import { addressedMembers } from '../etcd/etcd.ts';
 import { stackedMasters } from '../etcd/member-hosts.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
-import { hostInVariable, onEveryOne, setVariables } from '../procedures/lost-host.ts';
-import { allApiServersReady, untilEndpointResponds } from '../procedures/restart.ts';
+import { shellVariableHost, onHostsInTurn, shellVariablesBlock } from '../procedures/lost-host.ts';
+import { allApiServersReady, waitForApiEndpoint } from '../procedures/restart.ts';
 import {
-  restoreExternal,
-  restoreStacked,
+  restoreExternalEtcd,
+  restoreStackedEtcd,
   backupFolder,
-  chooseSnapshot,
+  distributeSnapshot,
   isRestored,
   memberIsHealthy,
   type OnHosts,
@@ -22,33 +22,35 @@ import type { MakeStep } from './step.ts';
 const previousData = '$(ls -d /var/lib/etcd/member.before-* | tail -n 1)/snap/db';
 
 /** The external etcd that the masters use. Others, such as one for events, have other data. */
-export function mainExternal(context: ExportContext): Site['externalClusters'][number] | undefined {
+export function mainExternalEtcd(
+  context: ExportContext,
+): Site['externalClusters'][number] | undefined {
   const { externalClusters } = context.site;
   const { cluster } = clusterEtcd(context);
   return externalClusters.find((each) => each.cluster === cluster) ?? externalClusters[0];
 }
 
-/** The hosts of {@link mainExternal}. */
-export function externalHosts(context: ExportContext): readonly SiteHost[] {
-  const main = mainExternal(context);
+/** The hosts of {@link mainExternalEtcd}. */
+export function externalEtcdHosts(context: ExportContext): readonly SiteHost[] {
+  const main = mainExternalEtcd(context);
   return main === undefined ? [] : addressedMembers(main).map(({ at }) => at);
 }
 
 /** An etcd restore for practice, before it is needed. */
-export const restoreStep: MakeStep = (context, written) => {
+export const etcdRestoreDrillStep: MakeStep = (context, written) => {
   const masters = context.site.controlPlanes;
   const isExternal = clusterEtcd(context).placement === 'external' || masters.length === 0;
-  const hosts = isExternal ? externalHosts(context) : stackedMasters(context, written);
+  const hosts = isExternal ? externalEtcdHosts(context) : stackedMasters(context, written);
   const [first] = hosts;
   if (first === undefined) return undefined;
-  const through = hostInVariable('through', first);
-  const onMembers: OnHosts = (line) => onEveryOne(hosts, line);
+  const through = shellVariableHost('through', first);
+  const onMembers: OnHosts = (line) => onHostsInTurn(hosts, line);
   const restoring = isExternal
-    ? restoreExternal(
+    ? restoreExternalEtcd(
         onMembers,
-        masters.length === 0 ? undefined : (line) => onEveryOne(masters, line),
+        masters.length === 0 ? undefined : (line) => onHostsInTurn(masters, line),
       )
-    : restoreStacked(onMembers);
+    : restoreStackedEtcd(onMembers);
   const newest = `\${snapshot:-$(ls -t ${backupFolder}/etcd-*.db | head -n 1)}`;
   return {
     title: chapters.restore,
@@ -64,9 +66,9 @@ export const restoreStep: MakeStep = (context, written) => {
       stepText({
         en: 'Enter the host that has the snapshot, and its path there. Without a path, the newest snapshot is restored. Type all blocks in this shell:',
       }),
-      setVariables({ through: first.name, snapshot: '' }),
+      shellVariablesBlock({ through: first.name, snapshot: '' }),
       stepText({ en: 'Copy it to the hosts of all members:' }),
-      stepCommands(chooseSnapshot(through, newest, onMembers)),
+      stepCommands(distributeSnapshot(through, newest, onMembers)),
       stepText({
         en: 'These commands first ask every host, and stop nothing if one of them is not ready. Then they stop every kube-apiserver, restore all members, and start everything again. If they end early, repair the cause and run all of them again.',
       }),
@@ -82,14 +84,14 @@ export const restoreStep: MakeStep = (context, written) => {
         ...(masters.length === 0
           ? []
           : [allApiServersReady(masters, context.index.topology.cluster.apiServerPort)]),
-        ...masters.slice(0, 1).map(untilEndpointResponds),
+        ...masters.slice(0, 1).map(waitForApiEndpoint),
       ),
     ],
     undo: [
       stepText({
         en: 'The script keeps the previous data next to the new data. Restore it like a snapshot. Never move the old folder back: its revisions are lower, so Kubernetes would stop reacting to changes.',
       }),
-      stepCommands(chooseSnapshot(through, previousData, onMembers)),
+      stepCommands(distributeSnapshot(through, previousData, onMembers)),
       restoring,
     ],
   };

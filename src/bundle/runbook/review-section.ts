@@ -34,7 +34,10 @@ const decisionFile =
   /^hosts\/.*(?:\/(?:haproxy\.cfg|(?:nginx|keepalived)\.conf|etcd\.env|(?:init|kube-vip|audit-policy)\.yaml)|\.nft)$/;
 
 /** Tells a reviewer of a bundle with `setup.sh` which files to read, and when data is destroyed. */
-export function reviewSection(context: ExportContext, written: readonly BundleFile[]): BlockPart {
+export function whatToReviewSection(
+  context: ExportContext,
+  written: readonly BundleFile[],
+): BlockPart {
   const byPathOnHost = groupBy(
     written.filter(({ path }) => decisionFile.test(path)),
     ({ path }) => path.replace(/^hosts\/[^/]+/, ''),

@@ -6,20 +6,20 @@ import { urlHost } from '../../design/site/site.ts';
 import { command } from '../../format/shell.ts';
 import { plainText } from '../../format/text.ts';
 import type { BundleFile } from '../exporter.ts';
-import { markedMasters, markedName, servedPorts } from '../host-mark.ts';
+import { markerMasterAddresses, markerClusterName, servedPorts } from '../host-mark.ts';
 import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { nodeProxyHosts } from '../load-balancer/node-proxy.ts';
-import { heldAddresses } from '../procedures/balancers.ts';
+import { vipsWithHolders } from '../procedures/balancers.ts';
 import { rewriteControlPlane } from '../procedures/upgrade.ts';
-import { settingsRecord } from '../runner/settings-record.ts';
+import { settingsChecksumFile } from '../runner/settings-record.ts';
 import { stepScriptFiles } from '../runner/step-script.ts';
-import { exampleLabels } from './closing-step.ts';
-import { etcdOn } from './cluster-steps.ts';
-import { setupProcedures, stepInSetup, type SetupScope } from './setup-steps.ts';
+import { exampleLabelMessages } from './closing-step.ts';
+import { etcdRunModeOn } from './cluster-steps.ts';
+import { runningClusterProcedures, adaptStepForSetup, type SetupScope } from './setup-steps.ts';
 import { hasInstallScript, type RunbookStep } from './step.ts';
 
 /** `setup.sh` with its runner, and the settings that it compares with those of a running cluster. */
-export function setupFiles(
+export function setupScriptFiles(
   scope: SetupScope,
   steps: readonly RunbookStep[],
   errors: readonly Message[],
@@ -27,23 +27,23 @@ export function setupFiles(
   const { header, language, chosen, index, site } = scope.context;
   const { cluster, endpoints } = index.topology;
   const { host = '', port, addresses } = site.endpoint;
-  const vips = heldAddresses(index, site).map((vip) => vip.address);
+  const vips = vipsWithHolders(index, site).map((vip) => vip.address);
   const [address] = addresses;
   const hasOutside = endpoints.some((each) => each.kind === 'dns' || isOutsideBalancer(each));
   const hasGoaway = scope.written.some(
     ({ path, content }) => path.endsWith('/init.yaml') && content.includes('goaway-chance'),
   );
   return [
-    settingsRecord(index, header, 'checks/settings.txt'),
+    settingsChecksumFile(index, header, 'checks/settings.txt'),
     ...stepScriptFiles({
       kind: 'setup',
       header,
       language,
       errors,
-      examples: chosen.length === 0 ? [] : [...chosen, ...exampleLabels(scope.context)],
+      examples: chosen.length === 0 ? [] : [...chosen, ...exampleLabelMessages(scope.context)],
       variables: {
-        cluster: markedName(cluster),
-        masters: markedMasters(site),
+        cluster: markerClusterName(cluster),
+        masters: markerMasterAddresses(site),
         release: kubernetesRelease(cluster).tag,
         port: cluster.apiServerPort,
         ...(vips.length > 0 && { vips: vips.join(' ') }),
@@ -63,9 +63,9 @@ export function setupFiles(
         ...hostDeclarationLines(scope),
       ],
       steps: steps.flatMap((step, number) =>
-        step.rehearsal ? [] : [{ number, step, ...stepInSetup(step, scope) }],
+        step.rehearsal ? [] : [{ number, step, ...adaptStepForSetup(step, scope) }],
       ),
-      procedures: setupProcedures(scope),
+      procedures: runningClusterProcedures(scope),
     }),
   ];
 }
@@ -84,7 +84,7 @@ function hostDeclarationLines({ context, written }: SetupScope): string[] {
     [
       ...(at.controlPlane ? ['master'] : at.worker ? ['worker'] : []),
       ...(at.loadBalancer ? ['load-balancer'] : []),
-      ...(etcdOn(context, at) === 'service' ? ['etcd'] : []),
+      ...(etcdRunModeOn(context, at) === 'service' ? ['etcd'] : []),
       ...servedPorts(at, index.topology.cluster.apiServerPort, proxied.has(at)).map(
         (port) => `port=${port}`,
       ),

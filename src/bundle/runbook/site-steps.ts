@@ -4,12 +4,12 @@ import { sh } from '../../format/shell.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
 import { stepCommands, stepText } from '../shell/step.ts';
-import { hasNoNeighbour } from './free-address.ts';
-import { networkItems } from './network-items.ts';
+import { unusedAddressCheck } from './free-address.ts';
+import { firewallAndDhcpItems } from './network-items.ts';
 import { onHost, runOnHosts } from '../shell/remote.ts';
-import { programItems } from './program-items.ts';
-import { destroysCreatedKeys, firstMaster, inGroups, type MakeStep } from './step.ts';
-import { registryItems } from './registry-items.ts';
+import { installPackagesItems } from './program-items.ts';
+import { destroysCreatedKeys, firstMaster, splitIntoBatches, type MakeStep } from './step.ts';
+import { copyImagesItems } from './registry-items.ts';
 import { fileAt } from '../files.ts';
 import { hostChecksPath } from '../host-checks.ts';
 import { isRoot } from '../../design/site/access.ts';
@@ -37,8 +37,8 @@ export const preflightStep: MakeStep = (context) => {
             },
             { user: inlineCode(site.access.user) },
           ),
-      ...registryItems(context),
-      ...networkItems(context),
+      ...copyImagesItems(context),
+      ...firewallAndDhcpItems(context),
     ],
     check: [
       stepText({ en: 'Every host is “ready”. Otherwise the line says what is wrong.' }),
@@ -48,7 +48,7 @@ export const preflightStep: MakeStep = (context) => {
         : [
             stepText({ en: 'No device uses the VIP yet.' }),
             {
-              ...stepCommands(...vips.map((vip) => onHost(holder, hasNoNeighbour(vip)))),
+              ...stepCommands(...vips.map((vip) => onHost(holder, unusedAddressCheck(vip)))),
               only: 'no-vip-yet',
             },
           ]),
@@ -61,22 +61,22 @@ export const preflightStep: MakeStep = (context) => {
  * Installs containerd and the Kubernetes packages. It precedes all other changes on hosts, because
  * a node's install.sh needs them.
  */
-export const programsStep: MakeStep = (context, written) => {
+export const installPackagesStep: MakeStep = (context, written) => {
   if (firstMaster(context, written) === undefined) return undefined;
-  const groups = inGroups([...context.site.controlPlanes, ...context.site.workers]);
+  const groups = splitIntoBatches([...context.site.controlPlanes, ...context.site.workers]);
   const versions = 'containerd --version && kubelet --version && kubeadm version -o short';
   return {
     title: { en: 'containerd and Kubernetes packages' },
     role: 'programs',
     run: groups.flatMap((hosts, place) =>
-      programItems(context, hosts).filter((item) => place === 0 || 'commands' in item),
+      installPackagesItems(context, hosts).filter((item) => place === 0 || 'commands' in item),
     ),
     check: [stepCommands(...groups.map((hosts) => runOnHosts(hosts, versions)))],
     undo: [stepText({ en: 'Not needed. The programs do nothing until a host joins the cluster.' })],
   };
 };
 
-export const certificatesStep: MakeStep = ({ site }, written) => {
+export const etcdCertificatesStep: MakeStep = ({ site }, written) => {
   if (fileAt('pki/gen-certs.sh', written) === undefined) return undefined;
   const folders = site.externalClusters
     .flatMap((external) => addressedMembers(external))

@@ -43,7 +43,7 @@ export type MakeStep = (
 ) => RunbookStep | undefined;
 
 /** Returns a bullet list of cases, each with a symptom and its remedy. */
-export const caseList = (...items: readonly StepItem[]): StepItem => ({
+export const symptomList = (...items: readonly StepItem[]): StepItem => ({
   list: items.flatMap((item) => ('text' in item ? item.text : [])),
 });
 
@@ -71,7 +71,7 @@ export function hasInstallScript(at: SiteHost, written: readonly BundleFile[]): 
  */
 const mostInGroup = 100;
 
-export function inGroups(hosts: readonly SiteHost[]): SiteHost[][] {
+export function splitIntoBatches(hosts: readonly SiteHost[]): SiteHost[][] {
   return Array.from({ length: Math.ceil(hosts.length / mostInGroup) }, (_, group) =>
     hosts.slice(group * mostInGroup, (group + 1) * mostInGroup),
   );

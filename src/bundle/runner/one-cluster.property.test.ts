@@ -1,7 +1,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { SiteHost } from '../../design/site/site.ts';
-import { shopDesign, watchedHosts, type SimulatedHosts } from '../../testing/simulated-cluster.ts';
+import {
+  shopDesign,
+  hostsWithHarmCheck,
+  type SimulatedHosts,
+} from '../../testing/simulated-cluster.ts';
 
 const anyNumber = fc.noBias(fc.nat(999));
 /** Generates one run of `setup.sh`: its options, and the hosts that are reinstalled after it. */
@@ -57,7 +61,7 @@ const reached = { finished: 0, stopped: 0, interrupted: 0 };
 // Each generated sequence of runs takes seconds, so each is a separate test with its own time
 // limit.
 it.each(fc.sample(stories))('ends with one cluster or with the cause: %j', (story) => {
-  const hosts = watchedHosts(shopDesign(story.external ? 2 : 3, 1, story.external));
+  const hosts = hostsWithHarmCheck(shopDesign(story.external ? 2 : 3, 1, story.external));
   const names = hosts.site.hosts.map(({ name }) => name);
   for (const [at, { flag: chosen, step, calls, wiped }] of story.starts.entries()) {
     const flag = at === 0 ? '' : chosen;

@@ -1,8 +1,8 @@
 import type { Language } from '../../design/model/message.ts';
 import { shellComments } from '../../format/shell.ts';
-import { fileText } from '../../format/text.ts';
+import { joinFileLines } from '../../format/text.ts';
 import type { BundleFile } from '../exporter.ts';
-import { tellFunction, type RunnerKind } from './texts.ts';
+import { messageShellFunction, type RunnerKind } from './texts.ts';
 
 const sources = import.meta.glob<string>('./*.sh', {
   query: '?raw',
@@ -19,7 +19,7 @@ export function linesAfterShebang(source = ''): string[] {
 }
 
 /** The lines of a script in this folder. */
-export function runnerSource(name: string): string[] {
+export function runnerScriptLines(name: string): string[] {
   return linesAfterShebang(sources[`./${name}.sh`]);
 }
 
@@ -33,10 +33,10 @@ export const runnerParts = {
 export function runnerFiles(kind: RunnerKind, header: string, language: Language): BundleFile[] {
   const runnerScriptFile = (name: string, ...more: string[]): BundleFile => ({
     path: `runner/${name}.sh`,
-    content: fileText([
+    content: joinFileLines([
       '#!/bin/sh',
       ...shellComments(header, ...more),
-      ...(name === 'texts' ? tellFunction(kind, language) : runnerSource(name)),
+      ...(name === 'texts' ? messageShellFunction(kind, language) : runnerScriptLines(name)),
     ]),
     mode: 0o755,
     syntax: 'shell',

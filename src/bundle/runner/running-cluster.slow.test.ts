@@ -7,8 +7,8 @@ import {
   installedHosts,
   expectExitStatus,
   shopDesign,
-  stepWithTitle,
-  watchedHosts,
+  setupStepNumber,
+  hostsWithHarmCheck,
   type SimulatedHosts,
 } from '../../testing/simulated-cluster.ts';
 
@@ -39,13 +39,13 @@ it('changes nothing in a second run, keeps secrets from git, and ends with a lin
 });
 
 it('names a wrong address, and installs a design that was corrected halfway', () => {
-  const hosts = watchedHosts(shopDesign(1, 0));
+  const hosts = hostsWithHarmCheck(shopDesign(1, 0));
   hosts.happen('lb-2/off');
   expect(expectExitStatus(1, hosts.setup())).toContain(
     'Check that lb-2 is running, and that its address',
   );
   hosts.forget('lb-2/off');
-  expectExitStatus(0, hosts.setup(['--to', stepWithTitle(hosts, 'Load balancers')]));
+  expectExitStatus(0, hosts.setup(['--to', setupStepNumber(hosts, 'Load balancers')]));
   hosts.exportDesign(shopDesign(2, 0));
   expectExitStatus(0, hosts.setup());
   expect(hosts.read('lb-2/etc/haproxy/haproxy.cfg')).toContain('10.0.0.22');
@@ -80,7 +80,7 @@ it('brings back reinstalled hosts, and masters only after asking and with a quor
 
   for (const name of ['master-1', 'master-2', 'master-3']) hosts.wipe(name);
   const files = filesOnAllHosts(hosts);
-  for (const words of [[], ['--from', stepWithTitle(hosts, 'First master')]]) {
+  for (const words of [[], ['--from', setupStepNumber(hosts, 'First master')]]) {
     expect(expectExitStatus(1, hosts.setup(words, yes))).toContain('the restore in RUNBOOK.md');
   }
   expect(filesOnAllHosts(hosts)).toEqual(files);
@@ -89,7 +89,7 @@ it('brings back reinstalled hosts, and masters only after asking and with a quor
 it('leaves an external etcd with data alone, also if no master is left', () => {
   const hosts = installedHosts(shopDesign(1, 0, true));
   expect(
-    expectExitStatus(1, hosts.setup(['--undo', stepWithTitle(hosts, 'External')], named)),
+    expectExitStatus(1, hosts.setup(['--undo', setupStepNumber(hosts, 'External')], named)),
   ).toContain('needs this step');
   hosts.wipe('etcd-1');
   expect(expectExitStatus(1, hosts.setup())).toContain('Replace an etcd member');
@@ -100,9 +100,9 @@ it('leaves an external etcd with data alone, also if no master is left', () => {
 });
 
 it('finishes after kubeadm has failed halfway, and waits for one that still runs', () => {
-  const hosts = watchedHosts(shopDesign(2, 1));
+  const hosts = hostsWithHarmCheck(shopDesign(2, 1));
   for (const name of ['master-1', 'master-2', 'worker-1']) hosts.happen(`${name}/fails`);
-  const first = stepWithTitle(hosts, 'First master');
+  const first = setupStepNumber(hosts, 'First master');
   expectExitStatus(1, hosts.setup());
   expect(expectExitStatus(1, hosts.setup())).toContain(`--undo ${first}`);
   expectExitStatus(0, hosts.setup(['--undo', first], named));
@@ -160,7 +160,7 @@ it.each([
     'Its mark',
   ],
 ])('never touches the foreign host %s', (name, files, reason) => {
-  const hosts = watchedHosts(shopDesign(2, 1));
+  const hosts = hostsWithHarmCheck(shopDesign(2, 1));
   for (const [file, content] of Object.entries(files)) hosts.happen(`${name}/${file}`, content);
   const before = filesOnAllHosts(hosts);
   for (const words of [[], ['--from', '2'], ['--undo', '2'], ['--reset']]) {
@@ -172,7 +172,7 @@ it.each([
 });
 
 it('creates no cluster behind an endpoint where another one responds', () => {
-  const hosts = watchedHosts(shopDesign(1, 0));
+  const hosts = hostsWithHarmCheck(shopDesign(1, 0));
   hosts.happen('cluster/other');
   expect(expectExitStatus(1, hosts.setup())).toContain('another cluster responds');
   expect(hosts.read('cluster/api')).toBeUndefined();
@@ -196,7 +196,7 @@ it('rolls steps back and does them again, in the same cluster', () => {
   const hosts = installedHosts(shopDesign(3, 2));
   const authority = hosts.read('cluster/api');
   for (const title of ['Workers', 'Add master', 'First master', 'Load balancers', 'Backup']) {
-    const number = stepWithTitle(hosts, title);
+    const number = setupStepNumber(hosts, title);
     const before = filesOnAllHosts(hosts);
     expectExitStatus(3, hosts.setup(['--undo', number], yes));
     expect(filesOnAllHosts(hosts)).toEqual(before);
@@ -205,7 +205,7 @@ it('rolls steps back and does them again, in the same cluster', () => {
     expectExitStatus(0, hosts.setup());
   }
   hosts.wipe('master-3');
-  expectExitStatus(1, hosts.setup(['--undo', stepWithTitle(hosts, 'master-2')], named));
+  expectExitStatus(1, hosts.setup(['--undo', setupStepNumber(hosts, 'master-2')], named));
   expectExitStatus(0, hosts.setup([], yes));
   expect(hosts.read('cluster/api')).toBe(authority);
 });

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { shopDesign } from '../../testing/simulated-cluster.ts';
-import { settingsRecord } from './settings-record.ts';
+import { settingsChecksumFile } from './settings-record.ts';
 
 const checksumTextOf = (design: Topology): string =>
-  settingsRecord(indexTopology(design), 'test', 'file').content.replaceAll(/^#.*\n/gm, '');
+  settingsChecksumFile(indexTopology(design), 'test', 'file').content.replaceAll(/^#.*\n/gm, '');
 
 it('keeps its lines, because running clusters have them', () => {
   expect(checksumTextOf(shopDesign(1, 1))).toMatchInlineSnapshot(`

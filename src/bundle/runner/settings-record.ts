@@ -1,11 +1,11 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { holderIds } from '../../design/model/schema/endpoint-traits.ts';
+import { vipMemberIds } from '../../design/model/schema/endpoint-traits.ts';
 import { isRecord } from '../../design/model/values.ts';
 import { buildSite } from '../../design/site/site.ts';
 import { shellComments } from '../../format/shell.ts';
-import { fileText } from '../../format/text.ts';
+import { joinFileLines } from '../../format/text.ts';
 import type { BundleFile } from '../exporter.ts';
 
 /**
@@ -37,7 +37,11 @@ function shortHash(value: unknown): string {
  * compares with the copy on the masters. A design must give the same lines in later versions of
  * Quorate. The lines do not depend on element ids.
  */
-export function settingsRecord(index: TopologyIndex, header: string, path: string): BundleFile {
+export function settingsChecksumFile(
+  index: TopologyIndex,
+  header: string,
+  path: string,
+): BundleFile {
   const { cluster, network, endpoints, etcdClusters, links } = index.topology;
   const site = buildSite(index);
   const members = site.externalClusters.flatMap((each) => each.members);
@@ -71,7 +75,7 @@ export function settingsRecord(index: TopologyIndex, header: string, path: strin
       },
     ),
     ...endpoints.flatMap((each) =>
-      holderIds(each).map((id) => `link ${nameOf(id)} ${nameOf(each.id)} holds`),
+      vipMemberIds(each).map((id) => `link ${nameOf(id)} ${nameOf(each.id)} holds`),
     ),
     ...links.map(
       (link) =>
@@ -80,6 +84,6 @@ export function settingsRecord(index: TopologyIndex, header: string, path: strin
   ];
   const about =
     'The masters keep these checksums of the design. setup.sh compares them, to find changes that need a plan.';
-  const content = fileText([...shellComments(header, about), ...new Set(all)]);
+  const content = joinFileLines([...shellComments(header, about), ...new Set(all)]);
   return { path, content, mode: 0o644, syntax: 'text' };
 }

@@ -13,7 +13,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { verbatim, type Message } from '../../design/model/message.ts';
 import { retryCommand } from '../shell/remote.ts';
-import { runnerParts, runnerSource } from './runner-files.ts';
+import { runnerParts, runnerScriptLines } from './runner-files.ts';
 import { runnerTexts } from './texts.ts';
 import { stepScriptFiles, type StepScript } from './step-script.ts';
 import {
@@ -21,7 +21,7 @@ import {
   byHand,
   stepCommands,
   stepText,
-  ifItFails,
+  failureHint,
   stepReminder,
   commandsWithOutput,
   type Step,
@@ -265,7 +265,7 @@ it('stops after a step, and runs a single check once', () => {
 });
 
 it('gives advice at a failure, and shows results and reminders at the end', () => {
-  const texts = [ifItFails({ en: 'Look at the disk.' }), stepReminder({ en: 'Store the key.' })];
+  const texts = [failureHint({ en: 'Look at the disk.' }), stepReminder({ en: 'Store the key.' })];
   const run = writeStepScript({
     run: [...texts, stepCommands('[ -e ready ]'), commandsWithOutput('echo 3 nodes')],
   });
@@ -331,7 +331,7 @@ it('defines each function once, and tells those with the same name apart', () =>
 });
 
 it.each(['setup', 'change'] as const)('has exactly the texts that %s.sh says', (kind) => {
-  const code = runnerParts[kind].flatMap(runnerSource).filter((line) => !/^ *#/.test(line));
+  const code = runnerParts[kind].flatMap(runnerScriptLines).filter((line) => !/^ *#/.test(line));
   const calls = code
     .join('\n')
     .matchAll(/\b(?:tell |wrong_usage |say (?=cause)|stop \d |doing=|usage=)([a-z][a-zA-Z ]*)/g);

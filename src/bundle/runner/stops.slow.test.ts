@@ -9,11 +9,11 @@ import {
 import {
   expectExitStatus,
   shopDesign,
-  stepWithTitle,
+  setupStepNumber,
   type SimulatedHosts,
 } from '../../testing/simulated-cluster.ts';
 import { simulatedHosts } from '../../testing/simulated-hosts.ts';
-import { runnerParts, runnerSource } from './runner-files.ts';
+import { runnerParts, runnerScriptLines } from './runner-files.ts';
 
 /**
  * The expected exit status and first stop message of each script, by situation (row) and option
@@ -90,7 +90,7 @@ const reachedStops = new Set<string>();
 const tracedRunner = [...new Set(Object.values(runnerParts).flat())]
   .filter((name) => name !== 'texts')
   .map((name) => {
-    const lines = runnerSource(name).map((line, at) =>
+    const lines = runnerScriptLines(name).map((line, at) =>
       line.replaceAll(/\b(?:stop|exit)(?= [1-9])/g, (_, column: number) => {
         allStops.push(`${name}.sh:${at + 2}:${column}`);
         return `traced_stop ${allStops.at(-1)}`;
@@ -146,7 +146,7 @@ function scriptOutcomesOf(
   const allFiles = () => hosts.site.hosts.flatMap(({ name }) => hosts.filesOn(name));
   const before = allFiles().join();
   return modes.map((mode) => {
-    const words = mode.replace('N', stepWithTitle(hosts, step));
+    const words = mode.replace('N', setupStepNumber(hosts, step));
     const { status, said } = hosts.run(`sh bundle/${kind}.sh ${words} ${options}`, { input });
     const [, place = '', text = ''] = /^stopped at (\S+) (\w*)$/m.exec(said) ?? [];
     reachedStops.add(place);
@@ -169,7 +169,7 @@ describe.each([
 
   it('has a row for each situation, and a column for each action', () => {
     expect(rows.map(([name]) => name)).toEqual(Object.keys(situations));
-    const code = runnerParts[kind].flatMap(runnerSource).join('\n');
+    const code = runnerParts[kind].flatMap(runnerScriptLines).join('\n');
     const actions = / actions='([^']*)'/.exec(code)?.[1]?.split(' ') ?? [];
     expect(new Set(modes.map((mode) => mode.split(' ')[0]))).toEqual(
       new Set(['', '--from', ...actions]),

@@ -204,7 +204,7 @@ export type RunnerKind = keyof typeof runnerTexts;
 /**
  * Defines the shell function `tell NAME`, which prints a message from `runnerTexts` in `language`.
  */
-export function tellFunction(kind: RunnerKind, language: Language): string[] {
+export function messageShellFunction(kind: RunnerKind, language: Language): string[] {
   const toShellWord = (text: Localized): string => {
     const names = Array.from(text.en.matchAll(/\{(\w+)\}/g), ([, name = '']) => name);
     const data = Object.fromEntries(names.map((name) => [name, `@${name}@`]));

@@ -11,7 +11,7 @@ function kubeadmVersionArgument(release: string): string {
 }
 
 /** The command that prints the images of a Kubernetes version. */
-export function listImages(version: ShellWord): string {
+export function listImagesCommand(version: ShellWord): string {
   return command('kubeadm', 'config', 'images', 'list', '--kubernetes-version', version);
 }
 
@@ -20,13 +20,13 @@ export function listImages(version: ShellWord): string {
  * without the folders that they have in the public registries.
  * @param version with a `v`, or a placeholder
  */
-export function copyImages(
+export function copyImagesCommand(
   registry: string,
   version: ShellWord,
   others: readonly string[],
 ): string {
   const copy = `skopeo copy --all "docker://$image" "docker://${registry}/\${image##*/}"`;
-  return `(for image in ${[`$(${listImages(version)})`, ...others].join(' ')}; do ${copy} || exit; done)`;
+  return `(for image in ${[`$(${listImagesCommand(version)})`, ...others].join(' ')}; do ${copy} || exit; done)`;
 }
 
 /**
@@ -50,7 +50,7 @@ export function askToCopyImages(
     {
       release: inlineCode(release),
       registry: inlineCode(registry),
-      command: inlineCode(copyImages(registry, version, others)),
+      command: inlineCode(copyImagesCommand(registry, version, others)),
     },
   );
 }

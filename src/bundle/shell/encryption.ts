@@ -1,5 +1,5 @@
 import { encryptionFile } from '../../design/site/api-server-settings.ts';
-import { kubeadmFolder, kubectl, onAll, onHost, retryCommand, sendToEach } from './remote.ts';
+import { kubeadmFolder, kubectl, onAll, onHost, retryCommand, pipeToEachHost } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 
 /** The script on a master that creates and changes {@link encryptionFile}. */
@@ -18,7 +18,7 @@ export type EncryptionChange =
  * Changes the keys on the first master, and copies them to the others. An API server reads them only
  * when it starts.
  */
-export function changeKeys(
+export function changeEncryptionKeys(
   [first, ...others]: readonly SiteHost[],
   change: EncryptionChange,
 ): readonly string[] {
@@ -26,12 +26,12 @@ export function changeKeys(
   const take = `umask 077; cat >${encryptionFile}.new; [ -s ${encryptionFile}.new ] && mv ${encryptionFile}.new ${encryptionFile}`;
   return [
     onHost(first, `${encryptionScript} ${change}`),
-    ...(others.length === 0 ? [] : [sendToEach(first, `cat ${encryptionFile}`, others, take)]),
+    ...(others.length === 0 ? [] : [pipeToEachHost(first, `cat ${encryptionFile}`, others, take)]),
   ];
 }
 
 /** Fails unless all masters have the same file with keys. */
-export function haveSameKeys(masters: readonly SiteHost[]): string {
+export function sameKeysCheck(masters: readonly SiteHost[]): string {
   const sums = `sums=$(${onAll(masters, `sha256sum ${encryptionFile}`)})`;
   return `${sums} && [ "$(echo "$sums" | grep -Eo '[0-9a-f]{64}' | sort -u | wc -l)" -eq 1 ]`;
 }

@@ -8,8 +8,8 @@ import {
   askLocalEtcd,
   onHost,
   retryCommand,
-  installOn,
-  fetchFrom,
+  installOnHostCommands,
+  downloadFromHost,
   makePrivateFolder,
   privateFolder,
 } from '../shell/remote.ts';
@@ -32,16 +32,16 @@ export function etcdctlOf({ at, runs }: RunningMember): string {
  * Returns `lines` after the definition of the shell function `etcd_ctl`, which runs `etcdctl` on
  * the working member `through`.
  */
-export function withEtcd(through: RunningMember, ...lines: readonly string[]): StepCommands {
+export function withEtcdctl(through: RunningMember, ...lines: readonly string[]): StepCommands {
   const ask = onHost(through.at, `${etcdctlOf(through)} $words`);
   return stepCommands(`etcd_ctl() { words=$*; ${ask}; }`, ...lines);
 }
 
 /**
- * A line for {@link withEtcd} that waits until etcd is healthy.
+ * A line for {@link withEtcdctl} that waits until etcd is healthy.
  * @param isComplete whether all members are up and vote. Otherwise only the quorum is proven
  */
-export function untilEtcdHealthy(isComplete: boolean): string {
+export function waitForHealthyEtcd(isComplete: boolean): string {
   return retryCommand(`etcd_ctl endpoint health${isComplete ? ' --cluster' : ''}`);
 }
 
@@ -54,14 +54,14 @@ const grepMemberRow = (member: RunningMember): string =>
 const memberIdLookup = (member: RunningMember, filter = ''): string =>
   `${listMembers} && id=$(${grepMemberRow(member)}${filter} | cut -d, -f1)`;
 
-/** A line for {@link withEtcd} that waits until a member has started and has its role. */
-export function untilStarted(member: RunningMember, isLearner = false): string {
+/** A line for {@link withEtcdctl} that waits until a member has started and has its role. */
+export function waitForMemberStart(member: RunningMember, isLearner = false): string {
   const row = `${grepMemberRow(member)} | grep ", started, .*, ${String(isLearner)}$"`;
   return `has_started() { ${listMembers} && ${row}; } && ${retryCommand('has_started')}`;
 }
 
-/** A line for {@link withEtcd} that fails while etcd lists a member. */
-export function isNoMember(member: RunningMember): string {
+/** A line for {@link withEtcdctl} that fails while etcd lists a member. */
+export function memberAbsentCheck(member: RunningMember): string {
   return `${listMembers} && ! ${grepMemberRow(member)}`;
 }
 
@@ -71,18 +71,18 @@ export function isNoMember(member: RunningMember): string {
  */
 export function removeMember(through: RunningMember, member: RunningMember): StepCommands {
   const remove = retryCommand('etcd_ctl member remove "$id"');
-  return withEtcd(through, memberIdLookup(member), `{ [ -z "$id" ] || ${remove}; }`);
+  return withEtcdctl(through, memberIdLookup(member), `{ [ -z "$id" ] || ${remove}; }`);
 }
 
 /** Removes a member that runs. If it is the leader, the leadership moves first, without an election. */
-export function leaveEtcd(
+export function removeRunningMember(
   leaving: RunningMember,
   through: RunningMember,
 ): (StepText | StepCommands)[] {
   const leads = String.raw`etcd_ctl endpoint status -w json | grep -q '"member_id":\([0-9]*\),.*"leader":\1,'`;
   return [
     stepText({ en: 'The member gives up the leadership, if it has it, and is then removed:' }),
-    withEtcd(
+    withEtcdctl(
       leaving,
       `if ${leads}; then ${memberIdLookup(through)} && etcd_ctl move-leader "$id"; fi`,
     ),
@@ -145,17 +145,17 @@ export function addMember({
       stepText({ en: 'For its first start, it must know exactly the members that etcd has now:' }),
       // Installs the files before `member add`, so that a failed installation leaves the etcd
       // cluster unchanged. The member cannot start until it is added.
-      withEtcd(
+      withEtcdctl(
         through,
         listMembers,
         `${assignment('name', member.name)} && peers="$(${others})$name=${url}"`,
         `{ [ -e ${kept} ] || cp ${file} ${kept}; }`,
         `sed -e "s|^\\(ETCD_INITIAL_CLUSTER\\)=.*|\\1=$peers|" -e "s|^\\(ETCD_INITIAL_CLUSTER_STATE\\)=.*|\\1=existing|" ${kept} >${file}`,
-        ...installOn(at, folder),
+        ...installOnHostCommands(at, folder),
       ),
       ...whenInstalled,
       stepText({ en: 'It joins as a learner, which copies the data but does not vote yet:' }),
-      withEtcd(
+      withEtcdctl(
         through,
         memberIdLookup(member),
         `{ [ -n "$id" ] || ${retryCommand(add)}; }`,
@@ -165,22 +165,22 @@ export function addMember({
         ? []
         : [
             stepText({ en: 'Promote it when it has caught up:' }),
-            withEtcd(
+            withEtcdctl(
               through,
               memberIdLookup(member, ' | grep "true$"'),
               `{ [ -z "$id" ] || ${promote}; }`,
             ),
           ]),
       stepText({ en: 'A restore needs the list of all members in the design, so put it back:' }),
-      withEtcd(
+      withEtcdctl(
         through,
-        untilStarted(member, isLearner),
+        waitForMemberStart(member, isLearner),
         `{ [ ! -e ${kept} ] || mv ${kept} ${file}; }`,
         // Overwrites the existing file with `cat`, which keeps its owner and mode.
         `${onHost(at, 'cat >/etc/etcd/etcd.env')} <${file}`,
       ),
     ],
-    check: [withEtcd(through, untilStarted(member, isLearner))],
+    check: [withEtcdctl(through, waitForMemberStart(member, isLearner))],
     undo: [removeMember(through, member), stepCommands(stopMember(member))],
   };
 }
@@ -191,11 +191,11 @@ export function addMember({
 export function saveSnapshot(through: RunningMember, file: string): StepCommands {
   // Saves to /var/lib/etcd, the only data folder that the etcd pod shares with its host.
   const snapshot = `/var/lib/etcd/${file}`;
-  return withEtcd(
+  return withEtcdctl(
     through,
     `etcd_ctl snapshot save ${snapshot}`,
     makePrivateFolder,
-    fetchFrom(through.at, [snapshot], privateFolder),
+    downloadFromHost(through.at, [snapshot], privateFolder),
     onHost(through.at, `rm ${snapshot}`),
   );
 }
@@ -206,7 +206,7 @@ export function saveSnapshot(through: RunningMember, file: string): StepCommands
  * @param at the host of a member, or a master that uses this etcd
  * @param authority the CA's folder on the operator's computer
  */
-export function hasAuthority(at: SiteHost, authority: string): string[] {
+export function etcdCaCheck(at: SiteHost, authority: string): string[] {
   const running = onHost(
     at,
     'if [ -e /etc/profile.d/etcdctl.sh ]; then . /etc/profile.d/etcdctl.sh; fi; cat "${ETCDCTL_CACERT:-/etc/kubernetes/pki/etcd/ca.crt}"',
@@ -218,7 +218,7 @@ export function hasAuthority(at: SiteHost, authority: string): string[] {
 }
 
 /** Returns the folder with the CA of an external etcd, on the operator's computer. */
-export function authorityFolder({ name }: EtcdCluster): string {
+export function etcdCaFolder({ name }: EtcdCluster): string {
   return `pki/out/${hostnameSlug(name, 'etcd')}`;
 }
 
@@ -226,7 +226,7 @@ export function authorityFolder({ name }: EtcdCluster): string {
  * Asks the operator to copy the etcd CA back, because its key is stored offline after the
  * installation.
  */
-export function bringBackAuthority(authority: string): StepText {
+export function askToRestoreEtcdCa(authority: string): StepText {
   return byHand(
     {
       en: 'Copy the etcd CA back from where you stored it: `{authority}` with `ca.crt` and `ca.key`. All members need certificates from the same CA.',

@@ -1,11 +1,16 @@
-import { withEtcd, untilStarted, removeMember, type RunningMember } from './etcd-members.ts';
-import { resetNode, untilNodesReady, deleteNode } from './nodes.ts';
+import {
+  withEtcdctl,
+  waitForMemberStart,
+  removeMember,
+  type RunningMember,
+} from './etcd-members.ts';
+import { resetNode, waitForNodesReady, deleteNode } from './nodes.ts';
 import { learnerWarnings } from './programs.ts';
 import {
-  joinThrough,
+  kubeadmJoinPipeline,
   kubectl,
   onHost,
-  installTogether,
+  installInParallel,
   runOnHosts,
   retryCommand,
 } from './remote.ts';
@@ -42,15 +47,15 @@ export function joinNode({
   return {
     run: [
       ...(etcd === 'pod' ? [{ text: learnerWarnings }] : []),
-      joinCommands([at], through, folder),
+      installAndJoinNodes([at], through, folder),
     ],
     check: [
       stepCommands(
-        untilNodesReady(through, [at]),
+        waitForNodesReady(through, [at]),
         ...(role === 'master' ? [onHost(through, `${masters} | grep -x node/${at.name}`)] : []),
       ),
       ...(etcd === 'pod'
-        ? [withEtcd(stackedMember(through), untilStarted(stackedMember(at)))]
+        ? [withEtcdctl(stackedMember(through), waitForMemberStart(stackedMember(at)))]
         : []),
     ],
     undo: [
@@ -64,7 +69,7 @@ export function joinNode({
  * Returns commands that install the files of `hosts` and join them in parallel. Pass several hosts
  * only if they are workers, because etcd adds one member at a time.
  */
-export function joinCommands(
+export function installAndJoinNodes(
   hosts: readonly SiteHost[],
   through: SiteHost,
   folder?: string,
@@ -73,8 +78,8 @@ export function joinCommands(
   const [only, ...more] = hosts;
   const name = only !== undefined && more.length === 0 ? only.name : '$host';
   return stepCommands(
-    ...installTogether(hosts, folder),
-    joinThrough(through, hosts, role),
+    ...installInParallel(hosts, folder),
+    kubeadmJoinPipeline(through, hosts, role),
     // Runs install.sh again for changes that apply only after the join, such as in `/etc/hosts`.
     runOnHosts(hosts, `./${name}/install.sh`),
   );

@@ -61,7 +61,7 @@ export function resetNode(at: SiteHost, hasService = false): string {
 }
 
 /** Waits until nodes are Ready. A node that has just joined is not listed at first. */
-export function untilNodesReady(master: SiteHost, nodes: readonly SiteHost[]): string {
+export function waitForNodesReady(master: SiteHost, nodes: readonly SiteHost[]): string {
   const names = nodes.map(({ name }) => `node/${name}`).join(' ');
   return retryCommand(
     onHost(master, `${kubectl} wait --for=condition=Ready --timeout=10s ${names}`),
@@ -69,7 +69,7 @@ export function untilNodesReady(master: SiteHost, nodes: readonly SiteHost[]): s
 }
 
 /** Waits until every node of the cluster is Ready. */
-export function untilAllReady(master: SiteHost): string {
+export function waitForAllNodesReady(master: SiteHost): string {
   return retryCommand(
     onHost(master, `${kubectl} wait --for=condition=Ready --timeout=10s nodes --all`),
   );
@@ -88,7 +88,7 @@ export function onEveryWorker(master: SiteHost, remote: string): string {
 }
 
 /** A Kubernetes version as the package repositories name it. */
-export function packagesOf(release: string): {
+export function packageVersionOf(release: string): {
   /** The minor version for the repository's URL, such as `1.34`. */
   readonly minor: string;
   /** A pattern for the package version, such as `1.34.2-*`. */

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { changeSource } from './package-source.ts';
+import { switchPackageRepository } from './package-source.ts';
 
 it.each([
   ['Could not get lock', 2, 0, 2],
@@ -9,7 +9,7 @@ it.each([
 ])('waits only for the lock of apt: “%s”, %i times', (error, times, status, waits) => {
   const mocks = `n=0; sed() { :; }; sleep() { n=$((n + 1)); echo waits; }
 apt() { [ $n -ge ${times} ] || { echo ${error} >&2; return 100; }; }`;
-  const [, withApt = ''] = /; else (.*); fi$/.exec(changeSource(undefined)) ?? [];
+  const [, withApt = ''] = /; else (.*); fi$/.exec(switchPackageRepository(undefined)) ?? [];
   const ran = spawnSync('sh', ['-c', `${mocks}\n${withApt.replaceAll('apt-get', 'apt')}`], {
     encoding: 'utf8',
   });

@@ -1,5 +1,5 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { containerdFor } from '../../design/model/releases/kubernetes.ts';
+import { minContainerdFor } from '../../design/model/releases/kubernetes.ts';
 import { parseRelease } from '../../design/model/releases/release.ts';
 import { runScriptOnHosts } from './remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
@@ -19,13 +19,13 @@ const texts = localizedTexts({
  * @param version of Kubernetes, without a leading `v`
  * @param folder of the bundle, ending with `/`, if the commands run elsewhere
  */
-export function installPrograms(
+export function installNodePackages(
   version: string,
   hosts: readonly SiteHost[],
   folder = '',
 ): { readonly text: Message; readonly command: string } {
   const release = parseRelease(version);
-  const containerd = release === undefined ? '' : containerdFor(release).least;
+  const containerd = release === undefined ? '' : minContainerdFor(release).least;
   const script = `${folder}${packagesPath}`;
   return {
     text: message(texts.install, { containerd, version, script }),

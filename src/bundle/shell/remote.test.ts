@@ -9,7 +9,7 @@ import {
 import { topology } from '../../testing/topology-builder.ts';
 import { buildBundle } from '../bundle.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { retryCommand, withRetry } from './remote.ts';
+import { retryCommand, withRetryDefinition } from './remote.ts';
 
 const runbookOf = (design: Topology): string =>
   buildBundle(design, { language: 'en' }).files.find(({ path }) => path === 'RUNBOOK.md')
@@ -49,7 +49,7 @@ it('defines in each block what the block uses, and waits for a limited time', ()
 });
 
 it('gives up after 60 attempts, and stops what follows', () => {
-  const [define = ''] = withRetry([retryCommand('false')]);
+  const [define = ''] = withRetryDefinition([retryCommand('false')]);
   const count = 'count=0; sleep() { count=$((count + 1)); }';
   const { stdout } = spawnSync(
     'sh',

@@ -66,7 +66,7 @@ export const byHand = (said: Localized, data?: MessageData, isDone?: StepCommand
   byHand: isDone === undefined ? {} : { isDone: isDone.commands },
 });
 /** What to do if the commands fail. In a check, it explains only the commands after it. */
-export const ifItFails = (said: Localized, data?: MessageData): StepText => ({
+export const failureHint = (said: Localized, data?: MessageData): StepText => ({
   ...stepText(said, data),
   shown: 'on-failure',
 });

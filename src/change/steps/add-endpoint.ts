@@ -1,5 +1,5 @@
 import { kubeVipManifest, onAll } from '../../bundle/shell/remote.ts';
-import { untilHeldBy } from '../../bundle/procedures/balancers.ts';
+import { waitForVipHolders } from '../../bundle/procedures/balancers.ts';
 import { byHand, stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { endpointPort } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -10,10 +10,10 @@ import type { KubeVipEndpoint, Topology } from '../../design/model/topology.ts';
 import { dnsNameOrIp } from '../../design/site/api-endpoint.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { PlanDraft } from '../draft.ts';
-import { withArrivals } from '../evolve.ts';
+import { withAddedElements } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
-import { apiStillResponds, untilResponds, serverOf } from './api-responds.ts';
-import { holderHosts, startEndpoint, stopEndpoint } from './endpoint-programs.ts';
+import { apiRespondsCheck, waitForApiAt, apiHostAndPort } from './api-responds.ts';
+import { vipHolderHosts, startEndpoint, stopEndpoint } from './endpoint-programs.ts';
 
 const tryByHand = {
   en: 'The design has no address for “{name}”, so the plan cannot test it. On a node, run `curl -fk https://ADDRESS:{port}/readyz` with its new address. Go on only if the answer is `ok`.',
@@ -28,9 +28,9 @@ export function planAddEndpoint(
   endpoint: KubeVipEndpoint | OutsideBalancer,
   files: Topology,
 ): void {
-  const after = withArrivals(draft.now, draft.goal, [endpoint.id]);
+  const after = withAddedElements(draft.now, draft.goal, [endpoint.id]);
   const title = message({ en: 'Add {name} next to the current endpoint' }, { name: endpoint.name });
-  const holders = holderHosts(draft, after, endpoint.id);
+  const holders = vipHolderHosts(draft, after, endpoint.id);
   if (endpoint.kind === 'kube-vip' && holders.length === 0) {
     draft.adoptUnplannedChanges(after);
     return;
@@ -60,13 +60,15 @@ export function planAddEndpoint(
     ],
     check:
       master === undefined || host === undefined
-        ? [stepText({ en: 'This check covers only the old endpoint.' }), ...apiStillResponds(draft)]
+        ? [stepText({ en: 'This check covers only the old endpoint.' }), ...apiRespondsCheck(draft)]
         : [
             stepText({ en: 'The API responds at the new endpoint.' }),
             stepCommands(
               ...(holders.length > 0 ? [onAll(holders, `ls ${kubeVipManifest}`)] : []),
-              ...(address && holders.length > 0 ? [untilHeldBy(1, { address, holders })] : []),
-              untilResponds(master, serverOf({ host, port })),
+              ...(address && holders.length > 0
+                ? [waitForVipHolders(1, { address, holders })]
+                : []),
+              waitForApiAt(master, apiHostAndPort({ host, port })),
             ),
           ],
     undo: stopEndpoint(draft, after, endpoint),

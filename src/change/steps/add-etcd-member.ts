@@ -1,5 +1,5 @@
 import { copyVrrpPassword } from '../../bundle/procedures/balancers.ts';
-import { addMember, withEtcd } from '../../bundle/shell/etcd-members.ts';
+import { addMember, withEtcdctl } from '../../bundle/shell/etcd-members.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message } from '../../design/model/message.ts';
@@ -7,13 +7,13 @@ import type { EtcdMember, Topology } from '../../design/model/topology.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
-import { withArrivals } from '../evolve.ts';
+import { withAddedElements } from '../evolve.ts';
 import { missingComponents } from '../hosts.ts';
-import { livingMember, runningMember, untilHealthyIn } from '../members.ts';
-import { partnerIn } from './add-load-balancer.ts';
+import { workingEtcdMember, runningMember, etcdHealthWaitLine } from '../members.ts';
+import { runningVrrpPeer } from './add-load-balancer.ts';
 import { allowEtcdAccess, hasHostFirewall } from './firewall-rules.ts';
-import { forgetKeyItems } from './forget-key.ts';
-import { withPreparation } from './install-files.ts';
+import { forgetSshKeyItems } from './forget-key.ts';
+import { withExistingHostSetup } from './install-files.ts';
 
 /**
  * Adds an etcd member on its own host. It first joins as a learner and copies the data, so the
@@ -25,13 +25,13 @@ export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: T
   const balancers = missingComponents(draft, 'load-balancer').filter(
     ({ host }) => host === member.host,
   );
-  const after = withArrivals(
+  const after = withAddedElements(
     draft.now,
     draft.goal,
     [member, ...balancers].map(({ id }) => id),
   );
   const vips = balancers.flatMap(({ id }) => indexTopology(after).vipsOf.get(id) ?? []);
-  const through = livingMember(draft);
+  const through = workingEtcdMember(draft);
   const isLearner =
     draft.goal.etcdClusters
       .flatMap(({ members }) => members)
@@ -57,14 +57,14 @@ export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: T
     hosts: [member.host],
     after,
     run: [
-      ...forgetKeyItems(draft, at),
-      ...copyVrrpPassword(vips, at, partnerIn(draft, vips)),
-      ...withPreparation(draft, at, files, run),
+      ...forgetSshKeyItems(draft, at),
+      ...copyVrrpPassword(vips, at, runningVrrpPeer(draft, vips)),
+      ...withExistingHostSetup(draft, at, files, run),
     ],
     check: [
       stepText({ en: 'The new member has started, and etcd is healthy.' }),
       ...check,
-      withEtcd(through, untilHealthyIn(draft, after)),
+      withEtcdctl(through, etcdHealthWaitLine(draft, after)),
     ],
     undo,
   });

@@ -1,12 +1,12 @@
-import { addBalancer, heldAddresses } from '../../bundle/procedures/balancers.ts';
+import { installBalancerSteps, vipsWithHolders } from '../../bundle/procedures/balancers.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 import type { LoadBalancer, Topology, VipEndpoint } from '../../design/model/topology.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
-import { withArrivals } from '../evolve.ts';
-import { forgetKeyItems } from './forget-key.ts';
-import { withPreparation } from './install-files.ts';
+import { withAddedElements } from '../evolve.ts';
+import { forgetSshKeyItems } from './forget-key.ts';
+import { withExistingHostSetup } from './install-files.ts';
 
 /**
  * Plans the step that adds a load balancer. An earlier step has added it to the configs of its
@@ -17,7 +17,7 @@ export function planAddLoadBalancer(
   balancer: LoadBalancer,
   files: Topology,
 ): void {
-  const after = withArrivals(draft.now, draft.goal, [balancer.id]);
+  const after = withAddedElements(draft.now, draft.goal, [balancer.id]);
   const index = indexTopology(after);
   const site = draft.siteOf(after);
   const at = site.hostById.get(balancer.host);
@@ -26,28 +26,31 @@ export function planAddLoadBalancer(
     return;
   }
   const vips = index.vipsOf.get(balancer.id) ?? [];
-  const { run, check, undo } = addBalancer({
+  const { run, check, undo } = installBalancerSteps({
     at,
     balancer,
     vips,
-    held: heldAddresses(index, site).filter(({ holders }) => holders.includes(at)),
-    partner: partnerIn(draft, vips),
+    held: vipsWithHolders(index, site).filter(({ holders }) => holders.includes(at)),
+    partner: runningVrrpPeer(draft, vips),
     folder: draft.folderOf(files),
   });
   draft.installed.recordInstall(files, [balancer.host]);
   draft.add({
     kind: 'add-load-balancer',
-    title: balancerTitle({ en: 'Add' }, balancer, at),
+    title: balancerStepTitle({ en: 'Add' }, balancer, at),
     hosts: [balancer.host],
     after,
-    run: [...forgetKeyItems(draft, at), ...withPreparation(draft, at, files, run)],
+    run: [...forgetSshKeyItems(draft, at), ...withExistingHostSetup(draft, at, files, run)],
     check,
     undo,
   });
 }
 
 /** Returns a working load balancer that already has one of the VIPs. */
-export function partnerIn(draft: PlanDraft, vips: readonly VipEndpoint[]): SiteHost | undefined {
+export function runningVrrpPeer(
+  draft: PlanDraft,
+  vips: readonly VipEndpoint[],
+): SiteHost | undefined {
   const members = new Set(vips.flatMap((vip) => vip.members));
   return draft.site.loadBalancers.find(
     ({ host, loadBalancer }) => !draft.isDead(host.id) && members.has(loadBalancer?.id ?? ''),
@@ -62,7 +65,7 @@ const texts = {
 /**
  * Returns a title such as “Add load balancer lb-1”, with “on HOST” if the host has another name.
  */
-export function balancerTitle(verb: Localized, { name }: LoadBalancer, at: SiteHost): Message {
+export function balancerStepTitle(verb: Localized, { name }: LoadBalancer, at: SiteHost): Message {
   return name === at.name
     ? message(texts.own, { verb, name })
     : message(texts.on, { verb, name, host: at.name });

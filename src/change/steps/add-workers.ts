@@ -1,14 +1,14 @@
-import { closingSteps, kubeadmAccess } from '../../bundle/closing/closing-steps.ts';
+import { postInstallSteps, kubeadmAccess } from '../../bundle/closing/closing-steps.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology, Worker } from '../../design/model/topology.ts';
-import { untilNodesReady } from '../../bundle/shell/nodes.ts';
+import { waitForNodesReady } from '../../bundle/shell/nodes.ts';
 import { joinNode } from '../../bundle/shell/join-node.ts';
-import { installPrograms } from '../../bundle/shell/programs.ts';
+import { installNodePackages } from '../../bundle/shell/programs.ts';
 import type { PlanDraft } from '../draft.ts';
-import { withArrivals } from '../evolve.ts';
+import { withAddedElements } from '../evolve.ts';
 import { hasEtcdService, livingMaster } from '../hosts.ts';
-import { forgetKeyItems } from './forget-key.ts';
+import { forgetSshKeyItems } from './forget-key.ts';
 
 /** Adds all workers in one step, because they do not affect the quorum. */
 export function planAddWorkers(
@@ -17,7 +17,7 @@ export function planAddWorkers(
   files: Topology,
 ): void {
   const ids = workers.map(({ id }) => id);
-  const after = withArrivals(draft.now, draft.goal, ids);
+  const after = withAddedElements(draft.now, draft.goal, ids);
   const site = draft.siteOf(after);
   const through = livingMaster(draft);
   const hosts = [...new Set(workers.map(({ host }) => host))].flatMap((host) => {
@@ -29,7 +29,7 @@ export function planAddWorkers(
     return;
   }
   const folder = draft.folderOf(files);
-  const programs = installPrograms(files.cluster.kubernetesVersion, hosts, folder);
+  const programs = installNodePackages(files.cluster.kubernetesVersion, hosts, folder);
   const joins = hosts.map((at) =>
     joinNode({ at, through, etcd: hasEtcdService(draft, at) ? 'service' : 'none', folder }),
   );
@@ -37,14 +37,14 @@ export function planAddWorkers(
     files,
     hosts.map(({ host }) => host.id),
   );
-  const closing = closingSteps(kubeadmAccess(through), { nodes: hosts });
+  const closing = postInstallSteps(kubeadmAccess(through), { nodes: hosts });
   draft.add({
     kind: 'add-workers',
     title: message({ en: 'Add {count} {count|worker|workers}' }, { count: hosts.length }),
     hosts: hosts.map(({ host }) => host.id),
     after,
     run: [
-      ...hosts.flatMap((at) => forgetKeyItems(draft, at)),
+      ...hosts.flatMap((at) => forgetSshKeyItems(draft, at)),
       { text: programs.text },
       stepCommands(programs.command),
       ...joins.flatMap(({ run }) => run),
@@ -52,7 +52,7 @@ export function planAddWorkers(
     ],
     check: [
       stepText({ en: 'All nodes are Ready.' }),
-      stepCommands(untilNodesReady(through, hosts)),
+      stepCommands(waitForNodesReady(through, hosts)),
       ...closing.check,
     ],
     undo: joins.flatMap(({ undo }) => undo),

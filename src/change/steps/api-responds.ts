@@ -1,4 +1,4 @@
-import { retryCommand, onHost, askOnce } from '../../bundle/shell/remote.ts';
+import { retryCommand, onHost, curlCheck } from '../../bundle/shell/remote.ts';
 import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
@@ -8,14 +8,16 @@ import { PlanDraft } from '../draft.ts';
 import { livingMaster } from '../hosts.ts';
 
 /** Fails unless the API responds at the endpoint that clients use now. */
-export function apiStillResponds(draft: PlanDraft): PlanItem[] {
+export function apiRespondsCheck(draft: PlanDraft): PlanItem[] {
   const master = livingMaster(draft);
   const { endpoint } = draft.site;
   if (master === undefined) return [];
   const own = `localhost:${draft.now.cluster.apiServerPort}`;
   return [
     stepText({ en: 'The API responds at the endpoint that clients use.' }),
-    stepCommands(untilResponds(master, endpoint.host === undefined ? own : serverOf(endpoint))),
+    stepCommands(
+      waitForApiAt(master, endpoint.host === undefined ? own : apiHostAndPort(endpoint)),
+    ),
   ];
 }
 
@@ -24,11 +26,11 @@ export function apiStillResponds(draft: PlanDraft): PlanItem[] {
  * the operator's computer may not resolve the API's name.
  * @param server `host:port`
  */
-export function untilResponds(master: SiteHost, server: string): string {
-  return retryCommand(onHost(master, askOnce(`https://${server}/readyz`)));
+export function waitForApiAt(master: SiteHost, server: string): string {
+  return retryCommand(onHost(master, curlCheck(`https://${server}/readyz`)));
 }
 
 /** Returns `host:port`, as in the `server` URL of a kubeconfig. */
-export function serverOf({ host, port }: Pick<ApiEndpoint, 'host' | 'port'>): string {
+export function apiHostAndPort({ host, port }: Pick<ApiEndpoint, 'host' | 'port'>): string {
   return `${urlHost(host ?? '')}:${port}`;
 }

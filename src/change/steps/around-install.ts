@@ -8,7 +8,12 @@ import { keepalivedConfPath } from '../../bundle/load-balancer/keepalived.ts';
 import { nginxConfPath } from '../../bundle/load-balancer/nginx.ts';
 import { dropInPath } from '../../bundle/load-balancer/service-overrides.ts';
 import { proxyDropIn } from '../../bundle/proxy.ts';
-import { vrrpPasswordFile, installOn, onAll, onHost } from '../../bundle/shell/remote.ts';
+import {
+  vrrpPasswordFile,
+  installOnHostCommands,
+  onAll,
+  onHost,
+} from '../../bundle/shell/remote.ts';
 import { byHand, stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 import { groupBy } from '../../design/model/group-by.ts';
@@ -48,12 +53,12 @@ function replacedSoftwareOf({ at, old, wanted }: HostUpdate): ProxyProgram | und
 
 /** The commands that install the files of hosts, one host at a time. */
 export function installCommands(updates: readonly HostUpdate[], folder: string): string[] {
-  const [first, ...others] = changedRouters(updates);
+  const [first, ...others] = hostsWithVrrpChange(updates);
   return updates.flatMap((update) => {
     const { at } = update;
     const former = replacedSoftwareOf(update);
     return [
-      ...installOn(at, folder, former && `systemctl disable --now ${former}`),
+      ...installOnHostCommands(at, folder, former && `systemctl disable --now ${former}`),
       // Stops keepalived on the other hosts only once the first has its files, so that they keep
       // serving if that fails. Their install.sh starts it again.
       ...(at === first && others.length > 0 ? [onAll(others, 'systemctl stop keepalived')] : []),
@@ -62,8 +67,8 @@ export function installCommands(updates: readonly HostUpdate[], folder: string):
 }
 
 /** Starts again what {@link installCommands} stopped. */
-export function undoStops(updates: readonly HostUpdate[]): PlanItem[] {
-  const routers = changedRouters(updates).slice(1);
+export function restartStoppedServices(updates: readonly HostUpdate[]): PlanItem[] {
+  const routers = hostsWithVrrpChange(updates).slice(1);
   const commands = [
     ...updates.flatMap((update) => {
       const [former, next] = [replacedSoftwareOf(update), balancerSoftwareIn(update.wanted)];
@@ -80,7 +85,7 @@ export function undoStops(updates: readonly HostUpdate[]): PlanItem[] {
  * Whether the update restarts the load balancer, which closes its connections. A reload is not
  * enough if the program or its systemd drop-in changes.
  */
-export function restartsProxy(update: HostUpdate): boolean {
+export function restartsLoadBalancer(update: HostUpdate): boolean {
   const { at, old, wanted } = update;
   const program = balancerSoftwareIn(old);
   if (at.loadBalancer === undefined || program === undefined) return false;
@@ -97,7 +102,7 @@ function hasVrrpPassword(files: FileTexts): boolean {
 }
 
 /** Gives the VRRP password to the hosts that need it for the first time. */
-export function providePassword(draft: PlanDraft, updates: readonly HostUpdate[]): PlanItem[] {
+export function provideVrrpPassword(draft: PlanDraft, updates: readonly HostUpdate[]): PlanItem[] {
   const hosts = updates.flatMap(({ at, old, wanted }) =>
     hasVrrpPassword(wanted) && !hasVrrpPassword(old) ? at : [],
   );
@@ -135,7 +140,7 @@ function sharedVrrpSettings(files: FileTexts): ReadonlyMap<string, string> {
  * Returns the hosts whose VRRP settings change incompatibly, so that their old keepalived must not
  * run alongside an updated one.
  */
-export function changedRouters(updates: readonly HostUpdate[]): SiteHost[] {
+export function hostsWithVrrpChange(updates: readonly HostUpdate[]): SiteHost[] {
   const changed = updates.filter(({ old, wanted }) => {
     const next = sharedVrrpSettings(wanted);
     return [...sharedVrrpSettings(old)].some(
@@ -153,7 +158,7 @@ function isProxyOrMirrorFile(path: string): boolean {
   return path === proxyFile || path === proxyDropIn || path.startsWith(`${mirrorsFolder}/`);
 }
 
-export function removeOldFiles(updates: readonly HostUpdate[]): PlanItem[] {
+export function retireObsoleteFiles(updates: readonly HostUpdate[]): PlanItem[] {
   // Renames the file to `NAME.bak-TIME`, like the backups of install.sh, so that the same rollback
   // works for both.
   const putAside = '[ ! -e "$file" ] || mv "$file" "$file.bak-$(date +%Y%m%d%H%M%S)" || exit';
@@ -164,7 +169,7 @@ export function removeOldFiles(updates: readonly HostUpdate[]): PlanItem[] {
  * Returns rollback commands that delete the proxy and mirror files that the step added. These have
  * no backup to restore.
  */
-export function removeNewFiles(updates: readonly HostUpdate[]): PlanItem[] {
+export function rollBackAddedFiles(updates: readonly HostUpdate[]): PlanItem[] {
   const back = updates.map(({ at, old, wanted }) => ({ at, old: wanted, wanted: old }));
   return removeFiles(back, (paths) => `rm -f ${paths}`);
 }

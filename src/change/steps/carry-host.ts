@@ -1,15 +1,15 @@
-import { closingSteps, kubeadmAccess } from '../../bundle/closing/closing-steps.ts';
+import { postInstallSteps, kubeadmAccess } from '../../bundle/closing/closing-steps.ts';
 import { balancerUnits } from '../../bundle/procedures/balancers.ts';
-import { withEtcd } from '../../bundle/shell/etcd-members.ts';
+import { withEtcdctl } from '../../bundle/shell/etcd-members.ts';
 import { stepCommands, stepText, byHand } from '../../bundle/shell/step.ts';
 import { message, type Message } from '../../design/model/message.ts';
 import type { Host } from '../../design/model/topology.ts';
-import { drainNode, untilNodesReady } from '../../bundle/shell/nodes.ts';
+import { drainNode, waitForNodesReady } from '../../bundle/shell/nodes.ts';
 import { kubectl, onHost, retryCommand, onAll } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMaster } from '../hosts.ts';
-import { livingMember, untilHealthyIn } from '../members.ts';
+import { workingEtcdMember, etcdHealthWaitLine } from '../members.ts';
 
 const bootId = '/proc/sys/kernel/random/boot_id';
 const bootBefore = '/root/boot-before-move';
@@ -35,12 +35,12 @@ export function planRelocation(draft: PlanDraft, hosts: readonly Host[]): void {
   }
   const isNode = components.some(({ kind }) => kind === 'control-plane' || kind === 'worker');
   const node = isNode ? livingMaster(draft, ids) : undefined;
-  const member = livingMember(draft, ids);
+  const member = workingEtcdMember(draft, ids);
   // The master that runs kubectl to update the zone labels. If the moved host is the only master,
   // it does that itself once it is back.
   const through = isNode ? (node ?? livingMaster(draft)) : undefined;
   const nodes = machines.filter((at) => (at.controlPlane ?? at.worker) !== undefined);
-  const closing = through && closingSteps(kubeadmAccess(through), { nodes });
+  const closing = through && postInstallSteps(kubeadmAccess(through), { nodes });
   // If a load balancer moves, all load balancers are checked before it is turned off, and again
   // afterwards.
   const balancers = machines.some((at) => at.loadBalancer)
@@ -94,8 +94,8 @@ export function planRelocation(draft: PlanDraft, hosts: readonly Host[]): void {
     check: [
       stepText({ en: 'It is back, and everything on it is healthy. Then move the next host.' }),
       stepCommands(onAll(machines, hasRestarted), ...balancersRun),
-      ...(member === undefined ? [] : [withEtcd(member, untilHealthyIn(draft))]),
-      ...(node === undefined ? [] : [stepCommands(untilNodesReady(node, machines))]),
+      ...(member === undefined ? [] : [withEtcdctl(member, etcdHealthWaitLine(draft))]),
+      ...(node === undefined ? [] : [stepCommands(waitForNodesReady(node, machines))]),
       ...(closing?.check ?? []),
     ],
     undo: [stepText({ en: 'Move it back to where it was.' })],

@@ -1,14 +1,14 @@
 import { restartApiServers } from '../../bundle/procedures/restart.ts';
-import { withEtcd, etcdctlOf } from '../../bundle/shell/etcd-members.ts';
+import { withEtcdctl, etcdctlOf } from '../../bundle/shell/etcd-members.ts';
 import { stepCommands, stepText, byHand, stepReminder } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encryptionFileOf, encryptionFile } from '../../design/site/api-server-settings.ts';
 import {
-  changeKeys,
+  changeEncryptionKeys,
   noneEncrypted,
   rewriteSecrets,
-  haveSameKeys,
+  sameKeysCheck,
   allEncrypted,
 } from '../../bundle/shell/encryption.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
@@ -16,7 +16,7 @@ import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMasters } from '../hosts.ts';
-import { livingMember } from '../members.ts';
+import { workingEtcdMember } from '../members.ts';
 
 /**
  * The path of the encryption config before and after a change. Each is undefined if Secrets are not
@@ -27,7 +27,7 @@ export interface KeyChange {
   readonly to: string | undefined;
 }
 
-export function keyChange(before: Topology, after: Topology): KeyChange | undefined {
+export function encryptionFileChange(before: Topology, after: Topology): KeyChange | undefined {
   const [from, to] = [before, after].map(({ cluster }) => encryptionFileOf(cluster));
   return from === to ? undefined : { from, to };
 }
@@ -59,7 +59,7 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
             ),
           ]),
       stepCommands(
-        ...(isOwn ? changeKeys(masters, 'decrypt') : []),
+        ...(isOwn ? changeEncryptionKeys(masters, 'decrypt') : []),
         restartApiServers(masters, port),
         rewriteSecrets(first),
       ),
@@ -73,7 +73,7 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
         en: 'Make the encryption provider the first one again, and write all Secrets again.',
       }),
       stepCommands(
-        ...(isOwn ? changeKeys(masters, 'encrypt') : []),
+        ...(isOwn ? changeEncryptionKeys(masters, 'encrypt') : []),
         restartApiServers(masters, port),
         rewriteSecrets(first),
       ),
@@ -82,7 +82,7 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
 }
 
 /** Gives every master the key, before an API server needs it. */
-export function prepareKeys(draft: PlanDraft, { to }: KeyChange): void {
+export function planEncryptionKeys(draft: PlanDraft, { to }: KeyChange): void {
   const masters = livingMasters(draft);
   if (to !== encryptionFile || masters.length === 0) return;
   draft.add({
@@ -93,11 +93,11 @@ export function prepareKeys(draft: PlanDraft, { to }: KeyChange): void {
       stepText({
         en: 'All masters get the same key. They only read with it at first, because an API server without the key could not read what others write.',
       }),
-      stepCommands(...changeKeys(masters, 'prepare')),
+      stepCommands(...changeEncryptionKeys(masters, 'prepare')),
     ],
     check: [
       stepText({ en: 'The file is the same on every master.' }),
-      stepCommands(haveSameKeys(masters)),
+      stepCommands(sameKeysCheck(masters)),
     ],
     undo: [stepText({ en: 'Nothing uses the key yet, so it can stay.' })],
   });
@@ -120,7 +120,9 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
         en: 'The API servers encrypt only what they write. So every Secret is written again.',
       }),
       stepCommands(
-        ...(isOwn ? [...changeKeys(masters, 'encrypt'), restartApiServers(masters, port)] : []),
+        ...(isOwn
+          ? [...changeEncryptionKeys(masters, 'encrypt'), restartApiServers(masters, port)]
+          : []),
         rewriteSecrets(first),
       ),
       stepReminder(
@@ -137,7 +139,9 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
     undo: [
       stepText({ en: 'Write all Secrets in plain text again.' }),
       stepCommands(
-        ...(isOwn ? [...changeKeys(masters, 'decrypt'), restartApiServers(masters, port)] : []),
+        ...(isOwn
+          ? [...changeEncryptionKeys(masters, 'decrypt'), restartApiServers(masters, port)]
+          : []),
         rewriteSecrets(first),
       ),
     ],
@@ -149,10 +153,10 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
  * `noneEncrypted`.
  */
 function secretStorageChecks(draft: PlanDraft, words: string): PlanItem[] {
-  const member = livingMember(draft);
+  const member = workingEtcdMember(draft);
   if (member === undefined) return [];
   return [
-    withEtcd(
+    withEtcdctl(
       member,
       'etcd_ctl endpoint health',
       onHost(member.at, `${etcdctlOf(member)} ${words}`),

@@ -2,7 +2,7 @@ import { kubeVipFile } from '../../bundle/kubernetes/kube-vip.ts';
 import { kubeVipManifest, onAll } from '../../bundle/shell/remote.ts';
 import { byHand, stepCommands } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { virtualIps, holdersOf } from '../../design/graph/virtual-ips.ts';
+import { virtualIps, vipHostsOf } from '../../design/graph/virtual-ips.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import type { PlanItem } from '../change-plan.ts';
@@ -10,11 +10,11 @@ import { PlanDraft } from '../draft.ts';
 import type { AddressedEndpoint } from '../evolve.ts';
 
 /** Returns the hosts that may hold the VIP of an endpoint in a design. */
-export function holderHosts(draft: PlanDraft, design: Topology, endpoint: string): SiteHost[] {
+export function vipHolderHosts(draft: PlanDraft, design: Topology, endpoint: string): SiteHost[] {
   const index = indexTopology(design);
   const { hostById } = draft.siteOf(design);
   const vip = virtualIps(index).find(({ id }) => id === endpoint);
-  return vip ? holdersOf(index, vip).flatMap(({ id }) => hostById.get(id) ?? []) : [];
+  return vip ? vipHostsOf(index, vip).flatMap(({ id }) => hostById.get(id) ?? []) : [];
 }
 
 /**
@@ -27,7 +27,7 @@ export function startEndpoint(
   endpoint: AddressedEndpoint,
   folder: string,
 ): PlanItem[] {
-  const holders = holderHosts(draft, design, endpoint.id);
+  const holders = vipHolderHosts(draft, design, endpoint.id);
   switch (endpoint.kind) {
     case 'vip':
       return runOnVipHolders(holders, 'systemctl enable --now keepalived');
@@ -71,7 +71,7 @@ export function stopEndpoint(
   endpoint: AddressedEndpoint,
   except: readonly SiteHost[] = [],
 ): PlanItem[] {
-  const holders = holderHosts(draft, design, endpoint.id).filter(({ host }) =>
+  const holders = vipHolderHosts(draft, design, endpoint.id).filter(({ host }) =>
     except.every((other) => other.host.id !== host.id),
   );
   switch (endpoint.kind) {

@@ -45,7 +45,7 @@ export function allowEtcdAccess(
  * another role. They would keep blocking etcd for unlisted hosts. The next install.sh loads the new
  * rules.
  */
-export function dropRules(draft: PlanDraft, at: SiteHost, role: GuardedRole): string[] {
+export function removeRoleFirewall(draft: PlanDraft, at: SiteHost, role: GuardedRole): string[] {
   const stays = draft.goal.components.some(({ host }) => host === at.host.id);
   if (!stays || !hasHostFirewall(draft)) return [];
   return [onHost(at, `nft "${deleteNftTable(role)}"; systemctl disable ${unit}`)];

@@ -1,6 +1,6 @@
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { forgetKey } from '../../bundle/shell/remote.ts';
+import { forgetSshHostKey } from '../../bundle/shell/remote.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 
@@ -8,7 +8,7 @@ import type { PlanDraft } from '../draft.ts';
  * Returns the command that a host needs if it replaces a lost one at the same address. Every new
  * machine has another ssh key, and ssh refuses it as long as it remembers the old one.
  */
-export function forgetKeyItems(draft: PlanDraft, at: SiteHost): PlanItem[] {
+export function forgetSshKeyItems(draft: PlanDraft, at: SiteHost): PlanItem[] {
   const address = at.address ?? at.name;
   if (!draft.lostAddresses.has(address)) return [];
   return [
@@ -18,6 +18,6 @@ export function forgetKeyItems(draft: PlanDraft, at: SiteHost): PlanItem[] {
       },
       { host: at.name },
     ),
-    stepCommands(forgetKey(at)),
+    stepCommands(forgetSshHostKey(at)),
   ];
 }

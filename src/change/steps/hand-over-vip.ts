@@ -1,5 +1,5 @@
 import { kubeVipFile } from '../../bundle/kubernetes/kube-vip.ts';
-import { untilHeldBy } from '../../bundle/procedures/balancers.ts';
+import { waitForVipHolders } from '../../bundle/procedures/balancers.ts';
 import { onAll } from '../../bundle/shell/remote.ts';
 import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -13,16 +13,16 @@ import { buildSite } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import { PlanDraft } from '../draft.ts';
 import type { AddressedEndpoint } from '../evolve.ts';
-import { filesDesign } from '../files-design.ts';
+import { designForConfigFiles } from '../files-design.ts';
 import { livingMaster } from '../hosts.ts';
-import { serverOf, untilResponds } from './api-responds.ts';
-import { holderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
+import { apiHostAndPort, waitForApiAt } from './api-responds.ts';
+import { vipHolderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
 import { hostsToInstall, planInstallation } from './install-files.ts';
-import { clientChange, undoClientChange } from './move-clients.ts';
+import { clientMigrationItems, undoClientMigration } from './move-clients.ts';
 
 /**
  * A running endpoint (`old`), and the target's endpoint that takes over its VIP (`next`). See
- * `predecessorOf`.
+ * `endpointReplacedBy`.
  */
 export interface Handover {
   readonly old: AddressedEndpoint;
@@ -42,11 +42,14 @@ export function handOverVip(
 ): void {
   const { now } = draft;
   const to = buildSite(indexTopology(after)).endpoint;
-  const files = filesDesign(draft, after);
+  const files = designForConfigFiles(draft, after);
   const installation = planInstallation(draft, files, hostsToInstall(draft, files));
-  const [before, holders] = [holderHosts(draft, now, old.id), holderHosts(draft, after, next.id)];
+  const [before, holders] = [
+    vipHolderHosts(draft, now, old.id),
+    vipHolderHosts(draft, after, next.id),
+  ];
   const address = canonicalIp(next.address) ?? '';
-  const clients = clientChange(draft, from, to);
+  const clients = clientMigrationItems(draft, from, to);
   const oldAddress = canonicalIp(old.address) ?? address;
   const master = livingMaster(draft);
   const former = before.filter(
@@ -84,7 +87,7 @@ export function handOverVip(
       stepText({ en: 'The old endpoint gives up the address, and the new one takes it:' }),
       ...stopEndpoint(draft, now, old, old.kind === next.kind ? holders : []),
       ...startEndpoint(draft, after, next, draft.folderOf(files)),
-      ...(master ? [stepCommands(untilResponds(master, serverOf(to)))] : []),
+      ...(master ? [stepCommands(waitForApiAt(master, apiHostAndPort(to)))] : []),
       ...(clients?.run ?? []),
       ...installation.record,
       ...(clients?.others ?? []),
@@ -93,9 +96,11 @@ export function handOverVip(
       stepText({ en: 'Only the new endpoint has the address, and the API responds there.' }),
       ...installation.check,
       stepCommands(
-        ...(former.length > 0 ? [untilHeldBy(0, { address: oldAddress, holders: former })] : []),
-        ...(holders.length > 0 ? [untilHeldBy(1, { address, holders })] : []),
-        ...(master ? [untilResponds(master, serverOf(to))] : []),
+        ...(former.length > 0
+          ? [waitForVipHolders(0, { address: oldAddress, holders: former })]
+          : []),
+        ...(holders.length > 0 ? [waitForVipHolders(1, { address, holders })] : []),
+        ...(master ? [waitForApiAt(master, apiHostAndPort(to))] : []),
       ),
       ...(clients?.check ?? []),
     ],
@@ -107,7 +112,7 @@ export function handOverVip(
       ...stopEndpoint(draft, after, next),
       ...(old.kind === 'kube-vip' && next.kind === 'kube-vip' ? restoreOldManifest(before) : []),
       ...(isOutsideBalancer(old) ? [] : startEndpoint(draft, now, old, '')),
-      ...undoClientChange(draft, from, to),
+      ...undoClientMigration(draft, from, to),
     ],
   });
 }

@@ -1,4 +1,8 @@
-import { heldAddresses, untilHeldBy, balancersRespond } from '../../bundle/procedures/balancers.ts';
+import {
+  vipsWithHolders,
+  waitForVipHolders,
+  balancersAliveCheck,
+} from '../../bundle/procedures/balancers.ts';
 import { uploadSettings } from '../../bundle/procedures/upgrade.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 
@@ -8,29 +12,29 @@ import { message, type Localized, type Message } from '../../design/model/messag
 import { nodeProxyOf } from '../../design/model/node-proxy.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
-import { kubectl, onHost, sendTo, retryCommand } from '../../bundle/shell/remote.ts';
+import { kubectl, onHost, uploadToHost, retryCommand } from '../../bundle/shell/remote.ts';
 import { buildSite, type Site, type SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { filesOfHost } from '../host-files.ts';
 import {
-  providePassword,
-  removeNewFiles,
+  provideVrrpPassword,
+  rollBackAddedFiles,
   restartsContainerd,
   containerdAdvice,
-  removeOldFiles,
-  restartsProxy,
-  changedRouters,
+  retireObsoleteFiles,
+  restartsLoadBalancer,
+  hostsWithVrrpChange,
   installCommands,
-  undoStops,
+  restartStoppedServices,
 } from './around-install.ts';
-import { createCertificates } from './certificates.ts';
-import { isCheckedName } from '../../design/model/dns-settings.ts';
+import { etcdCertificateItems } from './certificates.ts';
+import { isHealthCheckedDns } from '../../design/model/dns-settings.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
-import { checkedNameResolves, requestCheckedName } from '../../bundle/procedures/checked-name.ts';
+import { gslbLookupCheck, requestGslbName } from '../../bundle/procedures/checked-name.ts';
 import { networkTeamPage } from '../../bundle/load-balancer/network-team.ts';
 import { livingMaster } from '../hosts.ts';
-import { renewKubeProxyNames } from './move-clients.ts';
+import { restartKubeProxyItems } from './move-clients.ts';
 
 /**
  * Installs the files of a design on the existing hosts. Firewalls, load balancers and the kubeadm
@@ -56,12 +60,12 @@ export function installFiles(
     targets,
   );
   const index = indexTopology(after);
-  const held = heldAddresses(index, draft.siteOf(after)).filter(({ holders }) =>
+  const held = vipsWithHolders(index, draft.siteOf(after)).filter(({ holders }) =>
     holders.some(({ host }) => hosts.some((at) => at.host.id === host.id)),
   );
   // Updating kubeadm's ConfigMap (`record`) needs the API, so it is skipped while the plan has
   // taken the API down. Only load balancers are added then.
-  const hasApi = draft.wouldServe(after) || draft.start.api === 'unavailable';
+  const hasApi = draft.wouldServeApi(after) || draft.start.api === 'unavailable';
   draft.add({
     kind: 'install-files',
     title,
@@ -75,7 +79,7 @@ export function installFiles(
         ? [
             stepText({ en: 'Every host has its files, and exactly one host has each VIP.' }),
             ...check,
-            stepCommands(...held.map((each) => untilHeldBy(1, each))),
+            stepCommands(...held.map((each) => waitForVipHolders(1, each))),
           ]
         : [stepText({ en: 'Every host has its files.' }), ...check],
     undo: [
@@ -164,8 +168,8 @@ export function planInstallation(
     old: draft.installed.filesOn(at.host.id),
     wanted: filesOfHost(files, at.host.id),
   }));
-  const restarted = updates.filter(restartsProxy).map(({ at }) => at);
-  const stopped = changedRouters(updates).slice(1);
+  const restarted = updates.filter(restartsLoadBalancer).map(({ at }) => at);
+  const stopped = hostsWithVrrpChange(updates).slice(1);
   const node = hosts.find((at) => (at.controlPlane ?? at.worker) !== undefined);
   const advice = node
     ? containerdAdvice(draft.installed.designOn(node.host.id).cluster, files.cluster)
@@ -187,7 +191,7 @@ export function planInstallation(
       healthCheckedApiName(draft.siteOf(draft.installed.designOn(at.host.id))) !== name,
   );
   const living = unpinned.length === 0 ? undefined : livingMaster(draft);
-  const password = providePassword(draft, updates);
+  const password = provideVrrpPassword(draft, updates);
   draft.installed.recordInstall(
     files,
     hosts.map(({ host }) => host.id),
@@ -199,8 +203,8 @@ export function planInstallation(
       ...(unpinned.length === 0
         ? []
         : [
-            requestCheckedName(site.endpoint, `${folder}${networkTeamPage}`),
-            checkedNameResolves(site.endpoint, unpinned),
+            requestGslbName(site.endpoint, `${folder}${networkTeamPage}`),
+            gslbLookupCheck(site.endpoint, unpinned),
           ]),
       ...password,
       stepText({
@@ -214,14 +218,14 @@ export function planInstallation(
           ]
         : []),
       ...(hosts.some((at) => (at.controlPlane ?? at.etcd) !== undefined)
-        ? createCertificates(draft, site, folder)
+        ? etcdCertificateItems(draft, site, folder)
         : []),
       stepCommands(...installCommands(updates, folder)),
-      ...removeOldFiles(updates),
+      ...retireObsoleteFiles(updates),
       ...advice,
     ],
-    remove: removeNewFiles(updates),
-    undo: undoStops(updates),
+    remove: rollBackAddedFiles(updates),
+    undo: restartStoppedServices(updates),
     restarted,
     warnings: [
       ...warningForHosts(restarted, {
@@ -233,19 +237,19 @@ export function planInstallation(
     ],
     record: [
       ...(master === undefined ? [] : kubeadmUploadItems(master, folder)),
-      ...(living === undefined ? [] : renewKubeProxyNames(living)),
+      ...(living === undefined ? [] : restartKubeProxyItems(living)),
     ],
     check: [
       stepCommands(
         ...hosts.flatMap((at) => compareHostFiles(at, folder, '--check')),
-        ...(balancers.length === 0 ? [] : [balancersRespond(balancers)]),
+        ...(balancers.length === 0 ? [] : [balancersAliveCheck(balancers)]),
       ),
     ],
   };
 }
 
 function healthCheckedApiName({ endpoint: { endpoint, host = '' } }: Site): string | undefined {
-  return isCheckedName(endpoint) ? dnsName(host) : undefined;
+  return isHealthCheckedDns(endpoint) ? dnsName(host) : undefined;
 }
 
 function warningForHosts(hosts: readonly SiteHost[], text: Localized): Message[] {
@@ -269,7 +273,7 @@ function wouldStartNewService(
  * If the host already exists, wraps `run` in what {@link installFiles} would have done for it: etcd
  * certificates before, and kubeadm's settings afterwards.
  */
-export function withPreparation(
+export function withExistingHostSetup(
   draft: PlanDraft,
   { host }: SiteHost,
   files: Topology,
@@ -279,9 +283,9 @@ export function withPreparation(
   if (existing === undefined) return run;
   const folder = draft.folderOf(files);
   return [
-    ...createCertificates(draft, draft.siteOf(files), folder),
+    ...etcdCertificateItems(draft, draft.siteOf(files), folder),
     ...run,
-    ...(existing.controlPlane && draft.wouldServe(draft.now)
+    ...(existing.controlPlane && draft.wouldServeApi(draft.now)
       ? kubeadmUploadItems(existing, folder)
       : []),
   ];
@@ -316,7 +320,7 @@ export function compareHostFiles(
   folder: string,
   flag: '--check' | '--dry-run',
 ): string[] {
-  return [sendTo(at, `${folder}${at.folder}`), onHost(at, `./${at.name}/install.sh ${flag}`)];
+  return [uploadToHost(at, `${folder}${at.folder}`), onHost(at, `./${at.name}/install.sh ${flag}`)];
 }
 
 /**
@@ -329,7 +333,7 @@ function canInstallLater(draft: PlanDraft, files: Topology, at: SiteHost): boole
   const [old, wanted] = [installed, files].map((design) => {
     const { host, addresses, endpoint } = buildSite(indexTopology(design)).endpoint;
     const proxy = nodeProxyOf(design.endpoints) && filesOfHost(design, at.host.id);
-    return { host, addresses: isCheckedName(endpoint) ? [] : addresses, proxy };
+    return { host, addresses: isHealthCheckedDns(endpoint) ? [] : addresses, proxy };
   });
   return sameValue(old, wanted);
 }

@@ -6,15 +6,15 @@ import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import { command, sh } from '../../format/shell.ts';
 import { message, type Localized } from '../../design/model/message.ts';
 
-import { onEveryWorker, untilAllReady } from '../../bundle/shell/nodes.ts';
+import { onEveryWorker, waitForAllNodesReady } from '../../bundle/shell/nodes.ts';
 import { kubectl, onHost, retryCommand, onAll } from '../../bundle/shell/remote.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMaster, livingMasters } from '../hosts.ts';
-import { serverOf } from './api-responds.ts';
+import { apiHostAndPort } from './api-responds.ts';
 import type { OldNameLine } from './old-name.ts';
-import { isCheckedName } from '../../design/model/dns-settings.ts';
+import { isHealthCheckedDns } from '../../design/model/dns-settings.ts';
 
 const texts = {
   port: {
@@ -30,7 +30,7 @@ const restartKubeProxy = `proxy=$(${kubectl} -n kube-system get daemonset --igno
  * certificate lacks that name.
  */
 function readyzCheck(front: ApiEndpoint): string {
-  const server = command('--server', `https://${serverOf(front)}`);
+  const server = command('--server', `https://${apiHostAndPort(front)}`);
   return `kubectl --kubeconfig=/etc/kubernetes/kubelet.conf ${server} get --raw /readyz && echo`;
 }
 
@@ -67,7 +67,7 @@ export function moveClients(
 ): void {
   const master = livingMaster(draft);
   if (master === undefined || to.host === undefined) return;
-  if (serverOf(from) === serverOf(to)) {
+  if (apiHostAndPort(from) === apiHostAndPort(to)) {
     const known = from.addresses.join(', ');
     const { run, others, check } = dnsRecordChange(master, from, to);
     draft.add({
@@ -91,7 +91,7 @@ export function moveClients(
     kind: 'move-clients',
     title: message(
       { en: 'Move clients from {old} to {wanted}' },
-      { old: serverOf(from), wanted: serverOf(to) },
+      { old: apiHostAndPort(from), wanted: apiHostAndPort(to) },
     ),
     hosts,
     losesApi: portChanges,
@@ -112,7 +112,7 @@ function dnsRecordOf({ host = '', addresses, endpoint }: ApiEndpoint) {
   return { name: host, addresses: addresses.join(', ') || unstated };
 }
 
-export function renewKubeProxyNames(master: SiteHost): PlanItem[] {
+export function restartKubeProxyItems(master: SiteHost): PlanItem[] {
   return [
     stepText({
       en: 'kube-proxy keeps the `/etc/hosts` with which it started, so start it again:',
@@ -131,7 +131,7 @@ function dnsRecordChange(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): 
     hosts: [],
     others: [
       byHand(
-        isCheckedName(to.endpoint)
+        isHealthCheckedDns(to.endpoint)
           ? {
               en: 'Check with the network team that the pool of `{name}` in DNS has exactly these members: {addresses}.',
             }
@@ -141,7 +141,7 @@ function dnsRecordChange(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): 
         dnsRecordOf(to),
       ),
     ],
-    run: isCheckedName(to.endpoint) ? [] : renewKubeProxyNames(master),
+    run: isHealthCheckedDns(to.endpoint) ? [] : restartKubeProxyItems(master),
     check: [
       stepText({
         en: 'When the old record’s TTL has expired, the DNS no longer has the old address, and every host reaches the API. Until then, the old address must keep working. The list includes workers that are not in the design.',
@@ -161,12 +161,12 @@ function dnsRecordChange(master: SiteHost, from: ApiEndpoint, to: ApiEndpoint): 
  * Returns the steps that move clients: new kubeconfigs if the name or port changes, or a new DNS
  * record if only the addresses do. Otherwise undefined.
  */
-export function clientChange(
+export function clientMigrationItems(
   draft: PlanDraft,
   from: ApiEndpoint,
   to: ApiEndpoint,
 ): ClientChange | undefined {
-  if (serverOf(from) !== serverOf(to)) return kubeconfigChange(draft, from, to);
+  if (apiHostAndPort(from) !== apiHostAndPort(to)) return kubeconfigChange(draft, from, to);
   const master = livingMaster(draft);
   return master && !sameValue(from.addresses, to.addresses)
     ? dnsRecordChange(master, from, to)
@@ -174,12 +174,16 @@ export function clientChange(
 }
 
 /** Takes clients and kubeadm's settings back to the old endpoint, once that runs again. */
-export function undoClientChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): PlanItem[] {
+export function undoClientMigration(
+  draft: PlanDraft,
+  from: ApiEndpoint,
+  to: ApiEndpoint,
+): PlanItem[] {
   const master = livingMaster(draft);
-  if (master === undefined || serverOf(from) === serverOf(to)) return [];
+  if (master === undefined || apiHostAndPort(from) === apiHostAndPort(to)) return [];
   // Edits `controlPlaneEndpoint` in the ConfigMap directly, because a master that was installed by
   // hand has no old init.yaml to upload.
-  const swap = sh(`/controlPlaneEndpoint/${sedReplace(serverOf(to), serverOf(from))}`);
+  const swap = sh(`/controlPlaneEndpoint/${sedReplace(apiHostAndPort(to), apiHostAndPort(from))}`);
   return [
     ...kubeconfigChange(draft, to, from).run,
     stepCommands(editConfigMap(master, 'kube-system', 'kubeadm-config', swap)),
@@ -229,7 +233,7 @@ function kubeconfigChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint):
   const masters = livingMasters(draft);
   if (master === undefined) return { hosts: [], run: [], others: [], check: [] };
   const workers = draft.site.workers.filter(({ host }) => !draft.isDead(host.id));
-  const [old, wanted] = [serverOf(from), serverOf(to)];
+  const [old, wanted] = [apiHostAndPort(from), apiHostAndPort(to)];
   const swap = sh(sedReplace(`https://${old}`, `https://${wanted}`));
   // A node changes its files only if the new address works there.
   const switchServer = (files: string): string =>
@@ -262,7 +266,7 @@ function kubeconfigChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint):
     ],
     others: [
       ...(to.host !== from.host &&
-      !isCheckedName(to.endpoint) &&
+      !isHealthCheckedDns(to.endpoint) &&
       canonicalIp(to.host ?? '') === undefined &&
       to.addresses.length > 0
         ? [
@@ -286,7 +290,7 @@ function kubeconfigChange(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint):
       stepCommands(
         onAll(masters, usesNewServer('admin.conf')),
         onEveryWorker(master, usesNewServer('kubelet.conf')),
-        untilAllReady(master),
+        waitForAllNodesReady(master),
       ),
     ],
   };

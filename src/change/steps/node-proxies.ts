@@ -5,7 +5,7 @@ import { nodeProxyAddress } from '../../design/model/node-proxy.ts';
 import type { NodeProxy } from '../../design/model/topology.ts';
 import {
   activeNodeProxyManifest,
-  askOnce,
+  curlCheck,
   nodeProxyManifest,
   onHost,
   retryCommand,
@@ -13,7 +13,7 @@ import {
 } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
-import { serverOf } from './api-responds.ts';
+import { apiHostAndPort } from './api-responds.ts';
 
 /**
  * Plans the step that starts the node-local proxies and points each worker to its own. Their files
@@ -38,14 +38,14 @@ export function startNodeProxies(draft: PlanDraft): void {
       stepCommands(
         ...workers.flatMap((at) => [
           onHost(at, `cp ${nodeProxyManifest} ${activeNodeProxyManifest}`),
-          retryCommand(onHost(at, askOnce(ready))),
+          retryCommand(onHost(at, curlCheck(ready))),
           rerunInstall(at),
         ]),
       ),
     ],
     check: [
       stepText({ en: 'Each proxy returns `ok` from a master.' }),
-      stepCommands(...workers.map((at) => onHost(at, askOnce(ready)))),
+      stepCommands(...workers.map((at) => onHost(at, curlCheck(ready)))),
     ],
     undo: [
       stepCommands(
@@ -76,7 +76,9 @@ export function stopNodeProxies(draft: PlanDraft, { name }: NodeProxy): void {
       stepText({ en: 'No worker has the proxy, and each one reaches the API.' }),
       stepCommands(
         onAll(workers, `[ ! -e ${activeNodeProxyManifest} ]`),
-        retryCommand(onAll(workers, askOnce(`https://${serverOf(draft.site.endpoint)}/readyz`))),
+        retryCommand(
+          onAll(workers, curlCheck(`https://${apiHostAndPort(draft.site.endpoint)}/readyz`)),
+        ),
       ),
     ],
     undo: [

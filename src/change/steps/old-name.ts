@@ -1,7 +1,7 @@
 import { onAll } from '../../bundle/shell/remote.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
-import { pinnedAddresses, type ApiEndpoint } from '../../design/site/api-endpoint.ts';
+import { apiAddressesForHostsFile, type ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import { command, sh } from '../../format/shell.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
@@ -17,9 +17,13 @@ export interface OldNameLine {
 
 const mark = '# old API name';
 
-export function oldNameLine(draft: PlanDraft, from: ApiEndpoint, to: ApiEndpoint): OldNameLine {
+export function oldApiNameHostsEntry(
+  draft: PlanDraft,
+  from: ApiEndpoint,
+  to: ApiEndpoint,
+): OldNameLine {
   const { host: name } = from;
-  const addresses = pinnedAddresses(from);
+  const addresses = apiAddressesForHostsFile(from);
   const isLost = name !== undefined && name !== to.host && canonicalIp(name) === undefined;
   if (!isLost || addresses.length === 0) return { add: [], remove: [] };
   const { controlPlanes, workers } = draft.site;

@@ -1,4 +1,4 @@
-import { untilHeldBy } from '../../bundle/procedures/balancers.ts';
+import { waitForVipHolders } from '../../bundle/procedures/balancers.ts';
 import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
@@ -6,8 +6,8 @@ import type { OutsideBalancer } from '../../design/model/outside-balancer.ts';
 import type { KubeVipEndpoint } from '../../design/model/topology.ts';
 import { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
-import { apiStillResponds } from './api-responds.ts';
-import { holderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
+import { apiRespondsCheck } from './api-responds.ts';
+import { vipHolderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
 
 /**
  * Plans the step that removes an unused kube-vip, cloud or external endpoint. A keepalived VIP
@@ -19,7 +19,7 @@ export function removeEndpoint(
 ): void {
   const { now } = draft;
   const after = withoutElements(now, draft.goal, [endpoint.id]);
-  const holders = holderHosts(draft, now, endpoint.id);
+  const holders = vipHolderHosts(draft, now, endpoint.id);
   if (endpoint.kind === 'kube-vip' && holders.length === 0) {
     draft.adoptUnplannedChanges(after);
     return;
@@ -43,9 +43,9 @@ export function removeEndpoint(
         ? []
         : [
             stepText({ en: 'No master shows the old VIP.' }),
-            stepCommands(untilHeldBy(0, { address, holders })),
+            stepCommands(waitForVipHolders(0, { address, holders })),
           ]),
-      ...apiStillResponds(draft),
+      ...apiRespondsCheck(draft),
     ],
     undo: isOutside
       ? [

@@ -1,17 +1,22 @@
-import { leaveEtcd, stopMember, withEtcd, isNoMember } from '../../bundle/shell/etcd-members.ts';
+import {
+  removeRunningMember,
+  stopMember,
+  withEtcdctl,
+  memberAbsentCheck,
+} from '../../bundle/shell/etcd-members.ts';
 import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { EtcdMember } from '../../design/model/topology.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
-import { runningMember, livingMember, untilHealthyIn } from '../members.ts';
-import { dropRules } from './firewall-rules.ts';
+import { runningMember, workingEtcdMember, etcdHealthWaitLine } from '../members.ts';
+import { removeRoleFirewall } from './firewall-rules.ts';
 
 /** Removes a healthy etcd member, on its own host or on a master that already uses another etcd. */
 export function removeEtcdMember(draft: PlanDraft, member: EtcdMember): void {
   const after = withoutElements(draft.now, draft.goal, [member.id]);
   const leaving = runningMember(draft, member);
-  const through = livingMember(draft, [member.id]);
+  const through = workingEtcdMember(draft, [member.id]);
   if (leaving && through === undefined && draft.index.clusterOfMember.has(member.id)) return;
   if (leaving === undefined || through === undefined) {
     draft.adoptUnplannedChanges(after);
@@ -25,12 +30,15 @@ export function removeEtcdMember(draft: PlanDraft, member: EtcdMember): void {
     after,
     noReturn: pod && !draft.steps.some(({ kind }) => kind === 'remove-etcd-member'),
     run: [
-      ...leaveEtcd(leaving, through),
-      stepCommands(stopMember(leaving), ...(pod ? [] : dropRules(draft, leaving.at, 'etcd'))),
+      ...removeRunningMember(leaving, through),
+      stepCommands(
+        stopMember(leaving),
+        ...(pod ? [] : removeRoleFirewall(draft, leaving.at, 'etcd')),
+      ),
     ],
     check: [
       stepText({ en: 'etcd no longer lists the member, and is healthy.' }),
-      withEtcd(through, isNoMember(leaving), untilHealthyIn(draft, after)),
+      withEtcdctl(through, memberAbsentCheck(leaving), etcdHealthWaitLine(draft, after)),
     ],
     undo: [
       stepText({

@@ -8,8 +8,8 @@ import type { LoadBalancer } from '../../design/model/topology.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
-import { balancerTitle } from './add-load-balancer.ts';
-import { apiStillResponds } from './api-responds.ts';
+import { balancerStepTitle } from './add-load-balancer.ts';
+import { apiRespondsCheck } from './api-responds.ts';
 
 export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): void {
   const after = withoutElements(draft.now, draft.goal, [balancer.id]);
@@ -26,7 +26,7 @@ export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): vo
   const isUsed = vips.some(({ id }) => draft.goal.endpoints.some((each) => each.id === id));
   draft.add({
     kind: 'remove-load-balancer',
-    title: balancerTitle({ en: 'Remove' }, balancer, at),
+    title: balancerStepTitle({ en: 'Remove' }, balancer, at),
     hosts: [balancer.host],
     after,
     away: isUsed ? [[balancer.id]] : [],
@@ -43,7 +43,7 @@ export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): vo
     check: [
       stepText({ en: 'The load balancer has stopped.' }),
       stepCommands(balancersStoppedCheck(at, units)),
-      ...(draft.wouldServe(after) ? apiStillResponds(draft) : []),
+      ...(draft.wouldServeApi(after) ? apiRespondsCheck(draft) : []),
     ],
     undo: [stepCommands(onHost(at, `systemctl enable --now ${units.toReversed().join(' ')}`))],
   });

@@ -1,4 +1,4 @@
-import { removeMember, withEtcd, isNoMember } from '../../bundle/shell/etcd-members.ts';
+import { removeMember, withEtcdctl, memberAbsentCheck } from '../../bundle/shell/etcd-members.ts';
 import { deleteNode, nodesAbsentCheck } from '../../bundle/shell/nodes.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
@@ -6,8 +6,8 @@ import type { Host } from '../../design/model/topology.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
-import { livingMember, runningMember, untilHealthyIn } from '../members.ts';
-import { removeTarget } from './outside-targets.ts';
+import { workingEtcdMember, runningMember, etcdHealthWaitLine } from '../members.ts';
+import { removeFromBalancerPools } from './outside-targets.ts';
 
 /**
  * Removes a permanently lost host before anything is added (etcd FAQ). If a member were added
@@ -20,7 +20,7 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
   const after = withoutElements(draft.now, draft.goal, [...ids, host.id]);
   const at = draft.siteHostOf(host.id);
   const through = livingMaster(draft, ids);
-  const other = livingMember(draft, ids);
+  const other = workingEtcdMember(draft, ids);
   const members = components.flatMap((component) =>
     component.kind === 'etcd' && draft.index.clusterOfMember.has(component.id)
       ? (runningMember(draft, component) ?? [])
@@ -33,7 +33,7 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
     ...(node ? [stepCommands(deleteNode(node.through, node.at))] : []),
     ...components.flatMap((component) =>
       component.kind === 'control-plane' && at !== undefined
-        ? removeTarget(draft.index, component, at)
+        ? removeFromBalancerPools(draft.index, component, at)
         : [],
     ),
   ];
@@ -57,7 +57,9 @@ export function removeLostHost(draft: PlanDraft, host: Host): void {
     check: [
       stepText({ en: 'The cluster no longer lists the host, and etcd is healthy.' }),
       ...(node ? [stepCommands(nodesAbsentCheck(node.through, [node.at]))] : []),
-      ...(other ? [withEtcd(other, ...members.map(isNoMember), untilHealthyIn(draft, after))] : []),
+      ...(other
+        ? [withEtcdctl(other, ...members.map(memberAbsentCheck), etcdHealthWaitLine(draft, after))]
+        : []),
     ],
     undo: [
       stepText({

@@ -3,7 +3,12 @@ import {
   apiServerHasEnded,
   stoppedManifests,
 } from '../../bundle/procedures/restart.ts';
-import { stopBackup, leaveEtcd, withEtcd, isNoMember } from '../../bundle/shell/etcd-members.ts';
+import {
+  stopBackup,
+  removeRunningMember,
+  withEtcdctl,
+  memberAbsentCheck,
+} from '../../bundle/shell/etcd-members.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { ControlPlane } from '../../design/model/topology.ts';
@@ -12,9 +17,9 @@ import { onHost } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
 import { hasEtcdService, livingMaster } from '../hosts.ts';
-import { runningMember, livingMember, untilHealthyIn } from '../members.ts';
-import { removeTarget } from './outside-targets.ts';
-import { dropRules } from './firewall-rules.ts';
+import { runningMember, workingEtcdMember, etcdHealthWaitLine } from '../members.ts';
+import { removeFromBalancerPools } from './outside-targets.ts';
+import { removeRoleFirewall } from './firewall-rules.ts';
 
 /** Removes a healthy master, together with its stacked etcd member. */
 export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
@@ -30,7 +35,7 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
   const at = draft.siteHostOf(master.host);
   const through = livingMaster(draft, ids);
   const leaving = member && runningMember(draft, member);
-  const other = livingMember(draft, ids);
+  const other = workingEtcdMember(draft, ids);
   // The last master cannot be removed. It gets no step, and the plan reports an obstacle.
   if (at === undefined || through === undefined || through === at) return;
   draft.add({
@@ -50,21 +55,21 @@ export function removeMaster(draft: PlanDraft, master: ControlPlane): void {
           [...(leaving ? [stopBackup] : []), stopApiServer(at), apiServerHasEnded].join(' && '),
         ),
       ),
-      ...(leaving && other ? leaveEtcd(leaving, other) : []),
+      ...(leaving && other ? removeRunningMember(leaving, other) : []),
       stepCommands(
         resetNode(at, hasEtcdService(draft, at)),
         // Deletes the stopped manifests, because a later restore on this host would start the old
         // API server from them.
         onHost(at, `rm -rf ${stoppedManifests}`),
-        ...dropRules(draft, at, 'master'),
+        ...removeRoleFirewall(draft, at, 'master'),
       ),
-      ...removeTarget(draft.index, master, at),
+      ...removeFromBalancerPools(draft.index, master, at),
     ],
     check: [
       stepText({ en: 'The API responds, and the node and its etcd member are no longer listed.' }),
       stepCommands(nodesAbsentCheck(through, [at])),
       ...(leaving && other
-        ? [withEtcd(other, isNoMember(leaving), untilHealthyIn(draft, after))]
+        ? [withEtcdctl(other, memberAbsentCheck(leaving), etcdHealthWaitLine(draft, after))]
         : []),
     ],
     undo: [

@@ -7,7 +7,7 @@ import { dnsName, type ApiEndpoint } from '../../design/site/api-endpoint.ts';
 import { onHost, onAll } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMasters } from '../hosts.ts';
-import { serverOf } from './api-responds.ts';
+import { apiHostAndPort } from './api-responds.ts';
 
 const pki = '/etc/kubernetes/pki';
 
@@ -21,7 +21,7 @@ const printOldNames =
  * @param names all names that clients may use, old and new
  * @param isLikelyThere whether the running design has the new name already
  */
-export function renewNames(
+export function planApiCertRenewal(
   draft: PlanDraft,
   front: ApiEndpoint,
   names: readonly string[],
@@ -43,7 +43,7 @@ export function renewNames(
     '--kubernetes-version',
     `v${release}`,
     '--control-plane-endpoint',
-    serverOf(front),
+    apiHostAndPort(front),
     '--service-cidr',
     cluster.serviceSubnets.flatMap((subnet) => parseCidr(subnet)?.text ?? []).join(','),
     '--service-dns-domain',

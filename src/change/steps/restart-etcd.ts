@@ -1,9 +1,9 @@
-import { withEtcd } from '../../bundle/shell/etcd-members.ts';
+import { withEtcdctl } from '../../bundle/shell/etcd-members.ts';
 import { stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import { onHost, onAll } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
-import { membersNow, livingMember, untilHealthyIn } from '../members.ts';
+import { currentEtcdMembers, workingEtcdMember, etcdHealthWaitLine } from '../members.ts';
 import { externalEtcdSettings } from '../program-settings.ts';
 
 const startedAfterItsFiles =
@@ -12,8 +12,8 @@ const startedAfterItsFiles =
 
 /** Restarts external etcd, so that new timers, quota and flags from its files take effect. */
 export function restartEtcd(draft: PlanDraft): void {
-  const through = livingMember(draft);
-  const members = membersNow(draft).filter(({ at }) =>
+  const through = workingEtcdMember(draft);
+  const members = currentEtcdMembers(draft).filter(({ at }) =>
     draft.installed.needsRestart('etcd', at.host.id, externalEtcdSettings),
   );
   if (through === undefined || members.length === 0) return;
@@ -22,7 +22,7 @@ export function restartEtcd(draft: PlanDraft): void {
     'etcd',
     hosts.map(({ host }) => host.id),
   );
-  const healthy = untilHealthyIn(draft);
+  const healthy = etcdHealthWaitLine(draft);
   draft.add({
     kind: 'restart-etcd',
     title: message({ en: 'Restart etcd with its new settings' }),
@@ -32,11 +32,14 @@ export function restartEtcd(draft: PlanDraft): void {
       stepText({
         en: 'Restart one member at a time, and wait each time until all are healthy again.',
       }),
-      withEtcd(through, ...hosts.flatMap((at) => [healthy, onHost(at, 'systemctl restart etcd')])),
+      withEtcdctl(
+        through,
+        ...hosts.flatMap((at) => [healthy, onHost(at, 'systemctl restart etcd')]),
+      ),
     ],
     check: [
       stepText({ en: 'Every member has started after its files changed, and etcd is healthy.' }),
-      withEtcd(through, onAll(hosts, startedAfterItsFiles), healthy),
+      withEtcdctl(through, onAll(hosts, startedAfterItsFiles), healthy),
     ],
     undo: [
       stepText({

@@ -1,6 +1,6 @@
 import { kubeVipFile } from '../../bundle/kubernetes/kube-vip.ts';
 import { kubeVipManifest, onAll, onHost, retryCommand } from '../../bundle/shell/remote.ts';
-import { heldAddresses, untilHeldBy } from '../../bundle/procedures/balancers.ts';
+import { vipsWithHolders, waitForVipHolders } from '../../bundle/procedures/balancers.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { PlanDraft } from '../draft.ts';
@@ -18,9 +18,9 @@ export function restartKubeVip(draft: PlanDraft): void {
   );
   if (masters.length === 0) return;
   const hosts = masters.map(({ host }) => host.id);
-  const isHeld = heldAddresses(draft.index, draft.site)
+  const isHeld = vipsWithHolders(draft.index, draft.site)
     .filter(({ holders }) => holders.some(({ host }) => hosts.includes(host.id)))
-    .map((each) => untilHeldBy(1, each));
+    .map((each) => waitForVipHolders(1, each));
   draft.installed.recordStart('kube-vip', hosts);
   draft.add({
     kind: 'restart-kube-vip',

@@ -8,11 +8,11 @@ import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { command } from '../../format/shell.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { onHost, ownEtcdUrl, onAll } from '../../bundle/shell/remote.ts';
+import { onHost, loopbackEtcdUrl, onAll } from '../../bundle/shell/remote.ts';
 import { urlHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
 import { livingMasters } from '../hosts.ts';
-import { mainCluster } from '../same-things.ts';
+import { mainEtcdCluster } from '../same-things.ts';
 
 const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 
@@ -21,8 +21,8 @@ const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
  * afterwards. In a change from stacked to external etcd, the masters also stop depending on their
  * own members.
  */
-export function switchEtcd(draft: PlanDraft, after: Topology): void {
-  const wanted = mainCluster(draft.goal);
+export function switchEtcdServers(draft: PlanDraft, after: Topology): void {
+  const wanted = mainEtcdCluster(draft.goal);
   const masters = livingMasters(draft);
   const staying = new Set(wanted?.members.map(({ component }) => component));
   const urls = draft.index.etcdMembers
@@ -42,7 +42,7 @@ export function switchEtcd(draft: PlanDraft, after: Topology): void {
       `s#--etcd-servers=.*#--etcd-servers=${list}#`,
       `${stoppedManifests}/kube-apiserver.yaml`,
     );
-  const stacked = mainCluster(draft.now)?.placement === 'stacked';
+  const stacked = mainEtcdCluster(draft.now)?.placement === 'stacked';
   const port = draft.now.cluster.apiServerPort;
   const servers = urls.join(',');
   draft.add({
@@ -73,7 +73,7 @@ export function switchEtcd(draft: PlanDraft, after: Topology): void {
           }),
           stepCommands(
             ...masters.map((at) =>
-              onHost(at, restartApiServer(at, port, setEtcdServers(ownEtcdUrl(at)))),
+              onHost(at, restartApiServer(at, port, setEtcdServers(loopbackEtcdUrl(at)))),
             ),
           ),
         ]

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { externalDesign, planWithTexts } from '../../testing/planned.ts';
-import { newestEtcd } from '../../design/model/releases/etcd.ts';
+import { newestEtcdPatch } from '../../design/model/releases/etcd.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
 const designWithEtcdVersion = (version: string): Topology => {
@@ -15,7 +15,7 @@ it('includes the patch release that the next minor version requires', () => {
     designWithEtcdVersion('3.6.14'),
   );
   expect(titles.slice(1, 3)).toEqual([
-    `Upgrade etcd to ${newestEtcd(5)}`,
+    `Upgrade etcd to ${newestEtcdPatch(5)}`,
     'Upgrade etcd to 3.6.14',
   ]);
   expect(steps('upgrade-etcd')[1]?.run).toMatch(

@@ -1,5 +1,5 @@
-import { etcdPatch, etcdInstallScript } from '../../bundle/etcd/programs.ts';
-import { etcdctlOf, withEtcd, type RunningMember } from '../../bundle/shell/etcd-members.ts';
+import { resolveEtcdPatchVersion, etcdInstallScript } from '../../bundle/etcd/programs.ts';
+import { etcdctlOf, withEtcdctl, type RunningMember } from '../../bundle/shell/etcd-members.ts';
 import { stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -7,25 +7,25 @@ import { onHost } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { command, sh } from '../../format/shell.ts';
 import type { PlanDraft } from '../draft.ts';
-import { filesDesign } from '../files-design.ts';
-import { membersNow, livingMember, untilHealthyIn } from '../members.ts';
+import { designForConfigFiles } from '../files-design.ts';
+import { currentEtcdMembers, workingEtcdMember, etcdHealthWaitLine } from '../members.ts';
 
 /**
  * Upgrades external etcd by one version. kubeadm upgrades stacked etcd together with the masters.
  */
 export function upgradeEtcd(draft: PlanDraft, release: string, after: Topology): void {
-  const through = livingMember(draft);
-  const members = membersNow(draft);
+  const through = workingEtcdMember(draft);
+  const members = currentEtcdMembers(draft);
   if (through === undefined) {
     draft.adoptUnplannedChanges(after);
     return;
   }
   const hosts = members.map(({ at }) => at);
-  const healthy = untilHealthyIn(draft);
-  const version = etcdPatch(release) ?? release;
+  const healthy = etcdHealthWaitLine(draft);
+  const version = resolveEtcdPatchVersion(release) ?? release;
   // Takes etcd-install.sh from the plan's folder, because hosts from an older installation may not
   // have it.
-  const folder = draft.folderOf(filesDesign(draft, after));
+  const folder = draft.folderOf(designForConfigFiles(draft, after));
   const installAndRestart = (at: SiteHost): string[] => [
     `${onHost(at, command('sh', '-s', version))} <${sh(`${folder}${at.folder}${etcdInstallScript}`)}`,
     onHost(at, 'systemctl restart etcd'),
@@ -46,11 +46,11 @@ export function upgradeEtcd(draft: PlanDraft, release: string, after: Topology):
       stepText({
         en: 'Upgrade one member at a time, and wait each time until all are healthy again:',
       }),
-      withEtcd(through, ...hosts.flatMap((at) => [healthy, ...installAndRestart(at)])),
+      withEtcdctl(through, ...hosts.flatMap((at) => [healthy, ...installAndRestart(at)])),
     ],
     check: [
       stepText({ en: 'All members show the new version, and etcd is healthy.' }),
-      withEtcd(through, ...members.map(checkVersion), healthy),
+      withEtcdctl(through, ...members.map(checkVersion), healthy),
     ],
     undo: [
       stepText({

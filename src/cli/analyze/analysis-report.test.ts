@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { analysisReport, setsOf } from './analysis-report.ts';
+import { analysisReport, expandCutSetGroup } from './analysis-report.ts';
 
 describe('the sets of a group', () => {
   it('are all choices of blocks and of one element of each', () => {
@@ -14,7 +14,7 @@ describe('the sets of a group', () => {
       ],
       example: ['vip', 'a', 'b'],
     };
-    expect(setsOf(group)).toEqual([
+    expect(expandCutSetGroup(group)).toEqual([
       ['vip', 'a', 'b'],
       ['vip', 'a', 'c'],
       ['vip', 'b', 'c'],

@@ -6,7 +6,7 @@ import { listCutSets } from '../../verdict/analysis/exact/cut-set-listing.ts';
 import type { Verdict } from '../../verdict/analysis/verdict.ts';
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { betterCaseOf, type BetterCase } from '../../verdict/statement/dependence.ts';
+import { bestCaseVerdictOf, type BetterCase } from '../../verdict/statement/dependence.ts';
 import type { CliEnvironment } from '../command.ts';
 import { withProgress } from '../output/progress.ts';
 
@@ -50,7 +50,7 @@ export function analysisReport(
     verdict: computeVerdict(index),
     analysis,
     smallest: smallestCutSets(index, analysis),
-    better: betterCaseOf(index),
+    better: bestCaseVerdictOf(index),
     changes: wishes.changes ? withProgress(recommendedChanges(index), environment) : undefined,
   };
 }
@@ -66,14 +66,14 @@ function smallestCutSets(
   if (smallest.length === 0) {
     return listCutSets(index, usualNodes)?.sets(order, 0, mostListed) ?? [];
   }
-  return smallest.flatMap(setsOf);
+  return smallest.flatMap(expandCutSetGroup);
 }
 
 /**
  * Expands a group to its cut sets: every choice of blocks from each part, and of one element from
  * each block.
  */
-export function setsOf({ parts }: CutSetGroup): string[][] {
+export function expandCutSetGroup({ parts }: CutSetGroup): string[][] {
   return parts.reduce<string[][]>(
     (sets, { choose, blocks }) => {
       const choices = combinationsOf(blocks, choose).flatMap(cartesianProduct);

@@ -14,7 +14,7 @@ const texts = localizedTexts({
  * Describes the first missing or invalid value, for the JSON field `once` of `analyze`, as in
  * “(once) api-vip has an address”.
  */
-export function describeMissing(index: TopologyIndex): Message | undefined {
+export function describeMissingValue(index: TopologyIndex): Message | undefined {
   const errors = runDiagnostics(index).filter(({ severity }) => severity === 'error');
   const namesWithError = (id: string): string[] =>
     errors.flatMap(({ rule, targets }) => (rule === id ? [nameOf(index, targets[0].id)] : []));

@@ -1,13 +1,13 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, posix, relative, resolve, sep } from 'node:path';
 import type { Topology } from '../../design/model/topology.ts';
-import { designFiles } from '../check/design-files.ts';
+import { expandDesignPaths } from '../check/design-files.ts';
 import { designFilePattern, designsBelow, isFolder } from '../input/files-below.ts';
 import { CliError } from '../cli-error.ts';
 import type { Invocation } from '../command.ts';
 import { readDesign } from '../input/files.ts';
 import type { ReadDesign } from '../input/read-bytes.ts';
-import { fileInBase, goneSince, type BaseCommit } from './git.ts';
+import { readFileAtCommit, filesRemovedSince, type BaseCommit } from './git.ts';
 
 /** A design that exists in the base commit but has since been deleted or renamed. */
 export interface GoneDesign {
@@ -37,19 +37,19 @@ export function pathInRepository({ root }: BaseCommit, path: string): string {
 }
 
 /** Converts a path relative to the repository root into one relative to the working directory. */
-export function shownPath({ root }: BaseCommit, path: string): string {
+export function pathFromCwd({ root }: BaseCommit, path: string): string {
   return relative(realPath('.'), join(root, path));
 }
 
 /**
  * Reads a design from the base commit. Undefined if the file is missing there or is not a design.
  */
-export async function designInBase(
+export async function readBaseDesign(
   base: BaseCommit,
   path: string,
   { environment, language }: Invocation,
 ): Promise<ReadDesign | undefined> {
-  const bytes = fileInBase(base, path);
+  const bytes = readFileAtCommit(base, path);
   if (bytes === undefined) return undefined;
   const silent = { ...environment, readStandardInput: async () => bytes, log: () => undefined };
   try {
@@ -64,14 +64,17 @@ export async function designInBase(
  * Finds the design files that the arguments match now, and those deleted or renamed since the base
  * commit. A missing path is not an error if it was a design in that commit.
  */
-export async function baseFiles(base: BaseCommit, invocation: Invocation): Promise<BaseFiles> {
+export async function findDesignsToCompare(
+  base: BaseCommit,
+  invocation: Invocation,
+): Promise<BaseFiles> {
   const { positionals } = invocation;
   const given = positionals.map((path) => pathInRepository(base, path));
-  const missing = goneSince(base);
+  const missing = filesRemovedSince(base);
   const gone: GoneDesign[] = [];
   for (const [path, renamedTo] of missing) {
     if (!given.some((each) => coversPath(each, path) || mayShareGlob(each, path))) continue;
-    const design = await designInBase(base, path, invocation);
+    const design = await readBaseDesign(base, path, invocation);
     if (design === undefined || design.from === 'import') continue;
     gone.push({ path, renamedTo, topology: design.topology });
   }
@@ -82,11 +85,11 @@ export async function baseFiles(base: BaseCommit, invocation: Invocation): Promi
     else if (await isFolder(argument)) found.push(...(await designsBelow(argument)));
     else if (existsSync(argument)) found.push(argument);
     found.push(
-      ...former.flatMap(({ renamedTo: to }) => (to === undefined ? [] : shownPath(base, to))),
+      ...former.flatMap(({ renamedTo: to }) => (to === undefined ? [] : pathFromCwd(base, to))),
     );
   }
   return {
-    files: await designFiles(found),
+    files: await expandDesignPaths(found),
     gone,
     renamed: new Map([...missing].flatMap(([from, to]) => (to === undefined ? [] : [[to, from]]))),
   };

@@ -8,7 +8,7 @@ import {
   type Message,
 } from '../../design/model/message.ts';
 import {
-  closeTogether,
+  untitledGroup,
   groupBlock,
   heading,
   listBlock,
@@ -25,13 +25,13 @@ import {
 } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
-import { withRule } from '../../report/review-problems.ts';
+import { appendRuleId } from '../../report/review-problems.ts';
 import type { Diagnostic } from '../../verdict/diagnostics/diagnostic.ts';
-import { renderDiagnostic, textsOf } from '../../verdict/diagnostics/render.ts';
-import { checkData } from '../check/check-json.ts';
+import { renderDiagnostic, diagnosticTextsOf } from '../../verdict/diagnostics/render.ts';
+import { checkResultJson } from '../check/check-json.ts';
 import { countBySeverity, type Checked } from '../check/checked.ts';
 import { gradeNames } from '../../report/verdict-report.ts';
-import { reviewBlocks } from '../../report/review-report.ts';
+import { designReviewBlocks } from '../../report/review-report.ts';
 
 /** How one design has changed since the git base commit. */
 export interface DesignSinceBase {
@@ -94,7 +94,7 @@ const mostLines = 50;
  * The output of `check --base`. The comparison comes first in Markdown, and last in the terminal.
  * @param alone returns the output of `check` without `--base`
  */
-export async function baseReport(
+export async function baseComparisonReport(
   comparison: BaseComparison,
   format: 'text' | 'markdown' | 'json',
   language: Language,
@@ -160,7 +160,7 @@ function markdownSummary(comparison: BaseComparison, language: Language): BlockP
       (design) =>
         design.checked !== undefined &&
         (design.state !== 'unchanged' || errorCountOf(design) !== 0) &&
-        reviewBlocks(design.checked.index, language, design.file),
+        designReviewBlocks(design.checked.index, language, design.file),
     ),
   ];
 }
@@ -179,7 +179,7 @@ function terminalSummary(comparison: BaseComparison): BlockPart {
       groupBlock(
         withLabel(designFileLabel(design, verbatim), states[design.state]),
         design.state !== 'unchanged' &&
-          closeTogether(
+          untitledGroup(
             design.before && withLabel(texts.before, design.before),
             design.after && withLabel(texts.after, design.after),
             design.note !== undefined && verbatim(design.note),
@@ -211,8 +211,8 @@ function designFileLabel(
 }
 
 function problemWithRemedy(diagnostic: Diagnostic): Message {
-  const { message: says, remediation } = textsOf(diagnostic);
-  return withRule(
+  const { message: says, remediation } = diagnosticTextsOf(diagnostic);
+  return appendRuleId(
     withLabel(gradeNames[diagnostic.severity], joinWithSpaces(says, remediation)),
     diagnostic.rule,
   );
@@ -222,7 +222,7 @@ function problemWithRemedy(diagnostic: Diagnostic): Message {
 function briefProblemLine(diagnostic: Diagnostic): Message {
   return withLabel(
     gradeNames[diagnostic.severity],
-    joinWithSpaces(textsOf(diagnostic).message, ` [${diagnostic.rule}]`),
+    joinWithSpaces(diagnosticTextsOf(diagnostic).message, ` [${diagnostic.rule}]`),
   );
 }
 
@@ -255,7 +255,7 @@ function comparisonJson(
         severity: each.severity,
         message: renderDiagnostic(each, language).message,
       })),
-      check: design.checked === undefined ? null : checkData(design.checked, language),
+      check: design.checked === undefined ? null : checkResultJson(design.checked, language),
     })),
   };
 }

@@ -37,7 +37,7 @@ const gitOutput = (folder: string, ...args: readonly string[]): string | undefin
   runGit(folder, args).out?.toString().trimEnd();
 
 /** The root of the git work tree that contains `folder`. */
-export function rootOf(folder: string): string | undefined {
+export function gitRootOf(folder: string): string | undefined {
   const root = gitOutput(folder, 'rev-parse', '--show-toplevel');
   return root === undefined ? undefined : realpathSync.native(root);
 }
@@ -52,12 +52,16 @@ const steps = [1, 50, 1_000, 1_000_000];
  * Finds the merge base of HEAD and `revision`, so that later changes of the base branch do not
  * count. Returns the reason if there is none.
  */
-export function findBase(folder: string, revision: string, fetch: boolean): BaseCommit | Message {
+export function findMergeBase(
+  folder: string,
+  revision: string,
+  fetch: boolean,
+): BaseCommit | Message {
   // Rejects a revision that git would read as an option, or as a refspec that updates a branch.
   if (/^[-+]|[:*\s]/.test(revision)) {
     throw new CliError(message(texts.revision, { revision }));
   }
-  const root = rootOf(folder);
+  const root = gitRootOf(folder);
   if (root === undefined) return message(texts.noRepository);
   const commitOf = (name: string): string | undefined =>
     gitOutput(root, 'rev-parse', '--verify', '--quiet', `${name}^{commit}`);
@@ -93,17 +97,23 @@ export function findBase(folder: string, revision: string, fetch: boolean): Base
 }
 
 /** Whether `path`, relative to the repository root, exists in the base commit. */
-export function isInBase({ root, commit }: BaseCommit, path: string): boolean {
+export function isInBaseCommit({ root, commit }: BaseCommit, path: string): boolean {
   return gitOutput(root, '--literal-pathspecs', 'ls-tree', commit, '--', path) !== '';
 }
 
 /** The content of a file in the base commit, with git's checkout filters applied. */
-export function fileInBase({ root, commit }: BaseCommit, path: string): Uint8Array | undefined {
+export function readFileAtCommit(
+  { root, commit }: BaseCommit,
+  path: string,
+): Uint8Array | undefined {
   return runGit(root, ['cat-file', '--filters', `${commit}:${path}`]).out;
 }
 
 /** The files of the base that the work tree lacks, each with its new path if git sees a rename. */
-export function goneSince({ root, commit }: BaseCommit): ReadonlyMap<string, string | undefined> {
+export function filesRemovedSince({
+  root,
+  commit,
+}: BaseCommit): ReadonlyMap<string, string | undefined> {
   const args = ['diff', '--name-status', '-z', '--find-renames', '--diff-filter=DR', commit, '--'];
   const { out, problem = '' } = runGit(root, args);
   if (out === undefined) throw new CliError(message(texts.notCompared, { commit, problem }));

@@ -12,7 +12,7 @@ import type { Topology } from '../../design/model/topology.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
 import { arbitraryBrokenTopology } from '../../testing/arbitrary-broken-topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { checkSarif } from './check-sarif.ts';
+import { checkResultSarif } from './check-sarif.ts';
 import type { CheckedSource } from './checked.ts';
 
 /**
@@ -52,7 +52,7 @@ function sarifRunOf(
   language: Language = 'en',
 ): Run {
   const index = indexTopology(document);
-  const text = checkSarif(
+  const text = checkResultSarif(
     [
       {
         file: 'designs/prod.json',
@@ -73,7 +73,7 @@ function sarifRunOf(
 
 const pair = topology().zones(2).stacked(2).loadBalancers(2).vip('10.0.0.9').build();
 
-describe('checkSarif', () => {
+describe('checkResultSarif', () => {
   it('is tested with a schema that refuses invalid logs', () => {
     const log = JSON.parse(JSON.stringify({ version: '2.1.0', runs: [sarifRunOf(pair)] })) as {
       runs: [Run];

@@ -2,12 +2,12 @@ import { plainText } from '../../format/text.ts';
 import { heading, tableBlock, type Block } from '../../report/blocks/block.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
-import { reviewBlocks } from '../../report/review-report.ts';
+import { designReviewBlocks } from '../../report/review-report.ts';
 import { localizedTexts, type Language } from '../../design/model/message.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
-import { wholeStatement } from '../../verdict/statement/statement.ts';
-import { checkData } from './check-json.ts';
-import { checkText } from './check-text.ts';
+import { fullVerdictText } from '../../verdict/statement/statement.ts';
+import { checkResultJson } from './check-json.ts';
+import { checkResultText } from './check-text.ts';
 import { countBySeverity, type CheckedDesign, type UnreadDesign } from './checked.ts';
 
 const texts = localizedTexts({
@@ -19,7 +19,7 @@ const texts = localizedTexts({
 });
 
 /** The results of several designs: a table of all, then the details of each. */
-export function checkSeveral(
+export function multiDesignReport(
   format: 'text' | 'markdown' | 'json',
   designs: readonly CheckedDesign[],
   unread: readonly UnreadDesign[],
@@ -28,12 +28,12 @@ export function checkSeveral(
   switch (format) {
     case 'json':
       return `${JSON.stringify([
-        ...designs.map(({ file, checked }) => ({ file, ...checkData(checked, language) })),
+        ...designs.map(({ file, checked }) => ({ file, ...checkResultJson(checked, language) })),
         ...unread.map(({ file, problem }) => ({ file, unreadable: problem })),
       ])}\n`;
     case 'markdown': {
       const reviews = designs.map(({ file, checked }) =>
-        reviewBlocks(checked.index, language, file),
+        designReviewBlocks(checked.index, language, file),
       );
       return printMarkdown(
         [heading(1, texts.title), overviewTable(designs, unread), reviews],
@@ -44,7 +44,7 @@ export function checkSeveral(
       return [
         printTerminal(overviewTable(designs, unread), language),
         ...designs.map(
-          ({ file, checked }) => `${plainText(file)}\n${checkText(checked, language)}`,
+          ({ file, checked }) => `${plainText(file)}\n${checkResultText(checked, language)}`,
         ),
       ].join('\n');
   }
@@ -53,7 +53,7 @@ export function checkSeveral(
 function overviewTable(designs: readonly CheckedDesign[], unread: readonly UnreadDesign[]): Block {
   const checked = designs.map(({ file, checked: { index, diagnostics } }) => [
     file,
-    wholeStatement(sayVerdict(index)),
+    fullVerdictText(sayVerdict(index)),
     countBySeverity(diagnostics).error,
   ]);
   const others = unread.map(({ file }) => [file, texts.unread, '']);

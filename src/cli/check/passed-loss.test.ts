@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
@@ -9,15 +9,15 @@ it('names the goal with which a fatal zone fails the check', async () => {
     (zone, at) => `m${at},10.0.0.1${at},master+etcd,${zone}\n`,
   );
   writeFileSync('a.csv', `name,ip,role,zone\n${rows.join('')}api,10.0.0.9,kube-vip,\n`);
-  await runHere('edit a.json --start a.csv');
-  const { status, err } = await runHere('check a.json');
+  await runCli('edit a.json --start a.csv');
+  const { status, err } = await runCli('check a.json');
   const [, option] = /loss of Ulm.* (--survive \S+)”/.exec(err) ?? [];
   expect(status).toBe(0);
-  await runHere(`edit a.json ${option}`);
-  expect(await runHere('check a.json')).toMatchObject({
+  await runCli(`edit a.json ${option}`);
+  expect(await runCli('check a.json')).toMatchObject({
     status: 1,
     err: expect.stringMatching(/^Quorate has a repair.*--apply next.*\s*$/),
   });
-  await runHere('edit a.json --apply next');
-  expect(await runHere('check a.json')).toMatchObject({ status: 0, err: '' });
+  await runCli('edit a.json --apply next');
+  expect(await runCli('check a.json')).toMatchObject({ status: 0, err: '' });
 });

@@ -1,14 +1,14 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
 it('names the exported folders of removed hosts, and keeps them', async () => {
-  expect((await runHere('export stacked-3-zones -o out')).err).not.toContain('earlier export');
+  expect((await runCli('export stacked-3-zones -o out')).err).not.toContain('earlier export');
   mkdirSync('out/hosts/mine');
   writeFileSync('out/hosts/mine/install.sh', 'echo mine\n');
-  const { status, err } = await runHere('export lb-on-masters -o out');
+  const { status, err } = await runCli('export lb-on-masters -o out');
   expect(status).toBe(0);
   expect(err).toMatch(/earlier export.*hosts\/lb-1, hosts\/lb-2/);
   expect(err).not.toMatch(/hosts\/(?:mine|master-1)/);
@@ -16,9 +16,9 @@ it('names the exported folders of removed hosts, and keeps them', async () => {
 });
 
 it('names the script that would still install with kubeadm', async () => {
-  await runHere('export single-master -o both');
-  await runHere('new --template single-master --set cluster.installer=k3s -o k3s.json');
-  expect((await runHere('export k3s.json -o both')).err).toMatch(/earlier export.*setup\.sh/);
+  await runCli('export single-master -o both');
+  await runCli('new --template single-master --set cluster.installer=k3s -o k3s.json');
+  expect((await runCli('export k3s.json -o both')).err).toMatch(/earlier export.*setup\.sh/);
 });
 
 it.each([
@@ -30,12 +30,12 @@ it.each([
   ['kubespray', ['tools/kubespray', 'hosts/lb-1'], ['setup.sh', 'tools/kubekey', 'hosts/master-1']],
   ['k3s', ['hosts/master-1'], []],
 ])('writes only the files for %s with --no-extras', async (installer, needed, others) => {
-  await runHere(
+  await runCli(
     `new --template stacked-3-zones --set cluster.installer=${installer} -o for-${installer}.json`,
   );
   const all = [...needed, ...others, 'tools/collect.sh'];
   const written = async (folder: string, flag = ''): Promise<string[]> => {
-    await runHere(`export for-${installer}.json -o ${folder}${flag}`);
+    await runCli(`export for-${installer}.json -o ${folder}${flag}`);
     return all.filter((path) => existsSync(`${folder}/${path}`));
   };
   expect(await written(`all-${installer}`)).toEqual(all);

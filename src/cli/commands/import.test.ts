@@ -6,11 +6,11 @@ import { applyCommand } from '../../design/commands/apply.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { withoutFaults } from '../../design/model/faults.ts';
 import { topologySchema } from '../../design/model/topology.ts';
-import { runningState } from '../../import/open/running-state.ts';
+import { designAsRunning } from '../../import/open/running-state.ts';
 import { haproxyFile, keepalivedFile } from '../../testing/imported.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
-import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
@@ -67,7 +67,7 @@ async function runImport(files: Files, flags = '') {
     mkdirSync(dirname(`in/${file}`), { recursive: true });
     writeFileSync(`in/${file}`, text);
   }
-  const { out, err } = await runHere(`import in -o d.json --force${flags}`);
+  const { out, err } = await runCli(`import in -o d.json --force${flags}`);
   return {
     said: err + out,
     design: topologySchema.parse(JSON.parse(readFileSync('d.json', 'utf8'))),
@@ -109,8 +109,8 @@ it.each<[string, Files, string]>([
   const { said } = await runImport(files);
   expect(said).toContain(problem);
   expect(said).toContain(`\nFails if ${fatal} `);
-  expect((await runHere('check d.json')).status).toBe(1);
-  expect((await runHere(`simulate d.json --fail host:${fatal}`)).status).toBe(1);
+  expect((await runCli('check d.json')).status).toBe(1);
+  expect((await runCli(`simulate d.json --fail host:${fatal}`)).status).toBe(1);
 });
 
 it.each<[string, Files]>([
@@ -164,7 +164,7 @@ it('plans with the failed master, and removes it only if it is lost', async () =
   expect(replaced.problems).toEqual([]);
   expect(replaced.steps.at(-1)?.after.etcd).toMatchObject({ up: 3, voters: 3 });
   const files = Object.entries(notReady).map(([file, text]) => ({ file, text }));
-  const running = await runningState(withoutFaults(found), files);
+  const running = await designAsRunning(withoutFaults(found), files);
   expect(running?.topology.hosts.filter(({ faults }) => faults)).toMatchObject([{ name: 'm3' }]);
 });
 
@@ -181,14 +181,14 @@ it.each([
   });
   expect(design).toMatchObject({ etcdClusters: [], endpoints: [{ address: '10.0.0.100' }] });
   expect(said).toMatch(/3 masters\nNo verdict: the cluster keeps its data in postgres/);
-  expect(JSON.parse((await runHere('analyze d.json --format json')).out)).toMatchObject({
+  expect(JSON.parse((await runCli('analyze d.json --format json')).out)).toMatchObject({
     available: null,
     tolerates: { host: null },
     downtimeMinutesPerYear: null,
     cutSets: { smallest: [] },
   });
-  expect((await runHere('simulate d.json --fail host:m1')).err).toContain('models only etcd');
-  expect((await runHere('plan d.json d.json --dead m1')).out).toContain(
+  expect((await runCli('simulate d.json --fail host:m1')).err).toContain('models only etcd');
+  expect((await runCli('plan d.json d.json --dead m1')).out).toContain(
     'does not keep its data in etcd',
   );
 });
@@ -246,7 +246,7 @@ it.each(['v1.30.2', 'v1.36.2'])('plans nothing from an assumed version to %s', a
   });
   writeFileSync('target.json', JSON.stringify(design));
   await runImport(balancerFiles());
-  const { out } = await runHere('plan d.json target.json');
+  const { out } = await runCli('plan d.json target.json');
   expect(out).toContain(`values of the target design: Kubernetes version ${version.slice(1)}`);
   expect(out).not.toMatch(/will run Kubernetes|\d\. Upgrade/);
 });

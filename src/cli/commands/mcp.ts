@@ -22,8 +22,8 @@ export const mcpCommand: CliCommand = {
     }
     // Imports the MCP server lazily, because `quorate --help` loads this module too.
     const { serveStdio } = await import('@modelcontextprotocol/server/stdio');
-    const { agentServer } = await import('../mcp/server.ts');
-    serveStdio(() => agentServer(environment, language), {
+    const { createMcpServer } = await import('../mcp/server.ts');
+    serveStdio(() => createMcpServer(environment, language), {
       onerror: (error) => environment.log(`quorate: ${error.message}`),
     });
     // Returns at once, but the MCP server keeps the process alive until the agent closes its

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
@@ -7,9 +7,9 @@ it.each(['stacked', 'external-etcd', 'load-balanced-masters', 'vrrp-pair'])(
   'takes the template %s by its former id, too',
   async (id) => {
     for (const line of ['new --template ID', 'share ID', 'edit d.json --start ID --dry-run']) {
-      const { out } = await runHere(line.replace('ID', id));
-      expect(await runHere(line.replace('ID', `seed-${id}`))).toMatchObject({ status: 0, out });
+      const { out } = await runCli(line.replace('ID', id));
+      expect(await runCli(line.replace('ID', `seed-${id}`))).toMatchObject({ status: 0, out });
     }
-    expect((await runHere('new --list')).out).toContain(`\n${id}\t`);
+    expect((await runCli('new --list')).out).toContain(`\n${id}\t`);
   },
 );

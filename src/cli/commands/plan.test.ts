@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
 const planOutput = async (options: string): Promise<string> =>
-  (await runHere(`plan stacked-3-zones stacked-3-zones --dead lb-1 ${options}`)).out;
+  (await runCli(`plan stacked-3-zones stacked-3-zones --dead lb-1 ${options}`)).out;
 
 it('prints only the summary of a plan whose files it writes', async () => {
   const out = await planOutput('-o change');

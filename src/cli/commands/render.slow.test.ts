@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { writeDocument } from '../../design/persistence/write-document.ts';
-import { inAsciiMarkup } from '../../format/svg-element.ts';
+import { escapeNonAscii } from '../../format/svg-element.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { folderWithDesign } from '../testing/design-folder.ts';
 import { viewNames } from '../render/view-arguments.ts';
@@ -118,7 +118,7 @@ describe('quorate render --view canvas', () => {
     const { out: zone } = await render('--only', 'zone:zone-a', '--language', 'zh');
     expect(zone).toContain('>master-1<');
     expect(zone).not.toContain('>master-2<');
-    expect(zone).toContain(inAsciiMarkup('3 个中需 2 个'));
+    expect(zone).toContain(escapeNonAscii('3 个中需 2 个'));
   });
 
   it.each([

@@ -5,23 +5,23 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { verbatim } from '../../design/model/message.ts';
 import { runToEnd } from '../../design/model/run-to-end.ts';
 import type { FailureDomainKind, Topology } from '../../design/model/topology.ts';
-import { arbitraryLikelyDesign, asRunning } from '../../testing/arbitrary-installer.ts';
+import { arbitraryLikelyDesign, withImportedVariants } from '../../testing/arbitrary-installer.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { bestRepair } from '../../verdict/advice/advise.ts';
-import { frontChoices } from '../../verdict/advice/front-choices.ts';
+import { loadBalancingChoices } from '../../verdict/advice/front-choices.ts';
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { availabilityOf } from '../../verdict/analysis/exact/availability.ts';
 import { toleranceKinds } from '../../verdict/analysis/verdict.ts';
-import { likelyCase, sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { withLikelyAnswers, sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { verdictColour } from '../../verdict/statement/statement.ts';
 import { changeDesign } from './change-design.ts';
 import { listOffers, remedyId } from './offers.ts';
-import { voiceIn } from './voice.ts';
+import { messageRenderer } from './voice.ts';
 
-const voice = voiceIn('en');
+const voice = messageRenderer('en');
 const locationNumbers = (least: number, most: number) =>
   fc.array(fc.nat(2), { minLength: least, maxLength: most, size: 'max' });
 
@@ -59,7 +59,7 @@ function buildPlacedCluster(
 const clusters = fc
   .tuple(fc.constantFrom(...kinds), placement)
   .map((each) => buildPlacedCluster(...each));
-const designs = fc.oneof(clusters, clusters, asRunning(arbitraryLikelyDesign));
+const designs = fc.oneof(clusters, clusters, withImportedVariants(arbitraryLikelyDesign));
 const applyOffer = (design: Topology, id: string): Topology =>
   changeDesign(design, { apply: [id] }, voice);
 const fastCheckOptions = (numRuns: number) => (process.env['QUORATE_FC_RUNS'] ? {} : { numRuns });
@@ -74,7 +74,7 @@ it('writes the same design through every door, and lists each result once', () =
       const offers = listOffers(index);
       const [change] = runToEnd(recommendedChanges(index));
       for (const id of [remedyId, change!.id]) expect(applyOffer(design, id)).toEqual(repaired);
-      const front = frontChoices(index).find(({ isRecommended }) => isRecommended)?.front;
+      const front = loadBalancingChoices(index).find(({ isRecommended }) => isRecommended)?.front;
       expect(repair.front ?? front).toBe(front);
       const words = offers.map(({ label }) => voice.tell(verbatim(label)));
       expect(words.filter((each) => each.includes('(recommended)'))).toHaveLength(1);
@@ -107,7 +107,9 @@ it('keeps the promise of each change, names its cost, and trades nothing', () =>
         }
         const address = clientAddressOf(before);
         expect(cost).toContain(address === clientAddressOf(after) ? '' : address);
-        const [was, is] = [before, after].map((each) => computeVerdict(likelyCase(each)).tolerates);
+        const [was, is] = [before, after].map(
+          (each) => computeVerdict(withLikelyAnswers(each)).tolerates,
+        );
         for (const kind of toleranceKinds)
           expect(is![kind]?.tolerated ?? Infinity).toBeGreaterThanOrEqual(
             was![kind]?.tolerated ?? 0,

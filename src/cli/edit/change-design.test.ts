@@ -3,13 +3,13 @@ import { withAddressesByName } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { changeDesign } from './change-design.ts';
 import type { RequestedChanges } from './changes.ts';
-import { voiceIn } from './voice.ts';
+import { messageRenderer } from './voice.ts';
 
 const vip = '10.0.0.10';
 
 function changeThreeMasters(changes: RequestedChanges) {
   const masters = withAddressesByName(topology().stacked(3).build());
-  return changeDesign(masters, changes, voiceIn('en'));
+  return changeDesign(masters, changes, messageRenderer('en'));
 }
 
 it.each<RequestedChanges>([

@@ -5,10 +5,14 @@ import { cidrContains } from '../../design/model/ip.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { changeDesign } from './change-design.ts';
-import { voiceIn } from './voice.ts';
+import { messageRenderer } from './voice.ts';
 
 const putMaster = (design: Topology, address: string, at = 0): Topology =>
-  changeDesign(design, { hosts: [{ name: `m${at}`, roles: ['master'], address }] }, voiceIn('en'));
+  changeDesign(
+    design,
+    { hosts: [{ name: `m${at}`, roles: ['master'], address }] },
+    messageRenderer('en'),
+  );
 
 it('moves the networks that Quorate chose away from the hosts', () =>
   fc.assert(

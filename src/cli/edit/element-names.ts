@@ -1,6 +1,6 @@
-import { ownerOf } from '../../design/model/properties.ts';
+import { propertyOwnerOf } from '../../design/model/properties.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { elementsNamed, resolveElement, resolveName } from '../names.ts';
+import { elementsNamed, resolveElement, resolveElementName } from '../names.ts';
 
 /**
  * The elements called `name`. As a fallback, `etcd-cluster` and `endpoint` match by kind, because
@@ -23,7 +23,7 @@ export function elementsByNameOrKind(
 export function idOfElementName(index: TopologyIndex, name: string): string {
   const [first, another] = elementsByNameOrKind(index, name);
   if (first === undefined) return resolveElement(index, name);
-  return another === undefined ? first.element.id : resolveName(index, name);
+  return another === undefined ? first.element.id : resolveElementName(index, name);
 }
 
 /**
@@ -38,6 +38,6 @@ export function propertyOwners(index: TopologyIndex, name: string) {
   return [...named, ...inside].map(({ collection, element }) => ({
     collection,
     element,
-    owner: ownerOf(collection, element),
+    owner: propertyOwnerOf(collection, element),
   }));
 }

@@ -5,22 +5,23 @@ import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../../design/model/topology.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
-import { designOfList } from '../../import/open/pasted-list.ts';
+import { importPastedHostList } from '../../import/open/pasted-list.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { hostsAsLines } from '../../testing/pasted-rows.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { verdictColour } from '../../verdict/statement/statement.ts';
 import type { CliEnvironment } from '../command.ts';
-import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 import { prepareEdit } from './edit-file.ts';
-import { voiceIn } from './voice.ts';
+import { messageRenderer } from './voice.ts';
 
 workInEmptyFolder();
 
 async function designFromHostList(text: string, ...apply: string[]): Promise<Topology> {
   writeFileSync('clipboard', text);
   const changes = { from: 'clipboard', apply };
-  return (await prepareEdit('new.json', changes, {} as CliEnvironment, voiceIn('en'), {})).topology;
+  return (await prepareEdit('new.json', changes, {} as CliEnvironment, messageRenderer('en'), {}))
+    .topology;
 }
 
 const verdictColourOf = (design: Topology) => verdictColour(sayVerdict(indexTopology(design)));
@@ -49,7 +50,7 @@ it('gives the page and the command line the same design for the same list and ch
         );
         const text = `name,ip,role,Wo\nfirst,10.0.0.1,master,pve1\n${lines.join('')}`;
         const columns = field === undefined ? {} : { 3: field };
-        const listed = await designOfList(text, { columns, mergedRoles, confirmed: true });
+        const listed = await importPastedHostList(text, { columns, mergedRoles, confirmed: true });
         const ids = [
           ...(field === undefined ? [] : [`list:Wo=${field ?? 'unused'}`]),
           ...(mergedRoles ? [] : ['list:unmerged-roles']),
@@ -128,7 +129,7 @@ it('counts a master with an unusual state as failed, if the user says that it is
 
 it('fills merged cells as the dialog does', async () => {
   const text = hostCsvWithColumn('zone,rack', ['a,r1', ',', ',r2', 'b,r1', ',']);
-  const listed = await designOfList(text, { mergedPlaces: true });
+  const listed = await importPastedHostList(text, { mergedPlaces: true });
   expect(hostsAsLines(await designFromHostList(text, 'merged-cells:yes'))).toEqual(
     hostsAsLines(listed!),
   );
@@ -136,10 +137,10 @@ it('fills merged cells as the dialog does', async () => {
 
 it('says what a list needs, and which roles it guessed', async () => {
   writeFileSync('notes.txt', 'ash at 10.0.0.1, and\nelm behind it\n');
-  expect((await runHere('edit a.json --start notes.txt')).err).toMatch(/A list needs.*list:COLUMN/);
+  expect((await runCli('edit a.json --start notes.txt')).err).toMatch(/A list needs.*list:COLUMN/);
   writeFileSync('names.csv', 'name,ip\ncp-1,10.0.0.1\n');
-  expect((await runHere('import names.csv -o b.json')).out).toContain('taken from the names');
-  expect((await runHere('edit c.json --start names.csv --apply list:9=zone')).status).toBe(2);
+  expect((await runCli('import names.csv -o b.json')).out).toContain('taken from the names');
+  expect((await runCli('edit c.json --start names.csv --apply list:9=zone')).status).toBe(2);
 });
 
 it('asks about a column inside one site, although the list does not say where etcd runs', async () => {
@@ -265,14 +266,14 @@ it.each(['import a.csv -o d.json', 'edit e.json --start a.csv'])(
   '%s names a host without a role',
   async (line) => {
     writeFileSync('a.csv', 'name,ip\ncp-1,10.0.0.1\nwrk-1,10.0.0.2\n');
-    expect((await runHere(line)).out).toContain('wrk-1 has no role');
+    expect((await runCli(line)).out).toContain('wrk-1 has no role');
   },
 );
 
 it('warns of no priority after the load balancers of a list get a VIP', async () => {
   writeFileSync('a.csv', `${mastersCsv(3)}lb1,10.0.0.5,lb\nlb2,10.0.0.6,lb\n`);
-  await runHere('import a.csv -o a.json');
-  const { status, out } = await runHere('edit a.json --apply load-balancers:yes');
+  await runCli('import a.csv -o a.json');
+  const { status, out } = await runCli('edit a.json --apply load-balancers:yes');
   expect([status, out.includes('priority')]).toEqual([0, false]);
 });
 
@@ -282,7 +283,7 @@ it.each([
   ['kubespray', true],
 ] as const)('with %s, asks where etcd runs: %s', async (installer, asks) => {
   writeFileSync('a.csv', mastersCsv(3));
-  const { out } = await runHere(
+  const { out } = await runCli(
     `edit ${installer}.json --start a.csv --set cluster.installer=${installer}`,
   );
   expect(out).toContain('unknown');
@@ -290,7 +291,7 @@ it.each([
   const empty = emptyTopology('new');
   const pasted = withListedHosts(
     { ...empty, cluster: { ...empty.cluster, installer } },
-    (await designOfList(mastersCsv(3), {}))!,
+    (await importPastedHostList(mastersCsv(3), {}))!,
   );
   expect(isUnknown(pasted, 'etcd-placement')).toBe(asks);
 });
@@ -383,8 +384,8 @@ it('reads aligned columns with empty cells as it reads a CSV file', async () => 
 
 it('lists the open questions first, and takes an ID with its printed quotes', async () => {
   writeFileSync('a.csv', mastersCsv(3));
-  await runHere('edit open.json --start a.csv');
-  const [first = ''] = (await runHere('edit open.json --list offers')).out.split('\n');
+  await runCli('edit open.json --start a.csv');
+  const [first = ''] = (await runCli('edit open.json --list offers')).out.split('\n');
   expect(first).toContain('?');
-  expect((await runHere(`edit open.json --apply ${/“[^“”]+”/.exec(first)?.[0]}`)).status).toBe(0);
+  expect((await runCli(`edit open.json --apply ${/“[^“”]+”/.exec(first)?.[0]}`)).status).toBe(0);
 });

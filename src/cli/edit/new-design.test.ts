@@ -1,11 +1,11 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
 it('starts from “empty”, which new --list has', async () => {
-  const { out } = await runHere('edit a.topology.yaml --start empty --put "m1 master+etcd"');
+  const { out } = await runCli('edit a.topology.yaml --start empty --put "m1 master+etcd"');
   expect(out).toContain('Fails if m1 is lost');
 });
 
@@ -22,7 +22,7 @@ it.each(
     (name, at) => `10.1.0.2${at} ${name}.corp.example ${name} # hyperv-${at}\n`,
   );
   await writeFile('hosts', `127.0.0.1 localhost\n10.1.0.10 ${names}\n${rows.join('')}`);
-  const { out } = await runHere(`edit ${file} --start hosts`);
+  const { out } = await runCli(`edit ${file} --start hosts`);
   const saved = await readFile(file, 'utf8');
   expect(saved).toContain(kept);
   expect(saved).toContain('name: hyperv-4');

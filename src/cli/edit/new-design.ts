@@ -1,18 +1,18 @@
 import { existsSync } from 'node:fs';
-import { answerTo } from '../../verdict/goal/answer.ts';
+import { solveGoal } from '../../verdict/goal/answer.ts';
 import { message, joinMessagesWith, localizedTexts } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
-import { goalOf } from '../design/goal-options.ts';
-import { designName } from '../output/numbered-file-name.ts';
-import { isLink } from '../input/read-bytes.ts';
+import { parseDesignGoal } from '../design/goal-options.ts';
+import { designNameFromPath } from '../output/numbered-file-name.ts';
+import { isShareLinkArgument } from '../input/read-bytes.ts';
 import { sharedTexts } from '../shared-texts.ts';
 import type { RequestedChanges } from './changes.ts';
-import { isListChoice, withListChoices } from './list-choices.ts';
-import { readSource, type DesignSource } from './read-source.ts';
-import { shortLine, shortMessage, type Voice } from './voice.ts';
+import { isHostListChoice, applyHostListChoices } from './list-choices.ts';
+import { readDesignWithNotes, type DesignSource } from './read-source.ts';
+import { toShortLine, shortMessage, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
   missing: '{file} does not exist. To create it, name hosts, a goal, or a design to start from.',
@@ -31,22 +31,22 @@ export async function newDesign(
   environment: CliEnvironment,
   voice: Voice,
 ): Promise<DesignSource> {
-  checkDesignName(file, voice);
+  assertDesignExtension(file, voice);
   const {
     topology,
     notes,
     isList = false,
   } = await startingDesign(file, changes, environment, voice);
-  const metadata = { ...topology.metadata, name: designName(file) };
+  const metadata = { ...topology.metadata, name: designNameFromPath(file) };
   return { topology: { ...topology, metadata }, notes, isList };
 }
 
 /** Throws CliError unless the file name ends in .json, .yaml or .yml, which decides the format. */
-export function checkDesignName(file: string, { refuse }: Voice): void {
-  if (!isDesignName(file)) refuse(texts.extension, { file });
+export function assertDesignExtension(file: string, { refuse }: Voice): void {
+  if (!hasDesignExtension(file)) refuse(texts.extension, { file });
 }
 
-export const isDesignName = (file: string): boolean => /\.(?:json|ya?ml)$/i.test(file);
+export const hasDesignExtension = (file: string): boolean => /\.(?:json|ya?ml)$/i.test(file);
 
 async function startingDesign(
   file: string,
@@ -57,10 +57,15 @@ async function startingDesign(
   const { from, hosts = [], apply = [] } = changes;
   if (from === 'empty' && !existsSync(from)) return { topology: emptyTopology(''), notes: [] };
   if (from !== undefined) {
-    if (!existsSync(from) && !isLink(from) && from !== '-' && templateById(from) === undefined)
+    if (
+      !existsSync(from) &&
+      !isShareLinkArgument(from) &&
+      from !== '-' &&
+      templateById(from) === undefined
+    )
       voice.refuse(texts.noStart, { path: from, templates: templates.map(({ id }) => id) });
-    const source = await readSource(from, environment, voice, (candidate, config) =>
-      withListChoices(candidate, config, apply.filter(isListChoice), voice),
+    const source = await readDesignWithNotes(from, environment, voice, (candidate, config) =>
+      applyHostListChoices(candidate, config, apply.filter(isHostListChoice), voice),
     );
     return source.from === 'template' ? { ...source, notes: [voice.say(texts.examples)] } : source;
   }
@@ -87,7 +92,7 @@ function smallestDesign(
 ): DesignSource {
   const rows = hosts
     .filter(({ roles }) => roles === undefined)
-    .map(({ name, address = '', zone = '' }) => [name, address, zone].map(shortLine).join('\t'));
+    .map(({ name, address = '', zone = '' }) => [name, address, zone].map(toShortLine).join('\t'));
   const list = rows.length === 0 ? undefined : ['name\taddress\tzone', ...rows].join('\n');
   const { 'cluster.environment': environment, 'cluster.installer': installer } = set;
   const options = {
@@ -96,7 +101,7 @@ function smallestDesign(
     ...(typeof environment === 'string' && { environment }),
     ...(typeof installer === 'string' && installer !== '' && { installer }),
   };
-  const { heading, choices, impossible } = answerTo(goalOf(options, list));
+  const { heading, choices, impossible } = solveGoal(parseDesignGoal(options, list));
   const [recommended] = choices;
   const notes = [voice.say(list === undefined ? texts.examples : texts.someExamples)];
   if (recommended !== undefined) return { topology: recommended.design, notes };

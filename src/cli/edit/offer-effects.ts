@@ -3,7 +3,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { shownKind } from '../../design/model/installer.ts';
 import { endpointKindNames } from '../../design/model/kind-names.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { singleEdits, labelWithRemovals } from '../../design/commands/removed-hosts.ts';
+import { flattenBatch, labelWithRemovals } from '../../design/commands/removed-hosts.ts';
 
 const texts = localizedTexts({ endpoint: 'new API endpoint: {kind}' });
 
@@ -11,12 +11,12 @@ const texts = localizedTexts({ endpoint: 'new API endpoint: {kind}' });
  * Extends an offer's label with the API endpoint that it adds and the hosts that it removes,
  * because CLI and agent users cannot see them on a canvas.
  */
-export function withEffects(
+export function labelWithSideEffects(
   index: TopologyIndex,
   label: Message | readonly Message[],
   commands: readonly Command[],
 ): Message | readonly Message[] {
-  const edits = commands.flatMap(singleEdits);
+  const edits = commands.flatMap(flattenBatch);
   const kind = edits.findLast((each) => each.type === 'add-endpoint')?.kind;
   const added =
     kind === undefined

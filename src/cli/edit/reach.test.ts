@@ -4,7 +4,7 @@ import type { Command, CommandType } from '../../design/commands/command.ts';
 import { possibleOffers } from '../../design/commands/offers/offer.ts';
 import { offerFamilies } from '../../design/commands/offers/registry.ts';
 import { editRequests } from '../../design/commands/requests/registry.ts';
-import { editRequest } from '../../design/commands/requests/request.ts';
+import { defineEditRequest } from '../../design/commands/requests/request.ts';
 import { apiEndpointOf } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { componentKindNames } from '../../design/model/kind-names.ts';
@@ -25,14 +25,14 @@ import {
   type RequestedChanges,
 } from './changes.ts';
 import { propertyOwners } from './element-names.ts';
-import { optionLines } from './list-options.ts';
+import { editHelpLines } from './list-options.ts';
 import { listOffers } from './offers.ts';
-import { knownRequests } from './requests.ts';
-import { settingOf, settableParts } from './set-property.ts';
-import { voiceIn } from './voice.ts';
-import { definitionOf } from '../../design/commands/registry.ts';
+import { editRequestsByName } from './requests.ts';
+import { commandForSetting, settableParts } from './set-property.ts';
+import { messageRenderer } from './voice.ts';
+import { commandDefinitionOf } from '../../design/commands/registry.ts';
 
-const voice = voiceIn('en');
+const voice = messageRenderer('en');
 const buildTemplate = (name: string): Topology => templates.find(({ id }) => id === name)!.build();
 const start = buildTemplate('stacked-3-zones');
 const applyRequest = (changes: RequestedChanges, design = start): Topology =>
@@ -77,7 +77,7 @@ const ways: Readonly<Record<CommandType, RequestedChanges | string>> = {
 it.each(
   Object.entries(ways).flatMap(([type, way]) => (typeof way === 'string' ? [] : { type, way })),
 )('reaches the command $type', ({ type, way }) => {
-  const apply = vi.spyOn(definitionOf({ type } as Command), 'apply');
+  const apply = vi.spyOn(commandDefinitionOf({ type } as Command), 'apply');
   onTestFinished(() => apply.mockRestore());
   applyRequest(way);
   const { calls, results } = apply.mock;
@@ -88,7 +88,7 @@ it.each(
 
 it('takes and lists an edit that only the core has got', () => {
   const table = editRequests as Record<string, unknown>;
-  table['retire'] = editRequest({
+  table['retire'] = defineEditRequest({
     about: { en: 'Retires a host.' },
     needs: { name: 'element' },
     may: {},
@@ -96,7 +96,7 @@ it('takes and lists an edit that only the core has got', () => {
   });
   try {
     expect(applyDoLines('retire name=worker-1').hosts).toHaveLength(start.hosts.length - 1);
-    expect(optionLines(indexTopology(start), 'edits', voice)).toContain('retire name=NAME');
+    expect(editHelpLines(indexTopology(start), 'edits', voice)).toContain('retire name=NAME');
   } finally {
     delete table['retire'];
   }
@@ -104,7 +104,7 @@ it('takes and lists an edit that only the core has got', () => {
 
 it('names every edit in the description for agents', () => {
   const described = JSON.stringify(z.toJSONSchema(changesSchema.shape.do));
-  for (const name of knownRequests().keys()) expect(described).toContain(name);
+  for (const name of editRequestsByName().keys()) expect(described).toContain(name);
 });
 
 it('has a role for every kind of component', () => {
@@ -150,9 +150,9 @@ it('sets and lists every property of the table', () => {
     for (const [name, owner] of [...settableParts.map((part) => [part, part] as const), ...names]) {
       if (reached.has(owner)) continue;
       reached.add(owner);
-      const listed = optionLines(index, name, voice).map((line) => line.split(' ')[0]);
+      const listed = editHelpLines(index, name, voice).map((line) => line.split(' ')[0]);
       for (const key of Object.keys(properties[owner].rows)) {
-        expect(settingOf(index, `${name}.${key}`, '', voice)).toMatchObject({
+        expect(commandForSetting(index, `${name}.${key}`, '', voice)).toMatchObject({
           type: expect.any(String),
         });
       }

@@ -1,8 +1,8 @@
-import { leftOutLines } from '../../design/model/left-out.ts';
+import { skippedInputLines } from '../../design/model/left-out.ts';
 import type { GivenConfig } from '../../import/configs/read-configs.ts';
 import type { ImportCandidate } from '../../import/import-candidate.ts';
 import type { ImportedDesign } from '../../import/importer.ts';
-import { withKeptNotes } from '../../import/kept-notes.ts';
+import { withExtrasInDescription } from '../../import/kept-notes.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { CliEnvironment } from '../command.ts';
@@ -11,7 +11,7 @@ import { readDesign } from '../input/files.ts';
 import type { TakeImport } from '../input/other-sources.ts';
 import type { ReadDesign } from '../input/read-bytes.ts';
 import { sharedTexts } from '../shared-texts.ts';
-import { shortLine, type Voice } from './voice.ts';
+import { toShortLine, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
   first: '{file} has {count} designs. Only the first one was read.',
@@ -36,7 +36,7 @@ export interface DesignSource {
  * standard error. Throws CliError.
  * @param adapt changes the result of an import
  */
-export async function readSource(
+export async function readDesignWithNotes(
   path: string,
   environment: CliEnvironment,
   voice: Voice,
@@ -45,7 +45,7 @@ export async function readSource(
   const { language, say, tell, refuse } = voice;
   const notes: string[] = [];
   let isList = false;
-  const log = (text: string): void => void notes.push(text.split(', ').map(shortLine).join(', '));
+  const log = (text: string): void => void notes.push(text.split(', ').map(toShortLine).join(', '));
   const takeFirstDesign: TakeImport = async (candidates, config) => {
     const count = candidates.length;
     // Refuses a folder with several clusters, because taking the first could give a plan for the
@@ -59,11 +59,13 @@ export async function readSource(
       return refuse(sharedTexts.about, { file: path, problem: result.failure.message });
     const { design } = result;
     isList = design.listNotes !== undefined;
-    notes.unshift(...leftOutLines(design.topology.checks.leftOut).map(({ whole }) => tell(whole)));
+    notes.unshift(
+      ...skippedInputLines(design.topology.checks.leftOut).map(({ whole }) => tell(whole)),
+    );
     notes.push(...design.notes.map(tell));
     if (count > 1) notes.push(say(texts.first, { file: path, count }));
     notes.push(...guessedElementNotes(design, voice));
-    return withKeptNotes(design, language);
+    return withExtrasInDescription(design, language);
   };
   const design = await readDesign(path, { ...environment, log }, language, takeFirstDesign);
   if (design.from === 'file' && (await isFolder(path))) notes.push(say(texts.inside, { path }));

@@ -7,9 +7,9 @@ import type {
 } from '../../design/commands/requests/request.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts } from '../../design/model/message.ts';
-import { resolvePlace } from '../names.ts';
+import { resolveLocationOrHost } from '../names.ts';
 import { idOfElementName, elementsByNameOrKind } from './element-names.ts';
-import { ownWords } from './voice.ts';
+import { trustedText } from './voice.ts';
 import { waiverRequests } from './waiver-requests.ts';
 
 const texts = localizedTexts({
@@ -23,7 +23,7 @@ const texts = localizedTexts({
 });
 
 /** The edits that `quorate edit --do` takes, by name. */
-export function knownRequests(): ReadonlyMap<string, EditRequest> {
+export function editRequestsByName(): ReadonlyMap<string, EditRequest> {
   return new Map(Object.entries({ ...editRequests, ...waiverRequests }));
 }
 
@@ -38,7 +38,7 @@ const placeholders = {
 } satisfies Record<Extract<RequestField, string>, string>;
 
 /** The usage line of an edit, such as `move name=NAME [to=NAME]`. */
-export function requestUsage(name: string, { needs, may }: EditRequest): string {
+export function editRequestUsage(name: string, { needs, may }: EditRequest): string {
   const fieldUsage = ([key, field]: [string, RequestField]): string =>
     `${key}=${typeof field === 'string' ? placeholders[field] : field.join('|')}`;
   const optional = Object.entries(may).map((entry) => `[${fieldUsage(entry)}]`);
@@ -63,13 +63,13 @@ function parseKeyValueFields(words: readonly string[]): ReadonlyMap<string, stri
 const stripQuotes = (text: string): string => text.trim().replace(/^"([^"]*)"$/, '$1');
 
 /** Checks the fields of an edit, turns names into ids, and applies it. Throws `EditRefusal`. */
-export function runRequest(editor: RequestEditor, line: string): void {
+export function runEditRequest(editor: RequestEditor, line: string): void {
   const [name = '', ...words] = line.trim().split(' ');
   const request =
-    knownRequests().get(name) ??
-    refuseCommand(texts.unknown, { known: [...knownRequests().keys()] });
+    editRequestsByName().get(name) ??
+    refuseCommand(texts.unknown, { known: [...editRequestsByName().keys()] });
   const [given, fields] = [parseKeyValueFields(words), { ...request.needs, ...request.may }];
-  const usage = ownWords(requestUsage(name, request));
+  const usage = trustedText(editRequestUsage(name, request));
   const values = [...given].map(([key, text]) => {
     if (!Object.hasOwn(fields, key)) refuseCommand(texts.key, { key, usage });
     const value = parseFieldValue(editor.index, fields[key]!, text);
@@ -122,6 +122,6 @@ function locationNamed(index: TopologyIndex, name: string): string {
       name,
       known: failureDomains.slice(0, 30).map((each) => each.name),
     });
-  const id = resolvePlace(index, name);
+  const id = resolveLocationOrHost(index, name);
   return index.domains.has(id) ? id : refuseCommand(texts.location, { name });
 }

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { changeDesign } from './change-design.ts';
-import { voiceIn } from './voice.ts';
+import { messageRenderer } from './voice.ts';
 
 const setProperties = (design: Topology, values: Record<string, unknown>): Topology =>
-  changeDesign(design, { set: values }, voiceIn('en'));
+  changeDesign(design, { set: values }, messageRenderer('en'));
 
 it('sets, replaces and removes the note of a host, a zone or the design', () => {
   const plain = topology().zones(1).stacked(1).build();

@@ -7,18 +7,18 @@ import {
   partNames,
   properties,
   propertyOf,
-  valueType,
+  propertyValueType,
   type PropertyOwner,
 } from '../../design/model/properties.ts';
 import type { ProgramOption, Topology } from '../../design/model/topology.ts';
-import { planPlacement } from '../../design/commands/layers/etcd-placement.ts';
+import { planEtcdPlacement } from '../../design/commands/layers/etcd-placement.ts';
 import { devicesIn } from '../../design/model/devices.ts';
 import type { OptionValues } from '../command.ts';
-import { knownNames, resolvePlace } from '../names.ts';
+import { someElementNames, resolveLocationOrHost } from '../names.ts';
 import { withValueAt } from './document-path.ts';
 import { idOfElementName, propertyOwners } from './element-names.ts';
-import { mapTexts, shapeOfProperty, shapeText } from './value-shape.ts';
-import { ownWords, type Voice } from './voice.ts';
+import { mapStringsDeep, propertyJsonSchema, schemaTypeText } from './value-shape.ts';
+import { trustedText, type Voice } from './voice.ts';
 
 const texts = localizedTexts({
   set: '--set {text}: use NAME.property=value.',
@@ -44,7 +44,7 @@ export const fieldsWithPlaceIds: ReadonlySet<string> = new Set([
 ]);
 
 /** The values of `--set PATH=VALUE` by their path. Undefined without this option. */
-export function setOption(
+export function parseSetOption(
   { set }: OptionValues,
   { refuse }: Voice,
 ): Record<string, string> | undefined {
@@ -62,7 +62,7 @@ export function setOption(
  * `hosts.0.name`. A host's name also covers its components. Throws CliError for an unknown
  * property.
  */
-export function settingOf(
+export function commandForSetting(
   index: TopologyIndex,
   path: string,
   given: unknown,
@@ -71,13 +71,13 @@ export function settingOf(
   const dot = path.lastIndexOf('.');
   const [name, key] = [path.slice(0, Math.max(0, dot)), path.slice(dot + 1)];
   const parsedValueFor = (owner: PropertyOwner): unknown => {
-    const shape = shapeOfProperty(owner, key);
+    const shape = propertyJsonSchema(owner, key);
     const isLink = owner === 'forwards' || owner === 'stores-in';
-    return mapTexts(parseValue(owner, key, given), key, shape, {
+    return mapStringsDeep(parseValue(owner, key, given), key, shape, {
       change: (field, text) =>
         fieldsWithPlaceIds.has(field) && !isLink ? locationOrHostId(index, text) : text,
       stray: (field) =>
-        refuse(texts.field, { path, field, shape: ownWords(shapeText(shape ?? {})) }),
+        refuse(texts.field, { path, field, shape: trustedText(schemaTypeText(shape ?? {})) }),
     });
   };
   const part = settableParts.find((each) => each === name);
@@ -108,7 +108,7 @@ export function settingOf(
     const kinds = [...(part === undefined ? [] : [part]), ...owners.map(({ owner }) => owner)];
     const known = new Set(kinds.flatMap((owner) => Object.keys(properties[owner].rows)));
     return kinds.length === 0
-      ? refuse(texts.owner, { path, parts: settableParts, names: knownNames(index) })
+      ? refuse(texts.owner, { path, parts: settableParts, names: someElementNames(index) })
       : refuse(texts.property, { path, known: [...known] });
   }
   const { collection, owner } = first;
@@ -120,7 +120,8 @@ export function settingOf(
   const cluster = index.clusters.get(id);
   // Changing etcd's `placement` also moves its members and links, as in the inspector.
   if (cluster && key === 'placement' && given !== cluster.placement) {
-    if (given === 'stacked' || given === 'external') return planPlacement(index, cluster, given);
+    if (given === 'stacked' || given === 'external')
+      return planEtcdPlacement(index, cluster, given);
   }
   return { type: 'update-element', collection, id, patch: { [key]: parsedValueFor(owner) } };
 }
@@ -132,7 +133,7 @@ export function settingOf(
 function locationOrHostId(index: TopologyIndex, name: string): string {
   const { failureDomains, hosts } = index.topology;
   const [only, another] = [...failureDomains, ...hosts].filter((each) => each.name === name);
-  return only !== undefined && another === undefined ? only.id : resolvePlace(index, name);
+  return only !== undefined && another === undefined ? only.id : resolveLocationOrHost(index, name);
 }
 
 /**
@@ -159,7 +160,7 @@ function parseValue(owner: PropertyOwner, key: string, given: unknown): unknown 
   // default.
   if (given === '' && propertyOf(owner, key)?.control === 'gibibytes') return 0;
   if (given === '' || given === null) return undefined;
-  const { type } = valueType(owner, key);
+  const { type } = propertyValueType(owner, key);
   if (typeof given !== 'string' || type === 'text') return given;
   try {
     return JSON.parse(given) as unknown;

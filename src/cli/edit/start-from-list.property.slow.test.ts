@@ -9,12 +9,12 @@ import { blankTopology } from '../../design/model/blank-topology.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
-import { hostsAsLines, listedDesign } from '../../testing/pasted-rows.ts';
+import { hostsAsLines, designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { documentProblem } from '../../design/commands/gate.ts';
 import type { CliEnvironment } from '../command.ts';
 import { newDesign } from './new-design.ts';
-import { voiceIn } from './voice.ts';
+import { messageRenderer } from './voice.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'quorate-list-'));
 afterAll(() => rm(folder, { recursive: true }));
@@ -23,7 +23,7 @@ async function designFromHostList(text: string): Promise<Topology> {
   const from = join(folder, 'hosts.csv');
   await writeFile(from, text);
   const environment = {} as CliEnvironment;
-  return (await newDesign('new.json', { from }, environment, voiceIn('en'))).topology;
+  return (await newDesign('new.json', { from }, environment, messageRenderer('en'))).topology;
 }
 
 const row = fc.record({
@@ -52,7 +52,7 @@ const design = fc.oneof(
 it('gives the same hosts on the empty page, over a design and with --start', () =>
   fc.assert(
     fc.asyncProperty(list, design, async (text, before) => {
-      const listed = await listedDesign(text);
+      const listed = await designFromPastedHosts(text);
       const expected = await designFromHostList(text);
       for (const on of [blankTopology(), before]) {
         const topology = withListedHosts(on, listed);

@@ -10,7 +10,7 @@ import {
 import type { BlockPart } from '../../report/blocks/block.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { CliError } from '../cli-error.ts';
-import { plainMessage } from '../shared-texts.ts';
+import { singleLineMessage } from '../shared-texts.ts';
 
 /**
  * Names are cut at this length, so that an untrusted file cannot hide long instructions for an
@@ -21,7 +21,7 @@ const longestName = 120;
 /**
  * Flattens untrusted text to one short line, so that it cannot imitate a line of Quorate's output.
  */
-export function shortLine(text: string): string {
+export function toShortLine(text: string): string {
   const letters = [...plainText(text)];
   return letters.length > longestName
     ? `${letters.slice(0, longestName).join('')}…`
@@ -32,7 +32,7 @@ export function shortLine(text: string): string {
  * Wraps a text that Quorate generated as `Localized`, so that it is not shortened like an untrusted
  * name.
  */
-export function ownWords(en: string): Localized {
+export function trustedText(en: string): Localized {
   return { en };
 }
 
@@ -48,7 +48,7 @@ export interface Voice {
   readonly refuse: (text: Localized, data?: MessageData) => never;
 }
 
-export function voiceIn(language: Language, reader: Voice['reader'] = 'person'): Voice {
+export function messageRenderer(language: Language, reader: Voice['reader'] = 'person'): Voice {
   const say = (text: Localized, data: MessageData = {}): string =>
     plainText(renderMessage({ text, data: truncateMessageData(data) }, language));
   return {
@@ -65,7 +65,7 @@ export function voiceIn(language: Language, reader: Voice['reader'] = 'person'):
 
 /** Flattens a message to one line and shortens its values, as {@link Voice} does. */
 export function shortMessage({ text, data = {} }: Message): Message {
-  return plainMessage({ text, data: truncateMessageData(data) });
+  return singleLineMessage({ text, data: truncateMessageData(data) });
 }
 
 function truncateMessageData(data: MessageData): MessageData {
@@ -75,7 +75,7 @@ function truncateMessageData(data: MessageData): MessageData {
 }
 
 function truncateMessageValue(value: MessageValue): MessageValue {
-  if (typeof value === 'string') return value.length > longestName ? shortLine(value) : value;
+  if (typeof value === 'string') return value.length > longestName ? toShortLine(value) : value;
   if (typeof value === 'number' || 'en' in value) return value;
   if ('text' in value) return { text: value.text, data: truncateMessageData(value.data ?? {}) };
   return value.map(truncateMessageValue);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { withEnvValues } from '../../import/open/env-values.ts';
 import { haproxyFile, keepalivedFile } from '../../testing/imported.ts';
-import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 
@@ -19,7 +19,7 @@ async function importWithEnv(env: string, text: string, files = `lb/${env} lb/*`
     keepalivedFile({ address: '${VIP}', ...(text.includes('VRRP') && { more }) }),
   );
   const named = files.replace('lb/*', 'lb/haproxy.cfg lb/keepalived.conf');
-  const { out, err } = await runHere(`import ${named} -o d.json --force`);
+  const { out, err } = await runCli(`import ${named} -o d.json --force`);
   const design = readFileSync('d.json', 'utf8');
   const { hosts, endpoints } = JSON.parse(design) as Topology;
   const addresses = [...endpoints.map((each) => each['address']), ...hosts.map((a) => a.addresses)];
@@ -93,7 +93,7 @@ async function importBalancerPair(named: string) {
       keepalivedFile({ address: '${VIP}', priority: '${PRIO}' }),
     );
   }
-  const { out, err } = await runHere(`import all ${named} -o d.json --force`);
+  const { out, err } = await runCli(`import all ${named} -o d.json --force`);
   const { components } = JSON.parse(readFileSync('d.json', 'utf8')) as Topology;
   return { out, err, balancers: components.filter(({ kind }) => kind === 'load-balancer') };
 }
@@ -105,7 +105,7 @@ it('gives each host the values of its own file', async () => {
     { name: 'lb2', priority: 120 },
   ]);
   expect(out + err).not.toMatch(/Incomplete|Not used/);
-  const compared = await runHere('diff d.json all');
+  const compared = await runCli('diff d.json all');
   expect(compared).toMatchObject({ status: 2, out: expect.stringContaining('M1 has no value') });
 });
 
@@ -122,5 +122,5 @@ it('names unused files although a named one has filled every variable', async ()
   expect((await importBalancerPair('all/.env')).err).toContain(
     'Not used: all/lb1/.env, all/lb2/.env.',
   );
-  expect((await runHere('diff d.json all')).out).toContain('No host was compared.');
+  expect((await runCli('diff d.json all')).out).toContain('No host was compared.');
 });

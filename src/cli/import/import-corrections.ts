@@ -1,6 +1,10 @@
 import { message, localizedTexts } from '../../design/model/message.ts';
 import type { ImportCandidate } from '../../import/import-candidate.ts';
-import { parseReadAs, readingNames, type Correction } from '../../import/mermaid/corrections.ts';
+import {
+  parseCorrectedKind,
+  readingNames,
+  type Correction,
+} from '../../import/mermaid/corrections.ts';
 import { CliError } from '../cli-error.ts';
 import type { OptionValues } from '../command.ts';
 import { listOrNone } from '../shared-texts.ts';
@@ -16,7 +20,7 @@ const texts = localizedTexts({
  * Parses `--as NODE=READING`, `--host NODE=NODE` and `--zone NODE=NODE` into one correction per
  * node. Throws CliError for an invalid one.
  */
-export function correctionsOf(options: OptionValues): readonly Correction[] {
+export function parseImportCorrections(options: OptionValues): readonly Correction[] {
   const corrections = new Map<string, Correction>();
   const add = (node: string, said: Omit<Correction, 'node'>): void => {
     corrections.set(node, { ...corrections.get(node), ...said, node });
@@ -25,7 +29,10 @@ export function correctionsOf(options: OptionValues): readonly Correction[] {
     const [counted, times] = /[*x×]\s*(\d+)$/.exec(value) ?? [];
     const reading = counted === undefined ? value : value.slice(0, -counted.length).trimEnd();
     const count = times === undefined ? undefined : Number(times);
-    if (parseReadAs(reading) === undefined || (count !== undefined && (count < 1 || count > 64))) {
+    if (
+      parseCorrectedKind(reading) === undefined ||
+      (count !== undefined && (count < 1 || count > 64))
+    ) {
       throw new CliError(message(texts.reading, { node, value, known: readingNames }));
     }
     add(node, { as: reading, ...(count === undefined ? {} : { count }) });
@@ -36,7 +43,7 @@ export function correctionsOf(options: OptionValues): readonly Correction[] {
 }
 
 /** Throws CliError if a correction names a shape that is in no chosen diagram. */
-export function refuseUnknownNodes(
+export function refuseUnknownShapes(
   corrections: readonly Correction[],
   candidates: readonly ImportCandidate[],
 ): void {

@@ -10,7 +10,7 @@ import {
 import {
   configTextsOf,
   mostConfigBytes,
-  configTextsAmongOthers,
+  configTextsOrEmpty,
 } from '../../import/open/config-texts.ts';
 import { looksLikePlaybook } from '../../import/configs/evaluate/playbook-file.ts';
 import { withCollectedHosts } from '../../import/configs/tools/collected.ts';
@@ -70,7 +70,7 @@ export async function readConfigFiles(
       if (size > mostConfigBytes) large.push(file);
       if (size === 0) empty.push(file);
       const bytesOf = () => readBytes(file, environment).catch(() => undefined);
-      const configs = await configTextsAmongOthers(file, size, bytesOf);
+      const configs = await configTextsOrEmpty(file, size, bytesOf);
       for (const each of configs) {
         (kind === undefined || isConfig(each, kind) ? found : others).push({
           ...each,

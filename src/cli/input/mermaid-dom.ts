@@ -1,5 +1,5 @@
 import type { DOMWindow } from 'jsdom';
-import { keepFlowchartSettings } from '../../import/mermaid/flowchart-settings.ts';
+import { dropNonFlowchartDefaults } from '../../import/mermaid/flowchart-settings.ts';
 import { flowchartLimits } from '../../import/flowchart.ts';
 
 type Mermaid = typeof import('mermaid').default;
@@ -72,7 +72,7 @@ async function createMermaidInDom(): Promise<MermaidInDom> {
     }
   };
   const { default: mermaid } = await withDom(() => import('mermaid'));
-  keepFlowchartSettings(mermaid.mermaidAPI.defaultConfig);
+  dropNonFlowchartDefaults(mermaid.mermaidAPI.defaultConfig);
   let queue: Promise<unknown> = Promise.resolve();
   return {
     window,

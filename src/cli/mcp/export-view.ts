@@ -6,7 +6,7 @@ import { fileTypeOf } from '../../picture/files/registry.ts';
 import { briefVerdict } from '../output/brief-verdict.ts';
 import type { CliCommand, OptionValues } from '../command.ts';
 import type { Voice } from '../edit/voice.ts';
-import { pictureOfPage } from '../render/page-files.ts';
+import { picturePathAndLink } from '../render/page-files.ts';
 import { formatOfFile, type formatNames } from '../render/view-arguments.ts';
 import { confinedPath } from './own-folder.ts';
 import type { ToolContext } from './tool.ts';
@@ -59,7 +59,7 @@ export async function exportView(
     format !== 'csv'
   ) {
     // Also checks the path of the page's picture, which can be in another folder.
-    await confinedPath(pictureOfPage(format, to).path, 'write', voice);
+    await confinedPath(picturePathAndLink(format, to).path, 'write', voice);
   }
   // Imports `render` lazily, because it loads fonts and a DOM that no other tool needs.
   const { renderCommand } = await import('../commands/render.ts');

@@ -2,7 +2,7 @@ import { lstat, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { Voice } from '../edit/voice.ts';
-import { isLink } from '../input/read-bytes.ts';
+import { isShareLinkArgument } from '../input/read-bytes.ts';
 
 const texts = localizedTexts({
   outside: '{path} is outside {folder}. Quorate uses only files in this folder.',
@@ -34,7 +34,7 @@ export async function confinedPath(
 
 /** As {@link confinedPath}, for the source of a design. A share link contains its design, and names no file. */
 export async function confinedSource(source: string, voice: Voice): Promise<string> {
-  return isLink(source) ? source : confinedPath(source, 'read', voice);
+  return isShareLinkArgument(source) ? source : confinedPath(source, 'read', voice);
 }
 
 /**

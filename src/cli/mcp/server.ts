@@ -5,7 +5,7 @@ import { toolVersion } from '../../design/model/version.ts';
 import { CliError } from '../cli-error.ts';
 import type { CliEnvironment } from '../command.ts';
 import { mostEntries } from '../edit/changes.ts';
-import { voiceIn } from '../edit/voice.ts';
+import { messageRenderer } from '../edit/voice.ts';
 import { designTool } from './design-tool.ts';
 import { exportTool } from './export-tool.ts';
 import { instructions } from './instructions.ts';
@@ -21,7 +21,7 @@ const tools: Readonly<Record<string, Tool>> = {
 };
 
 /** The server for one connection. Its tools use the files below the working folder. */
-export function agentServer(outer: CliEnvironment, language: Language): McpServer {
+export function createMcpServer(outer: CliEnvironment, language: Language): McpServer {
   const server = new McpServer({ name: 'quorate', version: toolVersion }, { instructions });
   // Gives tools an empty input and sends their output to standard error, because standard input and
   // output carry the MCP protocol.
@@ -32,7 +32,7 @@ export function agentServer(outer: CliEnvironment, language: Language): McpServe
   };
   const context: ToolContext = {
     environment,
-    voice: voiceIn(language, 'agent'),
+    voice: messageRenderer(language, 'agent'),
     written: new Map(),
   };
   // Runs tool calls one at a time. Agents send them in parallel, but each must see the previous

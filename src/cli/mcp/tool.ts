@@ -1,6 +1,6 @@
 import type { z } from '../../design/model/schema/z.ts';
 import type { CliEnvironment } from '../command.ts';
-import { readSource, type DesignSource } from '../edit/read-source.ts';
+import { readDesignWithNotes, type DesignSource } from '../edit/read-source.ts';
 import type { Voice } from '../edit/voice.ts';
 import { confinedSource } from './own-folder.ts';
 
@@ -33,5 +33,5 @@ export async function readConfinedDesign(
   path: string,
   { environment, voice }: ToolContext,
 ): Promise<DesignSource> {
-  return readSource(await confinedSource(path, voice), environment, voice);
+  return readDesignWithNotes(await confinedSource(path, voice), environment, voice);
 }

@@ -16,7 +16,7 @@ const formatsByExtension: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The format that the extension of a file names. A path that ends in a slash is a folder. */
-export function formatNamedBy(path: string): string | undefined {
+export function outputFormatOfPath(path: string): string | undefined {
   return formatsByExtension.get(/\.(\w+)$/.exec(path)?.[1]?.toLowerCase() ?? '');
 }
 

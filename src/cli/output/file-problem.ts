@@ -19,11 +19,13 @@ const texts = localizedTexts({
  * Why a file could not be read or written, in a few words. Falls back to the system's error
  * message.
  */
-export function fileProblem(error: unknown): Localized | string {
+export function describeFileError(error: unknown): Localized | string {
   const { code = '', message: ofSystem } = error as { code?: string; message?: string };
   return problems[code] ?? ofSystem ?? texts.unknown;
 }
 
-export function notWritten(file: string, cause: unknown): CliError {
-  return new CliError(message(texts.notWritten, { file, problem: fileProblem(cause) }), { cause });
+export function writeFailedError(file: string, cause: unknown): CliError {
+  return new CliError(message(texts.notWritten, { file, problem: describeFileError(cause) }), {
+    cause,
+  });
 }

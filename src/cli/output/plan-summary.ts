@@ -1,6 +1,6 @@
 import { localizedTexts } from '../../design/model/message.ts';
 import type { CheckedPlan } from '../../change/change-plan.ts';
-import { describeClusterHealth, hasWorseMoment } from '../../change/describe-health.ts';
+import { describeClusterHealth, isWorseDuringStep } from '../../change/describe-health.ts';
 import { planTexts, problemText } from '../../change/plan-report.ts';
 import type { Voice } from '../edit/voice.ts';
 
@@ -29,7 +29,7 @@ export function planSummary(plan: CheckedPlan, { say, tell }: Voice): string[] {
         // Mentions the outage only if `step.warnings` does not already, as it does for an
         // `unavailable` API.
         ...(step.losesApi && step.during.api !== 'unavailable' ? [say(texts.down)] : []),
-        ...(hasWorseMoment(step)
+        ...(isWorseDuringStep(step)
           ? [
               say(texts.state, {
                 label: planTexts.during,

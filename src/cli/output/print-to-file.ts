@@ -3,9 +3,9 @@ import type { YamlValue } from '../../format/yaml.ts';
 import { CliError } from '../cli-error.ts';
 import { FormatRefused, textOption, type CliCommand, type Invocation } from '../command.ts';
 import { isFolder } from '../input/files-below.ts';
-import { formatNamedBy } from './extensions.ts';
+import { outputFormatOfPath } from './extensions.ts';
 import { replaceNothing } from './replace-rules.ts';
-import { outputFile, writeOutput } from './write-output.ts';
+import { outputPathOption, writeOutput } from './write-output.ts';
 
 const texts = localizedTexts({
   format:
@@ -13,7 +13,7 @@ const texts = localizedTexts({
 });
 
 /** Runs a command that was given `-o`. The extension decides the format, unless `--format` does. */
-export async function runWithOutput(
+export async function runWithOutputFile(
   command: CliCommand,
   invocation: Invocation,
 ): Promise<0 | 1 | 2> {
@@ -22,7 +22,7 @@ export async function runWithOutput(
   if (!isOwn) return printToFile(command, invocation);
   const path = textOption(options, 'output') ?? '';
   const { writes } = command;
-  const format = formatNamedBy(path);
+  const format = outputFormatOfPath(path);
   if (writes !== undefined && format !== undefined) {
     // Accepts the file if the command can write the format of its extension or of `--format`. Any
     // other `--format` applies only to the printed output.
@@ -34,10 +34,10 @@ export async function runWithOutput(
 
 /** Writes what a command prints to the file of `-o`. */
 async function printToFile(command: CliCommand, invocation: Invocation): Promise<0 | 1 | 2> {
-  const path = outputFile(invocation);
+  const path = outputPathOption(invocation);
   const { output: _, force: __, ...options } = invocation.options;
   if (path === undefined) return command.run({ ...invocation, options });
-  const named = options['format'] === undefined ? formatNamedBy(path) : undefined;
+  const named = options['format'] === undefined ? outputFormatOfPath(path) : undefined;
   const parts: string[] = [];
   const status = await command
     .run({

@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { beforeEach, expect, it } from 'vitest';
-import { runHere, workInEmptyFolder } from '../testing/run-here.ts';
+import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
 workInEmptyFolder();
 beforeEach(() => readdirSync('.').forEach((name) => rmSync(name)));
@@ -13,12 +13,12 @@ it.each(['a.csv', '.'])(
   async (source) => {
     const line = `import ${source} -o a.yaml`;
     writeFileSync('a.csv', list);
-    await runHere(line);
-    await runHere('edit a.yaml --set m1.storage=nas7');
+    await runCli(line);
+    await runCli('edit a.yaml --set m1.storage=nas7');
     const edited = readFileSync('a.yaml', 'utf8');
-    expect(await runHere(line)).toMatchObject({ status: 0, err: expect.stringContaining('nas7') });
+    expect(await runCli(line)).toMatchObject({ status: 0, err: expect.stringContaining('nas7') });
     expect(readFileSync('a.yaml.bak', 'utf8')).toBe(edited);
-    await runHere(line);
+    await runCli(line);
     expect(backupFiles()).toEqual(['a.yaml.bak']);
   },
 );
@@ -26,14 +26,14 @@ it.each(['a.csv', '.'])(
 it('saves another design before edit -o replaces it, and keeps an existing copy', async () => {
   writeFileSync('a.csv', list);
   writeFileSync('b.json.bak', 'mine');
-  for (const name of 'abc') await runHere(`edit ${name}.json --start a.csv`);
+  for (const name of 'abc') await runCli(`edit ${name}.json --start a.csv`);
   const other = readFileSync('b.json', 'utf8');
-  expect((await runHere('edit a.json --set m1.storage=nas7 -o b.json')).err).toContain(
+  expect((await runCli('edit a.json --set m1.storage=nas7 -o b.json')).err).toContain(
     'another design',
   );
-  expect((await runHere('edit a.json --set m1.storage=nas8 -o b.json')).err).toContain(
+  expect((await runCli('edit a.json --set m1.storage=nas8 -o b.json')).err).toContain(
     'nas7 → nas8',
   );
-  await runHere('edit a.json --set m1.storage=nas8 -o c.json --force');
+  await runCli('edit a.json --set m1.storage=nas8 -o c.json --force');
   expect(backupFiles().map((name) => readFileSync(name, 'utf8'))).toEqual([other, 'mine']);
 });

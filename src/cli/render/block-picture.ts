@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { pngText, withPngText } from '../../format/png-text.ts';
+import { readPngTextChunk, withPngText } from '../../format/png-text.ts';
 import type { DocFile } from '../../picture/files/doc-format.ts';
 import type { DrawnJob } from '../../picture/files/drawn/drawn-job.ts';
-import { writePicture } from './canvas-view.ts';
-import { inAsciiMarkup, svgMarkup } from '../../format/svg-element.ts';
+import { renderPictureFile } from './canvas-view.ts';
+import { escapeNonAscii, svgMarkup } from '../../format/svg-element.ts';
 
 export const pictureFormats = ['svg', 'png'] as const;
 
@@ -24,7 +24,7 @@ const keyword = 'Drawing';
  * Checks whether the picture file at `path` is out of date. A PNG's pixels depend on the installed
  * fonts, so only the hash of the drawing, which the PNG stores, is compared.
  */
-export async function blockPicture(
+export async function pictureFileStatus(
   path: string,
   format: (typeof pictureFormats)[number],
   job: DrawnJob,
@@ -34,14 +34,14 @@ export async function blockPicture(
     .digest('hex');
   const existing = await readFile(path).catch(() => Buffer.alloc(0));
   if (format === 'svg') {
-    const svg = await writePicture('svg', job);
+    const svg = await renderPictureFile('svg', job);
     // Ignores CRLF, because git converts line endings on Windows.
-    const isOld = inAsciiMarkup(existing.toString().replaceAll('\r\n', '\n')) !== svg.content;
+    const isOld = escapeNonAscii(existing.toString().replaceAll('\r\n', '\n')) !== svg.content;
     return { path, drawing, isOld, draw: async () => svg };
   }
   const draw = async (): Promise<DocFile> => {
-    const { content, notes } = await writePicture('png', job);
+    const { content, notes } = await renderPictureFile('png', job);
     return { content: withPngText(Buffer.from(content), keyword, drawing), notes };
   };
-  return { path, drawing, isOld: pngText(existing, keyword) !== drawing, draw };
+  return { path, drawing, isOld: readPngTextChunk(existing, keyword) !== drawing, draw };
 }

@@ -26,7 +26,7 @@ const unknownOptionError = (word: string): Message =>
  * so `view=canvas` and `ports` mean `--view canvas` and `--ports`. Throws CliError for unknown
  * options.
  */
-export function readBlockWords(words: readonly string[]) {
+export function parseMarkerArguments(words: readonly string[]) {
   const isOption = (word: string, before: string | undefined): boolean =>
     types.has(word.split('=')[0] ?? '') &&
     (before === undefined ? word.includes('=') : types.get(before.replace(/^--/, '')) !== 'string');
@@ -42,12 +42,12 @@ export function readBlockWords(words: readonly string[]) {
   return { values, positionals, options: tokens.filter((token) => token.kind === 'option') };
 }
 
-export type BlockWords = ReturnType<typeof readBlockWords>;
+export type BlockWords = ReturnType<typeof parseMarkerArguments>;
 
 /**
  * Writes a marker's arguments without `--`, as in `view=canvas`, so that it is a valid XML comment.
  */
-export function withoutDashes({ positionals, options }: BlockWords): string {
+export function formatMarkerArguments({ positionals, options }: BlockWords): string {
   return [
     ...positionals,
     ...options.map(({ name, value }) => (value === undefined ? name : `${name}=${value}`)),

@@ -1,18 +1,25 @@
-import { explainScenario, explainSteps } from '../../verdict/analysis/scenario/explain-scenario.ts';
+import {
+  explainScenario,
+  explainScenarioSteps,
+} from '../../verdict/analysis/scenario/explain-scenario.ts';
 import type { PlayedScenario } from '../../verdict/analysis/scenario/scenario-report.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { message, localizedTexts, type Language } from '../../design/model/message.ts';
 import { pictureThemes } from '../../design/model/topology.ts';
 import { scales, type DocFile } from '../../picture/files/doc-format.ts';
-import { drawnJob, type DrawnJob, type DrawnOptions } from '../../picture/files/drawn/drawn-job.ts';
+import {
+  preparePictureExport,
+  type DrawnJob,
+  type DrawnOptions,
+} from '../../picture/files/drawn/drawn-job.ts';
 import {
   linkingFormats,
-  linkPicture,
+  imageEmbedLine,
   type LinkingFormat,
 } from '../../picture/files/drawn/link-picture.ts';
 import {
   drawnFormats,
-  writeDrawn,
+  exportPictureAs,
   type DrawnFormat,
 } from '../../picture/files/drawn/write-drawn.ts';
 import { PictureError } from '../../picture/files/painter.ts';
@@ -21,7 +28,7 @@ import { CliError } from '../cli-error.ts';
 import type { CliCommand, OptionValues } from '../command.ts';
 import { resolveElement } from '../names.ts';
 import type { OutputFile } from '../output/write-output.ts';
-import { asPage, needsHugoLink, pictureOfPage } from './page-files.ts';
+import { withPageTitle, needsHugoLink, picturePathAndLink } from './page-files.ts';
 import { painter } from '../picture/painter.ts';
 import { scenarioFromOptions, scenarioOptions } from '../simulate/scenario-options.ts';
 import { sharedTexts } from '../shared-texts.ts';
@@ -79,7 +86,7 @@ export function canvasFormat(
 }
 
 /** Reads the options of a drawing. Throws CliError for unknown values. */
-export function canvasJob(
+export function canvasRenderJob(
   index: TopologyIndex,
   options: OptionValues,
   format: FileFormat,
@@ -95,7 +102,7 @@ export function canvasJob(
     throw new CliError(message(sharedTexts.scale, { scale, format }));
   }
   const only = elementIdsOption(index, options, 'only');
-  return drawnJob(
+  return preparePictureExport(
     index,
     {
       language: reader,
@@ -122,7 +129,7 @@ function simulateFromOptions(
 ): PlayedScenario | undefined {
   if (Object.keys(scenarioOptions).every((name) => options[name] === undefined)) return undefined;
   const { scenario, steps } = scenarioFromOptions(index, options);
-  const told = steps === null ? [] : [...explainSteps(index, steps)];
+  const told = steps === null ? [] : [...explainScenarioSteps(index, steps)];
   return { scenario, report: told.at(-1) ?? explainScenario(index, scenario) };
 }
 
@@ -147,7 +154,7 @@ export async function drawCanvas(
 ): Promise<{ readonly files: readonly OutputFile[]; readonly notes: DocFile['notes'] }> {
   const linking = linkingFormats.find((each) => each === format);
   if (linking === undefined) {
-    const { content, notes } = await writePicture(format as DrawnFormat, job);
+    const { content, notes } = await renderPictureFile(format as DrawnFormat, job);
     return { files: [{ path: output ?? '-', content }], notes };
   }
   if (output === undefined) {
@@ -155,16 +162,16 @@ export async function drawCanvas(
       message(texts.needsPage, { format, extension: docFormats[linking].extension }),
     );
   }
-  const { path: picture, link } = pictureOfPage(linking, output);
+  const { path: picture, link } = picturePathAndLink(linking, output);
   if (picture === output) {
     throw new CliError(message(texts.sameName, { output }));
   }
-  const { content, notes } = await writePicture('svg', job);
+  const { content, notes } = await renderPictureFile('svg', job);
   return {
     files: [
       {
         path: output,
-        content: asPage(linking, output, job.heading, linkPicture(linking, job, link)),
+        content: withPageTitle(linking, output, job.heading, imageEmbedLine(linking, job, link)),
       },
       { path: picture, content },
     ],
@@ -172,9 +179,9 @@ export async function drawCanvas(
   };
 }
 
-export async function writePicture(format: DrawnFormat, job: DrawnJob): Promise<DocFile> {
+export async function renderPictureFile(format: DrawnFormat, job: DrawnJob): Promise<DocFile> {
   try {
-    return await writeDrawn(format, job);
+    return await exportPictureAs(format, job);
   } catch (error) {
     if (!(error instanceof PictureError)) throw error;
     throw new CliError(error.reason);

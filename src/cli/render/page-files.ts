@@ -15,14 +15,19 @@ export function isMdx(page: string | undefined): boolean {
  * The format in which to write a Mermaid block. Hugo gets a Markdown fence, because the `mermaid`
  * shortcode breaks sites whose theme lacks it.
  */
-export function blockFormat(format: FormatId): FormatId {
+export function mermaidBlockFormat(format: FormatId): FormatId {
   return format === 'hugo' ? 'markdown' : format;
 }
 
 /**
  * Turns the fragment `piece` into a whole page by adding the title that Hugo and Antora require.
  */
-export function asPage(format: FileFormat, page: string, title: string, piece: string): string {
+export function withPageTitle(
+  format: FileFormat,
+  page: string,
+  title: string,
+  piece: string,
+): string {
   if (format === 'hugo') return `${hugoFrontMatter(title)}\n${piece}`;
   return format === 'asciidoc' && antoraPagesFolder(page) !== undefined
     ? `${asciidocTitle(title)}\n\n${piece}`
@@ -30,7 +35,7 @@ export function asPage(format: FileFormat, page: string, title: string, piece: s
 }
 
 /** The path at which to save a page's picture, and the link to it from the page. */
-export function pictureOfPage(
+export function picturePathAndLink(
   format: FileFormat,
   page: string,
 ): { readonly path: string; readonly link: string } {
@@ -40,7 +45,7 @@ export function pictureOfPage(
     // Avoids characters that AsciiDoc cannot escape for both browsers and PDF converters.
     const isUnsafe = format === 'asciidoc' && /[[\]{}:#?%&<>"]|^\s|\s\s/.test(name);
     const path = join(dir, `${isUnsafe ? urlSafeName(name) : name}.svg`);
-    return { path, link: pathFrom(format, page, path) };
+    return { path, link: relativePictureUrl(format, page, path) };
   }
   // Antora reads the link as a resource id and not as a URL, so its parts must need no escaping.
   const parts = [
@@ -64,7 +69,7 @@ function urlSafeName(name: string): string {
 }
 
 /** Returns the path from a page to the picture next to it. */
-export function pathFrom(format: FileFormat, page: string, picture: string): string {
+export function relativePictureUrl(format: FileFormat, page: string, picture: string): string {
   const name = basename(picture);
   return format === 'hugo' ? `${urlToSourceFolder(page, readHugoConfig(page))}${name}` : name;
 }

@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { markedBlocks } from '../../picture/files/marked-blocks.ts';
-import { pictureFileName, readBlockWords, type BlockWords } from './block-words.ts';
+import { pictureFileName, parseMarkerArguments, type BlockWords } from './block-words.ts';
 import { markdownPagePattern } from '../input/files-below.ts';
 
 /** A picture file that a Markdown page in the folder asks for. */
@@ -28,7 +28,7 @@ export class PictureNames {
     const names =
       this.#folders.get(folder) ?? picturesUsedInFolder(folder).then(assignPictureNames);
     this.#folders.set(folder, names);
-    const { design, plain } = pictureOfMarker(folder, readBlockWords(words), '');
+    const { design, plain } = pictureOfMarker(folder, parseMarkerArguments(words), '');
     return (await names).get(pictureKey(design, plain)) ?? plain;
   }
 }
@@ -68,7 +68,7 @@ function pictureOfMarker(folder: string, words: BlockWords, content: string): Wa
 
 function tryParseMarker(words: readonly string[]): BlockWords | undefined {
   try {
-    return readBlockWords(words);
+    return parseMarkerArguments(words);
   } catch {
     return undefined;
   }

@@ -4,7 +4,7 @@ import type { MarkedBlock } from '../../picture/files/marked-blocks.ts';
  * Whether a block's content renders to the same HTML as `text`. Exact comparison would fail after a
  * formatter such as Prettier has aligned tables or wrapped lines.
  */
-export async function showsSameMarkdown(
+export async function rendersToSameHtml(
   { content, margin }: MarkedBlock,
   text: string,
 ): Promise<boolean> {

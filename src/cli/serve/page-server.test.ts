@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runCommandLine } from '../run.ts';
-import { servePage } from './page-server.ts';
+import { serveStaticFolder } from './page-server.ts';
 
 const parent = mkdtempSync(join(tmpdir(), 'quorate-serve-'));
 const folder = join(parent, 'dist');
@@ -18,7 +18,7 @@ beforeAll(async () => {
   writeFileSync(join(folder, 'index.html'), '<title>Quorate</title>');
   writeFileSync(join(folder, 'service-worker.js'), '');
   writeFileSync(join(folder, 'assets/a.js'), 'export {};');
-  server = await servePage(folder, 0);
+  server = await serveStaticFolder(folder, 0);
   ({ port } = server.address() as AddressInfo);
 });
 

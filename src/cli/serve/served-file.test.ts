@@ -15,8 +15,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { fileHeaders, filePath, goneTag } from '../../design/working-copy/file-protocol.ts';
-import { servePage } from './page-server.ts';
+import { fileHeaders, fileRequestPath, goneTag } from '../../design/working-copy/file-protocol.ts';
+import { serveStaticFolder } from './page-server.ts';
 import { serveFile, type ServedFile } from './served-file.ts';
 
 let folder: string;
@@ -29,7 +29,7 @@ beforeEach(async () => {
   file = path.join(folder, '设计 1.json');
   writeFileSync(file, 'one');
   served = await serveFile(file);
-  server = await servePage(path.join(folder, 'page'), 0, (...exchange) =>
+  server = await serveStaticFolder(path.join(folder, 'page'), 0, (...exchange) =>
     served.answer(...exchange),
   );
 });
@@ -47,7 +47,7 @@ async function sendRequest(method: string, more: Record<string, string> = {}, bo
   const { address, port } = server.address() as AddressInfo;
   const headers = { [fileHeaders.token]: served.link.token, ...more };
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    const target = { host: address, port, path: filePath(served.link.id), method, headers };
+    const target = { host: address, port, path: fileRequestPath(served.link.id), method, headers };
     request(target, resolve).once('error', reject).end(body);
   });
   const { statusCode: status, headers: told } = response;

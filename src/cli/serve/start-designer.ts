@@ -3,8 +3,8 @@ import type { AddressInfo } from 'node:net';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { CliError } from '../cli-error.ts';
 import { textOption, type Invocation, type OptionValues } from '../command.ts';
-import { fileProblem } from '../output/file-problem.ts';
-import { pageFolder, servePage, type OtherAnswer } from './page-server.ts';
+import { describeFileError } from '../output/file-problem.ts';
+import { builtWebAppFolder, serveStaticFolder, type OtherAnswer } from './page-server.ts';
 
 const texts = localizedTexts({
   notBuilt: 'The designer is not built. Run npm run build.',
@@ -38,12 +38,12 @@ export async function startDesigner(
   { morePorts = 0, other }: DesignerOptions = {},
 ): Promise<Designer> {
   const chosen = portOption(options);
-  const folder = pageFolder();
+  const folder = builtWebAppFolder();
   if (folder === undefined) throw new CliError(message(texts.notBuilt));
   const listen = (port: number): Promise<Server> =>
-    servePage(folder, port, other).catch((error: NodeJS.ErrnoException) => {
+    serveStaticFolder(folder, port, other).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'EADDRINUSE')
-        throw new CliError(message(texts.noPort, { port, problem: fileProblem(error) }));
+        throw new CliError(message(texts.noPort, { port, problem: describeFileError(error) }));
       if (chosen === undefined && port < usualPort + morePorts) return listen(port + 1);
       const data = { port, url: localhostUrl(port) };
       throw new CliError(message(texts.portInUse, data));

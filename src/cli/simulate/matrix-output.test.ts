@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { printMatrix } from './matrix-output.ts';
+import { failureMatrixOutput } from './matrix-output.ts';
 
 it.each([
   [3, [expect.stringContaining('An open question can change it')]],
@@ -14,7 +14,10 @@ it.each([
     print: () => undefined,
     log: (text: string) => void logged.push(text),
   };
-  const { text } = printMatrix(indexTopology(design), 'csv', { language: 'en', environment });
+  const { text } = failureMatrixOutput(indexTopology(design), 'csv', {
+    language: 'en',
+    environment,
+  });
   expect(text).not.toContain('open question');
   expect(logged).toEqual(expected);
 });

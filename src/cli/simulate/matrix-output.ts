@@ -1,27 +1,31 @@
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
-import { eventName } from '../../verdict/analysis/exact/describe-event.ts';
+import { failureEventName } from '../../verdict/analysis/exact/describe-event.ts';
 import {
   failureMatrix,
   type FailureMatrix,
   type FailureOutcome,
 } from '../../verdict/analysis/scenario/failure-matrix.ts';
-import { matrixCondition, matrixCsv, matrixTable } from '../../report/failure-matrix-table.ts';
+import {
+  failureMatrixCaveat,
+  failureMatrixCsv,
+  failureMatrixTable,
+} from '../../report/failure-matrix-table.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { renderMessage, type Language } from '../../design/model/message.ts';
 import type { Invocation } from '../command.ts';
-import { failingKindOf, printedName } from '../names.ts';
+import { failureTargetKind, printedName } from '../names.ts';
 import { withProgress } from '../output/progress.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { conditionJson } from '../analyze/analysis-json.ts';
 
 /** The effects of every single failure, and whether the API is available without one. */
-export function printMatrix(
+export function failureMatrixOutput(
   index: TopologyIndex,
   format: 'text' | 'markdown' | 'csv' | 'json',
   { language, environment }: Pick<Invocation, 'language' | 'environment'>,
 ): { text: string; available: boolean } {
   const matrix = withProgress(failureMatrix(index), environment);
-  const condition = format === 'csv' && matrixCondition(index);
+  const condition = format === 'csv' && failureMatrixCaveat(index);
   if (condition) environment.log(renderMessage(condition, language));
   return {
     text: formatFailureMatrix(index, matrix, format, language),
@@ -38,16 +42,16 @@ function formatFailureMatrix(
   switch (format) {
     case 'markdown':
       return printMarkdown(
-        [matrixTable(index, matrix, language), matrixCondition(index)],
+        [failureMatrixTable(index, matrix, language), failureMatrixCaveat(index)],
         language,
       );
     case 'csv':
-      return matrixCsv(index, matrix, language);
+      return failureMatrixCsv(index, matrix, language);
     case 'json':
       return `${JSON.stringify(failureMatrixJson(index, matrix, language))}\n`;
     case 'text':
       return printTerminal(
-        [matrixTable(index, matrix, language), matrixCondition(index)],
+        [failureMatrixTable(index, matrix, language), failureMatrixCaveat(index)],
         language,
       );
   }
@@ -62,9 +66,9 @@ function failureMatrixJson(
     condition: conditionJson(index, language),
     intact: outcomeJson(index, intact),
     rows: rows.map(({ id, how, seenFrom, outcome: result }) => ({
-      kind: failingKindOf(index, id),
+      kind: failureTargetKind(index, id),
       id,
-      name: renderMessage(eventName(index, id), language),
+      name: renderMessage(failureEventName(index, id), language),
       how,
       seenFrom,
       ...outcomeJson(index, result),

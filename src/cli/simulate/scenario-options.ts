@@ -5,8 +5,8 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { ScenarioStep } from '../../design/model/topology.ts';
 import { CliError } from '../cli-error.ts';
 import { textOption, type CliCommand, type OptionValues } from '../command.ts';
-import { resolveElement, resolvePlace, resolveScenario } from '../names.ts';
-import { sayOtherDatastore } from '../../design/graph/sketch.ts';
+import { resolveElement, resolveLocationOrHost, resolveScenario } from '../names.ts';
+import { nonEtcdDatastoreMessage } from '../../design/graph/sketch.ts';
 import { asSentences } from '../../verdict/statement/statement.ts';
 
 const texts = localizedTexts({
@@ -41,7 +41,7 @@ export function scenarioFromOptions(
   index: TopologyIndex,
   options: OptionValues,
 ): RequestedScenario {
-  refuseOtherDatastore(index);
+  assertEtcdDatastore(index);
   const failed = commaListOption(options, 'fail').map((argument) =>
     resolveElement(index, argument),
   );
@@ -69,13 +69,15 @@ export function scenarioFromOptions(
 
 function parseNetworkCuts(index: TopologyIndex, options: OptionValues): (readonly string[])[] {
   const pairs = repeatedOption(options, 'cut').map((pair) => {
-    const places = splitAtCommas(pair).map((name) => resolvePlace(index, name));
+    const places = splitAtCommas(pair).map((name) => resolveLocationOrHost(index, name));
     if (places.length !== 2) {
       throw new CliError(message(texts.cut, { pair }));
     }
     return places;
   });
-  const alone = commaListOption(options, 'isolate').map((name) => [resolvePlace(index, name)]);
+  const alone = commaListOption(options, 'isolate').map((name) => [
+    resolveLocationOrHost(index, name),
+  ]);
   return [...pairs, ...alone];
 }
 
@@ -85,7 +87,7 @@ function parseNetworkPartition(
 ): readonly (readonly string[])[] | undefined {
   return text
     ?.split('|')
-    .map((side) => splitAtCommas(side).map((name) => resolvePlace(index, name)));
+    .map((side) => splitAtCommas(side).map((name) => resolveLocationOrHost(index, name)));
 }
 
 function commaListOption(options: OptionValues, name: string): string[] {
@@ -105,7 +107,7 @@ function splitAtCommas(list: string): string[] {
  * Throws CliError if the datastore is not etcd, because every simulation would then report a false
  * outage.
  */
-export function refuseOtherDatastore(index: TopologyIndex): void {
-  const reason = sayOtherDatastore(index);
+export function assertEtcdDatastore(index: TopologyIndex): void {
+  const reason = nonEtcdDatastoreMessage(index);
   if (reason !== undefined) throw new CliError(asSentences([reason]));
 }

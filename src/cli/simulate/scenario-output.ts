@@ -1,7 +1,7 @@
 import { numberedGroup, groupBlock, type BlockPart } from '../../report/blocks/block.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { durationText } from '../../verdict/analysis/duration-text.ts';
-import { stepClause } from '../../verdict/analysis/scenario/explain/step-clause.ts';
+import { scenarioStepClause } from '../../verdict/analysis/scenario/explain/step-clause.ts';
 import type {
   AddressMove,
   ScenarioReport,
@@ -10,11 +10,11 @@ import type {
 } from '../../verdict/analysis/scenario/scenario-report.ts';
 import {
   isApiWorkingOn,
-  describeHanging,
-  detailsOf,
+  describeHangingRequests,
+  headlineDetails,
 } from '../../verdict/analysis/scenario/tell-failure.ts';
 import type { ApiState } from '../../verdict/analysis/verdict.ts';
-import { sayFailure } from '../../verdict/statement/say-failure.ts';
+import { summariseFailure } from '../../verdict/statement/say-failure.ts';
 import type { Dependence } from '../../verdict/statement/dependence.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import {
@@ -25,7 +25,7 @@ import {
   type Message,
 } from '../../design/model/message.ts';
 import type { ScenarioStep } from '../../design/model/topology.ts';
-import { assumedFacts, conditionJson } from '../analyze/analysis-json.ts';
+import { assumedFactsJson, conditionJson } from '../analyze/analysis-json.ts';
 import { printedName } from '../names.ts';
 
 const texts = localizedTexts({
@@ -58,7 +58,7 @@ export interface OtherResult extends Dependence {
 /**
  * A string with the API state of each side of a partition, for comparing two simulation results.
  */
-export function scenarioOutcome({ sides }: ScenarioReport): string {
+export function scenarioOutcomeKey({ sides }: ScenarioReport): string {
   return sides.map(({ state }) => `${state.api} ${state.reads}`).join();
 }
 
@@ -77,23 +77,23 @@ export function scenarioText(
     const told = steps.map(({ step, report }, at) =>
       numberedGroup(
         at + 1,
-        stepClause(index, step),
+        scenarioStepClause(index, step),
         scenarioBlocks(index, report, undefined, isVerbose),
       ),
     );
     return printTerminal(
-      [told, doubtfulResult(index, played), optimisticResultLine(other)],
+      [told, conditionalHeadline(index, played), optimisticResultLine(other)],
       language,
     );
   }
-  const headline = sayFailure(index, played);
+  const headline = summariseFailure(index, played);
   // Omits `effect` from the headline if the API still works on a side of the network partition,
   // because that side's section reports how long requests hang.
   const first =
     headline &&
     message(texts.headline, {
       result: headline.result,
-      details: detailsOf({
+      details: headlineDetails({
         ...headline,
         effect: played.report.sides.some(isApiWorkingOn) ? undefined : headline.effect,
       }),
@@ -114,7 +114,7 @@ export function scenarioBlocks(
   const groups = sides.map((side) =>
     groupBlock(
       side.sentence,
-      isApiWorkingOn(side) ? describeHanging([side]) : undefined,
+      isApiWorkingOn(side) ? describeHangingRequests([side]) : undefined,
       side.moves.map((move) => describeVipMove(index, move, isVerbose)),
       side.unmoved.map(({ endpoint, holder }) =>
         message(texts.stays, {
@@ -135,8 +135,8 @@ export function scenarioBlocks(
  * A headline with its condition, if the API survives the scenario only with some answers to the
  * open questions.
  */
-export function doubtfulResult(index: TopologyIndex, played: PlayedScenario): BlockPart {
-  const said = played.report.api === 'unavailable' ? undefined : sayFailure(index, played);
+export function conditionalHeadline(index: TopologyIndex, played: PlayedScenario): BlockPart {
+  const said = played.report.api === 'unavailable' ? undefined : summariseFailure(index, played);
   return said?.colour === 'amber'
     ? message(texts.headline, { result: said.result, details: said.what })
     : undefined;
@@ -192,7 +192,7 @@ export function scenarioJson(
       steps: steps.map(({ step, report: told }) => ({
         action: step.action,
         targets: step.targets,
-        text: renderMessage(stepClause(index, step), language),
+        text: renderMessage(scenarioStepClause(index, step), language),
         api: told.api,
         sentence: renderMessage(told.sentence, language),
         moves: told.sides.flatMap(({ moves }) =>
@@ -206,7 +206,7 @@ export function scenarioJson(
 function optimisticResultJson({ report, ...dependence }: OtherResult, language: Language) {
   const { state } = worstPartitionSide(report);
   return {
-    ...assumedFacts(dependence, language),
+    ...assumedFactsJson(dependence, language),
     api: state.api,
     reads: state.reads,
     cause: state.cause,

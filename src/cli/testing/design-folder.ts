@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach } from 'vitest';
 import type { Topology } from '../../design/model/topology.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
-import { runHere } from './run-here.ts';
+import { runCli } from './run-here.ts';
 
 /** Gives each test a new folder with `ha.topology.json`. It is not the working folder. */
 export function folderWithDesign(design: Topology) {
@@ -15,6 +15,6 @@ export function folderWithDesign(design: Topology) {
     writeFileSync(at('ha.topology.json'), writeDocument(design));
   });
   afterEach(() => rmSync(folder, { recursive: true }));
-  const quorate = (...words: string[]) => runHere(words.map((word) => `"${word}"`).join(' '));
+  const quorate = (...words: string[]) => runCli(words.map((word) => `"${word}"`).join(' '));
   return { at, quorate };
 }

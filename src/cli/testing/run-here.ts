@@ -6,7 +6,7 @@ import type { CliEnvironment } from '../command.ts';
 import { runCommandLine } from '../run.ts';
 
 /** Runs a command line in this process. Quotes keep words together, as in a shell. */
-export async function runHere(line: string, more: Partial<CliEnvironment> = {}) {
+export async function runCli(line: string, more: Partial<CliEnvironment> = {}) {
   const words = Array.from(line.matchAll(/"([^"]*)"|\S+/g), ([word, quoted]) => quoted ?? word);
   let [out, err] = ['', ''];
   const status = await runCommandLine(words, {

@@ -1,9 +1,9 @@
 import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
-import { providerIn } from '../model/environment.ts';
+import { cloudProviderFor } from '../model/environment.ts';
 import { shownKind, fallbackHealthCheck } from '../model/installer.ts';
 import { endpointKindNames } from '../model/kind-names.ts';
 import { message, type Localized } from '../model/message.ts';
-import { selfAccessFor } from '../model/outside-balancer.ts';
+import { hairpinWorkaroundFor } from '../model/outside-balancer.ts';
 import { endpointSchema, type EndpointKind, type Topology } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
 import { addLinks, appendElement, parseOrRefuse, idSource } from './edit.ts';
@@ -58,8 +58,8 @@ function initialEndpointFields(
     case 'kube-vip':
       return { members: index.controlPlanes.map(({ id }) => id) };
     case 'cloud-lb': {
-      const chosen = provider ?? providerIn(index.topology.cluster.environment);
-      return { provider: chosen, ...selfAccessFor(chosen) };
+      const chosen = provider ?? cloudProviderFor(index.topology.cluster.environment);
+      return { provider: chosen, ...hairpinWorkaroundFor(chosen) };
     }
     case 'node-proxy':
       return {

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { renderMessage } from '../model/message.ts';
 import { emptyTopology, topologySchema, type Topology } from '../model/topology.ts';
-import { dropCommand, linksOf, runCommands as run } from '../../testing/run-commands.ts';
+import {
+  addComponentCommand,
+  linksAsText,
+  runCommands as run,
+} from '../../testing/run-commands.ts';
 import { applyCommand } from './apply.ts';
 import type { Command } from './command.ts';
 import { checkConnection } from './connection.ts';
@@ -117,9 +121,9 @@ describe('removing', () => {
   it('also removes components, links, memberships and empty clusters', () => {
     const topology = run(
       empty,
-      dropCommand('etcd'),
-      dropCommand('control-plane'),
-      dropCommand('load-balancer'),
+      addComponentCommand('etcd'),
+      addComponentCommand('control-plane'),
+      addComponentCommand('load-balancer'),
       {
         type: 'add-endpoint',
         kind: 'vip',
@@ -136,7 +140,7 @@ describe('removing', () => {
   });
 
   it('takes the members of a removed cluster along', () => {
-    const topology = run(empty, dropCommand('etcd'), dropCommand('etcd'), {
+    const topology = run(empty, addComponentCommand('etcd'), addComponentCommand('etcd'), {
       type: 'remove',
       ids: ['etcd-cluster-1'],
     });
@@ -146,7 +150,7 @@ describe('removing', () => {
 });
 
 describe('changing an element', () => {
-  const topology = run(empty, dropCommand('load-balancer'));
+  const topology = run(empty, addComponentCommand('load-balancer'));
   const change = (patch: Record<string, unknown>): Command => ({
     type: 'update-element',
     collection: 'components',
@@ -200,12 +204,12 @@ describe('changing an element', () => {
 describe('connecting', () => {
   const base = run(
     empty,
-    dropCommand('control-plane'),
-    dropCommand('control-plane'),
-    dropCommand('etcd'),
-    dropCommand('load-balancer'),
-    dropCommand('load-balancer'),
-    dropCommand('worker'),
+    addComponentCommand('control-plane'),
+    addComponentCommand('control-plane'),
+    addComponentCommand('etcd'),
+    addComponentCommand('load-balancer'),
+    addComponentCommand('load-balancer'),
+    addComponentCommand('worker'),
     { type: 'add-endpoint', kind: 'direct' },
     { type: 'add-endpoint', kind: 'kube-vip' },
   );
@@ -217,7 +221,7 @@ describe('connecting', () => {
   const linked = (topology: Topology, from: string, to: string): string[] => {
     const check = checkConnection(topology, from, to);
     return check.ok
-      ? linksOf(run(topology, check.command)).slice(topology.links.length)
+      ? linksAsText(run(topology, check.command)).slice(topology.links.length)
       : ['refused'];
   };
 
@@ -258,9 +262,9 @@ describe('connecting', () => {
     expect(reason(direct, 'direct-1', 'master-2')).toContain('only one target');
     const stacked = run(
       empty,
-      dropCommand('control-plane'),
-      dropCommand('etcd', 'host-1'),
-      dropCommand('control-plane'),
+      addComponentCommand('control-plane'),
+      addComponentCommand('etcd', 'host-1'),
+      addComponentCommand('control-plane'),
     );
     expect(reason(stacked, 'master-2', 'etcd-1')).toContain(
       'Drop an etcd member on the master’s host',

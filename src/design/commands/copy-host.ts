@@ -1,9 +1,9 @@
-import { emptyPart } from '../model/part.ts';
+import { emptyCopiedPart } from '../model/part.ts';
 import type { Host, Topology } from '../model/topology.ts';
 import { addHost } from './add-host.ts';
 import type { CommandDefinition } from './definition.ts';
 import { applyPatch } from './edit.ts';
-import { createCopyNames } from './parts/copy-names.ts';
+import { createCopyNamer } from './parts/copy-names.ts';
 import { paste } from './parts/paste.ts';
 import { requireHostIn } from './references.ts';
 
@@ -26,7 +26,7 @@ export const copyHost: CommandDefinition<'copy-host'> = {
         .map((member) => ({ ...member, learner: false }));
       return members.length === 0 ? [] : [{ ...cluster, members }];
     });
-    const empty = emptyPart('');
+    const empty = emptyCopiedPart('');
     const part = {
       ...empty,
       topology: { ...empty.topology, hosts: [host], components, etcdClusters },
@@ -37,7 +37,7 @@ export const copyHost: CommandDefinition<'copy-host'> = {
   label(before, { components, ...where }) {
     const id = firstComponentHostId(before, components);
     const names = [...before.hosts, ...before.components].map(({ name }) => name);
-    const name = createCopyNames(names)(before.hosts.find((each) => each.id === id)?.name ?? '');
+    const name = createCopyNamer(names)(before.hosts.find((each) => each.id === id)?.name ?? '');
     return addHost.label(before, { ...where, type: 'add-host', name });
   },
 };

@@ -5,7 +5,7 @@ import type { Command } from './command.ts';
 import { commandLabel } from './describe-command.ts';
 
 /** Describes each of several edits. The list ends at the first one that would be rejected. */
-export function describeSteps(topology: Topology, commands: readonly Command[]): Message[] {
+export function commandLabels(topology: Topology, commands: readonly Command[]): Message[] {
   const steps: Message[] = [];
   let at = topology;
   for (const command of commands) {

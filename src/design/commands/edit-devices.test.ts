@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { describeDiff } from '../diff/describe-diff.ts';
 import { diffTopologies } from '../diff/diff-topologies.ts';
-import { withDeviceCards, balancerOnDevice } from '../graph/device-cards.ts';
+import { withDeviceCards, deviceBalancerId } from '../graph/device-cards.ts';
 import { indexTopology, backendsOf } from '../graph/topology-index.ts';
 import { devicesIn } from '../model/devices.ts';
 import { renderMessage } from '../model/message.ts';
@@ -12,8 +12,8 @@ import type { Command } from './command.ts';
 import { applyCommand } from './apply.ts';
 import { planGrowLayer, planShrinkLayer } from './layers/count-layer.ts';
 import { switchEndpoint } from './layers/switch-endpoint.ts';
-import { moveInto } from './move-into.ts';
-import { planDuplicate, pastedRoots } from './parts/plan-paste.ts';
+import { planSelectionMove } from './move-into.ts';
+import { planDuplicate, pastedTopLevelIds } from './parts/plan-paste.ts';
 
 const designWithDevices = (): Topology =>
   topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
@@ -36,7 +36,7 @@ describe('a device', () => {
     const drawn = withDeviceCards(index);
     const targets = (id: string): string[] => backendsOf(drawn, id).map((e) => e.component.name);
     expect(targets('f5')).toEqual(['f5-1', 'f5-2']);
-    expect(targets(balancerOnDevice('f5:device-2'))).toEqual(['master-1', 'master-2', 'master-3']);
+    expect(targets(deviceBalancerId('f5:device-2'))).toEqual(['master-1', 'master-2', 'master-3']);
     expect(withDeviceCards(indexTopology(drawn.topology)).hosts.size).toBe(5);
     expect(index.hosts.size).toBe(3);
     expect(parseTopology(drawn.topology).ok).toBe(false);
@@ -48,8 +48,10 @@ describe('a device', () => {
       applyAll(before, planDuplicate(indexTopology(before), ids));
     const alone = duplicated('f5:device-2');
     expect(describeDevices(alone).at(-1)).toBe('f5:device-3 f5-3 zone-b');
-    expect(pastedRoots(before, alone)).toEqual(['f5:device-3']);
-    expect(pastedRoots(before, duplicated('f5:device-1', before.hosts[0]!.id))).toHaveLength(2);
+    expect(pastedTopLevelIds(before, alone)).toEqual(['f5:device-3']);
+    expect(pastedTopLevelIds(before, duplicated('f5:device-1', before.hosts[0]!.id))).toHaveLength(
+      2,
+    );
     expect(describeDevices(duplicated('f5', 'f5:device-1'))).toHaveLength(4);
   });
 
@@ -70,11 +72,15 @@ describe('a device', () => {
 
   it('is moved and renamed like a host', () => {
     const design = designWithDevices();
-    const moved = applyAll(design, moveInto(indexTopology(design), ['f5:device-2'], 'zone-a'), {
-      type: 'rename',
-      id: 'f5:device-1',
-      name: 'left',
-    });
+    const moved = applyAll(
+      design,
+      planSelectionMove(indexTopology(design), ['f5:device-2'], 'zone-a'),
+      {
+        type: 'rename',
+        id: 'f5:device-1',
+        name: 'left',
+      },
+    );
     expect(describeDevices(moved)).toEqual(['f5:device-1 left zone-a', 'f5:device-2 f5-2 zone-a']);
     const [told] = describeDiff(diffTopologies(design, moved), design, moved);
     expect(told?.details.map((each) => renderMessage(each, 'en'))).toEqual([
@@ -85,7 +91,7 @@ describe('a device', () => {
 
   it('is counted up into the emptiest zone, and down again', () => {
     const members = (design: Topology): string[] =>
-      [...devicesIn(design).keys()].map(balancerOnDevice);
+      [...devicesIn(design).keys()].map(deviceBalancerId);
     const design = designWithDevices();
     const three = applyAll(design, planGrowLayer(indexTopology(design), members(design)));
     expect(describeDevices(three).at(-1)).toBe('f5:device-3 f5-3 zone-c');

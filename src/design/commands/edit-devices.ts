@@ -6,7 +6,7 @@ import { deviceSchema } from '../model/schema/endpoints.ts';
 import type { ExternalLoadBalancer, Topology } from '../model/topology.ts';
 import { refuseCommand, type CommandDefinition } from './definition.ts';
 import { parseOrRefuse, applyPatch, replaceElement } from './edit.ts';
-import { createCopyNames } from './parts/copy-names.ts';
+import { createCopyNamer } from './parts/copy-names.ts';
 import { nameInLabel, requireDomain } from './references.ts';
 
 const texts = localizedTexts({
@@ -56,7 +56,7 @@ function newDeviceName(topology: Topology, endpoint: string): string {
   const devices = [...devicesIn(topology).values()];
   const taken = [...topology.hosts, ...topology.components, ...devices].map(({ name }) => name);
   const last = devices.findLast((each) => each.endpoint.id === endpoint);
-  return last === undefined ? freeName('lb', taken) : createCopyNames(taken)(last.name);
+  return last === undefined ? freeName('lb', taken) : createCopyNamer(taken)(last.name);
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { z } from 'zod/mini';
 import { identified, idsIn } from '../model/ids.ts';
 import { localizedTexts, message } from '../model/message.ts';
-import { describeIssue } from '../model/parse-topology.ts';
+import { describeZodIssue } from '../model/parse-topology.ts';
 import { hasHolders } from '../model/schema/endpoint-traits.ts';
 import {
   forwardsLinkSchema,
@@ -33,7 +33,7 @@ export function parseOrRefuse<S extends z.ZodMiniType>(schema: S, input: unknown
   if (result.success) return result.data;
   const [first] = result.error.issues;
   if (first === undefined) return refuseCommand(texts.notPlain);
-  const { path, message: problem } = describeIssue(first, plain);
+  const { path, message: problem } = describeZodIssue(first, plain);
   throw new EditRefusal(message(texts.field, { field: path, problem }));
 }
 

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../graph/topology-index.ts';
-import { possibleExamples, withExamples } from '../model/examples.ts';
+import { networkValuesOf, withExampleValues } from '../model/examples.ts';
 import { renderMessage } from '../model/message.ts';
 import { templateById } from '../model/templates/registry.ts';
 import type { Topology } from '../model/topology.ts';
-import { openValues } from '../site/open-values.ts';
+import { unfilledValuesOf } from '../site/open-values.ts';
 import {
   addressGroups,
   fillAddresses,
@@ -40,7 +40,7 @@ const assignedAddresses = ({ addresses }: AddressFill): string => [...addresses.
 const firstProblem = ({ groups: [first] }: AddressFill): string | undefined =>
   first?.problem && renderMessage(first.problem.reason, 'en');
 const unfilledAddresses = (design: Topology): unknown[] =>
-  openValues(indexTopology(design)).flatMap(({ what, example }) =>
+  unfilledValuesOf(indexTopology(design)).flatMap(({ what, example }) =>
     what === 'address' ? [example] : [],
   );
 
@@ -127,7 +127,7 @@ it('leaves the example of the other family an example in a dual-stack cluster', 
     .cluster({ serviceSubnets: ['10.96.0.0/16', 'fd00:96::/112'] })
     .build();
   design.hosts[0]!.addresses = ['10.0.0.11', 'fd00::11'];
-  const half = filledDesign(withExamples(design, possibleExamples(design)), '10.1.0.0/24');
+  const half = filledDesign(withExampleValues(design, networkValuesOf(design)), '10.1.0.0/24');
   expect(unfilledAddresses(half)).toEqual(['fd00::11']);
   expect(filledDesign(half, 'fd00:1::/64').hosts[0]?.addresses).toEqual(['10.1.0.10', 'fd00:1::a']);
 });

@@ -2,7 +2,7 @@ import { mainLocationKind, domainsOfKind } from '../graph/domains.ts';
 import { hasZonalSubnets } from '../model/environment.ts';
 import { hasAddress, hasHolders } from '../model/schema/endpoint-traits.ts';
 import { hostsByLayer, layerRank } from './table/row-order.ts';
-import { holdersOf, subnetOf } from '../graph/virtual-ips.ts';
+import { vipHostsOf, subnetOf } from '../graph/virtual-ips.ts';
 import { domainChain, nodeAddress, type TopologyIndex } from '../graph/topology-index.ts';
 import { addressAfter, rangeContains } from '../model/address-range.ts';
 import { isExample } from '../model/examples.ts';
@@ -19,7 +19,7 @@ import {
 } from '../model/ip.ts';
 import { localizedTexts, message, type Message } from '../model/message.ts';
 import type { Host, Topology } from '../model/topology.ts';
-import { openValues } from '../site/open-values.ts';
+import { unfilledValuesOf } from '../site/open-values.ts';
 import type { Command } from './command.ts';
 import { firstProposed, mostTried, takenAddresses } from './parts/free-addresses.ts';
 
@@ -106,7 +106,7 @@ export function hasSeparateSubnets(index: TopologyIndex): boolean {
 export function addressGroups(index: TopologyIndex, byLocation: boolean): readonly AddressGroup[] {
   const { topology } = index;
   const open = new Set(
-    openValues(index).flatMap(({ what, element, example }) =>
+    unfilledValuesOf(index).flatMap(({ what, element, example }) =>
       what === 'address' && (example === undefined || ipFamily(example) !== undefined)
         ? [element]
         : [],
@@ -115,7 +115,7 @@ export function addressGroups(index: TopologyIndex, byLocation: boolean): readon
   const placed = [
     ...topology.endpoints.flatMap((endpoint) => {
       if (hasHolders(endpoint))
-        return { id: endpoint.id, host: holdersOf(index, endpoint)[0], address: endpoint.address };
+        return { id: endpoint.id, host: vipHostsOf(index, endpoint)[0], address: endpoint.address };
       // Include an external load balancer, but not a cloud load balancer, whose address the
       // provider chooses.
       return endpoint.kind === 'external-lb'

@@ -1,5 +1,5 @@
-import { providerIn, type Cloud } from '../model/environment.ts';
-import { selfAccessFor } from '../model/outside-balancer.ts';
+import { cloudProviderFor, type Cloud } from '../model/environment.ts';
+import { hairpinWorkaroundFor } from '../model/outside-balancer.ts';
 import type { CloudLoadBalancer, Topology } from '../model/topology.ts';
 import { isImportedDesign } from '../model/unknown.ts';
 import type { Command } from './command.ts';
@@ -9,7 +9,7 @@ import type { Command } from './command.ts';
  * changed `provider` to the environment. Both fields store one fact. A stored design in which they
  * differ stays as it is until an edit changes one of them.
  */
-export function followCloud(before: Topology, after: Topology, { type }: Command): Topology {
+export function syncCloudProvider(before: Topology, after: Topology, { type }: Command): Topology {
   // Skip a batch, because this function already ran for each of its commands. A restored version
   // must stay as it was saved.
   if (type === 'batch' || type === 'restore-version') return after;
@@ -17,10 +17,10 @@ export function followCloud(before: Topology, after: Topology, { type }: Command
   const balancers = cloudBalancersOf(after);
   if (balancers.length === 0) return after;
   if (environment !== before.cluster.environment)
-    return withProvider(after, providerIn(environment));
+    return withProvider(after, cloudProviderFor(environment));
   const old = new Map(cloudBalancersOf(before).map(({ id, provider }) => [id, provider]));
   const stated = balancers.find(
-    ({ id, provider }) => provider !== (old.get(id) ?? providerIn(environment)),
+    ({ id, provider }) => provider !== (old.get(id) ?? cloudProviderFor(environment)),
   )?.provider;
   // Keep the environment unless all cloud load balancers now have the same provider.
   if (stated === undefined || balancers.some(({ provider }) => provider !== stated)) return after;
@@ -39,9 +39,10 @@ function withProvider(topology: Topology, provider: Cloud): Topology {
   const endpoints = topology.endpoints.map((each) => {
     if (each.kind !== 'cloud-lb' || each.provider === provider) return each;
     const { selfAccess, ...rest } = each;
-    return isImportedDesign(topology) || selfAccess !== selfAccessFor(each.provider).selfAccess
+    return isImportedDesign(topology) ||
+      selfAccess !== hairpinWorkaroundFor(each.provider).selfAccess
       ? { ...each, provider }
-      : { ...rest, provider, ...selfAccessFor(provider) };
+      : { ...rest, provider, ...hairpinWorkaroundFor(provider) };
   });
   return { ...topology, endpoints };
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { chooseInstaller } from '../../testing/distribution-designs.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { installerGap } from '../model/releases/installers.ts';
+import { installerVersionGap } from '../model/releases/installers.ts';
 import { templates } from '../model/templates/registry.ts';
 
 const customPortDesign = () =>
@@ -13,7 +13,7 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
     for (const template of templates) {
       const design = template.build();
       const chosen = chooseInstaller(installer, design);
-      expect(installerGap(installer, chosen.cluster.kubernetesVersion)).toBeUndefined();
+      expect(installerVersionGap(installer, chosen.cluster.kubernetesVersion)).toBeUndefined();
       expect(chooseInstaller('kubeadm', chosen)).toMatchObject(design);
     }
   },

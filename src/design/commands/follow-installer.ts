@@ -7,7 +7,7 @@ import {
   shownKind,
   usualEtcdTimers,
 } from '../model/installer.ts';
-import { installerGap, usualKubernetesVersion } from '../model/releases/installers.ts';
+import { installerVersionGap, usualKubernetesVersion } from '../model/releases/installers.ts';
 import type { Cluster, Component, Endpoint, Topology } from '../model/topology.ts';
 import { isImportedDesign } from '../model/unknown.ts';
 
@@ -16,7 +16,7 @@ import { isImportedDesign } from '../model/unknown.ts';
  * checks to it. Imported designs are skipped: they describe a running cluster, so a new value could
  * hide a problem.
  */
-export function followInstaller(before: Cluster, topology: Topology): Topology {
+export function adaptToInstaller(before: Cluster, topology: Topology): Topology {
   const { cluster } = topology;
   if (installerOf(before) === installerOf(cluster) || isImportedDesign(topology)) return topology;
   const old = usualEtcdTimers(before);
@@ -47,7 +47,9 @@ function versionForInstaller(before: Cluster, cluster: Cluster): string {
   // Keep a version that was set in the same edit as the installer.
   if (version !== before.kubernetesVersion) return version;
   if (version === usualKubernetesVersion(before)) return usualKubernetesVersion(cluster);
-  const known = isDistribution(installer) ? installerGap(installer, version)?.known : undefined;
+  const known = isDistribution(installer)
+    ? installerVersionGap(installer, version)?.known
+    : undefined;
   // Only ever lower the version to one known for the installer. An older version is the user's
   // deliberate choice.
   return known !== undefined && isOlder(known, version) ? known : version;

@@ -32,7 +32,11 @@ export interface Travel {
  * Returns the document that the label of an edit refers to: `before`, or if the edit is merged into
  * the last step, the document before that step.
  */
-export function stepStart(history: History, before: Topology, mergeKey?: string): Topology {
+export function designBeforeUndoStep(
+  history: History,
+  before: Topology,
+  mergeKey?: string,
+): Topology {
   const last = history.past.at(-1);
   const joins = mergeKey !== undefined && mergeKey === history.mergeKey;
   return joins && last !== undefined ? last.topology : before;

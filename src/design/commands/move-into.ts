@@ -1,5 +1,5 @@
 import { withDeviceCards, withoutDeviceCards } from '../graph/device-cards.ts';
-import { domainChain, placeOf, type TopologyIndex } from '../graph/topology-index.ts';
+import { domainChain, parentElementIdOf, type TopologyIndex } from '../graph/topology-index.ts';
 import { deviceIdOf, isDevice } from '../model/devices.ts';
 import { message, type Localized } from '../model/message.ts';
 import type { Command } from './command.ts';
@@ -9,7 +9,7 @@ import { planComponentMove } from './plan-component-move.ts';
 const several: Localized = { en: 'Move {count} elements' };
 
 /** Returns the edit that moves an element to a location. `null` is the open canvas. */
-export function moveTo(
+export function planElementMove(
   given: TopologyIndex,
   drawnId: string,
   place: string | null,
@@ -47,13 +47,13 @@ export function outermostElements(index: TopologyIndex, ids: readonly string[]):
  * Returns one edit that moves several elements to a location, together with their contents.
  * Undefined if none of them can have a location.
  */
-export function moveInto(
+export function planSelectionMove(
   index: TopologyIndex,
   ids: readonly string[],
   place: string | null,
 ): Command | undefined {
   const commands = outermostElements(withDeviceCards(index), ids).flatMap(
-    (id) => moveTo(index, id, place) ?? [],
+    (id) => planElementMove(index, id, place) ?? [],
   );
   return commands.length > 1
     ? { type: 'batch', label: message(several, { count: commands.length }), commands }
@@ -64,7 +64,7 @@ export function moveInto(
  * Returns the locations where all of these elements can be: domains, `null` for the open canvas,
  * and for components also hosts. A location that already contains all of them is omitted.
  */
-export function moveTargets(
+export function validMoveTargets(
   given: TopologyIndex,
   ids: readonly string[],
 ): readonly (string | null)[] {
@@ -78,7 +78,7 @@ export function moveTargets(
   const places = [null, ...failureDomains.map(({ id }) => id)];
   return [...places, ...(onlyComponents ? hosts.map(({ id }) => id) : [])].filter(
     (place) =>
-      movable.some((id) => placeOf(index, id) !== place) &&
+      movable.some((id) => parentElementIdOf(index, id) !== place) &&
       movable.every((id) => canMoveTo(index, id, place)),
   );
 }

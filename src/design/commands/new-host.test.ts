@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { dropCommand, runCommands as run } from '../../testing/run-commands.ts';
+import { addComponentCommand, runCommands as run } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../graph/topology-index.ts';
@@ -17,7 +17,9 @@ it.each([
   ['load-balancer', 'bond0'],
   ['control-plane', 'ens192'],
 ] as const)('gives the host of a new %s the interface of its peers', (kind, expected) => {
-  expect(run(designWithInterfaces(3), dropCommand(kind)).hosts.at(-1)?.interface).toBe(expected);
+  expect(run(designWithInterfaces(3), addComponentCommand(kind)).hosts.at(-1)?.interface).toBe(
+    expected,
+  );
 });
 
 it.each([

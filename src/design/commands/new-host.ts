@@ -1,7 +1,7 @@
 import { domainChain, indexTopology } from '../graph/topology-index.ts';
 import { hostSchema, type ComponentKind, type Host, type Topology } from '../model/topology.ts';
 import { parseOrRefuse, idSource } from './edit.ts';
-import { addressesAfter } from './parts/free-addresses.ts';
+import { nextFreeHostAddresses } from './parts/free-addresses.ts';
 
 interface Wanted {
   readonly name: string;
@@ -32,7 +32,7 @@ export function newHost(topology: Topology, wanted: Wanted): Host {
     name,
     // The address preferably follows hosts in the same location, and the interface hosts with the
     // same role.
-    addresses: addresses ?? addressesAfter(topology, alike, enclosingDomainIds()),
+    addresses: addresses ?? nextFreeHostAddresses(topology, alike, enclosingDomainIds()),
     interface: (peers.findLast(isInSameDomain) ?? peers.at(-1) ?? alike.at(-1))?.interface,
     failureDomain,
   });

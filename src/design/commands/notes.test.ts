@@ -6,23 +6,23 @@ import { describeChanges } from '../diff/describe-changes.ts';
 import { describeDiff } from '../diff/describe-diff.ts';
 import { diffTopologies } from '../diff/diff-topologies.ts';
 import { listChanges } from '../diff/list-changes.ts';
-import { takeChange } from '../diff/take-changes.ts';
+import { cherryPickChange } from '../diff/take-changes.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { renderMessage } from '../model/message.ts';
 import { descriptionNoteId, notesInDesign } from '../model/notes.ts';
 import { parseTopology } from '../model/parse-topology.ts';
 import type { Topology } from '../model/topology.ts';
-import { readPart } from '../persistence/part-text.ts';
+import { parseCopiedSelection } from '../persistence/part-text.ts';
 import { readDocument } from '../persistence/read-document.ts';
 import { rewriteDocument } from '../persistence/rewrite-document.ts';
 import { writeDocument } from '../persistence/write-document.ts';
-import { writePart } from '../persistence/write-part.ts';
-import { readLink } from '../share/read-link.ts';
+import { serialiseCopiedSelection } from '../persistence/write-part.ts';
+import { decodeShareLink } from '../share/read-link.ts';
 import { shareLink } from '../share/share-link.ts';
 import { mergeDesigns } from '../working-copy/merge-designs.ts';
 import { applyCommand } from './apply.ts';
 import type { Command } from './command.ts';
-import { copyPart } from './parts/copy-part.ts';
+import { copySelectedElements } from './parts/copy-part.ts';
 
 const plain = topology().zones(2).stacked(2).externalLoadBalancer(['zone-a']).build();
 const addNoteCommand = (text: string, on?: string): Command => ({
@@ -88,7 +88,10 @@ describe('a note', () => {
 
   it('is copied with its owner, through the clipboard', () => {
     const index = indexTopology(noted);
-    const read = readPart(writePart(copyPart(index, ['zone-a'])), 'text');
+    const read = parseCopiedSelection(
+      serialiseCopiedSelection(copySelectedElements(index, ['zone-a'])),
+      'text',
+    );
     if (!read.ok) throw new Error(read.message.text.en);
     const { part } = read;
     const pasted = runCommands(noted, {
@@ -109,7 +112,7 @@ describe('a note', () => {
     const kept = { ok: true, topology: noted };
     expect(readDocument(writeDocument(noted), 'a.json')).toEqual(kept);
     expect(readDocument(yaml, 'a.yaml')).toEqual(kept);
-    expect(readLink(link.ok ? (link.url.split('#')[1] ?? '') : '')).toEqual(kept);
+    expect(decodeShareLink(link.ok ? (link.url.split('#')[1] ?? '') : '')).toEqual(kept);
     expect(parse(rewriteDocument(yaml, noted, plain))).toEqual(plain);
   });
 });
@@ -160,11 +163,13 @@ describe('changes of notes', () => {
         text: 'Changed',
       },
     );
-    expect(listNotes(takeChange(noted, less, 'note note-1').topology)[0]).toBe('design: Changed');
-    expect(listNotes(takeChange(noted, less, 'element host-m1').topology)).not.toContain(
+    expect(listNotes(cherryPickChange(noted, less, 'note note-1').topology)[0]).toBe(
+      'design: Changed',
+    );
+    expect(listNotes(cherryPickChange(noted, less, 'element host-m1').topology)).not.toContain(
       'design: Loan',
     );
-    const back = takeChange(less, noted, 'note note-3').topology;
+    const back = cherryPickChange(less, noted, 'note note-3').topology;
     expect(listNotes(back)).toEqual(['design: Changed', 'zone-a: Fibre', 'host-m1: Loan']);
   });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dropCommand, runCommands as run } from '../../testing/run-commands.ts';
+import { addComponentCommand, runCommands as run } from '../../testing/run-commands.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../model/topology.ts';
 import type { DropTarget } from './command.ts';
@@ -8,8 +8,8 @@ import { planComponentMove } from './plan-component-move.ts';
 const dropped = run(
   emptyTopology('test'),
   { type: 'add-failure-domain', kind: 'zone' },
-  dropCommand('control-plane'),
-  dropCommand('etcd'),
+  addComponentCommand('control-plane'),
+  addComponentCommand('etcd'),
 );
 
 function hostsAfterEtcdMove(design: Topology, target: DropTarget): readonly (readonly unknown[])[] {

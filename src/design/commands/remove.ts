@@ -2,7 +2,7 @@ import { withDeviceCards } from '../graph/device-cards.ts';
 import { indexTopology, type TopologyIndex } from '../graph/topology-index.ts';
 import { devicesIn, devicesOf, deviceIdOf } from '../model/devices.ts';
 import { localizedTexts, message } from '../model/message.ts';
-import { withLocations } from '../model/outside-balancer.ts';
+import { mapEndpointLocations } from '../model/outside-balancer.ts';
 import { hasHolders } from '../model/schema/endpoint-traits.ts';
 import type { Placement, Topology } from '../model/topology.ts';
 import { refuseCommand, type CommandDefinition } from './definition.ts';
@@ -10,7 +10,7 @@ import { withDevices } from './edit-devices.ts';
 import { applyPatch, storedPlacement } from './edit.ts';
 import { withoutNotesOn } from './notes.ts';
 import { nameInLabel } from './references.ts';
-import { withoutTargets } from './scenarios.ts';
+import { pruneScenarioTargets } from './scenarios.ts';
 
 const texts = localizedTexts({
   gone: '“{id}” no longer exists.',
@@ -123,7 +123,7 @@ function withoutElements(
         );
       }
       if (endpoint.kind === 'cloud-lb') {
-        return withLocations(endpoint, (id) => (removed.has(id) ? undefined : id));
+        return mapEndpointLocations(endpoint, (id) => (removed.has(id) ? undefined : id));
       }
       return hasHolders(endpoint)
         ? { ...endpoint, members: remaining(endpoint.members) }
@@ -146,7 +146,7 @@ function withoutElements(
         ({ element }) => element === undefined || !removed.has(element),
       ),
     },
-    scenarios: withoutTargets(topology.scenarios, removed),
+    scenarios: pruneScenarioTargets(topology.scenarios, removed),
     layout: layoutAfterRemoval(topology, withDeviceCards(index), removed),
   };
 }

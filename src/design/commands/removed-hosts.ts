@@ -9,8 +9,8 @@ const texts = localizedTexts({
   removes: 'removes {names}',
 });
 
-export function singleEdits(command: Command): Command[] {
-  return command.type === 'batch' ? command.commands.flatMap(singleEdits) : [command];
+export function flattenBatch(command: Command): Command[] {
+  return command.type === 'batch' ? command.commands.flatMap(flattenBatch) : [command];
 }
 
 /**
@@ -26,10 +26,10 @@ export function labelWithRemovals<Label extends Message | readonly Message[]>(
   others: readonly Message[] = [],
 ): Label | Message {
   const ids = commands
-    .flatMap(singleEdits)
+    .flatMap(flattenBatch)
     .flatMap((each) => (each.type === 'remove' ? each.ids : []));
   const names = [...new Set(ids)].flatMap((id) => index.hosts.get(id)?.name ?? []);
-  const bare = commands.flatMap(singleEdits).flatMap((each) => {
+  const bare = commands.flatMap(flattenBatch).flatMap((each) => {
     const isCleared = each.type === 'update-element' && String(each.patch['addresses']) === '';
     return (isCleared && index.hosts.get(each.id)?.name) || [];
   });

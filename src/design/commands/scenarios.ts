@@ -54,7 +54,7 @@ export const removeScenario: CommandDefinition<'remove-scenario'> = {
  * is removed. So is a `cut` or `join` step that loses one of its two locations, because it would
  * then isolate the other one. Scenarios remain, even without steps.
  */
-export function withoutTargets(
+export function pruneScenarioTargets(
   scenarios: SavedScenario[],
   removed: ReadonlySet<string>,
 ): SavedScenario[] {

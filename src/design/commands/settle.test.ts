@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import type { Topology } from '../model/topology.ts';
-import { listedUnknown } from '../model/unknown.ts';
+import { listedUnknownFacts } from '../model/unknown.ts';
 import { applyCommand } from './apply.ts';
 import type { Command } from './command.ts';
 
@@ -80,7 +80,7 @@ it('has no list when nothing is unknown any longer', () => {
 });
 
 it('reads only facts that this version knows', () => {
-  expect(listedUnknown(designWithUnknownFacts()).map(({ fact }) => fact)).toEqual(
+  expect(listedUnknownFacts(designWithUnknownFacts()).map(({ fact }) => fact)).toEqual(
     allFactsExcept('fact-of-a-later-version'),
   );
 });

@@ -4,9 +4,9 @@ import { elementCollections, type Topology } from '../model/topology.ts';
 import {
   isDecidedByInstaller,
   isAnsweredByEdit,
-  listedUnknown,
-  placeOfFact,
-  valueOfFact,
+  listedUnknownFacts,
+  propertiesStoringFact,
+  factPropertiesAsJson,
   type UnknownFact,
 } from '../model/unknown.ts';
 import type { Command } from './command.ts';
@@ -54,7 +54,7 @@ function pruneSkippedImports(topology: Topology): Topology {
 }
 
 function filterUnknownFacts(topology: Topology, stays: (fact: UnknownFact) => boolean): Topology {
-  const settled = new Set<unknown>(listedUnknown(topology).filter((each) => !stays(each)));
+  const settled = new Set<unknown>(listedUnknownFacts(topology).filter((each) => !stays(each)));
   if (settled.size === 0) return topology;
   const { unknown = [], ...checks } = topology.checks;
   const left = unknown.filter((each) => !settled.has(each));
@@ -70,13 +70,13 @@ function hasElement(topology: Topology, id: string): boolean {
  * equals the assumed one.
  */
 function answersUnknownFact(command: Command, topology: Topology, fact: UnknownFact): boolean {
-  const place = placeOfFact(fact);
+  const place = propertiesStoringFact(fact);
   const isThere =
     (command.type === 'update-settings' && command.part === place?.list) ||
     (command.type === 'update-element' && command.id === fact.element);
   // An empty value answers only the `endpoint` fact: clients then use the address of the design's
   // endpoint.
-  if (!isThere || (fact.fact !== 'endpoint' && valueOfFact(topology, fact) === undefined))
+  if (!isThere || (fact.fact !== 'endpoint' && factPropertiesAsJson(topology, fact) === undefined))
     return false;
   return (place?.properties ?? []).some((name) => Object.hasOwn(command.patch, name));
 }

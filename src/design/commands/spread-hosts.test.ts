@@ -4,10 +4,10 @@ import { indexTopology } from '../graph/topology-index.ts';
 import type { Topology } from '../model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { applyCommand } from './apply.ts';
-import { planSpread } from './spread-hosts.ts';
+import { planHostSpread } from './spread-hosts.ts';
 
 function afterSpread(design: Topology, ids: Iterable<string>): Topology {
-  const command = planSpread(indexTopology(design), ids);
+  const command = planHostSpread(indexTopology(design), ids);
   if (command === undefined) return design;
   const result = applyCommand(design, command);
   if (!result.ok) throw new Error(result.reason.text.en);
@@ -25,7 +25,7 @@ function hostsPerZone(design: Topology, kind: string): number[] {
 
 const allHostIds = (design: Topology): string[] => design.hosts.map(({ id }) => id);
 
-describe('planSpread', () => {
+describe('planHostSpread', () => {
   it('spreads each kind of host evenly with the fewest moves', () => {
     const design = topology()
       .zones(3)
@@ -50,9 +50,9 @@ describe('planSpread', () => {
 
   it('offers nothing if hosts are spread evenly or there is only one zone', () => {
     const even = topology().zones(3).stacked(3).build();
-    expect(planSpread(indexTopology(even), allHostIds(even))).toBeUndefined();
+    expect(planHostSpread(indexTopology(even), allHostIds(even))).toBeUndefined();
     const one = topology().zones(1).stacked(3).build();
-    expect(planSpread(indexTopology(one), allHostIds(one))).toBeUndefined();
+    expect(planHostSpread(indexTopology(one), allHostIds(one))).toBeUndefined();
   });
 
   it('leaves zones that differ by at most one host, from any start', () => {
@@ -68,7 +68,7 @@ describe('planSpread', () => {
           const [least = 0, , most = 0] = hostsPerZone(after, kind);
           expect(most - least).toBeLessThanOrEqual(1);
         }
-        expect(planSpread(indexTopology(after), allHostIds(after))).toBeUndefined();
+        expect(planHostSpread(indexTopology(after), allHostIds(after))).toBeUndefined();
       }),
     );
   });

@@ -22,7 +22,7 @@ export function selectedHosts(
  * stay where they are. If a number is not divisible, the locations with the
  * fewest hosts get the remainder. Undefined if no host needs to move.
  */
-export function planSpread(
+export function planHostSpread(
   design: TopologyIndex,
   selection: Iterable<string>,
 ): Command | undefined {

@@ -9,7 +9,10 @@ import type { Command } from './command.ts';
  * Returns the default for a version or cluster network that the user has not given. Undefined for
  * addresses and names.
  */
-export function usualValue({ cluster }: Topology, { what }: OpenValue): string | undefined {
+export function defaultForOpenValue(
+  { cluster }: Topology,
+  { what }: OpenValue,
+): string | undefined {
   switch (what) {
     case 'kubernetes-version':
       return usualKubernetesVersion(cluster);
@@ -28,7 +31,7 @@ export function usualValue({ cluster }: Topology, { what }: OpenValue): string |
  * Returns the edit that confirms an example or default as the real value. Undefined if there is
  * nothing to confirm: a missing address, or an example DNS name, which does not resolve.
  */
-export function acceptValue(topology: Topology, open: OpenValue): Command | undefined {
+export function planConfirmValue(topology: Topology, open: OpenValue): Command | undefined {
   const { what, element: id = '', example } = open;
   const { cluster, hosts } = topology;
   const patchCluster = (patch: Readonly<Record<string, unknown>>): Command => ({
@@ -67,7 +70,7 @@ export function acceptValue(topology: Topology, open: OpenValue): Command | unde
 }
 
 /** Returns the edit that resets a host's network interface to the example value. */
-export function forgetInterface(id: string): Command {
+export function planInterfaceReset(id: string): Command {
   const patch = { interface: exampleInterface };
   return { type: 'update-element', collection: 'hosts', id, patch, example: true };
 }

@@ -10,16 +10,16 @@ import { indexTopology } from '../graph/topology-index.ts';
 import { blankTopology } from '../model/blank-topology.ts';
 import { templateById } from '../model/templates/registry.ts';
 import type { Topology, ComponentKind } from '../model/topology.ts';
-import { openValues, openRows } from '../site/open-values.ts';
+import { unfilledValuesOf, groupUnfilledValues } from '../site/open-values.ts';
 import type { Command } from './command.ts';
 import { DesignDraft } from './draft.ts';
-import { pairLoadBalancers, switchFront } from './layers/front.ts';
+import { pairLoadBalancers, switchLoadBalancing } from './layers/front.ts';
 import { growLayer } from './layers/grow.ts';
-import { acceptValue } from './state-value.ts';
+import { planConfirmValue } from './state-value.ts';
 
 const template = (): Topology => templateById('stacked-3-zones')!.build();
 const listOpenValues = (design: Topology): string[] =>
-  openValues(indexTopology(design)).map(
+  unfilledValuesOf(indexTopology(design)).map(
     ({ what, element = '', example = '?' }) => `${what} ${element} ${example}`,
   );
 const patchCommand = (
@@ -37,7 +37,7 @@ const designWithRealValues = (): Topology =>
     .build();
 
 it('counts a row for each host and endpoint of a template, its name and its backup target', () => {
-  expect(openRows(openValues(indexTopology(template())))).toHaveLength(8 + 1 + 2);
+  expect(groupUnfilledValues(unfilledValuesOf(indexTopology(template())))).toHaveLength(8 + 1 + 2);
   expect(listOpenValues(template()).filter((each) => each.startsWith('interface'))).toEqual([]);
 });
 
@@ -59,10 +59,10 @@ it('counts six rows for a sketch of five hosts with a VIP', () => {
       ['load-balancer', 'load-balancer', 'control-plane', 'control-plane', 'control-plane'] as const
     ).map(add),
   );
-  const values = openValues(
+  const values = unfilledValuesOf(
     indexTopology(runCommands(hosts, { type: 'add-endpoint', kind: 'vip' })),
   );
-  expect([openRows(values).length, values.length]).toEqual([6, 6]);
+  expect([groupUnfilledValues(values).length, values.length]).toEqual([6, 6]);
 });
 
 it('takes a value as stated when somebody enters it, even the same one', () => {
@@ -110,7 +110,7 @@ it('keeps an example an example when the VIP becomes kube-vip', () => {
       }),
     ),
   );
-  switchFront(draft, 'kubeVip');
+  switchLoadBalancing(draft, 'kubeVip');
   expect(listOpenValues(draft.index.topology)[0]).toMatch(/^address kube-vip\S* 10\.0\.0\.10$/);
 });
 
@@ -139,14 +139,14 @@ it('still sees that a VIP cannot move between the example subnets of two zones',
       ),
     ),
   );
-  switchFront(draft, 'kubeVip');
+  switchLoadBalancing(draft, 'kubeVip');
   expect(sayVerdict(draft.index).state).toBe('fails');
 });
 
 it('can accept every value that has one to offer', () => {
   let design = template();
-  for (const value of openValues(indexTopology(design))) {
-    const command = acceptValue(design, value);
+  for (const value of unfilledValuesOf(indexTopology(design))) {
+    const command = planConfirmValue(design, value);
     if (command !== undefined) design = runCommands(design, command);
   }
   expect(listOpenValues(design).map((each) => each.split(' ')[0])).toEqual(['api-name', 'backup']);

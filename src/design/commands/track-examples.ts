@@ -1,4 +1,4 @@
-import { exampleInterface, possibleExamples, withExamples } from '../model/examples.ts';
+import { exampleInterface, networkValuesOf, withExampleValues } from '../model/examples.ts';
 import { cidrContains } from '../model/ip.ts';
 import { hasAddress } from '../model/schema/endpoint-traits.ts';
 import type { Topology } from '../model/topology.ts';
@@ -24,7 +24,7 @@ export function withTrackedExamples(before: Topology, after: Topology, command: 
   const isConfirmed = (value: string): boolean =>
     entered.has(value) ||
     (value.includes('/') && [...entered].some((address) => cidrContains(value, address)));
-  return withExamples(after, [...examples.filter((each) => !isConfirmed(each)), ...madeUp]);
+  return withExampleValues(after, [...examples.filter((each) => !isConfirmed(each)), ...madeUp]);
 }
 
 function generatedExampleValues(
@@ -33,7 +33,7 @@ function generatedExampleValues(
   after: Topology,
 ): readonly string[] {
   const newAddressesExcept = (given: readonly string[]): string[] => {
-    const old = possibleExamples(before);
+    const old = networkValuesOf(before);
     const addresses = [
       ...after.hosts.flatMap((host) => host.addresses),
       ...after.endpoints.map((each) => (hasAddress(each) ? each.address : '')),
@@ -56,12 +56,12 @@ function generatedExampleValues(
       // stays.
       return [
         ...newAddressesExcept([]),
-        ...(possibleExamples(before).has(exampleInterface) ? [] : [exampleInterface]),
+        ...(networkValuesOf(before).has(exampleInterface) ? [] : [exampleInterface]),
       ];
     case 'paste': {
       const { topology: source } = command.part;
       return [
-        ...newAddressesExcept([...possibleExamples(source)]),
+        ...newAddressesExcept([...networkValuesOf(source)]),
         ...(source.checks.examples ?? []),
       ];
     }

@@ -1,7 +1,7 @@
-import { addressIn } from '../graph/endpoint-target.ts';
+import { configuredEndpointAddress } from '../graph/endpoint-target.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { localizedTexts, message } from '../model/message.ts';
-import { ownerOf, propertyLabels } from '../model/properties.ts';
+import { propertyOwnerOf, propertyLabels } from '../model/properties.ts';
 import {
   componentSchema,
   endpointSchema,
@@ -61,7 +61,7 @@ export const updateElement: CommandDefinition<'update-element'> = {
   },
   label(before, { collection, id, patch }) {
     const element = before[collection].find((each) => each.id === id);
-    const owner = element === undefined ? '' : ownerOf(collection, element);
+    const owner = element === undefined ? '' : propertyOwnerOf(collection, element);
     const fields = propertyLabels(owner, Object.keys(patch));
     const link = before.links.find((each) => each.id === id);
     const name =
@@ -78,7 +78,7 @@ export const updateElement: CommandDefinition<'update-element'> = {
  */
 function syncClusterEndpoint(before: Topology, after: Topology, at: number): Topology {
   const [old, now] = [before, after].map(
-    ({ endpoints }) => endpoints[at] && addressIn(endpoints[at]),
+    ({ endpoints }) => endpoints[at] && configuredEndpointAddress(endpoints[at]),
   );
   if (now === undefined || now === old || old === '' || before.cluster.endpoint !== old)
     return after;

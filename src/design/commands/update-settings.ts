@@ -1,4 +1,4 @@
-import { followInstaller } from './follow-installer.ts';
+import { adaptToInstaller } from './follow-installer.ts';
 import { message, type Localized } from '../model/message.ts';
 import { partNames, propertyLabels } from '../model/properties.ts';
 import { topologySchema } from '../model/topology.ts';
@@ -27,7 +27,7 @@ export const updateSettings: CommandDefinition<'update-settings'> = {
     );
     return JSON.stringify(after) === JSON.stringify(before)
       ? topology
-      : followInstaller(topology.cluster, { ...topology, [part]: after });
+      : adaptToInstaller(topology.cluster, { ...topology, [part]: after });
   },
   label(_before, { part, patch }) {
     const fields = propertyLabels(part, Object.keys(patch));

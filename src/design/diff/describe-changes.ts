@@ -1,6 +1,6 @@
 import { localizedTexts, message, verbatim, type Message } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
-import { DiffDescriber, kindName, type ValueChange } from './describe-diff.ts';
+import { DiffDescriber, elementKindLabel, type ValueChange } from './describe-diff.ts';
 import type { ElementChange } from './diff-topologies.ts';
 import type { Change } from './list-changes.ts';
 
@@ -77,7 +77,7 @@ function addedOrRemovedLabel(
   if (collection === 'links') return message(change === 'added' ? texts.isNew : texts.isRemoved);
   const kinds = (components.length > 0 ? components : [first]).flatMap((part) => {
     const element = part.after ?? part.before;
-    return element === null ? [] : [kindName(part.collection, element, cluster)];
+    return element === null ? [] : [elementKindLabel(part.collection, element, cluster)];
   });
   return message(texts[change], { kinds });
 }

@@ -7,7 +7,7 @@ import {
   endpointKindNames,
   failureDomainKindNames,
 } from '../model/kind-names.ts';
-import { fieldLines, type KubeadmFields } from '../model/kubeadm-fields.ts';
+import { flattenKubeadmFields, type KubeadmFields } from '../model/kubeadm-fields.ts';
 import {
   localizedTexts,
   message,
@@ -19,7 +19,7 @@ import {
 import {
   properties,
   type PropertyOwner,
-  ownerOf,
+  propertyOwnerOf,
   partNames,
   propertyLabels,
   propertyOf,
@@ -41,7 +41,7 @@ import type {
   TopologyDiff,
   NoteChange,
 } from './diff-topologies.ts';
-import { clipValue, describeChangedValue, nameAmong } from './describe-value.ts';
+import { clipValue, describeChangedValue, elementNameOrId } from './describe-value.ts';
 
 const texts = localizedTexts({
   arrow: '{field}: {before} → {after}',
@@ -129,9 +129,9 @@ export class DiffDescriber {
     fields,
   }: ElementChange): readonly ValueChange[] {
     const element = after ?? before;
-    const owner = element === null ? '' : ownerOf(collection, element);
+    const owner = element === null ? '' : propertyOwnerOf(collection, element);
     const locationName = (names: ReadonlyMap<string, TopologyElement>, id: string | null) =>
-      id === null ? texts.nowhere : nameAmong(names, id);
+      id === null ? texts.nowhere : elementNameOrId(names, id);
     const moved = place && {
       field: null,
       before: locationName(this.#before, place.from),
@@ -155,7 +155,7 @@ export class DiffDescriber {
     const element = after ?? before;
     const names = after === null ? this.#before : this.#after;
     const cluster = this.#clusters[after === null ? 'before' : 'after'];
-    const owner = element === null ? '' : ownerOf(collection, element);
+    const owner = element === null ? '' : propertyOwnerOf(collection, element);
     const moved =
       place === null
         ? []
@@ -222,7 +222,7 @@ export class DiffDescriber {
       title:
         on === undefined || change.change === 'moved'
           ? message(texts.note, data)
-          : message(texts.noteOn, { ...data, name: nameAmong(names, on) }),
+          : message(texts.noteOn, { ...data, name: elementNameOrId(names, on) }),
       details: this.noteValueChanges(change).map((value) =>
         value.field === null
           ? message(texts.place, { from: value.before, to: value.after })
@@ -235,8 +235,8 @@ export class DiffDescriber {
   noteValueChanges({ before, after }: NoteChange): readonly ValueChange[] {
     if (before === null || after === null) return [];
     const [from, to] = [
-      before.on === undefined ? texts.design : nameAmong(this.#before, before.on),
-      after.on === undefined ? texts.design : nameAmong(this.#after, after.on),
+      before.on === undefined ? texts.design : elementNameOrId(this.#before, before.on),
+      after.on === undefined ? texts.design : elementNameOrId(this.#after, after.on),
     ];
     const [was, is] = [clipValue(plainText(before.text)), clipValue(plainText(after.text))];
     return [
@@ -255,7 +255,7 @@ export class DiffDescriber {
     if (owner === 'external-lb' && change.field === 'devices') {
       const told = deviceChanges(change, (side, id) => {
         if (id === undefined) return texts.nowhere;
-        return nameAmong(side === 'before' ? this.#before : this.#after, id);
+        return elementNameOrId(side === 'before' ? this.#before : this.#after, id);
       });
       if (told.length > 0) return told;
     }
@@ -273,7 +273,9 @@ export class DiffDescriber {
     }
     const [before, after] = [change.before, change.after].map(
       (fields) =>
-        new Map(fieldLines(fields as KubeadmFields).map(({ name, value }) => [name, value])),
+        new Map(
+          flattenKubeadmFields(fields as KubeadmFields).map(({ name, value }) => [name, value]),
+        ),
     );
     return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])].flatMap((field) => {
       const [was, is] = [before?.get(field), after?.get(field)];
@@ -328,15 +330,15 @@ function elementTitle(
 ): Message {
   if ('from' in element) {
     return message(texts.link, {
-      from: nameAmong(names, String(element.from)),
-      to: nameAmong(names, String(element.to)),
+      from: elementNameOrId(names, String(element.from)),
+      to: elementNameOrId(names, String(element.to)),
     });
   }
   const name = 'name' in element && element.name !== '' ? String(element.name) : element.id;
-  return kindWithName(kindName(collection, element, cluster), name);
+  return kindWithName(elementKindLabel(collection, element, cluster), name);
 }
 
-export function kindName(
+export function elementKindLabel(
   collection: ElementCollection,
   element: TopologyElement,
   cluster: Cluster,

@@ -8,11 +8,11 @@ import { renderMessage } from '../model/message.ts';
 import { parseTopology } from '../model/parse-topology.ts';
 import { elementCollections, type Topology } from '../model/topology.ts';
 import { describeDiff } from './describe-diff.ts';
-import { changeLine, diffReport } from '../../report/diff-report.ts';
+import { oneLineChangeText, diffReport } from '../../report/diff-report.ts';
 import { diffSummary } from './diff-summary.ts';
 import { diffTopologies, isEmptyDiff, type TopologyDiff } from './diff-topologies.ts';
 import { sameValue } from './same-value.ts';
-import { unionOf } from './union.ts';
+import { withRemovedElements } from './union.ts';
 
 const design = (): Topology =>
   topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
@@ -27,7 +27,7 @@ function applyAll(document: Topology, ...commands: Command[]): Topology {
 
 const diffLines = (before: Topology, after: Topology, language: 'en' | 'zh' = 'en'): string[] =>
   describeDiff(diffTopologies(before, after), before, after).map(
-    (told) => `${told.change} ${renderMessage(changeLine(told), language)}`,
+    (told) => `${told.change} ${renderMessage(oneLineChangeText(told), language)}`,
   );
 
 /** The second document, built from the first one and the differences. */
@@ -160,22 +160,22 @@ describe('diffTopologies', () => {
   });
 });
 
-describe('unionOf', () => {
+describe('withRemovedElements', () => {
   it('contains elements of only the first design, and former members of a VIP', () => {
     const before = design();
     const after = applyAll(before, { type: 'remove', ids: ['lb2', 'host-lb2'] });
-    const union = unionOf(before, after, diffTopologies(before, after));
+    const union = withRemovedElements(before, after, diffTopologies(before, after));
     expect(union.hosts.map(({ id }) => id)).toContain('host-lb2');
     expect(union.endpoints).toMatchObject([{ id: 'vip', members: ['lb1', 'lb2'] }]);
     expect(union.links).toHaveLength(before.links.length);
-    expect(unionOf(after, after, diffTopologies(after, after))).toBe(after);
+    expect(withRemovedElements(after, after, diffTopologies(after, after))).toBe(after);
   });
 
   it('is always valid and contains all of the second design', () => {
     let ghosts = 0;
     fc.assert(
       fc.property(arbitraryTopology(), arbitraryTopology(), (a, b) => {
-        const union = unionOf(a, b, diffTopologies(a, b));
+        const union = withRemovedElements(a, b, diffTopologies(a, b));
         expect(parseTopology(JSON.parse(JSON.stringify(union))).ok).toBe(true);
         for (const collection of elementCollections) {
           const ids = union[collection].map(({ id }) => id);
@@ -212,7 +212,7 @@ it('describes flags and round-trip times without the syntax of JSON', () => {
   after.cluster.featureGates = { Some: false };
   after.etcdClusters[0]!.options = [{ name: 'pre-vote', value: 'false' }];
   const lines = describeDiff(diffTopologies(before, after), before, after).map((each) =>
-    renderMessage(changeLine(each), 'en'),
+    renderMessage(oneLineChangeText(each), 'en'),
   );
   expect(lines.join('\n')).toMatch(/none → pre-vote=false$/m);
   expect(lines.join('\n')).toContain(`→ ${one!.name} – ${other!.name} 1 ms`);

@@ -5,7 +5,7 @@ import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { parseTopology } from '../model/parse-topology.ts';
 import { describeChanges } from './describe-changes.ts';
 import { listChanges } from './list-changes.ts';
-import { takeChange } from './take-changes.ts';
+import { cherryPickChange } from './take-changes.ts';
 
 const design = fc.oneof(arbitraryDesign, arbitraryTopology());
 
@@ -22,7 +22,7 @@ it('reaches the other design by changes in any order, through designs that can b
       for (let left = changes.length * 2; changes.length > 0; left -= 1) {
         expect(left).toBeGreaterThan(0);
         const key = changes[(picks.next().value as number) % changes.length]?.key ?? '';
-        now = takeChange(now, goal, key).topology;
+        now = cherryPickChange(now, goal, key).topology;
         expect(parseTopology(now)).toMatchObject({ ok: true });
         changes = listChanges(now, goal);
         expect(keys(changes)).not.toContain(key);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { dropCommand, linksOf, runCommands } from '../../testing/run-commands.ts';
+import { addComponentCommand, linksAsText, runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage, verbatim } from '../model/message.ts';
 import type { Topology } from '../model/topology.ts';
 import { describeChanges } from './describe-changes.ts';
 import { listChanges } from './list-changes.ts';
-import { takeChange } from './take-changes.ts';
+import { cherryPickChange } from './take-changes.ts';
 
 const mine = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 
@@ -24,7 +24,7 @@ function changeRows(before: Topology, after: Topology): string[] {
 
 function applyMatchingChange(target: Topology, source: Topology, row: RegExp) {
   const at = changeRows(target, source).findIndex((each) => row.test(each));
-  return takeChange(target, source, listChanges(target, source)[at]?.key ?? 'missing');
+  return cherryPickChange(target, source, listChanges(target, source)[at]?.key ?? 'missing');
 }
 
 const setAddress = (id: string, value: string) =>
@@ -62,18 +62,22 @@ describe('a change', () => {
       /^lb-2/,
     ).topology;
     expect(changeRows(mine, back)).toHaveLength(1);
-    expect(linksOf(back).toSorted()).toEqual(linksOf(mine).toSorted());
+    expect(linksAsText(back).toSorted()).toEqual(linksAsText(mine).toSorted());
     expect(back.etcdClusters).toEqual(mine.etcdClusters);
     expect(back.endpoints).toEqual(mine.endpoints);
   });
 
   it('links two new hosts when the second one is taken', () => {
-    const grown = runCommands(mine, dropCommand('load-balancer'), dropCommand('control-plane'));
+    const grown = runCommands(
+      mine,
+      addComponentCommand('load-balancer'),
+      addComponentCommand('control-plane'),
+    );
     const theirs = runCommands(grown, setAddress('host-m1', '10.0.0.77'));
     const first = applyMatchingChange(mine, theirs, /New: load balancer/);
     expect(first.along).toBe(0);
     const both = applyMatchingChange(first.topology, theirs, /New: master/).topology;
-    expect(linksOf(both).toSorted()).toEqual(linksOf(grown).toSorted());
+    expect(linksAsText(both).toSorted()).toEqual(linksAsText(grown).toSorted());
   });
 
   it('brings along the zone that it needs, and the hosts that leave a removed zone', () => {
@@ -93,7 +97,11 @@ describe('a change', () => {
   });
 
   it('keeps unknown what nobody has said about a new host', () => {
-    const grown = runCommands(mine, dropCommand('worker'), setAddress('host-m1', '10.0.0.77'));
+    const grown = runCommands(
+      mine,
+      addComponentCommand('worker'),
+      setAddress('host-m1', '10.0.0.77'),
+    );
     const unknown = [{ fact: 'address', element: grown.hosts.at(-1)?.id ?? '' }];
     const theirs = { ...grown, checks: { ...grown.checks, unknown } };
     expect(changeRows(mine, theirs)).toHaveLength(2);

@@ -1,6 +1,6 @@
 import { usedIds } from '../model/ids.ts';
 import { findIntegrityIssues } from '../model/integrity.ts';
-import { hasHolders, holderIds } from '../model/schema/endpoint-traits.ts';
+import { hasHolders, vipMemberIds } from '../model/schema/endpoint-traits.ts';
 import {
   elementCollections,
   type ElementCollection,
@@ -18,7 +18,11 @@ import type { TopologyDiff } from './diff-topologies.ts';
  * link whose end is now of another kind. The result is only for drawing, because nobody designed
  * it.
  */
-export function unionOf(before: Topology, after: Topology, diff: TopologyDiff): Topology {
+export function withRemovedElements(
+  before: Topology,
+  after: Topology,
+  diff: TopologyDiff,
+): Topology {
   if (diff.elements.length === 0) return after;
   const used = usedIds(after);
   const removed = new Set(
@@ -91,15 +95,15 @@ function withoutInvalidElement(
   }
   const endpoint = union.endpoints[at];
   if (endpoint === undefined || member === undefined) return union;
-  const members = holderIds(endpoint).filter((_, place) => place !== member);
+  const members = vipMemberIds(endpoint).filter((_, place) => place !== member);
   return { ...union, endpoints: union.endpoints.with(at, { ...endpoint, members } as Endpoint) };
 }
 
 function withFormerVipMembers(before: readonly Endpoint[], after: readonly Endpoint[]): Endpoint[] {
   const old = new Map(before.map((endpoint) => [endpoint.id, endpoint]));
   return after.map((endpoint) => {
-    const former = holderIds(old.get(endpoint.id)).filter(
-      (member) => !holderIds(endpoint).includes(member),
+    const former = vipMemberIds(old.get(endpoint.id)).filter(
+      (member) => !vipMemberIds(endpoint).includes(member),
     );
     if (former.length === 0 || !hasHolders(endpoint)) return endpoint;
     return { ...endpoint, members: [...endpoint.members, ...former] };

@@ -1,6 +1,6 @@
 import type { Component, Endpoint } from '../model/topology.ts';
 import { storedLinkId } from './device-cards.ts';
-import { membersUsedBy, vipMembers, type TopologyIndex } from './topology-index.ts';
+import { etcdMemberIdsOfLink, vipMembers, type TopologyIndex } from './topology-index.ts';
 
 /** One hop of a request, from an endpoint or component to the next component. */
 export interface Connection {
@@ -26,12 +26,12 @@ export function connectionsOf(index: TopologyIndex): Connection[] {
       const standby = kind === 'forwards' && link.mode === 'standby';
       const base = { element: storedLinkId(id), kind, from, standby };
       if (kind === 'forwards' || !index.clusters.has(to)) return [{ ...base, id, to }];
-      return membersUsedBy(index, link)
+      return etcdMemberIdsOfLink(index, link)
         .filter((member) => hostOf(member) !== hostOf(from))
         .map((member) => ({ ...base, id: `${id} ${member}`, to: member }));
     }),
     ...endpoints.flatMap((endpoint) =>
-      possibleHolders(index, endpoint).map(({ id: to }, turn): Connection => {
+      vipCandidateComponents(index, endpoint).map(({ id: to }, turn): Connection => {
         const id = membershipId(endpoint.id, to);
         const kind = endpoint.kind === 'vip' ? 'vrrp' : 'kube-vip';
         // The first member holds the VIP, and the others are standbys.
@@ -45,7 +45,10 @@ export function connectionsOf(index: TopologyIndex): Connection[] {
  * The components that can hold the VIP of an endpoint, starting with the one that normally holds
  * it.
  */
-export function possibleHolders(index: TopologyIndex, endpoint: Endpoint): readonly Component[] {
+export function vipCandidateComponents(
+  index: TopologyIndex,
+  endpoint: Endpoint,
+): readonly Component[] {
   if (endpoint.kind === 'vip') return vipMembers(index, endpoint);
   if (endpoint.kind !== 'kube-vip') return [];
   return endpoint.members.flatMap((id) => index.components.get(id) ?? []);

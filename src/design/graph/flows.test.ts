@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
-import { crossingOf, declaredFirewalls, requiredFlows } from './flows.ts';
+import { firstFirewallCrossing, declaredFirewalls, requiredTcpFlows } from './flows.ts';
 import { indexTopology } from './topology-index.ts';
 
 const flowsOf = (builder: TopologyBuilder) =>
-  requiredFlows(indexTopology(builder.build())).map(({ kind, port, from, to }) => {
+  requiredTcpFlows(indexTopology(builder.build())).map(({ kind, port, from, to }) => {
     const names = (hosts: typeof from) => hosts.map(({ name }) => name).join(' ');
     return `${kind} ${port}: ${names(from)} -> ${names(to)}`;
   });
 
-describe('requiredFlows', () => {
+describe('requiredTcpFlows', () => {
   it('run from nodes to load balancers, and from there to masters', () => {
     const design = topology().controlPlanes(1).externalEtcd(1).loadBalancers(2, { port: 8443 });
     expect(flowsOf(design.workers(1).vip('10.0.0.100'))).toEqual([
@@ -67,15 +67,17 @@ describe('declaredFirewalls', () => {
     const [one, two] = index.topology.hosts;
     if (firewall === undefined || one === undefined || two === undefined) throw new Error('gone');
     const flow = { kind: 'kubelet', port: 10_250 } as const;
-    expect(crossingOf({ ...flow, from: [one], to: [one] }, firewall)).toBeUndefined();
-    expect(crossingOf({ ...flow, from: [two], to: [two] }, firewall)).toBeUndefined();
-    expect(crossingOf({ ...flow, from: [two], to: [one] }, firewall)).toMatchObject({
+    expect(firstFirewallCrossing({ ...flow, from: [one], to: [one] }, firewall)).toBeUndefined();
+    expect(firstFirewallCrossing({ ...flow, from: [two], to: [two] }, firewall)).toBeUndefined();
+    expect(firstFirewallCrossing({ ...flow, from: [two], to: [one] }, firewall)).toMatchObject({
       from: { id: 'host-m2' },
       to: { id: 'host-m1' },
     });
-    expect(crossingOf({ ...flow, from: [one], to: [one, two] }, firewall)).toMatchObject({
-      from: { id: 'host-m1' },
-      to: { id: 'host-m2' },
-    });
+    expect(firstFirewallCrossing({ ...flow, from: [one], to: [one, two] }, firewall)).toMatchObject(
+      {
+        from: { id: 'host-m1' },
+        to: { id: 'host-m2' },
+      },
+    );
   });
 });

@@ -25,7 +25,7 @@ export function builtInProxyOf({ topology }: TopologyIndex): BuiltInProxy | unde
  * Returns the effective settings of a node proxy. An installer's built-in proxy ignores the
  * design's settings and never checks /readyz.
  */
-export function proxyAsRun(index: TopologyIndex, proxy: NodeProxy): NodeProxy {
+export function effectiveNodeProxy(index: TopologyIndex, proxy: NodeProxy): NodeProxy {
   const builtIn = builtInProxyOf(index);
   if (builtIn === undefined) return proxy;
   const { id, kind, name } = proxy;

@@ -9,7 +9,7 @@ import type { TopologyIndex } from './topology-index.ts';
  * Returns the ids for `Scenario.failed` that fail if `program`, such as keepalived, stops on
  * `host`. Empty if it does not run there.
  */
-export function partsOfProgram(index: TopologyIndex, host: string, program: string): string[] {
+export function programFailureIds(index: TopologyIndex, host: string, program: string): string[] {
   return (index.componentsOnHost.get(host) ?? []).flatMap(
     (component) => failureIdOfProgram(index, component, program) || [],
   );

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
-import { relatedTo } from './related.ts';
+import { relatedElementIds } from './related.ts';
 import { indexTopology } from './topology-index.ts';
 
 const index = indexTopology(
   topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').host('bare', 'zone-c').build(),
 );
-const related = (...ids: string[]): ReadonlySet<string> => relatedTo(index, ids);
+const related = (...ids: string[]): ReadonlySet<string> => relatedElementIds(index, ids);
 
-describe('relatedTo', () => {
+describe('relatedElementIds', () => {
   it('includes the ends of links, and their locations', () => {
     const of = related('lb1');
     for (const id of ['lb1', 'host-lb1', 'zone-a', 'm1', 'm2', 'm3', 'host-m3', 'zone-c', 'vip']) {

@@ -6,7 +6,7 @@ import { indexTopology, type TopologyIndex } from './topology-index.ts';
  * The index of the design without its assumed values. Rules and conditions use it, so that they
  * never report a value that Quorate only guessed.
  */
-export const statedIndex = memoizeWeak((index: TopologyIndex): TopologyIndex => {
+export const indexWithoutAssumptions = memoizeWeak((index: TopologyIndex): TopologyIndex => {
   const topology = withoutAssumedValues(index.topology);
   return topology === index.topology ? index : indexTopology(topology);
 });

@@ -5,7 +5,7 @@ import {
   domainOfKind,
   etcdAccessOf,
   failureTolerance,
-  hostsBelow,
+  allHostsInDomain,
   indexTopology,
   loadBalancerGroups,
   quorumSize,
@@ -51,7 +51,7 @@ describe('failure domains', () => {
   });
 
   it('contain the hosts of all nested domains', () => {
-    expect(ids(hostsBelow(nested, 'r')).toSorted()).toEqual(['a', 'b']);
+    expect(ids(allHostsInDomain(nested, 'r')).toSorted()).toEqual(['a', 'b']);
   });
 
   it('can be circular or deeply nested', () => {
@@ -63,7 +63,7 @@ describe('failure domains', () => {
       hosts: [host('a', 'x')],
     });
     expect(ids(domainChain(circle, 'x'))).toEqual(['x', 'y']);
-    expect(ids(hostsBelow(circle, 'y'))).toEqual(['a']);
+    expect(ids(allHostsInDomain(circle, 'y'))).toEqual(['a']);
     const deep = index({
       failureDomains: Array.from({ length: 15_000 }, (_, i) => ({
         id: `d${i}`,
@@ -73,7 +73,7 @@ describe('failure domains', () => {
       })),
       hosts: [host('a', 'd14999')],
     });
-    expect(ids(hostsBelow(deep, 'd0'))).toEqual(['a']);
+    expect(ids(allHostsInDomain(deep, 'd0'))).toEqual(['a']);
   });
 });
 

@@ -1,6 +1,6 @@
 import { memoizeWeak } from '../model/memoize.ts';
 import type { FailureDomain, FailureDomainKind, Host } from '../model/topology.ts';
-import { ifUnknown } from '../model/unknown.ts';
+import { findUnknownFact } from '../model/unknown.ts';
 import { apiComponents, domainsOfKind, hostsOf, outermostFirst } from './domains.ts';
 import { domainChain, type TopologyIndex } from './topology-index.ts';
 
@@ -23,7 +23,9 @@ export interface Unplaced {
 export const unplacedHosts = memoizeWeak((index: TopologyIndex): readonly Unplaced[] => {
   const kinds = outermostFirst.filter((kind) => domainsOfKind(index, kind).length > 0);
   // Skip load balancers that an import only assumed. The user is first asked whether they exist.
-  const real = apiComponents(index).filter(({ id }) => !ifUnknown(index.topology, 'invented', id));
+  const real = apiComponents(index).filter(
+    ({ id }) => !findUnknownFact(index.topology, 'invented', id),
+  );
   const hasOneRegion = regionOfAllZones(index) !== undefined;
   return hostsOf(index, real).flatMap((host) => {
     const chain = domainChain(index, host.failureDomain);
@@ -37,7 +39,10 @@ export const unplacedHosts = memoizeWeak((index: TopologyIndex): readonly Unplac
   });
 });
 
-export function hostsWithout(index: TopologyIndex, kind: FailureDomainKind): readonly Host[] {
+export function hostsLackingLocation(
+  index: TopologyIndex,
+  kind: FailureDomainKind,
+): readonly Host[] {
   return unplacedHosts(index).flatMap((each) => (each.kind === kind ? [each.host] : []));
 }
 

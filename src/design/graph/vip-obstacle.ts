@@ -1,10 +1,10 @@
-import { canAddressMove } from '../model/environment.ts';
-import { statedIndex } from './stated.ts';
+import { supportsFloatingVip } from '../model/environment.ts';
+import { indexWithoutAssumptions } from './stated.ts';
 import type { TopologyIndex } from './topology-index.ts';
 import {
-  holderAddress,
-  holdersOf,
-  holdersOutsideSubnet,
+  hostOrNeighbourAddress,
+  vipHostsOf,
+  vipHostsOutsideSubnet,
   subnetOf,
   virtualIps,
   type VirtualIp,
@@ -19,14 +19,14 @@ export type VipObstacle = 'cloud' | 'subnets';
  */
 export function spansSubnets(index: TopologyIndex, vip: VirtualIp): boolean {
   const anyAddress = { ...vip, address: '' };
-  const strays = holdersOutsideSubnet(index, anyAddress);
+  const strays = vipHostsOutsideSubnet(index, anyAddress);
   if (!strays.some(({ subnet }) => subnet.declared)) return false;
   // Certain if a subnet has an empty `cidr`, which records the user's answer that the zones share
   // no subnet.
   if (index.topology.network.hostSubnets.some(({ cidr, stretched }) => cidr === '' && !stretched))
     return true;
-  const subnets = holdersOf(index, vip).flatMap(
-    (host) => subnetOf(index, holderAddress(index, anyAddress, host) ?? '') ?? [],
+  const subnets = vipHostsOf(index, vip).flatMap(
+    (host) => subnetOf(index, hostOrNeighbourAddress(index, anyAddress, host) ?? '') ?? [],
   );
   // Require that all these subnets are declared. An address outside them is more likely a typo than
   // proof of another subnet.
@@ -35,8 +35,8 @@ export function spansSubnets(index: TopologyIndex, vip: VirtualIp): boolean {
 
 /** Returns why a VIP cannot work, or undefined. Values that Quorate only assumed are ignored. */
 export function vipObstacleOf(index: TopologyIndex, vip: VirtualIp): VipObstacle | undefined {
-  if (canAddressMove(index.topology.cluster) === false) return 'cloud';
-  return spansSubnets(statedIndex(index), vip) ? 'subnets' : undefined;
+  if (supportsFloatingVip(index.topology.cluster) === false) return 'cloud';
+  return spansSubnets(indexWithoutAssumptions(index), vip) ? 'subnets' : undefined;
 }
 
 /** Whether a change adds a VIP that cannot work with the user's cloud or subnets. */

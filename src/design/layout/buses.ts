@@ -31,7 +31,7 @@ const mostTried = 5;
  * Gives each bus (a horizontal line shared by links) a level and an offset, with as few crossings
  * as possible. Buses that do not overlap can share both.
  */
-export function stackBuses<T extends Bus>(buses: readonly T[]): ReadonlyMap<T, BusPlace> {
+export function stackHorizontalLines<T extends Bus>(buses: readonly T[]): ReadonlyMap<T, BusPlace> {
   const orders = buses.length > mostTried ? [buses] : permutationsOf(buses);
   const tries = orders.flatMap((order) => [
     assignLineLevels(order, 1),

@@ -26,7 +26,7 @@ export function cardLinksOf(index: TopologyIndex): CanvasCardLink[] {
  * Returns the lane (horizontal segment) of each link. It comes from `table` if both cards are still
  * at their automatic positions, and is computed separately otherwise.
  */
-export function lanesBetween(
+export function routeLinkLanes(
   links: readonly CanvasCardLink[],
   shapes: readonly Shape[],
   table?: TableLayout,

@@ -22,7 +22,7 @@ const fontAllowance = 1.1;
 const step = 8;
 
 /** The width of the longest name on a card, in pixels. */
-export const widestHostName = memoizeWeak((index: TopologyIndex) =>
+export const maxHostNameWidth = memoizeWeak((index: TopologyIndex) =>
   index.topology.hosts.reduce(
     (most, { name }) =>
       Math.max(most, widthOf(shortHostName(index, name), { size: 14, bold: true })),
@@ -40,7 +40,7 @@ export const cardWidthOf = memoizeWeak((index: TopologyIndex) => {
   );
   const width = Math.max(
     hasRows ? leastWithRows : leastWidth,
-    widestHostName(index) * fontAllowance + besideName,
+    maxHostNameWidth(index) * fontAllowance + besideName,
   );
   return Math.min(hostWidth, Math.ceil(width / step) * step);
 });

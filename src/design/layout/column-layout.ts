@@ -1,11 +1,11 @@
 import { withDeviceCards } from '../graph/device-cards.ts';
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import { groupBy } from '../model/group-by.ts';
-import { cardLinksOf, lanesBetween } from './card-links.ts';
+import { cardLinksOf, routeLinkLanes } from './card-links.ts';
 import { cardWidthOf } from './card-width.ts';
-import { gridOf } from './grid.ts';
+import { layoutGridOf } from './grid.ts';
 import {
-  completeLayout,
+  layoutFromShapes,
   heightOfCard,
   kindOfCard,
   onlyRegion,
@@ -34,7 +34,7 @@ interface Row {
  */
 export function layoutInColumn(design: TopologyIndex): Layout {
   const index = withDeviceCards(design);
-  const grid = gridOf(index);
+  const grid = layoutGridOf(index);
   const frameless = onlyRegion(index)?.id;
   const insets = (id: string): { readonly top: number; readonly side: number } =>
     id === '' || id === frameless
@@ -90,6 +90,6 @@ export function layoutInColumn(design: TopologyIndex): Layout {
   for (const { id, kind, rect, depth } of placed) {
     if (kind === 'failure-domain') placeRows(id, rect, depth + 1);
   }
-  const lanes = lanesBetween(cardLinksOf(index), placed);
-  return { ...completeLayout(index, placed, lanes), isColumn: true };
+  const lanes = routeLinkLanes(cardLinksOf(index), placed);
+  return { ...layoutFromShapes(index, placed, lanes), isColumn: true };
 }

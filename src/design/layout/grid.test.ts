@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../graph/topology-index.ts';
-import { gridOf } from './grid.ts';
+import { layoutGridOf } from './grid.ts';
 
 function gridSummary(builder: TopologyBuilder) {
-  const { frames, rows } = gridOf(indexTopology(builder.build()));
+  const { frames, rows } = layoutGridOf(indexTopology(builder.build()));
   const workers = rows.find(({ layer }) => layer === 'worker')?.cards ?? [];
   return { frames: frames.length, stacks: workers.map(({ hosts }) => hosts.length) };
 }
@@ -48,6 +48,8 @@ it.each([3, 5, 7, 9])('draws each new hypervisor next to %i masters', (masters) 
       parent: design.failureDomains[at % 3]!.id,
     }));
     const failureDomains = [...design.failureDomains, ...added];
-    expect(gridOf(indexTopology({ ...design, failureDomains })).frames).toHaveLength(3 + count);
+    expect(layoutGridOf(indexTopology({ ...design, failureDomains })).frames).toHaveLength(
+      3 + count,
+    );
   }
 });

@@ -5,7 +5,7 @@ import { containsPoint, type Position } from './rect.ts';
  * Returns the innermost domain at a point of the canvas, or undefined outside all domains. Ignores
  * `except` and everything inside it, because a domain cannot be dropped on itself.
  */
-export function hitDomain(
+export function domainAtPoint(
   layout: Layout,
   point: Position,
   except?: ReadonlySet<string>,
@@ -14,7 +14,7 @@ export function hitDomain(
 }
 
 /** The host at a point of the canvas. If there are several, the one drawn last. */
-export function hitHost(
+export function hostAtPoint(
   layout: Layout,
   point: Position,
   except?: ReadonlySet<string>,
@@ -57,7 +57,7 @@ export function isInsideAny(
 /**
  * Converts a point of the canvas to placement coordinates: relative to the domain, if there is one.
  */
-export function toRelative(
+export function toDomainCoordinates(
   layout: Layout,
   domainId: string | undefined,
   point: Position,

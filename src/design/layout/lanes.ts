@@ -1,5 +1,5 @@
 import { groupBy } from '../model/group-by.ts';
-import { stackBuses, type Bus, type BusPlace } from './buses.ts';
+import { stackHorizontalLines, type Bus, type BusPlace } from './buses.ts';
 import type { Span } from './place-columns.ts';
 import type { Position, Rect } from './rect.ts';
 import type { SizedTable, TableLink } from './table.ts';
@@ -56,7 +56,7 @@ const corridorStep = 5;
 
 const middleOf = ({ x, width }: Span): number => x + width / 2;
 
-export function planLanes(table: SizedTable, spans: ReadonlyMap<string, Span>): LanePlan {
+export function planLinkLanes(table: SizedTable, spans: ReadonlyMap<string, Span>): LanePlan {
   const groups: PlannedGroup[] = groupLinksByLane(table, spans);
   const left = [...spans.values()].reduce((least, { x }) => Math.min(least, x), 0);
   const passing = groups.filter(({ from, to }) => to > from + 1);
@@ -74,7 +74,7 @@ export function planLanes(table: SizedTable, spans: ReadonlyMap<string, Span>): 
       ups: group.from === row - 1 ? group.sources.map(middleOf) : [group.corridor ?? 0],
       downs: group.to === row ? group.targets.map(middleOf) : [group.corridor ?? 0],
     }));
-    const places = stackBuses(buses);
+    const places = stackHorizontalLines(buses);
     for (const [{ group }, place] of places)
       group[group.from === row - 1 ? 'upper' : 'lower'] = place;
     return 1 + Math.max(...Array.from(places.values(), ({ level }) => level));
@@ -86,7 +86,7 @@ export function planLanes(table: SizedTable, spans: ReadonlyMap<string, Span>): 
  * Turns a `LanePlan` into the route (lane) of each link, once the rows have their positions.
  * @param heightOf the y position of the `level`-th horizontal line in the gap above `row`
  */
-export function lanesAt(
+export function positionLinkLanes(
   { groups }: LanePlan,
   heightOf: (row: number, level: number) => number,
 ): ReadonlyMap<TableLink, LinkLane> {
@@ -158,7 +158,11 @@ function canRunStraightDown(groups: readonly PlannedGroup[]): boolean {
  * Returns the corner points of the link from card `a` to card `b` along the route `lane`. Undefined
  * if that route is not between the cards, for example during a drag.
  */
-export function cornersInLane(a: Rect, b: Rect, lane: LinkLane): readonly Position[] | undefined {
+export function linkCornerPoints(
+  a: Rect,
+  b: Rect,
+  lane: LinkLane,
+): readonly Position[] | undefined {
   const top = a.y + a.height;
   const { passes } = lane;
   const last = passes ?? lane;

@@ -35,7 +35,7 @@ function mainComponent(components: readonly Component[]): Component | undefined 
 }
 
 /** The main role of a host with these components. */
-export function tierOf(components: readonly Component[]): ComponentKind | 'empty' {
+export function mainComponentKind(components: readonly Component[]): ComponentKind | 'empty' {
   return mainComponent(components)?.kind ?? 'empty';
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { emptyTopology, topologySchema, type Topology } from '../model/topology.ts';
-import { hitDomain, hitHost, toRelative } from './hit.ts';
+import { domainAtPoint, hostAtPoint, toDomainCoordinates } from './hit.ts';
 import { layoutTopology } from './layout-topology.ts';
 import type { Layout } from './layout.ts';
 import { cardHeight, endpointWidth, hostHeight, hostWidth, shapeGap } from './metrics.ts';
@@ -312,22 +312,22 @@ describe('dropping', () => {
 
   it('finds the innermost domain and the host at a point', () => {
     const { x, y } = layout.shapes.get('h')!.rect;
-    expect(hitDomain(layout, { x, y })).toBe('z');
-    expect(hitHost(layout, { x, y })).toBe('h');
-    expect(hitDomain(layout, { x: 1005, y: 5 })).toBe('r');
-    expect(hitDomain(layout, { x: 10, y: 10 })).toBeUndefined();
+    expect(domainAtPoint(layout, { x, y })).toBe('z');
+    expect(hostAtPoint(layout, { x, y })).toBe('h');
+    expect(domainAtPoint(layout, { x: 1005, y: 5 })).toBe('r');
+    expect(domainAtPoint(layout, { x: 10, y: 10 })).toBeUndefined();
   });
 
   it('ignores dragged shapes with their contents', () => {
     const { x, y } = layout.shapes.get('z')!.rect;
-    expect(hitDomain(layout, { x, y }, new Set(['z']))).toBe('r');
-    expect(hitDomain(layout, { x, y }, new Set(['r']))).toBeUndefined();
+    expect(domainAtPoint(layout, { x, y }, new Set(['z']))).toBe('r');
+    expect(domainAtPoint(layout, { x, y }, new Set(['r']))).toBeUndefined();
   });
 
   it('returns the point relative to the domain, as stored', () => {
     const { x, y } = layout.shapes.get('z')!.rect;
     const point = { x: x + 50, y: y + 70 };
-    expect(toRelative(layout, 'z', point)).toEqual({ x: 50, y: 70 });
-    expect(toRelative(layout, undefined, point)).toEqual(point);
+    expect(toDomainCoordinates(layout, 'z', point)).toEqual({ x: 50, y: 70 });
+    expect(toDomainCoordinates(layout, undefined, point)).toEqual(point);
   });
 });

@@ -50,7 +50,7 @@ export interface Layout {
  * Returns the shape that shows an element: its own, or the collapsed stack of workers that contains
  * it.
  */
-export function shapeShowing({ shapes, stackOf }: Layout, id: string): Shape | undefined {
+export function visibleShapeOf({ shapes, stackOf }: Layout, id: string): Shape | undefined {
   return shapes.get(stackOf.get(id) ?? id);
 }
 
@@ -60,7 +60,7 @@ export function elementsShownBy({ shapes }: Layout, ids: Iterable<string>): stri
 }
 
 /** The components of a host in the order that a request passes them. */
-export function componentRows(index: TopologyIndex, host: string): readonly Component[] {
+export function orderedHostComponents(index: TopologyIndex, host: string): readonly Component[] {
   return (index.componentsOnHost.get(host) ?? []).toSorted(
     (a, b) => kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind),
   );
@@ -105,7 +105,7 @@ export function etcdCardOffset(index: TopologyIndex, master: string, host: strin
   const layer = layerOfHost(index, index.componentsOnHost.get(host));
   if (!layer.startsWith('etcd:')) return 0;
   const memberCentreY = (card: string): number => {
-    const components = componentRows(index, card);
+    const components = orderedHostComponents(index, card);
     const row = components.findIndex((each) => layerKeyOf(index, each) === layer);
     return components.length === 1 ? cardHeight / 2 : componentRowTop(row) + componentRowHeight / 2;
   };
@@ -139,7 +139,7 @@ export function kindOfCard({ hosts }: GridCard): Pick<Shape, 'kind' | 'hosts'> {
  * Builds the `Layout` from the `placed` domains, hosts and endpoints, adding a shape for each
  * component.
  */
-export function completeLayout(
+export function layoutFromShapes(
   index: TopologyIndex,
   placed: readonly Shape[],
   lanes: Layout['lanes'],
@@ -158,7 +158,7 @@ export function completeLayout(
 }
 
 function componentShapes(index: TopologyIndex, host: Shape): Shape[] {
-  const components = componentRows(index, host.id);
+  const components = orderedHostComponents(index, host.id);
   const { x, y, width } = host.rect;
   return components.map(({ id }, row) => ({
     id,

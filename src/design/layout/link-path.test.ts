@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { canvasPath, linkPath, detourOf } from './link-path.ts';
+import { canvasLinkPath, curvedLinkPath, linkDetourOf } from './link-path.ts';
 import type { RouteEnd } from './route-link.ts';
 
 const card = (x: number, y: number, patch: Partial<RouteEnd> = {}): RouteEnd => {
@@ -10,8 +10,8 @@ const card = (x: number, y: number, patch: Partial<RouteEnd> = {}): RouteEnd => 
 describe('a detour', () => {
   const pathOf = (kind: string, from: RouteEnd, to: RouteEnd, ...others: RouteEnd[]): string => {
     const cards = [from, to, ...others].map((end) => end.card);
-    const detour = detourOf({ from, to, kind, lane: undefined }, cards);
-    return canvasPath(from, to, kind, undefined, detour)[0];
+    const detour = linkDetourOf({ from, to, kind, lane: undefined }, cards);
+    return canvasLinkPath(from, to, kind, undefined, detour)[0];
   };
 
   it('never leaves a card where requests enter it', () => {
@@ -28,14 +28,16 @@ describe('a detour', () => {
   it('does not apply while one of its cards is dragged', () => {
     const detour = { spots: [], from: { x: 0, y: 0 }, to: { x: 300, y: 0 } };
     const [from, to] = [card(0, 0), card(320, 200)];
-    expect(canvasPath(from, to, 'forwards', undefined, detour)).toEqual(linkPath(from, to));
+    expect(canvasLinkPath(from, to, 'forwards', undefined, detour)).toEqual(
+      curvedLinkPath(from, to),
+    );
   });
 });
 
 describe('path of a link', () => {
   it('shares a horizontal line with others on the way from row to row', () => {
     const lane = { y: 120, offset: 6, falls: false };
-    const [path, x, y] = canvasPath(card(0, 0), card(300, 200), 'forwards', lane);
+    const [path, x, y] = canvasLinkPath(card(0, 0), card(300, 200), 'forwards', lane);
     expect(path).toBe('M106,80 L106,120 L406,120 L406,200');
     expect([x, y]).toEqual([406, 188]);
   });
@@ -43,21 +45,23 @@ describe('path of a link', () => {
   it('falls straight down from a shape above its end', () => {
     const lane = { y: 80, offset: 0, falls: true };
     const bar = { ...card(0, 0), card: { x: 0, y: 0, width: 600, height: 80 } };
-    expect(canvasPath(bar, card(300, 200), 'vrrp', lane)[0]).toBe('M400,80 L400,200');
+    expect(canvasLinkPath(bar, card(300, 200), 'vrrp', lane)[0]).toBe('M400,80 L400,200');
   });
 
   it('is a curve while a dragged shape is not below the shared line', () => {
     const lane = { y: 120, offset: 0, falls: false };
-    const [path] = canvasPath(card(0, 60), card(300, 100), 'forwards', lane);
-    expect(path).toBe(linkPath(card(0, 60), card(300, 100))[0]);
+    const [path] = canvasLinkPath(card(0, 60), card(300, 100), 'forwards', lane);
+    expect(path).toBe(curvedLinkPath(card(0, 60), card(300, 100))[0]);
   });
 
   it('joins neighbours with a straight line', () => {
-    expect(canvasPath(card(300, 0), card(0, 0), 'member', undefined)[0]).toBe('M200,40 L300,40');
+    expect(canvasLinkPath(card(300, 0), card(0, 0), 'member', undefined)[0]).toBe(
+      'M200,40 L300,40',
+    );
   });
 
   it('is a curve between other shapes, with its label in the middle', () => {
-    expect(linkPath(card(0, 0), card(300, 200))).toEqual([
+    expect(curvedLinkPath(card(0, 0), card(300, 200))).toEqual([
       'M100,80 C100,140 400,140 400,200',
       250,
       140,
@@ -65,11 +69,11 @@ describe('path of a link', () => {
   });
 
   it('leaves a host visibly if it links two of its rows', () => {
-    expect(linkPath(card(0, 0), card(0, 0))[0]).toBe('M200,40 C226,40 226,40 200,40');
+    expect(curvedLinkPath(card(0, 0), card(0, 0))[0]).toBe('M200,40 C226,40 226,40 200,40');
   });
 
   it('rises above the hosts when a VIP moves', () => {
-    expect(canvasPath(card(0, 50), card(300, 0), 'move', undefined)[0]).toBe(
+    expect(canvasLinkPath(card(0, 50), card(300, 0), 'move', undefined)[0]).toBe(
       'M100,50 C100,-24 400,-24 400,0',
     );
   });

@@ -1,7 +1,7 @@
-import { cornersInLane, type LinkLane } from './lanes.ts';
+import { linkCornerPoints, type LinkLane } from './lanes.ts';
 import { rectsOverlap, type Rect } from './rect.ts';
 import { routeLink, type Anchor, type RouteEnd, type Side } from './route-link.ts';
-import { passesBehind, routeAroundCards } from './way-around.ts';
+import { lineOverlapsCard, routeAroundCards } from './way-around.ts';
 
 /** How far a link between two components of one host curves out from the card, in canvas units. */
 const bulge = 26;
@@ -40,7 +40,7 @@ interface Spot {
 export type LinkPath = readonly [path: string, labelX: number, labelY: number];
 
 /** Returns a link between any two shapes as a curve, so that crossing links can be told apart. */
-export function linkPath(from: RouteEnd, to: RouteEnd): LinkPath {
+export function curvedLinkPath(from: RouteEnd, to: RouteEnd): LinkPath {
   const { source, target } = routeLink(from, to);
   if (source.side === 'right' && target.side === 'right') {
     const x = Math.max(source.x, target.x) + bulge;
@@ -57,9 +57,9 @@ export function linkPath(from: RouteEnd, to: RouteEnd): LinkPath {
   ];
 }
 
-/** Returns a link that shares a horizontal line with others. See {@link cornersInLane}. */
+/** Returns a link that shares a horizontal line with others. See {@link linkCornerPoints}. */
 function lanePath(from: RouteEnd, to: RouteEnd, lane: LinkLane): LinkPath | undefined {
-  const spots = cornersInLane(from.card, to.card, lane);
+  const spots = linkCornerPoints(from.card, to.card, lane);
   const end = spots?.at(-1);
   return (
     spots &&
@@ -87,7 +87,7 @@ function peerLinkPath({ shape: a }: RouteEnd, { shape: b }: RouteEnd): LinkPath 
  * Returns the path of a link on the canvas: straight between neighbours, along its lane from row to
  * row, and otherwise a curve.
  */
-export function canvasPath(
+export function canvasLinkPath(
   from: RouteEnd,
   to: RouteEnd,
   kind: string | undefined,
@@ -103,24 +103,24 @@ export function canvasPath(
   }
   if (kind === 'move') return archPath(from, to);
   if (isPeerLinkKind(kind)) return peerLinkPath(from, to);
-  return (lane && lanePath(from, to, lane)) ?? linkPath(from, to);
+  return (lane && lanePath(from, to, lane)) ?? curvedLinkPath(from, to);
 }
 
 /**
  * Returns a route around the cards for a link whose usual path passes behind one. Undefined if the
  * link needs none, or there is none.
  */
-export function detourOf(
+export function linkDetourOf(
   { from, to, kind, lane }: UsualLink,
 
   cards: readonly Rect[],
 ): Detour | undefined {
-  const usual = spotsOnPath(canvasPath(from, to, kind, lane)[0]);
+  const usual = pointsOnSvgPath(canvasLinkPath(from, to, kind, lane)[0]);
   // Peer lines run from side to side, so if one card is above the other, the line passes behind
   // both.
   const isStacked = isPeerLinkKind(kind) && rectsOverlap({ ...from.card, y: to.card.y }, to.card);
   const isInTheWay = (card: Rect): boolean =>
-    card === from.card || card === to.card ? isStacked : passesBehind(usual, card);
+    card === from.card || card === to.card ? isStacked : lineOverlapsCard(usual, card);
   if (!cards.some(isInTheWay)) return undefined;
   const spots = routeAroundCards(from, to, isPeerLinkKind(kind) ? 'peer' : 'request', cards);
   return spots && { spots, from: from.card, to: to.card };
@@ -134,10 +134,10 @@ interface UsualLink {
 }
 
 /**
- * Parses an SVG path from `canvasPath` into its corner points, or into sample points if it is a
+ * Parses an SVG path from `canvasLinkPath` into its corner points, or into sample points if it is a
  * curve.
  */
-export function spotsOnPath(path: string): readonly Spot[] {
+export function pointsOnSvgPath(path: string): readonly Spot[] {
   const spots = path.split(' ').map((word) => {
     const [x = 0, y = 0] = word
       .replace(/^[MLC]/, '')

@@ -9,7 +9,7 @@ const mostSeparated = 1000;
  * shape keeps its position and pushes later ones away: to the right if they are more to the side
  * than below, otherwise down. Shapes that do not overlap and `fixed` shapes never move.
  */
-export function makeRoom(
+export function separateOverlappingRects(
   rects: ReadonlyMap<string, Rect>,
   fixed: ReadonlySet<string> = new Set(),
 ): Map<string, Rect> {

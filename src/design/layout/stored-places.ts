@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import type { Shape } from './layout.ts';
-import { makeRoom } from './make-room.ts';
+import { separateOverlappingRects } from './make-room.ts';
 import type { Position, Rect } from './rect.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { Position, Rect } from './rect.ts';
  * Shapes inside a location are always placed automatically.
  * @param shapes parents first
  */
-export function withStoredPlaces(
+export function applyManualPositions(
   index: TopologyIndex,
   shapes: readonly Shape[],
   slots: ReadonlyMap<string, Rect>,
@@ -26,8 +26,11 @@ export function withStoredPlaces(
   if (moved.size === 0) return shapes;
   const inTable = outermost.filter(({ id }) => !moved.has(id));
   const fixed = new Set(moved.size > inTable.length ? moved.keys() : inTable.map(({ id }) => id));
-  const rects = makeRoom(
-    new Map([...inTable.map(({ id, rect }) => [id, rect] as const), ...makeRoom(moved)]),
+  const rects = separateOverlappingRects(
+    new Map([
+      ...inTable.map(({ id, rect }) => [id, rect] as const),
+      ...separateOverlappingRects(moved),
+    ]),
     fixed,
   );
   const shifts = new Map<string | undefined, Position>();

@@ -53,7 +53,7 @@ function splitAtBreaks(text: string): readonly string[] {
 }
 
 /** The width of the widest piece that should not be broken. */
-export function widestPiece(text: string, style: TextStyle): number {
+export function maxUnbreakableWidth(text: string, style: TextStyle): number {
   return splitAtBreaks(text).reduce((most, each) => Math.max(most, widthOf(each.trim(), style)), 0);
 }
 

@@ -34,7 +34,7 @@ interface Step extends Position {
  * Whether a line through `spots` overlaps a card. It tests bounding boxes, so diagonal segments
  * must be short.
  */
-export function passesBehind(spots: readonly Position[], card: Rect): boolean {
+export function lineOverlapsCard(spots: readonly Position[], card: Rect): boolean {
   return spots.some((spot, n) => rectsOverlap(rectBetween(spots[n - 1] ?? spot, spot), card));
 }
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { fillIn, message, renderMessage } from './message.ts';
+import { fillPlaceholders, message, renderMessage } from './message.ts';
 
 const fillChinese = (text: string, data: Record<string, string | number>): string =>
-  fillIn(text, data, 'zh');
+  fillPlaceholders(text, data, 'zh');
 
 it.each([
   ['添加 {kind}', { kind: 'master' }, '添加 master'],

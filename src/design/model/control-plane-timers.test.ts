@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   controllerLeaseOf,
-  goSeconds,
+  goDurationToSeconds,
   nodeLossTimers,
   optionValue,
 } from './control-plane-timers.ts';
@@ -21,7 +21,7 @@ it.each([
   [' 40s', undefined],
   [undefined, undefined],
 ])('reads the duration %j as %s seconds', (text, expected) => {
-  expect(goSeconds(text)).toBe(expected);
+  expect(goDurationToSeconds(text)).toBe(expected);
 });
 
 it('uses the last of several flags with the same name', () => {

@@ -14,7 +14,7 @@ export function optionValue(options: readonly ProgramOption[], name: string): st
 const seconds: Readonly<Record<string, number>> = { h: 3600, m: 60, s: 1, ms: 1e-3 };
 
 /** Converts a Go duration such as `1m30s` to seconds. Undefined for anything else and for zero. */
-export function goSeconds(text: string | undefined): number | undefined {
+export function goDurationToSeconds(text: string | undefined): number | undefined {
   if (text === undefined || !/^(?:\d+(?:\.\d+)?(?:h|ms|m|s))+$/.test(text)) return undefined;
   const parts = [...text.matchAll(/(?<![\d.])(\d+(?:\.\d+)?)(h|ms|m|s)/g)];
   const total = parts.reduce(
@@ -31,7 +31,7 @@ export function goSeconds(text: string | undefined): number | undefined {
  */
 export function controllerLeaseOf(options: readonly ProgramOption[]): LeaseTimers {
   const electionFlagSeconds = (name: string): number | undefined =>
-    goSeconds(optionValue(options, `leader-elect-${name}`));
+    goDurationToSeconds(optionValue(options, `leader-elect-${name}`));
   const lease = {
     duration: electionFlagSeconds('lease-duration') ?? controllerLease.duration,
     renewDeadline: electionFlagSeconds('renew-deadline') ?? controllerLease.renewDeadline,
@@ -49,7 +49,7 @@ export function nodeLossTimers(cluster: Cluster): { grace: number; toleration: n
   const toleration = optionValue(apiServerOptions, 'default-unreachable-toleration-seconds');
   return {
     grace:
-      goSeconds(optionValue(controllerManagerOptions, 'node-monitor-grace-period')) ??
+      goDurationToSeconds(optionValue(controllerManagerOptions, 'node-monitor-grace-period')) ??
       nodeMonitorGracePeriod(kubernetesVersion),
     toleration:
       toleration !== undefined && /^\d{1,9}$/.test(toleration)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { applyCommand } from '../commands/apply.ts';
-import { demandOf, storedDemand, type Demand } from './demand.ts';
+import { survivalGoalOf, survivalGoalToChecks, type Demand } from './demand.ts';
 import { profiles } from './schema/checks.ts';
 import { emptyTopology } from './topology.ts';
 
@@ -8,8 +8,8 @@ const { checks } = emptyTopology('test');
 
 it('profiles are ready goals', () => {
   for (const profile of profiles) {
-    const demand = demandOf({ ...checks, profile });
-    expect(storedDemand(demand)).toEqual({ profile });
+    const demand = survivalGoalOf({ ...checks, profile });
+    expect(survivalGoalToChecks(demand)).toEqual({ profile });
   }
 });
 
@@ -19,7 +19,10 @@ it.each<[Demand['survive'], Demand['kind']]>([
   [{ hosts: 1, zones: 1, hostToo: true }, 'zone'],
   [{ hosts: 1, zones: 1, hostToo: false }, 'rack'],
 ])('other goals are stored whole: %j of %s', (survive, kind) => {
-  expect(demandOf({ ...checks, ...storedDemand({ survive, kind }) })).toEqual({ survive, kind });
+  expect(survivalGoalOf({ ...checks, ...survivalGoalToChecks({ survive, kind }) })).toEqual({
+    survive,
+    kind,
+  });
 });
 
 it('a new profile replaces a goal', () => {

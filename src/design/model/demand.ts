@@ -35,7 +35,7 @@ const survivalByProfile: Readonly<Record<Profile, Survival>> = {
  * Converts a demand to `checks` fields: only `profile` if one matches exactly, otherwise the
  * closest profile and a `goal`.
  */
-export function storedDemand({
+export function survivalGoalToChecks({
   survive,
   kind,
 }: Demand): Pick<Topology['checks'], 'profile' | 'goal'> {
@@ -49,7 +49,7 @@ export function storedDemand({
 }
 
 /** What a design must survive: its own goal, or that of its profile. */
-export function demandOf({ goal, profile }: Topology['checks']): Demand {
+export function survivalGoalOf({ goal, profile }: Topology['checks']): Demand {
   if (goal === undefined) return { survive: survivalByProfile[profile], kind: 'zone' };
   const { hosts, zones, hostToo = false, kind = 'zone' } = goal;
   return { survive: { hosts, zones, hostToo }, kind };

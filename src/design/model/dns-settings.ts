@@ -10,7 +10,7 @@ export function timeToLiveOf({ ttl = usualDns.ttl }: DnsEndpoint): number {
 }
 
 /** Whether `endpoint` is a DNS name whose servers omit targets that fail a health check (GSLB). */
-export function isCheckedName(
+export function isHealthCheckedDns(
   endpoint: Endpoint | undefined,
 ): endpoint is DnsEndpoint & { readonly healthChecks: true } {
   return endpoint?.kind === 'dns' && endpoint.healthChecks === true;
@@ -20,15 +20,15 @@ export function isCheckedName(
  * Whether the health checks of a DNS endpoint use `/readyz`. If that needs credentials, they test
  * only for an open port, as clients do anyway.
  */
-export function nameAsksReadyz(cluster: Cluster, endpoint: Endpoint): boolean {
-  return isCheckedName(endpoint) && answersReadyz(cluster) === true;
+export function dnsChecksReadyz(cluster: Cluster, endpoint: Endpoint): boolean {
+  return isHealthCheckedDns(endpoint) && answersReadyz(cluster) === true;
 }
 
 /**
  * Seconds that a new connection is delayed if `silent` of a DNS name's `addresses` time out and are
  * tried first.
  */
-export function waitForNextAddress(silent: number, addresses: number): number {
+export function dnsFallbackSeconds(silent: number, addresses: number): number {
   const { dial, leastPerAddress } = clientTimers;
   return Math.min(dial, Math.ceil(Math.max(silent * leastPerAddress, (silent * dial) / addresses)));
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { haveCloudNames } from './environment.ts';
+import { haveCloudZoneNames } from './environment.ts';
 
 it.each([
   ['eu-west-1a eu-west-1b', true],
@@ -10,5 +10,5 @@ it.each([
   ['dc-east-1a', false],
   ['zone-a zone-b', false],
 ])('takes %s for zones of a cloud: %s', (names, expected) => {
-  expect(haveCloudNames(names.split(' ').map((name) => ({ name })))).toBe(expected);
+  expect(haveCloudZoneNames(names.split(' ').map((name) => ({ name })))).toBe(expected);
 });

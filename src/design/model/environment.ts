@@ -24,7 +24,7 @@ export function hasAddressPerZone(provider: Cloud): boolean {
 }
 
 /** The `provider` of a cloud load balancer in an environment. */
-export function providerIn(environment: Environment): Cloud {
+export function cloudProviderFor(environment: Environment): Cloud {
   return isCloud(environment) ? environment : 'other';
 }
 
@@ -32,7 +32,7 @@ export function providerIn(environment: Environment): Cloud {
  * Whether a host can take over a VIP by ARP in this environment. Undefined for an `other` cloud
  * until the user sets `movableAddress`.
  */
-export function canAddressMove({ environment, movableAddress }: Cluster): boolean | undefined {
+export function supportsFloatingVip({ environment, movableAddress }: Cluster): boolean | undefined {
   return environment === 'other' ? movableAddress : !isCloud(environment);
 }
 
@@ -44,7 +44,7 @@ const cloudZoneNames = [
 ];
 
 /** Whether the zones are named as clouds name them. Quorate's own names, such as zone-a, do not count. */
-export function haveCloudNames(zones: readonly { readonly name: string }[]): boolean {
+export function haveCloudZoneNames(zones: readonly { readonly name: string }[]): boolean {
   const names = zones
     .map(({ name }) => name.trim().toLowerCase())
     .filter((name) => !/^zone-[a-z\d]$/.test(name));
@@ -55,12 +55,12 @@ export function haveCloudNames(zones: readonly { readonly name: string }[]): boo
 export function isLikelyInCloud({ cluster, failureDomains }: Topology): boolean {
   return (
     isCloud(cluster.environment) ||
-    haveCloudNames(failureDomains.filter(({ kind }) => kind === 'zone'))
+    haveCloudZoneNames(failureDomains.filter(({ kind }) => kind === 'zone'))
   );
 }
 
 /** Whether the design has a cloud load balancer, and nobody has said in which cloud. */
-export function lacksCloudName({ cluster, endpoints }: Topology): boolean {
+export function lacksCloudProvider({ cluster, endpoints }: Topology): boolean {
   return (
     !isCloud(cluster.environment) &&
     endpoints.some((each) => each.kind === 'cloud-lb' && each.provider === 'other')

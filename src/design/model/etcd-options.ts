@@ -1,18 +1,18 @@
 import { etcdOptions } from './etcd-settings.ts';
-import { flagValue } from './flag-value.ts';
+import { parseGoBoolean } from './flag-value.ts';
 import { canonicalIp, ipFamily } from './ip.ts';
 import type { EtcdCluster } from './topology.ts';
 
 /** Returns the value of an etcd flag, or undefined if the user has not set it. */
-export function optionOf(cluster: EtcdCluster, name: string): string | undefined {
+export function etcdFlagValueOf(cluster: EtcdCluster, name: string): string | undefined {
   return etcdOptions(cluster)
     .find((option) => option.name === name)
     ?.value.trim();
 }
 
 /** Whether the user has switched a flag off, with any value that Go reads as false. */
-export function isOff(cluster: EtcdCluster, name: string): boolean {
-  return flagValue(optionOf(cluster, name) ?? '') === false;
+export function isEtcdFlagOff(cluster: EtcdCluster, name: string): boolean {
+  return parseGoBoolean(etcdFlagValueOf(cluster, name) ?? '') === false;
 }
 
 export interface OptionUrl {
@@ -25,8 +25,8 @@ export interface OptionUrl {
 }
 
 /** Returns the URLs in a flag, which etcd separates by commas. Invalid URLs are ignored. */
-export function urlsOf(cluster: EtcdCluster, name: string): OptionUrl[] {
-  return (optionOf(cluster, name) ?? '').split(',').flatMap((text) => parseUrl(text) ?? []);
+export function urlsInEtcdFlag(cluster: EtcdCluster, name: string): OptionUrl[] {
+  return (etcdFlagValueOf(cluster, name) ?? '').split(',').flatMap((text) => parseUrl(text) ?? []);
 }
 
 export function parseUrl(text: string): OptionUrl | undefined {
@@ -43,19 +43,19 @@ export function parseUrl(text: string): OptionUrl | undefined {
 }
 
 /** Whether the URL has a loopback or unspecified address, which every host uses for itself. */
-export function isOwnHost({ host }: OptionUrl): boolean {
+export function isLoopbackOrWildcardUrl({ host }: OptionUrl): boolean {
   if (host === 'localhost' || host === '::1' || host === '::' || host === '0.0.0.0') return true;
   return ipFamily(host) === 'IPv4' && host.startsWith('127.');
 }
 
 /** Returns the URLs in some flags that match, each with the name of its flag. */
-export function findUrls(
+export function findEtcdFlagUrls(
   cluster: EtcdCluster,
   options: readonly string[],
   matches: (url: OptionUrl) => boolean,
 ): { readonly option: string; readonly url: string }[] {
   return options.flatMap((option) =>
-    urlsOf(cluster, option)
+    urlsInEtcdFlag(cluster, option)
       .filter(matches)
       .map(({ text }) => ({ option, url: text })),
   );

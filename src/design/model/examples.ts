@@ -35,7 +35,7 @@ export function isExample({ checks, cluster }: Topology, value: string): boolean
 /**
  * All addresses, interfaces and subnets of a design: the values that `checks.examples` may list.
  */
-export function possibleExamples({ hosts, endpoints, network }: Topology): Set<string> {
+export function networkValuesOf({ hosts, endpoints, network }: Topology): Set<string> {
   return new Set([
     ...hosts.flatMap((host) => [...host.addresses, host.interface]),
     ...endpoints.flatMap((each) => (hasChosenAddress(each) ? each.address : [])),
@@ -44,10 +44,10 @@ export function possibleExamples({ hosts, endpoints, network }: Topology): Set<s
 }
 
 /** Replaces the list of examples. Values that the design does not have are left out. */
-export function withExamples(topology: Topology, values: Iterable<string>): Topology {
+export function withExampleValues(topology: Topology, values: Iterable<string>): Topology {
   const { examples: before = [], ...checks } = topology.checks;
   const wanted = new Set(values);
-  const examples = [...possibleExamples(topology)].filter(
+  const examples = [...networkValuesOf(topology)].filter(
     (value) => value !== '' && wanted.has(value),
   );
   if (examples.length === before.length && examples.every((each, at) => each === before[at])) {

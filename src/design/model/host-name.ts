@@ -26,12 +26,12 @@ const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 // eslint-disable-next-line no-control-regex
 const OUTSIDE = /[/\\\u0000-\u001f]|^\.{1,2}$|^[A-Za-z]:/;
 
-export function isDeviceName(name: string): boolean {
+export function isWindowsDeviceName(name: string): boolean {
   return DEVICE.test(name);
 }
 
 /** Returns why a host name is unsafe as a folder name in an archive, or undefined if it is safe. */
-export function pathHazard(name: string): 'escapes' | 'device' | undefined {
+export function folderNameHazard(name: string): 'escapes' | 'device' | undefined {
   if (OUTSIDE.test(name)) return 'escapes';
-  return isDeviceName(name) ? 'device' : undefined;
+  return isWindowsDeviceName(name) ? 'device' : undefined;
 }

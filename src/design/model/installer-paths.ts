@@ -34,7 +34,7 @@ export const installerPaths = {
 type PathKind = keyof InstallerPaths;
 
 /** The paths of some kinds, of all installers. */
-export function pathsOnHosts(kinds: readonly PathKind[]): string[] {
+export function allInstallerPaths(kinds: readonly PathKind[]): string[] {
   return Object.values<InstallerPaths>(installerPaths).flatMap((paths) =>
     kinds.flatMap((kind) => paths[kind] ?? []),
   );
@@ -45,7 +45,7 @@ export function pathsOnHosts(kinds: readonly PathKind[]): string[] {
  * `cp-1/etc/kubernetes/admin.conf`.
  */
 export function folderOfHost(file: string, kinds: readonly PathKind[]): string | undefined {
-  const end = pathsOnHosts(kinds)
+  const end = allInstallerPaths(kinds)
     .map((path) => file.lastIndexOf(path.split('*')[0] ?? path))
     .find((at) => at > 0);
   return end === undefined ? undefined : file.slice(0, end);

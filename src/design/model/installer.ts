@@ -1,6 +1,6 @@
 import { defaultEtcdTimers, type EtcdTimers } from './timers.ts';
 import { optionValue } from './control-plane-timers.ts';
-import { flagValue } from './flag-value.ts';
+import { parseGoBoolean } from './flag-value.ts';
 import type { Localized } from './message.ts';
 import type { Cluster } from './topology.ts';
 
@@ -298,7 +298,7 @@ export function shownKind<Kind extends string>(cluster: Cluster, kind: Kind): Ki
 }
 
 /** The network plugin of a design that names none. */
-export function usualPluginName(cluster: Cluster): string {
+export function defaultCniName(cluster: Cluster): string {
   const { plugin, inventoryPlugin = 'Flannel' } = installerOf(cluster);
   return plugin?.name ?? inventoryPlugin;
 }
@@ -322,7 +322,7 @@ type ApiSettings = Pick<Cluster, 'installer' | 'apiServerOptions'>;
  */
 export function answersReadyz(cluster: ApiSettings): boolean | undefined {
   const { apiServerOptions: options } = cluster;
-  const stated = flagValue(optionValue(options, 'anonymous-auth') ?? '');
+  const stated = parseGoBoolean(optionValue(options, 'anonymous-auth') ?? '');
   if (stated !== undefined) return stated;
   const usual = installerOf(cluster).answersReadyz;
   // With `authentication-config`, k3s, RKE2, Talos and k0s do not set `anonymous-auth`. That file
@@ -344,6 +344,6 @@ export function fallbackHealthCheck(cluster: ApiSettings): { readonly healthChec
  * Whether a cloud or external load balancer can check /readyz. Always true with kubeadm, whose own
  * probes need /readyz, so blocking it is a problem of the API servers.
  */
-export function canOutsideCheckReadyz(cluster: Cluster): boolean {
+export function canExternalLbCheckReadyz(cluster: Cluster): boolean {
   return installerOf(cluster).usesKubeadm || answersReadyz(cluster) === true;
 }

@@ -164,6 +164,6 @@ export function nthAddress(cidr: string, n: number): string | undefined {
 /**
  * Joins CIDRs in canonical form with commas, so that lists can be compared regardless of spelling.
  */
-export function networkList(cidrs: readonly string[]): string {
+export function canonicalCidrList(cidrs: readonly string[]): string {
   return cidrs.map((cidr) => parseCidr(cidr.trim())?.text ?? cidr).join(',');
 }

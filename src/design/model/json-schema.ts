@@ -1,4 +1,4 @@
-import { inWords, properties } from './properties.ts';
+import { translateLabel, properties } from './properties.ts';
 import type { PropertyTable } from './properties/property.ts';
 import { z } from './schema/z.ts';
 import { topologySchema } from './topology.ts';
@@ -38,7 +38,8 @@ function addFieldDocs({
   for (const [name, { label, help, unit }] of Object.entries(rows)) {
     const field = jsonSchema.properties?.[name];
     if (typeof field !== 'object') continue;
-    const title = inWords(label, 'en') + (unit === undefined ? '' : ` (${inWords(unit, 'en')})`);
+    const title =
+      translateLabel(label, 'en') + (unit === undefined ? '' : ` (${translateLabel(unit, 'en')})`);
     jsonSchema.properties = {
       ...jsonSchema.properties,
       [name]: { title, ...(help && { description: help.en }), ...field },

@@ -106,7 +106,7 @@ const usualRegistries = ['registry.k8s.io', 'k8s.gcr.io'];
  * Normalises kubeadm's `imageRepository`: a name without a registry host gets `docker.io/`.
  * Undefined for the default registry, which kubeadm writes into every stored config.
  */
-export function registryOf(text: string | undefined): string | undefined {
+export function customImageRegistry(text: string | undefined): string | undefined {
   const registry = text?.trim() ?? '';
   if (registry === '' || usualRegistries.includes(registry)) return undefined;
   return /^(?:[^/]*[.:]|localhost(?:\/|$))/.test(registry) ? registry : `docker.io/${registry}`;
@@ -116,7 +116,7 @@ export function registryOf(text: string | undefined): string | undefined {
  * Migrates `imageRepository` from the preserved kubeadm fields, where older designs and bundles
  * have it, to `imageRegistry`.
  */
-export function withMovedFields<
+export function migrateImageRepository<
   T extends {
     readonly kubeadm?: KubeadmFields | undefined;
     readonly imageRegistry?: string | undefined;
@@ -127,8 +127,8 @@ export function withMovedFields<
   if (cluster.kubeadm === undefined || typeof value !== 'string' || value.length > limits.name)
     return cluster;
   const { kubeadm, ...others } = cluster;
-  const left = withoutField(kubeadm, path);
-  const registry = registryOf(value);
+  const left = withoutKubeadmField(kubeadm, path);
+  const registry = customImageRegistry(value);
   return {
     ...(registry === undefined ? {} : { imageRegistry: registry }),
     ...others,
@@ -137,7 +137,7 @@ export function withMovedFields<
 }
 
 /** Returns the fields to keep of a document: those that the export would not write anyway. */
-export function fieldsToKeep(kind: KubeadmKind, document: FieldTree): FieldTree {
+export function kubeadmFieldsToKeep(kind: KubeadmKind, document: FieldTree): FieldTree {
   const own = new Set(['apiVersion', 'kind', ...ownFields[kind]]);
   return nonDefaultFields(document, own, usualFields[kind], '');
 }
@@ -173,7 +173,7 @@ export interface FieldLine {
  * Flattens the preserved kubeadm fields into one entry per leaf, for display. A list counts as one
  * leaf.
  */
-export function fieldLines(fields: KubeadmFields | undefined): FieldLine[] {
+export function flattenKubeadmFields(fields: KubeadmFields | undefined): FieldLine[] {
   const flattenField = (value: unknown, path: readonly string[]): FieldLine[] =>
     isRecord(value) && Object.keys(value).length > 0
       ? Object.entries(value).flatMap(([key, child]) => flattenField(child, [...path, key]))
@@ -192,7 +192,7 @@ function formatValue(value: unknown): string {
 }
 
 /** Returns the fields without one of them, or undefined if no other is left. */
-export function withoutField(
+export function withoutKubeadmField(
   fields: KubeadmFields,
   path: readonly string[],
 ): KubeadmFields | undefined {

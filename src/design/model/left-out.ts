@@ -116,8 +116,8 @@ export type StoredLeftOut = NonNullable<Topology['checks']['leftOut']>[number];
  * The “Incomplete: …” headline of an import that left something out, without a full stop. Otherwise
  * undefined.
  */
-export function sayIncomplete(all: readonly StoredLeftOut[] = []): Message | undefined {
-  const count = leftOutLines(all).length;
+export function incompleteImportHeadline(all: readonly StoredLeftOut[] = []): Message | undefined {
+  const count = skippedInputLines(all).length;
   return count === 0 ? undefined : message(texts.incomplete, { count });
 }
 
@@ -135,7 +135,7 @@ export interface LeftOutLine {
 
 const mostNamed = 6;
 
-export function leftOutLines(all: readonly StoredLeftOut[] = []): readonly LeftOutLine[] {
+export function skippedInputLines(all: readonly StoredLeftOut[] = []): readonly LeftOutLine[] {
   const groups = new Map<string, StoredLeftOut[]>();
   for (const entry of all) {
     const file = entry.about === undefined ? '' : entry.place.replace(/:\d{1,9}$/, '');
@@ -154,12 +154,20 @@ export function leftOutLines(all: readonly StoredLeftOut[] = []): readonly LeftO
     const about = [...new Set(entries.flatMap((each) => each.about ?? []))];
     const named = first === undefined ? entries : files.flatMap((each) => each.slice(0, 1));
     const places = truncateList(named.map(({ place }) => place));
-    const note = sayLeftOut(kind, about, first === undefined ? entries.length : about.length);
+    const note = describeSkippedInput(
+      kind,
+      about,
+      first === undefined ? entries.length : about.length,
+    );
     return { entries, places, note, whole: message(texts.placed, { places, note }) };
   });
 }
 
-export function sayLeftOut(kind: string, about: readonly string[], count: number): Message {
+export function describeSkippedInput(
+  kind: string,
+  about: readonly string[],
+  count: number,
+): Message {
   const text = Object.hasOwn(leftOutTexts, kind) ? leftOutTexts[kind as LeftOutKind] : texts.other;
   return message(text, { about: truncateList(about), count });
 }

@@ -70,7 +70,7 @@ export interface HaproxyPace {
   readonly fall: number;
 }
 
-export function haproxyPace(loadBalancer: LoadBalancer): HaproxyPace {
+export function haproxyCheckTiming(loadBalancer: LoadBalancer): HaproxyPace {
   const { checkInterval: interval, checkFall: fall } = loadBalancerSettings(loadBalancer);
   return {
     interval,
@@ -82,6 +82,6 @@ export function haproxyPace(loadBalancer: LoadBalancer): HaproxyPace {
 }
 
 /** Seconds of failed checks after which HAProxy marks a master as down. */
-export function checkWindow({ checkInterval, checkFall }: LoadBalancerSettings): number {
+export function secondsToMarkDown({ checkInterval, checkFall }: LoadBalancerSettings): number {
   return checkInterval * checkFall;
 }

@@ -19,7 +19,10 @@ export function isSameLocation(one: string, other: string): boolean {
  * `near` also ignores a DNS suffix or one typo inside a long word. Digits and the ends of words
  * always count, as in `dc1` and `dc2`, or `siteA` and `siteB`.
  */
-export function spellingsOf(name: string): { own: readonly string[]; near: readonly string[] } {
+export function fuzzyLocationKeys(name: string): {
+  own: readonly string[];
+  near: readonly string[];
+} {
   const lower = name.normalize('NFKC').toLowerCase().replaceAll('ß', 'ss').normalize('NFD');
   const plain = [lower, lower.replaceAll('\u0308', 'e')].map((each) =>
     each.replace(/[\u0300-\u036f]/g, '').replace(/(?<!\d)0{1,9}(?=\d)/g, ''),

@@ -29,14 +29,14 @@ export function nodeProxySettings(proxy: NodeProxy): NodeProxySettings {
     checkInterval: proxy.checkInterval ?? haproxyTimers.interval,
     checkFall: proxy.checkFall ?? haproxyTimers.fall,
     connectTimeout: proxy.connectTimeout ?? 2,
-    idleTimeout: loadBalancerSettings(asLoadBalancer(proxy)).idleTimeout,
+    idleTimeout: loadBalancerSettings(nodeProxyAsBalancer(proxy)).idleTimeout,
   };
 }
 
 /**
  * Converts a node proxy to a `LoadBalancer` without a host, because both treat the masters alike.
  */
-export function asLoadBalancer(proxy: NodeProxy): LoadBalancer {
+export function nodeProxyAsBalancer(proxy: NodeProxy): LoadBalancer {
   const { id, name, software, port, checkInterval, checkFall, idleTimeout, faults } = proxy;
   const { healthCheck = 'readyz' } = proxy;
   return {

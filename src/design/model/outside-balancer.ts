@@ -7,7 +7,7 @@ import type { Endpoint } from './topology.ts';
 export type OutsideBalancer = EndpointWith<'outside'>;
 
 /** Ids of the failure domains that an endpoint names: its zones, or the locations of its devices. */
-export function locationsOf(endpoint: Endpoint): readonly string[] {
+export function endpointLocationIds(endpoint: Endpoint): readonly string[] {
   if (endpoint.kind === 'cloud-lb') return endpoint.zones;
   if (!hasDevices(endpoint)) return [];
   return [...new Set(endpoint.devices.flatMap(({ failureDomain }) => failureDomain ?? []))];
@@ -17,7 +17,7 @@ export function locationsOf(endpoint: Endpoint): readonly string[] {
  * Maps each location id of an endpoint through `next`. Undefined drops the zone, or leaves the
  * device without a location.
  */
-export function withLocations<T extends Endpoint>(
+export function mapEndpointLocations<T extends Endpoint>(
   endpoint: T,
   next: (id: string) => string | undefined,
 ): T {
@@ -41,7 +41,7 @@ const cloudsWithoutHairpin: ReadonlySet<string> = new Set(['azure', 'tencent', '
  * Returns the `selfAccess` workaround for providers whose load balancer does not support hairpin
  * connections from masters.
  */
-export function selfAccessFor(provider: string | undefined): {
+export function hairpinWorkaroundFor(provider: string | undefined): {
   readonly selfAccess?: 'hosts-file';
 } {
   return provider !== undefined && cloudsWithoutHairpin.has(provider)

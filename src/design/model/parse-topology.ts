@@ -1,6 +1,6 @@
 import type { z } from 'zod/mini';
 import { findIntegrityIssues, type DocumentIssue } from './integrity.ts';
-import { withMovedFields } from './kubeadm-fields.ts';
+import { migrateImageRepository } from './kubeadm-fields.ts';
 import { localizedTexts, message, type Localized, type Message } from './message.ts';
 import type { FactId } from './unknown.ts';
 import { elementCollections, limits, topologySchema, type Topology } from './topology.ts';
@@ -52,7 +52,10 @@ export function parseTopology(value: unknown): ParseResult {
   if (foreign !== undefined) return { ok: false, issues: [foreign] };
   const result = topologySchema.safeParse(value);
   if (!result.success) {
-    return { ok: false, issues: result.error.issues.map((issue) => describeIssue(issue, value)) };
+    return {
+      ok: false,
+      issues: result.error.issues.map((issue) => describeZodIssue(issue, value)),
+    };
   }
   const count = elementCollections.reduce((sum, list) => sum + result.data[list].length, 0);
   if (count > limits.elements) {
@@ -63,7 +66,7 @@ export function parseTopology(value: unknown): ParseResult {
   }
   const issues = findIntegrityIssues(result.data);
   if (issues.length > 0) return { ok: false, issues };
-  const cluster = withMovedFields(result.data.cluster);
+  const cluster = migrateImageRepository(result.data.cluster);
   const topology = cluster === result.data.cluster ? result.data : { ...result.data, cluster };
   return { ok: true, topology: lacksVersion(value) ? markVersionUnknown(topology) : topology };
 }
@@ -107,7 +110,7 @@ function foreignDocumentIssue(value: unknown): DocumentIssue | undefined {
 }
 
 /** Converts a zod issue to a field path and a translatable message. */
-export function describeIssue(issue: z.core.$ZodIssue, root: unknown): DocumentIssue {
+export function describeZodIssue(issue: z.core.$ZodIssue, root: unknown): DocumentIssue {
   return { path: pathText(issue.path), message: issueMessage(issue, root) };
 }
 

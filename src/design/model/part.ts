@@ -13,12 +13,12 @@ export interface CopiedPart {
   readonly partial: readonly string[];
 }
 
-export function emptyPart(name: string): CopiedPart {
+export function emptyCopiedPart(name: string): CopiedPart {
   return { topology: emptyTopology(name), carriers: [], partial: [] };
 }
 
 /** Ids of the top-level elements of a part: the shapes that a paste places. */
-export function rootsOf({ topology, carriers }: CopiedPart): readonly string[] {
+export function copiedTopLevelIds({ topology, carriers }: CopiedPart): readonly string[] {
   const { failureDomains, hosts, endpoints } = topology;
   return [
     ...endpoints.map(({ id }) => id),

@@ -3,8 +3,8 @@ import { renderMessage } from './message.ts';
 import {
   properties,
   propertyLabels,
-  valueText,
-  valueType,
+  propertyValueLabel,
+  propertyValueType,
   type Property,
   type PropertyOwner,
 } from './properties.ts';
@@ -24,7 +24,8 @@ describe('the table of properties', () => {
     const shape: PropertyShape = properties[owner].shape;
     const rows = Object.entries(rowsOf(owner));
     const unnamed = rows.filter(
-      ([name, { choices }]) => choices === undefined && valueType(owner, name).type === 'choice',
+      ([name, { choices }]) =>
+        choices === undefined && propertyValueType(owner, name).type === 'choice',
     );
     const refused = rows.flatMap(([name, { choices = {} }]) =>
       Object.keys(choices).filter((value) =>
@@ -38,7 +39,8 @@ describe('the table of properties', () => {
 
   it.each(owners)('has a field for every property: %s', (owner) => {
     const without = Object.entries(rowsOf(owner)).filter(
-      ([name, { control }]) => control === undefined && valueType(owner, name).type === 'other',
+      ([name, { control }]) =>
+        control === undefined && propertyValueType(owner, name).type === 'other',
     );
     expect(without).toEqual([]);
   });
@@ -57,26 +59,29 @@ type PropertyShape = Readonly<
 
 describe('valueType', () => {
   it('takes the limits from the schema, or a narrower range from the table', () => {
-    expect(valueType('load-balancer', 'port')).toEqual({
+    expect(propertyValueType('load-balancer', 'port')).toEqual({
       type: 'number',
       optional: false,
       least: 1,
       most: 65_535,
     });
-    expect(valueType('vip', 'advertInterval')).toMatchObject({ optional: true, least: 0.01 });
-    expect(valueType('load-balancer', 'priority')).toMatchObject({ least: 1, most: 254 });
+    expect(propertyValueType('vip', 'advertInterval')).toMatchObject({
+      optional: true,
+      least: 0.01,
+    });
+    expect(propertyValueType('load-balancer', 'priority')).toMatchObject({ least: 1, most: 254 });
   });
 
   it('is a choice if the values have names, because a switch cannot be unknown', () => {
-    expect(valueType('host', 'timeSync').type).toBe('choice');
-    expect(valueType('vip', 'unicast').type).toBe('boolean');
+    expect(propertyValueType('host', 'timeSync').type).toBe('choice');
+    expect(propertyValueType('vip', 'unicast').type).toBe('boolean');
   });
 });
 
-describe('valueText', () => {
+describe('propertyValueLabel', () => {
   it('tells values with their names and units', () => {
     const text = (owner: PropertyOwner, name: string, value: unknown): string | undefined =>
-      valueText(rowsOf(owner)[name]!, value, 'en');
+      propertyValueLabel(rowsOf(owner)[name]!, value, 'en');
     expect(text('host', 'memoryGiB', 16)).toBe('16 GiB');
     expect(text('host', 'timeSync', false)).toBe('none');
     expect(text('vip', 'strict', true)).toBe('yes');

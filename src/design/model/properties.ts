@@ -1,4 +1,4 @@
-import { fieldLines, type KubeadmFields } from './kubeadm-fields.ts';
+import { flattenKubeadmFields, type KubeadmFields } from './kubeadm-fields.ts';
 import { inLanguage, verbatim, type Language, type Localized, type Message } from './message.ts';
 import { controlPlane, etcdMember, loadBalancer, worker } from './properties/components.ts';
 import {
@@ -69,7 +69,7 @@ export const partNames = {
 /** A kind of element, or a part of the settings. */
 export type PropertyOwner = keyof typeof properties;
 
-export function ownerOf(collection: ElementCollection, element: object): PropertyOwner {
+export function propertyOwnerOf(collection: ElementCollection, element: object): PropertyOwner {
   if (collection === 'hosts') return 'host';
   if (collection === 'failureDomains') return 'failure-domain';
   if (collection === 'etcdClusters') return 'etcd-cluster';
@@ -84,7 +84,7 @@ export function propertyOf(owner: string, name: string): Property | undefined {
   return table !== undefined && Object.hasOwn(table.rows, name) ? table.rows[name] : undefined;
 }
 
-export function inWords(words: Words, language: Language): string {
+export function translateLabel(words: Words, language: Language): string {
   return typeof words === 'string' ? words : inLanguage(words, language);
 }
 
@@ -97,19 +97,19 @@ const yes = { en: 'yes' } satisfies Localized;
 const no = { en: 'no' } satisfies Localized;
 
 /** A value as readers see it, with its unit. Undefined if there is none. */
-export function valueText(
+export function propertyValueLabel(
   { choices, unit, control }: Property,
   value: unknown,
   language: Language,
 ): string | undefined {
   if (value === undefined) return undefined;
   if (control === 'kept-fields') {
-    return fieldLines(value as KubeadmFields)
+    return flattenKubeadmFields(value as KubeadmFields)
       .map(({ name }) => name)
       .join(', ');
   }
   const choice = choices?.[String(value)];
-  if (choice !== undefined) return inWords(choice.label, language);
+  if (choice !== undefined) return translateLabel(choice.label, language);
   if (typeof value === 'boolean') return inLanguage(value ? yes : no, language);
   if (typeof value === 'object' && value !== null) {
     const items = Array.isArray(value)
@@ -117,7 +117,7 @@ export function valueText(
       : Object.entries(value).map(([key, each]) => `${key}=${String(each)}`);
     return items.filter((item) => item !== '').join(', ') || undefined;
   }
-  return unit === undefined ? String(value) : `${String(value)} ${inWords(unit, language)}`;
+  return unit === undefined ? String(value) : `${String(value)} ${translateLabel(unit, language)}`;
 }
 
 /**
@@ -148,7 +148,7 @@ const types: Readonly<Record<string, ValueType['type']>> = {
   array: 'list',
 };
 
-export function valueType(owner: PropertyOwner, name: string): ValueType {
+export function propertyValueType(owner: PropertyOwner, name: string): ValueType {
   const shape: Readonly<Record<string, z.ZodMiniType>> = properties[owner].shape;
   const { range, choices } = propertyOf(owner, name) ?? {};
   const outer = shape[name]?._zod.def as Definition | undefined;

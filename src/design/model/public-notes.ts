@@ -6,6 +6,6 @@ import type { DesignNote, Topology } from './topology.ts';
  * The notes for pictures and documents. Notes with a secret are left out, because these files get
  * shared.
  */
-export function publicNotes(topology: Topology): readonly DesignNote[] {
+export function notesWithoutSecrets(topology: Topology): readonly DesignNote[] {
   return notesInDesign(topology).filter(({ text }) => findSecrets(text).length === 0);
 }

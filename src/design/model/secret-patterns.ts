@@ -62,7 +62,7 @@ const anyMark = new RegExp(
  * @param isName whether the text is a name, an address or an id. These may look like a bootstrap
  *   token without being one. Called only if it matters.
  */
-export function secretsIn(text: string, isName: () => boolean): SecretKind[] {
+export function secretKindsInText(text: string, isName: () => boolean): SecretKind[] {
   if (!anyMark.test(text)) return [];
   const kinds = patterns.flatMap(({ kind, mark, text: pattern }) =>
     text.includes(mark) && text.search(pattern) >= 0 ? [kind] : [],
@@ -72,7 +72,7 @@ export function secretsIn(text: string, isName: () => boolean): SecretKind[] {
   return isToken ? [...kinds, kind] : kinds;
 }
 
-export function withoutSecretsIn(text: string, isName: boolean): string {
+export function stripSecretsFromText(text: string, isName: boolean): string {
   return (isName ? patterns : [...patterns, bootstrapToken])
     .reduce((left, { text: pattern }) => left.replaceAll(pattern, ''), text)
     .trim();
@@ -100,7 +100,7 @@ const referencePattern = /^(?:[/$<{*]|%\{|(?:env|file|vault|https?|arn):|redacte
 const secretKeyHint = /pass|token|secret|key/i;
 
 /** Returns the kind of secret that a value is according to its key, for example `password`. */
-export function secretUnder(key: string, value: unknown): SecretKind | undefined {
+export function secretKindByKey(key: string, value: unknown): SecretKind | undefined {
   if (typeof value !== 'string' && typeof value !== 'number') return undefined;
   if (!secretKeyHint.test(key)) return undefined;
   const text = String(value).trim();

@@ -1,5 +1,10 @@
 import { memoizeWeak } from './memoize.ts';
-import { secretsIn, secretUnder, withoutSecretsIn, type SecretKind } from './secret-patterns.ts';
+import {
+  secretKindsInText,
+  secretKindByKey,
+  stripSecretsFromText,
+  type SecretKind,
+} from './secret-patterns.ts';
 import type { Topology } from './topology.ts';
 
 type Path = readonly (string | number)[];
@@ -19,13 +24,13 @@ export function findSecrets(document: unknown): FoundSecret[] {
   const path: (string | number)[] = [];
   const visit = (value: unknown): void => {
     if (typeof value === 'string') {
-      const kinds = new Set(secretsIn(value, () => isNameField(path)));
+      const kinds = new Set(secretKindsInText(value, () => isNameField(path)));
       for (const kind of kinds) found.push({ kind, path: [...path] });
     } else if (typeof value === 'object' && value !== null && path.length < DEEPEST) {
       for (const [key, child] of entriesOf(value)) {
         path.push(key);
         const kind =
-          typeof key === 'string' ? secretUnder(keyOrFlagName(value, key), child) : undefined;
+          typeof key === 'string' ? secretKindByKey(keyOrFlagName(value, key), child) : undefined;
         if (kind === undefined) visit(child);
         else found.push({ kind, path: [...path] });
         path.pop();
@@ -51,13 +56,13 @@ function entriesOf(value: object): Iterable<[string | number, unknown]> {
  */
 export function withoutSecrets(value: unknown, path: Path): unknown {
   const key = path.findLast((part) => typeof part === 'string') ?? '';
-  return secretUnder(String(key), value) === undefined ? stripSecrets(value, path) : undefined;
+  return secretKindByKey(String(key), value) === undefined ? stripSecrets(value, path) : undefined;
 }
 
 function stripSecrets(value: unknown, path: Path): unknown {
   if (typeof value === 'string') {
-    const hasSecret = secretsIn(value, () => isNameField(path)).length > 0;
-    return hasSecret ? withoutSecretsIn(value, isNameField(path)) : value;
+    const hasSecret = secretKindsInText(value, () => isNameField(path)).length > 0;
+    return hasSecret ? stripSecretsFromText(value, isNameField(path)) : value;
   }
   if (typeof value !== 'object' || value === null || path.length >= DEEPEST) return value;
   if (Array.isArray(value)) {
@@ -70,7 +75,7 @@ function stripSecrets(value: unknown, path: Path): unknown {
   }
   return Object.fromEntries(
     Object.entries(value).flatMap(([key, child]) => {
-      if (secretUnder(keyOrFlagName(value, key), child) !== undefined) return [];
+      if (secretKindByKey(keyOrFlagName(value, key), child) !== undefined) return [];
       const left = stripSecrets(child, [...path, key]);
       return left === undefined ? [] : [[key, left]];
     }),
@@ -145,7 +150,7 @@ export function quotedPathText(path: Path): string {
   return path
     .map((part, at) => {
       if (typeof part === 'number') return `[${part}]`;
-      if (secretsIn(part, () => false).length > 0) return '[…]';
+      if (secretKindsInText(part, () => false).length > 0) return '[…]';
       const key = part.length > 40 ? `${part.slice(0, 40)}…` : part;
       if (!/^[\w…-]+$/.test(key)) return `[${JSON.stringify(key)}]`;
       return at === 0 ? key : `.${key}`;

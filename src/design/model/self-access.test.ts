@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reachesItself, selfAccessProblem } from './self-access.ts';
+import { mastersBypassBalancer, hairpinWorkaroundProblem } from './self-access.ts';
 import { cloudLoadBalancerSchema, clusterSchema } from './topology.ts';
 
 const cluster = clusterSchema.parse({ endpoint: 'api.example.internal' });
@@ -14,18 +14,22 @@ const cloud = (patch: object) =>
 
 describe('self access through the hosts file', () => {
   it('works for a name on the port of the API servers', () => {
-    expect(reachesItself(cluster, cloud({}))).toBe(true);
-    expect(reachesItself({ ...cluster, endpoint: '' }, cloud({ address: 'lb.example' }))).toBe(
-      true,
-    );
+    expect(mastersBypassBalancer(cluster, cloud({}))).toBe(true);
+    expect(
+      mastersBypassBalancer({ ...cluster, endpoint: '' }, cloud({ address: 'lb.example' })),
+    ).toBe(true);
   });
 
   it('does not work if not requested, for an address, or for another port', () => {
-    expect(reachesItself(cluster, cloud({ selfAccess: 'through' }))).toBe(false);
-    expect(selfAccessProblem(cluster, cloud({ selfAccess: undefined }))).toBeUndefined();
-    expect(selfAccessProblem({ ...cluster, endpoint: '10.0.0.9' }, cloud({}))).toBe('no-name');
-    expect(selfAccessProblem({ ...cluster, endpoint: '[fd00::9]' }, cloud({}))).toBe('no-name');
-    expect(selfAccessProblem({ ...cluster, endpoint: '' }, cloud({}))).toBe('no-name');
-    expect(selfAccessProblem(cluster, cloud({ port: 443 }))).toBe('other-port');
+    expect(mastersBypassBalancer(cluster, cloud({ selfAccess: 'through' }))).toBe(false);
+    expect(hairpinWorkaroundProblem(cluster, cloud({ selfAccess: undefined }))).toBeUndefined();
+    expect(hairpinWorkaroundProblem({ ...cluster, endpoint: '10.0.0.9' }, cloud({}))).toBe(
+      'no-name',
+    );
+    expect(hairpinWorkaroundProblem({ ...cluster, endpoint: '[fd00::9]' }, cloud({}))).toBe(
+      'no-name',
+    );
+    expect(hairpinWorkaroundProblem({ ...cluster, endpoint: '' }, cloud({}))).toBe('no-name');
+    expect(hairpinWorkaroundProblem(cluster, cloud({ port: 443 }))).toBe('other-port');
   });
 });

@@ -8,7 +8,7 @@ import type { Cluster } from './topology.ts';
  * `other-port`: no API server listens on the endpoint's port. Undefined if it works or is not asked
  * for.
  */
-export function selfAccessProblem(
+export function hairpinWorkaroundProblem(
   { endpoint, apiServerPort }: Cluster,
   { selfAccess, address, port }: OutsideBalancer,
 ): 'no-name' | 'other-port' | undefined {
@@ -19,6 +19,9 @@ export function selfAccessProblem(
 }
 
 /** Whether the masters reach the API at their own address instead of the load balancer's. */
-export function reachesItself(cluster: Cluster, endpoint: OutsideBalancer): boolean {
-  return endpoint.selfAccess === 'hosts-file' && selfAccessProblem(cluster, endpoint) === undefined;
+export function mastersBypassBalancer(cluster: Cluster, endpoint: OutsideBalancer): boolean {
+  return (
+    endpoint.selfAccess === 'hosts-file' &&
+    hairpinWorkaroundProblem(cluster, endpoint) === undefined
+  );
 }

@@ -83,7 +83,7 @@ export const preparations: ReadonlySet<FactId> = new Set<FactId>([
  */
 export const cellFacts: readonly FactId[] = ['merged-cells', 'in-service', 'column'];
 
-export const isAboutCells = ({ fact }: { readonly fact: string }): boolean =>
+export const isHostListCellFact = ({ fact }: { readonly fact: string }): boolean =>
   cellFacts.some((each) => each === fact);
 
 /**
@@ -132,12 +132,12 @@ const places: Readonly<Partial<Record<FactId, Place>>> = {
  * Returns the collection and properties in which the design stores the answer to an unknown fact,
  * if any.
  */
-export function placeOfFact({ fact }: UnknownFact): Place | undefined {
+export function propertiesStoringFact({ fact }: UnknownFact): Place | undefined {
   return places[fact];
 }
 
 /** The facts that the design lists as unknown. Newer versions of Quorate may list others. */
-export function listedUnknown({ checks }: Topology): readonly UnknownFact[] {
+export function listedUnknownFacts({ checks }: Topology): readonly UnknownFact[] {
   return (checks.unknown ?? []).filter((each): each is typeof each & UnknownFact =>
     Object.hasOwn(factNames, each.fact),
   );
@@ -177,11 +177,11 @@ const parts: Readonly<Partial<Record<FactId, (topology: Topology) => readonly un
 };
 
 export function isUnknown(topology: Topology, fact: FactId): boolean {
-  return listedUnknown(topology).some((each) => each.fact === fact);
+  return listedUnknownFacts(topology).some((each) => each.fact === fact);
 }
 
 /** Returns the fact if the design lists it as unknown, for `Problem.assumes`. */
-export function ifUnknown(
+export function findUnknownFact(
   topology: Topology,
   fact: FactId,
   element: string,
@@ -199,14 +199,14 @@ export function ifUnknown(
 export function isAnsweredByEdit(before: Topology, after: Topology, unknown: UnknownFact): boolean {
   const partsOf = parts[unknown.fact];
   if (partsOf !== undefined) return partsOf(after).length > partsOf(before).length;
-  const value = valueOfFact(after, unknown);
-  return value !== undefined && value !== valueOfFact(before, unknown);
+  const value = factPropertiesAsJson(after, unknown);
+  return value !== undefined && value !== factPropertiesAsJson(before, unknown);
 }
 
 /**
  * The non-empty properties that store a fact, as JSON for comparison. Undefined if all are empty.
  */
-export function valueOfFact(topology: Topology, unknown: UnknownFact): string | undefined {
+export function factPropertiesAsJson(topology: Topology, unknown: UnknownFact): string | undefined {
   const said = filledFactProperties(topology, unknown);
   return said.length === 0 ? undefined : JSON.stringify(said);
 }
@@ -233,7 +233,7 @@ export function filledFactProperties(
  */
 export function withoutAssumedValues(topology: Topology): Topology {
   let stated = withoutExampleAddresses(topology);
-  for (const { fact, element } of listedUnknown(topology)) {
+  for (const { fact, element } of listedUnknownFacts(topology)) {
     const { list, properties = [], absent } = places[fact] ?? {};
     if (list === undefined || absent === undefined) continue;
     const values = Object.fromEntries(properties.map((property) => [property, absent]));

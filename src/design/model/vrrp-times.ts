@@ -19,14 +19,14 @@ export function skewTime({ advertInterval }: VrrpSettings, priority: number): nu
  * Time from the holder's failure until a host of this priority holds the VIP. The holder's last
  * advertisement may be up to one interval old.
  */
-export function silenceTakeover(settings: VrrpSettings, priority: number): TimeSpan {
+export function takeoverTimeAfterSilence(settings: VrrpSettings, priority: number): TimeSpan {
   const { advertInterval } = settings;
   const skew = skewTime(settings, priority);
   return { min: 2 * advertInterval + skew, max: 3 * advertInterval + skew };
 }
 
 /** Time from the start of the only load balancer until it holds the VIP. */
-export function firstHold(settings: VrrpSettings, priority: number): TimeSpan {
+export function vipStartupTime(settings: VrrpSettings, priority: number): TimeSpan {
   const { advertInterval, checkInterval } = settings;
   const waits = 3 * advertInterval + skewTime(settings, priority);
   if (settings.check === 'none') return { min: waits, max: waits };
@@ -35,14 +35,14 @@ export function firstHold(settings: VrrpSettings, priority: number): TimeSpan {
 }
 
 /** Time from a host's recovery until it has taken the VIP back, if it does so. */
-export function takeBack(settings: VrrpSettings, priority: number): TimeSpan {
-  const { min, max } = firstHold(settings, priority);
+export function vipPreemptionTime(settings: VrrpSettings, priority: number): TimeSpan {
+  const { min, max } = vipStartupTime(settings, priority);
   const delay = preemptDelaySeconds(settings);
   return { min: min + delay, max: max + delay };
 }
 
 /** Whether the check tests the load balancer of its own host, and so detects its failure. */
-export function seesLoadBalancer({ check }: VrrpSettings): boolean {
+export function checksLocalBalancer({ check }: VrrpSettings): boolean {
   return check === 'load-balancer' || check === 'backends';
 }
 
@@ -68,7 +68,7 @@ export function keepsVipAfterFailure(
 ): boolean {
   const [first, second] = priorities;
   if (first === undefined || second === undefined) return false;
-  return checkTakeover(settings, first, second) === undefined;
+  return takeoverTimeAfterFailedCheck(settings, first, second) === undefined;
 }
 
 /**
@@ -78,12 +78,12 @@ export function keepsVipAfterFailure(
  * @param from priority of the holder
  * @param to priority of the next host
  */
-export function checkTakeover(
+export function takeoverTimeAfterFailedCheck(
   settings: VrrpSettings,
   from: number,
   to: number,
 ): TimeSpan | undefined {
-  if (!seesLoadBalancer(settings)) return undefined;
+  if (!checksLocalBalancer(settings)) return undefined;
   const { checkInterval, checkFall, checkWeight } = settings;
   const noticed = { min: (checkFall - 1) * checkInterval, max: checkFall * checkInterval };
   if (checkWeight === 0) {
@@ -93,7 +93,7 @@ export function checkTakeover(
   if (!settings.preempt || !weightCoversPriorityGap(settings, from, to)) return undefined;
   // The next host ignores the holder's lower-priority advertisements, so it waits as long as if the
   // holder were silent.
-  const silence = silenceTakeover(settings, to);
+  const silence = takeoverTimeAfterSilence(settings, to);
   const delay = preemptDelaySeconds(settings);
   return { min: noticed.min + silence.min + delay, max: noticed.max + silence.max + delay };
 }

@@ -1,12 +1,12 @@
-import { readOwnText } from './own-text.ts';
+import { parseStoredDesign } from './own-text.ts';
 import { writeDocument } from './write-document.ts';
 
 /**
  * Converts a text that Quorate wrote to the format of `writeDocument`, so that equal designs have
  * equal texts. A text that cannot be read is returned unchanged.
  */
-export function canonicalText(text: string): string {
-  const topology = readOwnText(text);
+export function canonicalDesignText(text: string): string {
+  const topology = parseStoredDesign(text);
   return topology === undefined ? text : writeDocument(topology);
 }
 
@@ -15,5 +15,5 @@ export function canonicalText(text: string): string {
  * differently.
  */
 export function holdSameDesign(one: string, other: string): boolean {
-  return one === other || canonicalText(one) === canonicalText(other);
+  return one === other || canonicalDesignText(one) === canonicalDesignText(other);
 }

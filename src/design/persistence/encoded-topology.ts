@@ -25,7 +25,7 @@ export function encodeTopology(topology: Topology): string {
  * Decodes the output of `encodeTopology`, given without its {@link carriedPrefix}. Stops as soon as
  * the text is longer than `most` bytes, so a decompression bomb costs little. Never throws.
  */
-export function unpackWord(
+export function inflateBase64Url(
   word: string,
   most: number,
 ): { readonly text: string } | 'damaged' | 'too-large' {

@@ -33,10 +33,10 @@ export function inflateUpTo(
   } catch {
     return 'damaged';
   }
-  return ended ? joinParts(parts) : 'damaged';
+  return ended ? concatByteChunks(parts) : 'damaged';
 }
 
-export function joinParts(parts: readonly Uint8Array[]): Uint8Array {
+export function concatByteChunks(parts: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(parts.reduce((size, part) => size + part.length, 0));
   let at = 0;
   for (const part of parts) {

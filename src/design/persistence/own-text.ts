@@ -6,7 +6,7 @@ import { migrate } from './migrations/registry.ts';
  * Returns a design as text for the browser's storage. It is written after every edit, so it must be
  * fast: keys are not sorted. For files and for comparisons, use `writeDocument`.
  */
-export function writeOwnText(topology: Topology): string {
+export function serialiseForStorage(topology: Topology): string {
   return JSON.stringify(topology);
 }
 
@@ -14,7 +14,7 @@ export function writeOwnText(topology: Topology): string {
  * Reads a design from JSON that Quorate wrote, or returns undefined. `readDocument` also reads YAML
  * and explains errors, but loads far more code.
  */
-export function readOwnText(text: string): Topology | undefined {
+export function parseStoredDesign(text: string): Topology | undefined {
   try {
     const result = parseTopology(migrate(JSON.parse(text) as Record<string, unknown>));
     return result.ok ? result.topology : undefined;

@@ -8,8 +8,8 @@ const texts = localizedTexts({
   tooLarge: '{file} is larger than 20 MB and was not pasted.',
 });
 
-/** Whether a text starts like a copied selection from `writePart`. It may still be invalid. */
-export function looksLikePart(text: string): boolean {
+/** Whether a text starts like a copied selection from `serialiseCopiedSelection`. It may still be invalid. */
+export function looksLikeCopiedSelection(text: string): boolean {
   const start = text.slice(0, 2000);
   return /^\s*\{/.test(start) && /"kind":\s*"Topology"/.test(start) && /"part":\s*\{/.test(start);
 }
@@ -22,7 +22,7 @@ export type PartResult =
  * Parses the clipboard text of a copied selection. Never throws.
  * @param file source of the text, for the error message
  */
-export function readPart(text: string, file: string): PartResult {
+export function parseCopiedSelection(text: string, file: string): PartResult {
   if (text.length > maxDocumentLength) {
     return { ok: false, message: message(texts.tooLarge, { file }) };
   }

@@ -5,7 +5,7 @@ import {
   type Message,
   type MessageValue,
 } from '../model/message.ts';
-import { carriedPrefix, unpackWord } from './encoded-topology.ts';
+import { carriedPrefix, inflateBase64Url } from './encoded-topology.ts';
 import { maxDocumentLength } from './decode-text.ts';
 import { readDocument, type ReadResult } from './read-document.ts';
 
@@ -36,7 +36,7 @@ export function readEncodedTopology(text: string, file: MessageValue): ReadResul
   const version = anyVersion.exec(word)?.[1];
   if (version === undefined) return failWith(texts.none);
   if (!word.startsWith(carriedPrefix)) return failWith(texts.newer, { version });
-  const unpacked = unpackWord(word.slice(carriedPrefix.length), maxDocumentLength);
+  const unpacked = inflateBase64Url(word.slice(carriedPrefix.length), maxDocumentLength);
   if (unpacked === 'damaged') return failWith(texts.damaged);
   if (unpacked === 'too-large') return failWith(texts.tooLarge);
   return readDocument(unpacked.text, file);

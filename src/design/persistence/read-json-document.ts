@@ -6,7 +6,7 @@ import { normalisePlainValue } from './plain-value.ts';
 import { readText } from './read-text.ts';
 
 /** Reads a decoded document of this or an older version. */
-export const readDecoded = (value: unknown): ReturnType<typeof parseTopology> =>
+export const migrateAndParse = (value: unknown): ReturnType<typeof parseTopology> =>
   parseTopology(isRecord(value) ? migrate(value) : value);
 
 /**
@@ -28,7 +28,8 @@ export function readJsonDocument(
   const { text } = content;
   try {
     const value: unknown = JSON.parse(text);
-    const result = normalisePlainValue(value, 20) === undefined ? readDecoded(value) : undefined;
+    const result =
+      normalisePlainValue(value, 20) === undefined ? migrateAndParse(value) : undefined;
     return result?.ok === true ? { topology: result.topology, text } : undefined;
   } catch {
     return undefined;

@@ -1,23 +1,26 @@
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import type { Topology } from '../model/topology.ts';
-import { writeOwnText } from './own-text.ts';
-import { rescueText } from './rescue-text.ts';
+import { serialiseForStorage } from './own-text.ts';
+import { recoverDamagedDesign } from './rescue-text.ts';
 
 const design = topology('mine').zones(3).stacked(3).workers(4).build();
 const damagedText = (change: (copy: Topology) => void): string => {
   const copy = structuredClone(design);
   change(copy);
-  return writeOwnText(copy);
+  return serialiseForStorage(copy);
 };
 
-describe('rescueText', () => {
+describe('recoverDamagedDesign', () => {
   it('returns an intact design unchanged', () => {
-    expect(rescueText(writeOwnText(design))).toEqual({ topology: design, leftOut: 0 });
+    expect(recoverDamagedDesign(serialiseForStorage(design))).toEqual({
+      topology: design,
+      leftOut: 0,
+    });
   });
 
   it('removes damaged elements, and those that depend on them', () => {
-    const rescued = rescueText(
+    const rescued = recoverDamagedDesign(
       damagedText((copy) => {
         copy.hosts.splice(0, 1);
         copy.hosts[1]!.name = 7 as never;
@@ -33,15 +36,15 @@ describe('rescueText', () => {
   });
 
   it('reads a truncated text up to its end', () => {
-    const text = writeOwnText(design);
+    const text = serialiseForStorage(design);
     const cut = text.indexOf(design.hosts[5]!.name);
-    const rescued = rescueText(text.slice(0, cut));
+    const rescued = recoverDamagedDesign(text.slice(0, cut));
     expect(rescued?.topology.hosts).toEqual(design.hosts.slice(0, 5));
     expect(rescued?.leftOut).toBe(1);
-    for (let end = 0; end < text.length; end += 7) rescueText(text.slice(0, end));
+    for (let end = 0; end < text.length; end += 7) recoverDamagedDesign(text.slice(0, end));
   });
 
   it.each(['', 'x', 'null', '[]', '{"half": ', '{"kind":"Pod"}'])('finds nothing in %s', (text) => {
-    expect(rescueText(text)).toBeUndefined();
+    expect(recoverDamagedDesign(text)).toBeUndefined();
   });
 });

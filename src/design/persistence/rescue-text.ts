@@ -25,7 +25,7 @@ const mostRounds = 20;
  * its last complete part, and parts that the schema rejects are removed. Returns undefined if
  * nothing useful is left. Never throws.
  */
-export function rescueText(text: string): Rescued | undefined {
+export function recoverDamagedDesign(text: string): Rescued | undefined {
   const value = parseJson(text) ?? parseJson(closeTruncatedJson(text));
   if (!isRecord(value)) return undefined;
   const document = migrate(value);

@@ -5,14 +5,14 @@ import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { elementCollections } from '../model/topology.ts';
-import { sourcePlaces } from './source-places.ts';
-import { sourceTree, type SourceNode } from './source-tree.ts';
+import { elementSourcePositions } from './source-places.ts';
+import { sourcePositionTree, type SourceNode } from './source-tree.ts';
 import { writeDocument } from './write-document.ts';
 
 const design = topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.9').build();
 
 function textAt(text: string, id: string): string {
-  const region = sourcePlaces(text).element(id);
+  const region = elementSourcePositions(text).element(id);
   if (region === undefined) return '';
   const lines = text.split('\n').slice(region.startLine - 1, region.endLine);
   const last = lines.length - 1;
@@ -21,7 +21,7 @@ function textAt(text: string, id: string): string {
   return lines.join('\n');
 }
 
-describe('sourcePlaces', () => {
+describe('elementSourcePositions', () => {
   it('finds an element of a JSON text from brace to brace', () => {
     const text = writeDocument(design);
     for (const collection of elementCollections) {
@@ -40,30 +40,35 @@ describe('sourcePlaces', () => {
   });
 
   it('finds nothing that is missing in the text', () => {
-    expect(sourcePlaces(writeDocument(design)).element('nothing')).toBeUndefined();
-    expect(sourcePlaces('apiVersion: quorate/v1').element('network')).toBeUndefined();
-    expect(sourcePlaces('{"a').element('a')).toBeUndefined();
+    expect(elementSourcePositions(writeDocument(design)).element('nothing')).toBeUndefined();
+    expect(elementSourcePositions('apiVersion: quorate/v1').element('network')).toBeUndefined();
+    expect(elementSourcePositions('{"a').element('a')).toBeUndefined();
   });
 
   it('counts lines and columns from 1, and a byte order mark not at all', () => {
     const text = '{"hosts": [\r\n  {"id": "a", "name": "\\"]},"},\n\t{"id": "b"}]}';
     for (const each of [text, `\uFEFF${text}`]) {
-      expect(sourcePlaces(each).element('a')).toEqual({
+      expect(elementSourcePositions(each).element('a')).toEqual({
         startLine: 2,
         startColumn: 3,
         endLine: 2,
         endColumn: 31,
       });
-      expect(sourcePlaces(each).element('b')).toMatchObject({ startLine: 3, startColumn: 2 });
+      expect(elementSourcePositions(each).element('b')).toMatchObject({
+        startLine: 3,
+        startColumn: 2,
+      });
     }
-    expect(sourcePlaces('{"cluster": {}}').element('cluster')).toMatchObject({ startColumn: 13 });
-    expect(sourcePlaces('\uFEFF{"cluster": {}}').element('cluster')).toMatchObject({
+    expect(elementSourcePositions('{"cluster": {}}').element('cluster')).toMatchObject({
+      startColumn: 13,
+    });
+    expect(elementSourcePositions('\uFEFF{"cluster": {}}').element('cluster')).toMatchObject({
       startColumn: 13,
     });
   });
 });
 
-describe('sourceTree', () => {
+describe('sourcePositionTree', () => {
   it('contains every value of a JSON text, in any layout', () => {
     const holds = (text: string, node: SourceNode | undefined, value: unknown): void => {
       expect(JSON.parse(text.slice(node?.start, node?.end))).toEqual(value);
@@ -78,7 +83,7 @@ describe('sourceTree', () => {
         const text = JSON.stringify({ value }, null, space);
         // Compare with the parsed text and not with `value`, because `JSON.stringify` turns -0 into
         // 0.
-        holds(text, sourceTree(text), JSON.parse(text));
+        holds(text, sourcePositionTree(text), JSON.parse(text));
       }),
     );
   });
@@ -88,7 +93,7 @@ describe('sourceTree', () => {
     fc.assert(
       fc.property(arbitraryTopology(), fc.boolean(), (any, yaml) => {
         const text = yaml ? stringify(any) : writeDocument(any);
-        const places = sourcePlaces(text);
+        const places = elementSourcePositions(text);
         for (const { id } of any.hosts) {
           reached(any);
           expect(places.element(id)).toBeDefined();

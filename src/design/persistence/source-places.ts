@@ -1,5 +1,5 @@
-import { decodeText } from './decode-text.ts';
-import { sourceTree, type SourceNode } from './source-tree.ts';
+import { parseJsonOrYamlText } from './decode-text.ts';
+import { sourcePositionTree, type SourceNode } from './source-tree.ts';
 
 /**
  * A range in a text. Lines and columns count from 1, columns in UTF-16 units. The end is exclusive.
@@ -22,9 +22,9 @@ export interface SourcePlaces {
 }
 
 /** Finds positions in a text that `readDocument` has read. */
-export function sourcePlaces(text: string): SourcePlaces {
-  const decoded = decodeText(text, '');
-  const root = decoded.ok ? sourceTree(text) : undefined;
+export function elementSourcePositions(text: string): SourcePlaces {
+  const decoded = parseJsonOrYamlText(text, '');
+  const root = decoded.ok ? sourcePositionTree(text) : undefined;
   const regionOf = createRegionFinder(text);
   const optionalRegion = (node: SourceNode | undefined): SourceRegion | undefined =>
     node === undefined ? undefined : regionOf(node);

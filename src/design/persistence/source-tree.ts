@@ -13,10 +13,10 @@ export interface SourceNode {
 }
 
 /**
- * Returns the positions of all values in a JSON or YAML text. Only for a text that `decodeText` has
+ * Returns the positions of all values in a JSON or YAML text. Only for a text that `parseJsonOrYamlText` has
  * accepted. The value of a YAML alias has no position.
  */
-export function sourceTree(text: string): SourceNode | undefined {
+export function sourcePositionTree(text: string): SourceNode | undefined {
   if (looksLikeJson(text)) return jsonPositionTree(text);
   const { contents } = parseYaml(text.replace(/^\uFEFF/, ' '));
   return yamlPositionTree(text, contents);

@@ -1,5 +1,5 @@
 import { Unzip, UnzipInflate, unzipSync } from 'fflate';
-import { joinParts, slice } from './inflate-up-to.ts';
+import { concatByteChunks, slice } from './inflate-up-to.ts';
 
 export interface UnzipLimits {
   /** Maximum unpacked size of one file in bytes. */
@@ -30,7 +30,7 @@ export function unzipUpTo(
       size += part.length;
       total += part.length;
       if (size > each || total > all) fault ??= 'too-large';
-      else if (isLast) files.set(file.name, joinParts(parts));
+      else if (isLast) files.set(file.name, concatByteChunks(parts));
     };
     file.start();
   });

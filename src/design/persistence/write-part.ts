@@ -8,7 +8,7 @@ export const partMark = 'part';
  * Serialises a copied selection for the clipboard: a topology document with only its elements, plus
  * the key `part`. Quorate can also open it as a file.
  */
-export function writePart({ topology, carriers, partial }: CopiedPart): string {
+export function serialiseCopiedSelection({ topology, carriers, partial }: CopiedPart): string {
   const { apiVersion, kind, metadata, notes, layout } = topology;
   const lists = Object.fromEntries(
     elementCollections.flatMap((list) =>

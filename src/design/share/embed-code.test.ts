@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { embedCode } from './embed-code.ts';
+import { embedIframeHtml } from './embed-code.ts';
 
 const base = 'https://example.org/quorate/';
 
@@ -13,7 +13,7 @@ function elementsOf(code: string): Element[] {
 
 describe('embed code', () => {
   it('is an iframe of the embed page', () => {
-    expect(embedCode({ base, word: 'quorate1:abc', name: 'prod' })).toBe(
+    expect(embedIframeHtml({ base, word: 'quorate1:abc', name: 'prod' })).toBe(
       '<iframe src="https://example.org/quorate/embed.html#quorate1:abc" title="prod" width="100%" height="500" loading="lazy" frameborder="0"></iframe>',
     );
   });
@@ -26,7 +26,7 @@ describe('embed code', () => {
           fc.constantFrom('"><script>alert(1)</script>', "' onload='x", '&lt;'),
         ),
         (name) => {
-          const code = embedCode({ base, word: 'quorate1:abc', name });
+          const code = embedIframeHtml({ base, word: 'quorate1:abc', name });
           const elements = elementsOf(code);
           const [shown] = elements.slice(-1);
           expect(elements.map(({ localName }) => localName)).toEqual(['iframe']);

@@ -8,7 +8,7 @@ export interface Embedded {
 }
 
 /** The HTML that shows a design in another page, read-only, in the reader's theme and language. */
-export function embedCode({ base, word, name }: Embedded): string {
+export function embedIframeHtml({ base, word, name }: Embedded): string {
   const src = escapeAttribute(`${base}embed.html#${word}`);
   return `<iframe src="${src}" title="${escapeAttribute(name)}" width="100%" height="500" loading="lazy" frameborder="0"></iframe>`;
 }

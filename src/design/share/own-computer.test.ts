@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isOwnComputer } from './own-computer.ts';
+import { isLocalOnlyUrl } from './own-computer.ts';
 
 it.each([
   'http://localhost:4173/',
@@ -11,7 +11,7 @@ it.each([
   'http://LOCALHOST./',
   'file:///home/me/index.html',
 ])('%s works only on the computer of the author', (address) => {
-  expect(isOwnComputer(address)).toBe(true);
+  expect(isLocalOnlyUrl(address)).toBe(true);
 });
 
 it.each([
@@ -20,5 +20,5 @@ it.each([
   'http://10.0.0.5:4173/',
   'http://127.example.org/',
 ])('%s can work for others', (address) => {
-  expect(isOwnComputer(address)).toBe(false);
+  expect(isLocalOnlyUrl(address)).toBe(false);
 });

@@ -2,7 +2,7 @@
  * Whether a URL is local (loopback, or not HTTP), so that a link to it would not work for other
  * people.
  */
-export function isOwnComputer(address: string): boolean {
+export function isLocalOnlyUrl(address: string): boolean {
   const host = /^https?:\/\/(\[[^\]]*\]|[^:/?#]*)/i
     .exec(address)?.[1]
     ?.toLowerCase()

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { renderMessage } from '../model/message.ts';
 import { templates } from '../model/templates/registry.ts';
 import { encodeTopology } from '../persistence/encoded-topology.ts';
-import { readLink } from './read-link.ts';
+import { decodeShareLink } from './read-link.ts';
 
 const [template] = templates;
 if (template === undefined) throw new Error('there are templates');
@@ -10,7 +10,7 @@ const word = encodeTopology(template.build());
 
 describe('share link', () => {
   it('restores its design', () => {
-    expect(readLink(word)).toEqual({ ok: true, topology: template.build() });
+    expect(decodeShareLink(word)).toEqual({ ok: true, topology: template.build() });
   });
 
   it.each([
@@ -23,7 +23,7 @@ describe('share link', () => {
       '该链接',
     ],
   ])('that is %s is refused in both languages', (_, broken, english, chinese) => {
-    const reading = readLink(broken);
+    const reading = decodeShareLink(broken);
     expect(reading.ok).toBe(false);
     if (reading.ok) return;
     expect(renderMessage(reading.message, 'en')).toContain(english);

@@ -7,6 +7,6 @@ const theLink: Localized = { en: 'The link' };
 /**
  * Decodes the design in a link, or returns one message that explains why this fails. Never throws.
  */
-export function readLink(word: string): ReadResult {
+export function decodeShareLink(word: string): ReadResult {
   return readEncodedTopology(word, theLink);
 }

@@ -9,7 +9,7 @@ export interface Access {
 
 export const usualAccess = { sshUser: 'root', sshPort: 22 } as const;
 
-export function accessOf({ sshUser, sshPort, sshJumpHost }: Cluster): Access {
+export function sshAccessOf({ sshUser, sshPort, sshJumpHost }: Cluster): Access {
   return {
     user: sshUser ?? usualAccess.sshUser,
     port: sshPort ?? usualAccess.sshPort,

@@ -69,7 +69,7 @@ export function resolveApiEndpoint(
  * The addresses to write for the API's name into `/etc/hosts`. None for a DNS name with health
  * checks, which such entries would bypass.
  */
-export function pinnedAddresses({ endpoint, addresses }: ApiEndpoint): readonly string[] {
+export function apiAddressesForHostsFile({ endpoint, addresses }: ApiEndpoint): readonly string[] {
   if (endpoint?.kind !== 'dns') return addresses.slice(0, 1);
   return endpoint.healthChecks === true ? [] : addresses;
 }

@@ -16,7 +16,9 @@ interface Indexed {
  * duplicates. Imported `certSANs` come last.
  */
 export function apiServerSans({ index, site }: Indexed): string[] {
-  return [...new Set([...drawnSans({ index, site }), ...importedSans(index.topology.cluster)])];
+  return [
+    ...new Set([...sansFromTopology({ index, site }), ...importedSans(index.topology.cluster)]),
+  ];
 }
 
 /** Returns the valid names in `certSANs` that an import kept. They can begin with `*.`. */
@@ -31,7 +33,7 @@ function importedSans({ kubeadm }: Cluster): string[] {
 }
 
 /** The certificate SANs that follow from the design's endpoints, load balancers and masters. */
-export function drawnSans({ index, site }: Indexed): string[] {
+export function sansFromTopology({ index, site }: Indexed): string[] {
   const inFront = index.topology.endpoints.flatMap((endpoint) => {
     if (hasHolders(endpoint)) {
       return canonicalIp(endpoint.address) ?? [];

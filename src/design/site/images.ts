@@ -1,4 +1,4 @@
-import { imagePrefix } from '../../format/image-name.ts';
+import { normalizeImageRegistry } from '../../format/image-name.ts';
 import { nodeProxyOf } from '../model/node-proxy.ts';
 import type { Cluster, Endpoint } from '../model/topology.ts';
 
@@ -44,21 +44,21 @@ const kubernetesOnly = /\/google_containers$/;
 
 /** The registry of the design. Undefined if there is none, or no valid one. */
 export function imageRegistry({ imageRegistry: text = '' }: Registry): string | undefined {
-  const registry = imagePrefix(text);
+  const registry = normalizeImageRegistry(text);
   return registry === usualRegistry ? undefined : registry;
 }
 
 /** The design's image registry, unless it mirrors only the images of Kubernetes itself. */
-export function fullRegistry(cluster: Registry): string | undefined {
+export function registryForAllImages(cluster: Registry): string | undefined {
   const registry = imageRegistry(cluster);
   return registry === undefined || kubernetesOnly.test(registry) ? undefined : registry;
 }
 
 /**
- * Rewrites an image reference to the design's registry. Unchanged if `fullRegistry` returns none.
+ * Rewrites an image reference to the design's registry. Unchanged if `registryForAllImages` returns none.
  */
-export function imageName(cluster: Registry, image: string): string {
-  const registry = fullRegistry(cluster);
+export function mirroredImageName(cluster: Registry, image: string): string {
+  const registry = registryForAllImages(cluster);
   return registry === undefined ? image : `${registry}/${image.slice(image.lastIndexOf('/') + 1)}`;
 }
 

@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import { nodeProxyAddress } from '../model/node-proxy.ts';
 import { isOutsideBalancer } from '../model/schema/endpoint-traits.ts';
-import { reachesItself } from '../model/self-access.ts';
+import { mastersBypassBalancer } from '../model/self-access.ts';
 import type { Site, SiteHost } from './site.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { Site, SiteHost } from './site.ts';
  * API server or proxy. Undefined if it goes on using the endpoint's address. install.sh switches to
  * it when it runs again after the join.
  */
-export function ownEndpointAddress(
+export function nodeLocalApiAddress(
   { site, index }: { readonly site: Site; readonly index: TopologyIndex },
   at: SiteHost,
 ): string | undefined {
@@ -21,6 +21,6 @@ export function ownEndpointAddress(
     at.controlPlane !== undefined &&
     endpoint !== undefined &&
     isOutsideBalancer(endpoint) &&
-    reachesItself(index.topology.cluster, endpoint);
+    mastersBypassBalancer(index.topology.cluster, endpoint);
   return usesItself ? at.address : undefined;
 }

@@ -15,13 +15,13 @@ export type SourceSetting = keyof typeof publicSources;
 export const sourceSettings = Object.keys(publicSources) as SourceSetting[];
 
 /** The mirror that a setting names. Undefined if there is none, or no valid one. */
-export function mirrorIn(cluster: Cluster, setting: SourceSetting): string | undefined {
+export function configuredMirrorUrl(cluster: Cluster, setting: SourceSetting): string | undefined {
   return mirrorUrl(cluster[setting] ?? '');
 }
 
 /** The URL that the hosts download from: the mirror, or else the public server. */
-export function sourceIn(cluster: Cluster, setting: SourceSetting): string {
-  return mirrorIn(cluster, setting) ?? publicSources[setting];
+export function downloadUrlFor(cluster: Cluster, setting: SourceSetting): string {
+  return configuredMirrorUrl(cluster, setting) ?? publicSources[setting];
 }
 
 /** A URL with an ordinary path, without a password or query. */
@@ -40,12 +40,12 @@ export function mirrorUrl(text: string): string | undefined {
  * Returns the URL of the stable Kubernetes packages: the source plus `/core:/stable:`. Some mirrors
  * name these folders differently, so a URL such as `…/core/stable` is kept.
  */
-export function stableFolder(mirror: string | undefined): string {
+export function stablePackagesUrl(mirror: string | undefined): string {
   const source = mirror ?? publicSource;
   return /\/stable:?$/.test(source) ? source : `${source}/core:/stable:`;
 }
 
 /** Returns the folder of a minor version. Its packages are in `deb/` and `rpm/` below it. */
-export function packageFolder(mirror: string | undefined, minor: string): string {
-  return `${stableFolder(mirror)}/v${minor}/`;
+export function minorPackagesUrl(mirror: string | undefined, minor: string): string {
+  return `${stablePackagesUrl(mirror)}/v${minor}/`;
 }

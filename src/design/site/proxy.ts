@@ -3,7 +3,7 @@ import { canonicalIp, cidrContains, parseCidr } from '../model/ip.ts';
 import { hasAddress } from '../model/schema/endpoint-traits.ts';
 import type { Cluster } from '../model/topology.ts';
 import { dnsName, dnsNameOrIp } from './api-endpoint.ts';
-import { urlHost, type Site, hostsListedEverywhere } from './site.ts';
+import { urlHost, type Site, hostsForSharedFiles } from './site.ts';
 
 /** File on every host with the proxy as environment variables, for containerd and installations. */
 export const proxyFile = '/etc/http-proxy.env';
@@ -24,7 +24,7 @@ export function proxyUrl(text: string): string | undefined {
  * Normalises a `no_proxy` entry: a domain (`*.x` becomes `.x`), an address or a CIDR. Undefined if
  * invalid.
  */
-export function proxyException(text: string): string | undefined {
+export function parseNoProxyEntry(text: string): string | undefined {
   const [, dot = '', name = ''] = /^(\*?\.)?(.*)$/s.exec(text.trim()) ?? [];
   const domain = dnsName(name);
   if (domain !== undefined) return `${dot === '' ? '' : '.'}${domain}`;
@@ -32,7 +32,7 @@ export function proxyException(text: string): string | undefined {
 }
 
 /** Whether the hosts use a proxy. */
-export function usesProxy({ httpProxy = '' }: Pick<Cluster, 'httpProxy'>): boolean {
+export function usesHttpProxy({ httpProxy = '' }: Pick<Cluster, 'httpProxy'>): boolean {
   return proxyUrl(httpProxy) !== undefined;
 }
 
@@ -50,7 +50,7 @@ export function proxyVariables(
   if (url === undefined) return [];
   const subnets = network.hostSubnets.flatMap(({ cidr }) => parseCidr(cidr)?.text ?? []);
   const addresses = [
-    ...hostsListedEverywhere(site).flatMap((at) => at.addresses),
+    ...hostsForSharedFiles(site).flatMap((at) => at.addresses),
     ...endpoints.flatMap((each) => (hasAddress(each) ? (canonicalIp(each.address) ?? []) : [])),
   ].filter((address) => !subnets.some((subnet) => cidrContains(subnet, address)));
   const exceptions = new Set([
@@ -65,7 +65,7 @@ export function proxyVariables(
     ...(site.endpoint.host === undefined ? [] : [site.endpoint.host]),
     '.svc',
     `.${dnsName(cluster.dnsDomain) ?? 'cluster.local'}`,
-    ...(cluster.noProxy ?? []).flatMap((each) => proxyException(each) ?? []),
+    ...(cluster.noProxy ?? []).flatMap((each) => parseNoProxyEntry(each) ?? []),
   ]);
   return [
     { name: 'http_proxy', value: url },

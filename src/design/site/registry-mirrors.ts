@@ -1,4 +1,4 @@
-import { imagePrefix } from '../../format/image-name.ts';
+import { normalizeImageRegistry } from '../../format/image-name.ts';
 import { groupBy } from '../model/group-by.ts';
 import type { Cluster } from '../model/topology.ts';
 import { mirrorUrl } from './package-source.ts';
@@ -17,9 +17,9 @@ export interface RegistryMirror {
 }
 
 /** Reads `docker.io=https://mirror.example.com`. Undefined for other text. */
-export function registryMirror(text: string): RegistryMirror | undefined {
+export function parseRegistryMirror(text: string): RegistryMirror | undefined {
   const [, name = '', rest = ''] = /^([^=/[]*)=(.*)$/.exec(text) ?? [];
-  const registry = name.trim() === anyRegistry ? anyRegistry : imagePrefix(name);
+  const registry = name.trim() === anyRegistry ? anyRegistry : normalizeImageRegistry(name);
   const url = mirrorUrl(rest);
   return registry === undefined || url === undefined ? undefined : { registry, url };
 }
@@ -28,7 +28,7 @@ export function registryMirror(text: string): RegistryMirror | undefined {
 export function mirrorsOf({
   registryMirrors = [],
 }: Pick<Cluster, 'registryMirrors'>): ReadonlyMap<string, readonly string[]> {
-  const valid = registryMirrors.flatMap((text) => registryMirror(text) ?? []);
+  const valid = registryMirrors.flatMap((text) => parseRegistryMirror(text) ?? []);
   return new Map(
     Array.from(
       groupBy(valid, ({ registry }) => registry),
@@ -41,6 +41,6 @@ export function mirrorsOf({
  * The path of a registry's `hosts.toml`. A port is written as `_5000_`, because Windows cannot
  * unpack a name with a colon.
  */
-export function mirrorsFile(registry: string): `/${string}` {
+export function registryHostsTomlPath(registry: string): `/${string}` {
   return `${mirrorsFolder}/${registry.replace(/:(\d+)$/, '_$1_')}/hosts.toml`;
 }

@@ -7,7 +7,7 @@ import { buildSite } from './site.ts';
  * `cluster.endpoint`. Undefined if clients would then depend on a single master, or on one of
  * several load balancers.
  */
-export function sharedEndpoint(index: TopologyIndex): string | undefined {
+export function derivedSharedApiHost(index: TopologyIndex): string | undefined {
   const { drawn: endpoint, endpoint: shape } = buildSite(index).endpoint;
   const isShared =
     shape === undefined

@@ -1,10 +1,15 @@
 import { componentPrefixes } from '../model/kind-names.ts';
-import { hostnameSlug, identifierSlug, uniqueNames, withRoleIfNumber } from '../../format/slug.ts';
+import {
+  hostnameSlug,
+  identifierSlug,
+  uniqueNames,
+  prefixRoleIfNumeric,
+} from '../../format/slug.ts';
 import { nodeAddress, type TopologyIndex } from '../graph/topology-index.ts';
 import { canonicalIp, ipFamily, type IpFamily } from '../model/ip.ts';
 import { memoizeWeak } from '../model/memoize.ts';
 import type { Component, EtcdCluster, EtcdMember } from '../model/topology.ts';
-import { accessOf, type Access } from './access.ts';
+import { sshAccessOf, type Access } from './access.ts';
 import type { SiteHost } from './site-host.ts';
 import { resolveApiEndpoint, type ApiEndpoint } from './api-endpoint.ts';
 
@@ -57,10 +62,10 @@ function rolePrefixOf({ componentsOnHost }: TopologyIndex, host: string): string
 export const buildSite = memoizeWeak((index: TopologyIndex): Site => {
   const drawn = [...index.hosts.values()];
   const names = uniqueNames(
-    drawn.map(({ id, name }) => withRoleIfNumber(name, rolePrefixOf(index, id))),
+    drawn.map(({ id, name }) => prefixRoleIfNumeric(name, rolePrefixOf(index, id))),
     safeHostName,
   );
-  const access = accessOf(index.topology.cluster);
+  const access = sshAccessOf(index.topology.cluster);
   const hasKubeVip = index.topology.endpoints.some(({ kind }) => kind === 'kube-vip');
   const hosts = drawn.map((host, at): SiteHost => {
     const name = names[at] ?? safeHostName(host.name);
@@ -183,7 +188,7 @@ const mostListedHosts = 200;
  * The hosts to list in files that every host gets. A large design leaves out pure workers, because
  * its bundle would otherwise grow quadratically.
  */
-export function hostsListedEverywhere({ hosts }: Site): readonly SiteHost[] {
+export function hostsForSharedFiles({ hosts }: Site): readonly SiteHost[] {
   if (hosts.length <= mostListedHosts) return hosts;
   return hosts.filter((at) => (at.loadBalancer ?? at.controlPlane ?? at.etcd) !== undefined);
 }

@@ -21,7 +21,7 @@ export function isUserName(text: string): boolean {
   return /^[a-z_][a-z0-9_-]{0,30}$/.test(text);
 }
 
-export function isGateName(name: string): boolean {
+export function isFeatureGateName(name: string): boolean {
   return /^[A-Za-z][A-Za-z0-9]{0,127}$/.test(name);
 }
 

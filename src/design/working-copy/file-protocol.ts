@@ -27,16 +27,16 @@ export const goneTag = '"gone"';
 
 export const mostFileBytes = 64_000_000;
 
-export function filePath(id: string): string {
+export function fileRequestPath(id: string): string {
   return `/file/${id}`;
 }
 
 /** Encodes a `FileLink` as a URL fragment, which browsers never send to a server. */
-export function fileFragment({ id, token }: FileLink): string {
+export function fileLinkFragment({ id, token }: FileLink): string {
   return `#file=${id}.${token}`;
 }
 
-export function fileLinkIn(fragment: string): FileLink | undefined {
+export function parseFileLinkFragment(fragment: string): FileLink | undefined {
   const [, id, token] = /^#file=([\da-f]{32})\.([\da-f]{32})$/.exec(fragment) ?? [];
   return id === undefined || token === undefined ? undefined : { id, token };
 }

@@ -65,7 +65,7 @@ export interface RuleExample {
  *
  * @throws if the rule has no invalid test design
  */
-export function exampleOf(proven: ProvenRule): RuleExample {
+export function ruleExampleOf(proven: ProvenRule): RuleExample {
   const { rule, invalid } = proven;
   const [first] = invalid;
   if (first === undefined) throw new Error(`${rule.id} has no rejected design`);

@@ -1,11 +1,11 @@
 import { heading, tableBlock } from '../../report/blocks/block.ts';
 import { inlineCode, type Inline } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
-import { groupOf, ruleGroupIds, ruleGroups } from '../../verdict/diagnostics/groups.ts';
+import { ruleGroupOf, ruleGroupIds, ruleGroups } from '../../verdict/diagnostics/groups.ts';
 import type { Rule } from '../../verdict/diagnostics/rule.ts';
 import { localizedTexts, message, type Language } from '../../design/model/message.ts';
 import { notBuilt } from './not-built.ts';
-import { generatedMark, indexFile, inOtherLanguages } from './page.ts';
+import { generatedMark, ruleIndexPath, translationLinks } from './page.ts';
 import { pageWords, severityNames } from './words.ts';
 
 const texts = localizedTexts({
@@ -22,7 +22,7 @@ const texts = localizedTexts({
  * The page that lists all rules.
  * @param nameOf the ID of a rule, as a link if the rule has a page
  */
-export function indexPage(
+export function ruleIndexPage(
   rules: readonly Rule[],
   language: Language,
   nameOf: (id: string) => Inline,
@@ -31,12 +31,12 @@ export function indexPage(
   const report = [
     generatedMark,
     heading(1, texts.title),
-    inOtherLanguages(language, indexFile),
+    translationLinks(language, ruleIndexPath),
     message(texts.count, { count: rules.length }),
     texts.more,
     ruleGroupIds.map((group) => {
       const rows = rules
-        .filter((rule) => groupOf(rule) === group)
+        .filter((rule) => ruleGroupOf(rule) === group)
         .map((rule) => [rule.title, severityNames[rule.severity], rule.remedy, nameOf(rule.id)]);
       const head = [texts.problem, pageWords.severity, pageWords.what, pageWords.rule];
       return rows.length > 0 && [heading(2, ruleGroups[group]), tableBlock(head, rows)];

@@ -9,7 +9,7 @@ import {
 import { linkTo, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { printMarkdown } from '../../report/blocks/print-markdown.ts';
 import { parseReference } from '../../verdict/diagnostics/reference.ts';
-import { groupOf, ruleGroups } from '../../verdict/diagnostics/groups.ts';
+import { ruleGroupOf, ruleGroups } from '../../verdict/diagnostics/groups.ts';
 import type { Rule } from '../../verdict/diagnostics/rule.ts';
 import {
   languages,
@@ -20,13 +20,13 @@ import {
 } from '../../design/model/message.ts';
 import type { DesignExample, RuleExample } from './example.ts';
 import {
-  changeText,
-  fixText,
-  limitText,
+  labelledChangeText,
+  describeFixCoverage,
+  thresholdText,
   pageWords,
   profileText,
   severityText,
-  fixLine,
+  labelWithFixKind,
 } from './words.ts';
 
 export const generatedMark = hiddenComment('Generated from the rules and their test tables.');
@@ -34,7 +34,7 @@ export const generatedMark = hiddenComment('Generated from the rules and their t
 const languageNames: Readonly<Record<Language, string>> = { en: 'English', zh: '简体中文' };
 
 /** Links to the same page in the other languages. */
-export function inOtherLanguages(
+export function translationLinks(
   language: Language,
   fileIn: (other: Language) => string,
 ): readonly Message[] {
@@ -48,22 +48,24 @@ function languageSuffix(language: Language): string {
 }
 
 /** Path of a rule's help page, such as `etcd/two-members.md`. */
-export function pageFile(id: string, language: Language): string {
+export function rulePagePath(id: string, language: Language): string {
   return `${id}${languageSuffix(language)}.md`;
 }
 
 /** Path of the picture of a rule's bad or good example, next to its help page. */
-export function pictureFile(id: string, tone: 'bad' | 'good', language: Language): string {
+export function examplePicturePath(id: string, tone: 'bad' | 'good', language: Language): string {
   return `${id}.${tone}${languageSuffix(language)}.svg`;
 }
 
 /** The page of a rule as Markdown, for `docs/rules/<group>/<name>.md` in the built site. */
 export function rulePage(rule: Rule, example: RuleExample, language: Language): string {
   const says = Object.entries(rule.says).map(([id, text]) => message(text, example.messages[id]));
-  const fixes = example.fixes.map(({ kind, text, data }) => fixLine(kind, message(text, data)));
+  const fixes = example.fixes.map(({ kind, text, data }) =>
+    labelWithFixKind(kind, message(text, data)),
+  );
   const limits = Object.values(rule.thresholds ?? {}).map(({ value, unit = '', about }) => [
     about,
-    limitText(value, unit),
+    thresholdText(value, unit),
   ]);
   const report = [
     generatedMark,
@@ -74,8 +76,8 @@ export function rulePage(rule: Rule, example: RuleExample, language: Language): 
       [
         [pageWords.severity, severityText(rule, example, language)],
         [pageWords.profile, profileText(rule, language)],
-        [pageWords.group, ruleGroups[groupOf(rule)]],
-        [pageWords.fix, fixText(example, language)],
+        [pageWords.group, ruleGroups[ruleGroupOf(rule)]],
+        [pageWords.fix, describeFixCoverage(example, language)],
       ],
     ),
     [heading(2, pageWords.says), listBlock(says)],
@@ -103,16 +105,16 @@ export function sourceList(references: readonly string[]): Block {
 }
 
 function navigationLinks(id: string, language: Language): Message {
-  const others = inOtherLanguages(language, (other) => pageFile(idWithoutGroup(id), other));
+  const others = translationLinks(language, (other) => rulePagePath(idWithoutGroup(id), other));
   return joinWithSpaces(
-    linkTo(`../${indexFile(language)}`, pageWords.all),
+    linkTo(`../${ruleIndexPath(language)}`, pageWords.all),
     ...others.flatMap((link) => ['·', link]),
   );
 }
 
 const idWithoutGroup = (id: string): string => id.slice(id.indexOf('/') + 1);
 
-export function indexFile(language: Language): string {
+export function ruleIndexPath(language: Language): string {
   return `README${languageSuffix(language)}.md`;
 }
 
@@ -126,7 +128,7 @@ function pictureWithLink(
   return [
     {
       kind: 'picture',
-      source: pictureFile(idWithoutGroup(id), tone, language),
+      source: examplePicturePath(idWithoutGroup(id), tone, language),
       alternative: pageWords[tone],
     },
     linkTo(`../../../index.html#${design}`, pageWords.open),
@@ -142,7 +144,7 @@ function goodDesignSection(
     good !== null && [
       heading(2, pageWords.good),
       pageWords.fixed,
-      listBlock(changes.map((change) => changeText(change, language))),
+      listBlock(changes.map((change) => labelledChangeText(change, language))),
       pictureWithLink(id, 'good', good, language),
     ]
   );

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { ruleById } from '../../verdict/diagnostics/registry.ts';
 import type { Rule } from '../../verdict/diagnostics/rule.ts';
-import { exampleOf, type ProvenRule } from './example.ts';
-import { ruleFiles, ruleLists } from './files.ts';
+import { ruleExampleOf, type ProvenRule } from './example.ts';
+import { ruleHelpFiles, ruleIndexFiles } from './files.ts';
 import { rulePage } from './page.ts';
-import { changeText } from './words.ts';
+import { labelledChangeText } from './words.ts';
 import { addTranslations } from '../../design/model/message.ts';
 
 const collision = topology()
@@ -27,9 +27,9 @@ const proven: ProvenRule = {
 
 describe('an example', () => {
   it('uses the first rejected design and its fixed version', () => {
-    const example = exampleOf(proven);
+    const example = ruleExampleOf(proven);
     expect(example.good).not.toBeNull();
-    expect(example.changes.map((change) => changeText(change, 'en'))).toEqual([
+    expect(example.changes.map((change) => labelledChangeText(change, 'en'))).toEqual([
       expect.stringMatching(/^Changed: VIP .*: 300 → \d+$/),
     ]);
     expect(example.bad.marked).toEqual(['vip']);
@@ -37,7 +37,7 @@ describe('an example', () => {
   });
 
   it('shows no good design without a fix', () => {
-    const example = exampleOf({ ...proven, invalid: [{ topology: collision, fix: 'none' }] });
+    const example = ruleExampleOf({ ...proven, invalid: [{ topology: collision, fix: 'none' }] });
     expect(example).toMatchObject({ good: null, changes: [], someUnfixed: true });
   });
 
@@ -50,14 +50,14 @@ describe('an example', () => {
     ],
   ])('shows no good design if the fix %s', (_, id, design) => {
     const invalid = [{ topology: design.build(), fix: 'suggestion' }] as const;
-    expect(exampleOf({ rule: requireRule(id), invalid })).toMatchObject({
+    expect(ruleExampleOf({ rule: requireRule(id), invalid })).toMatchObject({
       good: null,
       fixes: [{}],
     });
   });
 
   it('needs a rejected design', () => {
-    expect(() => exampleOf({ ...proven, invalid: [] })).toThrow('no rejected design');
+    expect(() => ruleExampleOf({ ...proven, invalid: [] })).toThrow('no rejected design');
   });
 });
 
@@ -74,7 +74,7 @@ describe('a page', () => {
   };
 
   it('contains everything about a rule, in each language', () => {
-    const example = exampleOf(proven);
+    const example = ruleExampleOf(proven);
     const page = rulePage(rule, example, 'en');
     for (const line of [
       `# ${rule.title.en}`,
@@ -103,7 +103,7 @@ describe('a page', () => {
 
 describe('generated files', () => {
   it('are two pages per rule with pictures, two lists and the examples of each group', () => {
-    const { pages, examples } = ruleFiles([proven]);
+    const { pages, examples } = ruleHelpFiles([proven]);
     expect([...pages.keys()]).toEqual([
       'docs/rules/README.md',
       'docs/rules/lb/vrid-range.md',
@@ -122,9 +122,9 @@ describe('generated files', () => {
     const { title, remedy } = proven.rule;
     const row = `| ${title.en} | error | ${remedy.en} |`;
     expect(index).toContain(`${row} [lb/vrid-range](lb/vrid-range.md) |`);
-    expect(ruleLists([proven.rule]).get('docs/rules/README.md')).toContain(
+    expect(ruleIndexFiles([proven.rule]).get('docs/rules/README.md')).toContain(
       `${row} \`lb/vrid-range\` |`,
     );
-    expect(ruleFiles([proven])).toEqual({ pages, examples });
+    expect(ruleHelpFiles([proven])).toEqual({ pages, examples });
   });
 });

@@ -4,7 +4,7 @@ import { concatInline } from '../../report/blocks/inline.ts';
 import type { Severity } from '../../verdict/diagnostics/diagnostic.ts';
 import type { Rule, StricterProfile } from '../../verdict/diagnostics/rule.ts';
 import type { ChangeDescription } from '../../design/diff/describe-diff.ts';
-import { changeLine } from '../../report/diff-report.ts';
+import { oneLineChangeText } from '../../report/diff-report.ts';
 import {
   comma,
   inLanguage,
@@ -110,7 +110,7 @@ export function fixKindsText({ fixes }: RuleExample, language: Language): string
 }
 
 /** Like {@link fixKindsText}, with a note if some problems have no fix. */
-export function fixText(example: RuleExample, language: Language): string {
+export function describeFixCoverage(example: RuleExample, language: Language): string {
   const kinds = fixKindsText(example, language);
   if (example.fixes.length === 0 || !example.someUnfixed) return kinds;
   return renderText(partlyFixed, language, { kinds });
@@ -119,12 +119,12 @@ export function fixText(example: RuleExample, language: Language): string {
 const fixOfKind: Localized = { en: '{fix} ({kind}): ' };
 
 /** `Fix (safe)`, to put before the label of a fix. */
-export function fixHeading(kind: FixKind, language: Language): string {
+export function fixKindPrefix(kind: FixKind, language: Language): string {
   return renderText(fixOfKind, language, { fix: pageWords.fix, kind: fixNames[kind] });
 }
 
 /** Puts the kind of a fix before its label: `Fix (safe): Set the port`. */
-export function fixLine(kind: FixKind, label: Message): Message {
+export function labelWithFixKind(kind: FixKind, label: Message): Message {
   const start = message(fixOfKind, { fix: pageWords.fix, kind: fixNames[kind] });
   return concatInline(start, label);
 }
@@ -132,12 +132,12 @@ export function fixLine(kind: FixKind, label: Message): Message {
 const changed: Localized = { en: '{kind}: {change}' };
 
 /** Formats one change: `Changed: VIP 10.0.0.100: virtual router ID: 300 → 51`. */
-export function changeText(description: ChangeDescription, language: Language): string {
+export function labelledChangeText(description: ChangeDescription, language: Language): string {
   const kind = changeNames[description.change];
-  return renderText(changed, language, { kind, change: changeLine(description) });
+  return renderText(changed, language, { kind, change: oneLineChangeText(description) });
 }
 
 /** Formats a threshold with its unit, if it has one: `50 ms`, `7`. */
-export function limitText(value: number, unit: string): string {
+export function thresholdText(value: number, unit: string): string {
   return unit === '' ? String(value) : `${value} ${unit}`;
 }

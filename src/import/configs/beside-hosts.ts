@@ -1,6 +1,6 @@
 import { message, type Localized } from '../../design/model/message.ts';
 import type { ConfigNote, GivenConfig } from './facts.ts';
-import { piecesOf } from './pieces.ts';
+import { findConfigsInText } from './pieces.ts';
 import { hostListReader } from './distributions/host-lists.ts';
 import { ansibleReader } from './tools/ansible.ts';
 
@@ -36,7 +36,10 @@ export function withoutAuxiliaryFiles(given: readonly GivenConfig[]): {
     const named = scripts.filter(({ file }) => each.text.includes(file.split('/').at(-1) ?? file));
     // Keeps scripts that a config or another kept script mentions, such as keepalived's health
     // check.
-    if (named.length > 0 && (beside.has(each) || piecesOf(each.text, each.file).length > 0))
+    if (
+      named.length > 0 &&
+      (beside.has(each) || findConfigsInText(each.text, each.file).length > 0)
+    )
       for (const other of named) used.add(other);
     if (each.isInFolder && isLocalInventory(each.text)) used.delete(each);
   }

@@ -4,7 +4,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { hostFilesOf, importedDesign } from '../../testing/host-files.ts';
 import { haproxyFile, importFiles, summarizeImport } from '../../testing/imported.ts';
-import { pasteRows } from '../../testing/pasted-rows.ts';
+import { applyHostRows } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importClusters } from './read-configs.ts';
 
@@ -123,7 +123,7 @@ it('gives an imported list the hosts, roles and locations of a pasted one', () =
     fc.asyncProperty(fc.array(row, { minLength: 1, maxLength: 6 }), async (rows) => {
       const all = [['master', 'zone-c'], ...rows];
       const text = `name,ip,role,zone\n${all.map((cells, at) => `h-${at},${masterAddress(at)},${cells.join()}\n`).join('')}`;
-      const pasted = pasteRows(topology().build(), text);
+      const pasted = applyHostRows(topology().build(), text);
       const hasEtcd = rows.some(([role]) => role === 'etcd');
       const { topology: read } = await importFiles({ 'hosts.csv': text });
       expect(hostSummariesOf(read, hasEtcd)).toEqual(hostSummariesOf(pasted, hasEtcd));

@@ -7,9 +7,9 @@ import { countCases } from '../../testing/count-cases.ts';
 import { haproxyFile, importFiles } from '../../testing/imported.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
-import { otherPlacement } from '../../design/commands/offers/families/etcd-placement.ts';
-import { offersOf } from '../../testing/offered.ts';
-import { isForbiddenTrade } from '../../verdict/advice/never-traded.ts';
+import { etcdPlacementOffers } from '../../design/commands/offers/families/etcd-placement.ts';
+import { applyEachOffer } from '../../testing/offered.ts';
+import { hasUnacceptableDrawback } from '../../verdict/advice/never-traded.ts';
 
 const three = [1, 2, 3];
 const masters = three.map((n) => `m${n} 10.0.0.1${n}`);
@@ -184,7 +184,10 @@ describe('advice', () => {
     const { topology } = await importFiles({ 'haproxy.cfg': haproxyFile({ check: '' }) });
     const stated = { ...topology, checks: { ...topology.checks, unknown: [] } };
     const isForbidden = (design: Topology): boolean =>
-      isForbiddenTrade(indexTopology(design), offersOf(otherPlacement, design)[0]!.after);
+      hasUnacceptableDrawback(
+        indexTopology(design),
+        applyEachOffer(etcdPlacementOffers, design)[0]!.after,
+      );
     expect([stated, topology].map(isForbidden)).toEqual([false, true]);
   });
 

@@ -7,10 +7,10 @@ import { blankTopology } from '../../design/model/blank-topology.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { importFiles } from '../../testing/imported.ts';
-import { listedDesign } from '../../testing/pasted-rows.ts';
+import { designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
-import { wholeStatement } from '../../verdict/statement/statement.ts';
+import { fullVerdictText } from '../../verdict/statement/statement.ts';
 
 type Line = (n: number) => string;
 
@@ -33,7 +33,7 @@ const unhealthyRow: Line = (n) =>
   `${memberUrl(n)} is unhealthy: failed to commit proposal: timeout`;
 const importWithEtcdctlOutput = (text: string) => importFiles({ ...nodes, 'output.txt': text });
 const verdictOf = (design: Topology): string =>
-  renderMessage(wholeStatement(sayVerdict(indexTopology(design))), 'en');
+  renderMessage(fullVerdictText(sayVerdict(indexTopology(design))), 'en');
 const serverConfigFiles = (more: Line, installer = 'k3s', port = 6443) =>
   Object.fromEntries(
     all.map((n) => [
@@ -198,7 +198,7 @@ it('names a host once if several of its parts have stopped', async () => {
 
 it('keeps the name of a VIP without holders, and asks what answers there', async () => {
   const text = `10.0.0.10 k8s-api-vip\n${linePerServer((n) => `10.0.0.1${n} mgmt-cp-0${n}`)}`;
-  const listed = await listedDesign(text);
+  const listed = await designFromPastedHosts(text);
   const pasted = withListedHosts(blankTopology(), listed);
   const again = withListedHosts(pasted, listed);
   for (const design of [pasted, again, (await importFiles({ hosts: text })).topology]) {

@@ -1,7 +1,7 @@
 import type { Fact, HostReference } from './facts.ts';
 
 /** Assigns the facts of a file to `host`, which the file is known to come from. */
-export function onKnownHost(
+export function assignFactsToHost(
   facts: readonly Fact[],
   host: HostReference | undefined,
 ): readonly Fact[] {

@@ -1,7 +1,7 @@
 import type { ListChoices } from '../../design/commands/table/list-row.ts';
 import { codeBlocks } from '../markdown-blocks.ts';
 import { configReaders, type AnyReader } from './registry.ts';
-import { writesFiles } from './text/shell-text.ts';
+import { hasHeredoc } from './text/shell-text.ts';
 import { hostTableReader } from './tools/host-table.ts';
 import { tablesByCluster } from './tools/table-columns.ts';
 
@@ -24,7 +24,11 @@ const program =
  * Returns the configs in a text: the text itself, the code blocks and tables of a Markdown page, or
  * the files that a script writes. Empty if no reader knows any of them.
  */
-export function piecesOf(text: string, file: string, list?: ListChoices): readonly ConfigPiece[] {
+export function findConfigsInText(
+  text: string,
+  file: string,
+  list?: ListChoices,
+): readonly ConfigPiece[] {
   // A NUL byte means a binary file that was decoded as text.
   if (program.test(file) || text.includes('\0')) return [];
   const blocks = codeBlocks(text);
@@ -81,5 +85,5 @@ function readersFor(text: string, file: string): readonly AnyReader[] {
   const recognises = (reader: AnyReader): boolean => reader.canRead(text, file);
   const first = configReaders.find(recognises);
   if (first === undefined) return [];
-  return 'read' in first && writesFiles(text) ? configReaders.filter(recognises) : [first];
+  return 'read' in first && hasHeredoc(text) ? configReaders.filter(recognises) : [first];
 }

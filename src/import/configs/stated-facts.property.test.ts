@@ -4,7 +4,7 @@ import { etcdAccessOf, indexTopology } from '../../design/graph/topology-index.t
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
-import { kindsOf } from './read-configs.ts';
+import { matchingReaderIds } from './read-configs.ts';
 
 const three = [1, 2, 3];
 const inventory = `[kube_control_plane]\n${three.map((n) => `m${n} ansible_host=10.0.0.1${n}\n`).join('')}`;
@@ -84,7 +84,7 @@ it('takes no line with a hexadecimal word and a URL for an etcd member', () =>
   fc.assert(
     fc.property(fc.stringMatching(/^[0-9a-f]{1,16}$/), (word) => {
       const text = `source: ${word} [trusted] https://mirror.example.com/ stable\n`;
-      expect(kindsOf({ file: 'sources.yaml', text })).toEqual([]);
+      expect(matchingReaderIds({ file: 'sources.yaml', text })).toEqual([]);
     }),
   ));
 

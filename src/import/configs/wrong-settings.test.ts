@@ -8,7 +8,7 @@ import { countCases } from '../../testing/count-cases.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
-import { wholeStatement } from '../../verdict/statement/statement.ts';
+import { fullVerdictText } from '../../verdict/statement/statement.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 
@@ -41,7 +41,7 @@ async function importWithVerdict(files: Record<string, string>) {
       ({ moves: [label] }) =>
         runDiagnostics(index).find(({ fix }) => sameValue(fix?.label, label))?.rule,
     );
-  return { ...read, index, verdict, advice, said: renderMessage(wholeStatement(verdict), 'en') };
+  return { ...read, index, verdict, advice, said: renderMessage(fullVerdictText(verdict), 'en') };
 }
 
 it('counts each load balancer that cannot serve the VIP, and advises no other design', async () => {

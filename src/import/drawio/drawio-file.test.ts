@@ -3,7 +3,7 @@ import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { summarizeImport } from '../../testing/imported.ts';
 import { withPngText } from '../../format/png-text.ts';
-import { drawioIn, importDrawio } from './drawio-file.ts';
+import { extractDrawioXml, importDrawio } from './drawio-file.ts';
 
 const escapeXml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
@@ -34,7 +34,7 @@ const plain =
   );
 
 function designsIn(content: string | Uint8Array) {
-  const xml = drawioIn(typeof content === 'string' ? strToU8(content) : content);
+  const xml = extractDrawioXml(typeof content === 'string' ? strToU8(content) : content);
   return importDrawio(xml ?? '', 'cluster.drawio').map(summarizeImport);
 }
 

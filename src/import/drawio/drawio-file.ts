@@ -1,13 +1,13 @@
 import { strFromU8 } from 'fflate';
-import { isPng, pngText } from '../../format/png-text.ts';
+import { isPng, readPngTextChunk } from '../../format/png-text.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { drawioFlowchart } from './drawio-flowchart.ts';
 import { drawioPages, type DrawioPage } from './drawio-pages.ts';
 import { flowchartLimits, type Flowchart } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
-import { fileStem, readDrawing } from '../mermaid/mermaid-file.ts';
+import { fileStem, importParsedDiagram } from '../mermaid/mermaid-file.ts';
 import type { Correction } from '../mermaid/corrections.ts';
-import { withoutLegend, isGap } from './own-drawing.ts';
+import { withoutLegend, isMissingEndpointCell } from './own-drawing.ts';
 
 const texts = localizedTexts({
   damaged: 'This draw.io drawing is damaged or too large. Open it in draw.io and save it again.',
@@ -25,11 +25,11 @@ export function looksLikeDrawio(text: string): boolean {
 }
 
 /** Returns the XML of a draw.io file, or of a picture that includes its drawing. */
-export function drawioIn(bytes: Uint8Array): string | undefined {
+export function extractDrawioXml(bytes: Uint8Array): string | undefined {
   if (!isPng(bytes)) {
     return looksLikeDrawio(strFromU8(bytes.subarray(0, 8_192))) ? strFromU8(bytes) : undefined;
   }
-  const encoded = pngText(bytes, 'mxfile');
+  const encoded = readPngTextChunk(bytes, 'mxfile');
   try {
     return encoded && decodeURIComponent(encoded);
   } catch {
@@ -61,12 +61,14 @@ export function importDrawio(
     const title = isNamed ? `${file} · ${name}` : file;
     const most = flowchartLimits.vertices;
     if (cells.length > most) return failedCandidate(title, message(texts.tooMany, { most }));
-    const flowchart = drawioFlowchart(withoutLegend(cells).filter((cell) => !isGap(cell)));
+    const flowchart = drawioFlowchart(
+      withoutLegend(cells).filter((cell) => !isMissingEndpointCell(cell)),
+    );
     if (flowchart === undefined || nestingDepthOf(flowchart) > flowchartLimits.depth) {
       return failedCandidate(title, message(texts.tooDeep, { most: flowchartLimits.depth }));
     }
     const drawing = { flowchart, name: (isNamed ? name : fileStem(file)).slice(0, 200) };
-    return { ...readDrawing(drawing, 1, corrections), title, line: 1 };
+    return { ...importParsedDiagram(drawing, 1, corrections), title, line: 1 };
   });
 }
 

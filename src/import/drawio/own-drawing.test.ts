@@ -4,14 +4,18 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { writeDrawio } from '../../picture/files/drawn/drawio.ts';
-import { drawnJob } from '../../picture/files/drawn/drawn-job.ts';
+import { preparePictureExport } from '../../picture/files/drawn/drawn-job.ts';
 import { hostileDesign, quickPainter } from '../../testing/doc-job.ts';
 import { readPictureFile } from '../open/picture-file.ts';
 import { importDrawio } from './drawio-file.ts';
 
 const drawioXmlOf = (design: Topology): string =>
   writeDrawio(
-    drawnJob(indexTopology(design), { language: 'en', theme: 'light', carry: true }, quickPainter),
+    preparePictureExport(
+      indexTopology(design),
+      { language: 'en', theme: 'light', carry: true },
+      quickPainter,
+    ),
   );
 
 function isEdited(xml: string): boolean {

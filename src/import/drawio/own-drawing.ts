@@ -43,4 +43,4 @@ export function roleInStyle(style: string): ComponentKind | undefined {
 }
 
 /** Whether the cell is Quorate's placeholder for a missing API endpoint. */
-export const isGap = ({ style }: Cell): boolean => style.includes(';shows=gap;');
+export const isMissingEndpointCell = ({ style }: Cell): boolean => style.includes(';shows=gap;');

@@ -1,4 +1,4 @@
-import { otherCategoryOf } from './other-categories.ts';
+import { nonClusterCategoryOf } from './other-categories.ts';
 import type { Outline } from './outline.ts';
 import type { DiagramPart } from './parts.ts';
 import { isComponent } from './places.ts';
@@ -44,7 +44,7 @@ export function apiNameIn(
     const isFront =
       target !== undefined && (!isComponent(target) || target.kind === 'load-balancer');
     const label = vertices.get(from)?.label ?? '';
-    const isBare = !partOf.has(from) && otherCategoryOf(label) === undefined;
+    const isBare = !partOf.has(from) && nonClusterCategoryOf(label) === undefined;
     return isFront && isBare ? [{ label, shape: from }] : [];
   });
   const own = parts

@@ -4,24 +4,24 @@ import type { Message } from '../../design/model/message.ts';
 import { withDesignNotes } from '../../design/model/notes.ts';
 import { clusterSchema } from '../../design/model/schema/cluster.ts';
 import { loadBalancerSoftware } from '../../design/model/schema/components.ts';
-import { hasHolders, kindHas } from '../../design/model/schema/endpoint-traits.ts';
+import { hasHolders, endpointKindHas } from '../../design/model/schema/endpoint-traits.ts';
 import { noteLimits } from '../../design/model/schema/notes.ts';
 import { topologySchema, type ComponentKind, type Topology } from '../../design/model/topology.ts';
 import type { FactId } from '../../design/model/unknown.ts';
 import { ElementRows } from '../element-rows.ts';
 import type { StatedFacts } from '../flowchart.ts';
 import type { ImportedDesign } from '../importer.ts';
-import { withUnknown } from '../unknown.ts';
+import { recordUnknownFacts } from '../unknown.ts';
 import type { DrawnCluster } from './clusters.ts';
 import { DesignNotes } from './design-notes.ts';
-import { originOf, readingOf, statedFactsOf } from './drawing.ts';
-import { ownerAmong } from './flowchart-notes.ts';
+import { originalShapeIdOf, interpretationOf, statedFactsOf } from './drawing.ts';
+import { pickNoteOwner } from './flowchart-notes.ts';
 import { commonProviderOf, providerOfDrawing } from './provider.ts';
 import type { Recognised } from './recognised.ts';
-import { isLayerSymbol, type DiagramPart } from './parts.ts';
-import { prefixOf, type DrawnHost } from './places.ts';
+import { isLayerDrawnAsOneShape, type DiagramPart } from './parts.ts';
+import { defaultNamePrefixOf, type DrawnHost } from './places.ts';
 import { isForwarder } from './relations.ts';
-import { reviewOf } from './review.ts';
+import { explainImportedShapes } from './review.ts';
 import { providerOf } from './roles.ts';
 
 /** Builds a topology from the recognised parts of a diagram, with an element list and notes. */
@@ -43,7 +43,7 @@ function layersMissingFromDiagram(
 ): FactId[] {
   const count = (kind: ComponentKind): number =>
     components.filter((component) => component.kind === kind).length;
-  const isSymbol = (kind: ComponentKind): boolean => isLayerSymbol(parts, kind);
+  const isSymbol = (kind: ComponentKind): boolean => isLayerDrawnAsOneShape(parts, kind);
   const isMissing = {
     masters: count('control-plane') === 0 || isSymbol('control-plane'),
     'etcd-placement':
@@ -76,7 +76,7 @@ class Builder extends ElementRows {
   build(): ImportedDesign {
     const { name } = this.#recognised;
     for (const part of this.#recognised.parts) {
-      this.#partIds.set(part, this.newId(prefixOf(part.kind)));
+      this.#partIds.set(part, this.newId(defaultNamePrefixOf(part.kind)));
     }
     const domainIds = this.#addDomains();
     this.#addHosts(domainIds);
@@ -89,7 +89,7 @@ class Builder extends ElementRows {
       name,
       topology: this.#buildTopology(),
       elements: this.elements,
-      shapes: reviewOf(this.#recognised, this.#elementsByShape),
+      shapes: explainImportedShapes(this.#recognised, this.#elementsByShape),
       notes: this.#notes.allNotes(),
       kept: this.#notes.unimportedTexts(),
     };
@@ -115,7 +115,7 @@ class Builder extends ElementRows {
       .filter(({ text }) => text !== '')
       .slice(0, noteLimits.count)
       .map(({ text, on: shape = '' }) => {
-        const on = ownerAmong(index, this.#elementsByShape.get(shape) ?? []);
+        const on = pickNoteOwner(index, this.#elementsByShape.get(shape) ?? []);
         const kept = text.slice(0, noteLimits.length);
         return { id: this.newId('note'), text: kept, ...(on !== undefined && { on }) };
       });
@@ -133,7 +133,7 @@ class Builder extends ElementRows {
         ? [{ fact: 'vip-address', element: each.id } as const]
         : [],
     );
-    return withUnknown(withDesignNotes(topology, notes), unknown, { ofElements: vips });
+    return recordUnknownFacts(withDesignNotes(topology, notes), unknown, { ofElements: vips });
   }
 
   /** @param shape the shape of the element. Undefined if the diagram only implies it */
@@ -145,7 +145,7 @@ class Builder extends ElementRows {
     shape?: string,
   ): void {
     const { drawing } = this.#recognised;
-    const reading = shape === undefined ? undefined : readingOf(drawing, shape);
+    const reading = shape === undefined ? undefined : interpretationOf(drawing, shape);
     const known =
       reading !== undefined && (reading.roles.length > 0 || reading.domain !== undefined);
     this.elements.push({
@@ -157,7 +157,7 @@ class Builder extends ElementRows {
       alternatives: known ? reading.alternatives : [],
     });
     if (shape === undefined) return;
-    const origin = originOf(drawing, shape);
+    const origin = originalShapeIdOf(drawing, shape);
     const ids = this.#elementsByShape.get(origin);
     if (ids === undefined) this.#elementsByShape.set(origin, [id]);
     else ids.push(id);
@@ -167,7 +167,7 @@ class Builder extends ElementRows {
     const [first, ...others] = part.shapes;
     this.#recordElement(id, this.#recognised.names.of(part), readAs, part.evidence, first);
     for (const shape of others) {
-      const origin = originOf(this.#recognised.drawing, shape);
+      const origin = originalShapeIdOf(this.#recognised.drawing, shape);
       const ids = this.#elementsByShape.get(origin) ?? [];
       this.#elementsByShape.set(origin, [...ids, id]);
     }
@@ -189,7 +189,7 @@ class Builder extends ElementRows {
         id,
         name,
         kind,
-        readingOf(this.#recognised.drawing, box.id).evidence,
+        interpretationOf(this.#recognised.drawing, box.id).evidence,
         box.id,
       );
     }
@@ -315,7 +315,7 @@ class Builder extends ElementRows {
       if (!isForwarder(kind)) continue;
       const base = { id: this.#idOf(part), name: names.of(part) };
       const [address = ''] = part.addresses;
-      const row = !kindHas(kind, 'address')
+      const row = !endpointKindHas(kind, 'address')
         ? { kind, ...base }
         : kind === 'external-lb'
           ? { kind, ...base, address }

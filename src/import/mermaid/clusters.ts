@@ -1,10 +1,10 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { domainOf, type ReadDiagram } from './drawing.ts';
-import { boxesAround, isInside, type SubgraphBox } from './outline.ts';
+import { enclosingSubgraphs, isInside, type SubgraphBox } from './outline.ts';
 import { partsByBox, type DiagramPart } from './parts.ts';
 import type { DrawnHost } from './places.ts';
 import type { Relations } from './relations.ts';
-import { nameIn } from './roles.ts';
+import { shapeNameFromLabel } from './roles.ts';
 
 export interface DrawnCluster {
   readonly name: string;
@@ -24,7 +24,7 @@ const texts = localizedTexts({
  * members on masters form one stacked cluster, unless a master on another host links to them. The
  * rest are external, with one cluster for each box that contains only etcd.
  */
-export function clustersOf(
+export function findDrawnEtcdClusters(
   drawing: ReadDiagram,
   parts: readonly DiagramPart[],
   hosts: readonly DrawnHost[],
@@ -77,7 +77,7 @@ export function clustersOf(
   for (const [id, together] of external) {
     const title = outline.boxes.get(id)?.title;
     clusters.push({
-      name: title === undefined ? 'etcd' : nameIn(title) || title,
+      name: title === undefined ? 'etcd' : shapeNameFromLabel(title) || title,
       placement: 'external',
       members: together,
       evidence:
@@ -104,7 +104,7 @@ function etcdOnlyBoxOf(
       ? machine.id
       : shape;
   let found: string | undefined;
-  for (const box of boxesAround(drawing.outline, start)) {
+  for (const box of enclosingSubgraphs(drawing.outline, start)) {
     const inside = inBoxes.get(box.id) ?? [];
     if (inside.some(({ kind }) => kind !== 'etcd')) break;
     if (domainOf(drawing, box.id) === undefined) found = box.id;

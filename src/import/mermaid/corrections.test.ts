@@ -6,7 +6,7 @@ import { parseTopology } from '../../design/model/parse-topology.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { Flowchart } from '../flowchart.ts';
 import type { ImportedDesign } from '../importer.ts';
-import { parseReadAs, readingNames, type Correction } from './corrections.ts';
+import { parseCorrectedKind, readingNames, type Correction } from './corrections.ts';
 import { readFlowchart } from './read-flowchart.ts';
 
 async function parseLines(...lines: string[]): Promise<Flowchart> {
@@ -114,10 +114,12 @@ describe('corrections of an import', () => {
   });
 
   it('accepts only the known words for a reading', () => {
-    expect(parseReadAs('LB')).toEqual({ kind: 'parts', parts: ['load-balancer'] });
-    expect(parseReadAs('etcd + control-plane')).toMatchObject({ parts: ['etcd', 'control-plane'] });
+    expect(parseCorrectedKind('LB')).toEqual({ kind: 'parts', parts: ['load-balancer'] });
+    expect(parseCorrectedKind('etcd + control-plane')).toMatchObject({
+      parts: ['etcd', 'control-plane'],
+    });
     for (const wrong of ['', 'etcd+etcd', 'zone+etcd', '__proto__', 'constructor', 'router']) {
-      expect(parseReadAs(wrong)).toBeUndefined();
+      expect(parseCorrectedKind(wrong)).toBeUndefined();
     }
   });
 

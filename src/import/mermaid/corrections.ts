@@ -61,7 +61,7 @@ export type CorrectedAs =
   | { readonly kind: 'host' | 'group' | 'note' };
 
 /** Parses a kind such as `master`, `control-plane+etcd` or `zone`. Undefined for unknown text. */
-export function parseReadAs(text: string): CorrectedAs | undefined {
+export function parseCorrectedKind(text: string): CorrectedAs | undefined {
   const names = text
     .toLowerCase()
     .split('+')

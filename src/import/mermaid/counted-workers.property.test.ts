@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { domainChain, hostOf, indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { drawShortView } from '../../picture/mermaid/short-view.ts';
-import { listedDesign } from '../../testing/pasted-rows.ts';
+import { drawViewWithPanelOptions } from '../../picture/mermaid/short-view.ts';
+import { designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import { readFlowchart } from './read-flowchart.ts';
 
 const lists = fc
@@ -49,8 +49,8 @@ it('imports counted workers from the copied text with their names and locations'
         addresses: fc.constantFrom('api', 'all'),
       }),
       async (list, view, options) => {
-        const design = await listedDesign(list);
-        const { text } = drawShortView(indexTopology(design), view, {
+        const design = await designFromPastedHosts(list);
+        const { text } = drawViewWithPanelOptions(indexTopology(design), view, {
           ...options,
           components: false,
         });

@@ -1,12 +1,12 @@
 import { message, type Localized, type Message } from '../../design/model/message.ts';
 import { clusterSchema, type LoadBalancer } from '../../design/model/topology.ts';
-import { originOf } from './drawing.ts';
+import { originalShapeIdOf } from './drawing.ts';
 import type { Recognised } from './recognised.ts';
 import { shortList, noteTexts } from './note-texts.ts';
-import { boxesAround } from './outline.ts';
+import { enclosingSubgraphs } from './outline.ts';
 import type { DiagramPart } from './parts.ts';
 import { oneLine } from './label-readings.ts';
-import { isPlural, wordsOf } from './roles.ts';
+import { isPlural, toPaddedWords } from './roles.ts';
 import type { DrawnVip } from './sharing.ts';
 
 /** Collects notes on assumptions and omissions, with one sentence for each kind. */
@@ -25,7 +25,7 @@ export class DesignNotes {
     this.#recognised = recognised;
     this.#used = new Set(
       recognised.parts.flatMap(({ shapes }) =>
-        shapes.map((id) => originOf(recognised.drawing, id)),
+        shapes.map((id) => originalShapeIdOf(recognised.drawing, id)),
       ),
     );
   }
@@ -151,12 +151,12 @@ export class DesignNotes {
     const { drawing, hosts, domains, apiName } = this.#recognised;
     const outline = drawing.original;
     const used = new Set(this.#used);
-    if (apiName !== undefined) used.add(originOf(drawing, apiName.shape));
+    if (apiName !== undefined) used.add(originalShapeIdOf(drawing, apiName.shape));
     for (const { box } of [...hosts, ...domains]) {
-      if (box !== undefined) used.add(originOf(drawing, box.id));
+      if (box !== undefined) used.add(originalShapeIdOf(drawing, box.id));
     }
     const isInImportedBox = (id: string): boolean =>
-      boxesAround(outline, id).some((box) => used.has(box.id));
+      enclosingSubgraphs(outline, id).some((box) => used.has(box.id));
     const vertices = [...outline.vertices.values()].filter(
       (vertex) => !used.has(vertex.id) && !isPartOfWorker(vertex.label, isInImportedBox(vertex.id)),
     );
@@ -183,7 +183,7 @@ export class DesignNotes {
 
   #unusedLabels(): string[] {
     return this.#recognised.drawing.original.flowchart.edges.flatMap(({ label }) =>
-      label === undefined || / vrrp /.test(wordsOf(label)) ? [] : [oneLine(label)],
+      label === undefined || / vrrp /.test(toPaddedWords(label)) ? [] : [oneLine(label)],
     );
   }
 
@@ -216,5 +216,5 @@ function isOnlyOfKind(parts: readonly DiagramPart[], part: DiagramPart): boolean
  * reported as left out.
  */
 function isPartOfWorker(label: string, inside: boolean): boolean {
-  return inside && / kubelet | kube proxy | container runtime /.test(wordsOf(label));
+  return inside && / kubelet | kube proxy | container runtime /.test(toPaddedWords(label));
 }

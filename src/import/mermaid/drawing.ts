@@ -1,10 +1,10 @@
 import type { FailureDomainKind } from '../../design/model/topology.ts';
 import type { Flowchart, StatedFacts } from '../flowchart.ts';
 import type { Correction } from './corrections.ts';
-import { expandOutline, type Expansion } from './expand.ts';
-import { outlineOf, type Outline } from './outline.ts';
+import { expandDiagramShorthand, type Expansion } from './expand.ts';
+import { indexSubgraphNesting, type Outline } from './outline.ts';
 import { unread, type ShapeReading } from './reading.ts';
-import { readingsOf } from './readings.ts';
+import { interpretShapes } from './readings.ts';
 import type { ShapeRole } from './roles.ts';
 
 /**
@@ -20,20 +20,23 @@ export interface ReadDiagram {
   readonly expansion: Expansion;
 }
 
-export function drawingOf(flowchart: Flowchart, corrections: readonly Correction[]): ReadDiagram {
-  const original = outlineOf(flowchart);
-  const readings = readingsOf(original, corrections);
-  const expansion = expandOutline(original, readings);
-  return { original, readings, expansion, outline: outlineOf(expansion.flowchart) };
+export function interpretFlowchart(
+  flowchart: Flowchart,
+  corrections: readonly Correction[],
+): ReadDiagram {
+  const original = indexSubgraphNesting(flowchart);
+  const readings = interpretShapes(original, corrections);
+  const expansion = expandDiagramShorthand(original, readings);
+  return { original, readings, expansion, outline: indexSubgraphNesting(expansion.flowchart) };
 }
 
 /** Returns the original id in the text for a shape of the expanded diagram. */
-export function originOf({ expansion }: ReadDiagram, id: string): string {
+export function originalShapeIdOf({ expansion }: ReadDiagram, id: string): string {
   return expansion.originOf.get(id) ?? id;
 }
 
-export function readingOf(drawing: ReadDiagram, id: string): ShapeReading {
-  return drawing.readings.get(originOf(drawing, id)) ?? unread;
+export function interpretationOf(drawing: ReadDiagram, id: string): ShapeReading {
+  return drawing.readings.get(originalShapeIdOf(drawing, id)) ?? unread;
 }
 
 export function roleOf({ expansion }: ReadDiagram, id: string): ShapeRole | undefined {
@@ -41,7 +44,7 @@ export function roleOf({ expansion }: ReadDiagram, id: string): ShapeRole | unde
 }
 
 export function domainOf(drawing: ReadDiagram, box: string): FailureDomainKind | undefined {
-  return readingOf(drawing, box).domain;
+  return interpretationOf(drawing, box).domain;
 }
 
 /** Returns the facts that a layered diagram states explicitly for a component or endpoint. */
@@ -49,7 +52,7 @@ export function statedFactsOf(
   drawing: ReadDiagram,
   { kind, shapes: [shape = ''] }: { readonly kind: string; readonly shapes: readonly string[] },
 ): StatedFacts | undefined {
-  const stated = drawing.original.vertices.get(originOf(drawing, shape))?.stated;
+  const stated = drawing.original.vertices.get(originalShapeIdOf(drawing, shape))?.stated;
   // Ignores the stated facts if the user has corrected the shape to another kind.
   return stated?.roles[0] === kind ? stated : undefined;
 }

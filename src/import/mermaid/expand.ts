@@ -2,8 +2,14 @@ import type { Flowchart, FlowchartEdge, FlowchartSubgraph, FlowchartVertex } fro
 import { singularLabel, componentOfRole, type LabelRole } from './labels.ts';
 import type { Outline } from './outline.ts';
 import type { ShapeReading } from './reading.ts';
-import { addressesInLabel, firstLine, classifyBoxTitle, nameIn, type ShapeRole } from './roles.ts';
-import { workersIn } from './view-habits.ts';
+import {
+  addressesInLabel,
+  firstLine,
+  classifyBoxTitle,
+  shapeNameFromLabel,
+  type ShapeRole,
+} from './roles.ts';
+import { parseWorkerCount } from './view-habits.ts';
 import { idOfCopy } from './flowchart-hosts.ts';
 
 /** A diagram in which each shape represents one element. */
@@ -27,7 +33,7 @@ const mostLines = 20_000;
  * lists programs becomes a box with these programs. A host's box with a count becomes that many
  * boxes.
  */
-export function expandOutline(
+export function expandDiagramShorthand(
   outline: Outline,
   readings: ReadonlyMap<string, ShapeReading>,
 ): Expansion {
@@ -202,7 +208,7 @@ class Expander implements Expansion {
   #addCopies(vertex: FlowchartVertex, role: LabelRole, origin: string, members: string[]): void {
     const count = this.#reserveCopies(role.count, 1, vertex.label);
     const addresses = addressRange(vertex.label, count);
-    const isCount = workersIn(vertex.label) !== undefined;
+    const isCount = parseWorkerCount(vertex.label) !== undefined;
     const before = isCount ? this.#counted : 0;
     if (isCount) this.#counted += count;
     for (let n = 1; n <= count; n += 1) {
@@ -335,7 +341,8 @@ class Expander implements Expansion {
 
 /** The n-th of several: `Worker nodes (4)` → `Worker node 2`. */
 function numberedLabel(label: string, n: number, address?: string): string {
-  const name = nameIn(firstLine(singularLabel(label))) || nameIn(singularLabel(label));
+  const name =
+    shapeNameFromLabel(firstLine(singularLabel(label))) || shapeNameFromLabel(singularLabel(label));
   const shown = `${name} ${n}`.trim();
   return address === undefined ? shown : `${shown}\n${address}`;
 }

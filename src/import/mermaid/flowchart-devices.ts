@@ -19,7 +19,7 @@ const deviceLine = /\n(?:appliance|专用设备|your device|你的设备)$/i;
  * endpoint, which has the links in a design. Any other forwarding shape behind that endpoint also
  * counts as an appliance.
  */
-export function splitDevices(flowchart: Flowchart): {
+export function extractBalancerAppliances(flowchart: Flowchart): {
   readonly rest: Flowchart;
   readonly devices: readonly DrawnDevice[];
 } {

@@ -1,22 +1,22 @@
 import { failureDomainKinds, type FailureDomain } from '../../design/model/topology.ts';
-import { readCountedHosts, readNameEndings } from '../../format/mermaid-hosts.ts';
+import { parseHostListComments, parseDnsSuffixComments } from '../../format/mermaid-hosts.ts';
 import type { Flowchart } from '../flowchart.ts';
 import { firstLine } from './roles.ts';
-import { workersIn } from './view-habits.ts';
+import { parseWorkerCount } from './view-habits.ts';
 
 /**
  * Adds data from the Mermaid comments in `text`: the hosts behind a shape such as `40 workers`, and
  * the DNS suffixes that labels omit.
  */
 export function withHostsOfComments(flowchart: Flowchart, text: string): Flowchart {
-  const lists = readCountedHosts(text);
+  const lists = parseHostListComments(text);
   const vertices = flowchart.vertices.map((vertex) => {
     const hosts = lists.get(vertex.id);
-    return hosts && workersIn(firstLine(vertex.label)) !== undefined
+    return hosts && parseWorkerCount(firstLine(vertex.label)) !== undefined
       ? { ...vertex, hosts }
       : vertex;
   });
-  const nameEndings = readNameEndings(text).slice(0, 50);
+  const nameEndings = parseDnsSuffixComments(text).slice(0, 50);
   return { ...flowchart, vertices, ...(nameEndings.length > 0 && { nameEndings }) };
 }
 
@@ -35,7 +35,7 @@ export interface CountedPlaces {
   readonly named: readonly Pick<FailureDomain, 'kind' | 'name'>[];
 }
 
-export function countedPlaces({ vertices }: Flowchart): readonly CountedPlaces[] {
+export function locationsOfCountedHosts({ vertices }: Flowchart): readonly CountedPlaces[] {
   return vertices.flatMap(({ id, hosts = [] }) =>
     hosts.map(({ places }, at) => ({
       shape: id,

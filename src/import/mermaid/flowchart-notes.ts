@@ -22,7 +22,7 @@ export interface DrawnNote {
 /**
  * Separates the notes from a flowchart, so that words such as “etcd” in them are not read as roles.
  */
-export function splitNotes(flowchart: Flowchart): {
+export function extractNoteShapes(flowchart: Flowchart): {
   readonly rest: Flowchart;
   readonly notes: readonly DrawnNote[];
 } {
@@ -55,7 +55,10 @@ export function isNoteShape({ id, shape, classes }: FlowchartVertex): boolean {
 }
 
 /** The host, device or failure domain that a note on a shape with these elements belongs to. */
-export function ownerAmong(index: TopologyIndex, elements: readonly string[]): string | undefined {
+export function pickNoteOwner(
+  index: TopologyIndex,
+  elements: readonly string[],
+): string | undefined {
   return (
     deviceIdOf(elements[0] ?? '') ??
     elements.find((id) => index.hosts.has(id) || index.domains.has(id)) ??

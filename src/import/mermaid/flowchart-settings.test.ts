@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { keepFlowchartSettings } from './flowchart-settings.ts';
+import { dropNonFlowchartDefaults } from './flowchart-settings.ts';
 
 it('keeps only the settings for flowcharts and diagram detection', () => {
   const defaults = {
@@ -9,7 +9,7 @@ it('keeps only the settings for flowcharts and diagram detection', () => {
     class: { padding: 5, defaultRenderer: 'dagre-wrapper' },
     themeVariables: { lineColor: '#333' },
   };
-  keepFlowchartSettings(defaults);
+  dropNonFlowchartDefaults(defaults);
   expect(defaults).toEqual({
     theme: 'default',
     secure: ['maxEdges'],

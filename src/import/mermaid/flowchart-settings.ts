@@ -5,7 +5,7 @@
  * @param defaults Mermaid's `mermaidAPI.defaultConfig`, which is changed. Call Mermaid's
  *   `initialize` after this
  */
-export function keepFlowchartSettings(defaults: object): void {
+export function dropNonFlowchartDefaults(defaults: object): void {
   for (const [kind, settings] of Object.entries(defaults)) {
     if (kind === 'flowchart' || Array.isArray(settings)) continue;
     if (typeof settings !== 'object' || settings === null) continue;

@@ -1,6 +1,6 @@
 /** Interprets a shape from its label alone. `readings.ts` also uses the rest of the diagram. */
 import { message } from '../../design/model/message.ts';
-import { countIn, componentOfRole, type LabelReading, type LabelRole } from './labels.ts';
+import { hostCountInLabel, componentOfRole, type LabelReading, type LabelRole } from './labels.ts';
 import { readingTexts, unread, type ShapeReading } from './reading.ts';
 import type { ShapeRole } from './roles.ts';
 
@@ -11,7 +11,7 @@ const inheritable: ReadonlySet<ShapeRole> = new Set<ShapeRole>([
   'load-balancer',
 ]);
 
-export function readingOfLabel(read: LabelReading): ShapeReading {
+export function interpretShapeByLabel(read: LabelReading): ShapeReading {
   const words = [...new Set(read.roles.flatMap((each) => each.words))];
   const weak = read.roles.some((each) => each.weak);
   const kinds = read.roles.map((each) => componentOfRole(each.role));
@@ -39,7 +39,7 @@ export function inheritedRoles(
     return [];
   return roles.map((each) => ({
     ...impliedRole(componentOfRole(each.role), label),
-    count: countIn(label),
+    count: hostCountInLabel(label),
   }));
 }
 

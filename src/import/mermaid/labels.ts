@@ -1,13 +1,13 @@
-import { otherCategoryOf } from './other-categories.ts';
+import { nonClusterCategoryOf } from './other-categories.ts';
 import {
   firstLine,
   isPlural,
   roleWordOf,
-  wordsOf,
+  toPaddedWords,
   type ShapeRole,
   type RoleWord,
 } from './roles.ts';
-import { listsRoles, workersIn } from './view-habits.ts';
+import { labelListsRoles, parseWorkerCount } from './view-habits.ts';
 
 /** One of the roles that a label names. */
 export interface LabelRole {
@@ -78,22 +78,24 @@ export function rolesInLabel(label: string): LabelReading {
   const [first] = parts;
   if (
     first === undefined ||
-    (otherCategoryOf(first) !== undefined && !roleOutranksOtherWords(first))
+    (nonClusterCategoryOf(first) !== undefined && !roleOutranksOtherWords(first))
   )
     return none;
-  const vrrp = / keepalived | ha ?proxy | vrrp /.test(wordsOf(label));
+  const vrrp = / keepalived | ha ?proxy | vrrp /.test(toPaddedWords(label));
   const found: { text: string; word: RoleWord; first: boolean }[] = [];
   for (const [at, text] of parts.entries()) {
-    const words = wordsOf(text);
+    const words = toPaddedWords(text);
     if (vrrp && roleOfVrrp.test(words)) continue;
     const word = roleWordOf(text);
     if (word === undefined) continue;
     const remarked = remark.test(words) || words.split(' ').length > 8;
     // A proxy on localhost, as in kubespray, does not make its node a load balancer.
-    const local = word.role === 'proxy' && / localhost | 127 0 0 1 /.test(wordsOf(label));
+    const local = word.role === 'proxy' && / localhost | 127 0 0 1 /.test(toPaddedWords(label));
     if (
       at > 0 &&
-      (remarked || local || (otherCategoryOf(text) !== undefined && !roleOutranksOtherWords(text)))
+      (remarked ||
+        local ||
+        (nonClusterCategoryOf(text) !== undefined && !roleOutranksOtherWords(text)))
     )
       continue;
     found.push({ text, word, first: at === 0 });
@@ -107,12 +109,12 @@ export function rolesInLabel(label: string): LabelReading {
  */
 function roleOutranksOtherWords(text: string): boolean {
   const role = roleWordOf(text)?.role;
-  const other = otherCategoryOf(text);
+  const other = nonClusterCategoryOf(text);
   if (role === undefined || other === 'pipeline' || other === 'database') return false;
   if (other === 'person') return role !== 'dns';
   if (
     / (?:ingress|pods?|backups?|snapshots?|exporters?|cidrs?|web|spark|celery|queue) /.test(
-      wordsOf(text),
+      toPaddedWords(text),
     )
   ) {
     return false;
@@ -133,7 +135,7 @@ function combineRoles(
   >();
   for (const { text, word } of found) {
     const whole = componentOfRole(word.role);
-    if (whole !== headIs && !canShareHost(headIs, word.role) && !listsRoles(label)) continue;
+    if (whole !== headIs && !canShareHost(headIs, word.role) && !labelListsRoles(label)) continue;
     const known = groups.get(whole);
     if (known === undefined) {
       groups.set(whole, {
@@ -156,9 +158,9 @@ function combineRoles(
       const group = groups.get(role);
       if (group !== undefined && !group.roles.has('worker') && headIs !== role) groups.delete(role);
     }
-  const counts = [...groups.values()].map(({ texts }) => Math.max(...texts.map(countIn)));
+  const counts = [...groups.values()].map(({ texts }) => Math.max(...texts.map(hostCountInLabel)));
   const apart = groups.size > 1 && counts.some((count) => count > 1);
-  const shared = groups.size === 1 ? countIn(label) : 1;
+  const shared = groups.size === 1 ? hostCountInLabel(label) : 1;
   return {
     apart,
     roles: [...groups].map(([whole, { words, texts, roles, weak }], at) => ({
@@ -222,9 +224,9 @@ const rangePattern =
  * Returns the number of elements that a label describes, or 1 without a number. At most
  * {@link mostCopies}, except for workers.
  */
-export function countIn(label: string): number {
+export function hostCountInLabel(label: string): number {
   // An exact worker count, as in Quorate's own `40 workers`, may exceed `mostCopies`.
-  const workers = workersIn(label);
+  const workers = parseWorkerCount(label);
   if (workers !== undefined && workers > 0) return Math.min(workers, mostWorkers);
   const text = label.slice(0, 400).replace(/(?<!\d)\d+(?:[.:]\d+)+(?:\/\d+)?/g, ' ');
   for (const pattern of countPatterns) {

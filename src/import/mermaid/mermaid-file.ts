@@ -1,7 +1,7 @@
 import type { FlowchartParser } from '../flowchart.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
 import { mermaidBlocks, type CodeBlock } from '../markdown-blocks.ts';
-import { bareMermaid } from './mermaid-source.ts';
+import { sanitizeMermaidSource } from './mermaid-source.ts';
 import type { Correction } from './corrections.ts';
 import { readFlowchart } from './read-flowchart.ts';
 
@@ -13,7 +13,7 @@ export function looksLikeMermaid(text: string, name: string): boolean {
   if (/\.(?:mmd|mermaid|md|markdown)$/i.test(name)) return true;
   const start = text.slice(0, 200_000);
   if (/^\s*[{[]/.test(start) || /^apiVersion:/m.test(start)) return false;
-  return diagramWord.test(bareMermaid(start).text) || mermaidBlocks(start).length > 0;
+  return diagramWord.test(sanitizeMermaidSource(start).text) || mermaidBlocks(start).length > 0;
 }
 
 /**
@@ -36,8 +36,9 @@ export async function importMermaidFile(
 
 function diagramsOf(text: string, name: string): readonly CodeBlock[] {
   const blocks = mermaidBlocks(text);
-  if (blocks.length > 0 && !diagramWord.test(bareMermaid(text).text)) return blocks;
-  const isDiagram = diagramWord.test(bareMermaid(text).text) || /\.(?:mmd|mermaid)$/i.test(name);
+  if (blocks.length > 0 && !diagramWord.test(sanitizeMermaidSource(text).text)) return blocks;
+  const isDiagram =
+    diagramWord.test(sanitizeMermaidSource(text).text) || /\.(?:mmd|mermaid)$/i.test(name);
   return isDiagram ? [{ text, line: 1, heading: '', mermaid: true, design: '' }] : [];
 }
 
@@ -61,14 +62,14 @@ async function importDiagramBlock(
   const named = parsed.title ?? (heading === '' ? fileStem(file) : heading);
   const drawing = { flowchart: parsed.flowchart, name: named.slice(0, 200) };
   const shown = parsed.title === undefined ? title : `${file} · ${drawing.name}`;
-  return { ...readDrawing(drawing, line, corrections), title: shown, line };
+  return { ...importParsedDiagram(drawing, line, corrections), title: shown, line };
 }
 
 /**
  * Reads a diagram again with the user's corrections.
  * @param line first line of the diagram in the file
  */
-export function readDrawing(
+export function importParsedDiagram(
   drawing: NonNullable<ImportCandidate['drawing']>,
   line: number,
   corrections: readonly Correction[],

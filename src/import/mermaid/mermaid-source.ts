@@ -1,4 +1,4 @@
-/** A sanitised Mermaid text, as `bareMermaid` returns it. */
+/** A sanitised Mermaid text, as `sanitizeMermaidSource` returns it. */
 export interface MermaidSource {
   readonly text: string;
   /** The original line number, from 1, of each line in {@link MermaidSource.text}. */
@@ -11,7 +11,7 @@ export interface MermaidSource {
  * its line numbers would not match the original text. HTML tags in labels lose their attributes,
  * such as event handlers, because these have no visible content.
  */
-export function bareMermaid(original: string): MermaidSource {
+export function sanitizeMermaidSource(original: string): MermaidSource {
   const all = withoutDirectives(original.replace(/\r\n?/g, '\n')).split('\n');
   const start = endOfFrontMatter(all);
   const kept = all

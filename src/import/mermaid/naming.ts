@@ -1,9 +1,9 @@
 import { uniqueNames } from '../../format/slug.ts';
 import type { Outline } from './outline.ts';
 import type { DiagramPart } from './parts.ts';
-import { prefixOf, type DrawnHost } from './places.ts';
+import { defaultNamePrefixOf, type DrawnHost } from './places.ts';
 import { oneLine } from './label-readings.ts';
-import { nameIn } from './roles.ts';
+import { shapeNameFromLabel } from './roles.ts';
 
 export interface PartNames {
   readonly of: (part: DiagramPart) => string;
@@ -15,7 +15,7 @@ export interface PartNames {
  * Names components and endpoints by their label, or by the title of their box. If several have the
  * same label, their names come from their box, their host or a number.
  */
-export function namesOfParts(
+export function assignDiagramPartNames(
   outline: Outline,
   parts: readonly DiagramPart[],
   hosts: readonly DrawnHost[],
@@ -23,26 +23,26 @@ export function namesOfParts(
   const hostOf = new Map(hosts.flatMap((host) => host.parts.map((part) => [part, host] as const)));
   const uses = new Map<string, number>();
   const kindAndNameKey = (part: DiagramPart): string =>
-    `${part.kind} ${nameIn(part.label).toLowerCase()}`;
+    `${part.kind} ${shapeNameFromLabel(part.label).toLowerCase()}`;
   for (const part of parts)
     uses.set(kindAndNameKey(part), (uses.get(kindAndNameKey(part)) ?? 0) + 1);
   const counters = new Map<string, number>();
   const nextNumberedName = (part: DiagramPart): string => {
-    const prefix = prefixOf(part.kind);
+    const prefix = defaultNamePrefixOf(part.kind);
     const n = (counters.get(prefix) ?? 0) + 1;
     counters.set(prefix, n);
     return `${prefix}-${n}`;
   };
   const wanted = parts.map((part) => {
-    const label = nameIn(part.label);
+    const label = shapeNameFromLabel(part.label);
     if (label !== '' && uses.get(kindAndNameKey(part)) === 1) return label;
     const host = hostOf.get(part);
     const box = part.box === undefined ? undefined : outline.boxes.get(part.box);
     // The title of a box inside a host names the component, if it is more than the role. The title
     // of other boxes names the host.
     const inside = box !== undefined && host?.box !== undefined && box.id !== host.box.id;
-    const title = inside ? nameIn(box.title) || box.title : '';
-    if (inside && title.toLowerCase() !== prefixOf(part.kind)) return title;
+    const title = inside ? shapeNameFromLabel(box.title) || box.title : '';
+    if (inside && title.toLowerCase() !== defaultNamePrefixOf(part.kind)) return title;
     if (host?.box === undefined) return nextNumberedName(part);
     // A load balancer is named like its host in the diagram. A master or member gets the exact host
     // name.
@@ -61,7 +61,7 @@ export function namesOfParts(
     alike.forEach(([, part], at) => names.set(part, unique[at] ?? ''));
   }
   const changed = parts.flatMap((part) => {
-    const label = nameIn(part.label);
+    const label = shapeNameFromLabel(part.label);
     const name = names.get(part) ?? '';
     return label === '' || label === name ? [] : [`${oneLine(label)} → ${name}`];
   });

@@ -1,4 +1,4 @@
-import { wordsOf } from './roles.ts';
+import { toPaddedWords } from './roles.ts';
 
 /** Things in a diagram that do not belong to a control plane. */
 export type OtherThing = 'application' | 'database' | 'pipeline' | 'person' | 'tool';
@@ -33,10 +33,10 @@ const otherWords: readonly (readonly [OtherThing, RegExp])[] = [
 /**
  * Returns the category, such as `database`, if `text` names something outside the control plane.
  */
-export function otherCategoryOf(text: string): OtherThing | undefined {
-  const words = wordsOf(text);
+export function nonClusterCategoryOf(text: string): OtherThing | undefined {
+  const words = toPaddedWords(text);
   // Also tests the trimmed text, because patterns that end in `$` do not match with the padding
-  // from `wordsOf`.
+  // from `toPaddedWords`.
   const bare = words.trim();
   return otherWords.find(([, pattern]) => pattern.test(words) || pattern.test(bare))?.[0];
 }

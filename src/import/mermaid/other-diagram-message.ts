@@ -1,11 +1,11 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { originOf, type ReadDiagram } from './drawing.ts';
-import { otherCategoryOf, type OtherThing } from './other-categories.ts';
-import { isLayerSymbol, type DiagramPart } from './parts.ts';
+import { originalShapeIdOf, type ReadDiagram } from './drawing.ts';
+import { nonClusterCategoryOf, type OtherThing } from './other-categories.ts';
+import { isLayerDrawnAsOneShape, type DiagramPart } from './parts.ts';
 import { isComponent } from './places.ts';
 import type { Relations } from './relations.ts';
 import { oneLine } from './label-readings.ts';
-import { namesClusterTerms, namesKubernetes, wordsOf } from './roles.ts';
+import { mentionsKubernetesOrVrrp, mentionsKubernetes, toPaddedWords } from './roles.ts';
 
 const texts = localizedTexts({
   nothing:
@@ -27,7 +27,7 @@ const texts = localizedTexts({
  * The words "load balancer", "API server" and "database" alone prove nothing, because every web
  * application has them.
  */
-export function otherDiagramMessage(
+export function whyNotClusterDiagram(
   drawing: ReadDiagram,
   parts: readonly DiagramPart[],
   { forwards, vrrp }: Pick<Relations, 'forwards' | 'vrrp'>,
@@ -39,10 +39,12 @@ export function otherDiagramMessage(
   const examples = (list: readonly string[]): { examples: readonly string[] } => ({
     examples: list.slice(0, 3).map(oneLine),
   });
-  const taken = new Set(parts.flatMap(({ shapes }) => shapes.map((id) => originOf(drawing, id))));
+  const taken = new Set(
+    parts.flatMap(({ shapes }) => shapes.map((id) => originalShapeIdOf(drawing, id))),
+  );
   const others = flowchart.vertices.filter(({ id }) => !taken.has(id));
   const labelsOfCategory = (thing: OtherThing): string[] =>
-    others.flatMap(({ label }) => (otherCategoryOf(label) === thing ? [label] : []));
+    others.flatMap(({ label }) => (nonClusterCategoryOf(label) === thing ? [label] : []));
 
   const toMasters = forwards.some(({ to }) => to.kind === 'control-plane');
   const decisions = flowchart.vertices.filter(
@@ -50,7 +52,7 @@ export function otherDiagramMessage(
   );
   const answers = flowchart.edges.filter(({ label }) =>
     / (?:yes|no|ok|fail(?:ed|s)?|true|false) |^ (?:是|否|不|对|成功|失败) $/.test(
-      wordsOf(label ?? ''),
+      toPaddedWords(label ?? ''),
     ),
   );
   if (
@@ -73,19 +75,19 @@ export function otherDiagramMessage(
   }
   const clusters = others.filter(({ label }) =>
     /^ (?:kubernetes |k 3 s )?cluster (?:\d+|[a-z]) $|^ (?:kubernetes ?)?集群 \d+ $/.test(
-      wordsOf(label),
+      toPaddedWords(label),
     ),
   );
   if (clusters.length > 1 && members.length === 0) {
     return message(texts.clusters, examples(clusters.map(({ label }) => label)));
   }
   const program = titles.filter((title) =>
-    / (?:one|single) (?:binary|process|executable) /.test(wordsOf(title)),
+    / (?:one|single) (?:binary|process|executable) /.test(toPaddedWords(title)),
   );
   if (program.length > 0 && masters.length < 2) return message(texts.program, examples(program));
   const database = labelsOfCategory('database');
   // A “master” alone does not prove Kubernetes, because a database pair has one too.
-  const foreign = masters.length === 0 || (!toMasters && !all.some(namesKubernetes));
+  const foreign = masters.length === 0 || (!toMasters && !all.some(mentionsKubernetes));
   if (foreign && database.length > 0) {
     const many = database.length >= labelsOfCategory('application').length;
     const list = many ? database : labelsOfCategory('application');
@@ -99,13 +101,13 @@ export function otherDiagramMessage(
   const hasEndpointTarget = parts.some(
     ({ kind }) => kind === 'load-balancer' || kind === 'cloud-lb',
   );
-  if (isLayerSymbol(parts, 'control-plane') && hasEndpointTarget && !toMasters) {
+  if (isLayerDrawnAsOneShape(parts, 'control-plane') && hasEndpointTarget && !toMasters) {
     return message(
       texts.layers,
       examples(core.map(({ label }) => label).filter((label) => label !== '')),
     );
   }
-  return all.some(namesClusterTerms) || forwards.length > 0 || vrrp.length > 0
+  return all.some(mentionsKubernetesOrVrrp) || forwards.length > 0 || vrrp.length > 0
     ? undefined
     : message(texts.nothing);
 }

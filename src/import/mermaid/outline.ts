@@ -23,7 +23,7 @@ export interface Outline {
   readonly order: ReadonlyMap<string, number>;
 }
 
-export function outlineOf(flowchart: Flowchart): Outline {
+export function indexSubgraphNesting(flowchart: Flowchart): Outline {
   const { vertices, subgraphs } = flowchart;
   const known = new Set(subgraphs.map(({ id }) => id));
   const boxOf = new Map<string, string>();
@@ -83,7 +83,7 @@ export function isInside(
 }
 
 /** The boxes around an id, innermost first. */
-export function boxesAround({ boxOf, boxes }: Outline, id: string): SubgraphBox[] {
+export function enclosingSubgraphs({ boxOf, boxes }: Outline, id: string): SubgraphBox[] {
   const around: SubgraphBox[] = [];
   for (let at = boxOf.get(id); at !== undefined; at = boxOf.get(at)) {
     const box = boxes.get(at);

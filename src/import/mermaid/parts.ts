@@ -1,15 +1,15 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { FlowchartVertex } from '../flowchart.ts';
-import { originOf, readingOf, roleOf, type ReadDiagram } from './drawing.ts';
+import { originalShapeIdOf, interpretationOf, roleOf, type ReadDiagram } from './drawing.ts';
 import { componentOfRole } from './labels.ts';
 import { shortList } from './note-texts.ts';
-import { boxesAround, type SubgraphBox, type Outline } from './outline.ts';
+import { enclosingSubgraphs, type SubgraphBox, type Outline } from './outline.ts';
 import { oneLine } from './label-readings.ts';
 import {
   addressesInLabel,
   classifyBoxTitle,
   softwareOf,
-  wordsOf,
+  toPaddedWords,
   type PartKind,
   type ShapeRole,
 } from './roles.ts';
@@ -42,7 +42,7 @@ const controlPlaneParts: ReadonlySet<ShapeRole> = new Set([
 const proxyParts: ReadonlySet<ShapeRole> = new Set(['keepalived', 'proxy']);
 
 /** Every component and endpoint, in the order of the text. */
-export function diagramParts(drawing: ReadDiagram): DiagramPart[] {
+export function findDrawnComponents(drawing: ReadDiagram): DiagramPart[] {
   const { outline } = drawing;
   const parts: DiagramPart[] = [];
   for (const box of [undefined, ...outline.boxes.values()]) {
@@ -81,13 +81,14 @@ function componentFromShape(
   vertex: FlowchartVertex,
   box: SubgraphBox | undefined,
 ): DiagramPart {
-  const whole = drawing.original.vertices.get(originOf(drawing, vertex.id))?.label ?? vertex.label;
+  const whole =
+    drawing.original.vertices.get(originalShapeIdOf(drawing, vertex.id))?.label ?? vertex.label;
   return {
     kind,
     shapes: [vertex.id],
     box: box?.id,
     label: vertex.label,
-    evidence: readingOf(drawing, vertex.id).evidence,
+    evidence: interpretationOf(drawing, vertex.id).evidence,
     software: softwareOf(whole),
     keepalived: kind === 'load-balancer' && mentionsKeepalived(whole),
     addresses: addressesInLabel(vertex.label),
@@ -95,7 +96,7 @@ function componentFromShape(
 }
 
 function mentionsKeepalived(label: string): boolean {
-  return / keepalived /.test(wordsOf(label));
+  return / keepalived /.test(toPaddedWords(label));
 }
 
 /**
@@ -195,7 +196,7 @@ function boxesAsComponents(drawing: ReadDiagram, parts: readonly DiagramPart[]):
   const filled = new Set<string>();
   const withMaster = new Set<string>();
   for (const { shapes, kind } of parts) {
-    for (const { id } of shapes.flatMap((shape) => boxesAround(outline, shape))) {
+    for (const { id } of shapes.flatMap((shape) => enclosingSubgraphs(outline, shape))) {
       filled.add(id);
       if (kind === 'control-plane') withMaster.add(id);
     }
@@ -204,9 +205,9 @@ function boxesAsComponents(drawing: ReadDiagram, parts: readonly DiagramPart[]):
   const taken = new Set<string>();
   for (const box of outline.boxes.values()) {
     const role = roleOf(drawing, box.id);
-    if (role === undefined || boxesAround(outline, box.id).some(({ id }) => taken.has(id)))
+    if (role === undefined || enclosingSubgraphs(outline, box.id).some(({ id }) => taken.has(id)))
       continue;
-    const { forced, evidence } = readingOf(drawing, box.id);
+    const { forced, evidence } = interpretationOf(drawing, box.id);
     const oneMaster =
       role === 'control-plane' && !withMaster.has(box.id) && classifyBoxTitle(box.title) === 'one';
     if (filled.has(box.id) && !oneMaster && forced !== 'parts') continue;
@@ -235,7 +236,7 @@ export function partsByBox(
     const boxes = new Set(
       part.shapes.flatMap((shape) => [
         ...(outline.boxes.has(shape) ? [shape] : []),
-        ...boxesAround(outline, shape).map(({ id }) => id),
+        ...enclosingSubgraphs(outline, shape).map(({ id }) => id),
       ]),
     );
     for (const id of boxes) {
@@ -251,8 +252,10 @@ export function partsByBox(
  * Whether the only shape of `kind` has no number or address, such as “Control plane”, and so
  * represents any number of hosts.
  */
-export function isLayerSymbol(parts: readonly DiagramPart[], kind: PartKind): boolean {
+export function isLayerDrawnAsOneShape(parts: readonly DiagramPart[], kind: PartKind): boolean {
   const [only, second] = parts.filter((part) => part.kind === kind);
   if (only === undefined || second !== undefined || only.software !== undefined) return false;
-  return only.addresses.length === 0 && !/ (?:\d+|single|one|only) |单/.test(wordsOf(only.label));
+  return (
+    only.addresses.length === 0 && !/ (?:\d+|single|one|only) |单/.test(toPaddedWords(only.label))
+  );
 }

@@ -8,11 +8,17 @@ import {
 } from '../../design/model/message.ts';
 import type { ComponentKind, FailureDomainKind } from '../../design/model/topology.ts';
 import type { Correction } from './corrections.ts';
-import { domainOf, originOf, readingOf, type ReadDiagram } from './drawing.ts';
-import { boxesAround, type SubgraphBox } from './outline.ts';
+import { domainOf, originalShapeIdOf, interpretationOf, type ReadDiagram } from './drawing.ts';
+import { enclosingSubgraphs, type SubgraphBox } from './outline.ts';
 import { partsByBox, type DiagramPart } from './parts.ts';
 import { oneLine } from './label-readings.ts';
-import { addressesInLabel, classifyBoxTitle, isHostLabel, nameIn, type PartKind } from './roles.ts';
+import {
+  addressesInLabel,
+  classifyBoxTitle,
+  isHostLabel,
+  shapeNameFromLabel,
+  type PartKind,
+} from './roles.ts';
 
 export interface DrawnHost {
   /** The box that represents the host, if there is one. */
@@ -49,7 +55,7 @@ const namePrefixes: Readonly<Partial<Record<PartKind, string>>> = {
 };
 
 /** Prefix such as `lb` or `master` for a component without a usable name in the diagram. */
-export function prefixOf(kind: PartKind): string {
+export function defaultNamePrefixOf(kind: PartKind): string {
   return namePrefixes[kind] ?? kind;
 }
 
@@ -144,13 +150,15 @@ export function diagramHosts(
   });
 
   function correctedHostOf(part: DiagramPart, place: Place): Place {
-    const origin = originOf(drawing, part.shapes[0] ?? '');
+    const origin = originalShapeIdOf(drawing, part.shapes[0] ?? '');
     const said = corrections.find(({ node, host }) => node === origin && host !== undefined)?.host;
     if (said === undefined) return place;
     if (said === '') return { key: `#${part.shapes[0] ?? ''}`, box: undefined };
     const box = outline.boxes.get(said);
     if (box !== undefined) return { key: said, box };
-    const other = components.find(({ shapes }) => originOf(drawing, shapes[0] ?? '') === said);
+    const other = components.find(
+      ({ shapes }) => originalShapeIdOf(drawing, shapes[0] ?? '') === said,
+    );
     return (other === undefined ? undefined : placed.get(other)) ?? place;
   }
 }
@@ -174,11 +182,11 @@ function enclosingDomainOf(
   parts: readonly DiagramPart[],
 ): string | undefined {
   const shapes = [...(box === undefined ? [] : [box.id]), ...parts.flatMap((part) => part.shapes)];
-  const origins = new Set(shapes.map((id) => originOf(drawing, id)));
+  const origins = new Set(shapes.map((id) => originalShapeIdOf(drawing, id)));
   const said = corrections.find(({ node, zone }) => zone !== undefined && origins.has(node))?.zone;
   if (said === '') return undefined;
   if (said !== undefined && domainOf(drawing, said) !== undefined) return said;
-  const around = boxesAround(drawing.outline, box?.id ?? parts[0]?.shapes[0] ?? '');
+  const around = enclosingSubgraphs(drawing.outline, box?.id ?? parts[0]?.shapes[0] ?? '');
   return around.find(({ id }) => domainOf(drawing, id) !== undefined)?.id;
 }
 
@@ -195,7 +203,7 @@ function isHostBox(
   forwardsOutside: (loadBalancer: DiagramPart, box: SubgraphBox) => boolean,
 ): boolean {
   const [first] = contents;
-  const { domain, forced } = readingOf(drawing, box.id);
+  const { domain, forced } = interpretationOf(drawing, box.id);
   if (first === undefined || domain !== undefined) return false;
   if (forced === 'group' || forced === 'note') return false;
   // If the box itself is the component, its title may be a plural such as `Workers`.
@@ -230,8 +238,8 @@ function hostBoxOf(
   const { outline } = drawing;
   const own = part.box === undefined ? undefined : outline.boxes.get(part.box);
   if (own === undefined) return undefined;
-  const around = [own, ...boxesAround(outline, own.id)];
-  const said = around.find(({ id }) => readingOf(drawing, id).forced === 'host');
+  const around = [own, ...enclosingSubgraphs(outline, own.id)];
+  const said = around.find(({ id }) => interpretationOf(drawing, id).forced === 'host');
   if (said !== undefined) return said;
   let host: SubgraphBox | undefined;
   for (const box of around) {
@@ -242,11 +250,13 @@ function hostBoxOf(
 }
 
 function drawnNameOf(box: SubgraphBox | undefined, parts: readonly DiagramPart[]): string {
-  return box === undefined ? nameIn(parts[0]?.label ?? '') : nameIn(box.title) || box.title;
+  return box === undefined
+    ? shapeNameFromLabel(parts[0]?.label ?? '')
+    : shapeNameFromLabel(box.title) || box.title;
 }
 
 function toValidHostname(drawn: string, part: DiagramPart | undefined, position: number): string {
-  const prefix = part === undefined ? 'host' : prefixOf(part.kind);
+  const prefix = part === undefined ? 'host' : defaultNamePrefixOf(part.kind);
   const fallback = `${prefix}-${position}`;
   const slug = hostnameSlug(drawn, fallback);
   // Adds the role as a prefix if removing non-Latin letters left only a number.
@@ -257,20 +267,22 @@ function toValidHostname(drawn: string, part: DiagramPart | undefined, position:
  * The failure domains that contain something, outer ones first.
  * @param occupied the boxes that hosts, devices and notes are in
  */
-export function domainsOf(
+export function occupiedDiagramDomains(
   drawing: ReadDiagram,
   occupied: readonly (string | undefined)[],
 ): readonly DrawnDomain[] {
   const { outline } = drawing;
   const used = new Set(
     occupied.flatMap((domain) =>
-      domain === undefined ? [] : [domain, ...boxesAround(outline, domain).map(({ id }) => id)],
+      domain === undefined
+        ? []
+        : [domain, ...enclosingSubgraphs(outline, domain).map(({ id }) => id)],
     ),
   );
   return [...outline.boxes.values()].flatMap((box): DrawnDomain[] => {
     const kind = used.has(box.id) ? domainOf(drawing, box.id) : undefined;
     if (kind === undefined) return [];
-    const parent = boxesAround(outline, box.id).find(
+    const parent = enclosingSubgraphs(outline, box.id).find(
       ({ id }) => domainOf(drawing, id) !== undefined,
     );
     const isStated = drawing.original.boxes.get(box.id)?.domain !== undefined;
@@ -278,7 +290,7 @@ export function domainsOf(
       {
         box,
         kind,
-        name: isStated ? box.title : nameIn(box.title) || box.title,
+        name: isStated ? box.title : shapeNameFromLabel(box.title) || box.title,
         parent: parent?.id,
       },
     ];

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
-import { seedPage } from '../../testing/seed-page.ts';
+import { readSampleDocument } from '../../testing/seed-page.ts';
 import { languages, renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { ImportedDesign } from '../importer.ts';
@@ -87,7 +87,7 @@ it('names a component after its host if its own box contains only the role', asy
 
 describe('reference drawings', () => {
   it('opens the VRRP pair', async () => {
-    const [pair] = await importPage(seedPage());
+    const [pair] = await importPage(readSampleDocument());
     if (pair === undefined) throw new Error('no design');
     const { topology } = pair;
     expect(hostSummariesOf(topology)).toEqual([
@@ -107,7 +107,7 @@ describe('reference drawings', () => {
   });
 
   it('opens the active and the standby load balancer', async () => {
-    const [, traffic] = await importPage(seedPage());
+    const [, traffic] = await importPage(readSampleDocument());
     if (traffic === undefined) throw new Error('no design');
     const { topology } = traffic;
     expect(hostSummariesOf(topology).toSorted()).toEqual([
@@ -133,7 +133,7 @@ describe('reference drawings', () => {
   });
 
   it('opens the stacked masters', async () => {
-    const topology = (await importPage(seedPage()))[2]?.topology;
+    const topology = (await importPage(readSampleDocument()))[2]?.topology;
     if (topology === undefined) throw new Error('no design');
     expect(hostSummariesOf(topology)).toEqual([
       ...[1, 2, 3].map((n) => `node${n}: master${n}(control-plane) etcd-node${n}(etcd)`),
@@ -145,7 +145,7 @@ describe('reference drawings', () => {
   });
 
   it('opens the masters with an external cluster', async () => {
-    const topology = (await importPage(seedPage()))[3]?.topology;
+    const topology = (await importPage(readSampleDocument()))[3]?.topology;
     if (topology === undefined) throw new Error('no design');
     expect(hostSummariesOf(topology)).toEqual([
       ...[1, 2, 3].map((n) => `master${n}: service${n}(control-plane)`),
@@ -160,7 +160,7 @@ describe('reference drawings', () => {
   });
 
   it('uses the headings as names, and explains every element in both languages', async () => {
-    for (const { name, topology, elements, notes } of await importPage(seedPage())) {
+    for (const { name, topology, elements, notes } of await importPage(readSampleDocument())) {
       expect(name).toMatch(/高可用|ETCD/);
       expect(topology.metadata.name).toBe(name);
       const ids = elements.map(({ id }) => id);

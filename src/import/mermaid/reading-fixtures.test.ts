@@ -1,6 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
-import { readingFixtures, totalsOf, type ReadingFixture } from '../../testing/reading-fixtures.ts';
+import {
+  loadMermaidFixtures,
+  elementCountsText,
+  type ReadingFixture,
+} from '../../testing/reading-fixtures.ts';
 import { languages, renderMessage } from '../../design/model/message.ts';
 import type { ImportedShape } from '../importer.ts';
 import { readFlowchart, type FlowchartReading } from './read-flowchart.ts';
@@ -30,7 +34,7 @@ beforeAll(async () => {
 // The `held-out` diagrams were written before the reader's word lists, and first tested after those
 // were finished.
 describe.each(['tuned', 'held-out'] as const)('the %s drawings', (set) => {
-  const fixtures = readingFixtures(set);
+  const fixtures = loadMermaidFixtures(set);
   const drawn = fixtures.filter(({ refused }) => refused === undefined);
 
   it.each(drawn)('reads each shape of $name like a person', async (fixture) => {
@@ -39,7 +43,7 @@ describe.each(['tuned', 'held-out'] as const)('the %s drawings', (set) => {
     const { shapes, topology } = reading.design;
     const got = new Map([
       ...shapes.map((shape) => [shape.node, formatKindAndCount(shape)] as const),
-      ['totals', totalsOf(topology)] as const,
+      ['totals', elementCountsText(topology)] as const,
     ]);
     expect(Object.fromEntries(got)).toEqual(Object.fromEntries(fixture.expected));
     for (const { evidence } of shapes) {

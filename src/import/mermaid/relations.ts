@@ -2,7 +2,7 @@ import { endpointKindsWith } from '../../design/model/schema/endpoint-traits.ts'
 import type { FlowchartEdge } from '../flowchart.ts';
 import type { Outline } from './outline.ts';
 import { partsByBox, type DiagramPart } from './parts.ts';
-import { wordsOf, type PartKind } from './roles.ts';
+import { toPaddedWords, type PartKind } from './roles.ts';
 
 export interface Forwarding {
   readonly from: DiagramPart;
@@ -42,7 +42,7 @@ export function isForwarder(kind: PartKind): kind is (typeof forwarders)[number]
   return (forwarders as readonly PartKind[]).includes(kind);
 }
 
-export function relationsOf(outline: Outline, parts: readonly DiagramPart[]): Relations {
+export function interpretEdges(outline: Outline, parts: readonly DiagramPart[]): Relations {
   const reader = new RelationReader(outline, parts);
   for (const edge of outline.flowchart.edges) reader.readEdge(edge);
   return reader;
@@ -136,7 +136,7 @@ class RelationReader implements Relations {
     left: readonly DiagramPart[],
     right: readonly DiagramPart[],
   ): boolean {
-    const said = / vrrp | keepalived | heartbeat |心跳|主备/.test(wordsOf(edge.label ?? ''));
+    const said = / vrrp | keepalived | heartbeat |心跳|主备/.test(toPaddedWords(edge.label ?? ''));
     if (edge.arrows === 'to' && !said) return false;
     return this.#forEachPair(left, right, ['load-balancer'], ['load-balancer'], (a, b) => {
       if (a !== b) this.vrrp.push([a, b]);

@@ -1,8 +1,8 @@
 import { localizedTexts, message } from '../../design/model/message.ts';
 import type { ImportedShape } from '../importer.ts';
-import { originOf, readingOf, type ReadDiagram } from './drawing.ts';
+import { originalShapeIdOf, interpretationOf, type ReadDiagram } from './drawing.ts';
 import type { Recognised } from './recognised.ts';
-import { boxesAround } from './outline.ts';
+import { enclosingSubgraphs } from './outline.ts';
 import type { DiagramPart } from './parts.ts';
 import type { DrawnHost } from './places.ts';
 import { oneLine } from './label-readings.ts';
@@ -15,7 +15,7 @@ const texts = localizedTexts({
  * Explains the result for each shape and subgraph, in text order.
  * @param elements ids of elements by their shape
  */
-export function reviewOf(
+export function explainImportedShapes(
   recognised: Recognised,
   elements: ReadonlyMap<string, readonly string[]>,
 ): readonly ImportedShape[] {
@@ -45,13 +45,13 @@ class Review {
     this.#drawing = drawing;
     this.#elements = elements;
     for (const part of parts) {
-      for (const id of new Set(part.shapes.map((shape) => originOf(drawing, shape)))) {
+      for (const id of new Set(part.shapes.map((shape) => originalShapeIdOf(drawing, shape)))) {
         addTo(this.#parts, id, part);
       }
     }
     for (const host of hosts) {
       for (const part of host.parts) this.#hostOf.set(part, host);
-      if (host.box !== undefined) addTo(this.#hosts, originOf(drawing, host.box.id), host);
+      if (host.box !== undefined) addTo(this.#hosts, originalShapeIdOf(drawing, host.box.id), host);
     }
     for (const vip of vips) if (vip.part !== undefined) this.#kinds.set(vip.part, vip.kind);
   }
@@ -62,7 +62,7 @@ class Review {
   }
 
   reviewBox(node: string, title: string): ImportedShape {
-    const reading = readingOf(this.#drawing, node);
+    const reading = interpretationOf(this.#drawing, node);
     const { evidence, confidence, alternatives, domain, forced } = reading;
     const own = this.#describeParts(node);
     if (own !== undefined) return this.#toImportedShape(node, title, true, own);
@@ -97,12 +97,13 @@ class Review {
       const kind = this.#kinds.get(part) ?? part.kind;
       kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
     }
-    const reading = readingOf(this.#drawing, node);
+    const reading = interpretationOf(this.#drawing, node);
     const host = this.#hostOf.get(first);
-    const box = host?.box === undefined ? undefined : originOf(this.#drawing, host.box.id);
+    const box = host?.box === undefined ? undefined : originalShapeIdOf(this.#drawing, host.box.id);
     const beside = host?.parts.find((part) => part !== first);
     const shared =
-      box ?? (beside === undefined ? undefined : originOf(this.#drawing, beside.shapes[0] ?? ''));
+      box ??
+      (beside === undefined ? undefined : originalShapeIdOf(this.#drawing, beside.shapes[0] ?? ''));
     return {
       readAs: [...kinds.keys()].join('+'),
       count: Math.max(...kinds.values()),
@@ -117,8 +118,8 @@ class Review {
   /** A shape without its own element: part of a host, or a note. */
   #describeNonElement(node: string): Made {
     const { original, expansion } = this.#drawing;
-    const { evidence, confidence, alternatives, forced } = readingOf(this.#drawing, node);
-    const machine = boxesAround(original, node).find(
+    const { evidence, confidence, alternatives, forced } = interpretationOf(this.#drawing, node);
+    const machine = enclosingSubgraphs(original, node).find(
       ({ id }) => this.#hosts.has(id) || this.#parts.has(id) || expansion.machines.has(id),
     );
     if (machine === undefined || forced === 'note') {
@@ -134,7 +135,7 @@ class Review {
   }
 
   #zoneOf(host: DrawnHost): { zone?: string } {
-    return host.domain === undefined ? {} : { zone: originOf(this.#drawing, host.domain) };
+    return host.domain === undefined ? {} : { zone: originalShapeIdOf(this.#drawing, host.domain) };
   }
 
   #toImportedShape(node: string, label: string, box: boolean, made: Made): ImportedShape {

@@ -117,7 +117,7 @@ const ordinal = / (?:\d+|[a-z]) $| (?:node|machine|host|server|vm) /;
  * Converts a label to lower-case words, each surrounded by one space. Digits are separate words, as
  * in ` master node 1 ` for `masterNode1`.
  */
-export function wordsOf(label: string): string {
+export function toPaddedWords(label: string): string {
   const spaced = label
     .normalize('NFKC')
     .replace(/k8s/gi, 'kubernetes')
@@ -132,7 +132,7 @@ export function wordsOf(label: string): string {
 
 /** Returns the first word in a text that identifies a role, or undefined. */
 export function roleWordOf(text: string): RoleWord | undefined {
-  const words = wordsOf(text);
+  const words = toPaddedWords(text);
   for (const [role, pattern, weak] of roleWords) {
     const word = pattern.exec(words)?.[0].trim();
     if (word !== undefined) return { role, word, weak: weak === 'weak' };
@@ -146,7 +146,7 @@ export function roleOfLabel(label: string): ShapeRole | undefined {
 }
 
 export function domainOfTitle(title: string): FailureDomainKind | undefined {
-  const words = wordsOf(firstLine(title));
+  const words = toPaddedWords(firstLine(title));
   if (/ zones? of | dns zone /.test(words)) return undefined;
   const said = domainWords.find(([, pattern]) => pattern.test(words))?.[0];
   if (said !== undefined) return said;
@@ -159,7 +159,7 @@ export function domainOfTitle(title: string): FailureDomainKind | undefined {
  * depending on the contents.
  */
 export function classifyBoxTitle(title: string): 'several' | 'open' | 'one' {
-  const words = wordsOf(firstLine(title));
+  const words = toPaddedWords(firstLine(title));
   if (groupWords.test(words)) return 'several';
   return softGroupWords.test(words) && !ordinal.test(words) ? 'open' : 'one';
 }
@@ -167,7 +167,7 @@ export function classifyBoxTitle(title: string): 'several' | 'open' | 'one' {
 /** Whether a label is a plural, for example `Worker Nodes` or `etcd 集群`. */
 export function isPlural(label: string): boolean {
   return / (?:nodes|masters|workers|members|servers|instances|clusters?|balancers|planes|groups?|pools?) |集群/.test(
-    wordsOf(firstLine(label)),
+    toPaddedWords(firstLine(label)),
   );
 }
 
@@ -175,7 +175,7 @@ export function isPlural(label: string): boolean {
 export function isHostLabel(label: string, id: string): boolean {
   if (label === id) return true;
   if (addressesInLabel(label).length > 0) return true;
-  const words = wordsOf(firstLine(label));
+  const words = toPaddedWords(firstLine(label));
   return (
     / (?:nodes?|servers?|hosts?|vms?|machines?|instances?|ec 2|droplets?) |节点|服务器|主机|虚拟机|机器|ノード|노드/.test(
       words,
@@ -186,20 +186,20 @@ export function isHostLabel(label: string, id: string): boolean {
 /**
  * Whether a label has terms of Kubernetes or VRRP, which show that the diagram is about a cluster.
  */
-export function namesClusterTerms(label: string): boolean {
-  return / keepalived | vrrp /.test(wordsOf(label)) || namesKubernetes(label);
+export function mentionsKubernetesOrVrrp(label: string): boolean {
+  return / keepalived | vrrp /.test(toPaddedWords(label)) || mentionsKubernetes(label);
 }
 
 /** Whether a label has a term specific to Kubernetes. */
-export function namesKubernetes(label: string): boolean {
+export function mentionsKubernetes(label: string): boolean {
   return / etcd | kube\w* | kubernetes | control planes? | controller manager | controller mgr | rke (?:2 )?| k [03] s | talos |控制平面|控制面/.test(
-    wordsOf(label),
+    toPaddedWords(label),
   );
 }
 
 /** Returns the load balancer software in a label, or `either` for both. */
 export function softwareOf(label: string): 'haproxy' | 'nginx' | 'either' | undefined {
-  const words = wordsOf(label);
+  const words = toPaddedWords(label);
   const haproxy = / ha ?proxy /.test(words);
   const nginx = / nginx /.test(words);
   if (haproxy && nginx) return 'either';
@@ -218,7 +218,7 @@ const providerWords: readonly (readonly [CloudLoadBalancer['provider'], RegExp])
  * Returns the provider in a label. ELB and SLB do not count, because several providers use them.
  */
 export function providerOf(label: string): CloudLoadBalancer['provider'] | undefined {
-  const words = wordsOf(label);
+  const words = toPaddedWords(label);
   return providerWords.find(([, pattern]) => pattern.test(words))?.[0];
 }
 
@@ -242,7 +242,7 @@ export function firstLine(label: string): string {
 }
 
 /** The name in a label: its first line that contains more than an address, without emoji. */
-export function nameIn(label: string): string {
+export function shapeNameFromLabel(label: string): string {
   const lines = label.split('\n').map((line) =>
     addressesInLabel(line)
       .reduce((text, address) => text.replace(address, ''), line)

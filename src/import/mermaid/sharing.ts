@@ -1,5 +1,8 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { kindHas, type EndpointKindWith } from '../../design/model/schema/endpoint-traits.ts';
+import {
+  endpointKindHas,
+  type EndpointKindWith,
+} from '../../design/model/schema/endpoint-traits.ts';
 import { shortList } from './note-texts.ts';
 import type { DiagramPart } from './parts.ts';
 import type { Relations } from './relations.ts';
@@ -42,7 +45,7 @@ export function diagramVips(
     members: shortList(members.map(nameOf)),
   });
 
-  for (const part of parts.filter(({ kind }) => kindHas(kind, 'holders'))) {
+  for (const part of parts.filter(({ kind }) => endpointKindHas(kind, 'holders'))) {
     const drawn = [...(relations.holders.get(part) ?? [])];
     const evidence = message(texts.label, { label: part.label.replaceAll('\n', ' ').slice(0, 80) });
     const masters = drawn.filter(({ kind }) => kind === 'control-plane');
@@ -78,9 +81,10 @@ export function diagramVips(
     relations.forwards.filter(({ to }) => to.kind === 'load-balancer').map(({ to }) => to),
   );
   const rest = loadBalancers.filter(
-    (each) => !shared.has(each) && !led.has(each) && modeOf(each, relations) !== undefined,
+    (each) =>
+      !shared.has(each) && !led.has(each) && forwardingModeOf(each, relations) !== undefined,
   );
-  if (rest.length > 1 && rest.some((each) => modeOf(each, relations) === 'standby')) {
+  if (rest.length > 1 && rest.some((each) => forwardingModeOf(each, relations) === 'standby')) {
     const evidence = message(texts.standby, memberNamesData(rest));
     addVip({ part: undefined, kind: 'vip', evidence, assumed: true }, rest);
   }
@@ -91,7 +95,7 @@ export function diagramVips(
  * Returns `standby` if all forwarding edges from `part` are standby, otherwise `active`. Undefined
  * if it has none.
  */
-export function modeOf(
+export function forwardingModeOf(
   part: DiagramPart,
   { forwards }: Relations,
 ): 'active' | 'standby' | undefined {
@@ -105,7 +109,7 @@ function activeFirst(
   relations: Relations,
 ): readonly DiagramPart[] {
   const standbyRank = (part: DiagramPart): number =>
-    relations.waiting.has(part) || modeOf(part, relations) === 'standby' ? 1 : 0;
+    relations.waiting.has(part) || forwardingModeOf(part, relations) === 'standby' ? 1 : 0;
   return members.toSorted((a, b) => standbyRank(a) - standbyRank(b));
 }
 

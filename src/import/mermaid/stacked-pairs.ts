@@ -1,13 +1,13 @@
 import type { Outline } from './outline.ts';
 import type { DiagramPart } from './parts.ts';
 import type { Relations } from './relations.ts';
-import { wordsOf, roleOfLabel } from './roles.ts';
+import { toPaddedWords, roleOfLabel } from './roles.ts';
 
 /**
  * Returns the master of each etcd member, if the lines pair them one to one. That is how a diagram
  * without hosts shows stacked etcd, because a master uses every member of an external one.
  */
-export function stackedPairs(
+export function inferStackedEtcdPairs(
   { flowchart }: Outline,
   parts: readonly DiagramPart[],
   { stores }: Relations,
@@ -20,7 +20,9 @@ export function stackedPairs(
     }),
   );
   const titles = flowchart.subgraphs.map(({ title }) => title);
-  const words = [...titles, ...[...pairs.keys()].map(({ label }) => label)].map(wordsOf).join('');
+  const words = [...titles, ...[...pairs.keys()].map(({ label }) => label)]
+    .map(toPaddedWords)
+    .join('');
   const isOnOwnHost = ([member, master]: readonly [DiagramPart, DiagramPart]): boolean =>
     // A member whose label does not say etcd, such as “vm4”, is a separate host.
     roleOfLabel(member.label) !== 'etcd' ||

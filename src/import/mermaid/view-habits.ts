@@ -7,13 +7,13 @@ import {
 } from '../../design/model/topology.ts';
 import { kindWords } from '../../picture/mermaid/words.ts';
 import type { Flowchart } from '../flowchart.ts';
-import { isInside, outlineOf } from './outline.ts';
+import { isInside, indexSubgraphNesting } from './outline.ts';
 
 /**
  * Returns the roles from a host label in Quorate's own format: the name, a line of roles, then
  * addresses. Empty for other labels.
  */
-export function rolesOfHost(label: string): readonly ComponentKind[] {
+export function rolesInHostLabel(label: string): readonly ComponentKind[] {
   const [, line = '', ...more] = label.split('\n');
   const words = line.split(', ');
   const kinds = words.flatMap((word) => componentKinds.filter((kind) => kindWords[kind] === word));
@@ -30,11 +30,11 @@ export function isNamedWorker(label: string): boolean {
   const [name = ''] = label.split('\n');
   const isHostName =
     /^[a-z\d.-]+$/.test(name) && /\d/.test(name) && !/master|control|\bcp/.test(name);
-  return isHostName && rolesOfHost(label).join() === 'worker';
+  return isHostName && rolesInHostLabel(label).join() === 'worker';
 }
 
-export function listsRoles(label: string): boolean {
-  return rolesOfHost(label).length > 0;
+export function labelListsRoles(label: string): boolean {
+  return rolesInHostLabel(label).length > 0;
 }
 
 /** The kind in the id of a box such as `zone1[FRA-1]`. */
@@ -48,7 +48,7 @@ export function domainOfId(id: string): FailureDomainKind | undefined {
  * They are written that way because Mermaid draws the last one first.
  */
 export function withAscendingBoxes(flowchart: Flowchart): Flowchart {
-  const { boxOf, boxes } = outlineOf(flowchart);
+  const { boxOf, boxes } = indexSubgraphNesting(flowchart);
   let { vertices, subgraphs } = flowchart;
   for (const parent of [undefined, ...boxes.keys()]) {
     const all = flowchart.subgraphs.map(({ id }) => id).filter((id) => boxOf.get(id) === parent);
@@ -88,7 +88,7 @@ function hasLowerSuffix(one: string, other: string): boolean {
 }
 
 /** Parses a label such as `40 workers`, in English or Chinese. Undefined for any other label. */
-export function workersIn(label: string): number | undefined {
+export function parseWorkerCount(label: string): number | undefined {
   const [, count] = /^\s*(\d+)\s*(?:workers?|个工作节点)\s*$/.exec(label) ?? [];
   return count === undefined ? undefined : Number(count);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
-import { changeLine } from '../../report/diff-report.ts';
+import { oneLineChangeText } from '../../report/diff-report.ts';
 import { describeDiff } from '../../design/diff/describe-diff.ts';
 import { isEmptyDiff } from '../../design/diff/diff-topologies.ts';
 import { buildBundle } from '../../bundle/bundle.ts';
@@ -26,7 +26,7 @@ async function describeDifferences(
   const items = describeDiff(result.diff, result.planned, result.running);
   expect(items.length === 0).toBe(isEmptyDiff(result.diff));
   expect(items.length === 0).toBe(result.differences.length === 0);
-  return items.map((item) => `${item.change} ${renderMessage(changeLine(item), 'en')}`);
+  return items.map((item) => `${item.change} ${renderMessage(oneLineChangeText(item), 'en')}`);
 }
 
 const pair = topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100').build();

@@ -1,5 +1,5 @@
 import { ipFamily } from '../../design/model/ip.ts';
-import { isConfig, kindsOf, type GivenConfig } from '../configs/read-configs.ts';
+import { isConfig, matchingReaderIds, type GivenConfig } from '../configs/read-configs.ts';
 
 /** Whether a file is named like `.env`, `prod.env` or `.env.production`. */
 export function isEnvFile(file: string): boolean {
@@ -158,7 +158,7 @@ const setByScript = /(?<![\w$-])\w+(?=\+?=)|\b(?:for|read)(?: +[\w-]+){1,9}/g;
  */
 function createIsOwnVariable(given: GivenConfig): (name: string) => boolean {
   const { file, text } = given;
-  const kinds = kindsOf(given);
+  const kinds = matchingReaderIds(given);
   if (kinds.includes('terraform')) return () => true;
   if (/^\s*#!/.test(text) || file.endsWith('.sh') || kinds.includes('check-script')) {
     const own = new Set(text.match(setByScript)?.flatMap((words) => words.split(' ')));

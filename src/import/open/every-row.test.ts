@@ -7,8 +7,13 @@ import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { importFiles, summarizeImport } from '../../testing/imported.ts';
-import { hostsAsLines, listedDesign, pasteRows, addList } from '../../testing/pasted-rows.ts';
-import { listAsDrawing } from './list-as-drawing.ts';
+import {
+  hostsAsLines,
+  designFromPastedHosts,
+  applyHostRows,
+  pasteHostList,
+} from '../../testing/pasted-rows.ts';
+import { hostListAsNewDesign } from './list-as-drawing.ts';
 import { candidatesOf, readAnyFile } from './read-any-file.ts';
 
 /** Reads a host list the way `edit --start` does. */
@@ -17,17 +22,20 @@ async function importHostList(text: string) {
     throw new Error('no diagram');
   });
   if (!read.ok) throw new Error(renderMessage(read.message, 'en'));
-  return summarizeImport(listAsDrawing((await candidatesOf(read, 'list.txt'))[0]!));
+  return summarizeImport(hostListAsNewDesign((await candidatesOf(read, 'list.txt'))[0]!));
 }
 
-const sketch = pasteRows(blankTopology(), 'name,role,zone\nmaster-1,master,x\nmaster-2,master,y');
+const sketch = applyHostRows(
+  blankTopology(),
+  'name,role,zone\nmaster-1,master,x\nmaster-2,master,y',
+);
 
 /**
  * The three designs from a list: opened as a file, pasted into a blank design, and pasted over
  * `sketch`.
  */
 async function openAndPaste(text: string): Promise<Topology[]> {
-  const listed = await listedDesign(text);
+  const listed = await designFromPastedHosts(text);
   return [
     (await importHostList(text)).topology,
     ...[blankTopology(), sketch].map((each) => withListedHosts(each, listed)),
@@ -89,7 +97,7 @@ it.each([
   ['f5-a,F5,10.0.0.9,Leeds\nf5-b,F5,10.0.0.9,Hull', '10.0.0.9'],
   ['api,VIP,10.0.0.9,\nf5-a,F5,10.0.0.7,Leeds\nf5-b,F5,10.0.0.8,Hull', '10.0.0.9'],
 ])('makes one load balancer of %j, and takes the subnet', async (rows, address) => {
-  const added = pasteRows(pasteRows(blankTopology(), masters), masters + rows);
+  const added = applyHostRows(applyHostRows(blankTopology(), masters), masters + rows);
   for (const design of [...(await openAndPaste(masters + rows)), added]) {
     const zoneOf = (zone?: string) => design.failureDomains.find(({ id }) => id === zone)?.name;
     expect(design.endpoints).toMatchObject([{ kind: 'external-lb', address }]);
@@ -161,7 +169,7 @@ it('gives each row an element or an entry of “Incomplete”', async () => {
             .join('\n');
         for (const design of [
           (await importHostList(text)).topology,
-          addList(blankTopology(), text),
+          pasteHostList(blankTopology(), text),
         ]) {
           const stored = JSON.stringify(design);
           expect(keys.filter((row) => !row.some((key) => stored.includes(`"${key}"`)))).toEqual([]);

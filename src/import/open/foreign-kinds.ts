@@ -74,7 +74,7 @@ const foreignKinds: readonly ForeignKind[] = [
 ];
 
 /** Says what a file is and what to import instead. Undefined for an unknown kind. */
-export function foreignKind(text: string, file: string): Message | undefined {
+export function unsupportedTextMessage(text: string, file: string): Message | undefined {
   return unsupportedFileMessage(foreignKinds, text.slice(0, 100_000).replaceAll('\r', ''), file);
 }
 
@@ -105,8 +105,8 @@ const officeKinds: readonly ForeignKind[] = [
   },
 ];
 
-/** Like {@link foreignKind}, for files that are not text. */
-export function foreignBytes(bytes: Uint8Array, file: string): Message | undefined {
+/** Like {@link unsupportedTextMessage}, for files that are not text. */
+export function unsupportedBinaryMessage(bytes: Uint8Array, file: string): Message | undefined {
   const ends = [bytes.subarray(0, 1_000), bytes.subarray(-50_000)];
   return unsupportedFileMessage(
     officeKinds,

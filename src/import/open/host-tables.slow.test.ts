@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { summarizeImport } from '../../testing/imported.ts';
-import { planRows } from '../../testing/pasted-rows.ts';
+import { planHostImport } from '../../testing/pasted-rows.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { readRoles } from '../../design/commands/table/words.ts';
-import { writeRows } from '../../design/commands/table/write-rows.ts';
+import { elementsToTsv } from '../../design/commands/table/write-rows.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import { renderMessage } from '../../design/model/message.ts';
@@ -82,7 +82,7 @@ describe('a column of hypervisors', () => {
       parseFlowchartInNode,
     );
     const [candidate] = reading.ok ? await candidatesOf(reading, 'hosts.md') : [];
-    const { command } = planRows(blankTopology(), text);
+    const { command } = planHostImport(blankTopology(), text);
     const [imported, planned] = [
       candidate?.result.design?.topology,
       command && runCommands(blankTopology(), command),
@@ -137,7 +137,7 @@ describe('a column of hypervisors', () => {
       .domain('hypervisor', 'big', 'zone-a')
       .stacked(1, { in: ['big'] })
       .build();
-    const plan = planRows(design, writeRows(indexTopology(design), ['host-m1']));
+    const plan = planHostImport(design, elementsToTsv(indexTopology(design), ['host-m1']));
     expect(plan).toMatchObject({ rows: [{ change: 'same' }] });
   });
 

@@ -1,13 +1,13 @@
 import { isEndpointName } from '../../design/commands/table/list-names.ts';
 import { placeFields } from '../../design/commands/table/words.ts';
-import { writeCells } from '../../design/commands/table/write-rows.ts';
+import { cellsToTsv } from '../../design/commands/table/write-rows.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import type { Message } from '../../design/model/message.ts';
-import { settleFacts } from '../configs/assemble/settle-facts.ts';
+import { resolveCrossFileFacts } from '../configs/assemble/settle-facts.ts';
 import type { HostFact } from '../configs/facts.ts';
-import { kindsOf, type GivenConfig } from '../configs/read-configs.ts';
-import { placedNotes } from '../configs/assemble/merged-notes.ts';
-import { sayHostsWithoutRole } from '../configs/text/notes.ts';
+import { matchingReaderIds, type GivenConfig } from '../configs/read-configs.ts';
+import { mergeEqualNotes } from '../configs/assemble/merged-notes.ts';
+import { hostsWithoutRoleMessage } from '../configs/text/notes.ts';
 import { hostRoleOfName, roleOfName } from '../configs/text/role-of-name.ts';
 import { hostsFileReader } from '../configs/tools/hosts-file.ts';
 
@@ -18,7 +18,7 @@ import { hostsFileReader } from '../configs/tools/hosts-file.ts';
 export function hostsFileAsList(
   config: GivenConfig,
 ): { readonly text: string; readonly notes: readonly Message[] } | undefined {
-  if (kindsOf(config).join() !== hostsFileReader.id) return undefined;
+  if (matchingReaderIds(config).join() !== hostsFileReader.id) return undefined;
   const read = hostsFileReader.read(config.text.replace(/\r\n?/g, '\n'), config.file);
   if (!read.ok || read.notes.length > 0 || read.list) return undefined;
   const lines = read.facts.filter((fact) => fact.kind === 'machine');
@@ -35,10 +35,10 @@ export function hostsFileAsList(
   if (!hasOwnNames || !rows.some(([, role]) => role === 'master')) return undefined;
   const withoutRole = rows.flatMap(([name = '', role]) => (role === 'host' ? name : []));
   return {
-    text: writeCells([['name', 'role', 'address', ...places], ...rows]),
+    text: cellsToTsv([['name', 'role', 'address', ...places], ...rows]),
     notes: [
-      ...placedNotes(settleFacts(lines).notes),
-      ...(withoutRole[0] ? [sayHostsWithoutRole(withoutRole)] : []),
+      ...mergeEqualNotes(resolveCrossFileFacts(lines).notes),
+      ...(withoutRole[0] ? [hostsWithoutRoleMessage(withoutRole)] : []),
     ],
   };
 }

@@ -3,10 +3,14 @@ import { expect, it } from 'vitest';
 import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
-import { listedDesign, pasteRows, tableOf } from '../../testing/pasted-rows.ts';
+import {
+  designFromPastedHosts,
+  applyHostRows,
+  parsePastedTable,
+} from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { importConfigs } from '../configs/read-configs.ts';
-import { listAsDrawing } from './list-as-drawing.ts';
+import { hostListAsNewDesign } from './list-as-drawing.ts';
 
 const lists = fc.record({
   role: fc.constantFrom('nginx', 'NGINX + keepalived', 'lb (nginx)', 'haproxy'),
@@ -24,15 +28,15 @@ it('keeps the software and the name of the VIP, and sorts racks, however a list 
         ...racks.map((rack, n) => `l${n},10.0.0.1${n},${role},${rack}`),
         ...racks.map((rack, n) => `m${n},10.0.0.2${n},master,${rack}`),
       ].join('\n');
-      const { result } = listAsDrawing(await importConfigs([{ file: 'hosts.csv', text }]));
+      const { result } = hostListAsNewDesign(await importConfigs([{ file: 'hosts.csv', text }]));
       if (!result.ok) throw new Error('no list');
       const sketch = topology().stacked(3).loadBalancers(2, { software: before }).vip('10.0.0.8');
-      const listed = await listedDesign(text);
+      const listed = await designFromPastedHosts(text);
       const software = role === 'haproxy' ? role : 'nginx';
       for (const design of [
         result.design.topology,
         withListedHosts(blankTopology(), listed, true),
-        withListedHosts(blankTopology(), pasteRows(blankTopology(), text), true),
+        withListedHosts(blankTopology(), applyHostRows(blankTopology(), text), true),
         withListedHosts(sketch.build(), listed, true),
       ]) {
         expect(indexTopology(design).loadBalancers).toMatchObject(racks.map(() => ({ software })));
@@ -61,12 +65,12 @@ it('reads agents as workers, and servers as masters unless the list has masters'
       const rows = roles.map((role, n) => [`s${n}`, `10.1.0.1${n}`, role]);
       if (hasHead) rows.unshift(['name', 'ip', 'role']);
       const text = rows.map((row) => row.join(separator)).join('\n');
-      const { result } = listAsDrawing(await importConfigs([{ file: 'hosts.csv', text }]));
+      const { result } = hostListAsNewDesign(await importConfigs([{ file: 'hosts.csv', text }]));
       if (!result.ok) throw new Error('no list');
       for (const design of [
         result.design.topology,
-        await listedDesign(text),
-        pasteRows(blankTopology(), text),
+        await designFromPastedHosts(text),
+        applyHostRows(blankTopology(), text),
       ]) {
         const { controlPlanes, workers } = indexTopology(design);
         expect([controlPlanes.length, workers.length]).toEqual([hasMaster ? 1 : 2, agents]);
@@ -81,5 +85,5 @@ it.each([
   'name,ip,type\ndb1,10.0.0.1,server\nweb1,10.0.0.2,server',
   'name,ip,role\nk8s-master1,10.0.0.1,server\nk8s-node1,10.0.0.2,server',
 ])('takes a server for a machine in %j', (text) => {
-  expect(tableOf(text).rows.map((row) => row[2])).toEqual(['server', 'server']);
+  expect(parsePastedTable(text).rows.map((row) => row[2])).toEqual(['server', 'server']);
 });

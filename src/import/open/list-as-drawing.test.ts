@@ -1,32 +1,32 @@
 import { describe, expect, it } from 'vitest';
 import { proposedHostName } from '../../verdict/diagnostics/support/host-names.ts';
-import { replacesHosts, withListedHosts } from '../../design/commands/table/draw-list.ts';
+import { shouldReplaceHosts, withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
-import { namedAs } from '../../design/model/named-as.ts';
+import { withDesignName } from '../../design/model/named-as.ts';
 import { inLanguage, renderMessage } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { openValues } from '../../design/site/open-values.ts';
-import { hostsAsLines, listedDesign } from '../../testing/pasted-rows.ts';
+import { unfilledValuesOf } from '../../design/site/open-values.ts';
+import { hostsAsLines, designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildWorkbook } from '../../testing/workbook.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { importConfigs } from '../configs/read-configs.ts';
-import { listAsDrawing } from './list-as-drawing.ts';
+import { hostListAsNewDesign } from './list-as-drawing.ts';
 import { readWorkbook } from './workbook.ts';
 
 const buildTemplate = (id = 'stacked-3-zones'): Topology => templateById(id)!.build();
 const pasteListOver = async (design: Topology, text: string): Promise<Topology> =>
-  withListedHosts(design, await listedDesign(text));
+  withListedHosts(design, await designFromPastedHosts(text));
 const errorsOf = (design: Topology): string[] =>
   runDiagnostics(indexTopology(design)).flatMap(({ severity, isGap, rule }) =>
     severity === 'error' && !isGap ? rule : [],
   );
 
 async function importList(text: string) {
-  const { result } = listAsDrawing(await importConfigs([{ file: 'hosts.csv', text }]));
+  const { result } = hostListAsNewDesign(await importConfigs([{ file: 'hosts.csv', text }]));
   if (!result.ok) throw new Error('no list');
   const { topology: design, notes } = result.design;
   return { design, notes: notes.map((each) => renderMessage(each, 'en')).join('\n') };
@@ -49,7 +49,7 @@ describe('a list that starts a design', () => {
     expect(notes).toBe('');
     expect(design.checks.unknown).toBeUndefined();
     expect(design.cluster).toEqual(blankTopology().cluster);
-    expect(openValues(indexTopology(design))).toEqual([]);
+    expect(unfilledValuesOf(indexTopology(design))).toEqual([]);
   });
 
   it('gets networks without its hosts', async () => {
@@ -122,8 +122,8 @@ describe('a list over a template', () => {
   });
 
   it.each(templates)('drops the names of $id, but not that of an author', async (each) => {
-    const [before, listed] = [each.build(), await listedDesign(threeSites)];
-    const after = (name: string) => withListedHosts(namedAs(before, name), listed).metadata;
+    const [before, listed] = [each.build(), await designFromPastedHosts(threeSites)];
+    const after = (name: string) => withListedHosts(withDesignName(before, name), listed).metadata;
     const { title, shortTitle = title } = each;
     for (const name of [before.metadata.name, title.en, shortTitle.en, inLanguage(title, 'zh')])
       expect(after(name)).toEqual(blankTopology().metadata);
@@ -179,6 +179,6 @@ describe('a list over a template', () => {
     [false, 'one more master', 'name,role\nfra-cp-04,master'],
     [false, 'masters that continue the numbers', 'name,role\nmaster-4,master\nmaster-5,master'],
   ])('is probably meant instead of its hosts: %s for %s', async (is, _what, list) => {
-    expect(replacesHosts(buildTemplate(), await listedDesign(list))).toBe(is);
+    expect(shouldReplaceHosts(buildTemplate(), await designFromPastedHosts(list))).toBe(is);
   });
 });

@@ -9,7 +9,7 @@ import { hostsFileAsList } from './hosts-file-list.ts';
  * Turns the import of a host list into the design of a new cluster, so that no config files are
  * reported as missing. Any other import is returned unchanged.
  */
-export function listAsDrawing(candidate: ImportCandidate): ImportCandidate {
+export function hostListAsNewDesign(candidate: ImportCandidate): ImportCandidate {
   const { result } = candidate;
   if (!result.ok || result.design.listNotes === undefined) return candidate;
   const { name, topology: listed, listNotes: notes } = result.design;
@@ -23,18 +23,20 @@ export function listAsDrawing(candidate: ImportCandidate): ImportCandidate {
 }
 
 /**
- * Like {@link listAsDrawing}, but also treats `/etc/hosts` as a host list.
+ * Like {@link hostListAsNewDesign}, but also treats `/etc/hosts` as a host list.
  * @param config the imported file, if there is only one
  */
-export async function fileAsDrawing(
+export async function hostFileAsNewDesign(
   candidate: ImportCandidate,
   config?: GivenConfig,
   choices?: ListChoices,
 ): Promise<ImportCandidate> {
   const hostsFile = config && hostsFileAsList(config);
-  if (config === undefined || !(hostsFile ?? choices)) return listAsDrawing(candidate);
+  if (config === undefined || !(hostsFile ?? choices)) return hostListAsNewDesign(candidate);
   const { text = config.text, notes: first = [] } = hostsFile ?? {};
-  const { result } = listAsDrawing(await importConfigs([{ ...config, text, list: choices ?? {} }]));
+  const { result } = hostListAsNewDesign(
+    await importConfigs([{ ...config, text, list: choices ?? {} }]),
+  );
   if (!result.ok) return { ...candidate, result };
   const notes = [...first, ...result.design.notes];
   return { ...candidate, result: { ok: true, design: { ...result.design, notes } } };

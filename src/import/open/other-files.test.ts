@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { summarizeImport } from '../../testing/imported.ts';
 import { buildWorkbook } from '../../testing/workbook.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { candidatesOf, isKnownText, readAnyFile } from './read-any-file.ts';
+import { candidatesOf, hasKnownFormat, readAnyFile } from './read-any-file.ts';
 
 /** Opens the bytes under a neutral file name, so that the format is detected from the content. */
 async function openBytes(bytes: Uint8Array) {
@@ -92,13 +92,13 @@ it.each([
   'cluster-init: true\n',
   '<mxGraphModel><root><mxCell id="a" value="Kubernetes master 1" vertex="1"/></root></mxGraphModel>',
 ])('opens %j, and takes it from the clipboard', async (text) => {
-  expect(isKnownText(text, 'clipboard')).toBe(true);
+  expect(hasKnownFormat(text, 'clipboard')).toBe(true);
   expect((await openBytes(strToU8(text)))[0]?.masters).not.toEqual([]);
 });
 
 it('says the same about a pasted text of another kind as about its file', async () => {
   const text = '{"type":"excalidraw"}';
-  expect(isKnownText(text, 'clipboard')).toBe(true);
+  expect(hasKnownFormat(text, 'clipboard')).toBe(true);
   await expect(openBytes(strToU8(text))).rejects.toThrow('Excalidraw');
 });
 

@@ -2,20 +2,20 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
 import { withListedHosts } from '../../design/commands/table/draw-list.ts';
-import { writeRows } from '../../design/commands/table/write-rows.ts';
+import { elementsToTsv } from '../../design/commands/table/write-rows.ts';
 import { withoutExampleAddresses } from '../../design/model/examples.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import {
   hostsAsLines,
-  listedDesign,
-  pasteRows,
-  addList,
-  tableOf,
+  designFromPastedHosts,
+  applyHostRows,
+  pasteHostList,
+  parsePastedTable,
 } from '../../testing/pasted-rows.ts';
 import { runCommands } from '../../testing/run-commands.ts';
-import { designOfList } from './pasted-list.ts';
+import { importPastedHostList } from './pasted-list.ts';
 
 const empty = blankTopology();
 
@@ -25,11 +25,13 @@ it('uses a column of sites, or keeps it open until the user gives it a meaning',
     fc.property(fc.constantFrom('location', 'Room', 'Standort', 'Where'), sites, (head, all) => {
       const masters = all.map((site, at) => `m${at},master,${site}\n`).join('');
       const text = `host,role,${head}\n${masters}w1,worker,Leeds\nw2,worker,York`;
-      const design = addList(empty, text);
+      const design = pasteHostList(empty, text);
       const isKnown = ['location', 'Room'].includes(head);
       expect(design.failureDomains.length > 0).toBe(isKnown);
       expect(design.checks.unknown?.[0]?.column).toBe(isKnown ? undefined : head);
-      expect(addList(design, text, { columns: { 2: 'zone' } }).checks.unknown).toBeUndefined();
+      expect(
+        pasteHostList(design, text, { columns: { 2: 'zone' } }).checks.unknown,
+      ).toBeUndefined();
     }),
     { numRuns: 40 },
   );
@@ -41,24 +43,26 @@ it.each([
   ['name,location\nm1,R1-U12\nm2,R1-U14', ['name', null]],
   ['10.0.0.1 cp1.a.example cp1\n10.0.0.2 cp2.a.example cp2', ['address', 'name', null]],
 ])('takes no small place or alias for a zone in %j', (text, fields) => {
-  expect(tableOf(text).fields).toEqual(fields);
+  expect(parsePastedTable(text).fields).toEqual(fields);
 });
 
 it('takes roles from names', async () => {
-  const design = await listedDesign('10.5.0.10 k8s-api-vip\n10.5.0.11 mgmt-cp-01\n10.5.0.12 nas');
+  const design = await designFromPastedHosts(
+    '10.5.0.10 k8s-api-vip\n10.5.0.11 mgmt-cp-01\n10.5.0.12 nas',
+  );
   expect(design.endpoints).toMatchObject([{ address: '10.5.0.10' }]);
   expect(hostsAsLines(design)).toEqual([expect.stringContaining('control-plane'), 'nas 10.5.0.12']);
 });
 
 it('keeps drawn roles, and makes no workers without masters', () => {
   const text = '10.0.0.1 node1\n10.0.0.2 node2';
-  expect(addList(empty, text).components).toEqual([]);
-  const drawn = pasteRows(empty, 'name,role\nnode1,master');
-  expect(addList(drawn, text).components).toEqual(drawn.components);
+  expect(pasteHostList(empty, text).components).toEqual([]);
+  const drawn = applyHostRows(empty, 'name,role\nnode1,master');
+  expect(pasteHostList(drawn, text).components).toEqual(drawn.components);
 });
 
 it('offers hosts without a role as masters, across the zones', () => {
-  const design = pasteRows(empty, 'name,zone\nash,a\nelm,a\nfir,b\noak,c');
+  const design = applyHostRows(empty, 'name,zone\nash,a\nelm,a\nfir,b\noak,c');
   const { command } = nextSketchStep(indexTopology(design))!.choices[0]!;
   const lines = hostsAsLines(runCommands(design, command));
   expect(lines.map((line) => line.includes('control-plane'))).toEqual([true, false, true, true]);
@@ -66,25 +70,25 @@ it('offers hosts without a role as masters, across the zones', () => {
 
 it.each([' ', '  '])('keeps a list of roles between %j in one cell', (gap) => {
   const row = ['store-edge-01', '10.9.0.5', 'control-plane,etcd,worker', 'Leeds'];
-  expect(tableOf(row.join(gap)).rows).toEqual([row]);
+  expect(parsePastedTable(row.join(gap)).rows).toEqual([row]);
 });
 
 it.each(['infra', 'storage'])('reads the role %s as a worker', (role) => {
-  expect(hostsAsLines(pasteRows(empty, `name,role\na,${role}`))).toEqual(['a worker']);
+  expect(hostsAsLines(applyHostRows(empty, `name,role\na,${role}`))).toEqual(['a worker']);
 });
 
 it('is incomplete until a host with an empty role cell has a role', () => {
   let design = empty;
   const marks = ['', '', 'master', ''].map((role) => {
     const text = `name,role\nbert,${role}\nanna,master`;
-    design = addList(design, text);
+    design = pasteHostList(design, text);
     return design.checks.leftOut?.map(({ about }) => about) ?? [];
   });
   expect(marks).toEqual([['bert'], ['bert'], [], []]);
 });
 
 it('has the ports and interfaces of the rows', async () => {
-  const design = await listedDesign(
+  const design = await designFromPastedHosts(
     'name,ip,role,port,interface\nm1,10.0.0.1,master,,\nlb1,10.0.0.5,lb,8443,ens3\n',
   );
   expect(design.components[0]).toMatchObject({ kind: 'load-balancer', port: 8443 });
@@ -93,21 +97,21 @@ it('has the ports and interfaces of the rows', async () => {
 
 it('follows the preview: chosen columns, merged cells and wrong rows', async () => {
   const text = 'name,ip,role,where\nm1,10.0.0.1,master,a\nm2,10.0.0.2,,\nm3,10.0.0.3,wizard,b\n';
-  const design = await designOfList(text, { columns: { 3: 'zone' }, mergedPlaces: true });
+  const design = await importPastedHostList(text, { columns: { 3: 'zone' }, mergedPlaces: true });
   expect(hostsAsLines(design!)).toEqual(
     [1, 2].map((n) => `m${n} 10.0.0.${n} control-plane etcd a`),
   );
 });
 
 it('keeps an empty zone', async () => {
-  const design = await listedDesign('name,ip,role\nm1,10.0.0.1,master\nzone-b,,zone\n');
+  const design = await designFromPastedHosts('name,ip,role\nm1,10.0.0.1,master\nzone-b,,zone\n');
   expect(design.failureDomains).toMatchObject([{ name: 'zone-b' }]);
 });
 
 it.each(['name,ip,role\nw1,10.0.0.1,worker\n', 'm-1\nm-2\n'])(
   'leaves %j, which has no master, to its edits',
   async (text) => {
-    expect(await designOfList(text, {})).toBeUndefined();
+    expect(await importPastedHostList(text, {})).toBeUndefined();
   },
 );
 
@@ -118,7 +122,7 @@ it.each(templates.filter(({ build }) => build().etcdClusters.length > 0))(
     const ids = [...design.hosts, ...design.endpoints].map(({ id }) => id);
     const pasted = withListedHosts(
       empty,
-      await listedDesign(writeRows(indexTopology(design), ids)),
+      await designFromPastedHosts(elementsToTsv(indexTopology(design), ids)),
     );
     expect(hostsAsLines(pasted)).toEqual(hostsAsLines(withoutExampleAddresses(design)));
     expect(pasted.endpoints.map(({ kind }) => kind)).toEqual(
@@ -131,12 +135,14 @@ it.each(templates.filter(({ build }) => build().etcdClusters.length > 0))(
 it.each(['Name', 'VM'])(
   'takes the names from %s, and not from a column Node that repeats',
   (head) => {
-    expect(tableOf(`Node,${head}\npve1,cp-1\npve1,cp-2`).fields).toEqual([null, 'name']);
+    expect(parsePastedTable(`Node,${head}\npve1,cp-1\npve1,cp-2`).fields).toEqual([null, 'name']);
   },
 );
 
 it('does not forget a column whose hosts the import has renamed', async () => {
-  const { checks } = await listedDesign('name,role,Wo\n甲,master,a1\n乙,master,a1\n丙,master,a2');
+  const { checks } = await designFromPastedHosts(
+    'name,role,Wo\n甲,master,a1\n乙,master,a1\n丙,master,a2',
+  );
   expect(JSON.stringify(checks)).toContain('"Wo"');
 });
 
@@ -149,7 +155,9 @@ it('splits aligned columns, also where the longest cell leaves only one space', 
       const all = [heads, heads.map((head) => '-'.repeat(head.length)), ...rows];
       const width = (at: number) => Math.max(...all.map((cells) => cells[at]!.length));
       const lines = all.map((cells) => cells.map((cell, at) => cell.padEnd(width(at))).join(' '));
-      const table = tableOf(`PS C:\\> Get-VM | ft Name,State,ComputerName\n\n${lines.join('\n')}`);
+      const table = parsePastedTable(
+        `PS C:\\> Get-VM | ft Name,State,ComputerName\n\n${lines.join('\n')}`,
+      );
       expect(table.rows.map((cells) => cells.filter(Boolean))).toEqual(rows);
     }),
     { numRuns: 40 },
@@ -157,8 +165,8 @@ it('splits aligned columns, also where the longest cell leaves only one space', 
 });
 
 it('repeats the cell above for 同上', () => {
-  expect(tableOf('name,role,zone\nm1,master,a\nm2,同上,同上\nm3,同上,b')).toEqual(
-    tableOf('name,role,zone\nm1,master,a\nm2,master,a\nm3,master,b'),
+  expect(parsePastedTable('name,role,zone\nm1,master,a\nm2,同上,同上\nm3,同上,b')).toEqual(
+    parsePastedTable('name,role,zone\nm1,master,a\nm2,master,a\nm3,master,b'),
   );
 });
 
@@ -167,7 +175,7 @@ it.each([
   ['', ''],
 ])('reads kube-vip among the roles of masters, with the row %j', async (row, address) => {
   const masters = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master + kube-vip\n`).join('');
-  const { endpoints, checks } = await listedDesign(`name,ip,role\n${masters}${row}`);
+  const { endpoints, checks } = await designFromPastedHosts(`name,ip,role\n${masters}${row}`);
   expect(endpoints).toMatchObject([{ kind: 'kube-vip', address, members: { length: 3 } }]);
   expect(checks.leftOut).toBeUndefined();
 });

@@ -1,9 +1,9 @@
 import { strFromU8 } from 'fflate';
-import { isPng, pngText } from '../../format/png-text.ts';
+import { isPng, readPngTextChunk } from '../../format/png-text.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { readEncodedTopology } from '../../design/persistence/read-encoded-topology.ts';
 import type { ReadResult } from '../../design/persistence/read-document.ts';
-import { drawioIn } from '../drawio/drawio-file.ts';
+import { extractDrawioXml } from '../drawio/drawio-file.ts';
 import { wasEdited } from '../drawio/own-drawing.ts';
 import { withLeftOut } from '../left-out.ts';
 
@@ -37,14 +37,14 @@ export function pictureFileKind(bytes: Uint8Array, name: string): PictureFileKin
  * Returns the designs in a picture or page, without duplicates, or a single error. Never throws.
  */
 export function readPictureFile(bytes: Uint8Array, name: string): readonly ReadResult[] {
-  const text = isPng(bytes) ? (pngText(bytes, pngKeyword) ?? '') : strFromU8(bytes, true);
+  const text = isPng(bytes) ? (readPngTextChunk(bytes, pngKeyword) ?? '') : strFromU8(bytes, true);
   // Rejoins an encoded design that is split over several comment lines.
   const joined = text.replace(/\r?\n[ \t]*(?:%%|\/\/) quorate\d+\+/g, '');
   const words = new Set(joined.match(/\bquorate\d+:[\w-]+/g));
   if (words.size === 0) {
     return [{ ok: false, message: message(texts.nothing, { file: name }), issues: [] }];
   }
-  const drawing = drawioIn(bytes);
+  const drawing = extractDrawioXml(bytes);
   const isEdited = drawing !== undefined && wasEdited(drawing);
   const edits = isEdited ? [{ kind: 'edits', place: name } as const] : [];
   return [...words].slice(0, mostDesigns).map((word) => {

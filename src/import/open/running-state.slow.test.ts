@@ -5,8 +5,8 @@ import { buildBundle } from '../../bundle/bundle.ts';
 import { importConfigs, isConfig } from '../configs/read-configs.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { runningState } from './running-state.ts';
-import { comparableTo, isClusterOf, isSameDesign } from './same-design.ts';
+import { designAsRunning } from './running-state.ts';
+import { alignIdsForComparison, isClusterOf, isSameDesign } from './same-design.ts';
 
 const buildTemplate = (id: string): Topology => templates.find((each) => each.id === id)!.build();
 const design = buildTemplate('stacked-3-zones');
@@ -21,7 +21,7 @@ async function changedKeys(
   files: ReturnType<typeof hostConfigFilesOf>,
   of = design,
 ): Promise<string[]> {
-  const running = await runningState(of, files);
+  const running = await designAsRunning(of, files);
   return listChanges(of, running!.topology).map(({ key }) => key);
 }
 
@@ -55,7 +55,7 @@ it('finds a master that gets no requests, and one that the design lacks', async 
     'link forwards lb-1 master-3',
     'link forwards lb-2 master-3',
   ]);
-  const running = await runningState(smaller, hostConfigFilesOf(design));
+  const running = await designAsRunning(smaller, hostConfigFilesOf(design));
   expect(running?.topology.hosts.map(({ name }) => name)).toContain('master-3');
 });
 
@@ -66,7 +66,7 @@ it('recognises the cluster of a design by its addresses, whatever the ids', asyn
   const elsewhere = imported.hosts.map((host, at) => ({ ...host, addresses: [`10.9.9.${at}`] }));
   expect(isClusterOf(design, { ...imported, hosts: elsewhere })).toBe(false);
   const ids = new Set(design.hosts.map(({ id }) => id));
-  expect(comparableTo(imported, design).hosts.every(({ id }) => ids.has(id))).toBe(true);
+  expect(alignIdsForComparison(imported, design).hosts.every(({ id }) => ids.has(id))).toBe(true);
 });
 
 it('takes a design with another name for a variant', () => {

@@ -1,13 +1,13 @@
 import { diffTopologies, type ElementChange } from '../../design/diff/diff-topologies.ts';
 import { withLinkIdsOf } from '../../design/diff/link-ids.ts';
-import { changesIn } from '../../design/diff/list-changes.ts';
+import { groupDiffIntoChanges } from '../../design/diff/list-changes.ts';
 import { applyChanges } from '../../design/diff/take-changes.ts';
 import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
 import { idsIn, usedIds } from '../../design/model/ids.ts';
 import { findIntegrityIssues } from '../../design/model/integrity.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { withIdsOf } from '../../change/same-things.ts';
+import { withTargetIds } from '../../change/same-things.ts';
 import { compareRunning, onlyProvenChanges } from './compare-running.ts';
 
 const texts = localizedTexts({
@@ -18,21 +18,24 @@ const texts = localizedTexts({
  * Returns `design` updated with the values in the running cluster's config files. Everything else
  * stays as designed. Undefined if the files do not fit the design.
  */
-export async function runningState(
+export async function designAsRunning(
   design: Topology,
   given: readonly GivenConfig[],
 ): Promise<{ readonly topology: Topology; readonly notes: readonly Message[] } | undefined> {
   const compared = await compareRunning(design, given);
   if (!compared.ok) return undefined;
   const withDesignIds = (read: Topology): Topology =>
-    withLinkIdsOf(withIdsOf(read, design, new Set()), design);
+    withLinkIdsOf(withTargetIds(read, design, new Set()), design);
   const planned = withDesignIds(compared.planned);
   const running = withoutUnknownZones(design, withDesignIds(compared.running));
   const diff = onlyProvenChanges(diffTopologies(planned, running), compared.gone);
   const designed = usedIds(design);
   const appliesToDesign = ({ id, change }: ElementChange): boolean =>
     designed.has(id) !== (change === 'added');
-  const changes = changesIn({ ...diff, elements: diff.elements.filter(appliesToDesign) });
+  const changes = groupDiffIntoChanges({
+    ...diff,
+    elements: diff.elements.filter(appliesToDesign),
+  });
   const topology = await withHostFaults(given, applyChanges(design, running, changes));
   if (findIntegrityIssues(topology).length > 0) return undefined;
   const said = [...compared.differences, ...compared.notCompared].map((each) => each.message);
@@ -45,7 +48,7 @@ export async function runningState(
  */
 async function withHostFaults(given: readonly GivenConfig[], design: Topology): Promise<Topology> {
   const { result } = await importConfigs(given);
-  const found = result.ok ? withIdsOf(result.design.topology, design, new Set()).hosts : [];
+  const found = result.ok ? withTargetIds(result.design.topology, design, new Set()).hosts : [];
   const hosts = design.hosts.map((host) => {
     const faults = found.find(({ id }) => id === host.id)?.faults;
     return faults === undefined ? host : { ...host, faults };

@@ -70,7 +70,7 @@ export interface CutSheet {
  * whole rectangle up to the last cell, so one stray cell would cost gigabytes.
  * @param most how many removed cells to name
  */
-export function cutToLimits(sheet: string, most: number): CutSheet {
+export function trimSheetToLimits(sheet: string, most: number): CutSheet {
   const outside: string[] = [];
   let [row, width, height] = [0, 0, 0];
   let cell = '';

@@ -5,9 +5,9 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { textsInFolder, importFiles } from '../../testing/imported.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
-import { describeState, describeVerdict } from '../../verdict/analysis/describe.ts';
+import { describeState, describeTolerances } from '../../verdict/analysis/describe.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
-import { wholeStatement } from '../../verdict/statement/statement.ts';
+import { fullVerdictText } from '../../verdict/statement/statement.ts';
 
 const folder = path.join(import.meta.dirname, '__fixtures__/clusters');
 const importFixture = (name: string) => importFiles(textsInFolder(path.join(folder, name)));
@@ -126,7 +126,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
 
 it.each(Object.entries(clusters))('judges %s', async (name, [verdict, alarms, facts]) => {
   const design = await importFixture(name);
-  const statement = wholeStatement(sayVerdict(indexTopology(design.topology)));
+  const statement = fullVerdictText(sayVerdict(indexTopology(design.topology)));
   expect.soft(renderMessage(statement, 'en')).toMatch(verdict);
   expect.soft([...new Set(design.alarms)].toSorted()).toEqual(alarms.toSorted());
   expect(design).toMatchObject({ masters: three, leftOut: [], ...facts });
@@ -173,6 +173,6 @@ it.each([
   const verdict = computeVerdict(index);
   const state = verdict.tolerates.component?.consequence;
   expect(state && renderMessage(describeState(index, state), 'en')).toContain(reason);
-  const [{ weakest } = {}] = describeVerdict(index, verdict);
+  const [{ weakest } = {}] = describeTolerances(index, verdict);
   expect(weakest && renderMessage(weakest, 'en')).toContain(reason);
 });

@@ -1,11 +1,11 @@
 import { strFromU8, strToU8, zipSync } from 'fflate';
 import { placeFields } from '../../design/commands/table/words.ts';
 import { readTable, tableLimits } from '../../design/commands/table/read-table.ts';
-import { writeCells } from '../../design/commands/table/write-rows.ts';
+import { cellsToTsv } from '../../design/commands/table/write-rows.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { unzipUpTo } from '../../design/persistence/unzip-up-to.ts';
 import { isConfig, type GivenConfig } from '../configs/read-configs.ts';
-import { sheetPaths, cutToLimits, mergedCellsIn, type MergedCells } from './sheet-parts.ts';
+import { sheetPaths, trimSheetToLimits, mergedCellsIn, type MergedCells } from './sheet-parts.ts';
 
 const texts = localizedTexts({
   damaged: '{file} is a damaged workbook. Open it in Excel and save it again.',
@@ -53,7 +53,7 @@ export async function readWorkbook(bytes: Uint8Array, file: string): Promise<Wor
   const textOf = (path: string): string => strFromU8(parts.get(path) ?? new Uint8Array());
   const paths = sheetPaths(textOf('xl/workbook.xml'), textOf('xl/_rels/workbook.xml.rels'));
   if (new Set(paths).size < paths.length) return failWith('damaged');
-  const cut = paths.map((path) => ({ path, ...cutToLimits(textOf(path), mostStray + 1) }));
+  const cut = paths.map((path) => ({ path, ...trimSheetToLimits(textOf(path), mostStray + 1) }));
   if (cut.reduce((sum, { size }) => sum + size, 0) > mostCells) return failWith('tooLarge');
   const { default: readSheets } = await import('read-excel-file/universal');
   // Repacks the trimmed sheets without compression. The library would decompress without a size
@@ -69,7 +69,7 @@ export async function readWorkbook(bytes: Uint8Array, file: string): Promise<Wor
     const name = all.length === 1 ? file : `${file} · ${sheet}`;
     const configOfRows = (rows: typeof data): GivenConfig => ({
       file: name,
-      text: `${writeCells(rows)}\n`,
+      text: `${cellsToTsv(rows)}\n`,
     });
     const outside = cut[at]?.outside ?? [];
     const whole = configOfRows(data);
@@ -92,7 +92,7 @@ export async function readWorkbook(bytes: Uint8Array, file: string): Promise<Wor
  * merged cells.
  */
 function withMergedLocations(rows: string[][], merged: readonly MergedCells[]): string[][] {
-  const reading = merged.length > 0 ? readTable(writeCells(rows)) : undefined;
+  const reading = merged.length > 0 ? readTable(cellsToTsv(rows)) : undefined;
   if (reading?.ok !== true) return rows;
   const { fields, heads } = reading.table;
   const filled = rows.map((row) => [...row]);

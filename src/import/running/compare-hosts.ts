@@ -4,16 +4,16 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import type { Topology } from '../../design/model/topology.ts';
 import { withLabel } from '../../report/blocks/inline.ts';
 import type { GivenConfig } from '../configs/facts.ts';
-import { withInstalledPasswords, designedFiles } from './designed-files.ts';
+import { withInstalledPasswords, expectedInstalledFiles } from './designed-files.ts';
 import {
   createDifference,
-  differencesOf,
+  diffProgramSettings,
   isCheckUnknown,
   type HostDifference,
 } from './differences.ts';
 import { listKinds, type HostProgram } from './programs.ts';
-import { DesignHosts, hostFilesIn, type HostFiles } from './running-hosts.ts';
-import { sayUncompared } from './uncompared-settings.ts';
+import { DesignHosts, readFilesByHost, type HostFiles } from './running-hosts.ts';
+import { uncomparedSettingsMessage } from './uncompared-settings.ts';
 
 const texts = localizedTexts({
   absent: 'The host does not have it.',
@@ -70,18 +70,18 @@ export async function compareHosts(
   design: Topology,
   given: readonly GivenConfig[],
 ): Promise<ComparedHosts> {
-  const { topology, site, files } = designedFiles(design);
+  const { topology, site, files } = expectedInstalledFiles(design);
   const hosts = new DesignHosts(site);
   const comparison = new Comparison(
     topology,
-    await hostFilesIn(files, hosts),
-    await hostFilesIn(withInstalledPasswords(given, topology, site), hosts),
+    await readFilesByHost(files, hosts),
+    await readFilesByHost(withInstalledPasswords(given, topology, site), hosts),
   );
   comparison.compareClusterLists();
   comparison.assignFilesWithoutHost();
   for (const at of site.hosts) comparison.compareHost(at.name, at.controlPlane !== undefined);
   const result = comparison.result();
-  return { ...result, notes: [...result.notes, sayUncompared(topology)] };
+  return { ...result, notes: [...result.notes, uncomparedSettingsMessage(topology)] };
 }
 
 class Comparison {
@@ -245,7 +245,7 @@ class Comparison {
 
   #sortedBySimilarity(all: readonly HostProgram[], wanted: HostProgram): HostProgram[] {
     const differenceCount = (each: HostProgram) =>
-      differencesOf('', each, wanted, this.#faults).length;
+      diffProgramSettings('', each, wanted, this.#faults).length;
     return all
       .filter(
         (each) => each.kind === wanted.kind && (!isKubeadmInput(each) || each.key === wanted.key),
@@ -260,7 +260,7 @@ class Comparison {
     scripts: ComparedProgram['scripts'],
     more: readonly HostDifference[] = [],
   ): void {
-    const differences = [...more, ...differencesOf(host, designed, running, this.#faults)];
+    const differences = [...more, ...diffProgramSettings(host, designed, running, this.#faults)];
     this.#programs.push({ host, designed, running, scripts, differences });
   }
 

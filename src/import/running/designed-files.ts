@@ -1,13 +1,13 @@
 import { parseAllDocuments, stringify } from 'yaml';
 import { buildBundle } from '../../bundle/bundle.ts';
 import { completeDesign } from '../../bundle/complete-design.ts';
-import { nodeTag } from '../../bundle/kubernetes/versions.ts';
+import { nodeVersionTag } from '../../bundle/kubernetes/versions.ts';
 import { vrrpSettings } from '../../design/model/vrrp-settings.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { buildSite, urlHost, type Site, type SiteHost } from '../../design/site/site.ts';
 import type { GivenConfig } from '../configs/facts.ts';
 import { hostNamed } from '../configs/tools/collected.ts';
-import { kubeadmCommands, type ClusterConfiguration } from './kubeadm-flags.ts';
+import { kubeadmStaticPodCommands, type ClusterConfiguration } from './kubeadm-flags.ts';
 import { vrrpPasswordFile } from '../../bundle/shell/remote.ts';
 
 /** What the hosts of a design run after its installation. */
@@ -22,7 +22,7 @@ export interface DesignedFiles {
  * Returns the files expected after installing `design`: those of the bundle, and simulated static
  * pods, the kubeadm ConfigMap and the lists of nodes and members.
  */
-export function designedFiles(design: Topology): DesignedFiles {
+export function expectedInstalledFiles(design: Topology): DesignedFiles {
   const complete = completeDesign(design);
   const { topology } = complete.index;
   const site = buildSite(complete.index);
@@ -109,9 +109,9 @@ function expectedStaticPods(
   config: ClusterConfiguration,
   design: Topology,
 ): GivenConfig[] {
-  const tag = nodeTag(design.cluster, at.controlPlane?.version);
+  const tag = nodeVersionTag(design.cluster, at.controlPlane?.version);
   const master = { name: at.name, address: at.address, port: design.cluster.apiServerPort };
-  return kubeadmCommands(config, master).map((command) => {
+  return kubeadmStaticPodCommands(config, master).map((command) => {
     const [name] = command;
     const image = name === 'etcd' ? name : `${name}:${tag}`;
     const metadata = { labels: { tier: 'control-plane' } };
@@ -132,7 +132,7 @@ function expectedNodeListYaml({ cluster }: Topology, { controlPlanes, workers }:
     spec: { taints: worker === undefined ? [{ key: role, effect: 'NoSchedule' }] : [] },
     status: {
       addresses: address === undefined ? [] : [{ type: 'InternalIP', address }],
-      nodeInfo: { kubeletVersion: nodeTag(cluster, (controlPlane ?? worker)?.version) },
+      nodeInfo: { kubeletVersion: nodeVersionTag(cluster, (controlPlane ?? worker)?.version) },
     },
   }));
   return items.length === 0 ? '' : stringify({ apiVersion: 'v1', kind: 'List', items });

@@ -43,7 +43,7 @@ export function createDifference(
  * Compares one program, fact by fact.
  * @param known kinds of faults that the design has already
  */
-export function differencesOf(
+export function diffProgramSettings(
   host: string | undefined,
   designed: HostProgram,
   running: HostProgram,

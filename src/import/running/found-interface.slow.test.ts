@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { planChange } from '../../change/make-plan.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { interfaceComments } from '../../design/site/found-interface.ts';
-import { openValues } from '../../design/site/open-values.ts';
+import { unfilledValuesOf } from '../../design/site/open-values.ts';
 import { importedDesign } from '../../testing/host-files.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { compareHosts } from './compare-hosts.ts';
-import { designedFiles } from './designed-files.ts';
+import { expectedInstalledFiles } from './designed-files.ts';
 
 describe.each([
   ['keepalived', topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build()],
   ['kube-vip', topology().stacked(3).kubeVip('10.0.0.100').build()],
 ])('an interface that install.sh finds for %s', (_, named) => {
   const design = { ...named, checks: { ...named.checks, examples: ['eth0'] } };
-  const { files } = designedFiles(design);
+  const { files } = expectedInstalledFiles(design);
   const installed = files.map((file) => ({
     ...file,
     text: file.text
@@ -22,7 +22,9 @@ describe.each([
   }));
 
   it('is no value to fill in', () => {
-    expect(openValues(indexTopology(design)).map(({ what }) => what)).not.toContain('interface');
+    expect(unfilledValuesOf(indexTopology(design)).map(({ what }) => what)).not.toContain(
+      'interface',
+    );
   });
 
   it('is no difference, unless the design names another', async () => {

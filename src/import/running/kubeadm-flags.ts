@@ -35,7 +35,7 @@ type Flags = Readonly<Record<string, string | undefined>>;
  * The commands of the static pods that kubeadm writes on a master, without the flags that depend on
  * its version. `e2e/kubeadm/static-pods.test.ts` compares them with those of the real program.
  */
-export function kubeadmCommands(config: ClusterConfiguration, master: Master): string[][] {
+export function kubeadmStaticPodCommands(config: ClusterConfiguration, master: Master): string[][] {
   const pki = config.certificatesDir ?? '/etc/kubernetes/pki';
   const { etcd } = config;
   return [

@@ -3,7 +3,7 @@ import { propertyOf, type PropertyOwner } from '../../design/model/properties.ts
 import type { Fault } from '../../design/model/faults.ts';
 import { joinWithSpaces } from '../../report/blocks/inline.ts';
 import { isNodeLocal } from '../configs/assemble/evidence.ts';
-import { judgeFacts, type JudgedCommands } from '../configs/checks/judge-facts.ts';
+import { simulateVrrpScripts, type JudgedCommands } from '../configs/checks/judge-facts.ts';
 import type {
   Fact,
   GivenConfig,
@@ -92,7 +92,7 @@ export async function hostProgramsIn(
   files: readonly ReadFile[],
   nameOf: HostNaming,
 ): Promise<HostProgram[]> {
-  const judged = await judgeFacts(files.flatMap(({ facts }) => facts));
+  const judged = await simulateVrrpScripts(files.flatMap(({ facts }) => facts));
   return files.flatMap((file) => [
     ...file.facts.flatMap((fact) => {
       if (fact.kind === 'proxy') return comparableProxy(fact, file.source, nameOf);

@@ -1,7 +1,7 @@
 import type { Message } from '../../design/model/message.ts';
 import type { Site } from '../../design/site/site.ts';
 import type { GivenConfig, HostReference } from '../configs/facts.ts';
-import { piecesOf } from '../configs/pieces.ts';
+import { findConfigsInText } from '../configs/pieces.ts';
 import { hostOfPath } from '../configs/text/host-of-path.ts';
 import { readHostRecord, withCollectedHosts, type HostRecord } from '../configs/tools/collected.ts';
 import { hostProgramsIn, type HostProgram, type ReadFile } from './programs.ts';
@@ -49,7 +49,7 @@ export class DesignHosts {
 }
 
 /** Groups files by host, and reads them. */
-export async function hostFilesIn(
+export async function readFilesByHost(
   given: readonly GivenConfig[],
   hosts: DesignHosts,
 ): Promise<HostFiles[]> {
@@ -109,7 +109,7 @@ function parseConfigFiles(files: readonly GivenConfig[]) {
   const read: ReadFile[] = [];
   const refused: HostFiles['refused'][number][] = [];
   for (const source of files) {
-    for (const { text, reader } of piecesOf(source.text, source.file)) {
+    for (const { text, reader } of findConfigsInText(source.text, source.file)) {
       if (!('read' in reader)) continue;
       const reading = reader.read(text, source.file);
       // Rejects a file with an unset variable, which would show as a false difference, or with a

@@ -7,7 +7,7 @@ import { summarizeImport } from '../../testing/imported.ts';
 import { withAddressesByName } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { explainScenario } from '../../verdict/analysis/scenario/explain-scenario.ts';
-import { likelyCase, sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { withLikelyAnswers, sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { importConfigs } from '../configs/read-configs.ts';
 
 const vip = '10.0.0.100';
@@ -104,7 +104,7 @@ it.each([
         }),
       );
       const [found, wanted] = [indexTopology(after.topology), apiStatesAfterLoss(index, each.id)];
-      expect(apiStatesAfterLoss(likelyCase(found))).toEqual(wanted);
+      expect(apiStatesAfterLoss(withLikelyAnswers(found))).toEqual(wanted);
       const isFatal = index.topology.hosts.some(
         ({ name }) => wanted[`${name} ${name}`] === 'unavailable',
       );

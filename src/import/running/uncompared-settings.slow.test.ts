@@ -3,10 +3,10 @@ import { buildBundle } from '../../bundle/bundle.ts';
 import { hostFilesDiffer } from '../../change/host-files.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import {
-  inWords,
+  translateLabel,
   properties,
   propertyOf,
-  valueType,
+  propertyValueType,
   type PropertyOwner,
 } from '../../design/model/properties.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -78,7 +78,7 @@ const noSettings =
 function testValuesFor(owner: PropertyOwner, key: string): unknown[] {
   const sample = samples[`${owner}.${key}`] ?? samples[key];
   if (sample !== undefined) return [sample];
-  const { type } = valueType(owner, key);
+  const { type } = propertyValueType(owner, key);
   if (type === 'number') return [17];
   if (type === 'boolean') return [true, false];
   return Object.keys(propertyOf(owner, key)?.choices ?? {}).map((each) =>
@@ -150,7 +150,7 @@ it.for(cases)(
         if (!design.hosts.some(({ id }) => hostFilesDiffer(design, other, id))) continue;
         reaching += 1;
         const isListed = uncomparedSettings[owner]?.some((each) => each === key);
-        if (isListed && said.includes(inWords(label, 'en'))) continue;
+        if (isListed && said.includes(translateLabel(label, 'en'))) continue;
         if (!(await compareWithExport(design, other)).isSeen) silent.add(key);
       }
     }

@@ -1,7 +1,7 @@
 import { groupBy } from '../../design/model/group-by.ts';
 import type { Flowchart, FlowchartEdge, FlowchartVertex, StatedFacts } from '../flowchart.ts';
-import { outlineOf } from '../mermaid/outline.ts';
-import { workersIn } from '../mermaid/view-habits.ts';
+import { indexSubgraphNesting } from '../mermaid/outline.ts';
+import { parseWorkerCount } from '../mermaid/view-habits.ts';
 
 /** A vertex or subgraph of a text. */
 export interface TextShape {
@@ -23,8 +23,8 @@ export interface Chart {
   readonly edgesOf: ReadonlyMap<string, readonly FlowchartEdge[]>;
 }
 
-export function chartOf(flowchart: Flowchart): Chart {
-  const { boxes, boxOf } = outlineOf(flowchart);
+export function indexFlowchart(flowchart: Flowchart): Chart {
+  const { boxes, boxOf } = indexSubgraphNesting(flowchart);
   const shapes = new Map<string, TextShape>();
   for (const { id, title, parent } of boxes.values()) {
     shapes.set(id, { id, box: true, label: title, parent, form: 'box', classes: [] });
@@ -89,7 +89,7 @@ export function compareCharts(old: Chart, edited: Chart): ShapeDifferences {
   // If a role has equally many removed and added shapes, pairs them in order. A “Replace all”
   // changes IDs and names together, but keeps the order.
   const roleKeyOf = ({ stated, label }: TextShape): string =>
-    stated && workersIn(label) === undefined ? `${stated.roles[0]} ${stated.isUnnamed}` : '';
+    stated && parseWorkerCount(label) === undefined ? `${stated.roles[0]} ${stated.isUnnamed}` : '';
   for (const [role, shapes] of groupBy(added, roleKeyOf)) {
     const olds = removed.filter((each) => roleKeyOf(each) === role);
     if (role === '' || olds.length !== shapes.length) continue;

@@ -3,9 +3,9 @@ import type { ShapeMeaning } from '../../picture/mermaid/view.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { oneLine } from '../mermaid/label-readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
-import { workersIn } from '../mermaid/view-habits.ts';
+import { parseWorkerCount } from '../mermaid/view-habits.ts';
 import type { TextShape } from './comparison.ts';
-import { findNamedPlace } from './place-edits.ts';
+import { findNamedHostOrDomain } from './place-edits.ts';
 import type { TextEdits } from './text-edits.ts';
 
 /** Maximum number of workers to add at once, in case of a typing error. */
@@ -23,13 +23,13 @@ const texts = localizedTexts({
  * @param around the element that contains the shape
  * @returns whether the labels are numbers of workers
  */
-export function planCount(
+export function planWorkerCountEdit(
   plan: TextEdits,
   was: TextShape,
   is: TextShape,
   around: ShapeMeaning | undefined,
 ): boolean {
-  const [before, after] = [was, is].map(({ label }) => workersIn(firstLine(label)));
+  const [before, after] = [was, is].map(({ label }) => parseWorkerCount(firstLine(label)));
   if (before === undefined || after === undefined) return false;
   const label = oneLine(is.label);
   if (after < before) {
@@ -40,7 +40,7 @@ export function planCount(
     plan.addNote(texts.tooMany, { label, most: mostAtOnce });
     return true;
   }
-  const named = findNamedPlace(plan.index, is.stated?.places ?? [])?.id ?? '';
+  const named = findNamedHostOrDomain(plan.index, is.stated?.places ?? [])?.id ?? '';
   const domain = [named, ...(around?.elements ?? [])].find((id) => plan.index.domains.has(id));
   for (let n = before; n < after; n += 1) {
     const failureDomain = domain ?? domainWithFewestWorkers(plan);

@@ -2,7 +2,7 @@ import { deviceIdOf } from '../../design/model/devices.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import type { DrawnDevice } from '../mermaid/flowchart-devices.ts';
 import type { NamedPlaces } from '../mermaid/flowchart-places.ts';
-import { findNamedPlace } from './place-edits.ts';
+import { findNamedHostOrDomain } from './place-edits.ts';
 import type { KnownShapes } from './text-edits.ts';
 
 const texts = localizedTexts({
@@ -10,7 +10,7 @@ const texts = localizedTexts({
 });
 
 /** Adds, renames, moves and removes the devices of the company's own load balancer. */
-export function planDevices(
+export function planApplianceEdits(
   { plan, before, oldShapes, shapes }: KnownShapes,
   old: readonly DrawnDevice[],
   edited: readonly DrawnDevice[],
@@ -24,7 +24,8 @@ export function planDevices(
     const own = plan.topology.endpoints.filter(({ kind }) => kind === 'external-lb');
     const endpoint = (own.find(({ id }) => elementsOf(is.endpoint).includes(id)) ?? own[0])?.id;
     const { name } = is;
-    const failureDomain = domainOf(is) ?? findNamedPlace(plan.index, places.get(is.id) ?? [])?.id;
+    const failureDomain =
+      domainOf(is) ?? findNamedHostOrDomain(plan.index, places.get(is.id) ?? [])?.id;
     const place = failureDomain === undefined ? {} : { failureDomain };
     if (endpoint === undefined) plan.addNote(texts.noEndpoint, { name });
     else plan.run({ type: 'add-device', endpoint, name, ...place }, name);

@@ -53,7 +53,7 @@ export interface EdgeEdit extends KnownShapes {
 }
 
 /** Adds, removes and restyles links according to the edges of the edited text. */
-export function planEdges(edit: EdgeEdit): void {
+export function planEdgeEdits(edit: EdgeEdit): void {
   const { plan, old, edited, before, shapes, oldShapes } = edit;
   const was = undirectedEdgesOf(old, (id) => id);
   // Identifies a shape by its previous ID. New shapes get a prefix, because they can reuse the ID

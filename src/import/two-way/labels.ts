@@ -24,7 +24,7 @@ const texts = localizedTexts({
  * Applies a changed label to the design: a name, an address, or the software of a load balancer.
  * @param relabelled elements whose own shape also has a new label, which takes priority
  */
-export function planLabel(
+export function planLabelEdit(
   plan: TextEdits,
   meaning: ShapeMeaning | undefined,
   was: TextShape,

@@ -2,9 +2,9 @@ import { sameValue } from '../../design/diff/same-value.ts';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { localizedTexts } from '../../design/model/message.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
-import { ownerAmong, type DrawnNote } from '../mermaid/flowchart-notes.ts';
+import { pickNoteOwner, type DrawnNote } from '../mermaid/flowchart-notes.ts';
 import { oneLine } from '../mermaid/label-readings.ts';
-import { findNamedPlace } from './place-edits.ts';
+import { findNamedHostOrDomain } from './place-edits.ts';
 import type { KnownShapes } from './text-edits.ts';
 
 const texts = localizedTexts({
@@ -12,14 +12,14 @@ const texts = localizedTexts({
 });
 
 /** Adds, changes, moves and removes notes. Notes that the view does not show stay as they are. */
-export function planNotes(
+export function planNoteEdits(
   { plan, before, oldShapes, shapes }: KnownShapes,
   old: readonly DrawnNote[],
   edited: readonly DrawnNote[],
 ): void {
   const ownerOf = ({ on = '', places = [] }: DrawnNote): string | undefined =>
-    findNamedPlace(withDeviceCards(plan.index), places)?.id ??
-    ownerAmong(plan.index, (shapes.get(on) ?? oldShapes.get(on))?.elements ?? []);
+    findNamedHostOrDomain(withDeviceCards(plan.index), places)?.id ??
+    pickNoteOwner(plan.index, (shapes.get(on) ?? oldShapes.get(on))?.elements ?? []);
   const excerptOf = ({ text }: DrawnNote): string => [...oneLine(text)].slice(0, 30).join('');
   const left = new Map(edited.filter(({ text }) => text !== '').map((note) => [note.id, note]));
   for (const was of old) {

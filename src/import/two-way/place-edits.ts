@@ -16,7 +16,7 @@ const texts = localizedTexts({
  * Moves the elements whose labels now name another place, such as `in zone-b` for `in zone-a`.
  * @param needsNoPlace whether a shape is left alone if its label no longer names a place
  */
-export function planNamedPlaces(
+export function planLocationLabelEdits(
   { plan, before, shapes, oldShapes }: KnownShapes,
   old: NamedPlaces,
   edited: NamedPlaces,
@@ -30,7 +30,7 @@ export function planNamedPlaces(
     const component = elements.find((id) => index.components.has(id));
     const host = deviceIdOf(elements[0] ?? '') ?? elements.find((id) => index.hosts.has(id));
     const last = is.at(-1);
-    const to = findNamedPlace(index, is);
+    const to = findNamedHostOrDomain(index, is);
     const isHost = index.hosts.has(to?.id ?? '');
     if (last !== undefined && to === undefined) {
       plan.addNote(texts.unknown, { shape, place: last.name });
@@ -46,7 +46,7 @@ export function planNamedPlaces(
 }
 
 /** The host or location that the last of `places` names. `in R1` also finds a rack if no zone has that name. */
-export function findNamedPlace(
+export function findNamedHostOrDomain(
   index: TopologyIndex,
   places: readonly NamedPlace[],
 ): Host | FailureDomain | undefined {

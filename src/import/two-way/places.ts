@@ -26,7 +26,7 @@ export interface PlaceEdit {
 }
 
 /** Moves elements whose shapes are now in another subgraph. */
-export function planMoves(edit: PlaceEdit): void {
+export function planSubgraphMoves(edit: PlaceEdit): void {
   const { old, edited, comparison, shapes } = edit;
   for (const shape of edited.shapes.values()) {
     const was = old.shapes.get(comparison.before.get(shape.id) ?? '');
@@ -96,7 +96,7 @@ function planMove(
   } else if (host !== undefined && (free || toDomain !== undefined)) {
     run({ type: 'move-host', host, failureDomain: toDomain ?? null });
   } else if (component !== undefined && toCluster !== undefined) {
-    if (!moveToCluster(plan, component, toCluster, label)) {
+    if (!moveToEtcdCluster(plan, component, toCluster, label)) {
       plan.addNote(texts.nowhere, { shape: label, place: parentLabelOf(edited, shape) });
     }
   } else if (component !== undefined && toHost !== undefined) {
@@ -122,7 +122,7 @@ function parentLabelOf(edited: Chart, shape: TextShape): string {
 }
 
 /** Moves an etcd member from its cluster to another one. */
-export function moveToCluster(
+export function moveToEtcdCluster(
   plan: TextEdits,
   component: string,
   to: string,
@@ -147,7 +147,7 @@ export function moveToCluster(
 /**
  * Removes the elements of deleted shapes in one step, after everything that stays has moved out.
  */
-export function planRemovals({ plan, comparison, old, oldShapes, edited }: PlaceEdit): void {
+export function planShapeRemovals({ plan, comparison, old, oldShapes, edited }: PlaceEdit): void {
   const ids = new Set<string>();
   const partsOf = new Set(
     [...edited.shapes.keys()].flatMap((id) => {

@@ -13,7 +13,7 @@ import type { Flowchart } from '../flowchart.ts';
 import { verbatim } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { flattenLayers } from '../mermaid/layers/without-layers.ts';
-import { chartOf, type TextShape } from './comparison.ts';
+import { indexFlowchart, type TextShape } from './comparison.ts';
 import { reconcileTextEdits, type KnownText } from './reconcile.ts';
 
 const design = fc.oneof(arbitraryDesign, arbitrarySoundDesign);
@@ -28,7 +28,7 @@ async function drawAndParseView(topology: Topology, view: ViewId): Promise<Known
 
 /** The text of a chart, as a person could have written it. */
 function printFlowchart(flowchart: Flowchart): string {
-  const { shapes, children } = chartOf(flowchart);
+  const { shapes, children } = indexFlowchart(flowchart);
   const print = (shape: TextShape): MermaidStatement =>
     shape.box
       ? {
@@ -61,7 +61,7 @@ function printFlowchart(flowchart: Flowchart): string {
 
 /** The content of a text, whatever its ids are: names, locations, lines. */
 function comparableContentOf({ flowchart, shapes }: KnownText): readonly string[] {
-  const chart = chartOf(flowchart);
+  const chart = indexFlowchart(flowchart);
   const key = (id: string | undefined): string =>
     id === undefined ? '' : (shapes.get(id)?.elements.toSorted().join('+') ?? '?');
   const said = [...chart.shapes.values()]
@@ -78,7 +78,7 @@ function comparableContentOf({ flowchart, shapes }: KnownText): readonly string[
 
 /** Returns `id` and the IDs of all shapes nested in it. */
 function subtreeIds(flowchart: Flowchart, id: string): ReadonlySet<string> {
-  const { children } = chartOf(flowchart);
+  const { children } = indexFlowchart(flowchart);
   const found = new Set([id]);
   for (const each of found) for (const child of children.get(each) ?? []) found.add(child.id);
   return found;
@@ -99,7 +99,7 @@ function editableShapes({
   flowchart,
   shapes,
 }: KnownText): (TextShape & { meaning: ShapeMeaning })[] {
-  return [...chartOf(flowchart).shapes.values()].flatMap((shape) => {
+  return [...indexFlowchart(flowchart).shapes.values()].flatMap((shape) => {
     const meaning = shapes.get(shape.id);
     return meaning === undefined || meaning.part ? [] : [{ ...shape, meaning }];
   });

@@ -3,28 +3,28 @@ import type { Localized, Message } from '../../design/model/message.ts';
 import type { ShapeMeaning, ViewId, ViewOptions } from '../../picture/mermaid/view.ts';
 import type { Flowchart } from '../flowchart.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { splitDevices } from '../mermaid/flowchart-devices.ts';
+import { extractBalancerAppliances } from '../mermaid/flowchart-devices.ts';
 import { withoutJunctions } from '../mermaid/flowchart-junctions.ts';
-import { splitNotes } from '../mermaid/flowchart-notes.ts';
-import { splitPlaces } from '../mermaid/flowchart-places.ts';
+import { extractNoteShapes } from '../mermaid/flowchart-notes.ts';
+import { extractLocationLines } from '../mermaid/flowchart-places.ts';
 import { flattenLayers } from '../mermaid/layers/without-layers.ts';
 import { oneLine } from '../mermaid/label-readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
-import { chartOf, compareCharts } from './comparison.ts';
-import { planCount } from './counts.ts';
-import { planDevices } from './device-edits.ts';
-import { planEdges } from './edges.ts';
-import { planLabel } from './labels.ts';
+import { indexFlowchart, compareCharts } from './comparison.ts';
+import { planWorkerCountEdit } from './counts.ts';
+import { planApplianceEdits } from './device-edits.ts';
+import { planEdgeEdits } from './edges.ts';
+import { planLabelEdit } from './labels.ts';
 import {
-  planNewInLayers,
+  planNewLayerShapes,
   planNewLocations,
-  planStatedFacts,
+  planShapeSettingEdits,
   withoutRefusedEdits,
 } from './layer-edits.ts';
 import { planNewShapes } from './new-shapes.ts';
-import { planNotes } from './note-edits.ts';
-import { planNamedPlaces } from './place-edits.ts';
-import { planMoves, planRemovals } from './places.ts';
+import { planNoteEdits } from './note-edits.ts';
+import { planLocationLabelEdits } from './place-edits.ts';
+import { planSubgraphMoves, planShapeRemovals } from './places.ts';
 import { TextEdits } from './text-edits.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 
@@ -61,8 +61,8 @@ export function reconcileTextEdits(
   const { remarks } = flattenLayers(text, known.flowchart);
   const editedPlain = withoutRefusedEdits(plan, known.flowchart, text);
   const [oldParts, editedParts] = [splitAnnotations(oldPlain), splitAnnotations(editedPlain)];
-  const old = chartOf(oldParts.rest);
-  const edited = chartOf(editedParts.rest);
+  const old = indexFlowchart(oldParts.rest);
+  const edited = indexFlowchart(editedParts.rest);
   const comparison = compareCharts(old, edited);
   const shapes = new Map<string, ShapeMeaning>();
   for (const [id, before] of comparison.before) {
@@ -76,8 +76,8 @@ export function reconcileTextEdits(
   const newShapes = { plan, view, edited, added, shapes, made };
   planNewLocations(plan, oldPlain, editedPlain);
   planNewShapes(newShapes);
-  planNewInLayers(newShapes);
-  planMoves(places);
+  planNewLayerShapes(newShapes);
+  planSubgraphMoves(places);
   const changed = [...edited.shapes.values()].flatMap((is) => {
     const was = old.shapes.get(comparison.before.get(is.id) ?? '');
     return was === undefined || was.label === is.label || is.stated?.isUnnamed === true
@@ -87,12 +87,14 @@ export function reconcileTextEdits(
   const relabelled = new Set(changed.map(({ is }) => shapes.get(is.id)?.elements[0] ?? ''));
   for (const { was, is } of changed) {
     const meaning = shapes.get(is.id);
-    const isCount = meaning === undefined && planCount(plan, was, is, shapes.get(is.parent ?? ''));
-    if (!isCount) planLabel(plan, meaning, was, is, relabelled);
+    const isCount =
+      meaning === undefined && planWorkerCountEdit(plan, was, is, shapes.get(is.parent ?? ''));
+    if (!isCount) planLabelEdit(plan, meaning, was, is, relabelled);
   }
   for (const is of edited.shapes.values()) {
     const was = old.shapes.get(comparison.before.get(is.id) ?? '');
-    if (was !== undefined) planStatedFacts(plan, shapes.get(is.id)?.elements ?? [], was.stated, is);
+    if (was !== undefined)
+      planShapeSettingEdits(plan, shapes.get(is.id)?.elements ?? [], was.stated, is);
   }
   const meanings = { plan, before: comparison.before, shapes, oldShapes: known.shapes };
   const isInFrame = (id: string): boolean => {
@@ -104,16 +106,16 @@ export function reconcileTextEdits(
   // whole label with a new name.
   const isRenamed = (id: string): boolean =>
     changed.some(({ was, is }) => is.id === id && firstLine(was.label) !== firstLine(is.label));
-  planNamedPlaces(
+  planLocationLabelEdits(
     meanings,
     oldParts.places,
     editedParts.places,
     (id) => isInFrame(id) || isRenamed(id),
   );
-  planRemovals(places);
-  planEdges({ ...meanings, old, edited, made });
-  planDevices(meanings, oldParts.devices, editedParts.devices, editedParts.places);
-  planNotes(meanings, oldParts.notes, editedParts.notes);
+  planShapeRemovals(places);
+  planEdgeEdits({ ...meanings, old, edited, made });
+  planApplianceEdits(meanings, oldParts.devices, editedParts.devices, editedParts.places);
+  planNoteEdits(meanings, oldParts.notes, editedParts.notes);
   const direction = directionOf(text.direction);
   if (direction !== directionOf(known.flowchart.direction)) {
     const patch = { [view]: { ...base.views[view], direction } };
@@ -158,9 +160,9 @@ function labelsIn({
  * separately.
  */
 function splitAnnotations(flowchart: Flowchart) {
-  const { rest, notes } = splitNotes(withoutJunctions(flowchart));
-  const { rest: plain, places } = splitPlaces(rest);
-  return { ...splitDevices(plain), notes, places };
+  const { rest, notes } = extractNoteShapes(withoutJunctions(flowchart));
+  const { rest: plain, places } = extractLocationLines(rest);
+  return { ...extractBalancerAppliances(plain), notes, places };
 }
 
 export function directionOf(direction: string): NonNullable<ViewOptions['direction']> {

@@ -1,7 +1,7 @@
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { createJobClient, noWorker } from '../platform/jobs/client.ts';
 import type { Workspace } from '../platform/react/workspace.tsx';
-import { goesOnTyping, isUndoOrRedo, typingPause } from '../store/calm-design.ts';
+import { continuesLastEdit, isUndoOrRedo, typingPause } from '../store/calm-design.ts';
 import { hasSameAssessment } from '../store/has-same-assessment.ts';
 
 /** Undo or redo steps less than this many milliseconds apart count as a held key. */
@@ -64,7 +64,7 @@ export function assessContinuously({ document, session }: Workspace): () => void
     changedAt = Date.now();
     // Delay the assessment while the user types or holds a key. Otherwise start it now, so that the
     // worker computes while the page renders the edit.
-    if (isHeld || goesOnTyping(state, previous)) asking ??= setTimeout(assess, typingPause);
+    if (isHeld || continuesLastEdit(state, previous)) asking ??= setTimeout(assess, typingPause);
     else assess();
   });
   assess();

@@ -1,6 +1,6 @@
 import type { LayerChangeId } from '../../design/commands/offers/layer-change-ids.ts';
 import { layerChanges } from '../../design/commands/offers/layer-changes.ts';
-import { pastedRoots } from '../../design/commands/parts/plan-paste.ts';
+import { pastedTopLevelIds } from '../../design/commands/parts/plan-paste.ts';
 import { message } from '../../design/model/message.ts';
 import { topologyIndex, type Workspace } from '../platform/react/workspace.tsx';
 
@@ -24,7 +24,7 @@ export function changeTopology({ document, session }: Workspace, id: LayerChange
     notify('warning', result.reason);
     return;
   }
-  const made = pastedRoots(before, result.topology);
+  const made = pastedTopLevelIds(before, result.topology);
   select(made);
   requestView('reveal', made);
 }

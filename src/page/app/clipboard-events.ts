@@ -1,7 +1,7 @@
 import { type Workspace } from '../platform/react/workspace.tsx';
-import { isEditingText, isForCanvas } from '../ui/editing-target.ts';
+import { isEditingText, targetPastesToCanvas } from '../ui/editing-target.ts';
 import { canEdit } from './actions/action-helpers.ts';
-import { finishCut, selectedText } from './actions/clipboard.ts';
+import { finishCut, selectionAsClipboardText } from './actions/clipboard.ts';
 
 /** Whether a clipboard event belongs to a text field, dialog, menu or editor, not to the canvas. */
 function isOutsideCanvas(event: ClipboardEvent): boolean {
@@ -21,9 +21,9 @@ function isOutsideCanvas(event: ClipboardEvent): boolean {
  * is the only access to the clipboard that needs no permission. Returns a function that
  * unsubscribes.
  */
-export function followClipboard(workspace: Workspace): () => void {
+export function handleClipboardEvents(workspace: Workspace): () => void {
   const writeSelection = (event: ClipboardEvent): string | undefined => {
-    const text = selectedText(workspace);
+    const text = selectionAsClipboardText(workspace);
     if (text === undefined) return undefined;
     event.clipboardData?.setData('text/plain', text);
     event.preventDefault();
@@ -38,7 +38,7 @@ export function followClipboard(workspace: Workspace): () => void {
     if (text !== undefined) finishCut(workspace, text);
   };
   const onPaste = (event: ClipboardEvent): void => {
-    if ((isOutsideCanvas(event) && !isForCanvas(event)) || !canEdit(workspace)) return;
+    if ((isOutsideCanvas(event) && !targetPastesToCanvas(event)) || !canEdit(workspace)) return;
     const files = Array.from(event.clipboardData?.files ?? []);
     const text = event.clipboardData?.getData('text/plain') ?? '';
     event.preventDefault();

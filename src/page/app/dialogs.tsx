@@ -1,6 +1,6 @@
 import type { ComponentType, FunctionComponent, ReactNode } from 'react';
 import type { Topology } from '../../design/model/topology.ts';
-import { forgetSteps } from '../platform/history-storage.ts';
+import { deleteUndoSteps } from '../platform/history-storage.ts';
 import { useSession, useWorkspace } from '../platform/react/workspace.tsx';
 import type { DialogId } from '../store/open-dialog.ts';
 import { lazyDialog } from './lazy-dialog.tsx';
@@ -27,7 +27,7 @@ export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<Dial
   goal: async () => (await import('../features/goal/goal-dialog.tsx')).GoalDialog,
   front: async () => (await import('../features/front/front-dialog.tsx')).FrontDialog,
   library: async () => (await import('../features/library/library-dialog.tsx')).LibraryDialog,
-  import: async () => (await import('../features/import/import-source.tsx')).ImportSource,
+  import: async () => (await import('../features/import/import-source.tsx')).ImportTextDialog,
   'save-version': async () =>
     (await import('../features/changes/save-version-dialog.tsx')).SaveVersionDialog,
   present: async () => (await import('../features/presentation/present-dialog.tsx')).PresentDialog,
@@ -69,7 +69,7 @@ export function Dialogs({ services }: { services: Services }): ReactNode {
         }}
         onOpen={(design, topology) => showDesign(document, session, design, topology)}
         onRemove={async (design) => {
-          await Promise.all([disk?.forget(design), forgetSteps(design)]);
+          await Promise.all([disk?.forget(design), deleteUndoSteps(design)]);
         }}
       />
     )

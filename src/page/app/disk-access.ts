@@ -26,7 +26,7 @@ export function diskAccess(parts: DiskParts): Disk | null {
   if (!canWriteFiles() && !isServed) return null;
   let loading: Promise<Disk> | undefined;
   const load = (): Promise<Disk> => {
-    loading ??= import('./disk.ts').then(({ startDisk }) => startDisk(parts));
+    loading ??= import('./disk.ts').then(({ startDiskSync }) => startDiskSync(parts));
     // Try again next time: the network may be back.
     loading.catch(() => {
       loading = undefined;

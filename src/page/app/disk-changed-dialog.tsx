@@ -3,7 +3,7 @@ import { useSession, useText } from '../platform/react/workspace.tsx';
 import { useTexts } from '../platform/react/use-texts.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
-import { diskFault } from '../platform/disk/disk-fault.ts';
+import { diskErrorMessage } from '../platform/disk/disk-fault.ts';
 import type { Disk } from './disk.ts';
 import { texts } from './texts.ts';
 
@@ -28,7 +28,7 @@ export function DiskChangedDialog({ disk }: { disk: Disk | null }): ReactElement
     if ((await disk?.saveAs()) === true) close();
   };
   const showErrorOf = (act: Promise<void>): void => {
-    act.catch((error: unknown) => setProblem(say(diskFault(error))));
+    act.catch((error: unknown) => setProblem(say(diskErrorMessage(error))));
   };
   const [title, text] =
     state === 'gone' || state === 'closed'

@@ -5,7 +5,7 @@ import type { FileLink } from '../../design/working-copy/file-protocol.ts';
 import type { DiskFileStorage } from '../platform/disk/disk-file-storage.ts';
 import type { DiskSaves } from '../platform/disk/disk-saves.ts';
 import { oneTabAtATime } from '../platform/disk/one-tab.ts';
-import { readServed, type ServedFileHandle } from '../platform/disk/served-file.ts';
+import { readServedFile, type ServedFileHandle } from '../platform/disk/served-file.ts';
 import { newId } from '../platform/new-id.ts';
 import type { DocumentStore } from '../store/document-store.ts';
 import type { SessionStore } from '../store/session-store.ts';
@@ -31,7 +31,7 @@ export interface LinkParts {
  * Opens a file of `quorate open`. Each file has one design in this browser, with its versions and
  * with the edits that never reached the file.
  */
-export function openLink(link: FileLink, parts: LinkParts): Promise<void> {
+export function openFileLink(link: FileLink, parts: LinkParts): Promise<void> {
   return oneTabAtATime(link.id, () => openServedFile(link, parts));
 }
 
@@ -40,7 +40,7 @@ async function openServedFile(
   { document, session, files, saves, showStored }: LinkParts,
 ): Promise<void> {
   const { notify } = session.getState();
-  const content = await readServed(link).catch(() => undefined);
+  const content = await readServedFile(link).catch(() => undefined);
   const handle: ServedFileHandle = { ...link, kind: 'served', name: content?.name ?? '' };
   const known = await files.designOf(handle).catch(() => undefined);
   if (known !== undefined) {

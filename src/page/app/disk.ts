@@ -8,14 +8,14 @@ import {
 } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { holdSameDesign } from '../../design/persistence/canonical-text.ts';
-import { writeOwnText } from '../../design/persistence/own-text.ts';
+import { serialiseForStorage } from '../../design/persistence/own-text.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
-import { fileLinkIn } from '../../design/working-copy/file-protocol.ts';
+import { parseFileLinkFragment } from '../../design/working-copy/file-protocol.ts';
 import type { DesignStorage } from '../platform/design-storage.ts';
 import { openDiskFileStorage } from '../platform/disk/disk-file-storage.ts';
-import { diskFault } from '../platform/disk/disk-fault.ts';
+import { diskErrorMessage } from '../platform/disk/disk-fault.ts';
 import type { DiskEvents, DiskSaves } from '../platform/disk/disk-saves.ts';
-import { canWriteFiles, hasFilePermission, pickTarget } from '../platform/disk/file-pickers.ts';
+import { canWriteFiles, hasFilePermission, pickFileToSave } from '../platform/disk/file-pickers.ts';
 import { saveFile } from '../platform/files.ts';
 import { newVersion } from '../platform/new-version.ts';
 import { isNarrow } from '../platform/react/narrow.ts';
@@ -65,7 +65,7 @@ export interface DiskParts {
 }
 
 /** Looks up the file of each opened design and saves edits to it. */
-export function startDisk(parts: DiskParts): Disk {
+export function startDiskSync(parts: DiskParts): Disk {
   const { document, session, designs } = parts;
   let starting: Promise<DiskSaves> | undefined;
   // Loaded on demand, because most designs have no file.
@@ -92,7 +92,7 @@ export function startDisk(parts: DiskParts): Disk {
       session.getState().set({ inFile: topology });
       return true;
     }
-    const handle = await pickTarget(name);
+    const handle = await pickFileToSave(name);
     if (handle !== undefined) await (await loadDiskSaves()).saveTo(handle);
     return handle !== undefined;
   };
@@ -113,18 +113,20 @@ export function startDisk(parts: DiskParts): Disk {
     return true;
   };
 
-  const link = fileLinkIn(location.hash);
+  const link = parseFileLinkFragment(location.hash);
   if (link === undefined) startInBackground();
   else {
     // Remove the token from the URL, to keep it out of bookmarks and screenshots. A reload finds
     // the stored design.
     history.replaceState(history.state, '', location.pathname + location.search);
     import('./disk-link.ts')
-      .then(({ openLink }) =>
-        openLink(link, { document, session, files, saves: loadDiskSaves, showStored }),
+      .then(({ openFileLink }) =>
+        openFileLink(link, { document, session, files, saves: loadDiskSaves, showStored }),
       )
       .catch((error: unknown) =>
-        session.getState().notify('error', message(texts.notOpened, { error: diskFault(error) })),
+        session
+          .getState()
+          .notify('error', message(texts.notOpened, { error: diskErrorMessage(error) })),
       )
       .finally(startInBackground);
   }
@@ -201,7 +203,7 @@ async function isDesignInStorage({ document, session, designs }: DiskParts): Pro
   // the file is the only copy.
   if (session.getState().saveState === 'failed') return true;
   const stored = await designs.load(designId).catch(() => undefined);
-  return stored === undefined || holdSameDesign(stored.text, writeOwnText(topology));
+  return stored === undefined || holdSameDesign(stored.text, serialiseForStorage(topology));
 }
 
 function diskEventHandlers(parts: DiskParts): DiskEvents {
@@ -238,7 +240,9 @@ function diskEventHandlers(parts: DiskParts): DiskEvents {
     onError(file, error) {
       if (complained) return;
       complained = true;
-      session.getState().notify('error', message(texts.failed, { file, error: diskFault(error) }));
+      session
+        .getState()
+        .notify('error', message(texts.failed, { file, error: diskErrorMessage(error) }));
     },
     onFollowed(file, topology) {
       const { compare } = session.getState();

@@ -5,10 +5,10 @@ import type { Workspace } from '../platform/react/workspace.tsx';
 import { createDocumentStore } from '../store/document-store.ts';
 import { createPreferencesStore } from '../store/preferences-store.ts';
 import { createSessionStore } from '../store/session-store.ts';
-import { keepEarlyKey, typeEarlyKeys } from './early-keys.ts';
+import { bufferKeyForDialog, replayBufferedKeys } from './early-keys.ts';
 
 let workspace: Workspace;
-const onFocus = (event: FocusEvent): void => typeEarlyKeys(event, workspace);
+const onFocus = (event: FocusEvent): void => replayBufferedKeys(event, workspace);
 
 beforeEach(() => {
   workspace = {
@@ -27,7 +27,7 @@ afterEach(() => {
 
 const press = (key: string): KeyboardEvent => {
   const event = new KeyboardEvent('keydown', { key, cancelable: true });
-  keepEarlyKey(event, workspace);
+  bufferKeyForDialog(event, workspace);
   return event;
 };
 

@@ -8,7 +8,7 @@ import type { Workspace } from '../platform/react/workspace.tsx';
  * Listens in the capture phase. Otherwise Enter would also press the button that still has the
  * focus.
  */
-export function keepEarlyKey(event: KeyboardEvent, { session }: Workspace): void {
+export function bufferKeyForDialog(event: KeyboardEvent, { session }: Workspace): void {
   const { dialog, earlyKeys, set } = session.getState();
   if (dialog === null) {
     if (earlyKeys.length > 0) set({ earlyKeys: [] });
@@ -31,7 +31,7 @@ export function isInOverlay({ target }: Event): boolean {
 }
 
 /** Types the kept keys once a field of the dialog has the focus. */
-export function typeEarlyKeys({ target }: FocusEvent, { session }: Workspace): void {
+export function replayBufferedKeys({ target }: FocusEvent, { session }: Workspace): void {
   const { earlyKeys, set } = session.getState();
   if (earlyKeys.length === 0 || !(target instanceof HTMLInputElement)) return;
   if (target.closest('[role=dialog]') === null || target.selectionStart === null) return;

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { ExportPopover } from '../features/export/export-popover.tsx';
-import { useZipOffer } from '../features/files/use-zip-offer.tsx';
+import { useZipDownloadControls } from '../features/files/use-zip-offer.tsx';
 
 /**
  * Passes the zip offer of the Files feature to `ExportPopover`, because features do not import each
  * other.
  */
 export function ExportDialog(): ReactNode {
-  return <ExportPopover zip={useZipOffer()} />;
+  return <ExportPopover zip={useZipDownloadControls()} />;
 }

@@ -3,7 +3,7 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import type { Topology } from '../../design/model/topology.ts';
 import type { DesignStorage } from '../platform/design-storage.ts';
 import { newId } from '../platform/new-id.ts';
-import { storageFault } from '../platform/storage-fault.ts';
+import { storageErrorMessage } from '../platform/storage-fault.ts';
 import { readStoredDesign, type StoredDesign } from '../platform/stored-design.ts';
 import type { SessionStore } from '../store/session-store.ts';
 
@@ -28,7 +28,7 @@ export interface FirstDesign {
  * Chooses the first design: the one that this tab had open before a reload, or the one edited last
  * on this device. Reports damaged designs.
  */
-export async function firstDesign(
+export async function loadInitialDesign(
   storage: DesignStorage,
   session: SessionStore,
   ofTab: string | null,
@@ -49,7 +49,7 @@ export async function firstDesign(
       notify('error', message(texts.damaged, { reason: found.damage }));
     return found.design ?? emptyDesign();
   } catch (error) {
-    notify('warning', message(texts.noStorage, { error: storageFault(error) }));
+    notify('warning', message(texts.noStorage, { error: storageErrorMessage(error) }));
     return { ...emptyDesign(), stored: false };
   }
 }

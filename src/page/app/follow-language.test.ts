@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Language } from '../../design/model/message.ts';
 import { createPreferencesStore } from '../store/preferences-store.ts';
 import { createSessionStore } from '../store/session-store.ts';
-import { followLanguage } from './follow-language.ts';
+import { applyWantedLanguage } from './follow-language.ts';
 import { loadLanguage } from './languages.ts';
 
 vi.mock('./languages.ts', () => ({
@@ -14,7 +14,7 @@ function setUpChinesePreference() {
   const session = createSessionStore();
   preferences.getState().set({ language: 'zh' });
   const wanted = (): Language => preferences.getState().language ?? 'en';
-  const follow = (): Promise<void> => followLanguage(wanted, { preferences, session });
+  const follow = (): Promise<void> => applyWantedLanguage(wanted, { preferences, session });
   const shown = (): Language => session.getState().language;
   return { preferences, session, shown, follow };
 }

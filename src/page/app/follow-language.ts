@@ -15,7 +15,7 @@ const notLoaded: Localized = {
  * Switches the page to the wanted language after loading its texts. If they cannot be loaded, the
  * page keeps its language and shows an error.
  */
-export async function followLanguage(
+export async function applyWantedLanguage(
   wanted: () => Language,
   { session, preferences }: Pick<Workspace, 'session' | 'preferences'>,
 ): Promise<void> {

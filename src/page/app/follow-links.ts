@@ -3,7 +3,7 @@ import { encodedDesignInLink } from '../../design/share/design-in-link.ts';
 import type { DesignStorage } from '../platform/design-storage.ts';
 import { isPhone } from '../platform/react/narrow.ts';
 import type { Workspace } from '../platform/react/workspace.tsx';
-import { openToRead } from './open-to-read.ts';
+import { openDesignReadOnly } from './open-to-read.ts';
 
 export const linkTexts = localizedTexts({
   link: 'Shared link',
@@ -15,7 +15,7 @@ export const linkTexts = localizedTexts({
  * Opens the design in the URL, now and whenever the URL changes. The fragment is removed from
  * the URL, so that a reload restores the edited design instead of the link.
  */
-export function followLinks(workspace: Workspace, storage: DesignStorage): Promise<void> {
+export function watchShareLinks(workspace: Workspace, storage: DesignStorage): Promise<void> {
   const openDesignInUrl = async (): Promise<void> => {
     const word = encodedDesignInLink(location.hash);
     if (word === undefined) return;
@@ -36,17 +36,17 @@ async function openSharedDesign(
   storage: DesignStorage,
   word: string,
 ): Promise<void> {
-  const [{ readLink }, { receiveDesign }] = await Promise.all([
+  const [{ decodeShareLink }, { receiveDesign }] = await Promise.all([
     import('../../design/share/read-link.ts'),
     import('./receive-design.ts'),
   ]);
-  const reading = readLink(word);
+  const reading = decodeShareLink(word);
   if (!reading.ok) {
     workspace.session.getState().notify('error', reading.message);
     return;
   }
   const openDesign: Workspace['openDesign'] = isPhone()
-    ? (topology) => openToRead(workspace, topology, word)
+    ? (topology) => openDesignReadOnly(workspace, topology, word)
     : workspace.openDesign;
   const name = message(linkTexts.link);
   await receiveDesign({ ...workspace, openDesign }, storage, reading.topology, { name });

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { ImportPanel } from '../features/import/import-panel.tsx';
-import { LeftOutList } from '../features/problems/left-out-list.tsx';
+import { NotImportedList } from '../features/problems/left-out-list.tsx';
 import { OpenQuestions } from '../features/problems/questions.tsx';
 import { chooseFiles } from '../platform/files.ts';
 import { useSession, useWorkspace } from '../platform/react/workspace.tsx';
@@ -19,7 +19,7 @@ export function ImportedPanel(): ReactNode {
   return (
     <PanelFrame title={<ImportTitle />}>
       <ImportPanel
-        leftOut={<LeftOutList />}
+        leftOut={<NotImportedList />}
         questions={
           unknown.length === 0 ? null : <OpenQuestions facts={unknown} assumption={null} />
         }

@@ -1,4 +1,4 @@
-import { loadSteps, saveSteps } from '../platform/history-storage.ts';
+import { loadUndoSteps, saveUndoSteps } from '../platform/history-storage.ts';
 import { storedTextOf } from '../platform/stored-design.ts';
 import type { DocumentState, DocumentStore } from '../store/document-store.ts';
 
@@ -9,7 +9,7 @@ const pause = 1_000;
  * Keeps the undo steps of each design, so that they are there when it is opened again. The first
  * step after a pause is stored at once, because a closing tab may store nothing.
  */
-export function keepHistory(document: DocumentStore): void {
+export function persistUndoHistory(document: DocumentStore): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let edited = -Infinity;
   const save = ({ designId, topology, history } = document.getState()): void => {
@@ -18,11 +18,11 @@ export function keepHistory(document: DocumentStore): void {
     timer = undefined;
     // Ignore a storage error, which the header already shows as “Not saved”. Undo then works only
     // until the page closes.
-    saveSteps(designId, topology, history).catch(() => undefined);
+    saveUndoSteps(designId, topology, history).catch(() => undefined);
   };
   const restore = async ({ designId, topology }: DocumentState): Promise<void> => {
     const text = storedTextOf(topology);
-    const steps = text === undefined ? undefined : await loadSteps(designId, text);
+    const steps = text === undefined ? undefined : await loadUndoSteps(designId, text);
     if (steps !== undefined && document.getState().designId === designId) {
       document.getState().recall(topology, steps);
     }

@@ -9,7 +9,7 @@ export const asImported: Localized = { en: 'As imported' };
  * Saves each imported design as a version. Imported files describe the running cluster, so change
  * plans can start from that version.
  */
-export function keepImported(session: SessionStore, versions: VersionStorage): void {
+export function saveImportsAsVersions(session: SessionStore, versions: VersionStorage): void {
   session.subscribe(({ imported, language }, previous) => {
     const reading = imported?.readings.at(-1);
     if (imported === null || reading === undefined) return;

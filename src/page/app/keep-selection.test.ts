@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { createDocumentStore } from '../store/document-store.ts';
 import { createSessionStore } from '../store/session-store.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { keepSelection } from './keep-selection.ts';
+import { keepSelectionValid } from './keep-selection.ts';
 
 it('deselects only elements that an undo removes', () => {
   const document = createDocumentStore('one', topology().zones(1).stacked(1).build());
   const session = createSessionStore();
-  keepSelection({ document, session });
+  keepSelectionValid({ document, session });
   document.getState().dispatch({ type: 'add-host' });
   const [first, added] = document.getState().topology.hosts.map(({ id }) => id);
   session.getState().select([first!, added!]);
@@ -20,7 +20,7 @@ it('deselects only elements that an undo removes', () => {
 it('restores the previous selection if an undo removes all selected elements', () => {
   const document = createDocumentStore('one', topology().zones(1).stacked(1).build());
   const session = createSessionStore();
-  keepSelection({ document, session });
+  keepSelectionValid({ document, session });
   const { dispatch, undo } = document.getState();
   const [first] = document.getState().topology.hosts.map(({ id }) => id);
   session.getState().select([first!]);

@@ -6,7 +6,7 @@ import { existingIds } from '../store/membership.ts';
  * Removes elements from the selection when undo or another tab deletes them. If undo removes the
  * whole selection, for example a pasted copy, the previous selection is restored.
  */
-export function keepSelection({
+export function keepSelectionValid({
   document,
   session,
 }: Pick<Workspace, 'document' | 'session'>): () => void {

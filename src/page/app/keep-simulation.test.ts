@@ -4,13 +4,13 @@ import { createDocumentStore } from '../store/document-store.ts';
 import { createSessionStore } from '../store/session-store.ts';
 import { beginSimulation, toggleFailed } from '../store/simulation.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { keepSimulation } from './keep-simulation.ts';
+import { keepSimulationValid } from './keep-simulation.ts';
 import { comparisonIn, simulationIn } from '../store/mode.ts';
 
 function startSimulation() {
   const document = createDocumentStore('one', topology().zones(3).stacked(3).build());
   const session = createSessionStore();
-  keepSimulation({ document, session });
+  keepSimulationValid({ document, session });
   session
     .getState()
     .enter({ kind: 'simulate', simulation: ['m1', 'm2'].reduce(toggleFailed, beginSimulation()) });

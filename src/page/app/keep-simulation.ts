@@ -1,11 +1,11 @@
 import type { Workspace } from '../platform/react/workspace.tsx';
-import { withoutMissing } from '../store/simulation.ts';
+import { dropDeletedTargets } from '../store/simulation.ts';
 
 /**
  * Updates a running simulation after an edit and drops deleted elements from it. Opening another
  * design ends the simulation and the comparison.
  */
-export function keepSimulation({
+export function keepSimulationValid({
   document,
   session,
 }: Pick<Workspace, 'document' | 'session'>): () => void {
@@ -13,7 +13,7 @@ export function keepSimulation({
     if (state.topology === previous.topology) return;
     const { mode, simulate, leave } = session.getState();
     if (state.designId === previous.designId)
-      simulate((now) => withoutMissing(now, state.topology));
+      simulate((now) => dropDeletedTargets(now, state.topology));
     else leave(mode.kind);
   });
 }

@@ -10,7 +10,7 @@ const firstTexts: Readonly<Partial<Record<Language, TranslationFile>>> = {
 let chosen: Language = 'en';
 
 /** Loads the translations that the page needs at startup. Rejects if they cannot be loaded. */
-export async function loadFirstTexts(language: Language): Promise<void> {
+export async function loadStartupTranslations(language: Language): Promise<void> {
   chosen = language;
   const file = await firstTexts[language]?.();
   if (file !== undefined) addTranslations(language, file.default);

@@ -1,9 +1,9 @@
 import type { ComponentType } from 'react';
-import { lazyPart, type PreloadablePart } from '../ui/lazy-part.tsx';
+import { lazyComponent, type PreloadablePart } from '../ui/lazy-part.tsx';
 import { loadAllTexts } from './languages.ts';
 
 /**
- * A {@link lazyPart} that also loads the remaining translations, because only some are loaded at
+ * A {@link lazyComponent} that also loads the remaining translations, because only some are loaded at
  * startup.
  */
 export function lazyFeature<Props extends object>(
@@ -11,5 +11,5 @@ export function lazyFeature<Props extends object>(
 ): PreloadablePart<Props> {
   // Render nothing in the prerendered start page, which lacks the styles of lazily loaded features.
   if (import.meta.env.SSR) return Object.assign(() => null, { preload: load });
-  return lazyPart(async () => (await Promise.all([load(), loadAllTexts()]))[0]);
+  return lazyComponent(async () => (await Promise.all([load(), loadAllTexts()]))[0]);
 }

@@ -1,11 +1,11 @@
 import { isShown } from '../ui/is-shown.ts';
-import { firstStop } from './regions.ts';
+import { firstTabStop } from './regions.ts';
 
 /**
  * Restores the keyboard focus after a key press removed the focused element: in the same part of
  * the page, or on the canvas where it was last.
  */
-export function catchLostFocus(): void {
+export function watchForLostFocus(): void {
   let last: Element | null = null;
   let region: Element | null = null;
   /** The shape that had the focus last. */
@@ -23,8 +23,8 @@ export function catchLostFocus(): void {
     if (last === null || isShown(last) || (activeElement !== body && activeElement !== last))
       return;
     const canvas = document.querySelector('[role=application]')?.closest('[data-region]');
-    const onCanvas = shape !== undefined && isShown(shape) ? shape : canvas && firstStop(canvas);
-    const stop = (region !== canvas && region && firstStop(region)) || onCanvas;
+    const onCanvas = shape !== undefined && isShown(shape) ? shape : canvas && firstTabStop(canvas);
+    const stop = (region !== canvas && region && firstTabStop(region)) || onCanvas;
     stop?.focus({ preventScroll: stop === shape });
   };
   // Wait, because other code may restore the focus itself. A menu does so only after its animation.

@@ -1,22 +1,22 @@
 import { loadCanvas } from '../features/canvas/canvas-area.tsx';
-import { firstLook } from '../platform/first-look/leave.ts';
+import { prerenderedOverlay } from '../platform/first-look/leave.ts';
 import '../ui/theme.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { hasContent } from '../../design/model/has-content.ts';
 import { initialLanguage } from '../platform/initial-language.ts';
-import { followKeyboard } from '../platform/keyboard.ts';
-import { followUpdates } from '../platform/offline/app-updates.ts';
+import { trackOnScreenKeyboard } from '../platform/keyboard.ts';
+import { watchAppUpdates } from '../platform/offline/app-updates.ts';
 import { preferenceStorage } from '../platform/text-storage.ts';
 import { resolveTheme } from '../platform/react/theme.ts';
 import { enforceTrustedTypes } from '../platform/trusted-types.ts';
 import { openVersionStorage } from '../platform/version-storage.ts';
 import { createPreferencesStore } from '../store/preferences-store.ts';
 import { App } from './app.tsx';
-import { followLanguage } from './follow-language.ts';
-import { loadFirstTexts } from './languages.ts';
+import { applyWantedLanguage } from './follow-language.ts';
+import { loadStartupTranslations } from './languages.ts';
 import { reportLoadErrors } from './report-load-errors.ts';
-import { catchLostFocus } from './lost-focus.ts';
+import { watchForLostFocus } from './lost-focus.ts';
 import { announceChanges } from './announce-changes.ts';
 import { startWorkspace } from './start.ts';
 import { createActions } from './actions/registry.ts';
@@ -32,21 +32,21 @@ if (root === null) throw new Error('index.html has no #root');
 const preloadCanvas = (): Promise<unknown> => loadCanvas().catch(() => undefined);
 // Without a prerendered start page, a design is about to open: from a link, or from an earlier
 // visit.
-if (firstLook() === null) void preloadCanvas();
+if (prerenderedOverlay() === null) void preloadCanvas();
 
 const preferences = createPreferencesStore(preferenceStorage);
 const currentLanguage = () => initialLanguage(preferences.getState().language, navigator.languages);
 const versions = openVersionStorage();
 const [{ workspace, storage, disk, saveNow }] = await Promise.all([
   startWorkspace(preferences, versions, currentLanguage),
-  loadFirstTexts(currentLanguage()),
+  loadStartupTranslations(currentLanguage()),
 ]);
 workspace.session.getState().set({ language: currentLanguage() });
 announceChanges(workspace, currentLanguage);
 reportLoadErrors(workspace);
 const currentTheme = () => resolveTheme(preferences.getState().theme);
 // Offer app updates only in production builds. In development, files change all the time.
-const updates = import.meta.env.PROD ? followUpdates(import.meta.url) : null;
+const updates = import.meta.env.PROD ? watchAppUpdates(import.meta.url) : null;
 const services: Services = {
   workspace,
   storage,
@@ -60,13 +60,13 @@ const services: Services = {
 
 const applyPreferences = (): void => {
   document.documentElement.dataset['theme'] = currentTheme();
-  void followLanguage(currentLanguage, workspace);
+  void applyWantedLanguage(currentLanguage, workspace);
 };
 preferences.subscribe(applyPreferences);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', applyPreferences);
 applyPreferences();
-followKeyboard();
-catchLostFocus();
+trackOnScreenKeyboard();
+watchForLostFocus();
 
 if (hasContent(workspace.document.getState().topology)) await preloadCanvas();
 createRoot(root).render(

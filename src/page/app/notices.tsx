@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { message } from '../../design/model/message.ts';
 import { useEdit } from '../platform/react/edit.ts';
 import { useSession, useText, useWorkspace } from '../platform/react/workspace.tsx';
-import { deletedHosts } from '../store/deleted-hosts.ts';
+import { deletedHostsMessage } from '../store/deleted-hosts.ts';
 import { useToasts } from '../ui/toast.tsx';
 
 /**
@@ -25,7 +25,7 @@ export function Notices(): null {
     () =>
       document.subscribe((now, was) => {
         if (now.topology === was.topology) return;
-        const deleted = deletedHosts(was, now);
+        const deleted = deletedHostsMessage(was, now);
         if (deleted === undefined) toasts.dismiss(withAction);
         else {
           const action = {

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { haproxyFile, keepalivedFile } from '../../testing/imported.ts';
-import { hostsAsLines, listedDesign } from '../../testing/pasted-rows.ts';
+import { hostsAsLines, designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import type { Workspace } from '../platform/react/workspace.tsx';
 import { openFiles, pastedFile } from './open-files.ts';
@@ -37,7 +37,7 @@ it.each(['k8s.corp.example k8s-vip', 'k8s-vip k8s.corp.example'])(
     await openFiles(workspace, [new File([text], pastedFile)]);
     const { dialog } = set.mock.calls[0]![0];
     expect(dialog.id).toBe('paste-rows');
-    const listed = await listedDesign(dialog.text);
+    const listed = await designFromPastedHosts(dialog.text);
     expect(listed.endpoints).toMatchObject([{ name: 'k8s.corp.example', address: '10.1.0.10' }]);
     expect(hostsAsLines(listed)).toEqual([
       'cp-1 10.1.0.21 control-plane etcd',

@@ -5,22 +5,22 @@ import {
   type GivenConfig,
 } from '../../import/configs/read-configs.ts';
 import { mostFolderFiles } from '../../import/open/folder-files.ts';
-import { wholeCandidate, type ImportCandidate } from '../../import/import-candidate.ts';
+import { candidateFromTopology, type ImportCandidate } from '../../import/import-candidate.ts';
 import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { configTextsAmongOthers } from '../../import/open/config-texts.ts';
+import { configTextsOrEmpty } from '../../import/open/config-texts.ts';
 import { isEnvFile, withEnvValues } from '../../import/open/env-values.ts';
 import { hostsFileAsList } from '../../import/open/hosts-file-list.ts';
-import { listAsDrawing } from '../../import/open/list-as-drawing.ts';
+import { hostListAsNewDesign } from '../../import/open/list-as-drawing.ts';
 import { candidatesOf, readAnyFile, type FileReading } from '../../import/open/read-any-file.ts';
 import { isClusterOf } from '../../import/open/same-design.ts';
 import type { ChosenFiles } from '../features/changes/use-sources.ts';
-import { showReading } from '../features/import/show-reading.ts';
+import { openImportResult } from '../features/import/show-reading.ts';
 import { filesInChosenFolder } from '../platform/disk/dropped-folder.ts';
 import type { FilesOnDisk } from '../platform/disk/file-pickers.ts';
 import { parseFlowchart } from '../platform/mermaid-parser.ts';
 import type { Origin, Workspace } from '../platform/react/workspace.tsx';
-import { givenState, now } from '../store/comparison.ts';
+import { externalComparedState, now } from '../store/comparison.ts';
 
 const texts = localizedTexts({
   tooLarge: '{file} was not opened, because it is larger than 20 MB.',
@@ -91,7 +91,7 @@ export async function openFiles(
   const clusters = configs.length > 0 ? await importClusters(configs) : [];
   for (const cluster of clusters) {
     const { title, line, result } = cluster;
-    if (result.ok) candidates.push(listAsDrawing(cluster));
+    if (result.ok) candidates.push(hostListAsNewDesign(cluster));
     else if (known.length > 0 || files.some(({ name }) => name.includes('/'))) {
       const place = line > 1 ? `${title}:${line}` : title;
       const reason = message(texts.config, { place, reason: result.failure.message });
@@ -127,13 +127,18 @@ export async function openFiles(
     return;
   }
   const all = [
-    ...designs.map(({ file, topology }) => wholeCandidate(file, topology)),
+    ...designs.map(({ file, topology }) => candidateFromTopology(file, topology)),
     ...candidates,
   ];
   if (all.length === 0) return;
   const chosen = bestCandidateIndex(all);
   const open = (): void =>
-    showReading(workspace, { files, candidates: all }, { chosen, corrections: new Map() }, again);
+    openImportResult(
+      workspace,
+      { files, candidates: all },
+      { chosen, corrections: new Map() },
+      again,
+    );
   const { topology: design } = workspace.document.getState();
   const running =
     again || all.length > 1 ? undefined : await runningStateOf(design, all[0], configs);
@@ -141,7 +146,7 @@ export async function openFiles(
     open();
     return;
   }
-  const after = givenState(message(texts.running), running.topology);
+  const after = externalComparedState(message(texts.running), running.topology);
   session.compare({ before: now, after, notes: running.notes, openApart: open });
 }
 
@@ -177,11 +182,14 @@ async function runningStateOf(
 ) {
   if (configs.length === 0 || cluster?.result.ok !== true) return undefined;
   if (!isClusterOf(design, cluster.result.design.topology)) return undefined;
-  return (await import('../../import/open/running-state.ts')).runningState(design, configs);
+  return (await import('../../import/open/running-state.ts')).designAsRunning(design, configs);
 }
 
 /** Reads the designs of files for a comparison, without opening them. */
-export async function readCompared(design: Topology, files: readonly File[]): Promise<ChosenFiles> {
+export async function readFilesToCompare(
+  design: Topology,
+  files: readonly File[],
+): Promise<ChosenFiles> {
   const candidates: ImportCandidate[] = [];
   const readings: (readonly [string, FileReading])[] = [];
   for (const file of files) readings.push([file.name, await readSingleFile(file)]);
@@ -254,7 +262,7 @@ async function readConfigTexts(files: readonly File[]): Promise<readonly GivenCo
     // Size 0 exempts a directly chosen file from the size limit for files in folders, because a
     // node list can be large.
     const size = file.name.includes('/') ? file.size : 0;
-    configs.push(...(await configTextsAmongOthers(file.name, size, bytesOf)));
+    configs.push(...(await configTextsOrEmpty(file.name, size, bytesOf)));
   }
   return withEnvValues(
     configs.map((each) => ({ ...each, isInFolder: !isChosenDirectly(each.file) })),

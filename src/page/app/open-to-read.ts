@@ -6,7 +6,7 @@ import type { Workspace } from '../platform/react/workspace.tsx';
  * Shows the design of a link without saving it, so that a stray finger changes nothing. The link
  * stays in the address bar until another design or a copy is opened: a reload needs it.
  */
-export function openToRead(
+export function openDesignReadOnly(
   { document, session }: Pick<Workspace, 'document' | 'session'>,
   topology: Topology,
   word: string,
@@ -26,7 +26,7 @@ export function openToRead(
 }
 
 /** Opens the read-only design as an editable copy with a new id. */
-export function editCopy({ document, session }: Workspace): void {
+export function openEditableCopy({ document, session }: Workspace): void {
   const { topology, open } = document.getState();
   const { leave, set } = session.getState();
   leave('simulate');

@@ -3,37 +3,39 @@ import { useAction } from '../platform/react/actions.tsx';
 import { useTexts } from '../platform/react/use-texts.ts';
 import { shownPanel } from '../store/open-panel.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
-import { lazyPart, type PreloadablePart } from '../ui/lazy-part.tsx';
+import { lazyComponent, type PreloadablePart } from '../ui/lazy-part.tsx';
 import { PanelClose } from '../ui/panel-frame.tsx';
 import { Spinner } from '../ui/spinner.tsx';
 import { useBoundaryLabels } from './boundary-labels.ts';
-import { chooseCompared } from './choose-compared.ts';
+import { chooseFilesToCompare } from './choose-compared.ts';
 import type { Services } from './services.ts';
 import { texts } from './texts.ts';
 import styles from './workbench.module.css';
 
 type Shown = NonNullable<ReturnType<typeof shownPanel>>;
 
-const ChangesPanel = lazyPart(
+const ChangesPanel = lazyComponent(
   async () => (await import('../features/changes/changes-panel.tsx')).ChangesPanel,
 );
 
 export const lazyPanels: Readonly<Record<Exclude<Shown, 'changes'>, PreloadablePart>> = {
-  inspector: lazyPart(async () => (await import('../features/inspector/inspector.tsx')).Inspector),
-  problems: lazyPart(async () => (await import('../features/problems/problems.tsx')).Problems),
-  hosts: lazyPart(async () => (await import('../features/hosts/hosts-panel.tsx')).HostsPanel),
-  mermaid: lazyPart(
+  inspector: lazyComponent(
+    async () => (await import('../features/inspector/inspector.tsx')).Inspector,
+  ),
+  problems: lazyComponent(async () => (await import('../features/problems/problems.tsx')).Problems),
+  hosts: lazyComponent(async () => (await import('../features/hosts/hosts-panel.tsx')).HostsPanel),
+  mermaid: lazyComponent(
     async () => (await import('../features/mermaid/mermaid-panel.tsx')).MermaidPanel,
   ),
-  files: lazyPart(async () => (await import('../features/files/files-panel.tsx')).FilesPanel),
-  analysis: lazyPart(
+  files: lazyComponent(async () => (await import('../features/files/files-panel.tsx')).FilesPanel),
+  analysis: lazyComponent(
     async () => (await import('../features/analysis/analysis-panel.tsx')).AnalysisPanel,
   ),
-  settings: lazyPart(
+  settings: lazyComponent(
     async () => (await import('../features/inspector/settings/settings-panel.tsx')).SettingsPanel,
   ),
-  import: lazyPart(async () => (await import('./imported-panel.tsx')).ImportedPanel),
-  'what-if': lazyPart(
+  import: lazyComponent(async () => (await import('./imported-panel.tsx')).ImportedPanel),
+  'what-if': lazyComponent(
     async () => (await import('../features/simulation/what-if-sheet.tsx')).WhatIfSheet,
   ),
 };
@@ -53,7 +55,7 @@ export function OpenPanel({ shown, services }: { shown: Shown; services: Service
         }
       >
         <PanelClose value={close}>
-          {Panel ? <Panel /> : <ChangesPanel {...services} chooseFiles={chooseCompared} />}
+          {Panel ? <Panel /> : <ChangesPanel {...services} chooseFiles={chooseFilesToCompare} />}
         </PanelClose>
       </Suspense>
     </ErrorBoundary>

@@ -1,10 +1,17 @@
-import { pastedRoots, planPaste, type PastePlace } from '../../design/commands/parts/plan-paste.ts';
-import { mayListHosts, whyNoList } from '../../design/commands/table/read-table.ts';
+import {
+  pastedTopLevelIds,
+  planPaste,
+  type PastePlace,
+} from '../../design/commands/parts/plan-paste.ts';
+import { mayListHosts, whyNoHostList } from '../../design/commands/table/read-table.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import type { CopiedPart } from '../../design/model/part.ts';
-import { isKnownText } from '../../import/open/read-any-file.ts';
-import { looksLikePart, readPart } from '../../design/persistence/part-text.ts';
+import { hasKnownFormat } from '../../import/open/read-any-file.ts';
+import {
+  looksLikeCopiedSelection,
+  parseCopiedSelection,
+} from '../../design/persistence/part-text.ts';
 import { topologyIndex, type Workspace } from '../platform/react/workspace.tsx';
 import { openFiles, pastedFile } from './open-files.ts';
 
@@ -21,16 +28,16 @@ interface PastedKind {
 }
 
 const pastedKinds: readonly PastedKind[] = [
-  { looksRight: looksLikePart, take: pasteCopiedElements },
+  { looksRight: looksLikeCopiedSelection, take: pasteCopiedElements },
   // Designs, diagrams and config files are handled like opened files.
   {
-    looksRight: (text) => isKnownText(text, pastedFile),
+    looksRight: (text) => hasKnownFormat(text, pastedFile),
     // Copied text often lacks the final line break, which some programs require.
     take: (workspace, text) =>
       openFiles(workspace, [new File([text.endsWith('\n') ? text : `${text}\n`], pastedFile)]),
   },
   {
-    looksRight: (text) => mayListHosts(text) && whyNoList(text) === undefined,
+    looksRight: (text) => mayListHosts(text) && whyNoHostList(text) === undefined,
     take: ({ session }, text) => session.getState().set({ dialog: { id: 'paste-rows', text } }),
   },
 ];
@@ -43,13 +50,13 @@ export async function pasteText(workspace: Workspace, text: string): Promise<voi
     return;
   }
   const kind = pastedKinds.find(({ looksRight }) => looksRight(text));
-  if (kind === undefined) notify('warning', whyNoList(text) ?? message(texts.foreign));
+  if (kind === undefined) notify('warning', whyNoHostList(text) ?? message(texts.foreign));
   else await kind.take(workspace, text);
 }
 
 function pasteCopiedElements({ document, session }: Workspace, text: string): void {
   const { notify, select, requestView, pointer } = session.getState();
-  const reading = readPart(text, pastedFile);
+  const reading = parseCopiedSelection(text, pastedFile);
   if (!reading.ok) {
     notify('error', reading.message);
     return;
@@ -68,7 +75,7 @@ function pasteCopiedElements({ document, session }: Workspace, text: string): vo
     return;
   }
   set({ cut: null });
-  const made = pastedRoots(before, result.topology);
+  const made = pastedTopLevelIds(before, result.topology);
   select(made);
   requestView('reveal', made);
 }

@@ -21,7 +21,7 @@ async function loadPrinting(): Promise<void> {
  * Makes the browser's Print command print the design document (the page for Word) instead of the
  * editor. Returns a function that unsubscribes.
  */
-export function followPrinting(workspace: Workspace): () => void {
+export function handleBrowserPrint(workspace: Workspace): () => void {
   let soon: ReturnType<typeof setTimeout> | undefined;
   const stop = workspace.session.subscribe(({ assessment }) => {
     if (assessment === null || !hasContent(workspace.document.getState().topology)) return;

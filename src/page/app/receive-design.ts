@@ -3,11 +3,11 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import type { Topology } from '../../design/model/topology.ts';
 import { isSameDesign } from '../../import/open/same-design.ts';
 import { holdSameDesign } from '../../design/persistence/canonical-text.ts';
-import { writeOwnText } from '../../design/persistence/own-text.ts';
+import { serialiseForStorage } from '../../design/persistence/own-text.ts';
 import type { DesignStorage } from '../platform/design-storage.ts';
 import type { Origin, Workspace } from '../platform/react/workspace.tsx';
 import { readStoredDesign } from '../platform/stored-design.ts';
-import { givenState, now } from '../store/comparison.ts';
+import { externalComparedState, now } from '../store/comparison.ts';
 import { showDesign } from './open-design.ts';
 
 export const receivedTexts = localizedTexts({
@@ -36,7 +36,7 @@ export async function receiveDesign(
   if (known === undefined || (known.isEqual && handle !== undefined)) {
     openApart();
     if (edited === undefined) return;
-    const before = givenState(message(receivedTexts.published), edited.from);
+    const before = externalComparedState(message(receivedTexts.published), edited.from);
     session.getState().compare({ before, after: now, notes: edited.notes });
     return;
   }
@@ -49,7 +49,7 @@ export async function receiveDesign(
     session.getState().notify('info', message(receivedTexts.here, { name }));
     return;
   }
-  const after = givenState(name, topology);
+  const after = externalComparedState(name, topology);
   session.getState().compare({ before: now, after, notes, openApart });
 }
 
@@ -71,11 +71,11 @@ async function findKnownDesign(
   // If the storage fails, search no stored designs, so that the design still opens.
   const stored = await storage.listNewest(maxCandidates).catch(() => []);
   const { designId, topology, readOnly } = document.getState();
-  const text = writeOwnText(given);
+  const text = serialiseForStorage(given);
   // Skip the open design if it is read-only, because this browser has not stored it.
   const states = readOnly
     ? []
-    : [{ id: designId, topology, isEqual: holdSameDesign(writeOwnText(topology), text) }];
+    : [{ id: designId, topology, isEqual: holdSameDesign(serialiseForStorage(topology), text) }];
   for (const design of stored) {
     if (design.id === designId || design.name !== given.metadata.name) continue;
     const reading = await readStoredDesign(design);

@@ -13,19 +13,19 @@ import {
   type DesignStorage,
 } from '../platform/design-storage.ts';
 import { newId } from '../platform/new-id.ts';
-import { storageFault } from '../platform/storage-fault.ts';
+import { storageErrorMessage } from '../platform/storage-fault.ts';
 import type { StoredDesign } from '../platform/stored-design.ts';
 import { tabDesignStorage } from '../platform/text-storage.ts';
 import type { VersionStorage } from '../platform/version-storage.ts';
 import { askBeforeClosing } from './ask-before-closing.ts';
 import { diskAccess } from './disk-access.ts';
 import type { Disk } from './disk.ts';
-import { firstDesign } from './first-design.ts';
-import { followLinks } from './follow-links.ts';
-import { keepHistory } from './keep-history.ts';
-import { keepImported } from './keep-imported.ts';
-import { keepSelection } from './keep-selection.ts';
-import { keepSimulation } from './keep-simulation.ts';
+import { loadInitialDesign } from './first-design.ts';
+import { watchShareLinks } from './follow-links.ts';
+import { persistUndoHistory } from './keep-history.ts';
+import { saveImportsAsVersions } from './keep-imported.ts';
+import { keepSelectionValid } from './keep-selection.ts';
+import { keepSimulationValid } from './keep-simulation.ts';
 import { openAsNew } from './open-design.ts';
 import { loadSimulatorOnDemand } from './load-simulator-on-demand.ts';
 import { isNarrow } from '../platform/react/narrow.ts';
@@ -64,7 +64,11 @@ export async function startWorkspace(
   const storage = openDesignStorage(({ name }) =>
     session.getState().notify('warning', message(texts.parted, { name })),
   );
-  const { id, topology, stored } = await firstDesign(storage, session, tabDesignStorage.read());
+  const { id, topology, stored } = await loadInitialDesign(
+    storage,
+    session,
+    tabDesignStorage.read(),
+  );
   const document = createDocumentStore(id, topology);
   const disk = diskAccess({ document, session, designs: storage, versions, language });
   const openDesign: Workspace['openDesign'] = (next, origin = {}) => {
@@ -89,12 +93,12 @@ export async function startWorkspace(
     await flush();
     return session.getState().saveState !== 'failed';
   };
-  keepHistory(document);
-  keepImported(session, versions);
-  keepSelection(workspace);
-  keepSimulation(workspace);
+  persistUndoHistory(document);
+  saveImportsAsVersions(session, versions);
+  keepSelectionValid(workspace);
+  keepSimulationValid(workspace);
   loadSimulatorOnDemand(session);
-  await followLinks(workspace, storage);
+  await watchShareLinks(workspace, storage);
   return { workspace, storage, disk, saveNow };
 }
 
@@ -134,7 +138,9 @@ function setUpAutosave(
     }
     if (saveState === 'failed' && !complained) {
       complained = true;
-      session.getState().notify('error', message(texts.saveFailed, { error: storageFault(error) }));
+      session
+        .getState()
+        .notify('error', message(texts.saveFailed, { error: storageErrorMessage(error) }));
     }
   };
   const onFollowed = (): void => {

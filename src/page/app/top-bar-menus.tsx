@@ -17,7 +17,7 @@ const groups = [
  * The entries of the main menu. A wide page omits the first group, because it has buttons for those
  * actions.
  */
-export function MainEntries(): ReactNode {
+export function MainMenuEntries(): ReactNode {
   const items = groups.map(useMenuActions).slice(useNarrow() ? 0 : 1);
   return (
     <MenuEntries

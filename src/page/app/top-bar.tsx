@@ -16,12 +16,12 @@ import styles from './app.module.css';
 import { ImportButton } from './import-title.tsx';
 import { lazyFeature } from './lazy-feature.ts';
 import { Logo } from './logo.tsx';
-import { editCopy } from './open-to-read.ts';
+import { openEditableCopy } from './open-to-read.ts';
 import { texts } from './texts.ts';
-import { MainEntries } from './top-bar-menus.tsx';
+import { MainMenuEntries } from './top-bar-menus.tsx';
 
 const ChangesNote = lazyFeature(
-  async () => (await import('../features/changes/changes-line.tsx')).ChangesNote,
+  async () => (await import('../features/changes/changes-line.tsx')).PendingChangesLabel,
 );
 
 export function TopBar(): ReactNode {
@@ -48,7 +48,7 @@ function ReadOnlyTopBar(): ReactNode {
         <b>{name || t('unnamed')}</b>
         {t('readOnly')}
       </p>
-      <Button onClick={() => editCopy(workspace)}>{t('editCopy')}</Button>
+      <Button onClick={() => openEditableCopy(workspace)}>{t('editCopy')}</Button>
     </header>
   );
 }
@@ -67,7 +67,7 @@ function EditorTopBar(): ReactNode {
           </Button>
         )
       }
-      menu={<MainEntries />}
+      menu={<MainMenuEntries />}
     />
   );
   return (

@@ -1,6 +1,6 @@
 import { hasContent } from '../../design/model/has-content.ts';
 import type { DocumentStore } from '../store/document-store.ts';
-import { isPartPending } from '../ui/lazy-part.tsx';
+import { isLazyComponentPending } from '../ui/lazy-part.tsx';
 
 /**
  * The page counts as loaded after this many frames in a row without a pending lazy component. One
@@ -16,6 +16,6 @@ export async function whenStartPageLoaded(document: DocumentStore): Promise<void
   const start = performance.now();
   for (let left = quietFrames; left > 0 && performance.now() - start < timeout;) {
     await new Promise(requestAnimationFrame);
-    left = isPartPending() ? quietFrames : left - 1;
+    left = isLazyComponentPending() ? quietFrames : left - 1;
   }
 }

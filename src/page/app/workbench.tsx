@@ -7,7 +7,7 @@ import { useTexts } from '../platform/react/use-texts.ts';
 import { useSession, useDocument, useSessionCommands } from '../platform/react/workspace.tsx';
 import { isSimulating, isReadOnly } from '../store/mode.ts';
 import { isChoosingFront } from '../store/open-dialog.ts';
-import { shownPanel, shownSize } from '../store/open-panel.ts';
+import { shownPanel, shownPanelSize } from '../store/open-panel.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { PartBoundary } from '../ui/lazy-part.tsx';
 import { Sheet } from '../ui/sheet.tsx';
@@ -19,7 +19,9 @@ import styles from './workbench.module.css';
 import { texts } from './texts.ts';
 
 export const LazyOpenPanel = lazyFeature(async () => (await import('./panels.tsx')).OpenPanel);
-const Answer = lazyFeature(async () => (await import('../features/simulation/answer.tsx')).Answer);
+const Answer = lazyFeature(
+  async () => (await import('../features/simulation/answer.tsx')).SimulationResultCard,
+);
 
 /** The main area: a full-width canvas, overlaid by the palette and at most one panel. */
 export function Workbench({ services }: { services: Services }): ReactNode {
@@ -30,7 +32,7 @@ export function Workbench({ services }: { services: Services }): ReactNode {
   const simulating = useSession(isSimulating);
   const readOnly = useDocument((state) => state.readOnly);
   const shown = useSession(shownPanel);
-  const size = useSession(shownSize);
+  const size = useSession(shownPanelSize);
   const width = usePanelWidth();
   const isReplaced = useSession(isChoosingFront) && !narrow;
   const covers = width === null;

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
-import { drawWithAreas } from '../../picture/drawn/draw-picture.ts';
+import { drawPictureWithBoxes } from '../../picture/drawn/draw-picture.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { badgesOf, listedElements } from './elements.ts';
+import { badgesOf, elementsForScreenReaders } from './elements.ts';
 
 const areasOf = (
   index: ReturnType<typeof indexTopology>,
-): ReturnType<typeof drawWithAreas>['areas'] =>
-  drawWithAreas(index, { language: 'en', theme: 'light' }).areas;
+): ReturnType<typeof drawPictureWithBoxes>['areas'] =>
+  drawPictureWithBoxes(index, { language: 'en', theme: 'light' }).areas;
 
 it.each(templates.map(({ id, build }) => [id, build] as const))(
   'lists every element of %s, at its place in the picture',
@@ -16,7 +16,7 @@ it.each(templates.map(({ id, build }) => [id, build] as const))(
     const index = indexTopology(build());
     const areas = areasOf(index);
     const { failureDomains, hosts, components, endpoints } = index.topology;
-    const listed = listedElements(index).map(({ id }) => id);
+    const listed = elementsForScreenReaders(index).map(({ id }) => id);
     expect(listed).toEqual(
       [...failureDomains, ...hosts, ...components, ...endpoints].map(({ id }) => id),
     );

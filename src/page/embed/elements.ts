@@ -1,5 +1,5 @@
 import { severities, type Severity } from '../../verdict/diagnostics/diagnostic.ts';
-import { addressIn } from '../../design/graph/endpoint-target.ts';
+import { configuredEndpointAddress } from '../../design/graph/endpoint-target.ts';
 import { nodeAddress, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { ElementKind } from '../../design/model/kind-names.ts';
 import type { DrawnDesign } from '../../picture/drawn/draw-picture.ts';
@@ -17,7 +17,7 @@ export interface ListedElement {
   readonly address: string | null;
 }
 
-export function listedElements(index: TopologyIndex): readonly ListedElement[] {
+export function elementsForScreenReaders(index: TopologyIndex): readonly ListedElement[] {
   const { failureDomains, hosts, components, endpoints, cluster } = index.topology;
   return [
     ...failureDomains.map(({ id, kind, name }) => ({ id, kind, name, address: null })),
@@ -32,7 +32,7 @@ export function listedElements(index: TopologyIndex): readonly ListedElement[] {
       id: endpoint.id,
       kind: endpoint.kind,
       name: endpoint.name,
-      address: addressIn(endpoint) ?? cluster.endpoint,
+      address: configuredEndpointAddress(endpoint) ?? cluster.endpoint,
     })),
   ];
 }

@@ -1,7 +1,7 @@
 import { message, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { readOwnText } from '../../design/persistence/own-text.ts';
-import { carriedPrefix, unpackWord } from '../../design/persistence/encoded-topology.ts';
+import { parseStoredDesign } from '../../design/persistence/own-text.ts';
+import { carriedPrefix, inflateBase64Url } from '../../design/persistence/encoded-topology.ts';
 import { encodedDesignInLink } from '../../design/share/design-in-link.ts';
 import { texts } from './texts.ts';
 
@@ -28,7 +28,7 @@ export async function loadDesign(hash: string, src: string | null): Promise<Load
     const bytes = await answer.arrayBuffer();
     if (bytes.byteLength > maxBytes) return failure(texts.tooLarge);
     const text = new TextDecoder().decode(bytes);
-    const topology = text.includes('\uFFFD') ? undefined : readOwnText(text);
+    const topology = text.includes('\uFFFD') ? undefined : parseStoredDesign(text);
     if (topology !== undefined) return { ok: true, topology };
     const [{ readText }, { readDocument }] = await Promise.all([
       import('../../design/persistence/read-text.ts'),
@@ -57,8 +57,8 @@ function parseUrl(src: string): URL | undefined {
  */
 async function readSharedDesign(word: string): Promise<Loaded> {
   const unpacked =
-    word.startsWith(carriedPrefix) && unpackWord(word.slice(carriedPrefix.length), maxBytes);
-  const topology = typeof unpacked === 'object' ? readOwnText(unpacked.text) : undefined;
+    word.startsWith(carriedPrefix) && inflateBase64Url(word.slice(carriedPrefix.length), maxBytes);
+  const topology = typeof unpacked === 'object' ? parseStoredDesign(unpacked.text) : undefined;
   if (topology !== undefined) return { ok: true, topology };
-  return (await import('../../design/share/read-link.ts')).readLink(word);
+  return (await import('../../design/share/read-link.ts')).decodeShareLink(word);
 }

@@ -5,7 +5,7 @@ import { memo, useMemo, useRef, type KeyboardEvent, type ReactNode } from 'react
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { kindNames } from '../../design/model/kind-names.ts';
 import { pictureColours } from '../../picture/drawn/colours.ts';
-import { drawWithAreas, type DrawnDesign } from '../../picture/drawn/draw-picture.ts';
+import { drawPictureWithBoxes, type DrawnDesign } from '../../picture/drawn/draw-picture.ts';
 import { useMedia } from '../platform/react/media.ts';
 import { svgNode } from '../platform/react/svg-node.ts';
 import { cx } from '../ui/cx.ts';
@@ -13,7 +13,7 @@ import { SeverityIcon } from '../ui/severity-icon.tsx';
 import hidden from '../ui/visually-hidden.module.css';
 import {
   badgesOf,
-  listedElements,
+  elementsForScreenReaders,
   type SeverityBadge,
   type ListedElement,
   type Severities,
@@ -21,7 +21,7 @@ import {
 import styles from './embed.module.css';
 import { severityTexts, texts, type Translator } from './texts.ts';
 import { usePan } from './use-pan.ts';
-import { useView } from './use-view.ts';
+import { usePanZoomView } from './use-view.ts';
 
 /**
  * The picture's width on a phone in portrait. A narrow picture is scaled down less, so its text is
@@ -49,7 +49,7 @@ export function EmbeddedPicture({ index, theme, severities, speech }: PicturePro
   const upright = useMedia('(width < 600px) and (orientation: portrait)');
   const { picture, areas } = useMemo(
     () =>
-      drawWithAreas(index, {
+      drawPictureWithBoxes(index, {
         language,
         theme,
         title: false,
@@ -58,8 +58,8 @@ export function EmbeddedPicture({ index, theme, severities, speech }: PicturePro
     [index, language, theme, upright],
   );
   const { width, height } = picture.attributes;
-  const { view, move, zoom, showAll } = useView(frame, Number(width), Number(height));
-  const elements = useMemo(() => listedElements(index), [index]);
+  const { view, move, zoom, showAll } = usePanZoomView(frame, Number(width), Number(height));
+  const elements = useMemo(() => elementsForScreenReaders(index), [index]);
   const badges = useMemo(() => badgesOf(areas, severities), [areas, severities]);
   const dragging = usePan(frame, move, zoom);
   const handlePanZoomKey = (event: KeyboardEvent): void => {

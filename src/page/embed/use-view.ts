@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import type { Position, Size } from '../../design/layout/rect.ts';
-import { panView, viewOfAll, zoomView, type FrameView } from './view.ts';
+import { panView, fitDrawingToFrame, zoomView, type FrameView } from './view.ts';
 
 export interface ViewTools {
   /** `null` until the frame is measured. */
@@ -12,7 +12,7 @@ export interface ViewTools {
 }
 
 /** Fits the whole drawing into the frame, also after a resize, until the user moves or zooms. */
-export function useView(
+export function usePanZoomView(
   frame: RefObject<HTMLElement | null>,
   width: number,
   height: number,
@@ -22,7 +22,7 @@ export function useView(
   const touched = useRef(false);
   const showAll = useCallback((): void => {
     touched.current = false;
-    setView(viewOfAll({ width, height }, size.current));
+    setView(fitDrawingToFrame({ width, height }, size.current));
   }, [width, height]);
   useLayoutEffect(() => {
     const { current } = frame;

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { viewOfAll, zoomView } from './view.ts';
+import { fitDrawingToFrame, zoomView } from './view.ts';
 
 describe('embedded view', () => {
   it('shows the whole drawing at first', () => {
     const side = fc.integer({ min: 1, max: 5000 });
     fc.assert(
       fc.property(side, side, (width, height) => {
-        const view = viewOfAll({ width, height }, { width: 800, height: 500 });
+        const view = fitDrawingToFrame({ width, height }, { width: 800, height: 500 });
         expect(view.scale).toBeLessThanOrEqual(1);
         // Designs that are too large for any frame reach the minimum scale.
         fc.pre(view.scale > 0.05);

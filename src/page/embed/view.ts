@@ -12,7 +12,7 @@ const scales = { least: 0.05, most: 2 };
 const margin = 20;
 
 /** Fits the whole drawing into the frame, without enlarging it. */
-export function viewOfAll(drawing: Size, { width, height }: Size): FrameView {
+export function fitDrawingToFrame(drawing: Size, { width, height }: Size): FrameView {
   const room = { width: width - 2 * margin, height: height - 2 * margin };
   const scale = clampScale(Math.min(1, room.width / drawing.width, room.height / drawing.height));
   return {

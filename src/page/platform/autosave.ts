@@ -1,5 +1,5 @@
 import { blankTopology } from '../../design/model/blank-topology.ts';
-import { writeOwnText } from '../../design/persistence/own-text.ts';
+import { serialiseForStorage } from '../../design/persistence/own-text.ts';
 import type { DocumentState, DocumentStore } from '../store/document-store.ts';
 import type { DesignStorage } from './design-storage.ts';
 import { newId } from './new-id.ts';
@@ -43,7 +43,7 @@ export interface Autosave {
   readonly dispose: () => void;
 }
 
-const blankText = writeOwnText(blankTopology());
+const blankText = serialiseForStorage(blankTopology());
 
 /** The text that the storage holds for a design that was just opened. Empty for a new design. */
 function storedTexts({ topology }: DocumentState): Set<string> {
@@ -79,7 +79,7 @@ export function startAutosave(
     id: designId,
     name: topology.metadata.name,
     savedAt: now(),
-    text: writeOwnText(topology),
+    text: serialiseForStorage(topology),
   });
   /** Whether to skip saving: the design is read-only, or blank and never edited. */
   const isUntouched = ({ history, readOnly }: DocumentState, { text }: StoredDesign): boolean =>

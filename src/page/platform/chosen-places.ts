@@ -25,13 +25,13 @@ function storedPlacementKeys(): ReadonlySet<string> {
  * Returns a predicate: whether Quorate, and not the user, put a host of `design` in its current
  * location.
  */
-export function chosenPlacesOf(design: string): (host: Host) => boolean {
+export function autoPlacedPredicate(design: string): (host: Host) => boolean {
   let keys: ReadonlySet<string> | undefined;
   return (host) => (keys ??= storedPlacementKeys()).has(placementKey(design, host));
 }
 
 /** Remembers the locations of the hosts that an edit has added or moved. */
-export function keepChosenPlaces(
+export function storeAutoPlacements(
   design: string,
   before: readonly Host[],
   after: readonly Host[],

@@ -21,7 +21,7 @@ export async function writeClipboard(text: string | Promise<string>): Promise<vo
 }
 
 /** Like {@link writeClipboard}, for formatted text with a plain form for programs that need it. */
-export async function writeFormatted(
+export async function writeHtmlToClipboard(
   made: Promise<{ readonly html: string; readonly text: string }>,
 ): Promise<void> {
   const clipboard = navigator.clipboard as Clipboard | undefined;

@@ -1,6 +1,6 @@
 import { inLanguage, type Language, type Localized } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { isOwnComputer } from '../../design/share/own-computer.ts';
+import { isLocalOnlyUrl } from '../../design/share/own-computer.ts';
 import { shareLink } from '../../design/share/share-link.ts';
 import { pageAddress } from './page-address.ts';
 
@@ -14,7 +14,7 @@ export function designLink(
   topology: Topology,
   language: Language,
 ): { readonly label: string; readonly url: string } | undefined {
-  if (isOwnComputer(pageAddress())) return undefined;
+  if (isLocalOnlyUrl(pageAddress())) return undefined;
   const link = shareLink(topology, pageAddress());
   return link.ok ? { label: inLanguage(openDesign, language), url: link.url } : undefined;
 }

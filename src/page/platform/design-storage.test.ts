@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { emptyTopology } from '../../design/model/topology.ts';
-import { writeOwnText } from '../../design/persistence/own-text.ts';
+import { serialiseForStorage } from '../../design/persistence/own-text.ts';
 import { writeDocument } from '../../design/persistence/write-document.ts';
-import { planAdditions, repairRecord } from './design-storage.ts';
+import { planDesignInserts, repairDesignRecord } from './design-storage.ts';
 import type { StoredDesign } from './stored-design.ts';
 
 const design = (id: string, text = id): StoredDesign => ({ id, name: id, savedAt: 1, text });
@@ -12,7 +12,7 @@ describe('adding designs', () => {
     let next = 0;
     const newId = (): string => `new-${(next += 1)}`;
     const designs = [design('a'), design('b', 'other'), design('c'), design('c', 'twice')];
-    const { puts, added } = planAdditions(designs, [design('a'), design('b')], newId);
+    const { puts, added } = planDesignInserts(designs, [design('a'), design('b')], newId);
     expect(puts.map(({ id, text }) => [id, text])).toEqual([
       ['new-1', 'other'],
       ['c', 'c'],
@@ -28,15 +28,15 @@ describe('adding designs', () => {
 
   it('adds a design even if the same one is in the trash', () => {
     const trashed = { ...design('a'), trashedAt: 5 };
-    const { puts } = planAdditions([design('a')], [trashed], () => 'new');
+    const { puts } = planDesignInserts([design('a')], [trashed], () => 'new');
     expect(puts).toEqual([{ ...design('a'), id: 'new' }]);
   });
 
   it('recognises existing designs in any format, and their copies', () => {
     const inTrash = { ...design('a'), trashedAt: 5 };
-    const copy = { ...design('a', writeOwnText(emptyTopology('a'))), id: 'new' };
+    const copy = { ...design('a', serialiseForStorage(emptyTopology('a'))), id: 'new' };
     const again = design('a', writeDocument(emptyTopology('a')));
-    const { puts, added } = planAdditions([again], [inTrash, copy], () => 'newer');
+    const { puts, added } = planDesignInserts([again], [inTrash, copy], () => 'newer');
     expect([puts, added.known, added.ids]).toEqual([[], 1, ['new']]);
   });
 });
@@ -44,14 +44,14 @@ describe('adding designs', () => {
 describe('a stored record', () => {
   it('is unchanged if valid', () => {
     const sound = { ...design('a'), trashedAt: 7 };
-    expect(repairRecord(sound)).toEqual(sound);
+    expect(repairDesignRecord(sound)).toEqual(sound);
   });
 
   it.each([null, 'text', 4, {}, { id: 3, name: null, savedAt: 'now', text: {}, trashedAt: NaN }])(
     'has empty fields if damaged: %s',
     (record) => {
-      expect(repairRecord(record)).toMatchObject({ name: '', savedAt: 0, text: '' });
-      expect(repairRecord(record).trashedAt).toBeUndefined();
+      expect(repairDesignRecord(record)).toMatchObject({ name: '', savedAt: 0, text: '' });
+      expect(repairDesignRecord(record).trashedAt).toBeUndefined();
     },
   );
 });

@@ -2,12 +2,12 @@ import type { DBSchema } from 'idb';
 import { holdSameDesign } from '../../design/persistence/canonical-text.ts';
 import { lazyDatabase } from './database.ts';
 import {
-  canSaveUnsaved,
-  forgetUnsaved,
-  saveUnsaved,
+  canStashUnsavedDesign,
+  removeUnsavedDesign,
+  stashUnsavedDesign,
   unsavedDesigns,
   recoverDesign,
-  watchUnsaved,
+  watchUnsavedDesigns,
 } from './unsaved-designs.ts';
 import { newId } from './new-id.ts';
 import type { StoredDesign } from './stored-design.ts';
@@ -86,7 +86,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
     const { store } = (await database()).transaction('designs');
     let cursor = await store.index('savedAt').openCursor(null, 'prev');
     while (cursor !== null && found.length < limit) {
-      const design = repairRecord(cursor.value);
+      const design = repairDesignRecord(cursor.value);
       if (design.trashedAt === undefined) found.push(design);
       cursor = await cursor.continue();
     }
@@ -98,7 +98,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
     const { store } = transaction;
     const load = async (id: string): Promise<StoredDesign | undefined> => {
       const record: unknown = await store.get(id);
-      return record === undefined ? undefined : repairRecord(record);
+      return record === undefined ? undefined : repairDesignRecord(record);
     };
     const puts: Promise<unknown>[] = [];
     const parted: StoredDesign[] = [];
@@ -117,11 +117,11 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       puts.push(store.put(design));
     }
     await Promise.all([...puts, transaction.done]);
-    settled.forEach(forgetUnsaved);
+    settled.forEach(removeUnsavedDesign);
     notifyListeners(left.map(({ design }) => design.id));
     parted.forEach(onParted);
   };
-  watchUnsaved(
+  watchUnsavedDesigns(
     () => void recover().catch(() => undefined),
     (id) => notifyListeners([id]),
   );
@@ -129,7 +129,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
     async save(design, over) {
       const transaction = (await database()).transaction('designs', 'readwrite');
       const kept: unknown = await transaction.store.get(design.id);
-      const theirs = kept === undefined ? undefined : repairRecord(kept);
+      const theirs = kept === undefined ? undefined : repairDesignRecord(kept);
       if (theirs !== undefined && theirs.text !== design.text && !over.has(theirs.text)) {
         await transaction.done;
         return theirs;
@@ -139,7 +139,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       return undefined;
     },
     async saveAtOnce(design, over) {
-      if (saveUnsaved({ key: newId(), design, over: [...over] })) return recover(true);
+      if (stashUnsavedDesign({ key: newId(), design, over: [...over] })) return recover(true);
       // `localStorage` is full or forbidden, and there is no time to compare with the stored text.
       // Overwriting is better than losing the edits.
       const transaction = (await database()).transaction('designs', 'readwrite');
@@ -148,22 +148,22 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       notifyOtherTabs([design.id]);
       await Promise.all([put, transaction.done]);
     },
-    canSaveAtOnce: (design, over) => canSaveUnsaved({ design, over: [...over] }),
+    canSaveAtOnce: (design, over) => canStashUnsavedDesign({ design, over: [...over] }),
     recover,
     async load(id) {
       const found: unknown = await (await database()).get('designs', id);
-      return found === undefined ? undefined : repairRecord(found);
+      return found === undefined ? undefined : repairDesignRecord(found);
     },
     listNewest,
     async list() {
       const all: unknown[] = await (await database()).getAll('designs');
-      return all.map(repairRecord).toSorted((a, b) => b.savedAt - a.savedAt);
+      return all.map(repairDesignRecord).toSorted((a, b) => b.savedAt - a.savedAt);
     },
     async change(id, make) {
       const transaction = (await database()).transaction('designs', 'readwrite');
       const design: unknown = await transaction.store.get(id);
       await Promise.all([
-        design === undefined ? undefined : transaction.store.put(make(repairRecord(design))),
+        design === undefined ? undefined : transaction.store.put(make(repairDesignRecord(design))),
         transaction.done,
       ]);
       notifyOtherTabs([id]);
@@ -172,7 +172,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       const transaction = (await database()).transaction('designs', 'readwrite');
       const taken = await Promise.all(designs.map(({ id }) => transaction.store.count(id)));
       const there: unknown[] = taken.some(Boolean) ? await transaction.store.getAll() : [];
-      const { puts, added } = planAdditions(designs, there.map(repairRecord), newId);
+      const { puts, added } = planDesignInserts(designs, there.map(repairDesignRecord), newId);
       await Promise.all([...puts.map((design) => transaction.store.put(design)), transaction.done]);
       notifyOtherTabs(puts.map(({ id }) => id));
       return added;
@@ -181,7 +181,7 @@ export function openDesignStorage(onParted: (design: StoredDesign) => void): Des
       const transaction = (await database()).transaction('designs', 'readwrite');
       await Promise.all([...ids.map((id) => transaction.store.delete(id)), transaction.done]);
       for (const { key, design } of unsavedDesigns())
-        if (ids.includes(design.id)) forgetUnsaved(key);
+        if (ids.includes(design.id)) removeUnsavedDesign(key);
       notifyOtherTabs(ids);
     },
     onChange(listener) {
@@ -204,7 +204,7 @@ function openTabChannel(): BroadcastChannel | undefined {
 }
 
 /** Decides what to write so that new designs are added and no existing one is overwritten. */
-export function planAdditions(
+export function planDesignInserts(
   designs: readonly StoredDesign[],
   there: readonly StoredDesign[],
   newId: () => string,
@@ -241,7 +241,7 @@ function isDuplicateDesign(kept: StoredDesign, design: StoredDesign): boolean {
 }
 
 /** Replaces damaged fields of a stored record with empty values. */
-export function repairRecord(record: unknown): StoredDesign {
+export function repairDesignRecord(record: unknown): StoredDesign {
   const { id, name, savedAt, text, trashedAt } = (record ?? {}) as Record<string, unknown>;
   return {
     id: String(id),

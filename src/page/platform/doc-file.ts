@@ -2,8 +2,8 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { DocFile } from '../../picture/files/doc-format.ts';
-import { drawnJob, type DrawnOptions } from '../../picture/files/drawn/drawn-job.ts';
-import { writeDrawn, type DrawnFormat } from '../../picture/files/drawn/write-drawn.ts';
+import { preparePictureExport, type DrawnOptions } from '../../picture/files/drawn/drawn-job.ts';
+import { exportPictureAs, type DrawnFormat } from '../../picture/files/drawn/write-drawn.ts';
 import { browserPainter } from './browser-painter.ts';
 
 export interface PageDocFile extends DocFile {
@@ -15,11 +15,14 @@ export interface PageDocFile extends DocFile {
  * Exports a design as it is drawn on the canvas.
  * @throws PictureError if the picture cannot be drawn
  */
-export async function drawnFile(
+export async function exportCanvasPicture(
   topology: Topology,
   format: DrawnFormat,
   options: DrawnOptions,
 ): Promise<PageDocFile> {
-  const file = await writeDrawn(format, drawnJob(indexTopology(topology), options, browserPainter));
+  const file = await exportPictureAs(
+    format,
+    preparePictureExport(indexTopology(topology), options, browserPainter),
+  );
   return { ...file, lacks: file.notes };
 }

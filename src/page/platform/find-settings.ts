@@ -1,9 +1,9 @@
 import { inLanguage, languages, type Language } from '../../design/model/message.ts';
-import { inWords, valueText } from '../../design/model/properties.ts';
+import { translateLabel, propertyValueLabel } from '../../design/model/properties.ts';
 import { settingsIn, type Setting } from '../../design/model/settings.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { fuzzyMatch, type TextRange } from './fuzzy.ts';
-import { withOtherWords } from './synonyms.ts';
+import { withSynonyms } from './synonyms.ts';
 
 export interface FoundSetting {
   readonly setting: Setting;
@@ -29,16 +29,16 @@ export function findSettings(
   return settingsIn(topology)
     .flatMap((setting): FoundSetting[] => {
       const { label: words, help } = setting.property;
-      const label = inWords(words, language);
+      const label = translateLabel(words, language);
       const shown = fuzzyMatch(query, label);
-      const names = withOtherWords(languages.map((spoken) => inWords(words, spoken)));
+      const names = withSynonyms(languages.map((spoken) => translateLabel(words, spoken)));
       const explained = help === undefined ? [] : languages.map((each) => inLanguage(help, each));
       const score = Math.max(
         shown?.score ?? 0,
         ...names.map((name) => fuzzyMatch(query, name)?.score ?? 0),
         ...explained.map((text) => helpWeight * (fuzzyMatch(query, text)?.score ?? 0)),
       );
-      const value = valueText(setting.property, setting.value, language);
+      const value = propertyValueLabel(setting.property, setting.value, language);
       return score > 0 ? [{ setting, label, value, score, ranges: shown?.ranges ?? [] }] : [];
     })
     .toSorted((a, b) => b.score - a.score);

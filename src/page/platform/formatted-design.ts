@@ -1,5 +1,5 @@
 import { base64 } from '@scure/base';
-import { formattedPage, type PageFoot } from '../../report/formatted-page.ts';
+import { pageForClipboard, type PageFoot } from '../../report/formatted-page.ts';
 import type { Language } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { PictureError } from '../../picture/files/painter.ts';
@@ -16,16 +16,16 @@ import { svgToPng } from './svg-to-png.ts';
 export async function formattedDesign(
   topology: Topology,
   language: Language,
-): Promise<ReturnType<typeof formattedPage>> {
+): Promise<ReturnType<typeof pageForClipboard>> {
   const page = await runJob('documentPage', { topology, language });
   const made = await svgToPng(page.picture.svg, pictureColours.light.ground, 2);
   if (!made.ok) throw new PictureError(made.message);
   const png = `data:image/png;base64,${base64.encode(new Uint8Array(await made.png.arrayBuffer()))}`;
-  return formattedPage(page, png, pageFoot(topology, language));
+  return pageForClipboard(page, png, documentFooterOf(topology, language));
 }
 
 /** Today's date, and a link that opens the design if readers can reach this page. */
-export function pageFoot(topology: Topology, language: Language): PageFoot {
+export function documentFooterOf(topology: Topology, language: Language): PageFoot {
   const date = new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {
     dateStyle: 'long',
   }).format();

@@ -3,7 +3,7 @@ import type { History } from '../../design/commands/history.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { holdSameDesign } from '../../design/persistence/canonical-text.ts';
-import { readOwnText, writeOwnText } from '../../design/persistence/own-text.ts';
+import { parseStoredDesign, serialiseForStorage } from '../../design/persistence/own-text.ts';
 import { lazyDatabase } from './database.ts';
 
 /** The undo and redo steps of a design. */
@@ -32,7 +32,7 @@ const database = lazyDatabase<HistorySchema>('quorate-history', (db) => {
  * Stores the undo steps of a design in this browser. IndexedDB keeps the parts that steps share only
  * once, so 50 steps are little larger than the design.
  */
-export async function saveSteps(
+export async function saveUndoSteps(
   designId: string,
   topology: Topology,
   { past, future }: UndoSteps,
@@ -52,9 +52,12 @@ export async function saveSteps(
 }
 
 /** Loads the stored undo steps of a design. `text` is the saved design at which they must end. */
-export async function loadSteps(designId: string, text: string): Promise<UndoSteps | undefined> {
+export async function loadUndoSteps(
+  designId: string,
+  text: string,
+): Promise<UndoSteps | undefined> {
   const row = await (await database()).get('steps', designId);
-  return row && undoStepsTo(text, row);
+  return row && undoStepsEndingAt(text, row);
 }
 
 const latest = message({ en: 'Latest edits' });
@@ -63,11 +66,11 @@ const latest = message({ en: 'Latest edits' });
  * Returns undo steps that end at the saved design `text`. Edits made after the steps were stored
  * become one step, “Latest edits”. Undefined if the steps have an outdated format.
  */
-export function undoStepsTo(
+export function undoStepsEndingAt(
   text: string,
   { topology, past, future }: UndoSteps & Pick<Row, 'topology'>,
 ): UndoSteps | undefined {
-  const isWhole = writeOwnText(topology) === text;
+  const isWhole = serialiseForStorage(topology) === text;
   const steps = isWhole
     ? { past, future }
     : { past: [...past, { topology, label: latest }], future: [] };
@@ -77,13 +80,13 @@ export function undoStepsTo(
     : undefined;
 }
 
-export async function forgetSteps(designId: string): Promise<void> {
+export async function deleteUndoSteps(designId: string): Promise<void> {
   await (await database()).delete('steps', designId);
 }
 
 /** Whether a design has all properties that this version expects, so that it can be shown as is. */
 function hasCurrentFormat(topology: Topology): boolean {
-  const text = writeOwnText(topology);
-  const read = readOwnText(text);
-  return read !== undefined && holdSameDesign(text, writeOwnText(read));
+  const text = serialiseForStorage(topology);
+  const read = parseStoredDesign(text);
+  return read !== undefined && holdSameDesign(text, serialiseForStorage(read));
 }

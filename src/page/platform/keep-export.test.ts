@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { templates } from '../../design/model/templates/registry.ts';
-import { keepExport } from './keep-export.ts';
+import { saveExportAsVersion } from './keep-export.ts';
 import type { StoredVersion } from './version-storage.ts';
 
 it('saves a version unless the last export was of the same design', async () => {
@@ -11,7 +11,8 @@ it('saves a version unless the last export was of the same design', async () => 
   };
   const first = templates[0]!.build();
   const second = { ...first, metadata: { ...first.metadata, name: 'second' } };
-  for (const topology of [first, first, second, first]) await keepExport(versions, 'd', topology);
+  for (const topology of [first, first, second, first])
+    await saveExportAsVersion(versions, 'd', topology);
   expect(kept.map(({ origin, text }) => [origin, text.includes('"second"')])).toEqual([
     ['export', false],
     ['export', true],

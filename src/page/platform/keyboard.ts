@@ -2,7 +2,7 @@
  * Sets `--keyboard` to the height in CSS pixels that the on-screen keyboard covers. Safari draws
  * the keyboard over the page instead of resizing the page.
  */
-export function followKeyboard(): void {
+export function trackOnScreenKeyboard(): void {
   const viewport = globalThis.visualViewport;
   viewport?.addEventListener('resize', () => {
     const covered = Math.max(0, Math.round(innerHeight - viewport.height * viewport.scale));

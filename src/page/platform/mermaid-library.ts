@@ -1,4 +1,4 @@
-import { keepFlowchartSettings } from '../../import/mermaid/flowchart-settings.ts';
+import { dropNonFlowchartDefaults } from '../../import/mermaid/flowchart-settings.ts';
 import { flowchartLimits } from '../../import/flowchart.ts';
 
 export type Mermaid = typeof import('mermaid').default;
@@ -33,7 +33,7 @@ export async function withMermaid<T>(
 ): Promise<T> {
   const turn = queue.then(async () => {
     loaded ??= import('mermaid').then(({ default: library }) => {
-      keepFlowchartSettings(library.mermaidAPI.defaultConfig);
+      dropNonFlowchartDefaults(library.mermaidAPI.defaultConfig);
       return library;
     });
     let mermaid: Mermaid;

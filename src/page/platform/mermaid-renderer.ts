@@ -1,8 +1,12 @@
 import { diagramLimits } from '../../picture/mermaid/drawing.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { hideCodes } from '../../picture/files/label-codes.ts';
-import { mayBreak, mermaidLook, type PaintTheme } from '../../picture/files/mermaid-look.ts';
-import { plainSvg } from '../../picture/files/plain-svg.ts';
+import { maskEntityCodes } from '../../picture/files/label-codes.ts';
+import {
+  mayWrapLabel,
+  mermaidRenderConfig,
+  type PaintTheme,
+} from '../../picture/files/mermaid-look.ts';
+import { flattenMermaidSvg } from '../../picture/files/plain-svg.ts';
 import { withMermaid } from './mermaid-library.ts';
 
 export type DiagramTheme = PaintTheme;
@@ -34,11 +38,11 @@ export async function renderDiagram(text: string, theme: DiagramTheme): Promise<
   pictures += 1;
   const id = `quorate-drawing-${pictures}-`;
   try {
-    const svg = await withMermaid(mermaidLook(fontFamily), async (mermaid) => {
-      const result = await runWithoutWordBreaks(() => mermaid.render(id, hideCodes(text)));
+    const svg = await withMermaid(mermaidRenderConfig(fontFamily), async (mermaid) => {
+      const result = await runWithoutWordBreaks(() => mermaid.render(id, maskEntityCodes(text)));
       return result.svg;
     });
-    return { ok: true, svg: plainSvg(svg, theme, fontFamily) };
+    return { ok: true, svg: flattenMermaidSvg(svg, theme, fontFamily) };
   } catch (error) {
     const detail = error instanceof Error ? error.message : String(error);
     return {
@@ -57,7 +61,7 @@ async function runWithoutWordBreaks<T>(draw: () => Promise<T>): Promise<T> {
   // oxlint-disable-next-line typescript/unbound-method -- called with its element below
   const measure = prototype.getComputedTextLength;
   prototype.getComputedTextLength = function (this: SVGTextContentElement): number {
-    const breaks = mayBreak(this.textContent, this.closest('.cluster-label') !== null);
+    const breaks = mayWrapLabel(this.textContent, this.closest('.cluster-label') !== null);
     return breaks ? measure.call(this) : 0;
   };
   try {

@@ -2,8 +2,12 @@ import { createStore } from 'zustand';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { viewIds } from '../../design/model/schema/views.ts';
 import { mermaidBlock } from '../../picture/files/formats/markdown.ts';
-import { forOlderMermaid } from '../../picture/files/page-text.ts';
-import { drawShortView, firstViewOf, offeredViews } from '../../picture/mermaid/short-view.ts';
+import { downgradeForOldMermaid } from '../../picture/files/page-text.ts';
+import {
+  drawViewWithPanelOptions,
+  defaultViewOf,
+  offeredViews,
+} from '../../picture/mermaid/short-view.ts';
 import type { Diagram, ViewId } from '../../picture/mermaid/view.ts';
 import { topologyIndex, type Workspace } from './react/workspace.tsx';
 
@@ -32,18 +36,21 @@ export const mermaidWork = createStore<Readonly<Record<string, MermaidWork | und
  * The views that have a tab in the Mermaid panel: those offered for the design, and any with a
  * draft that the user typed.
  */
-export function tabsOf(index: TopologyIndex, work: MermaidWork | undefined): readonly ViewId[] {
+export function mermaidTabsOf(
+  index: TopologyIndex,
+  work: MermaidWork | undefined,
+): readonly ViewId[] {
   const offered = offeredViews(index);
   return viewIds.filter((id) => offered.includes(id) || work?.drafts?.[id] !== undefined);
 }
 
 /** The view that the user chose, or the default view if that one has no tab. */
-export function shownViewOf(index: TopologyIndex, work: MermaidWork | undefined): ViewId {
-  return tabsOf(index, work).find((id) => id === work?.view) ?? firstViewOf(index);
+export function shownMermaidView(index: TopologyIndex, work: MermaidWork | undefined): ViewId {
+  return mermaidTabsOf(index, work).find((id) => id === work?.view) ?? defaultViewOf(index);
 }
 
 /** A diagram's text without the last line end, which an editor would show as an empty line. */
-export function shownText({ text }: Diagram): string {
+export function trimmedDiagramText({ text }: Diagram): string {
   return text.trimEnd();
 }
 
@@ -54,7 +61,7 @@ export function mermaidToCopy({ document, session, preferences }: Workspace): st
     preferences.getState();
   const index = topologyIndex(topology);
   const work = mermaidWork.getState()[designId];
-  const view = shownViewOf(index, work);
+  const view = shownMermaidView(index, work);
   const options = {
     language: session.getState().language,
     components: mermaidComponents,
@@ -62,6 +69,7 @@ export function mermaidToCopy({ document, session, preferences }: Workspace): st
     direction: mermaidDirections[view],
   };
   const text =
-    work?.drafts?.[view]?.text ?? forOlderMermaid(shownText(drawShortView(index, view, options)));
+    work?.drafts?.[view]?.text ??
+    downgradeForOldMermaid(trimmedDiagramText(drawViewWithPanelOptions(index, view, options)));
   return mermaidAsMarkdown ? mermaidBlock(text) : text;
 }

@@ -27,7 +27,7 @@ interface OldSchema extends DBSchema {
 const name = 'quorate-exports';
 
 /** Turns the bundles that earlier releases stored into versions, and then deletes their database. */
-export async function adoptOldExports(
+export async function migrateOldExports(
   add: (version: ExportedVersion) => Promise<void>,
 ): Promise<void> {
   const database = await lazyDatabase<OldSchema>(name, () => undefined)();

@@ -1,6 +1,9 @@
 import { inLanguage, type Language, type Localized } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { shortHashOfWritten, shortTopologyHash } from '../../design/persistence/topology-hash.ts';
+import {
+  shortHashOfDesignText,
+  shortTopologyHash,
+} from '../../design/persistence/topology-hash.ts';
 import { importedPrefix, newVersion } from './new-version.ts';
 import type { StoredVersion } from './version-storage.ts';
 
@@ -32,6 +35,6 @@ export function likelyRunningVersion(
   const candidates = versions.filter((each) => isImported(each) || each.origin === 'export');
   if (!candidates.some(isImported)) return candidates[0];
   return candidates.find(
-    (each) => isImported(each) || shortHashOfWritten(each.text) !== shortTopologyHash(design),
+    (each) => isImported(each) || shortHashOfDesignText(each.text) !== shortTopologyHash(design),
   );
 }

@@ -1,11 +1,11 @@
 import type { Topology } from '../../design/model/topology.ts';
-import { embedCode } from '../../design/share/embed-code.ts';
-import { isOwnComputer } from '../../design/share/own-computer.ts';
+import { embedIframeHtml } from '../../design/share/embed-code.ts';
+import { isLocalOnlyUrl } from '../../design/share/own-computer.ts';
 import { shareLink } from '../../design/share/share-link.ts';
 import { folderAddress, pageAddress } from './page-address.ts';
 
 /** The link to a design or the code that embeds it, or why there is none. */
-export function sharedText(topology: Topology, what: 'link' | 'embed') {
+export function shareLinkOrEmbedCode(topology: Topology, what: 'link' | 'embed') {
   const link = shareLink(topology, pageAddress());
   if (!link.ok) return link;
   const { url } = link;
@@ -13,6 +13,6 @@ export function sharedText(topology: Topology, what: 'link' | 'embed') {
   const text =
     what === 'link'
       ? url
-      : embedCode({ base: folderAddress(), word, name: topology.metadata.name });
-  return { ...link, text, isOnlyHere: isOwnComputer(url) };
+      : embedIframeHtml({ base: folderAddress(), word, name: topology.metadata.name });
+  return { ...link, text, isOnlyHere: isLocalOnlyUrl(url) };
 }

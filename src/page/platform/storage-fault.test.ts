@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
-import { storageFault } from './storage-fault.ts';
+import { storageErrorMessage } from './storage-fault.ts';
 
 it.each([
   [new DOMException('x', 'QuotaExceededError'), 'storage is full', '空间已满'],
@@ -10,6 +10,6 @@ it.each([
   [new TypeError('odd'), 'TypeError: odd', 'TypeError: odd'],
   ['nothing', 'nothing', 'nothing'],
 ])('explains a storage error: %s', (error, en, zh) => {
-  expect(renderMessage(storageFault(error), 'en')).toContain(en);
-  expect(renderMessage(storageFault(error), 'zh')).toContain(zh);
+  expect(renderMessage(storageErrorMessage(error), 'en')).toContain(en);
+  expect(renderMessage(storageErrorMessage(error), 'zh')).toContain(zh);
 });

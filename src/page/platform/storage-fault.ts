@@ -27,7 +27,7 @@ const knownFaults: ReadonlyMap<string, Localized> = new Map([
 ]);
 
 /** Explains why a browser did not store something, as part of a sentence about that browser. */
-export function storageFault(error: unknown): Message {
+export function storageErrorMessage(error: unknown): Message {
   const known = knownErrorText(error);
   return known === undefined ? message(texts.other, { error: String(error) }) : message(known);
 }

@@ -1,5 +1,5 @@
 import type { Topology } from '../../design/model/topology.ts';
-import { readOwnText } from '../../design/persistence/own-text.ts';
+import { parseStoredDesign } from '../../design/persistence/own-text.ts';
 import type { ReadResult } from '../../design/persistence/read-document.ts';
 
 /** A design as stored in this browser. */
@@ -32,7 +32,7 @@ export async function readStoredDesign({
   text,
   name,
 }: Pick<StoredDesign, 'text' | 'name'>): Promise<ReadResult> {
-  const topology = readOwnText(text);
+  const topology = parseStoredDesign(text);
   const result: ReadResult =
     topology === undefined
       ? (await import('../../design/persistence/read-document.ts')).readDocument(text, name)

@@ -20,7 +20,7 @@ const synonyms: readonly (readonly [word: string, ...others: readonly string[]])
 ];
 
 /** Returns the texts, and their variants with a synonym in place of a word. */
-export function withOtherWords(texts: readonly string[]): readonly string[] {
+export function withSynonyms(texts: readonly string[]): readonly string[] {
   return texts.flatMap((text) => [
     text,
     ...synonyms.flatMap(([word, ...others]) => {

@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { beforeEach, describe, expect, it } from 'vitest';
 import {
-  forgetUnsaved,
-  saveUnsaved,
+  removeUnsavedDesign,
+  stashUnsavedDesign,
   unsavedDesigns,
   recoverDesign,
-  watchUnsaved,
+  watchUnsavedDesigns,
 } from './unsaved-designs.ts';
 import type { StoredDesign } from './stored-design.ts';
 
@@ -41,8 +41,8 @@ describe('records of closed pages', () => {
 
   it('stay until they are removed, oldest first, without damaged ones', () => {
     const [old, young] = [design('old', 1), design('young', 2)];
-    saveUnsaved({ key: '1', design: young, over: ['x'] });
-    saveUnsaved({ key: '2', design: old, over: [] });
+    stashUnsavedDesign({ key: '1', design: young, over: ['x'] });
+    stashUnsavedDesign({ key: '2', design: old, over: [] });
     localStorage.setItem('quorate.left.3', '{"id":');
     localStorage.setItem('quorate.left.4', '{}');
     localStorage.setItem('quorate.preferences', '{}');
@@ -50,13 +50,13 @@ describe('records of closed pages', () => {
       { key: '2', design: old, over: [] },
       { key: '1', design: young, over: ['x'] },
     ]);
-    forgetUnsaved('2');
+    removeUnsavedDesign('2');
     expect(unsavedDesigns().map(({ key }) => key)).toEqual(['1']);
   });
 
   it('notify other tabs of unsaved edits, and when they are saved', () => {
     const heard: string[] = [];
-    watchUnsaved(
+    watchUnsavedDesigns(
       () => heard.push('left'),
       (id) => heard.push(`${id} written`),
     );

@@ -19,12 +19,12 @@ export interface UnsavedDesign {
 const prefix = 'quorate.left.';
 
 /** Returns false if `localStorage` is forbidden or full. */
-export function saveUnsaved(design: UnsavedDesign): boolean {
+export function stashUnsavedDesign(design: UnsavedDesign): boolean {
   return storeRecord(prefix + design.key, design);
 }
 
-/** Whether {@link saveUnsaved} would work for this record. */
-export function canSaveUnsaved(design: Omit<UnsavedDesign, 'key'>): boolean {
+/** Whether {@link stashUnsavedDesign} would work for this record. */
+export function canStashUnsavedDesign(design: Omit<UnsavedDesign, 'key'>): boolean {
   // The trial key lacks `prefix`, so that other tabs do not try to recover it.
   const key = 'quorate.trial';
   const isStored = storeRecord(key, design);
@@ -41,7 +41,7 @@ function storeRecord(key: string, { design, over }: Omit<UnsavedDesign, 'key'>):
   }
 }
 
-export function forgetUnsaved(key: string): void {
+export function removeUnsavedDesign(key: string): void {
   try {
     localStorage.removeItem(prefix + key);
   } catch {
@@ -66,7 +66,7 @@ export function unsavedDesigns(): UnsavedDesign[] {
  * @param onWritten called with the id of a design once it is saved, because the page that saved it
  *   may be closed by then
  */
-export function watchUnsaved(onLeft: () => void, onWritten: (id: string) => void): void {
+export function watchUnsavedDesigns(onLeft: () => void, onWritten: (id: string) => void): void {
   addEventListener('storage', ({ key, oldValue, newValue }) => {
     if (key?.startsWith(prefix) !== true) return;
     if (newValue !== null) onLeft();

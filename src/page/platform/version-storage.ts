@@ -65,7 +65,7 @@ export function openVersionStorage(name = 'quorate-versions'): VersionStorage {
       // Migrate the exports of earlier releases once. After a failure, the next page load tries
       // again.
       adopted ??= import('./old-exports.ts')
-        .then(({ adoptOldExports }) => adoptOldExports((version) => storage.add(version)))
+        .then(({ migrateOldExports }) => migrateOldExports((version) => storage.add(version)))
         .catch(() => undefined);
       await adopted;
       return newestFirst(

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
-import { calmDesign, typingPause } from './calm-design.ts';
+import { throttledTopologyStore, typingPause } from './calm-design.ts';
 import { createDocumentStore, type DocumentStore } from './document-store.ts';
 
 let document: DocumentStore;
@@ -13,12 +13,12 @@ const rename = (name: string, mergeKey?: string): void => {
       mergeKey === undefined ? {} : { mergeKey },
     );
 };
-const shownName = (): string => calmDesign(document).getState().metadata.name;
+const shownName = (): string => throttledTopologyStore(document).getState().metadata.name;
 
 beforeEach(() => {
   vi.useFakeTimers();
   document = createDocumentStore('d', topology().build());
-  calmDesign(document);
+  throttledTopologyStore(document);
 });
 afterEach(() => vi.useRealTimers());
 

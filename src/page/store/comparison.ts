@@ -22,12 +22,12 @@ let received = 0;
  * Wraps a design from a file, link or text as one side of a comparison. It is not stored, so it
  * gets a temporary id.
  */
-export function givenState(name: Message, topology: Topology): ComparedState {
+export function externalComparedState(name: Message, topology: Topology): ComparedState {
   received += 1;
   return { id: `given ${received}`, name, topology };
 }
 
-export function isGiven({ id }: ComparedState): boolean {
+export function isExternalState({ id }: ComparedState): boolean {
   return id.startsWith('given ');
 }
 

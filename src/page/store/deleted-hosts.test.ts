@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { renderMessage, verbatim } from '../../design/model/message.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { deletedHosts } from './deleted-hosts.ts';
+import { deletedHostsMessage } from './deleted-hosts.ts';
 import { createDocumentStore } from './document-store.ts';
 
 it('names the hosts that go with a zone, and says nothing of undo or of another design', () => {
   const store = createDocumentStore('a', topology().zones(2).stacked(3).build());
   const said: string[] = [];
   store.subscribe((now, was) => {
-    const deleted = deletedHosts(was, now);
+    const deleted = deletedHostsMessage(was, now);
     if (deleted !== undefined) said.push(renderMessage(deleted, 'en'));
   });
   store.getState().dispatch({ type: 'add-host' });
@@ -26,7 +26,7 @@ it('names many hosts as a range, and the masters that the same edit adds', () =>
     label: verbatim('Edit'),
     topology: topology().stacked(3).build(),
   });
-  expect(renderMessage(deletedHosts(was, store.getState())!, 'en')).toBe(
+  expect(renderMessage(deletedHostsMessage(was, store.getState())!, 'en')).toBe(
     'Deleted 5 hosts (worker-1 … worker-5). Added 2 masters on master-2, master-3.',
   );
 });

@@ -1,7 +1,7 @@
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { joinWithAnd } from '../../design/model/join-list.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { spansOfPools } from '../../picture/drawn/names.ts';
+import { abbreviateNamesByStem } from '../../picture/drawn/names.ts';
 import type { DocumentState } from './document-store.ts';
 
 const texts = localizedTexts({
@@ -19,7 +19,7 @@ type State = Pick<DocumentState, 'topology' | 'history'>;
  * zone or moving etcd can delete hosts as a side effect. Undefined if none were deleted, after an
  * undo, or for another design.
  */
-export function deletedHosts(was: State, now: State): Message | undefined {
+export function deletedHostsMessage(was: State, now: State): Message | undefined {
   if (now.history.past.at(-1)?.topology !== was.topology) return undefined;
   const kept = new Set(now.topology.hosts.map(({ id }) => id));
   const names = was.topology.hosts.flatMap(({ id, name }) => (kept.has(id) ? [] : [name]));
@@ -38,5 +38,5 @@ export function deletedHosts(was: State, now: State): Message | undefined {
 }
 
 function countAndNames(names: readonly string[]): { count: number; names: string } {
-  return { count: names.length, names: spansOfPools(names, ', ').join(', ') };
+  return { count: names.length, names: abbreviateNamesByStem(names, ', ').join(', ') };
 }

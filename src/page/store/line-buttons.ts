@@ -15,7 +15,7 @@ export type LineButtons =
   | { readonly are: 'problems' }
   | { readonly are: 'none' };
 
-export function lineButtons({
+export function verdictLineButtons({
   statement,
   remedy,
   answers,

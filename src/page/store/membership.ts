@@ -1,7 +1,7 @@
 import type { Command } from '../../design/commands/command.ts';
 import { hasId } from '../../design/model/ids.ts';
 import { message, type Localized } from '../../design/model/message.ts';
-import { holderIds } from '../../design/model/schema/endpoint-traits.ts';
+import { vipMemberIds } from '../../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
 export interface Membership {
@@ -26,7 +26,7 @@ export function existingIds(topology: Topology, ids: Iterable<string>): string[]
     if (membership === undefined) return hasId(topology, id);
     return topology.endpoints.some(
       (endpoint) =>
-        endpoint.id === membership.endpoint && holderIds(endpoint).includes(membership.member),
+        endpoint.id === membership.endpoint && vipMemberIds(endpoint).includes(membership.member),
     );
   });
 }

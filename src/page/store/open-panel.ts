@@ -49,7 +49,7 @@ export function shownPanel({
   return inspecting ? 'inspector' : panel;
 }
 
-export function shownSize(state: Panels): PanelSize | null {
+export function shownPanelSize(state: Panels): PanelSize | null {
   const shown = shownPanel(state);
   if (shown === null) return null;
   return shown === 'inspector' || shown === 'changes' ? 'slim' : panelSizes[shown];

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
-import { addedElementId, placeItem } from './place-item.ts';
+import { addedElementId, commandForPaletteItem } from './place-item.ts';
 
-describe('placeItem', () => {
+describe('commandForPaletteItem', () => {
   it('puts a component on the host it is dropped on', () => {
     expect(
-      placeItem({ make: 'component', kind: 'etcd' }, { host: 'h', failureDomain: 'z' }),
+      commandForPaletteItem({ make: 'component', kind: 'etcd' }, { host: 'h', failureDomain: 'z' }),
     ).toEqual({ type: 'add-component', kind: 'etcd', target: { host: 'h' } });
   });
 
   it('creates a host for a component in a domain or on the empty canvas', () => {
     const item = { make: 'component', kind: 'worker' } as const;
-    expect(placeItem(item, { failureDomain: 'z' })).toEqual({
+    expect(commandForPaletteItem(item, { failureDomain: 'z' })).toEqual({
       type: 'add-component',
       kind: 'worker',
       target: { failureDomain: 'z' },
     });
-    expect(placeItem(item, {})).toEqual({
+    expect(commandForPaletteItem(item, {})).toEqual({
       type: 'add-component',
       kind: 'worker',
       target: {},
@@ -24,19 +24,23 @@ describe('placeItem', () => {
   });
 
   it('never puts an endpoint into a domain', () => {
-    expect(placeItem({ make: 'endpoint', kind: 'vip' }, { failureDomain: 'z' })).toEqual({
+    expect(
+      commandForPaletteItem({ make: 'endpoint', kind: 'vip' }, { failureDomain: 'z' }),
+    ).toEqual({
       type: 'add-endpoint',
       kind: 'vip',
     });
   });
 
   it('nests a domain, and puts a host next to the target host', () => {
-    expect(placeItem({ make: 'failure-domain', kind: 'rack' }, { failureDomain: 'z' })).toEqual({
+    expect(
+      commandForPaletteItem({ make: 'failure-domain', kind: 'rack' }, { failureDomain: 'z' }),
+    ).toEqual({
       type: 'add-failure-domain',
       kind: 'rack',
       parent: 'z',
     });
-    expect(placeItem({ make: 'host' }, { host: 'h', failureDomain: 'z' })).toEqual({
+    expect(commandForPaletteItem({ make: 'host' }, { host: 'h', failureDomain: 'z' })).toEqual({
       type: 'add-host',
       failureDomain: 'z',
     });

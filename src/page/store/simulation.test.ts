@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import {
   beginSimulation,
-  chooseCutFrom,
-  cutBetween,
+  withFirstPartitionSide,
+  partitionBetween,
   loadScenario,
   scenarioOf,
   stepBack,
   stepForward,
-  toggleCut,
+  togglePartition,
   toggleFailed,
-  withoutMissing,
+  dropDeletedTargets,
   type Simulation,
 } from './simulation.ts';
 
@@ -47,18 +47,18 @@ describe('steps', () => {
 
 describe('partitions', () => {
   it('are removed by naming their locations in any order', () => {
-    const cut = toggleCut(intact, ['zone-a', 'zone-b']);
-    expect(cutBetween(scenarioOf(cut), ['zone-b', 'zone-a'])).toEqual(['zone-a', 'zone-b']);
-    expect(cutBetween(scenarioOf(cut), ['zone-a'])).toBeUndefined();
-    const joined = toggleCut(cut, ['zone-b', 'zone-a']);
+    const cut = togglePartition(intact, ['zone-a', 'zone-b']);
+    expect(partitionBetween(scenarioOf(cut), ['zone-b', 'zone-a'])).toEqual(['zone-a', 'zone-b']);
+    expect(partitionBetween(scenarioOf(cut), ['zone-a'])).toBeUndefined();
+    const joined = togglePartition(cut, ['zone-b', 'zone-a']);
     expect(scenarioOf(joined).cuts ?? []).toEqual([]);
   });
 
   it('wait for the second location until any other step', () => {
-    const choosing = chooseCutFrom(intact, 'zone-a');
-    expect(toggleCut(choosing, ['zone-a', 'zone-b']).firstCutLocation).toBeNull();
+    const choosing = withFirstPartitionSide(intact, 'zone-a');
+    expect(togglePartition(choosing, ['zone-a', 'zone-b']).firstCutLocation).toBeNull();
     expect(toggleFailed(choosing, 'm1').firstCutLocation).toBeNull();
-    const same = toggleCut(choosing, ['zone-a', 'zone-a']);
+    const same = togglePartition(choosing, ['zone-a', 'zone-a']);
     expect(same).toEqual(intact);
   });
 });
@@ -97,18 +97,20 @@ describe('an edit of the design', () => {
   const design = topology().zones(2).stacked(2).build();
 
   it('keeps a simulation unchanged if all its elements exist', () => {
-    const simulation = toggleFailed(chooseCutFrom(intact, 'zone-a'), 'm1');
-    expect(withoutMissing(simulation, design)).toBe(simulation);
+    const simulation = toggleFailed(withFirstPartitionSide(intact, 'zone-a'), 'm1');
+    expect(dropDeletedTargets(simulation, design)).toBe(simulation);
   });
 
   it('removes steps of deleted elements and adjusts the position', () => {
     const simulation = stepBack(['gone', 'm1', 'm2'].reduce(toggleFailed, intact));
-    const kept = withoutMissing(simulation, design);
+    const kept = dropDeletedTargets(simulation, design);
     expect(failed(kept)).toEqual(['m1']);
     expect(failed(stepForward(kept))).toEqual(['m1', 'm2']);
   });
 
   it('cancels a partition whose first location was deleted', () => {
-    expect(withoutMissing(chooseCutFrom(intact, 'gone'), design).firstCutLocation).toBeNull();
+    expect(
+      dropDeletedTargets(withFirstPartitionSide(intact, 'gone'), design).firstCutLocation,
+    ).toBeNull();
   });
 });

@@ -36,7 +36,7 @@ export function simulationWithFailure(id: string, example?: ExampleOf): Simulati
 /** Loads a saved scenario with all its steps in effect. */
 export function loadScenario(topology: Topology, scenario: SavedScenario): Simulation {
   const loaded = { ...beginSimulation(scenario.steps), saved: scenario.id };
-  return withoutMissing(loaded, topology);
+  return dropDeletedTargets(loaded, topology);
 }
 
 /** The failures and partitions that are in effect now. */
@@ -62,10 +62,10 @@ export function toggleAllFailed(simulation: Simulation, ids: readonly string[]):
 }
 
 /** Disconnects the locations, or connects them again. */
-export function toggleCut(simulation: Simulation, places: CutPlaces): Simulation {
+export function togglePartition(simulation: Simulation, places: CutPlaces): Simulation {
   const [first, second] = places;
   if (first === second) return { ...simulation, firstCutLocation: null };
-  const cut = cutBetween(scenarioOf(simulation), places);
+  const cut = partitionBetween(scenarioOf(simulation), places);
   return appendScenarioStep(simulation, {
     action: cut === undefined ? 'cut' : 'join',
     targets: [...(cut ?? places)],
@@ -73,7 +73,7 @@ export function toggleCut(simulation: Simulation, places: CutPlaces): Simulation
 }
 
 /** The partition between exactly these locations, in any order. */
-export function cutBetween(
+export function partitionBetween(
   { cuts = [] }: Scenario,
   places: CutPlaces,
 ): readonly string[] | undefined {
@@ -82,7 +82,7 @@ export function cutBetween(
   );
 }
 
-export function chooseCutFrom(simulation: Simulation, place: string | null): Simulation {
+export function withFirstPartitionSide(simulation: Simulation, place: string | null): Simulation {
   return { ...simulation, firstCutLocation: place };
 }
 
@@ -98,13 +98,13 @@ export function stepForward(simulation: Simulation): Simulation {
  * Removes targets that are no longer in the design, for example after an undo, and steps without
  * any targets left. Returns the same object if nothing is missing.
  */
-export function withoutMissing(simulation: Simulation, topology: Topology): Simulation {
+export function dropDeletedTargets(simulation: Simulation, topology: Topology): Simulation {
   const known = usedIds(topology);
   const exists = (target: string): boolean => known.has(target.split(':', 1)[0] ?? '');
   const { firstCutLocation } = simulation;
   const lost = firstCutLocation !== null && !exists(firstCutLocation);
   const missing = simulation.steps.some(({ targets }) => !targets.every(exists));
-  if (!missing) return lost ? chooseCutFrom(simulation, null) : simulation;
+  if (!missing) return lost ? withFirstPartitionSide(simulation, null) : simulation;
   let { cursor } = simulation;
   const steps = simulation.steps.flatMap((step, at): ScenarioStep[] => {
     const targets = step.targets.filter(exists);

@@ -3,8 +3,8 @@ import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { addedElementId, placeItem } from './place-item.ts';
-import { firstAccepted } from './plan-addition.ts';
+import { addedElementId, commandForPaletteItem } from './place-item.ts';
+import { firstValidAddition } from './plan-addition.ts';
 import { suggestLocations } from './suggest-locations.ts';
 
 const index = indexTopology(
@@ -90,10 +90,10 @@ describe('the best location', () => {
     for (const item of [...items, vip, ...workers]) {
       const selection = new Set(selected === undefined ? [] : [selected]);
       const index = indexTopology(design);
-      const { command } = firstAccepted(
+      const { command } = firstValidAddition(
         index,
         suggestLocations(index, item, selection, before),
-        (place) => ({ command: placeItem(item, place) }),
+        (place) => ({ command: commandForPaletteItem(item, place) }),
       );
       const result = applyCommand(design, command!);
       if (!result.ok) throw new Error(result.reason.text.en);

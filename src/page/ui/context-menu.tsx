@@ -7,7 +7,7 @@ import {
   type PointerEvent,
   type ReactElement,
 } from 'react';
-import { MenuEntries, PlacedMenu, prepareMenu } from './menu.tsx';
+import { MenuEntries, PlacedMenu, preloadMenus } from './menu.tsx';
 
 export { MenuEntries as ContextMenuItems };
 
@@ -62,7 +62,7 @@ export function ContextMenu({
   const startLongPress = (event: PointerEvent): void => {
     cancelLongPress();
     if (event.pointerType === 'mouse') return;
-    prepareMenu();
+    preloadMenus();
     resting.current = window.setTimeout(() => open(event), LONG_PRESS);
   };
   return (

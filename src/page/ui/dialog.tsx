@@ -4,7 +4,7 @@ import { use, useRef, type ReactElement, type ReactNode, type RefObject } from '
 import { cx } from './cx.ts';
 import { DialogCloseLabel } from './dialog-close-label.ts';
 import styles from './dialog.module.css';
-import { escapeIsKept } from './editing-target.ts';
+import { targetHandlesEscape } from './editing-target.ts';
 import { IconButton } from './icon-button.tsx';
 import { testIds } from './test-ids.ts';
 
@@ -107,7 +107,7 @@ export function Dialog({
             onOpenAutoFocus={focusFirst}
             onCloseAutoFocus={restoreFocus}
             onEscapeKeyDown={(event) => {
-              if (escapeIsKept(event)) event.preventDefault();
+              if (targetHandlesEscape(event)) event.preventDefault();
             }}
             onPointerDownOutside={(event) => {
               // A click on a toast must not close the dialog, because the toast may offer to undo

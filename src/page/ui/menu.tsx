@@ -1,6 +1,6 @@
 import { Slot } from 'radix-ui';
 import { useId, useRef, useState, type FunctionComponent, type ReactElement } from 'react';
-import { lazyPart, PartBoundary } from './lazy-part.tsx';
+import { lazyComponent, PartBoundary } from './lazy-part.tsx';
 import type { ButtonMenuProps, PointMenuProps } from './menu-content.tsx';
 import type { MenuItem } from './menu-items.tsx';
 
@@ -13,7 +13,7 @@ const loadMenus = () => import('./menu-content.tsx');
 function lazyMenuPart<Props extends object>(
   choose: (content: Awaited<ReturnType<typeof loadMenus>>) => FunctionComponent<Props>,
 ) {
-  return lazyPart(async () => choose(await loadMenus()));
+  return lazyComponent(async () => choose(await loadMenus()));
 }
 const ButtonMenu = lazyMenuPart((content) => content.ButtonMenu);
 const PointMenu = lazyMenuPart((content) => content.PointMenu);
@@ -27,7 +27,7 @@ export const MenuEntries = lazyMenuPart((content) => content.MenuItems);
 const throwUnhandled = (error: unknown): void => void Promise.reject(error);
 
 /** Preloads the code for menus. */
-export function prepareMenu(): void {
+export function preloadMenus(): void {
   loadMenus().catch(() => undefined);
 }
 
@@ -53,8 +53,8 @@ export function Menu({ trigger, menu, align = 'start', side = 'bottom' }: MenuPr
         aria-haspopup="menu"
         aria-expanded={open}
         data-state={open ? 'open' : 'closed'}
-        onPointerEnter={prepareMenu}
-        onFocus={prepareMenu}
+        onPointerEnter={preloadMenus}
+        onFocus={preloadMenus}
         onPointerDown={(event) => {
           if (event.button !== 0 || event.ctrlKey) return;
           // Prevent the click from focusing the button, because the menu takes the focus.

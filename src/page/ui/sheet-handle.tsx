@@ -1,7 +1,7 @@
 /* oxlint-disable jsx-a11y/prefer-tag-over-role, jsx-a11y/no-noninteractive-tabindex -- a separator that moves is a widget, `hr` is not */
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactElement } from 'react';
 import styles from './sheet.module.css';
-import { stopAfterRelease, sheetShares, type SheetStop } from './sheet-stops.ts';
+import { snapPointAfterRelease, sheetShares, type SheetStop } from './sheet-stops.ts';
 
 /** CSS pixels that a finger can move during a tap. */
 const tapSlack = 6;
@@ -82,7 +82,7 @@ export function SheetHandle({
     // If the finger rested before release, it is not a flick.
     const speed = event.timeStamp - held.last.time > 100 ? 0 : held.speed;
     const next = stop === 'full' ? 'half' : larger;
-    onStopChange(held.moved ? stopAfterRelease(held.last.share, speed) : next);
+    onStopChange(held.moved ? snapPointAfterRelease(held.last.share, speed) : next);
   };
   const cancel = (): void => {
     if (grip.current === null) return;

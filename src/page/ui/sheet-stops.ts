@@ -15,7 +15,7 @@ const glide = 150;
  * @param share current share of the space
  * @param speed change of the share per millisecond
  */
-export function stopAfterRelease(share: number, speed: number): SheetStop | null {
+export function snapPointAfterRelease(share: number, speed: number): SheetStop | null {
   const aim = share + speed * glide;
   const distance = (stop: SheetStop): number => Math.abs(sheetShares[stop] - aim);
   const nearest = (['peek', 'half', 'full'] as const).reduce((best, stop) =>

@@ -11,7 +11,7 @@ import {
   type ReactNode,
   type RefObject,
 } from 'react';
-import { lazyPart, PartBoundary } from './lazy-part.tsx';
+import { lazyComponent, PartBoundary } from './lazy-part.tsx';
 import type { TooltipContentProps } from './tooltip-content.tsx';
 
 /** Milliseconds that the pointer must rest before a tooltip opens. */
@@ -21,7 +21,7 @@ const SKIP_DELAY = 250;
 
 // Loaded when the pointer first reaches a trigger. If that fails, the page works without tooltips.
 const loadContent = () => import('./tooltip-content.tsx');
-const TooltipContent = lazyPart(async () => (await loadContent()).TooltipContent);
+const TooltipContent = lazyComponent(async () => (await loadContent()).TooltipContent);
 
 /** The one tooltip that is open, and when the last one closed, by `performance.now()`. */
 interface Shown {

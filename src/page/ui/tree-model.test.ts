@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { keyTarget, visibleRows, type TreeNode } from './tree-model.ts';
+import { treeIntentOfKey, visibleRows, type TreeNode } from './tree-model.ts';
 
 const TREE: TreeNode[] = [
   { id: 'readme', label: 'README.md' },
@@ -30,7 +30,7 @@ describe('visibleRows', () => {
   });
 });
 
-describe('keyTarget', () => {
+describe('treeIntentOfKey', () => {
   const rows = visibleRows(TREE, new Set(['hosts']));
   it.each([
     ['ArrowDown', 0, { do: 'move', to: 1 }],
@@ -48,12 +48,12 @@ describe('keyTarget', () => {
     ['Enter', 0, { do: 'select' }],
     ['x', 0, undefined],
   ])('%s on row %i', (key, at, intent) => {
-    expect(keyTarget(key, rows, at)).toEqual(intent);
+    expect(treeIntentOfKey(key, rows, at)).toEqual(intent);
   });
 
   it('stays on an open node without children', () => {
     const open = visibleRows(TREE, new Set(['hosts', 'm']));
-    expect(keyTarget('ArrowRight', open, 3)).toEqual({ do: 'move', to: 3 });
+    expect(treeIntentOfKey('ArrowRight', open, 3)).toEqual({ do: 'move', to: 3 });
   });
 });
 
@@ -78,7 +78,7 @@ it('never walks out of a tree, whatever keys are pressed', () => {
       let at = 0;
       for (const key of pressed) {
         const rows = visibleRows(nodes, expanded);
-        const intent = keyTarget(key, rows, at);
+        const intent = treeIntentOfKey(key, rows, at);
         if (intent?.do === 'move') at = intent.to;
         if (intent?.do === 'expand') for (const id of intent.ids) expanded.add(id);
         if (intent?.do === 'collapse') expanded.delete(intent.id);

@@ -54,7 +54,7 @@ export type TreeIntent =
   | { do: 'select' };
 
 /** The action of `key` on row `at`. Undefined if the tree does not use the key. */
-export function keyTarget(
+export function treeIntentOfKey(
   key: string,
   rows: readonly TreeRow[],
   at: number,

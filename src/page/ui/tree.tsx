@@ -3,7 +3,7 @@ import { useRef, useState, type KeyboardEvent, type ReactElement, type ReactNode
 import { cx } from './cx.ts';
 import type { IconComponent } from './icon.ts';
 import styles from './tree.module.css';
-import { keyTarget, visibleRows, type TreeNode, type TreeRow } from './tree-model.ts';
+import { treeIntentOfKey, visibleRows, type TreeNode, type TreeRow } from './tree-model.ts';
 import { findByPrefix, useTypeahead } from './typeahead.ts';
 
 /** A node of a {@link Tree}, and how it is shown. */
@@ -76,7 +76,7 @@ export function Tree({
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const row = rows[at];
     if (!row) return;
-    const target = keyTarget(event.key, rows, at);
+    const target = treeIntentOfKey(event.key, rows, at);
     const typed = target === undefined ? typeahead(event) : '';
     if (typed === undefined) return;
     event.preventDefault();

@@ -17,7 +17,7 @@ const widest = {
 };
 
 /** The width of a text in the widest font that a reader may have. */
-export function widestWidth(text: string, style: TextStyle): number {
+export function widthInWidestFont(text: string, style: TextStyle): number {
   const widths = widest[style.bold === true ? 'bold' : 'regular'];
   let sum = 0;
   for (const character of text) {
@@ -42,7 +42,7 @@ export interface PlacedText extends TextStyle {
 const edgeGap = 3;
 
 /** The bounding box of a text in the font that the layout assumes. */
-export function areaOf(text: PlacedText): PictureBox {
+export function textBoundingBox(text: PlacedText): PictureBox {
   const width = widthOf(text.words, text);
   const before = { start: 0, middle: width / 2, end: width }[text.anchor ?? 'start'];
   return { x: text.x - before, y: text.y - 0.7 * text.size, width, height: 0.7 * text.size };
@@ -54,12 +54,12 @@ export function areaOf(text: PlacedText): PictureBox {
  * programs that ignore `textLength`, such as librsvg, show a narrower text that fits.
  * @param edges shapes, lines and other texts
  */
-export function inAnyFont(
+export function fitTextForAnyFont(
   element: SvgElement,
   text: PlacedText,
   edges: readonly PictureBox[],
 ): SvgElement {
-  const own = areaOf(text);
+  const own = textBoundingBox(text);
   let [before, after] = [Infinity, Infinity];
   for (const { x, y, width, height } of edges) {
     if (y >= text.y || y + height <= own.y) continue;
@@ -75,7 +75,7 @@ export function inAnyFont(
     end: before / 2 - edgeGap,
   }[text.anchor ?? 'start'];
   const room = own.width + Math.max(0, spare);
-  const scale = Math.floor((100 * room) / widestWidth(text.words, text)) / 100;
+  const scale = Math.floor((100 * room) / widthInWidestFont(text.words, text)) / 100;
   if (!(scale < 1)) return element;
   const shift = Math.round(text.x * (1 - scale) * 10) / 10;
   const fitted = {

@@ -1,27 +1,27 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { possibleExamples, withExamples } from '../../design/model/examples.ts';
+import { networkValuesOf, withExampleValues } from '../../design/model/examples.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { listedDesign } from '../../testing/pasted-rows.ts';
-import { shapesOf } from '../../testing/picture-shapes.ts';
+import { designFromPastedHosts } from '../../testing/pasted-rows.ts';
+import { pictureBoundingBoxes } from '../../testing/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { drawPicture } from './draw-picture.ts';
 
 const textsOf = (design: Topology): string[] =>
-  shapesOf(drawPicture(indexTopology(design), { language: 'en', theme: 'light' })).texts.map(
-    ({ text }) => text,
-  );
+  pictureBoundingBoxes(
+    drawPicture(indexTopology(design), { language: 'en', theme: 'light' }),
+  ).texts.map(({ text }) => text);
 
 it('never prints an example address beside a real one', () => {
   const built = topology().stacked(3).loadBalancers(1).vip('10.0.0.100').build();
   const design = { ...built, cluster: { ...built.cluster, endpoint: '' } };
-  const all = [...possibleExamples(design)].filter((each) => /^[\d.]+$/.test(each));
+  const all = [...networkValuesOf(design)].filter((each) => /^[\d.]+$/.test(each));
   expect(all).toHaveLength(5);
   for (let choice = 0; choice < 2 ** all.length; choice++) {
     const real = all.filter((_, at) => (choice >> at) % 2 === 1);
     const examples = all.filter((each) => !real.includes(each));
     const texts = new Set(
-      textsOf(withExamples(design, examples)).map((each) => each.split(':')[0]),
+      textsOf(withExampleValues(design, examples)).map((each) => each.split(':')[0]),
     );
     expect(all.filter((each) => texts.has(each))).toEqual(real.length > 0 ? real : all);
   }
@@ -32,11 +32,11 @@ it('counts the racks of a stack that have no frames', async () => {
     { length: 18 },
     (_, at) => `h${at},A,R${at},${at < 3 ? 'master' : 'worker'}`,
   );
-  const design = await listedDesign(['name,zone,rack,role', ...rows].join('\n'));
+  const design = await designFromPastedHosts(['name,zone,rack,role', ...rows].join('\n'));
   expect(textsOf(design)).toContain('15 racks');
 });
 
 it('says once what etcd needs if its members are in two rows', async () => {
-  const design = await listedDesign('name,role\na,master+etcd\nb,master+etcd\nc,etcd');
+  const design = await designFromPastedHosts('name,role\na,master+etcd\nb,master+etcd\nc,etcd');
   expect(textsOf(design).filter((each) => each === 'needs 2 of 3')).toHaveLength(1);
 });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { colourPairs, pictureColours } from './colours.ts';
+import { lightToDarkColours, pictureColours } from './colours.ts';
 
 it('has one dark colour for each light one', () => {
   const { cards, ...others } = pictureColours.light;
   const count = Object.keys(others).length + 3 * Object.keys(cards).length;
-  expect(colourPairs().size).toBe(count);
+  expect(lightToDarkColours().size).toBe(count);
 });

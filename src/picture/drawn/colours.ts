@@ -92,7 +92,7 @@ export const pictureColours: Readonly<Record<'light' | 'dark', PictureColours>> 
 };
 
 /** The hex colour for a verdict's green, amber or red. `plain` if the verdict has no colour. */
-export function inkOf(
+export function hexOfVerdictColour(
   colours: PictureColours,
   colour: VerdictColour | undefined,
   plain = colours.text,
@@ -103,7 +103,7 @@ export function inkOf(
 }
 
 /** Each light colour with the dark one that takes its place. */
-export function colourPairs(): ReadonlyMap<string, string> {
+export function lightToDarkColours(): ReadonlyMap<string, string> {
   const dark = coloursOf(pictureColours.dark);
   return new Map(coloursOf(pictureColours.light).map((light, at) => [light, dark[at] ?? light]));
 }

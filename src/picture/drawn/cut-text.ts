@@ -7,7 +7,7 @@ import { pictureTexts } from '../words.ts';
  * The label of a host or location that a simulated partition isolates or disconnects, directly or
  * through an enclosing location. Empty otherwise.
  */
-export function cutText(
+export function partitionLabel(
   index: TopologyIndex,
   { scene }: PictureScope,
   id: string,

@@ -1,21 +1,26 @@
 import { portOf } from '../../design/graph/flows.ts';
-import { isSketch } from '../../design/graph/sketch.ts';
+import { lacksMastersOrEtcd } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { gridOf } from '../../design/layout/grid.ts';
+import { layoutGridOf } from '../../design/layout/grid.ts';
 import { layerRowsOf } from '../../design/layout/layer-rows.ts';
 import { type LayerKey, layerKeyOf, layerOrder } from '../../design/layout/layers.ts';
 import type { Host } from '../../design/model/topology.ts';
 
 import { CardWriter, type RowFacts } from './cards.ts';
-import { columnsOf, placeFinder, regionsAround, subnetsInPicture } from './columns.ts';
-import { barOf, directTargetOf, missingBar } from './endpoints.ts';
-import { flowsOf, type RequestFlow } from './flows.ts';
+import {
+  buildPictureColumns,
+  columnDomainFinder,
+  regionsEnclosingColumns,
+  subnetsInPicture,
+} from './columns.ts';
+import { endpointBarOf, targetWithoutEndpoint, noEndpointBar } from './endpoints.ts';
+import { requestFlowsOf, type RequestFlow } from './flows.ts';
 import { hasFullBalancerMesh } from './joined-balancers.ts';
-import { labelWords, noLayerWords, type LayerWords } from './layers.ts';
-import { withStacks } from './merge-hosts.ts';
+import { rowLabelTexts, noLayerWords, type LayerWords } from './layers.ts';
+import { mergeStackedHosts } from './merge-hosts.ts';
 import { pictureName } from './names.ts';
 import type { ContentOptions } from './options.ts';
-import { scopeOf, type PictureScope } from './scope.ts';
+import { pictureScopeOf, type PictureScope } from './scope.ts';
 import type { Bar, Card, CardLink, DesignTable, Row, Slot } from './table.ts';
 
 /**
@@ -24,10 +29,10 @@ import type { Bar, Card, CardLink, DesignTable, Row, Slot } from './table.ts';
  */
 export function designTable(index: TopologyIndex, options: ContentOptions): DesignTable {
   const { language, small = false, regionFrame = false } = options;
-  const scope = scopeOf(index, options);
+  const scope = pictureScopeOf(index, options);
 
-  const finder = placeFinder(index);
-  const flows = flowsOf(index, scope);
+  const finder = columnDomainFinder(index);
+  const flows = requestFlowsOf(index, scope);
   const keys = layerOrder(index);
 
   const isPlaced = ({ failureDomain }: Host): boolean =>
@@ -38,7 +43,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
   // the columns.
   const above = balancers.length > 0 && !balancers.some(isPlaced) && scope.hosts.some(isPlaced);
   const inColumns = above ? scope.hosts.filter((host) => !balancers.includes(host)) : scope.hosts;
-  const { columns, columnOf } = columnsOf(index, finder, scope, inColumns, options);
+  const { columns, columnOf } = buildPictureColumns(index, finder, scope, inColumns, options);
 
   const writer = new CardWriter(index, scope, flows, options, keys);
   const rows = layerRows.map(({ layer: key, hosts, labels }): Row => {
@@ -46,7 +51,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
       const label = labels.find((each) => each.layer === layer);
       return small || label === undefined
         ? noLayerWords
-        : labelWords(index, scope, label, language);
+        : rowLabelTexts(index, scope, label, language);
     };
     const over = above && key === 'load-balancer';
     const inside = hosts.some((host) => scope.componentsOn(host).length > 1);
@@ -76,16 +81,16 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     return { key, ...marginTextsOf(key), above: over, slots, cards };
   });
 
-  const bars = scope.endpoints.map((each) => barOf(index, scope, each, options));
-  // Show a “no endpoint” bar, except for an unfinished design (`isSketch`).
+  const bars = scope.endpoints.map((each) => endpointBarOf(index, scope, each, options));
+  // Show a “no endpoint” bar, except for an unfinished design (`lacksMastersOrEtcd`).
   const missing =
-    scope.whole && index.topology.endpoints.length === 0 && !isSketch(index)
-      ? missingBar(index, language)
+    scope.whole && index.topology.endpoints.length === 0 && !lacksMastersOrEtcd(index)
+      ? noEndpointBar(index, language)
       : undefined;
   const endpoints = (missing === undefined ? bars : [missing]).map((bar) =>
     small ? { ...bar, name: '', address: '', dnsName: '', kindName: '', note: '' } : bar,
   );
-  const around = regionsAround(columns);
+  const around = regionsEnclosingColumns(columns);
   const regionSubnets = new Map(
     around.map((each) => [each.id, subnetsInPicture(index, each, options)]),
   );
@@ -105,7 +110,7 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
     region: !hasRegionFrames && around[0] !== undefined && !small ? pictureName(around[0]) : '',
     framed: columns.some(({ place }) => place !== undefined),
   };
-  return withStacks(table, gridOf(index), language);
+  return mergeStackedHosts(table, layoutGridOf(index), language);
 }
 
 /** The flow from the “no endpoint” bar to the load balancer or master that clients use directly. */
@@ -114,7 +119,7 @@ function flowWithoutEndpoint(
   scope: PictureScope,
   bar: Bar | undefined,
 ): RequestFlow[] {
-  const endpointTarget = directTargetOf(index);
+  const endpointTarget = targetWithoutEndpoint(index);
   if (bar === undefined || endpointTarget === undefined || !scope.works(endpointTarget.id))
     return [];
   return [{ from: bar.id, to: endpointTarget.id, colour: 'line', standby: false }];

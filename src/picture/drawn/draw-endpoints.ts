@@ -1,12 +1,12 @@
-import { barWidth } from './sized-table.ts';
+import { endpointBarWidth } from './sized-table.ts';
 import { edge } from './sizes.ts';
 import { dashes, type LineOptions, type PictureSheet } from './sheet.ts';
-import { drawLabel, layerLabel } from './draw-labels.ts';
+import { drawMarginLabel, wrapLayerLabel } from './draw-labels.ts';
 import { noLayerWords } from './layers.ts';
 import { joinWithDots } from './names.ts';
 import type { Bar } from './table.ts';
 import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
-import { clientWords } from '../words.ts';
+import { clientsLabelLines } from '../words.ts';
 import { inLanguage } from '../../design/model/message.ts';
 
 const nameStyle = { size: 13, bold: true };
@@ -20,7 +20,7 @@ export interface MeasuredBars {
 }
 
 export function measureEndpoints(sheet: PictureSheet, endpoints: readonly Bar[]): MeasuredBars {
-  const short = endpoints.every((bar) => barWidth(bar) <= bar.box.width + 0.5);
+  const short = endpoints.every((bar) => endpointBarWidth(bar) <= bar.box.width + 0.5);
   const lines = endpoints.map((bar) => (short ? [] : wrapEndpointTexts(sheet, bar)));
   const most = Math.max(...lines.map(({ length }) => length));
   return { lines, height: short ? sheet.sizes.endpoint : 16 + 15 * most };
@@ -42,11 +42,11 @@ export function drawClients(sheet: PictureSheet, endpoints: readonly Bar[]): voi
   const [first, second] = endpoints;
   if (first === undefined) return;
   const middle = first.box.y + first.box.height / 2;
-  const [name, more] = clientWords(endpoints, first.isForOutsiders);
-  drawLabel(
+  const [name, more] = clientsLabelLines(endpoints, first.isForOutsiders);
+  drawMarginLabel(
     sheet,
     middle - 3,
-    layerLabel(
+    wrapLayerLabel(
       {
         ...noLayerWords,
         name: inLanguage(name, sheet.language),
@@ -100,7 +100,7 @@ function drawEndpointBar(sheet: PictureSheet, bar: Bar, lines: readonly Words[])
   sheet.drawText('cards', name, box.x + 40, middle + 4.5, text, nameStyle);
   const after = box.x + 52 + widthOf(name, nameStyle);
   sheet.drawText('cards', joinWithDots(dnsName, address), after, middle + 4.5, muted);
-  const end = barWidth(bar, note) <= box.width ? note : kindName;
+  const end = endpointBarWidth(bar, note) <= box.width ? note : kindName;
   sheet.drawText('cards', end, box.x + box.width - 20, middle + 4, ink, {
     size: 11,
     anchor: 'end',

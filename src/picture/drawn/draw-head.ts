@@ -1,11 +1,11 @@
 import { roundToTenth } from '../../format/svg-element.ts';
 import { plainText } from '../../format/text.ts';
 import { widthOf, type TextStyle } from '../../design/layout/text-size.ts';
-import { evenLines } from './even-lines.ts';
+import { wrapBalanced } from './even-lines.ts';
 import type { PictureOptions, SurvivalSign } from './options.ts';
 import { edge } from './sizes.ts';
 import type { PictureSheet } from './sheet.ts';
-import { inkOf } from './colours.ts';
+import { hexOfVerdictColour } from './colours.ts';
 
 const titleStyle = { size: 18, bold: true };
 const signStyle = { size: 12, bold: true };
@@ -24,7 +24,7 @@ const marks: Readonly<Record<SurvivalSign['state'], string>> = {
 };
 
 /** Converts an SVG path from `marks` back to its character, for formats that use text instead. */
-export function signCharacter(path: string): string {
+export function characterOfBadgePath(path: string): string {
   const characters = [
     [marks.good, '✓'],
     [marks.bad, '✗'],
@@ -34,7 +34,7 @@ export function signCharacter(path: string): string {
 }
 
 /** Draws title, subtitle and verdict, and beside the title what the design survives. */
-export function drawHead(
+export function drawPictureHeader(
   sheet: PictureSheet,
   title: string,
   options: PictureOptions,
@@ -52,11 +52,15 @@ export function drawHead(
   const run = signs.reduce((sum, sign) => sum + badgeWidth(sign) + signGap, -signGap);
   const beside = widthOf(heading, titleStyle) + 16 + run <= room;
   if (beside) drawSurvivalBadges(sheet, signs, width - edge - run, sheet.y - 3, width);
-  write(evenLines(plainText(heading), room, titleStyle), titleStyle, inkOf(sheet.colours, tone));
+  write(
+    wrapBalanced(plainText(heading), room, titleStyle),
+    titleStyle,
+    hexOfVerdictColour(sheet.colours, tone),
+  );
   if (beside && signs.length > 0) sheet.y += 4;
-  write(evenLines(subtitle, room, { size: 13 }), { size: 13 }, muted);
+  write(wrapBalanced(subtitle, room, { size: 13 }), { size: 13 }, muted);
   if (subtitle !== '') sheet.y += 3;
-  write(evenLines(plainText(verdict), room, { size: 14 }), { size: 14 }, text);
+  write(wrapBalanced(plainText(verdict), room, { size: 14 }), { size: 14 }, text);
   if (!beside && signs.length > 0)
     sheet.y = drawSurvivalBadges(sheet, signs, edge, sheet.y + 3, width);
   sheet.y += 14;

@@ -1,7 +1,7 @@
 import { edge, margin } from './sizes.ts';
 import type { PictureSheet } from './sheet.ts';
 import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
-import { inkOf } from './colours.ts';
+import { hexOfVerdictColour } from './colours.ts';
 import type { LayerWords } from './layers.ts';
 import type { RowColour } from './table.ts';
 
@@ -15,7 +15,7 @@ export interface LayerCaption {
   readonly lacks: RowColour;
 }
 
-export function layerLabel(
+export function wrapLayerLabel(
   { name, needs, detail, lacks }: LayerWords,
   room = margin - 12,
 ): LayerCaption {
@@ -38,7 +38,7 @@ export function captionHeight({ name, needs, detail }: LayerCaption): number {
  * Draws a layer's label in the left margin.
  * @param y baseline of the first line
  */
-export function drawLabel(
+export function drawMarginLabel(
   sheet: PictureSheet,
   y: number,
   { name, needs, detail, lacks }: LayerCaption,
@@ -53,7 +53,7 @@ export function drawLabel(
       line,
       edge,
       y + lineHeight * (name.length + at),
-      at < needs.length ? inkOf(sheet.colours, lacks, muted) : text,
+      at < needs.length ? hexOfVerdictColour(sheet.colours, lacks, muted) : text,
       {
         size: 11,
       },

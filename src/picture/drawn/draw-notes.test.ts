@@ -2,21 +2,21 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { containsPoint, rectsOverlap } from '../../design/layout/rect.ts';
-import { publicNotes } from '../../design/model/public-notes.ts';
+import { notesWithoutSecrets } from '../../design/model/public-notes.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { svgMarkup } from '../../format/svg-element.ts';
 import { arbitraryNotes } from '../../testing/arbitrary-notes.ts';
 import { awkwardText } from '../../testing/awkward-text.ts';
 import { pictureDesigns } from '../../testing/picture-designs.ts';
-import { shapesOf } from '../../testing/picture-shapes.ts';
+import { pictureBoundingBoxes } from '../../testing/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { descriptionOf, drawWithAreas } from './draw-picture.ts';
+import { descriptionOf, drawPictureWithBoxes } from './draw-picture.ts';
 import type { PictureOptions } from './options.ts';
 
 const draw = (design: Topology, options: Partial<PictureOptions> = {}) =>
-  drawWithAreas(indexTopology(design), { language: 'en', theme: 'light', ...options });
+  drawPictureWithBoxes(indexTopology(design), { language: 'en', theme: 'light', ...options });
 const textsIn = (design: Topology, options?: Partial<PictureOptions>): string[] =>
-  shapesOf(draw(design, options).picture).texts.map(({ text }) => text);
+  pictureBoundingBoxes(draw(design, options).picture).texts.map(({ text }) => text);
 
 const noted = topology()
   .zones(3)
@@ -63,7 +63,7 @@ it('draws every note inside the picture, over no card and no other note, and as 
     fc.property(fc.constantFrom(...designs), arbitraryNotes(text), ({ design }, withNotes) => {
       const { notes, table, picture } = draw(withNotes(design));
       const cards = [...table.endpoints, ...table.rows.flatMap((row) => row.cards)];
-      expect(notes).toHaveLength(publicNotes(withNotes(design)).length);
+      expect(notes).toHaveLength(notesWithoutSecrets(withNotes(design)).length);
       notes.forEach(({ rect }, at) => {
         const others = [...cards.map(({ box }) => box), ...notes.slice(0, at).map((n) => n.rect)];
         expect(others.filter((other) => rectsOverlap(other, rect))).toEqual([]);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
-import { asRunning } from '../../testing/arbitrary-installer.ts';
+import { withImportedVariants } from '../../testing/arbitrary-installer.ts';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { pictureDesigns } from '../../testing/picture-designs.ts';
@@ -9,7 +9,7 @@ import {
   linesCoincide,
   lineCrossesArea,
   areasOverlap,
-  shapesOf,
+  pictureBoundingBoxes,
   type Area,
 } from '../../testing/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
@@ -20,20 +20,20 @@ import { indexTopology, type TopologyIndex } from '../../design/graph/topology-i
 import type { Topology } from '../../design/model/topology.ts';
 import { drawPicture } from './draw-picture.ts';
 import type { PictureOptions } from './options.ts';
-import { showScenario } from './show-scenario.ts';
+import { scenarioPictureOptions } from './show-scenario.ts';
 
 const english: PictureOptions = { language: 'en', theme: 'light' };
 
 const textsOf = (design: Topology, options: Partial<PictureOptions> = {}): readonly string[] =>
-  shapesOf(drawPicture(indexTopology(design), { ...english, ...options })).texts.map(
+  pictureBoundingBoxes(drawPicture(indexTopology(design), { ...english, ...options })).texts.map(
     ({ text }) => text,
   );
 
 const scenarioOptions = (
   index: TopologyIndex,
   scenario: Scenario = { failed: [] },
-): ReturnType<typeof showScenario> =>
-  showScenario(index, { scenario, report: explainScenario(index, scenario) });
+): ReturnType<typeof scenarioPictureOptions> =>
+  scenarioPictureOptions(index, { scenario, report: explainScenario(index, scenario) });
 
 describe.each(Object.entries(pictureDesigns))('%s', (_, { design, scenario }) => {
   describe.each(['en', 'zh'] as const)('in %s', (language) => {
@@ -43,7 +43,7 @@ describe.each(Object.entries(pictureDesigns))('%s', (_, { design, scenario }) =>
       theme: 'light',
       ...scenarioOptions(index, scenario),
     });
-    const { lines, cards, texts } = shapesOf(picture);
+    const { lines, cards, texts } = pictureBoundingBoxes(picture);
 
     it('has lines, unless nothing is linked or works', () => {
       const sides = scenario === undefined ? [] : explainScenario(index, scenario).sides;
@@ -103,8 +103,9 @@ it('keeps the order of the canvas', () => {
     })
     .build();
   const x = (name: string): number =>
-    shapesOf(drawPicture(indexTopology(swapped), english)).texts.find(({ text }) => text === name)
-      ?.area[0] ?? 0;
+    pictureBoundingBoxes(drawPicture(indexTopology(swapped), english)).texts.find(
+      ({ text }) => text === name,
+    )?.area[0] ?? 0;
   expect(x('zone-b')).toBeLessThan(x('zone-a'));
   expect(x('master-2')).toBeLessThan(x('master-1'));
 });
@@ -126,7 +127,7 @@ describe('in a scenario', () => {
   const draw = (scenario: Scenario): SvgElement =>
     drawPicture(index, { ...english, ...scenarioOptions(index, scenario) });
   const told = (scenario: Scenario): readonly string[] =>
-    shapesOf(draw(scenario)).texts.map(({ text }) => text);
+    pictureBoundingBoxes(draw(scenario)).texts.map(({ text }) => text);
 
   it('is the same as before if nothing has failed', () => {
     expect(draw({ failed: [] })).toEqual(drawPicture(index, english));
@@ -143,7 +144,7 @@ describe('in a scenario', () => {
     expect(told(scenario)).toEqual(
       expect.arrayContaining(['zone-c · isolated', 'etcd-3 · unusable', 'needs 2 of 3 · 2 up']),
     );
-    const lines = (picture: SvgElement): number => shapesOf(picture).lines.length;
+    const lines = (picture: SvgElement): number => pictureBoundingBoxes(picture).lines.length;
     expect(lines(draw(scenario))).toBeLessThan(lines(draw({ failed: [] })));
     expect(told({ failed: [], cuts: [['host-m3']] })).toContain('isolated');
     expect(told({ failed: [], cuts: [['zone-a', 'zone-b']] }).join(' ')).toContain(
@@ -162,7 +163,7 @@ describe('in a scenario', () => {
 it('draws zones with only workers as one column if there are too many', () => {
   const design = topology().zones(10).loadBalancers(2).stacked(7).workers(10).vip('10.0.0.100');
   const picture = drawPicture(indexTopology(design.build()), english);
-  const told = shapesOf(picture).texts.map(({ text }) => text);
+  const told = pictureBoundingBoxes(picture).texts.map(({ text }) => text);
   expect(told.join(' ')).toContain('3 zones: zone-h');
   expect(told).toEqual(expect.arrayContaining(['zone-b', 'zone-g', 'master-7']));
   expect(told.join(' ')).toContain('3 workers');
@@ -204,8 +205,10 @@ it('draws a selection with everything in it, and the numbers of the whole design
 it('keeps lines, cards and texts of any small design apart', () => {
   const reached = countCases();
   fc.assert(
-    fc.property(asRunning(arbitraryDesign), (design) => {
-      const { lines, cards, texts } = shapesOf(drawPicture(indexTopology(design), english));
+    fc.property(withImportedVariants(arbitraryDesign), (design) => {
+      const { lines, cards, texts } = pictureBoundingBoxes(
+        drawPicture(indexTopology(design), english),
+      );
       lines.forEach((line, at) => {
         expect(cards.some((card) => lineCrossesArea(line, card))).toBe(false);
         reached(design);

@@ -1,5 +1,5 @@
 import { widthOf, wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
-import { evenLines } from './even-lines.ts';
+import { wrapBalanced } from './even-lines.ts';
 import { pictureName } from './names.ts';
 import type { PictureSheet } from './sheet.ts';
 import type { TableHeights } from './sized-table.ts';
@@ -31,7 +31,7 @@ export interface MeasuredPlaces {
  * would cross a name, all names move to the bottom, so that lines stay centred on their cards.
  * @param lineEntries the x of each line that enters a column from above
  */
-export function measurePlaces(
+export function measureLocationFrames(
   sheet: PictureSheet,
   table: DesignTable,
   regions: RegionBoxes,
@@ -77,7 +77,7 @@ function titleLines(
   style: TextStyle,
 ): readonly TitleLine[] {
   return [
-    ...evenLines(name, room, style).map((text): TitleLine => [text, style]),
+    ...wrapBalanced(name, room, style).map((text): TitleLine => [text, style]),
     ...subnets
       .flatMap((each) => wrapToWidth(each, room + 1, smallStyle))
       .map((text): TitleLine => [text, smallStyle]),
@@ -107,7 +107,7 @@ function regionTitleLines(
 }
 
 /** Draws the frames and names of regions, columns, and the racks or hypervisors in them. */
-export function drawPlaces(
+export function drawLocationFrames(
   sheet: PictureSheet,
   table: DesignTable,
   regions: RegionBoxes,

@@ -1,16 +1,16 @@
-import { cornersInLane, type LinkLane } from '../../design/layout/lanes.ts';
+import { linkCornerPoints, type LinkLane } from '../../design/layout/lanes.ts';
 import { layoutTable, type TableLayout } from '../../design/layout/layout-table.ts';
 import type { Rect } from '../../design/layout/rect.ts';
 import type { TableLink } from '../../design/layout/table.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import { comma, inLanguage, message, renderMessage } from '../../design/model/message.ts';
 import { drawClients, drawEndpoints, measureEndpoints } from './draw-endpoints.ts';
-import { drawPlaces, measurePlaces } from './draw-places.ts';
+import { drawLocationFrames, measureLocationFrames } from './draw-places.ts';
 import { drawRow, measureRow } from './draw-row.ts';
 import type { FittedTable } from './fit-table.ts';
 import { LinkLines, type RoutedLink } from './link-lines.ts';
 import type { PictureSheet } from './sheet.ts';
-import { sizedTable, tableSizes, type TableHeights } from './sized-table.ts';
+import { tableLayoutInput, tableSizes, type TableHeights } from './sized-table.ts';
 import { left } from './sizes.ts';
 import { emptyBox, type Card, type CardLink, type DesignTable, type PictureBox } from './table.ts';
 import { pictureTexts } from '../words.ts';
@@ -23,7 +23,8 @@ const mostTargetSets = 4;
 
 /** The width of a table before it is drawn, which the title and notes above it need. */
 export function widthOfTable({ table, widths }: FittedTable, { sizes }: PictureSheet): number {
-  return layoutTable(sizedTable(table, widths, sizes), tableSizes(widths, sizes)).bounds.width;
+  return layoutTable(tableLayoutInput(table, widths, sizes), tableSizes(widths, sizes)).bounds
+    .width;
 }
 
 /**
@@ -34,7 +35,10 @@ export function drawTable(sheet: PictureSheet, { table, widths }: FittedTable): 
   const { links, named } = chooseLinksToDraw(sheet, table);
   const regions = new Map(table.regions.map(({ id }) => [id, emptyBox()]));
   const layOut = (heights?: TableHeights): Placed => {
-    const sized = { ...sizedTable(table, widths, sheet.sizes, heights), links: [...links.keys()] };
+    const sized = {
+      ...tableLayoutInput(table, widths, sheet.sizes, heights),
+      links: [...links.keys()],
+    };
     const layout = layoutTable(sized, tableSizes(widths, sheet.sizes));
     const shift = { x: left - layout.bounds.x, y: sheet.y };
     for (const [id, box] of [...boxesOf(table), ...regions]) {
@@ -47,7 +51,7 @@ export function drawTable(sheet: PictureSheet, { table, widths }: FittedTable): 
   const first = layOut();
   const bars = measureEndpoints(sheet, table.endpoints);
   const rows = new Map(table.rows.map((row) => [row, measureRow(sheet, row, named)]));
-  const places = measurePlaces(sheet, table, regions, lineEntryXs(table, links, first));
+  const places = measureLocationFrames(sheet, table, regions, lineEntryXs(table, links, first));
   const cardHeights = new Map([...rows.values()].flatMap((row) => [...row.cardHeights]));
   const placed = layOut({
     bar: bars.height,
@@ -59,7 +63,7 @@ export function drawTable(sheet: PictureSheet, { table, widths }: FittedTable): 
   drawEndpoints(sheet, table.endpoints, bars);
   if (!sheet.small) drawClients(sheet, table.endpoints);
   for (const [row, measured] of rows) drawRow(sheet, row, measured);
-  if (table.framed) drawPlaces(sheet, table, regions, places);
+  if (table.framed) drawLocationFrames(sheet, table, regions, places);
   const lines = new LinkLines(routeLinks(links, placed));
   lines.draw(sheet);
   sheet.y += placed.bounds.height;
@@ -78,7 +82,7 @@ function boxesOf({ endpoints, rows, columns }: DesignTable): [string, PictureBox
 function routeLinks(links: Links, { lanes, rects, shift }: Placed): RoutedLink[] {
   return [...links].flatMap(([key, link]) => {
     const [lane, from, to] = [lanes.get(key), rects.get(key.from), rects.get(key.to)];
-    const corners = lane && from && to && cornersInLane(from, to, lane);
+    const corners = lane && from && to && linkCornerPoints(from, to, lane);
     if (lane === undefined || corners === undefined) return [];
     return [
       { link, lane, corners: corners.map(({ x, y }) => ({ x: x + shift.x, y: y + shift.y })) },

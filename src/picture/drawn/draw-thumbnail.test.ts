@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { pictureDesigns } from '../../testing/picture-designs.ts';
-import { lineCrossesArea, shapesOf } from '../../testing/picture-shapes.ts';
+import { lineCrossesArea, pictureBoundingBoxes } from '../../testing/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { svgMarkup, type SvgElement } from '../../format/svg-element.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -17,7 +17,9 @@ const shapesWith = (picture: SvgElement, attribute: string): readonly SvgElement
 };
 
 it.each(Object.entries(pictureDesigns))('draws %s without text', (_, { design }) => {
-  const { texts, cards, lines } = shapesOf(drawThumbnail(indexTopology(design), { theme: 'dark' }));
+  const { texts, cards, lines } = pictureBoundingBoxes(
+    drawThumbnail(indexTopology(design), { theme: 'dark' }),
+  );
   expect(texts).toEqual([]);
   expect(cards.length).toBeGreaterThan(0);
   expect(lines.filter((line) => cards.some((card) => lineCrossesArea(line, card)))).toEqual([]);
@@ -25,7 +27,7 @@ it.each(Object.entries(pictureDesigns))('draws %s without text', (_, { design })
 
 it('draws many equal hosts as few cards', () => {
   const design = topology().zones(3).stacked(3).workers(900).kubeVip('10.0.0.100').build();
-  const { cards } = shapesOf(drawThumbnail(indexTopology(design), { theme: 'light' }));
+  const { cards } = pictureBoundingBoxes(drawThumbnail(indexTopology(design), { theme: 'light' }));
   expect(cards.length).toBeLessThan(25);
 });
 

@@ -1,13 +1,13 @@
-import { widestPiece, wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
+import { maxUnbreakableWidth, wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
 
 /**
  * Wraps a text into as few lines as `wrapToWidth`, but balances their lengths, so that no word is
  * left alone.
  */
-export function evenLines(text: string, width: number, style: TextStyle): readonly string[] {
+export function wrapBalanced(text: string, width: number, style: TextStyle): readonly string[] {
   let best = wrapToWidth(text, width, style);
   if (best.length < 2) return best;
-  let [narrow, wide] = [Math.min(width, widestPiece(text, style)), width];
+  let [narrow, wide] = [Math.min(width, maxUnbreakableWidth(text, style)), width];
   while (wide - narrow > 2) {
     const middle = (narrow + wide) / 2;
     const lines = wrapToWidth(text, middle, style);

@@ -1,9 +1,9 @@
-import { possibleHolders } from '../../design/graph/connections.ts';
+import { vipCandidateComponents } from '../../design/graph/connections.ts';
 import { storedLinkId } from '../../design/graph/device-cards.ts';
 import type { PlayedLine } from '../../verdict/analysis/scenario/played-scene.ts';
 import {
   backendsOf,
-  membersUsedBy,
+  etcdMemberIdsOfLink,
   storesInLinks,
   type TopologyIndex,
 } from '../../design/graph/topology-index.ts';
@@ -26,7 +26,7 @@ export interface RequestFlow {
 /**
  * The request flows between endpoints, load balancers, masters and etcd. Failed elements send none.
  */
-export function flowsOf(index: TopologyIndex, scope: PictureScope): readonly RequestFlow[] {
+export function requestFlowsOf(index: TopologyIndex, scope: PictureScope): readonly RequestFlow[] {
   const { components, endpoints } = index.topology;
   return [
     ...endpoints
@@ -45,7 +45,7 @@ function endpointFlows(
 ): RequestFlow[] {
   const { id: from, kind } = endpoint;
   const process = kind === 'vip' ? 'keepalived' : 'kube-vip';
-  const holders = possibleHolders(index, endpoint).filter(({ id }) => scope.works(id));
+  const holders = vipCandidateComponents(index, endpoint).filter(({ id }) => scope.works(id));
   return [
     // The first holder has the VIP, and the others are on standby. In a simulation, the simulated
     // link states decide instead.
@@ -88,7 +88,7 @@ function componentFlows(
 ): RequestFlow[] {
   if (kind !== 'control-plane') return backendFlows(index, scope, id);
   return storesInLinks(index, id).flatMap((link) =>
-    membersUsedBy(index, link)
+    etcdMemberIdsOfLink(index, link)
       .filter(
         (to) => index.components.has(to) && scope.works(to) && isLinkUp(scope, { ...link, to }),
       )

@@ -1,22 +1,22 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { isFreeHost } from '../../design/layout/grid.ts';
+import { isManuallyPlacedHost } from '../../design/layout/grid.ts';
 import { layerRowsOf, type LayerRow } from '../../design/layout/layer-rows.ts';
 import { type LayerKey, layerKeyOf } from '../../design/layout/layers.ts';
 import {
   type Layout,
   onlyRegion,
   soleComponent,
-  shapeShowing,
+  visibleShapeOf,
 } from '../../design/layout/layout.ts';
 import { hostHeaderHeight } from '../../design/layout/metrics.ts';
 import { rectsOverlap, type Rect } from '../../design/layout/rect.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { inLanguage, type Language } from '../../design/model/message.ts';
-import { labelWords } from './layers.ts';
+import { rowLabelTexts } from './layers.ts';
 import { pictureName } from './names.ts';
-import { scopeOf } from './scope.ts';
-import { clientWords, hasUndrawnProxies } from '../words.ts';
+import { pictureScopeOf } from './scope.ts';
+import { clientsLabelLines, hasUndrawnProxies } from '../words.ts';
 import type { PlayedScene } from '../../verdict/analysis/scenario/played-scene.ts';
 import type { RowColour } from './table.ts';
 
@@ -47,14 +47,14 @@ export const labelHeight = 34;
 /**
  * The number of lines to reserve for `detail`. A long one needs two while the view is zoomed out.
  */
-export const linesOfDetail = (detail = ''): number => Math.min(2, Math.ceil(detail.length / 14));
-/** The height to reserve below a label, indexed by `linesOfDetail`. */
+export const detailLineCount = (detail = ''): number => Math.min(2, Math.ceil(detail.length / 14));
+/** The height to reserve below a label, indexed by `detailLineCount`. */
 const detailHeights = [0, 28, 44];
 /** The gap between the margin labels and the design. */
 const gap = 14;
 
 /** The x of the labels left of a drawing with these bounds. */
-export function marginOf(bounds: Rect): number {
+export function marginLabelX(bounds: Rect): number {
   return bounds.x - labelWidth - gap;
 }
 
@@ -66,7 +66,7 @@ export function layerLabels(
   failed: readonly string[],
   scene?: PlayedScene,
 ): readonly LayerLabel[] {
-  const x = marginOf(layout.bounds);
+  const x = marginLabelX(layout.bounds);
   const labels = [
     ...rowLabels(index, layout, language, failed, scene),
     ...clientLabels(index, layout, language),
@@ -75,7 +75,7 @@ export function layerLabels(
   let free = -Infinity;
   return labels.map(({ middle, ...label }): LayerLabel => {
     const y = Math.max(free, Math.round(middle - labelHeight / 2));
-    free = y + labelHeight + detailHeights[linesOfDetail(label.detail)]!;
+    free = y + labelHeight + detailHeights[detailLineCount(label.detail)]!;
     return { ...label, rect: { x, y, width: labelWidth, height: labelHeight } };
   });
 }
@@ -90,7 +90,7 @@ function rowLabels(
   failed: readonly string[],
   scene?: PlayedScene,
 ): readonly Unplaced[] {
-  const scope = scopeOf(index, { language, failed, scene });
+  const scope = pictureScopeOf(index, { language, failed, scene });
   const components = groupBy(index.topology.components, (each) => layerKeyOf(index, each));
   return layerRowsOf(index).flatMap((row) =>
     row.labels.flatMap((label): Unplaced[] => {
@@ -100,7 +100,7 @@ function rowLabels(
       const members = (components.get(key) ?? row.hosts).map(({ id }) => id);
       const cluster = key.startsWith('etcd:') && !label.isRepeated ? key.slice(5) : '';
       const element = index.clusters.has(cluster) ? cluster : undefined;
-      return [{ key, ...labelWords(index, scope, label, language), element, members, middle }];
+      return [{ key, ...rowLabelTexts(index, scope, label, language), element, members, middle }];
     }),
   );
 }
@@ -115,7 +115,7 @@ function clientLabels(index: TopologyIndex, layout: Layout, language: Language):
   const way = { x: layout.bounds.x, y: middle, width: first.x - layout.bounds.x, height: 1 };
   // Draw the arrow only if the user has not moved a shape into its path.
   const isFree = ![...layout.shapes.values()].some(({ rect }) => rectsOverlap(rect, way));
-  const [name, needs] = clientWords(topology.endpoints, hasUndrawnProxies(index));
+  const [name, needs] = clientsLabelLines(topology.endpoints, hasUndrawnProxies(index));
   return [
     {
       key: 'clients',
@@ -152,7 +152,7 @@ function middleOfLabel(
 ): number | undefined {
   const labelYInCard = ({ id }: Host): number | [] => {
     const part = index.componentsOnHost.get(id)?.find((each) => layerKeyOf(index, each) === layer);
-    const card = shapeShowing(layout, id)?.rect;
+    const card = visibleShapeOf(layout, id)?.rect;
     if (card === undefined || (part === undefined && layer !== 'empty')) return [];
     if (part === undefined || part === soleComponent(index, id)) return card.y + card.height / 2;
     // Align the row's main label with the host name at the top of the card.
@@ -160,7 +160,9 @@ function middleOfLabel(
     const { y, height } = layout.shapes.get(part.id)?.rect ?? card;
     return y + height / 2;
   };
-  const inSlots = row.hosts.filter((host) => !isFreeHost(index, host)).flatMap(labelYInCard);
+  const inSlots = row.hosts
+    .filter((host) => !isManuallyPlacedHost(index, host))
+    .flatMap(labelYInCard);
   const middles = inSlots.length > 0 ? inSlots : row.hosts.flatMap(labelYInCard);
   return middles.length === 0 ? undefined : middles.reduce((a, b) => Math.min(a, b));
 }

@@ -1,7 +1,7 @@
 import { usableDevices } from '../../design/graph/device-cards.ts';
 import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
 import { impliedProxyOf } from '../../design/graph/installer-proxy.ts';
-import { isSketch } from '../../design/graph/sketch.ts';
+import { lacksMastersOrEtcd } from '../../design/graph/sketch.ts';
 import {
   quorumSize,
   votersOf,
@@ -50,7 +50,7 @@ export const noLayerWords: LayerWords = { name: '', needs: '', detail: '', lacks
  * The label of a layer: its name, `needs 2 of 3` and its software. Counts the whole design, even if
  * only a part is drawn.
  */
-export function layerWords(
+export function layerLabelTexts(
   index: TopologyIndex,
   scope: PictureScope,
   key: LayerKey,
@@ -103,13 +103,13 @@ export function layerWords(
  * The texts of a margin label. A layer that appears in a second row shows only its name there,
  * because a second count would suggest two layers.
  */
-export function labelWords(
+export function rowLabelTexts(
   index: TopologyIndex,
   scope: PictureScope,
   { layer, isRepeated }: RowLabel,
   language: Language,
 ): LayerWords {
-  const words = layerWords(index, scope, layer, language);
+  const words = layerLabelTexts(index, scope, layer, language);
   return isRepeated ? { ...noLayerWords, name: words.name } : words;
 }
 
@@ -120,7 +120,7 @@ function layerSoftwareText(index: TopologyIndex, key: LayerKey, language: Langua
     return renderMessage(message(pictureTexts.viaProxy, { program }), language);
   }
   if (key !== 'control-plane') return '';
-  const unit = etcdNeedsMasters(index) ? inLanguage(pictureTexts.ofApiServers, language) : '';
+  const unit = severalMastersRunEtcd(index) ? inLanguage(pictureTexts.ofApiServers, language) : '';
   return `${unit} ${cloudProviderLabel(index, language)}`.trim();
 }
 
@@ -128,7 +128,7 @@ function layerSoftwareText(index: TopologyIndex, key: LayerKey, language: Langua
  * Whether several masters also run etcd. “needs 1 of 3” then holds only for their API servers,
  * because the quorum needs more of those hosts.
  */
-export function etcdNeedsMasters({ controlPlanes, etcdMembers }: TopologyIndex): boolean {
+export function severalMastersRunEtcd({ controlPlanes, etcdMembers }: TopologyIndex): boolean {
   const withEtcd = new Set(etcdMembers.map(({ host }) => host));
   return controlPlanes.filter(({ host }) => withEtcd.has(host)).length > 1;
 }
@@ -154,7 +154,7 @@ function countedBalancers(index: TopologyIndex): readonly Component[] {
 /** The component that clients connect to, if no endpoint gives them a choice. */
 function soleClientTarget(index: TopologyIndex): Component | undefined {
   const target = endpointTargetOf(index);
-  const isOpen = isSketch(index) || isUnknown(index.topology, 'load-balancers');
+  const isOpen = lacksMastersOrEtcd(index) || isUnknown(index.topology, 'load-balancers');
   if (target === undefined || isOpen) return undefined;
   const [first] = target.kind === 'direct' ? backendsOf(index, target.id) : [];
   return first?.component ?? index.components.get(target.id);

@@ -2,18 +2,20 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
-import { pasteRows } from '../../testing/pasted-rows.ts';
-import { shapesOf } from '../../testing/picture-shapes.ts';
+import { applyHostRows } from '../../testing/pasted-rows.ts';
+import { pictureBoundingBoxes } from '../../testing/picture-shapes.ts';
 import { captionOf } from '../files/drawn/caption.ts';
-import { drawShortView } from '../mermaid/short-view.ts';
+import { drawViewWithPanelOptions } from '../mermaid/short-view.ts';
 import { drawPicture } from './draw-picture.ts';
 
 const designOf = (places: string, ...rows: string[][]): TopologyIndex =>
-  indexTopology(pasteRows(blankTopology(), [`name,role,${places}`, ...rows.flat()].join('\n')));
+  indexTopology(applyHostRows(blankTopology(), [`name,role,${places}`, ...rows.flat()].join('\n')));
 const times = (length: number, row: (n: number) => string): string[] =>
   Array.from({ length }, (_, at) => row(at + 1));
 const textsOf = (index: TopologyIndex): string[] =>
-  shapesOf(drawPicture(index, { language: 'en', theme: 'light' })).texts.map(({ text }) => text);
+  pictureBoundingBoxes(drawPicture(index, { language: 'en', theme: 'light' })).texts.map(
+    ({ text }) => text,
+  );
 
 it('never folds the control plane across locations', () => {
   const kinds = fc.constantFrom('zone', 'rack', 'hypervisor');
@@ -61,6 +63,9 @@ it('names the pools of a stack, and sets its hypervisor apart from them', () => 
 it('links all workers to the endpoint in Mermaid with one arrow', () => {
   const workers = times(24, (n) => `w${n},worker,r${n % 12}`);
   const index = designOf('rack', ['m1,master,r1', 'api,kube-vip,'], workers);
-  const { text } = drawShortView(index, 'cluster', { language: 'en', components: false });
+  const { text } = drawViewWithPanelOptions(index, 'cluster', {
+    language: 'en',
+    components: false,
+  });
   expect(text.match(/\S*workers\S* -->.*/g)).toEqual(['layer-workers --> api']);
 });

@@ -6,8 +6,8 @@ import {
   type Language,
 } from '../../design/model/message.ts';
 import { groupBy } from '../../design/model/group-by.ts';
-import { cardMergeKeys, mergedCard, withCards } from './merge-hosts.ts';
-import { spanOf } from './names.ts';
+import { cardMergeKeys, mergedCard, replaceCards } from './merge-hosts.ts';
+import { abbreviateNameList } from './names.ts';
 import { emptyBox, type Card, type PictureColumn, type DesignTable } from './table.ts';
 import { domainCounts } from '../../design/model/domain-counts.ts';
 import { pictureTexts } from '../words.ts';
@@ -35,7 +35,7 @@ export function mergeEqualColumns(table: DesignTable, language: Language): Desig
     }
     return merged;
   });
-  return { ...withCards(table, now), columns };
+  return { ...replaceCards(table, now), columns };
 }
 
 function mergedColumn(columns: readonly PictureColumn[], language: Language): PictureColumn {
@@ -43,7 +43,7 @@ function mergedColumn(columns: readonly PictureColumn[], language: Language): Pi
   if (first === undefined) throw new Error('A group of columns is never empty.');
   const { place, name } = first;
   if (columns.length === 1 || place === undefined) return first;
-  const names = spanOf(
+  const names = abbreviateNameList(
     columns.map((column) => column.name),
     inLanguage(comma, language),
   );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { spanOf } from './names.ts';
+import { abbreviateNameList } from './names.ts';
 
 it.each([
   ['worker-8 worker-9 worker-10 worker-11', 'worker-8 … worker-11'],
@@ -11,5 +11,5 @@ it.each([
   ['web-a web-b-db web-c web-d', 'web-a, web-b-db, …'],
   ['rack-a1 rack-b rack-c rack-d', 'rack-a1, rack-b, …'],
 ])('shortens %s to %s', (names, expected) => {
-  expect(spanOf(names.split(' '), ', ')).toBe(expected);
+  expect(abbreviateNameList(names.split(' '), ', ')).toBe(expected);
 });

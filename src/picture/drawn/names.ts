@@ -9,7 +9,7 @@ export function pictureName({ id, name }: { readonly id: string; readonly name: 
 }
 
 /** The name with what has happened to the element, such as `zone-a · down`. */
-export function withState(name: string, state: string, language: Language): string {
+export function nameWithStatus(name: string, state: string, language: Language): string {
   return state === ''
     ? name
     : renderMessage(message(pictureTexts.nameAndState, { name, state }), language);
@@ -29,7 +29,7 @@ export function isSameName(a: string, b: string): boolean {
  * Joins up to three names. A longer list becomes `w-1 … w-9` if the names are consecutive, and
  * otherwise the first two and `…`.
  */
-export function spanOf(names: readonly string[], separator: string): string {
+export function abbreviateNameList(names: readonly string[], separator: string): string {
   if (names.length < 4) return names.join(separator);
   const isRange = names.every((name, at) => at === 0 || isNextName(name, names[at - 1] ?? ''));
   return isRange
@@ -40,10 +40,10 @@ export function spanOf(names: readonly string[], separator: string): string {
 const mostPools = 6;
 
 /** One span for each group of names that differ only in numbers, such as `gpu-1 … gpu-4`. */
-export function spansOfPools(names: readonly string[], separator: string): string[] {
+export function abbreviateNamesByStem(names: readonly string[], separator: string): string[] {
   const pools = [...groupBy(names, (name) => name.replace(/\d+/g, '#')).values()];
-  if (pools.length === names.length) return [spanOf(names, separator)];
-  const spans = pools.slice(0, mostPools).map((pool) => spanOf(pool, separator));
+  if (pools.length === names.length) return [abbreviateNameList(names, separator)];
+  const spans = pools.slice(0, mostPools).map((pool) => abbreviateNameList(pool, separator));
   return pools.length > mostPools ? [...spans, '…'] : spans;
 }
 

@@ -1,7 +1,7 @@
 import { rectsOverlap, type Position, type Rect } from '../../design/layout/rect.ts';
-import { widestPiece } from '../../design/layout/text-size.ts';
+import { maxUnbreakableWidth } from '../../design/layout/text-size.ts';
 import type { DesignNote } from '../../design/model/topology.ts';
-import { noteMetrics, widthForNote, writeNote, type WrittenNote } from './note-text.ts';
+import { noteMetrics, widthForNote, wrapNoteText, type WrittenNote } from './note-text.ts';
 
 /**
  * A note with its position, on the canvas or in the picture. It covers no card and no other note.
@@ -57,7 +57,7 @@ function noteAt(
 }
 
 /** Places the notes of the design side by side from a corner, in as many rows as they need. */
-export function notesInRows(
+export function placeNotesInRows(
   notes: readonly DesignNote[],
   corner: Position,
   width: number,
@@ -65,7 +65,7 @@ export function notesInRows(
   let { x, y } = corner;
   let bottom = y;
   return notes.map((note) => {
-    const written = writeNote(note.text, Math.min(width, 1.4 * noteMetrics.widest));
+    const written = wrapNoteText(note.text, Math.min(width, 1.4 * noteMetrics.widest));
     if (x > corner.x && x + written.width > corner.x + width) [x, y] = [corner.x, bottom + gap];
     const result = noteAt(note, written, { x, y });
     x += written.width + gap;
@@ -75,7 +75,7 @@ export function notesInRows(
 }
 
 /** Places the notes of hosts and failure domains: in a free cell, or else below the drawing. */
-export function notesAtOwners(
+export function placeAttachedNotes(
   notes: readonly DesignNote[],
   around: NoteSurroundings,
 ): readonly PlacedNote[] {
@@ -104,7 +104,7 @@ function placeInFrame(
 ): PlacedNote | undefined {
   const room = frame.width - 2 * gap;
   if (!breaksNoWord(note, room)) return undefined;
-  const written = writeNote(note.text, room);
+  const written = wrapNoteText(note.text, room);
   const inner = frames.filter((each) => each.y > frame.y && rectsOverlap(each, frame));
   const isEmpty = !cards.some((card) => rectsOverlap(card, frame));
   const inside = { ...frame, y: frame.y + frameHead, height: frame.height - frameHead - gap };
@@ -126,7 +126,7 @@ function placeInFrame(
 }
 
 function breaksNoWord({ text }: DesignNote, width: number): boolean {
-  return widestPiece(text, noteMetrics) + 2 * noteMetrics.side <= width;
+  return maxUnbreakableWidth(text, noteMetrics) + 2 * noteMetrics.side <= width;
 }
 
 /**
@@ -186,7 +186,7 @@ function placeRightOfCard(
     ...taken.flatMap((each) => (rectsOverlap(each, row) ? [each.x - 2 * gap] : [])),
   );
   if (!breaksNoWord(note, end - x) || mayPeerLineCross({ ...card, x }, cards)) return undefined;
-  const written = writeNote(note.text, Math.min(end - x, widthForNote(note.text)));
+  const written = wrapNoteText(note.text, Math.min(end - x, widthForNote(note.text)));
   if (written.height > card.height + gap) return undefined;
   const y = card.y + Math.min(13, (card.height - written.height) / 2);
   const middle = y + written.height / 2;
@@ -243,7 +243,7 @@ function placeBelowDrawing(
   const widest = Math.min(area.width, Math.max(widthForNote(note.text), from?.width ?? 0));
   const top = bottomOf(area) + drop;
   const placeWithHeading = (heading: string): PlacedNote => {
-    const written = writeNote(note.text, widest, heading);
+    const written = wrapNoteText(note.text, widest, heading);
     const wanted = lane - (isFrame ? Math.min(22, written.width / 2) : written.width / 2);
     const others = done.flatMap(({ rect }) => (rect.y >= top ? [rect] : []));
     const spots = [

@@ -1,7 +1,7 @@
 import type { Size } from '../../design/layout/rect.ts';
 import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
 import { plainText } from '../../format/text.ts';
-import { evenLines } from './even-lines.ts';
+import { wrapBalanced } from './even-lines.ts';
 
 export const noteMetrics = { size: 12, line: 16, side: 10, top: 7, widest: 420 } as const;
 
@@ -18,12 +18,14 @@ export interface WrittenNote extends Size {
 }
 
 /** Wraps a note into lines, and makes its box only as wide as they need. */
-export function writeNote(text: string, widest: number, owner = ''): WrittenNote {
+export function wrapNoteText(text: string, widest: number, owner = ''): WrittenNote {
   const { size, line, side, top } = noteMetrics;
   const bold = { size, bold: true };
   const room = widest - 2 * side;
   const heading = wrapToWidth(plainText(owner), room, bold);
-  const all = text.split(/\r\n?|\n/).flatMap((each) => evenLines(plainText(each), room, { size }));
+  const all = text
+    .split(/\r\n?|\n/)
+    .flatMap((each) => wrapBalanced(plainText(each), room, { size }));
   const lines = all.length > mostLines ? [...all.slice(0, mostLines - 1), '…'] : all;
   const widths = [
     ...heading.map((each) => widthOf(each, bold)),

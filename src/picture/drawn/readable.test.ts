@@ -1,27 +1,33 @@
 import { describe, expect, it } from 'vitest';
 import { pictureDesigns } from '../../testing/picture-designs.ts';
-import { lineCrossesArea, areasOverlap, shapesOf } from '../../testing/picture-shapes.ts';
+import {
+  lineCrossesArea,
+  areasOverlap,
+  pictureBoundingBoxes,
+} from '../../testing/picture-shapes.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { svgMarkup } from '../../format/svg-element.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { widestWidth } from './any-font.ts';
+import { widthInWidestFont } from './any-font.ts';
 import { drawPicture } from './draw-picture.ts';
-import { evenLines } from './even-lines.ts';
+import { wrapBalanced } from './even-lines.ts';
 import type { PictureOptions } from './options.ts';
 import { withShortNames } from '../../design/layout/short-names.ts';
 
 const draw = (design: Topology, options: Partial<PictureOptions> = {}) =>
   drawPicture(indexTopology(design), { language: 'en', theme: 'light', ...options });
 const textsIn = (design: Topology, layer: string, options?: Partial<PictureOptions>): string[] =>
-  shapesOf(draw(design, options)).texts.flatMap((each) => (each.layer === layer ? each.text : []));
+  pictureBoundingBoxes(draw(design, options)).texts.flatMap((each) =>
+    each.layer === layer ? each.text : [],
+  );
 const template = (id: string): Topology => templateById(id)!.build();
 
 describe.each(Object.entries(pictureDesigns))('%s', (_, { design }) => {
   it('keeps its texts in their cards and in the picture, in the widest font', () => {
     const picture = draw(design, { verdict: 'Survives any one host or zone. '.repeat(5) });
-    const { cards, texts } = shapesOf(picture);
+    const { cards, texts } = pictureBoundingBoxes(picture);
     const tags = svgMarkup(picture).match(/<text .*/g) ?? [];
     expect(tags).toHaveLength(texts.length);
     const outside = texts.filter(({ text, area: [x, top, , y] }, at) => {
@@ -36,7 +42,7 @@ describe.each(Object.entries(pictureDesigns))('%s', (_, { design }) => {
         .filter(([x1, y1, x2, y2]) => x1 < x && x < x2 && y1 < top && y < y2)
         .map((card) => card[2]);
       return (
-        x + scale * widestWidth(text, style) >
+        x + scale * widthInWidestFont(text, style) >
         Math.min(Number(picture.attributes['width']), ...ends) + 0.5
       );
     });
@@ -44,7 +50,7 @@ describe.each(Object.entries(pictureDesigns))('%s', (_, { design }) => {
   });
 
   it('has room for its ports', () => {
-    const { lines, cards, texts } = shapesOf(draw(design, { ports: true }));
+    const { lines, cards, texts } = pictureBoundingBoxes(draw(design, { ports: true }));
     const ports = texts.filter(({ text, layer }) => layer === 'labels' && /^\d{3,5}$/.test(text));
     const hit = ports.filter(
       (port) =>
@@ -139,14 +145,14 @@ it('writes the ports if it is asked to', () => {
 it('keeps arrows in the middle of their cards, whatever the names of the zones', () => {
   const design = template('stacked-3-zones');
   const uprights = (): number[] =>
-    shapesOf(draw(design)).lines.flatMap(([x1, , x2]) => (x1 === x2 ? x1 : []));
+    pictureBoundingBoxes(draw(design)).lines.flatMap(([x1, , x2]) => (x1 === x2 ? x1 : []));
   const before = uprights();
   for (const domain of design.failureDomains) domain.name = `europe-west4-${domain.id}`;
   expect(uprights()).toEqual(before);
 });
 
 it('leaves no character alone on a line', () => {
-  expect(evenLines('生产环境控制平面主机第一号', 160, { size: 13 })).toEqual([
+  expect(wrapBalanced('生产环境控制平面主机第一号', 160, { size: 13 })).toEqual([
     '生产环境控制平',
     '面主机第一号',
   ]);

@@ -7,8 +7,8 @@ import type { Rect } from '../../design/layout/rect.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { ordinaryDesign } from '../../testing/ordinary-design.ts';
-import { pasteRows } from '../../testing/pasted-rows.ts';
-import { drawWithAreas } from './draw-picture.ts';
+import { applyHostRows } from '../../testing/pasted-rows.ts';
+import { drawPictureWithBoxes } from './draw-picture.ts';
 import { layerLabels, type LayerLabel } from './layer-labels.ts';
 
 const areLevel = (a: Rect, b: Rect): boolean => a.y < b.y + b.height && b.y < a.y + a.height;
@@ -35,7 +35,7 @@ function rowsOnCanvas(design: Topology) {
 }
 
 function rowsInPicture(design: Topology) {
-  const { table } = drawWithAreas(indexTopology(design), { language: 'en', theme: 'light' });
+  const { table } = drawPictureWithBoxes(indexTopology(design), { language: 'en', theme: 'light' });
   return table.rows.map((row) => ({
     cards: row.cards.map(({ hosts }) => hosts.map(({ id }) => id)),
     labels: [row, ...row.slots].filter(({ name }) => name !== '').map(wordsOf),
@@ -59,7 +59,7 @@ it.each([
   ['load balancers in two rows', 'lb master+etcd+lb master+etcd', [1, 2]],
 ])('draws %s alike in both', (_, roles, counts) => {
   const lines = roles.split(' ').map((role, at) => `node${at},${role}`);
-  const design = pasteRows(blankTopology(), ['name,role', ...lines].join('\n'));
+  const design = applyHostRows(blankTopology(), ['name,role', ...lines].join('\n'));
   expect(rowsInPicture(design).map(({ cards }) => cards.length)).toEqual(counts);
   expect(rowsOnCanvas(design)).toEqual(rowsInPicture(design));
 });

@@ -1,7 +1,7 @@
 import { svgElement, roundToTenth, type SvgElement } from '../../format/svg-element.ts';
 import { kindStrokes } from '../../design/model/kind-icons.ts';
 import type { Language } from '../../design/model/message.ts';
-import { areaOf, inAnyFont, type PlacedText } from './any-font.ts';
+import { textBoundingBox, fitTextForAnyFont, type PlacedText } from './any-font.ts';
 import type { PictureColours } from './colours.ts';
 import type { Marks } from './options.ts';
 import { edge, smallSizes, usualSizes, type PictureSizes } from './sizes.ts';
@@ -80,7 +80,7 @@ export class PictureSheet {
   /** Where each element is drawn, by its id. */
   readonly areas = new Map<string, Readonly<PictureBox>>();
   readonly #texts = new Map<SvgElement, PlacedText>();
-  /** The boxes whose edges no text may cross, see `inAnyFont`. */
+  /** The boxes whose edges no text may cross, see `fitTextForAnyFont`. */
   readonly #edges: PictureBox[] = [];
   /** The vertical cursor: the y at which drawing continues. */
   y: number = edge;
@@ -119,7 +119,7 @@ export class PictureSheet {
     const placed = { words, x, y, size, bold, anchor };
     this.layers[layer].push(element);
     this.#texts.set(element, placed);
-    this.addTextBoundary(areaOf(placed));
+    this.addTextBoundary(textBoundingBox(placed));
   }
 
   /** Registers an area whose left and right edges no text may cross, even in a wider font. */
@@ -181,7 +181,7 @@ export class PictureSheet {
     return sheetLayers.flatMap((layer) => {
       const elements = this.layers[layer].map((element) => {
         const text = this.#texts.get(element);
-        return text === undefined ? element : inAnyFont(element, text, this.#edges);
+        return text === undefined ? element : fitTextForAnyFont(element, text, this.#edges);
       });
       if (elements.length === 0) return [];
       const isPale = this.#marked !== undefined && this.#marked.tone === undefined;

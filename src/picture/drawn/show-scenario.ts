@@ -1,15 +1,15 @@
 import type { PlayedScenario } from '../../verdict/analysis/scenario/scenario-report.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { ContentOptions } from './options.ts';
-import { judgedScene } from '../../verdict/statement/say-failure.ts';
+import { colouredFailureScene } from '../../verdict/statement/say-failure.ts';
 
 /** Options that show a scenario in a picture. None if nothing has failed in it. */
-export function showScenario(
+export function scenarioPictureOptions(
   index: TopologyIndex,
   played: PlayedScenario | undefined,
 ): Pick<ContentOptions, 'failed' | 'scene'> {
   if (played === undefined) return {};
   const { failed, cuts = [], partition = [] } = played.scenario;
   if (failed.length + cuts.length + partition.length === 0) return {};
-  return { failed, scene: judgedScene(index, played) };
+  return { failed, scene: colouredFailureScene(index, played) };
 }

@@ -1,7 +1,7 @@
 /** The widths that `fitTable` chooses for a table. */
 
 import type { SizedTable, TableFrame, TableSizes } from '../../design/layout/table.ts';
-import { widestPiece, widthOf } from '../../design/layout/text-size.ts';
+import { maxUnbreakableWidth, widthOf } from '../../design/layout/text-size.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import { joinWithDots } from './names.ts';
 import { innerPadding, regionPadding, widestName, type PictureSizes } from './sizes.ts';
@@ -42,10 +42,10 @@ const noHeights: TableHeights = {
 };
 
 /** The innermost frame around a card: its rack or hypervisor, or else its column. */
-export const cellOf = ({ inner, column }: Card): Boxed | undefined => inner ?? column;
+export const innermostFrameOf = ({ inner, column }: Card): Boxed | undefined => inner ?? column;
 
 /** The gap between the cards in the row above the columns. */
-export function gapAbove(cards: number): number {
+export function topRowCardGap(cards: number): number {
   return Math.min(60, 200 / cards);
 }
 
@@ -53,7 +53,10 @@ export function gapAbove(cards: number): number {
  * The width that an endpoint bar needs for its texts on one line, with `note` at the end. 0 for a
  * bar without text.
  */
-export function barWidth({ name, address, dnsName, kindName }: Bar, note = kindName): number {
+export function endpointBarWidth(
+  { name, address, dnsName, kindName }: Bar,
+  note = kindName,
+): number {
   if (name === '') return 0;
   const addresses = widthOf(joinWithDots(dnsName, address), { size: 12 });
   const end = note === '' ? 0 : 20 + widthOf(note, { size: 11 });
@@ -68,7 +71,7 @@ export function tableSizes({ isTight }: TableWidths, sizes: PictureSizes): Table
  * Converts a table to the input of `layoutTable`. `links` stays empty, because the widths do not
  * depend on them.
  */
-export function sizedTable(
+export function tableLayoutInput(
   table: DesignTable,
   widths: TableWidths,
   sizes: PictureSizes,
@@ -84,12 +87,12 @@ export function sizedTable(
       isAbove: row.above,
       cards: row.cards.map((card) => ({
         id: card.id,
-        frame: framed ? (cellOf(card)?.id ?? '') : '',
+        frame: framed ? (innermostFrameOf(card)?.id ?? '') : '',
         width: row.above ? widths.above : widths.card,
         height: heights.card(card),
         grows: card.hosts.length > 1,
       })),
-      cardGap: row.above ? gapAbove(row.cards.length) : cardGap,
+      cardGap: row.above ? topRowCardGap(row.cards.length) : cardGap,
       leastGap: sizes.rowGap,
       leastHeight: heights.row(row),
     })),
@@ -99,7 +102,7 @@ export function sizedTable(
         id: bar.id,
         // An endpoint that is down has no links, so let its bar span all cards.
         reaches: (reached.length > 0 ? reached : cards).map(({ id }) => id),
-        leastWidth: Math.min(widths.room, barWidth(bar)),
+        leastWidth: Math.min(widths.room, endpointBarWidth(bar)),
         height: heights.bar,
       };
     }),
@@ -112,7 +115,7 @@ export function sizedTable(
 function cellWidths(rows: readonly Row[], card: number, gap: number): Map<Boxed, number> {
   const widths = new Map<Boxed, number>();
   for (const { cards } of rows) {
-    for (const [cell, { length }] of groupBy(cards, cellOf)) {
+    for (const [cell, { length }] of groupBy(cards, innermostFrameOf)) {
       widths.set(cell, Math.max(length * (card + gap) - gap, widths.get(cell) ?? 0));
     }
   }
@@ -137,7 +140,7 @@ function framesOf(
     const parent = regionOf(own[0]);
     const around = { id: parent, parent: '', isColumn: false, leastWidth: 0 };
     const places = own.flatMap((column): TableFrame[] => {
-      const name = Math.min(120, widestPiece(column.name, { size: 12, bold: true })) + 8;
+      const name = Math.min(120, maxUnbreakableWidth(column.name, { size: 12, bold: true })) + 8;
       const leastWidth =
         Math.max(card, name, widthOfSubnets(column) + 8, cells.get(column) ?? 0) +
         2 * padding +

@@ -128,7 +128,7 @@ export interface Card extends Boxed {
 }
 
 /** Whether a card is in the masters' row without running a master, as an etcd-only host is. */
-export function isBesideMasters({ row, parts }: Card): boolean {
+export function isNonMasterInMasterRow({ row, parts }: Card): boolean {
   return row === 'control-plane' && parts.length > 0 && parts.every(({ slot }) => slot !== row);
 }
 

@@ -1,8 +1,8 @@
 import type { Diagram } from '../mermaid/view.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { designLines, withDesign } from '../mermaid/design-comment.ts';
+import { designCommentLines, appendDesignComment } from '../mermaid/design-comment.ts';
 import type { DocJob } from './doc-format.ts';
-import { forOlderMermaid } from './page-text.ts';
+import { downgradeForOldMermaid } from './page-text.ts';
 
 /**
  * The most characters of Mermaid text that Gitea renders, and that GitLab renders automatically.
@@ -20,9 +20,9 @@ const texts = localizedTexts({
  * size allow it.
  */
 export function mermaidWithDesign({ diagram, carried }: DocJob): Pick<Diagram, 'text' | 'notes'> {
-  const text = forOlderMermaid(diagram.text);
+  const text = downgradeForOldMermaid(diagram.text);
   if (carried === undefined) return { text, notes: diagram.notes };
-  return withDesign({ ...diagram, text }, carried.word, carried.drawn);
+  return appendDesignComment({ ...diagram, text }, carried.word, carried.drawn);
 }
 
 /** A diagram for a page, and its design for a comment after it. */
@@ -38,12 +38,13 @@ export interface PageDiagram {
  * after it. Inside the diagram, the design would count towards `siteLimits`.
  */
 export function diagramForPage(job: DocJob): PageDiagram {
-  const text = forOlderMermaid(job.diagram.text);
+  const text = downgradeForOldMermaid(job.diagram.text);
   const { notes } = job.diagram;
   const count = text.length;
   return {
     text,
-    design: job.carried === undefined ? [] : designLines(job.carried.word, job.carried.drawn),
+    design:
+      job.carried === undefined ? [] : designCommentLines(job.carried.word, job.carried.drawn),
     notes:
       count <= siteLimits.gitlab
         ? notes

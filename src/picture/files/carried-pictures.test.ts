@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { hostileDesign, quickJob } from '../../testing/doc-job.ts';
+import { hostileDesign, stubRenderJob } from '../../testing/doc-job.ts';
 import { pictureFileKind, readPictureFile } from '../../import/open/picture-file.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { DocJob, FormatId } from './doc-format.ts';
-import { docFormats, writeDoc } from './registry.ts';
+import { docFormats, exportMermaidAs } from './registry.ts';
 
 async function writeAsText(format: FormatId, from: DocJob): Promise<string> {
   const { content } = await docFormats[format].write(from);
@@ -14,7 +14,7 @@ const pictures = ['svg', 'png', 'pdf', 'html', 'asciidoc'] as const;
 
 describe.each(pictures)('%s', (id) => {
   it('contains its design, and opens as the same', async () => {
-    const { content } = await docFormats[id].write(quickJob(hostileDesign));
+    const { content } = await docFormats[id].write(stubRenderJob(hostileDesign));
     const bytes = Uint8Array.from(Buffer.from(content as Uint8Array));
     const name = `design.${docFormats[id].extension}`;
     expect(pictureFileKind(bytes, name)).toBe(id);
@@ -24,7 +24,7 @@ describe.each(pictures)('%s', (id) => {
   });
 
   it('contains no design if turned off, and says so when opened', async () => {
-    const { content } = await docFormats[id].write(quickJob(hostileDesign, { carry: false }));
+    const { content } = await docFormats[id].write(stubRenderJob(hostileDesign, { carry: false }));
     const bytes = Uint8Array.from(Buffer.from(content as Uint8Array));
     expect(Buffer.from(bytes).toString('latin1')).not.toContain('quorate1:');
     const [read] = readPictureFile(bytes, 'x');
@@ -34,7 +34,7 @@ describe.each(pictures)('%s', (id) => {
 
   it('contains no secrets, and says what to do about them', async () => {
     const leaky = { ...hostileDesign, vault: { rootPassword: 'hunter2' } };
-    const { content, notes } = await writeDoc(id, quickJob(leaky));
+    const { content, notes } = await exportMermaidAs(id, stubRenderJob(leaky));
     const file = Buffer.from(content as Uint8Array).toString('latin1');
     expect(file).not.toContain('quorate1:');
     expect(file).not.toContain('hunter2');
@@ -45,15 +45,15 @@ describe.each(pictures)('%s', (id) => {
 
   it('is the same each time', async () => {
     const [one, two] = [
-      await writeAsText(id, quickJob(hostileDesign)),
-      await writeAsText(id, quickJob(hostileDesign)),
+      await writeAsText(id, stubRenderJob(hostileDesign)),
+      await writeAsText(id, stubRenderJob(hostileDesign)),
     ];
     expect(one).toBe(two);
   });
 });
 
 it('pdf is one page with the design as an attachment', async () => {
-  const pdf = await writeAsText('pdf', quickJob(hostileDesign));
+  const pdf = await writeAsText('pdf', stubRenderJob(hostileDesign));
   expect(pdf).toMatch(/^%PDF-1\.\d/);
   expect(pdf).toContain('/EmbeddedFiles');
   expect(pdf).toMatch(/\/MediaBox \[ 0 0 75 37\.5 \]/);

@@ -14,6 +14,6 @@ export async function drawSvg(
 }
 
 /** Returns the theme for formats that have only one. `both` becomes light. */
-export function oneTheme(theme: PictureTheme): PaintTheme {
+export function lightOrDark(theme: PictureTheme): PaintTheme {
   return theme === 'dark' ? 'dark' : 'light';
 }

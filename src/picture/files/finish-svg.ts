@@ -1,4 +1,4 @@
-import { svgLine } from '../../format/svg-element.ts';
+import { singleLineSvgTag } from '../../format/svg-element.ts';
 import { grounds, type PaintTheme } from './mermaid-look.ts';
 
 export interface SvgParts {
@@ -27,9 +27,9 @@ export function finishSvg({ drawn, title, description, carried }: SvgParts): str
   const [first = '', ...rest] = both.lines;
   return [
     first.replace(/^<svg\b/, '<svg role="img"'),
-    svgLine('title', {}, title),
-    ...(description === '' ? [] : [svgLine('desc', {}, description)]),
-    ...(carried === undefined ? [] : [svgLine('metadata', {}, carried)]),
+    singleLineSvgTag('title', {}, title),
+    ...(description === '' ? [] : [singleLineSvgTag('desc', {}, description)]),
+    ...(carried === undefined ? [] : [singleLineSvgTag('metadata', {}, carried)]),
     ...both.styles,
     ...rest,
   ].join('\n');
@@ -39,7 +39,7 @@ export function finishSvg({ drawn, title, description, carried }: SvgParts): str
 function withBackground(picture: string, theme: PaintTheme): string[] {
   const [head = '', ...lines] = picture.split('\n');
   const [x, y, width, height] = /\sviewBox="([^"]*)"/.exec(head)?.[1]?.split(/\s+/) ?? [];
-  return [head, svgLine('rect', { x, y, width, height, fill: grounds[theme] }), ...lines];
+  return [head, singleLineSvgTag('rect', { x, y, width, height, fill: grounds[theme] }), ...lines];
 }
 
 const colour = /\s(fill|stroke)="(#[\da-f]{3,8})"/g;

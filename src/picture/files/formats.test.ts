@@ -1,14 +1,14 @@
 // @vitest-environment jsdom
 import { describe, expect, it } from 'vitest';
-import { hostileDesign, quickJob } from '../../testing/doc-job.ts';
+import { hostileDesign, stubRenderJob } from '../../testing/doc-job.ts';
 import { mermaidDb } from '../../testing/mermaid-graph.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
-import { withoutDesign } from '../../testing/without-design.ts';
+import { stripDesignComments } from '../../testing/without-design.ts';
 import { readDesignComment } from '../mermaid/design-comment.ts';
 import { formatIds, type DocJob, type FormatId } from './doc-format.ts';
-import { forOlderMermaid } from './page-text.ts';
+import { downgradeForOldMermaid } from './page-text.ts';
 import { docFormats } from './registry.ts';
 
 async function writeAsText(format: FormatId, from: DocJob): Promise<string> {
@@ -22,10 +22,10 @@ it.each(formatIds)('%s has its own name as id', (id) => {
 
 describe('text for pages', () => {
   it('is the diagram inside the markup of its format', async () => {
-    const from = quickJob(hostileDesign);
+    const from = stubRenderJob(hostileDesign);
     const plain = await writeAsText('mermaid', from);
-    const page = forOlderMermaid(from.diagram.text);
-    expect(withoutDesign(plain)).toBe(page);
+    const page = downgradeForOldMermaid(from.diagram.text);
+    expect(stripDesignComments(plain)).toBe(page);
     const back = readDesignComment(plain, 'x.mmd')?.design;
     expect(back?.ok === true && encodeTopology(back.topology)).toBe(from.carried?.word);
     const design = plain.slice(page.length).trimEnd().replace(/^%% /gm, '');
@@ -42,7 +42,7 @@ describe('text for pages', () => {
   });
 
   it('contains nothing that starts or ends a shortcode, fence or block', async () => {
-    const lines = (await writeAsText('mermaid', quickJob(hostileDesign))).split('\n');
+    const lines = (await writeAsText('mermaid', stubRenderJob(hostileDesign))).split('\n');
     for (const line of lines) {
       expect(line).not.toMatch(/\{\{|\}\}|^\.{4}|```|<(?!br\/>)/);
     }
@@ -51,7 +51,7 @@ describe('text for pages', () => {
   it('omits the design if the text would be too long to draw, and says so', async () => {
     const large = topology().stacked(3).workers(2).build();
     large.metadata.description = Array.from({ length: 40_000 }, (_, n) => `${n * 7919}`).join(' ');
-    const { content, notes } = await docFormats.mermaid.write(quickJob(large));
+    const { content, notes } = await docFormats.mermaid.write(stubRenderJob(large));
     expect(content.toString().includes('quorate1:')).toBe(false);
     expect(notes.map((note) => renderMessage(note, 'en')).join()).toContain(
       'does not include the design',
@@ -64,7 +64,7 @@ it.each([
   [21, 'GitLab'],
   [91, 'Gitea'],
 ])('says which sites do not draw a diagram with %i masters', async (masters, site) => {
-  const from = quickJob(topology().stacked(masters).loadBalancers(2).build());
+  const from = stubRenderJob(topology().stacked(masters).loadBalancers(2).build());
   const { notes } = await docFormats.markdown.write(from);
   const said = notes.map((note) => renderMessage(note, 'en')).join();
   expect(/(?:Gitea|GitLab)/.exec(said)?.[0] ?? '').toBe(site);
@@ -72,19 +72,19 @@ it.each([
 
 describe('svg', () => {
   it("follows the reader's theme if it contains both", async () => {
-    const both = await writeAsText('svg', quickJob(hostileDesign, { theme: 'both' }));
+    const both = await writeAsText('svg', stubRenderJob(hostileDesign, { theme: 'both' }));
     expect(both).toMatch(
       /<style>@media \(prefers-color-scheme: dark\)\{\s*\.dark-fill-eeeeee\{fill:#eeeeee\}\s*\.dark-fill-14171f\{fill:#14171f\}/,
     );
     expect(both).toMatch(/^<svg [^>]*class="dark-fill-eeeeee"[^>]* fill="#111111"/);
     expect(both).toMatch(/<rect class="dark-fill-14171f"[^>]* fill="#ffffff"/);
-    const dark = await writeAsText('svg', quickJob(hostileDesign, { theme: 'dark' }));
+    const dark = await writeAsText('svg', stubRenderJob(hostileDesign, { theme: 'dark' }));
     expect(dark).not.toContain('@media');
     expect(dark).toMatch(/<rect [^>]*fill="#14171f"/);
   });
 
   it('is well-formed, has a title and a ground', async () => {
-    const svg = await writeAsText('svg', quickJob(hostileDesign));
+    const svg = await writeAsText('svg', stubRenderJob(hostileDesign));
     const parsed = new DOMParser().parseFromString(svg, 'image/svg+xml');
     expect(parsed.querySelector('parsererror')).toBeNull();
     expect(parsed.querySelector('title')?.textContent).toContain('<script>alert(1)</script>');
@@ -94,7 +94,7 @@ describe('svg', () => {
 });
 
 it('html runs no scripts and loads nothing, whatever the names', async () => {
-  const html = await writeAsText('html', quickJob(hostileDesign, { theme: 'both' }));
+  const html = await writeAsText('html', stubRenderJob(hostileDesign, { theme: 'both' }));
   const page = new DOMParser().parseFromString(html, 'text/html');
   expect(page.querySelectorAll('script, iframe, img, link, object, [onload], [href]')).toHaveLength(
     0,

@@ -28,7 +28,7 @@ const texts = localizedTexts({
 });
 
 /** Prepares a view of a design for any format. */
-export function docJob(
+export function prepareMermaidExport(
   index: TopologyIndex,
   view: ViewId,
   { theme, scale, carry, noComment, readerTheme = 'light', ...asked }: JobOptions,
@@ -37,7 +37,7 @@ export function docJob(
   const { topology } = index;
   const options = viewOptions(index, viewOf(view), asked);
   const { language } = options;
-  const { carried, notes } = carriedDesign(topology, carry);
+  const { carried, notes } = designToEmbed(topology, carry);
   return {
     title: `${topology.metadata.name} · ${inLanguage(viewOf(view).title, language)}`,
     summary: {
@@ -59,7 +59,7 @@ export function docJob(
  * The design to embed in an exported file, or a note on why it is left out. A design that seems to
  * contain a secret is not embedded, because pictures are passed on to others.
  */
-export function carriedDesign(
+export function designToEmbed(
   topology: Topology,
   carry: boolean,
 ): {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { mermaidLabel } from '../../format/mermaid-label.ts';
-import { hideCodes, showCodes } from './label-codes.ts';
+import { maskEntityCodes, unmaskEntityCodes } from './label-codes.ts';
 
 it.each([
   'Hall #1',
@@ -10,12 +10,12 @@ it.each([
   '$$x^2$$',
   'fa:fa-server db',
 ])('gives Mermaid %s without codes, and gives it back', (name) => {
-  const text = hideCodes(`a[${mermaidLabel(name)}]`);
+  const text = maskEntityCodes(`a[${mermaidLabel(name)}]`);
   expect(text).not.toMatch(/#\w+;|[&<>$]/);
-  expect(showCodes(text)).toBe(`a["${name}"]`);
+  expect(unmaskEntityCodes(text)).toBe(`a["${name}"]`);
 });
 
 it('leaves colours and unknown codes alone', () => {
   const text = 'a["#unknown; é"]\nclassDef x fill:#f96,color:#333;\n';
-  expect(hideCodes(text)).toBe(text);
+  expect(maskEntityCodes(text)).toBe(text);
 });

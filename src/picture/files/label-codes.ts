@@ -22,9 +22,9 @@ const broad = /[#%&<>~^+=@]/;
 
 /**
  * Replaces entity codes such as `#quot;` in quoted labels with placeholders of similar width.
- * `showCodes` turns them into the characters.
+ * `unmaskEntityCodes` turns them into the characters.
  */
-export function hideCodes(text: string): string {
+export function maskEntityCodes(text: string): string {
   return text.replace(/"[^"\n]*"/g, (label) =>
     label.replace(/#(?:(\d{1,7})|(\w+));/g, (all, decimal: string | undefined, name: string) => {
       const character =
@@ -44,8 +44,8 @@ function placeholderFor(character: string): string {
   return width + places.join('');
 }
 
-/** Turns the placeholders of `hideCodes` into the characters that they encode. */
-export function showCodes(text: string): string {
+/** Turns the placeholders of `maskEntityCodes` into the characters that they encode. */
+export function unmaskEntityCodes(text: string): string {
   return text.replace(hidden, (_, places: string) =>
     String.fromCodePoint([...places].reduce((code, each) => 4 * code + digits.indexOf(each), 0)),
   );

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
-import { inMargin, markedBlocks, withContents } from './marked-blocks.ts';
+import { prefixWithBlockMargin, markedBlocks, replaceBlockContents } from './marked-blocks.ts';
 
 function blocksOf(page: string) {
   const found = markedBlocks(page);
@@ -44,8 +44,8 @@ describe('markedBlocks', () => {
       expect(others).toEqual([]);
       expect(block).toMatchObject({ words: ['x'], margin, content: '' });
       if (block === undefined) return;
-      const content = inMargin(block, '\na\n\n');
-      const after = withContents(marked, [block], [content]);
+      const content = prefixWithBlockMargin(block, '\na\n\n');
+      const after = replaceBlockContents(marked, [block], [content]);
       const empty = margin.trimEnd();
       expect(after).toContain(`${start}\n${empty}\n${margin}a\n${empty}\n${margin}${close}`);
       expect(blocksOf(after)).toMatchObject([{ margin, content }]);
@@ -105,10 +105,10 @@ const block = fc
   .array(line, { maxLength: 2 })
   .map((content) => ['<!-- quorate: a -->', ...content, '<!-- /quorate -->']);
 
-describe('withContents', () => {
+describe('replaceBlockContents', () => {
   it('changes only the content of the blocks', () => {
     const page = '\ufeffa\r\n<!-- quorate: x -->\r\nold\r\n<!-- /quorate -->\r\nb';
-    expect(withContents(page, blocksOf(page), ['\nnew\n\n'])).toBe(
+    expect(replaceBlockContents(page, blocksOf(page), ['\nnew\n\n'])).toBe(
       '\ufeffa\r\n<!-- quorate: x -->\r\n\r\nnew\r\n\r\n<!-- /quorate -->\r\nb',
     );
   });
@@ -124,9 +124,9 @@ describe('withContents', () => {
           fc.pre(found.ok && found.blocks.length > 0);
           const { blocks } = found;
           const same = blocks.map(({ content }) => content);
-          expect(withContents(page, blocks, same)).toBe(page);
+          expect(replaceBlockContents(page, blocks, same)).toBe(page);
           const fresh = blocks.map((_, at) => `\nnew ${at}\n\n`);
-          const after = withContents(page, blocks, fresh);
+          const after = replaceBlockContents(page, blocks, fresh);
           expect(blocksOf(after).map(({ content }) => content)).toEqual(fresh);
         },
       ),

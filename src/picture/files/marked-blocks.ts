@@ -143,7 +143,10 @@ function isIndentedCode(lines: readonly PlacedLine[], at: number): boolean {
  * Prefixes each line of `content` with the block's `margin`, so that it stays in the marker's list,
  * quote or tab.
  */
-export function inMargin({ margin }: Pick<MarkedBlock, 'margin'>, content: string): string {
+export function prefixWithBlockMargin(
+  { margin }: Pick<MarkedBlock, 'margin'>,
+  content: string,
+): string {
   return content.replace(/^(.*)\n/gm, (_, line: string) => `${`${margin}${line}`.trimEnd()}\n`);
 }
 
@@ -151,7 +154,7 @@ export function inMargin({ margin }: Pick<MarkedBlock, 'margin'>, content: strin
  * Returns the page with new contents in its blocks, in the order of {@link markedBlocks}.
  * Everything else stays the same byte for byte, including the kind of line ends.
  */
-export function withContents(
+export function replaceBlockContents(
   page: string,
   blocks: readonly MarkedBlock[],
   contents: readonly string[],

@@ -36,10 +36,10 @@ export const mermaidColours: Readonly<Record<PaintTheme, PictureColours>> = {
 
 /**
  * Mermaid's settings for a picture: labels as `<text>`, which every viewer shows. The colours come
- * from `plainSvg`.
+ * from `flattenMermaidSvg`.
  * @param fontFamily CSS, the fonts that the text is measured in first
  */
-export function mermaidLook(fontFamily: string) {
+export function mermaidRenderConfig(fontFamily: string) {
   return {
     theme: 'base',
     themeVariables: { fontFamily },
@@ -54,6 +54,6 @@ export function mermaidLook(fontFamily: string) {
  * break inside a long name or address.
  * @param title whether it is the title of a box, which has only one line
  */
-export function mayBreak(text: string, title: boolean): boolean {
+export function mayWrapLabel(text: string, title: boolean): boolean {
   return !title && /\s|[\u2E80-\u9FFF\uAC00-\uD7A3\uF900-\uFAFF]/.test(text.trim());
 }

@@ -22,7 +22,7 @@ export interface Pill {
  * The box of an outline that is a rectangle with half circles at both ends. Mermaid draws it as
  * hundreds of curves. Undefined for any other outline.
  */
-export function pillOf(path: string): Pill | undefined {
+export function boundsOfPillShape(path: string): Pill | undefined {
   const points = pointsOf(path);
   if (points.length < 50 || /[a-z]/.test(path.replace(/e-/g, ''))) return undefined;
   const xs = points.map(({ x }) => x);
@@ -50,7 +50,7 @@ export interface ArrowHead {
  * would collide with those of other pictures in a page.
  * @param end the end of the line, and a point of the line before it
  */
-export function headAt(
+export function arrowHeadFromMarker(
   marker: ParsedSvgElement,
   { end, before }: { readonly end: Position; readonly before: Position },
 ): ArrowHead | undefined {

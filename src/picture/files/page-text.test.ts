@@ -2,24 +2,24 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
-import { quickJob } from '../../testing/doc-job.ts';
+import { stubRenderJob } from '../../testing/doc-job.ts';
 import { flowchartOf } from '../../testing/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { drawView } from '../mermaid/registry.ts';
 import { viewIds } from '../mermaid/view.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { forOlderMermaid } from './page-text.ts';
+import { downgradeForOldMermaid } from './page-text.ts';
 
 it('tells screen readers what the diagram shows', () => {
   const design = topology().loadBalancers(2).stacked(1).build();
-  const text = quickJob(design).diagram.text;
+  const text = stubRenderJob(design).diagram.text;
   expect(text).toMatch(
     /^flowchart TD\n {4}accTitle: Cluster\n {4}accDescr: 2 load balancers, 1 master, 1 etcd member\n/,
   );
-  expect(quickJob(design, { language: 'zh' }).diagram.text).toContain(
+  expect(stubRenderJob(design, { language: 'zh' }).diagram.text).toContain(
     'accDescr: 2 台负载均衡器、1 个 master、1 个 etcd 成员\n',
   );
-  expect(quickJob(topology().build()).diagram.text).not.toContain('accDescr');
+  expect(stubRenderJob(topology().build()).diagram.text).not.toContain('accDescr');
 });
 
 it('keeps shapes in order with links that every Mermaid knows and does not draw', async () => {
@@ -33,7 +33,7 @@ it('keeps shapes in order with links that every Mermaid knows and does not draw'
     '    a ==> f',
     '',
   ].join('\n');
-  const known = forOlderMermaid(text);
+  const known = downgradeForOldMermaid(text);
   expect(known).toContain('        f --- g --- h\n');
   expect(known).toMatch(/ {4}a ==> f\n {4}linkStyle 4,5 stroke:none\n$/);
   expect(await flowchartOf(known)).toEqual(await flowchartOf(text));
@@ -43,8 +43,8 @@ it('means the same as the diagram of any design', async () => {
   await fc.assert(
     fc.asyncProperty(arbitraryTopology(), fc.constantFrom(...viewIds), async (design, view) => {
       const { text } = drawView(indexTopology(design), view, {});
-      expect(forOlderMermaid(text)).not.toContain('~~~');
-      expect(await flowchartOf(forOlderMermaid(text))).toEqual(await flowchartOf(text));
+      expect(downgradeForOldMermaid(text)).not.toContain('~~~');
+      expect(await flowchartOf(downgradeForOldMermaid(text))).toEqual(await flowchartOf(text));
     }),
   );
 });

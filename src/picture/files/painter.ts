@@ -25,7 +25,7 @@ export type PictureFonts = Readonly<Record<'regular' | 'bold', Uint8Array>>;
 export interface Painter {
   /**
    * Renders Mermaid text as an SVG with real text and a `viewBox`, without a background (see
-   * `plainSvg`).
+   * `flattenMermaidSvg`).
    * @throws PictureError
    */
   readonly svg: (text: string, theme: PaintTheme) => Promise<string>;

@@ -1,15 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { plainSvg } from './plain-svg.ts';
+import { flattenMermaidSvg } from './plain-svg.ts';
 
 const arrow =
   '<marker id="end" viewBox="0 0 10 10" refX="5" refY="5" markerWidth="8" markerHeight="8"><path d="M 0 0 L 10 5 L 0 10 z" style="stroke-width: 1;"></path></marker>';
 
 /**
- * Wraps a fragment in a Mermaid-like SVG, and returns the inner lines that `plainSvg` makes of it.
+ * Wraps a fragment in a Mermaid-like SVG, and returns the inner lines that `flattenMermaidSvg` makes of it.
  */
 function plainLines(inside: string): string[] {
   const drawn = `<svg id="q" viewBox="0 0 99.4 50"><style>#q{fill:red}</style>${arrow}<g>${inside}</g></svg>`;
-  return plainSvg(drawn, 'light', '"DejaVu Sans", serif').trimEnd().split('\n').slice(1, -1);
+  return flattenMermaidSvg(drawn, 'light', '"DejaVu Sans", serif')
+    .trimEnd()
+    .split('\n')
+    .slice(1, -1);
 }
 
 const label = (...rows: string[]): string =>
@@ -65,6 +68,6 @@ describe('a plain picture', () => {
   });
 
   it('leaves a picture that it cannot read as it is', () => {
-    expect(plainSvg('<svg>', 'dark', 'serif')).toBe('<svg>');
+    expect(flattenMermaidSvg('<svg>', 'dark', 'serif')).toBe('<svg>');
   });
 });

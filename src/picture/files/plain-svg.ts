@@ -1,8 +1,8 @@
-import { roundToTenth, svgLine, type SvgAttributes } from '../../format/svg-element.ts';
+import { roundToTenth, singleLineSvgTag, type SvgAttributes } from '../../format/svg-element.ts';
 import { parseSvg, svgTextOf, type ParsedSvgElement } from '../../format/svg-tree.ts';
-import { showCodes } from './label-codes.ts';
+import { unmaskEntityCodes } from './label-codes.ts';
 import { mermaidColours, type PaintTheme } from './mermaid-look.ts';
-import { headAt, pillOf, pointsOf } from './mermaid-shapes.ts';
+import { arrowHeadFromMarker, boundsOfPillShape, pointsOf } from './mermaid-shapes.ts';
 
 /** The font size of Mermaid's themes, in pixels. */
 const fontSize = 16;
@@ -25,7 +25,7 @@ interface Place {
  * element is on its own line, so that two versions can be compared and merged. An unreadable SVG is
  * returned unchanged.
  */
-export function plainSvg(drawn: string, theme: PaintTheme, fontFamily: string): string {
+export function flattenMermaidSvg(drawn: string, theme: PaintTheme, fontFamily: string): string {
   const tree = parseSvg(drawn);
   const box = tree?.attributes['viewBox']?.split(/\s+/).map(Number);
   if (tree === undefined || box === undefined || box.length !== 4 || !box.every(Number.isFinite)) {
@@ -35,7 +35,7 @@ export function plainSvg(drawn: string, theme: PaintTheme, fontFamily: string): 
   const [x, y] = [Math.floor(left), Math.floor(top)];
   const [right, bottom] = [Math.ceil(left + width), Math.ceil(top + height)];
   const lines = new PlainPicture(tree, theme).toMarkupLines();
-  const head = svgLine('svg', {
+  const head = singleLineSvgTag('svg', {
     xmlns: 'http://www.w3.org/2000/svg',
     width: right - x,
     height: bottom - y,
@@ -131,7 +131,7 @@ class PlainPicture {
     const rows = elementsIn(element).filter(({ name }) => name === 'tspan');
     const { fill, ...style } = styleOf(element, ['fill', 'opacity']);
     return (rows.length === 0 ? [element] : rows).flatMap((row) => {
-      const text = showCodes(svgTextOf(row)).replace(/\s+/g, ' ').trim();
+      const text = unmaskEntityCodes(svgTextOf(row)).replace(/\s+/g, ' ').trim();
       if (text === '') return [];
       const { y, dy } = row.attributes;
       const x = roundToTenth(place.centre ?? place.x);
@@ -142,7 +142,7 @@ class PlainPicture {
         ...style,
         ...fontAttributes(row),
       };
-      return [svgLine('text', attributes, text)];
+      return [singleLineSvgTag('text', attributes, text)];
     });
   }
 
@@ -158,11 +158,11 @@ class PlainPicture {
         if (width <= 0 || height <= 0) return [];
         const rx = attributes['rx'] === undefined ? undefined : number('rx');
         const box = { x: dx + number('x'), y: dy + number('y'), width, height, rx };
-        return [svgLine('rect', { ...box, ...paint })];
+        return [singleLineSvgTag('rect', { ...box, ...paint })];
       }
       case 'circle':
         return [
-          svgLine('circle', {
+          singleLineSvgTag('circle', {
             cx: dx + number('cx'),
             cy: dy + number('cy'),
             r: number('r'),
@@ -173,21 +173,23 @@ class PlainPicture {
         const points = pointsOf(attributes['points'] ?? '').map(
           (point) => `${roundToTenth(point.x + dx)},${roundToTenth(point.y + dy)}`,
         );
-        return [svgLine('polygon', { points: points.join(' '), ...paint })];
+        return [singleLineSvgTag('polygon', { points: points.join(' '), ...paint })];
       }
       case 'path': {
         const d = attributes['d'] ?? '';
-        const pill = pillOf(d);
+        const pill = boundsOfPillShape(d);
         if (pill !== undefined) {
           const box = { ...pill, x: dx + pill.x, y: dy + pill.y, rx: pill.height / 2 };
-          return [svgLine('rect', { ...box, ...paint })];
+          return [singleLineSvgTag('rect', { ...box, ...paint })];
         }
-        return [svgLine('path', { d: roundedPath(d), transform: translateBy(dx, dy), ...paint })];
+        return [
+          singleLineSvgTag('path', { d: roundedPath(d), transform: translateBy(dx, dy), ...paint }),
+        ];
       }
       default: {
         const kept = Object.entries(attributes).filter(([key]) => /^(?:[cr]?[xy][12]?)$/.test(key));
         const shape = Object.fromEntries(kept.map(([key, value]) => [key, Number(value)]));
-        return [svgLine(name, { ...shape, transform: translateBy(dx, dy), ...paint })];
+        return [singleLineSvgTag(name, { ...shape, transform: translateBy(dx, dy), ...paint })];
       }
     }
   }
@@ -200,7 +202,7 @@ class PlainPicture {
     const stroke = own['stroke'] ?? this.#colours.line;
     const dashes = classes.includes('dotted') ? '2' : classes.includes('dashed') ? '3' : undefined;
     const transform = translateBy(place.x, place.y);
-    const line = svgLine('path', {
+    const line = singleLineSvgTag('path', {
       d: roundedPath(d),
       transform,
       fill: 'none',
@@ -217,7 +219,9 @@ class PlainPicture {
       if (head === undefined) return [];
       const fill = head.open ? 'none' : stroke;
       const width = roundToTenth(head.width);
-      return [svgLine('path', { d: head.path, transform, fill, stroke, 'stroke-width': width })];
+      return [
+        singleLineSvgTag('path', { d: head.path, transform, fill, stroke, 'stroke-width': width }),
+      ];
     });
     return [line, ...heads];
   }
@@ -226,7 +230,7 @@ class PlainPicture {
     element: ParsedSvgElement,
     side: 'marker-start' | 'marker-end',
     points: ReturnType<typeof pointsOf>,
-  ): ReturnType<typeof headAt> {
+  ): ReturnType<typeof arrowHeadFromMarker> {
     const id = /#([^)"']+)/.exec(element.attributes[side] ?? '')?.[1];
     const marker = this.#markers.get(id ?? '');
     const [end] = points;
@@ -237,7 +241,7 @@ class PlainPicture {
     // A start marker is also oriented in the line's direction, so mirror `before` through the end
     // point.
     const along = { x: 2 * end.x - before.x, y: 2 * end.y - before.y };
-    return headAt(marker, { end, before: side === 'marker-end' ? before : along });
+    return arrowHeadFromMarker(marker, { end, before: side === 'marker-end' ? before : along });
   }
 
   #paintOf(element: ParsedSvgElement, part: Part): SvgAttributes {

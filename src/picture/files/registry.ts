@@ -35,7 +35,7 @@ export function fileTypeOf(
  * Writes the diagram of a job in a format, with notes about everything that was omitted.
  * @throws PictureError if the picture cannot be drawn
  */
-export async function writeDoc(format: FormatId, job: DocJob): Promise<DocFile> {
+export async function exportMermaidAs(format: FormatId, job: DocJob): Promise<DocFile> {
   const { content, notes } = await docFormats[format].write(job);
   return { content, notes: [...job.notes, ...notes] };
 }

@@ -1,5 +1,5 @@
 import { localizedTexts, message } from '../../design/model/message.ts';
-import { printCountedHosts, type CountedHost } from '../../format/mermaid-hosts.ts';
+import { printHostListComments, type CountedHost } from '../../format/mermaid-hosts.ts';
 import type { Diagram } from './view.ts';
 
 const texts = localizedTexts({
@@ -20,8 +20,12 @@ export type HostsOfShapes = Map<string, readonly CountedHost[]>;
  * Appends comments that list the hosts behind summary shapes such as `12 workers`, so that an
  * import restores them. Adds a note instead if they do not fit.
  */
-export function withCountedHosts(diagram: Diagram, shapes: HostsOfShapes, limit: number): Diagram {
-  const lines = [...shapes].flatMap(([id, hosts]) => printCountedHosts(id, hosts));
+export function appendHostListComments(
+  diagram: Diagram,
+  shapes: HostsOfShapes,
+  limit: number,
+): Diagram {
+  const lines = [...shapes].flatMap(([id, hosts]) => printHostListComments(id, hosts));
   const text = diagram.text + lines.map((line) => `    ${line}\n`).join('');
   return lines.length === 0 || (text.length <= limit && lines.length <= mostLines)
     ? { ...diagram, text }

@@ -12,8 +12,8 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
-import { withoutDesign } from '../../testing/without-design.ts';
-import { designLines, readDesignComment, withDesign } from './design-comment.ts';
+import { stripDesignComments } from '../../testing/without-design.ts';
+import { designCommentLines, readDesignComment, appendDesignComment } from './design-comment.ts';
 
 function drawWithAndWithoutDesign(
   design: Topology,
@@ -22,7 +22,7 @@ function drawWithAndWithoutDesign(
   const index = indexTopology(design);
   const options = viewOptions(index, viewOf(view), { language: 'en' });
   const plain = drawView(index, view, options);
-  return { plain, full: withDesign(plain, encodeTopology(design), { view, options }) };
+  return { plain, full: appendDesignComment(plain, encodeTopology(design), { view, options }) };
 }
 
 const small = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
@@ -37,7 +37,7 @@ it("restores any design from any view, without changing Mermaid's result", async
       expect(back.design.topology).toEqual(design);
       expect(encodeTopology(back.design.topology)).toBe(encodeTopology(design));
       expect(back.drawn?.view).toBe(view);
-      expect(withoutDesign(full.text)).toBe(plain.text);
+      expect(stripDesignComments(full.text)).toBe(plain.text);
     }),
   );
 });
@@ -45,7 +45,7 @@ it("restores any design from any view, without changing Mermaid's result", async
 it('has no line with two hyphens, which XML forbids in a comment', () => {
   const index = indexTopology(small);
   const options = viewOptions(index, viewOf('cluster'), { language: 'en' });
-  const lines = designLines('quorate1:ab---c', { view: 'cluster', options });
+  const lines = designCommentLines('quorate1:ab---c', { view: 'cluster', options });
   expect(lines.slice(1)).toEqual(['quorate1:ab-', 'quorate1+-', 'quorate1+-c']);
 });
 

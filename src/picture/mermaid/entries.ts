@@ -1,5 +1,5 @@
-import { possibleHolders } from '../../design/graph/connections.ts';
-import { addressIn, dnsNameOf } from '../../design/graph/endpoint-target.ts';
+import { vipCandidateComponents } from '../../design/graph/connections.ts';
+import { configuredEndpointAddress, dnsNameOf } from '../../design/graph/endpoint-target.ts';
 import { backendsOf, vipMembers, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { shownKind } from '../../design/model/installer.ts';
 import type { Localized } from '../../design/model/message.ts';
@@ -36,7 +36,7 @@ export function drawEndpoint(
     ids.flatMap((each) => shapes.get(each) ?? []);
   if (hasHolders(endpoint)) {
     const [holder, ...others] = shapesOf(
-      possibleHolders(index, endpoint).map((member) => member.id),
+      vipCandidateComponents(index, endpoint).map((member) => member.id),
     );
     if (holder === undefined) return [];
     return [
@@ -44,13 +44,13 @@ export function drawEndpoint(
       { from: id, to: others, style: { line: 'dotted' } },
     ];
   }
-  return forwardFans(index, endpoint.id, id, shapes);
+  return backendFanOuts(index, endpoint.id, id, shapes);
 }
 
 /**
  * The lines of a load balancer or endpoint that forwards requests: active solid, standby dotted.
  */
-export function forwardFans(
+export function backendFanOuts(
   index: TopologyIndex,
   elementId: string,
   from: string,
@@ -71,7 +71,7 @@ export function forwardFans(
 }
 
 function endpointLabel(drawing: DiagramWriter, index: TopologyIndex, endpoint: Endpoint): string {
-  const address = addressIn(endpoint) ?? index.topology.cluster.endpoint;
+  const address = configuredEndpointAddress(endpoint) ?? index.topology.cluster.endpoint;
   const name = drawing.nameOf(endpoint);
   const kind = drawing.translate(kindLabels[shownKind(index.topology.cluster, endpoint.kind)]);
   const first = name.toLowerCase().includes(kind.toLowerCase()) ? name : `${name} (${kind})`;
@@ -84,7 +84,7 @@ function endpointLabel(drawing: DiagramWriter, index: TopologyIndex, endpoint: E
  * Whether the links behind the load balancers of a VIP already show which one is active: only the
  * holder has active links, and all others have only standby links.
  */
-export function standbyIsDrawn(index: TopologyIndex, vip: VipEndpoint): boolean {
+export function backendLinksShowVipHolder(index: TopologyIndex, vip: VipEndpoint): boolean {
   const modes = vipMembers(index, vip).map((member) =>
     backendsOf(index, member.id).map(({ link }) => link.mode),
   );

@@ -19,20 +19,20 @@ import {
 import {
   mermaidBox,
   databaseVertex,
-  fanEdges,
-  inOrder,
-  isNamedLike,
-  partOf,
+  mergeFanOutEdges,
+  withOrderingLinks,
+  isNamedLikeHost,
+  meaningOfElementPart,
   meaningOfHostBox,
   meaningOfElements,
   mermaidVertex,
   type DiagramWriter,
   type Fan,
 } from './drawing.ts';
-import { drawEndpoint, forwardFans } from './entries.ts';
+import { drawEndpoint, backendFanOuts } from './entries.ts';
 import { componentVertex, componentsByRank, hostVertex } from './hosts.ts';
 import { sortedByLocation } from './locations.ts';
-import { numbersOf } from './numbers.ts';
+import { assignStableNumbers } from './numbers.ts';
 import { kindWords, processNames } from './words.ts';
 import { workerShapes } from './workers.ts';
 
@@ -48,7 +48,7 @@ export class HostBoxes {
     this.#drawing = drawing;
     this.#index = index;
     this.#numbers = new Map(
-      [index.controlPlanes, index.etcdMembers].flatMap((list) => [...numbersOf(list)]),
+      [index.controlPlanes, index.etcdMembers].flatMap((list) => [...assignStableNumbers(list)]),
     );
   }
 
@@ -132,7 +132,7 @@ export class HostBoxes {
     }
     // Put the processes of a host's only component directly in the host's box, where its links end.
     // Two nested boxes with one name would confuse readers.
-    const isPlain = only.kind === 'etcd' || isNamedLike(only, host);
+    const isPlain = only.kind === 'etcd' || isNamedLikeHost(only, host);
     const inside = isPlain ? this.#processShapes(only) : [this.#shapeInHost(only, host)];
     this.#shapes.set(only.id, id);
     return processBox(id, title, inside);
@@ -141,7 +141,7 @@ export class HostBoxes {
   #shapeInHost(component: Component, host: Host): MermaidStatement {
     const drawing = this.#drawing;
     const role = kindWords[component.kind];
-    const [own, isAlike] = [drawing.nameOf(component), isNamedLike(component, host)];
+    const [own, isAlike] = [drawing.nameOf(component), isNamedLikeHost(component, host)];
     const id = drawing.newId(isAlike ? `${own}-${role}` : own, meaningOfElements(component));
     const name = isAlike ? role : own;
     this.#shapes.set(component.id, id);
@@ -152,7 +152,8 @@ export class HostBoxes {
 
   #processShapes(component: Component): MermaidStatement[] {
     const n = this.#numbers.get(component.id) ?? 0;
-    const id = (letter: string): string => this.#drawing.newId(`${letter}${n}`, partOf(component));
+    const id = (letter: string): string =>
+      this.#drawing.newId(`${letter}${n}`, meaningOfElementPart(component));
     if (component.kind === 'etcd') return [databaseVertex(id('d'), processNames.etcd)];
     return [
       mermaidVertex(id('a'), processNames.apiServer, 'stadium'),
@@ -172,7 +173,11 @@ export class HostBoxes {
     const inside = sortedByLocation(drawing, index, members).map((member) =>
       this.#shapeInOwnLayer(member),
     );
-    return [inside.length === 0 ? databaseVertex(id, name) : mermaidBox(id, name, inOrder(inside))];
+    return [
+      inside.length === 0
+        ? databaseVertex(id, name)
+        : mermaidBox(id, name, withOrderingLinks(inside)),
+    ];
   }
 
   #drawEdges(): void {
@@ -182,7 +187,7 @@ export class HostBoxes {
     );
     for (const { id } of sortedByLocation(drawing, index, index.loadBalancers)) {
       const from = shapes.get(id);
-      if (from !== undefined) fans.push(...forwardFans(index, id, from, shapes, longer));
+      if (from !== undefined) fans.push(...backendFanOuts(index, id, from, shapes, longer));
     }
     for (const master of sortedByLocation(drawing, index, index.controlPlanes)) {
       const from = shapes.get(master.id);
@@ -196,7 +201,7 @@ export class HostBoxes {
       to.delete(from);
       fans.push({ from, to: [...to], style: { head: 'open' } });
     }
-    drawing.statements.push(...fanEdges(fans));
+    drawing.statements.push(...mergeFanOutEdges(fans));
   }
 
   /**
@@ -215,7 +220,7 @@ export class HostBoxes {
     const to = target && (this.#shapes.get(target.id) ?? drawing.shapeOf(target.id));
     if (to === undefined) return;
     drawing.statements.push(
-      ...fanEdges(workers.map(({ id }) => ({ from: id, to: [to], style: {} }))),
+      ...mergeFanOutEdges(workers.map(({ id }) => ({ from: id, to: [to], style: {} }))),
     );
   }
 }

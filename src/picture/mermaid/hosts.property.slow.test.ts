@@ -10,7 +10,7 @@ import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
 import { flowchartOf } from '../../testing/flowchart-reader.ts';
 import { ordinaryDesign } from '../../testing/ordinary-design.ts';
 import { drawView } from './registry.ts';
-import { drawShortView } from './short-view.ts';
+import { drawViewWithPanelOptions } from './short-view.ts';
 import { viewIds } from './view.ts';
 
 /** Designs whose names map to the same Mermaid id, or to the id of another shape. */
@@ -94,7 +94,7 @@ it('imports the text of the cluster as the design that it shows', async () => {
   });
   await fc.assert(
     fc.asyncProperty(ordinaryDesign, options, async (design, asked) => {
-      const { text } = drawShortView(indexTopology(design), 'cluster', asked);
+      const { text } = drawViewWithPanelOptions(indexTopology(design), 'cluster', asked);
       const read = readFlowchart(await flowchartOf(text), 'page');
       expect(read.ok).toBe(true);
       const [back, shown] = [read.design.topology, design].map((each) =>

@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest';
-import { numbersOf } from './numbers.ts';
+import { assignStableNumbers } from './numbers.ts';
 
 function numbers(...ids: string[]): number[] {
-  return [...numbersOf(ids.map((id) => ({ id }))).values()].toSorted((a, b) => a - b);
+  return [...assignStableNumbers(ids.map((id) => ({ id }))).values()].toSorted((a, b) => a - b);
 }
 
 it('keeps the number in an id', () => {
-  expect(numbersOf([{ id: 'master-3' }, { id: 'm-1' }]).get('master-3')).toBe(3);
-  expect(numbersOf([{ id: 'master-3' }]).get('master-3')).toBe(3);
+  expect(assignStableNumbers([{ id: 'master-3' }, { id: 'm-1' }]).get('master-3')).toBe(3);
+  expect(assignStableNumbers([{ id: 'master-3' }]).get('master-3')).toBe(3);
 });
 
 it('gives others the smallest free number', () => {
   expect(numbers('a', 'b', 'c2')).toEqual([1, 2, 3]);
-  expect([...numbersOf([{ id: 'a1' }, { id: 'b1' }])]).toEqual([
+  expect([...assignStableNumbers([{ id: 'a1' }, { id: 'b1' }])]).toEqual([
     ['a1', 1],
     ['b1', 2],
   ]);

@@ -3,7 +3,7 @@
  * own id, so that it stays the same when other components are added or removed. If there is none,
  * or it is already used, the smallest free number from 1 is used.
  */
-export function numbersOf(
+export function assignStableNumbers(
   components: readonly { readonly id: string }[],
 ): ReadonlyMap<string, number> {
   const numbers = new Map<string, number>();

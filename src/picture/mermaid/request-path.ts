@@ -3,7 +3,7 @@ import type { Component, ComponentKind, LoadBalancer } from '../../design/model/
 import type { MermaidStatement, MermaidVertex } from '../../format/mermaid-text.ts';
 import { layerNames } from '../words.ts';
 import type { DiagramWriter, Fan } from './drawing.ts';
-import { componentVertex, standsForHost } from './hosts.ts';
+import { componentVertex, isDrawnAsItsHost } from './hosts.ts';
 import { sortedByLocation, locationLine, shownLocations } from './locations.ts';
 import { layerFrame } from './rows.ts';
 import { layerIds } from './words.ts';
@@ -52,7 +52,7 @@ function vertexWithLocations(
   shown: readonly ComponentKind[],
 ): MermaidVertex {
   const vertex = componentVertex(drawing, index, component, shown);
-  const host = standsForHost(index, component, shown) ? hostOf(index, component) : undefined;
+  const host = isDrawnAsItsHost(index, component, shown) ? hostOf(index, component) : undefined;
   const lines = shownLocations(drawing, index, host).map((each) => locationLine(drawing, each));
   return { ...vertex, label: [vertex.label, ...lines].join('\n') };
 }
@@ -64,7 +64,7 @@ function vertexWithLocations(
  * @param port of the API servers, for the title
  * @returns the lines to draw
  */
-export function frameMasters(
+export function groupMastersIfCrowded(
   drawing: DiagramWriter,
   masters: readonly string[],
   fans: readonly Fan[],
@@ -78,7 +78,7 @@ export function frameMasters(
   const isMaster = (each: MermaidStatement): each is MermaidVertex =>
     each.kind === 'vertex' && inside.has(each.id);
   const shapes = drawing.statements.filter(isMaster);
-  if (shapes.length !== inside.size || !haveSameLines(inside, fans)) return fans;
+  if (shapes.length !== inside.size || !haveSameEdges(inside, fans)) return fans;
   const id = drawing.newId(layerIds['control-plane']);
   const title =
     drawing.translate(layerNames['control-plane']) + (port === undefined ? '' : ` :${port}`);
@@ -100,7 +100,7 @@ export function frameMasters(
 }
 
 /** Whether all shapes of `inside` have lines from and to the same shapes. */
-export function haveSameLines(inside: ReadonlySet<string>, fans: readonly Fan[]): boolean {
+export function haveSameEdges(inside: ReadonlySet<string>, fans: readonly Fan[]): boolean {
   const targets = fans.every(({ to }) => {
     const count = new Set(to.filter((id) => inside.has(id))).size;
     return count === 0 || count === inside.size;

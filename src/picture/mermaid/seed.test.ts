@@ -2,7 +2,7 @@
 import mermaid from 'mermaid';
 import { describe, expect, it } from 'vitest';
 import { mermaidGraph } from '../../testing/mermaid-graph.ts';
-import { seedDiagrams, seedPage } from '../../testing/seed-page.ts';
+import { sampleDocumentDiagrams, readSampleDocument } from '../../testing/seed-page.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { createFlowchartParser } from '../../import/mermaid/flowchart-parser.ts';
 import { importMermaidFile } from '../../import/mermaid/mermaid-file.ts';
@@ -51,7 +51,7 @@ describe('reference diagrams', () => {
     async ({ template, view, at }) => {
       const topology = templateById(template)?.build();
       if (topology === undefined) throw new Error('no such starter');
-      const seed = await mermaidGraph(seedDiagrams()[at] ?? '', normaliseLabel);
+      const seed = await mermaidGraph(sampleDocumentDiagrams()[at] ?? '', normaliseLabel);
       expect(seed.edges.length).toBeGreaterThan(2);
       for (const language of ['en', 'zh'] as const) {
         const { text } = drawView(indexTopology(topology), view, {
@@ -68,7 +68,7 @@ describe('reference diagrams', () => {
     const parse = createFlowchartParser(() =>
       Promise.resolve((text) => mermaid.mermaidAPI.getDiagramFromText(text)),
     );
-    const candidates = await importMermaidFile(seedPage(), 'ha-design.zh.md', parse);
+    const candidates = await importMermaidFile(readSampleDocument(), 'ha-design.zh.md', parse);
     expect(candidates).toHaveLength(drawings.length);
     for (const [at, { result }] of candidates.entries()) {
       if (!result.ok) throw new Error('was not read');
@@ -77,7 +77,7 @@ describe('reference diagrams', () => {
         language: 'zh',
         detail: 'components',
       });
-      const seed = await mermaidGraph(seedDiagrams()[at] ?? '', normaliseLabel);
+      const seed = await mermaidGraph(sampleDocumentDiagrams()[at] ?? '', normaliseLabel);
       expect(await parseComparableGraph(text)).toEqual(seed);
     }
   });

@@ -4,20 +4,20 @@ import { describe, expect, it } from 'vitest';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
-import { publicNotes } from '../../design/model/public-notes.ts';
+import { notesWithoutSecrets } from '../../design/model/public-notes.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { splitNotes } from '../../import/mermaid/flowchart-notes.ts';
+import { extractNoteShapes } from '../../import/mermaid/flowchart-notes.ts';
 import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';
 import { awkwardText } from '../../testing/awkward-text.ts';
 import { flowchartOf } from '../../testing/flowchart-reader.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { devicesIn } from '../../design/model/devices.ts';
-import { forOlderMermaid } from '../files/page-text.ts';
-import { drawShortView, firstViewOf, offeredViews } from './short-view.ts';
+import { downgradeForOldMermaid } from '../files/page-text.ts';
+import { drawViewWithPanelOptions, defaultViewOf, offeredViews } from './short-view.ts';
 import { viewIds, type ViewId } from './view.ts';
 
 function textOf(design: Topology, view: ViewId, components = false): string {
-  return drawShortView(indexTopology(design), view, { language: 'en', components }).text;
+  return drawViewWithPanelOptions(indexTopology(design), view, { language: 'en', components }).text;
 }
 
 /** What a text says about a design, by names. */
@@ -66,7 +66,7 @@ const bank = topology().zones(3).stacked(3).externalLoadBalancer(['zone-a', 'zon
 
 it('opens on the view that shows the design', () => {
   const designs = [pair, stacked, topology().zones(2).build(), topology().externalEtcd(3).build()];
-  expect(designs.map((design) => firstViewOf(indexTopology(design)))).toEqual([
+  expect(designs.map((design) => defaultViewOf(indexTopology(design)))).toEqual([
     'load-balancing',
     'cluster',
     'failure-domains',
@@ -87,13 +87,13 @@ it('offers only the views that have something to show', () => {
 it.each(viewIds)('shows the addresses of hosts in the view %s if they are asked for', (view) => {
   const options = { language: 'en', components: false, addresses: 'all' } as const;
   const address = shop.hosts[view === 'etcd' ? 2 : 0]?.addresses[0] ?? '';
-  expect(drawShortView(indexTopology(shop), view, options).text).toContain(address);
+  expect(drawViewWithPanelOptions(indexTopology(shop), view, options).text).toContain(address);
   expect(textOf(shop, view)).not.toContain(address);
 });
 
 it.each(viewIds)('shows no address and no DNS name in the view %s if they are off', (view) => {
   for (const components of [false, true]) {
-    const { text } = drawShortView(indexTopology(shop), view, {
+    const { text } = drawViewWithPanelOptions(indexTopology(shop), view, {
       language: 'en',
       components,
       addresses: 'none',
@@ -110,7 +110,7 @@ describe.each([false, true])('without the encoded design (components: %s)', (com
   it.each(Object.entries({ pair, balanced, stacked, external, shop, bank }))(
     'the first view of “%s” is imported as what it shows',
     async (_, design) => {
-      const view = firstViewOf(indexTopology(design));
+      const view = defaultViewOf(indexTopology(design));
       const text = textOf(design, view, components);
       const back = await importMermaidText(text);
       expect(outlineOfDesign(back)).toEqual(outlineOfDesign(design));
@@ -146,7 +146,7 @@ describe('notes', () => {
 
   it('keep their line in a text for an old Mermaid', async () => {
     const text = textOf(shop, 'failure-domains');
-    expect((await flowchartOf(forOlderMermaid(text))).edges).toEqual(
+    expect((await flowchartOf(downgradeForOldMermaid(text))).edges).toEqual(
       (await flowchartOf(text)).edges,
     );
   });
@@ -159,9 +159,9 @@ describe('notes', () => {
     await fc.assert(
       fc.asyncProperty(texts, fc.constantFrom(...viewIds.slice(0, 4)), async (text, view) => {
         const design = { ...stacked, notes: [{ id: 'note', text, on }] };
-        const { rest, notes } = splitNotes(await flowchartOf(textOf(design, view)));
+        const { rest, notes } = extractNoteShapes(await flowchartOf(textOf(design, view)));
         expect(rest).toEqual(await flowchartOf(textOf(stacked, view)));
-        expect(notes).toHaveLength(publicNotes(design).length);
+        expect(notes).toHaveLength(notesWithoutSecrets(design).length);
       }),
       { numRuns: 40 },
     );

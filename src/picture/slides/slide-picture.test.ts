@@ -9,7 +9,7 @@ import { indexTopology, type TopologyIndex } from '../../design/graph/topology-i
 import { renderMessage } from '../../design/model/message.ts';
 import { slidePicture } from './slide-picture.ts';
 import { offeredSlides } from './slides.ts';
-import { tellSlide } from './tell-slide.ts';
+import { simulateSlide } from './tell-slide.ts';
 
 const wordsOf = ({ name, children }: SvgElement): readonly string[] =>
   children.flatMap((child) =>
@@ -23,7 +23,10 @@ const wordsOf = ({ name, children }: SvgElement): readonly string[] =>
 function slideOf(index: TopologyIndex, id: string): SvgElement {
   const slide = offeredSlides(index).find((each) => each.id === id)!;
   const place = { number: 2, of: 7, design: index.topology.metadata.name };
-  return slidePicture(index, tellSlide(index, slide), place, { theme: 'light', language: 'en' });
+  return slidePicture(index, simulateSlide(index, slide), place, {
+    theme: 'light',
+    language: 'en',
+  });
 }
 
 const design = (): ReturnType<typeof topology> =>
@@ -74,7 +77,7 @@ describe('any design', () => {
       fc.property(arbitraryTopology(), fc.constantFrom('light', 'dark'), (document, theme) => {
         const index = indexTopology(document);
         for (const slide of offeredSlides(index).slice(0, 4)) {
-          const told = tellSlide(index, slide);
+          const told = simulateSlide(index, slide);
           const place = { number: 1, of: 1, design: document.metadata.name };
           const picture = slidePicture(index, told, place, { theme, language: 'en' });
           const markup = svgMarkup(picture);

@@ -10,9 +10,9 @@ import {
   type Localized,
   type Message,
 } from '../../design/model/message.ts';
-import { inkOf, pictureColours } from '../drawn/colours.ts';
+import { hexOfVerdictColour, pictureColours } from '../drawn/colours.ts';
 import { drawPicture, pictureFonts } from '../drawn/draw-picture.ts';
-import { showScenario } from '../drawn/show-scenario.ts';
+import { scenarioPictureOptions } from '../drawn/show-scenario.ts';
 import { wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
 import type { ToldSlide } from './tell-slide.ts';
 
@@ -50,12 +50,12 @@ const enoughScale = 1.6;
  * Draws the design with the failures of a slide, at whichever of `widths` gives the largest text on
  * a screen.
  */
-export function drawSlide(
+export function drawDesignForSlide(
   index: TopologyIndex,
   told: ToldSlide,
   options: SlideOptions,
 ): SvgElement {
-  const shown = showScenario(index, told);
+  const shown = scenarioPictureOptions(index, told);
   const pictures = widths.map((width) =>
     drawPicture(index, { ...options, title: false, legend: false, width, ...shown }),
   );
@@ -93,7 +93,7 @@ export function slidePicture(
       renderOrEmpty(told.result),
       room,
       { size: 52, bold: true },
-      inkOf(colours, told.tone),
+      hexOfVerdictColour(colours, told.tone),
     ),
     ...linesWithBoldLead(renderOrEmpty(told.lost), renderOrEmpty(told.effect), text),
     ...wrapStyledLines(renderOrEmpty(told.note), room, { size: 28 }, text),
@@ -105,7 +105,7 @@ export function slidePicture(
   const top = margin / 2 + heightOf(head) + gap;
   const bottom = gap + heightOf(foot) + margin / 2;
   const height = Math.max(usual.height, top + leastPicture + bottom);
-  const picture = drawSlide(index, told, { theme, language });
+  const picture = drawDesignForSlide(index, told, { theme, language });
   const box = { x: margin, y: top, width: room, height: height - bottom - top };
   return svgElement(
     'svg',

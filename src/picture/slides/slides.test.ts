@@ -6,13 +6,19 @@ import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { chosenSlides, defaultChoice, offeredSlides, slidesToShow, type Slide } from './slides.ts';
-import { tellSlide } from './tell-slide.ts';
+import {
+  chosenSlides,
+  defaultSlideIds,
+  offeredSlides,
+  slidesToShow,
+  type Slide,
+} from './slides.ts';
+import { simulateSlide } from './tell-slide.ts';
 
 const design = (): Topology =>
   topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 const titles = (slides: readonly Slide[], index = indexTopology(design())): string[] =>
-  slides.map((slide) => renderMessage(tellSlide(index, slide).title, 'en'));
+  slides.map((slide) => renderMessage(simulateSlide(index, slide).title, 'en'));
 
 describe('offeredSlides', () => {
   it('starts with the working design, then the most common questions', () => {
@@ -25,7 +31,7 @@ describe('offeredSlides', () => {
       'zone-a is isolated',
       'zone-a and zone-b are lost: the API stops',
     ]);
-    expect(defaultChoice(slides)).toEqual(slides.map(({ id }) => id));
+    expect(defaultSlideIds(slides)).toEqual(slides.map(({ id }) => id));
   });
 
   it('replaces these with saved scenarios, and still offers them', () => {
@@ -74,11 +80,11 @@ describe('the chosen slides', () => {
   });
 });
 
-describe('tellSlide', () => {
+describe('simulateSlide', () => {
   it('shows what clients get, what moves, and how long it takes', () => {
     const index = indexTopology(design());
     const slide = offeredSlides(index).find(({ id }) => id === 'suggested:holder')!;
-    const told = tellSlide(index, slide);
+    const told = simulateSlide(index, slide);
     expect(told.report.api).toBe('degraded');
     expect(told.times.map((time) => renderMessage(time, 'en'))[0]).toMatch(
       /^[\d.–]+ s: vip moves from lb-1 to lb-2$/,
@@ -92,7 +98,7 @@ describe('tellSlide', () => {
       fc.property(arbitraryTopology(), (document) => {
         const index = indexTopology(document);
         for (const slide of offeredSlides(index)) {
-          const told = tellSlide(index, slide);
+          const told = simulateSlide(index, slide);
           for (const language of ['en', 'zh'] as const) {
             reached(document);
             expect(renderMessage(told.report.sentence, language)).not.toBe('');

@@ -1,7 +1,10 @@
 import { durationText } from '../../verdict/analysis/duration-text.ts';
-import { explainScenario, explainSteps } from '../../verdict/analysis/scenario/explain-scenario.ts';
-import { spokenName } from '../../verdict/analysis/scenario/explain/names.ts';
-import { stepClause } from '../../verdict/analysis/scenario/explain/step-clause.ts';
+import {
+  explainScenario,
+  explainScenarioSteps,
+} from '../../verdict/analysis/scenario/explain-scenario.ts';
+import { nameMessage } from '../../verdict/analysis/scenario/explain/names.ts';
+import { scenarioStepClause } from '../../verdict/analysis/scenario/explain/step-clause.ts';
 import type { ScenarioReport } from '../../verdict/analysis/scenario/scenario-report.ts';
 import { scenarioAfter } from '../../verdict/analysis/scenario/scenario-steps.ts';
 import type { Scenario } from '../../verdict/analysis/verdict.ts';
@@ -10,7 +13,7 @@ import { localizedTexts, message, type Message } from '../../design/model/messag
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { verdictColour, asSentences } from '../../verdict/statement/statement.ts';
 import type { Slide } from './slides.ts';
-import { sayFailure, type SaidFailure } from '../../verdict/statement/say-failure.ts';
+import { summariseFailure, type SaidFailure } from '../../verdict/statement/say-failure.ts';
 import type { VerdictColour } from '../../verdict/analysis/colour.ts';
 
 /** A slide with its simulation results and texts. */
@@ -45,12 +48,12 @@ const texts = localizedTexts({
 });
 
 /** Simulates a slide. Never throws: steps with missing elements have no effect. */
-export function tellSlide(index: TopologyIndex, slide: Slide): ToldSlide {
-  const reports = [...explainSteps(index, slide.steps)];
+export function simulateSlide(index: TopologyIndex, slide: Slide): ToldSlide {
+  const reports = [...explainScenarioSteps(index, slide.steps)];
   const report = reports.at(-1) ?? explainScenario(index, { failed: [] });
   const scenario = scenarioAfter(slide.steps);
   const { name, steps, example } = slide;
-  const told = sayFailure(index, { scenario, report, example });
+  const told = summariseFailure(index, { scenario, report, example });
   const words = told === undefined ? verdictSlideTexts(index) : failureSlideTexts(told);
   return {
     slide,
@@ -58,7 +61,7 @@ export function tellSlide(index: TopologyIndex, slide: Slide): ToldSlide {
     report,
     ...words,
     ...(name && { title: name, lost: message(texts.named, { name, details: words.lost ?? '' }) }),
-    steps: name === undefined ? [] : steps.map((step) => stepClause(index, step)),
+    steps: name === undefined ? [] : steps.map((step) => scenarioStepClause(index, step)),
     times: uniqueMessages(reports.flatMap((each) => describeTimings(index, each))),
   };
 }
@@ -80,13 +83,13 @@ function verdictSlideTexts(index: TopologyIndex): Words {
 function describeTimings(index: TopologyIndex, { sides }: ScenarioReport): Message[] {
   return sides.flatMap(({ moves, interruptions }) => [
     ...moves.map(({ endpoint, from, to, takes }): Message => {
-      const name = spokenName(index, endpoint);
+      const name = nameMessage(index, endpoint);
       if (to === null || takes === null) return message(texts.lost, { endpoint: name });
       const time = durationText(takes);
-      const said = { endpoint: name, to: spokenName(index, to), time };
+      const said = { endpoint: name, to: nameMessage(index, to), time };
       return from === null
         ? message(texts.taken, said)
-        : message(texts.moves, { ...said, from: spokenName(index, from) });
+        : message(texts.moves, { ...said, from: nameMessage(index, from) });
     }),
     ...interruptions.map(({ what, takes }) =>
       message(texts.interrupted, { what, time: durationText(takes) }),

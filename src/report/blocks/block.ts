@@ -40,14 +40,14 @@ export type Block =
       readonly blocks: readonly Block[];
     };
 
-/** Input for `blocksOf`. A message becomes a paragraph, and `false` and `undefined` are skipped. */
+/** Input for `flattenBlocks`. A message becomes a paragraph, and `false` and `undefined` are skipped. */
 export type BlockPart = Block | Message | Localized | false | undefined | readonly BlockPart[];
 
 /** Flattens `parts` into a list of blocks, dropping absent parts and empty lists. */
-export function blocksOf(...parts: readonly BlockPart[]): readonly Block[] {
+export function flattenBlocks(...parts: readonly BlockPart[]): readonly Block[] {
   return parts.flatMap((part): readonly Block[] => {
     if (part === undefined || part === false) return [];
-    if ('length' in part) return part.flatMap((each) => blocksOf(each));
+    if ('length' in part) return part.flatMap((each) => flattenBlocks(each));
     if (!('kind' in part)) return [paragraph(part)];
     return part.kind === 'list' && part.items.length === 0 ? [] : [part];
   });
@@ -76,7 +76,7 @@ export function shellBlock(lines: readonly string[]): Block {
 }
 
 export function groupBlock(title: Inline, ...parts: readonly BlockPart[]): Block {
-  return { kind: 'group', title, blocks: blocksOf(parts) };
+  return { kind: 'group', title, blocks: flattenBlocks(parts) };
 }
 
 /** A group that begins with its number: `2. Add master m3`. */
@@ -85,9 +85,9 @@ export function numberedGroup(
   title: Inline,
   ...parts: readonly BlockPart[]
 ): Block {
-  return { kind: 'group', number, title, blocks: blocksOf(parts) };
+  return { kind: 'group', number, title, blocks: flattenBlocks(parts) };
 }
 
-export function closeTogether(...parts: readonly BlockPart[]): Block {
-  return { kind: 'group', blocks: blocksOf(parts) };
+export function untitledGroup(...parts: readonly BlockPart[]): Block {
+  return { kind: 'group', blocks: flattenBlocks(parts) };
 }

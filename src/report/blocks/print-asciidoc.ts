@@ -6,15 +6,15 @@ import {
   asciidocParagraph,
   asciidocTable,
 } from '../../format/asciidoc.ts';
-import { blocksOf, type Block, type BlockPart } from './block.ts';
-import { spansOf, type Inline } from './inline.ts';
+import { flattenBlocks, type Block, type BlockPart } from './block.ts';
+import { renderTextSpans, type Inline } from './inline.ts';
 
 /**
  * Prints a report as AsciiDoc. Supports only the blocks of a `DesignPage`, with the picture as a
  * `data:` URL.
  */
 export function printAsciidoc(report: BlockPart, language: Language): string {
-  const spans = (text: Inline) => spansOf(text, language);
+  const spans = (text: Inline) => renderTextSpans(text, language);
   const toPlainText = (text: Inline): string =>
     spans(text)
       .map((span) => span.text)
@@ -38,5 +38,5 @@ export function printAsciidoc(report: BlockPart, language: Language): string {
         return [];
     }
   };
-  return `${blocksOf(report).flatMap(print).join('\n\n')}\n`;
+  return `${flattenBlocks(report).flatMap(print).join('\n\n')}\n`;
 }

@@ -8,15 +8,15 @@ import {
   markdownLine,
   markdownList,
   markdownTable,
-  withoutBraces,
+  escapeBraces,
 } from '../../format/markdown.ts';
 import { renderMessage, verbatim, type Language } from '../../design/model/message.ts';
-import { blocksOf, type Block, type BlockPart, type TableBlock } from './block.ts';
-import { spansOf, strongText, type Inline } from './inline.ts';
+import { flattenBlocks, type Block, type BlockPart, type TableBlock } from './block.ts';
+import { renderTextSpans, strongText, type Inline } from './inline.ts';
 
 /** Prints a report as Markdown. */
 export function printMarkdown(report: BlockPart, language: Language): string {
-  const toSpans = (text: Inline) => spansOf(text, language);
+  const toSpans = (text: Inline) => renderTextSpans(text, language);
   /**
    * Collects `data:` images as link definitions for the end of the file, to keep the text readable.
    */
@@ -55,7 +55,7 @@ export function printMarkdown(report: BlockPart, language: Language): string {
       }
     }
   };
-  return markdownDocument([...blocksOf(report).flatMap(print), ...embedded]);
+  return markdownDocument([...flattenBlocks(report).flatMap(print), ...embedded]);
 }
 
 /**
@@ -63,16 +63,16 @@ export function printMarkdown(report: BlockPart, language: Language): string {
  * no code.
  */
 export function printForHugo(report: BlockPart, language: Language): string {
-  return withoutBraces(printMarkdown(report, language));
+  return escapeBraces(printMarkdown(report, language));
 }
 
 /**
  * Prints a table for a documentation site. In Markdown, braces are escaped, because MDX and Hugo
  * evaluate them.
  */
-export function tableForPage(
+export function printDocsTable(
   format: 'markdown' | 'hugo' | 'asciidoc',
   { head, rows }: TableBlock<string>,
 ): string {
-  return `${format === 'asciidoc' ? asciidocTable(head, rows) : withoutBraces(markdownTable(head, rows))}\n`;
+  return `${format === 'asciidoc' ? asciidocTable(head, rows) : escapeBraces(markdownTable(head, rows))}\n`;
 }

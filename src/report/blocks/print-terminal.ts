@@ -1,7 +1,7 @@
 import { plainText } from '../../format/text.ts';
 import type { Language } from '../../design/model/message.ts';
-import { blocksOf, type Block, type BlockPart } from './block.ts';
-import { spansOf, type Inline } from './inline.ts';
+import { flattenBlocks, type Block, type BlockPart } from './block.ts';
+import { renderTextSpans, type Inline } from './inline.ts';
 import { textTable } from './text-table.ts';
 
 /**
@@ -16,7 +16,7 @@ export function printTerminal(
 ): string {
   const printLine = (text: Inline): string =>
     plainText(
-      spansOf(shorten(text), language)
+      renderTextSpans(shorten(text), language)
         .map((span) => (span.code === true ? `\`${span.text}\`` : span.text))
         .join(''),
     );
@@ -55,6 +55,6 @@ export function printTerminal(
       }
     }
   };
-  const printed = blocksOf(report).map((block) => print(block).join('\n'));
+  const printed = flattenBlocks(report).map((block) => print(block).join('\n'));
   return `${printed.filter((text) => text !== '').join('\n\n')}\n`;
 }

@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { marked } from 'marked';
 import { describe, expect, it } from 'vitest';
 import { languages, message } from '../../design/model/message.ts';
-import { isPrintable, plainPart } from '../../format/text.ts';
+import { isPrintable, plainTextUntrimmed } from '../../format/text.ts';
 import { awkwardText } from '../../testing/awkward-text.ts';
 import {
-  closeTogether,
+  untitledGroup,
   groupBlock,
   heading,
   listBlock,
@@ -17,7 +17,7 @@ import {
   warningBlock,
   type BlockPart,
 } from './block.ts';
-import { inlineCode, linkTo, linkToHeading, spansOf, concatInline } from './inline.ts';
+import { inlineCode, linkTo, linkToHeading, renderTextSpans, concatInline } from './inline.ts';
 import { printHtml } from './print-html.ts';
 import { printMarkdown } from './print-markdown.ts';
 import { printTerminal } from './print-terminal.ts';
@@ -59,7 +59,9 @@ describe.each([
         const page = shown(sampleReportWith(name));
         expect(tagsIn(page)).toEqual(tagsIn(plain));
         expect(textWithoutSpaces(page)).toBe(
-          textWithoutSpaces(plain).replaceAll('NAME', () => plainPart(name).replace(/\s+/g, '')),
+          textWithoutSpaces(plain).replaceAll('NAME', () =>
+            plainTextUntrimmed(name).replace(/\s+/g, ''),
+          ),
         );
       }),
       { numRuns: 100, examples: [['`'], ['!'], ['\ufdd1x\ufdd4y\ufdd5']] },
@@ -86,7 +88,7 @@ describe('the terminal', () => {
 
   it('indents groups, and leaves a line free only between blocks', () => {
     const report = [
-      closeTogether(warningBlock('careful'), paragraph('start')),
+      untitledGroup(warningBlock('careful'), paragraph('start')),
       numberedGroup(1, 'step', groupBlock('Run', shellBlock(['a &&', 'b'])), listBlock([])),
     ];
     expect(printTerminal(report, 'en')).toBe(
@@ -100,7 +102,7 @@ it.each(languages)('chooses singular and plural inside markup, in %s', (language
     message({ en: '**{count|one|{count} more}**' }, { count: 1 }),
     inlineCode(2),
   );
-  expect(spansOf(line, language)).toEqual([
+  expect(renderTextSpans(line, language)).toEqual([
     { text: 'one', strong: true },
     { text: '2', code: true },
   ]);

@@ -7,11 +7,11 @@ import { templateById, templates } from '../../design/model/templates/registry.t
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import type { Demand } from '../../design/model/demand.ts';
 import { runToEnd } from '../../design/model/run-to-end.ts';
-import { missingSurvival } from '../analysis/missing-survival.ts';
-import { likelyCase } from '../statement/say-verdict.ts';
+import { toleranceGapScore } from '../analysis/missing-survival.ts';
+import { withLikelyAnswers } from '../statement/say-verdict.ts';
 import { advise, bestRepair } from './advise.ts';
 import { designAfter } from './next-changes.ts';
-import { isSketch } from '../../design/graph/sketch.ts';
+import { lacksMastersOrEtcd } from '../../design/graph/sketch.ts';
 
 const repairOfTemplate = (id: string) => {
   const index = indexTopology(templateById(id)!.build());
@@ -75,14 +75,13 @@ it('offers the fix of the cause in a design with more than 500 elements', () => 
 
 const anyZone: Demand = { kind: 'zone', survive: { hosts: 1, zones: 1, hostToo: false } };
 
-it.each(templates.flatMap(({ id, build }) => (isSketch(indexTopology(build())) ? [] : id)))(
-  'makes %s survive a zone on demand',
-  (id) => {
-    const { index } = repairOfTemplate(id);
-    const [repair = { commands: [] }] = runToEnd(advise(index, anyZone));
-    expect(missingSurvival(anyZone, likelyCase(designAfter(index, repair)))).toBe(0);
-  },
-);
+it.each(
+  templates.flatMap(({ id, build }) => (lacksMastersOrEtcd(indexTopology(build())) ? [] : id)),
+)('makes %s survive a zone on demand', (id) => {
+  const { index } = repairOfTemplate(id);
+  const [repair = { commands: [] }] = runToEnd(advise(index, anyZone));
+  expect(toleranceGapScore(anyZone, withLikelyAnswers(designAfter(index, repair)))).toBe(0);
+});
 
 it('has no repair for a demand that three zones cannot meet', () => {
   const demand = { ...anyZone, survive: { ...anyZone.survive, zones: 2 } };

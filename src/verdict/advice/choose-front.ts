@@ -1,5 +1,5 @@
 import { DesignDraft } from '../../design/commands/draft.ts';
-import { type FrontKind, switchFront } from '../../design/commands/layers/front.ts';
+import { type FrontKind, switchLoadBalancing } from '../../design/commands/layers/front.ts';
 import { frontEditLabels } from '../../design/commands/offers/families/front.ts';
 import { type Message, message } from '../../design/model/message.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
@@ -8,7 +8,7 @@ import { ruleById } from '../diagnostics/registry.ts';
 import { closeUnknownFact } from '../unknown/as-found.ts';
 
 /** Whether the problem is solved by choosing other load balancing in front of the masters. */
-export function asksForFront({ rule, messageId }: Diagnostic): boolean {
+export function needsLoadBalancingChoice({ rule, messageId }: Diagnostic): boolean {
   return ruleById.get(rule)?.asksFront?.includes(messageId) === true;
 }
 
@@ -17,8 +17,12 @@ export function asksForFront({ rule, messageId }: Diagnostic): boolean {
  * edit. Also closes the open question about load balancers, and clears `noSharedVip` if there is
  * now a VIP.
  */
-export function chooseFront(draft: DesignDraft, front: FrontKind, only?: string): Message {
-  switchFront(draft, front, only);
+export function applyLoadBalancingChoice(
+  draft: DesignDraft,
+  front: FrontKind,
+  only?: string,
+): Message {
+  switchLoadBalancing(draft, front, only);
   if (isUnknown(draft.index.topology, 'load-balancers'))
     draft.run(closeUnknownFact(draft.index, { fact: 'load-balancers' }));
   if (draft.index.topology.checks.noSharedVip === true && draft.index.vipsOf.size > 0)

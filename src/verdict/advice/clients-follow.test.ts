@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { frontWithMasters } from '../../design/commands/offers/families/front.ts';
-import { offersOf } from '../../testing/offered.ts';
+import { threeMasterOffers } from '../../design/commands/offers/families/front.ts';
+import { applyEachOffer } from '../../testing/offered.ts';
 import { applyCommand } from '../../design/commands/apply.ts';
 import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
@@ -56,7 +56,7 @@ function threeMasterVariants(design: Topology): (readonly [string, Topology])[] 
       applyFix(design, diagnostic.fix);
     return grown ? [[diagnostic.rule, grown] as const] : [];
   });
-  const candidates = offersOf(frontWithMasters, design).map(
+  const candidates = applyEachOffer(threeMasterOffers, design).map(
     ({ id, after }) => [id, after.topology] as const,
   );
   const layers = layerChanges(index, ['master-1']).flatMap(({ id, command }) => {

@@ -5,7 +5,7 @@ import { listChanges } from '../../design/diff/list-changes.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { compareLosses, compareVerdicts, effectsOf } from './consequences.ts';
+import { compareLosses, compareVerdicts, verdictEffectsOfChanges } from './consequences.ts';
 
 const mine = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 const move = (host: string, failureDomain: string) =>
@@ -15,7 +15,7 @@ const setAddress = (id: string, value: string) =>
 
 function effectTexts(after: Topology): string[] {
   const keys = listChanges(mine, after).map(({ key }) => key);
-  const steps = effectsOf(mine, after, keys);
+  const steps = verdictEffectsOfChanges(mine, after, keys);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   return [...step.value.values()].map(

@@ -7,14 +7,17 @@ const texts = localizedTexts({ result: 'Then: {verdict}', both: '{one} {next}' }
 type Described = Pick<Repair, 'moves' | 'cost' | 'verdict'>;
 
 /** The cost of a repair and the verdict of its result, without the last full stop. */
-export function describeOutcome({ cost, verdict }: Described): Message {
+export function describeRepairOutcome({ cost, verdict }: Described): Message {
   const next = message(texts.result, { verdict: verdict.sentence });
   return cost.length === 0 ? next : message(texts.both, { one: asSentences(cost), next });
 }
 
 /** Lists the steps of a repair, followed by its cost and the resulting verdict. */
 export function describeRepair(repair: Described): Message {
-  return message(texts.both, { one: asSentences(repair.moves), next: describeOutcome(repair) });
+  return message(texts.both, {
+    one: asSentences(repair.moves),
+    next: describeRepairOutcome(repair),
+  });
 }
 
 /** The ID of a repair by its rank: `goal`, `goal:2`. */

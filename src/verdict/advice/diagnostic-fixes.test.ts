@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf } from '../../testing/offered.ts';
+import { applyEachOffer } from '../../testing/offered.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { diagnosticFixes } from './diagnostic-fixes.ts';
 
@@ -9,7 +9,7 @@ describe('fixes for problems', () => {
     design.with((document) => {
       document.links = document.links.filter(({ to }) => to !== 'm3');
     });
-    const made = offersOf(diagnosticFixes, design.build());
+    const made = applyEachOffer(diagnosticFixes, design.build());
     expect(made.map(({ label }) => label)).toEqual([
       'Forward to every master (2 places)',
       'Forward to every master: lb-1',
@@ -20,6 +20,6 @@ describe('fixes for problems', () => {
 
   it('are not offered for a design without such problems', () => {
     const sound = topology().zones(3).stacked(3).loadBalancers(3).vip('10.0.0.9').build();
-    expect(offersOf(diagnosticFixes, sound)).toEqual([]);
+    expect(applyEachOffer(diagnosticFixes, sound)).toEqual([]);
   });
 });

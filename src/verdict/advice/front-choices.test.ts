@@ -4,9 +4,9 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
-import { frontChoices, type FrontChoice } from './front-choices.ts';
+import { loadBalancingChoices, type FrontChoice } from './front-choices.ts';
 
-const choicesOf = (design: TopologyBuilder) => frontChoices(indexTopology(design.build()));
+const choicesOf = (design: TopologyBuilder) => loadBalancingChoices(indexTopology(design.build()));
 const choiceOf = (design: TopologyBuilder, kind: FrontKind): FrontChoice =>
   choicesOf(design).find(({ front }) => front === kind)!;
 

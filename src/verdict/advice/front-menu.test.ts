@@ -1,16 +1,19 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { isCheckedName } from '../../design/model/dns-settings.ts';
+import { isHealthCheckedDns } from '../../design/model/dns-settings.ts';
 import { cloudProviders } from '../../design/model/topology.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
-import { frontMenu } from './front-menu.ts';
+import { loadBalancingMenu } from './front-menu.ts';
 
 const threeStackedMasters = () => topology().stacked(3);
 const colourByOption = (design: TopologyBuilder) =>
   Object.fromEntries(
-    frontMenu(indexTopology(design.build())).fronts.map(({ front, mark }) => [front, mark.colour]),
+    loadBalancingMenu(indexTopology(design.build())).fronts.map(({ front, mark }) => [
+      front,
+      mark.colour,
+    ]),
   );
 
 it('does not blame a front for a lost quorum', () => {
@@ -68,7 +71,7 @@ it.each([
     undefined,
   ],
 ])('recommends the provider’s load balancer for %s', (_, design, cloud) => {
-  const { fronts, namedCloud } = frontMenu(indexTopology(design.build()));
+  const { fronts, namedCloud } = loadBalancingMenu(indexTopology(design.build()));
   expect(fronts.filter((each) => each.isRecommended).map(({ front }) => front)).toEqual(['cloud']);
   expect(namedCloud).toBe(cloud);
 });
@@ -80,7 +83,7 @@ const designs = [
 ] as const;
 
 it.each(designs)('writes the chosen cloud into both fields, without an error: %s', (_, design) => {
-  const { clouds } = frontMenu(indexTopology(design));
+  const { clouds } = loadBalancingMenu(indexTopology(design));
   expect(clouds.map(({ cloud }) => cloud)).toEqual(cloudProviders);
   for (const { cloud, commands } of clouds) {
     const after = runCommands(design, ...commands);
@@ -97,12 +100,12 @@ it.each(designs)('writes the chosen cloud into both fields, without an error: %s
 });
 
 it.each(designs)('has a DNS name for each position of the switches: %s', (_, design) => {
-  const { dnsNames } = frontMenu(indexTopology(design));
+  const { dnsNames } = loadBalancingMenu(indexTopology(design));
   const results = dnsNames.map(({ commands }) => {
     const after = runCommands(design, ...commands);
     return {
       hasBalancers: indexTopology(after).loadBalancers.length > 0,
-      hasHealthChecks: isCheckedName(after.endpoints[0]),
+      hasHealthChecks: isHealthCheckedDns(after.endpoints[0]),
     };
   });
   expect(dnsNames).toMatchObject(results);
@@ -114,7 +117,7 @@ it('gives up the address of a VIP only for clouds that have one address in each 
     .cluster({ endpoint: '10.0.0.100' })
     .kubeVip('10.0.0.100')
     .build();
-  const without = frontMenu(indexTopology(design)).clouds.filter(
+  const without = loadBalancingMenu(indexTopology(design)).clouds.filter(
     ({ commands }) => !JSON.stringify(runCommands(design, ...commands)).includes('10.0.0.100'),
   );
   expect(without.map(({ cloud }) => cloud)).toEqual(['aws', 'alibaba']);

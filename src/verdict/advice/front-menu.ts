@@ -2,10 +2,14 @@ import { DesignDraft } from '../../design/commands/draft.ts';
 import { setCloud } from '../../design/commands/layers/set-cloud.ts';
 import { apiEndpointOf } from '../../design/graph/endpoint-target.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { isCloud, lacksCloudName, type Cloud } from '../../design/model/environment.ts';
+import { isCloud, lacksCloudProvider, type Cloud } from '../../design/model/environment.ts';
 import { cloudProviders } from '../../design/model/topology.ts';
-import { chooseFront } from './choose-front.ts';
-import { describeFrontEdit, frontChoices, type FrontChoice } from './front-choices.ts';
+import { applyLoadBalancingChoice } from './choose-front.ts';
+import {
+  loadBalancingChoiceFrom,
+  loadBalancingChoices,
+  type FrontChoice,
+} from './front-choices.ts';
 
 /** The two on/off options of a DNS endpoint. */
 export interface DnsSwitches {
@@ -29,8 +33,8 @@ export interface FrontMenu {
  * Builds the options for “How do clients reach the API?”.
  * @param only ID of the endpoint to replace, if the others must stay
  */
-export function frontMenu(index: TopologyIndex, only?: string): FrontMenu {
-  const fronts = frontChoices(index, only);
+export function loadBalancingMenu(index: TopologyIndex, only?: string): FrontMenu {
+  const fronts = loadBalancingChoices(index, only);
   const namedCloud = namedCloudOf(index, only);
   const dnsNames = fronts.flatMap((choice) => {
     const { front } = choice;
@@ -42,10 +46,10 @@ export function frontMenu(index: TopologyIndex, only?: string): FrontMenu {
     // `dnsChecked` neither adds nor removes load balancers. For its variant with the opposite
     // `hasBalancers`, first switch to `dns` or `dnsMasters`.
     const draft = new DesignDraft(index);
-    chooseFront(draft, hasBalancers ? 'dnsMasters' : 'dns', only);
+    applyLoadBalancingChoice(draft, hasBalancers ? 'dnsMasters' : 'dns', only);
     const at = index.topology.endpoints.findIndex(({ id }) => id === only);
-    const label = chooseFront(draft, front, draft.index.topology.endpoints[at]?.id);
-    const other = describeFrontEdit(index, draft, front, label);
+    const label = applyLoadBalancingChoice(draft, front, draft.index.topology.endpoints[at]?.id);
+    const other = loadBalancingChoiceFrom(index, draft, front, label);
     return draft.refused
       ? [own]
       : [own, { ...other, hasBalancers: !hasBalancers, hasHealthChecks }];
@@ -57,7 +61,7 @@ export function frontMenu(index: TopologyIndex, only?: string): FrontMenu {
         const draft = new DesignDraft(index);
         for (const command of commands) draft.run(command);
         setCloud(draft, cloud);
-        const choice = describeFrontEdit(index, draft, 'cloud', label);
+        const choice = loadBalancingChoiceFrom(index, draft, 'cloud', label);
         const fits = cloud === (namedCloud ?? cloud);
         return {
           ...choice,
@@ -76,7 +80,8 @@ export function frontMenu(index: TopologyIndex, only?: string): FrontMenu {
  */
 function namedCloudOf(index: TopologyIndex, only: string | undefined): Cloud | undefined {
   const endpoint = only === undefined ? apiEndpointOf(index) : index.endpoints.get(only);
-  if (endpoint?.kind === 'cloud-lb' && !lacksCloudName(index.topology)) return endpoint.provider;
+  if (endpoint?.kind === 'cloud-lb' && !lacksCloudProvider(index.topology))
+    return endpoint.provider;
   const { environment } = index.topology.cluster;
   return isCloud(environment) ? environment : undefined;
 }

@@ -7,18 +7,18 @@ import { configuredProxies } from '../../design/graph/node-proxy.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { installers } from '../../design/model/installer.ts';
 import { verbatim } from '../../design/model/message.ts';
-import { asLoadBalancer } from '../../design/model/node-proxy.ts';
+import { nodeProxyAsBalancer } from '../../design/model/node-proxy.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { listedUnknown } from '../../design/model/unknown.ts';
+import { listedUnknownFacts } from '../../design/model/unknown.ts';
 import {
   arbitraryInstaller,
   arbitraryLikelyDesign,
-  installedBy,
+  designWithInstaller,
   withTcpChecks,
-  asRunning,
+  withImportedVariants,
 } from '../../testing/arbitrary-installer.ts';
 import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
-import { textsOf } from '../diagnostics/render.ts';
+import { diagnosticTextsOf } from '../diagnostics/render.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { questionOf } from '../unknown/questions.ts';
 import { familiesWithFixes } from './diagnostic-fixes.ts';
@@ -31,16 +31,16 @@ import { bestRepair } from './advise.ts';
 const designs = fc
   .tuple(
     arbitraryInstaller.filter((id) => installers[id].answersReadyz !== true),
-    asRunning(arbitraryLikelyDesign),
+    withImportedVariants(arbitraryLikelyDesign),
     fc.subarray(['load-balancers', 'masters', 'zones']),
   )
   .map(([installer, design, facts]): Topology => {
     const checks = { ...design.checks, unknown: facts.map((fact) => ({ fact })) };
-    return installedBy(installer, withTcpChecks({ ...design, checks }));
+    return designWithInstaller(installer, withTcpChecks({ ...design, checks }));
   });
 
 const hasReadyzCheck = (index: TopologyIndex): boolean =>
-  [...index.loadBalancers, ...configuredProxies(index).map(asLoadBalancer)].some(
+  [...index.loadBalancers, ...configuredProxies(index).map(nodeProxyAsBalancer)].some(
     ({ software, healthCheck }) => software !== 'nginx' && healthCheck === 'readyz',
   );
 
@@ -53,7 +53,7 @@ function proposedEdits(index: TopologyIndex): readonly (readonly [string, readon
       ({ id, commands }) => [id, commands] as const,
     ),
     ...diagnostics.map(({ rule, fix }) => [rule, fix?.commands ?? []] as const),
-    ...listedUnknown(index.topology).flatMap((unknown) =>
+    ...listedUnknownFacts(index.topology).flatMap((unknown) =>
       (questionOf(index, unknown)?.answers ?? []).map(
         ({ commands }) => [unknown.fact, commands] as const,
       ),
@@ -88,9 +88,9 @@ it('blames kubeadm for no problem of a cluster without it', () => {
       fc.oneof(arbitraryTopology(), arbitraryLikelyDesign),
       (installer, design) => {
         fc.pre(!installers[installer].usesKubeadm);
-        const index = indexTopology(installedBy(installer, design));
+        const index = indexTopology(designWithInstaller(installer, design));
         const blamed = runDiagnostics(index)
-          .map((found) => `${found.rule}: ${textsOf(found).message.text.en}`)
+          .map((found) => `${found.rule}: ${diagnosticTextsOf(found).message.text.en}`)
           .filter((text) => /kubeadm(?! certificate key)/.test(text));
         expect(blamed).toEqual([]);
       },

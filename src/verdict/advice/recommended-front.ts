@@ -1,22 +1,22 @@
-import { type FrontKind, fittingFronts } from '../../design/commands/layers/front.ts';
-import { lacksFront } from '../../design/graph/sketch.ts';
+import { type FrontKind, suitableBalancingKinds } from '../../design/commands/layers/front.ts';
+import { lacksLoadBalancing } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { isLikelyInCloud } from '../../design/model/environment.ts';
 import { sayVerdict } from '../statement/say-verdict.ts';
 import { bestRepair } from './advise.ts';
-import { needsOtherFront } from './moves.ts';
+import { needsOtherLoadBalancing } from './moves.ts';
 
 /**
  * Returns the kind of load balancing to recommend: that of the best repair, otherwise the first
  * kind that fits. Undefined if the present load balancing can stay.
  */
-export function recommendedFront(index: TopologyIndex): FrontKind | undefined {
+export function recommendedLoadBalancing(index: TopologyIndex): FrontKind | undefined {
   const repair = bestRepair(index);
   const isNeeded =
-    lacksFront(index) ||
-    needsOtherFront(index) ||
+    lacksLoadBalancing(index) ||
+    needsOtherLoadBalancing(index) ||
     (repair === undefined && hasUnconfirmedCloudVip(index));
-  return repair?.front ?? (isNeeded ? fittingFronts(index)[0] : undefined);
+  return repair?.front ?? (isNeeded ? suitableBalancingKinds(index)[0] : undefined);
 }
 
 /**

@@ -2,7 +2,7 @@ import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { isImportedDesign } from '../../design/model/unknown.ts';
-import { stopsOf } from '../conditions/stops.ts';
+import { configFaultsOf } from '../conditions/stops.ts';
 
 const texts = localizedTexts({
   faults: 'First solve the problems that the import found on {hosts}.',
@@ -14,7 +14,7 @@ const texts = localizedTexts({
  * replaces all other advice: more members would improve the figures, but adding one next to a
  * failed member raises the quorum.
  */
-export function repairFirst(index: TopologyIndex): Message | undefined {
+export function damagedClusterNotice(index: TopologyIndex): Message | undefined {
   const { topology, componentsOnHost } = index;
   const hosts = topology.hosts
     .filter(
@@ -22,7 +22,7 @@ export function repairFirst(index: TopologyIndex): Message | undefined {
         faults.length > 0 && componentsOnHost.get(id)?.some(({ kind }) => kind !== 'worker'),
     )
     .map(({ name }) => name);
-  const fronts = stopsOf(index).flatMap(({ rule, about, assumes }) =>
+  const fronts = configFaultsOf(index).flatMap(({ rule, about, assumes }) =>
     rule === 'lb/imported-fault' && !assumes && !index.hosts.has(about) ? nameOf(index, about) : [],
   );
   const names = [...new Set([...hosts, ...fronts])];

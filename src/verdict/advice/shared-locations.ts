@@ -14,7 +14,7 @@ import { failureDomainKinds } from '../../design/model/schema/places.ts';
  * Returns the kinds of failure domain that `a` and `b` fill in to a different extent. `zone` →
  * `fewer` means that `b` leaves more hosts without a zone. Workers are ignored.
  */
-export function unevenLocations(
+export function unevenlyAssignedKinds(
   a: TopologyIndex,
   b: TopologyIndex,
 ): ReadonlyMap<ToleranceKind, 'fewer' | 'more'> {

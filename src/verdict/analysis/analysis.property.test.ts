@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { devicesOf } from '../../design/model/devices.ts';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
-import { asRunning } from '../../testing/arbitrary-installer.ts';
+import { withImportedVariants } from '../../testing/arbitrary-installer.ts';
 import { countCases } from '../../testing/count-cases.ts';
-import { naiveState, naiveStateAt } from '../../testing/naive/evaluator.ts';
+import { naiveClusterState, naiveStateForClient } from '../../testing/naive/evaluator.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { findIntegrityIssues } from '../../design/model/integrity.ts';
 import type { Topology } from '../../design/model/topology.ts';
@@ -68,7 +68,7 @@ function expectMatchesNaive(
   states: ClusterState[],
   side?: Set<string>,
 ): void {
-  const naive = naiveState(topology, new Set(failed), side);
+  const naive = naiveClusterState(topology, new Set(failed), side);
   expect(states.map(comparableState)).toEqual([
     { ...naive, share: Number(naive.share.toFixed(12)) },
   ]);
@@ -88,7 +88,7 @@ const waivers = Object.keys(conditions).flatMap((rule) =>
   known.includes(rule) ? [] : { rule, severity: 'off' as const, reason: 'Not about failures' },
 );
 
-const anyDesign = asRunning(fc.oneof(arbitraryDesign, arbitrarySoundDesign)).map(
+const anyDesign = withImportedVariants(fc.oneof(arbitraryDesign, arbitrarySoundDesign)).map(
   (design): Topology => {
     // Marks half of the designs for RKE2 as imported, because `lb/kube-vip-stays` stops only those.
     const isImported = design.cluster.installer === 'rke2' && design.hosts.length % 2 === 1;
@@ -187,7 +187,7 @@ describe('locations that are disconnected from each other', () => {
           );
           for (const state of states) {
             for (const client of state.hosts) {
-              const naive = naiveStateAt(topology, new Set(failed), { client, reaches });
+              const naive = naiveStateForClient(topology, new Set(failed), { client, reaches });
               const share = Number(naive.share.toFixed(12));
               expect(comparableState(state)).toEqual({ ...naive, share });
             }
@@ -232,7 +232,7 @@ describe('locations that are disconnected from each other', () => {
 });
 
 const survives = (topology: Topology, failed: readonly string[]): boolean =>
-  ['available', 'degraded'].includes(naiveState(topology, new Set(failed)).api);
+  ['available', 'degraded'].includes(naiveClusterState(topology, new Set(failed)).api);
 
 describe('computeVerdict against brute force', () => {
   it('finds the first of the smallest sets that take the API down', () => {

@@ -1,10 +1,10 @@
 import { memoizeWeak } from '../../design/model/memoize.ts';
-import { refusalsOf } from '../conditions/refusals.ts';
+import { installBlockersOf } from '../conditions/refusals.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { smallestFailure } from './exact/smallest-failure.ts';
-import { elementsOfKind, relevantElements, singleElements } from './elements.ts';
+import { smallestFatalSet } from './exact/smallest-failure.ts';
+import { elementsOfKind, elementsAffectingApi, singleFailureCandidates } from './elements.ts';
 import { ScenarioEvaluator } from './evaluate.ts';
-import { neededWithoutZone } from './needed-hosts.ts';
+import { criticalHostsAfterZoneLoss } from './needed-hosts.ts';
 import { failureModelOf, type FailureModel } from './structure/failure-model.ts';
 import { toleranceKinds, type Tolerance, type Verdict } from './verdict.ts';
 
@@ -23,10 +23,11 @@ const singleWork = 4_000_000;
  */
 export const computeVerdict = memoizeWeak((index: TopologyIndex): Verdict => {
   const plan = failureModelOf(index);
-  const judge = new ScenarioEvaluator(plan, relevantElements(plan));
-  const [refusal] = refusalsOf(index);
+  const judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
+  const [refusal] = installBlockersOf(index);
   const tolerates = tolerancesOf(judge);
-  const withoutZone = tolerates.zone?.tolerated === 1 ? neededWithoutZone(judge) : undefined;
+  const withoutZone =
+    tolerates.zone?.tolerated === 1 ? criticalHostsAfterZoneLoss(judge) : undefined;
   return {
     ...(refusal && { refusal }),
     ...(withoutZone && { withoutZone }),
@@ -39,7 +40,7 @@ export const computeVerdict = memoizeWeak((index: TopologyIndex): Verdict => {
 /** Computes only the tolerances of {@link computeVerdict}. */
 export function computeTolerances(index: TopologyIndex): Verdict['tolerates'] {
   const plan = failureModelOf(index);
-  return tolerancesOf(new ScenarioEvaluator(plan, relevantElements(plan)));
+  return tolerancesOf(new ScenarioEvaluator(plan, elementsAffectingApi(plan)));
 }
 
 function tolerancesOf(judge: ScenarioEvaluator): Verdict['tolerates'] {
@@ -59,14 +60,14 @@ export function toleranceAmong(
   elements: readonly string[],
 ): Tolerance | null {
   if (elements.length === 0) return null;
-  const found = smallestFailure(judge.plan, elements);
+  const found = smallestFatalSet(judge.plan, elements);
   const { counterExample } = found;
   const consequence = counterExample === null ? null : judge.stateAfter(counterExample);
   return { ...found, elements: elements.length, consequence };
 }
 
 function singleFailureStates(plan: FailureModel, judge: ScenarioEvaluator): Verdict['single'] {
-  const elements = singleElements(plan);
+  const elements = singleFailureCandidates(plan);
   const most = Math.max(1, Math.floor(singleWork / Math.max(1, elements.length)));
   return elements.slice(0, most).map((id) => ({ id, state: judge.stateAfter([id]) }));
 }

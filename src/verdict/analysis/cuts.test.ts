@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { evaluateScenario } from './evaluate.ts';
-import { reachOf } from './structure/reach.ts';
+import { connectivityOf } from './structure/reach.ts';
 import type { SideState } from './verdict.ts';
 
 const statesAfterCuts = (builder: TopologyBuilder, ...cuts: string[][]): readonly SideState[] =>
@@ -163,14 +163,14 @@ describe('two disconnected locations', () => {
   });
 });
 
-describe('reachOf', () => {
+describe('connectivityOf', () => {
   it('puts hosts that reach the same others on one side, in the given order', () => {
     const index = indexTopology(stacked().build());
     const cuts = [
       ['zone-b', 'zone-c'],
       ['zone-a', 'zone-b'],
     ];
-    const reach = reachOf(index, { failed: [], cuts });
+    const reach = connectivityOf(index, { failed: [], cuts });
     expect(reach.sides).toEqual([
       ['host-m2', 'host-lb2'],
       ['host-m1', 'host-m3', 'host-lb1'],
@@ -182,7 +182,7 @@ describe('reachOf', () => {
 
   it('knows which locations are connected through a third one', () => {
     const index = indexTopology(stacked().build());
-    const reach = reachOf(index, { failed: [], cuts: [['zone-a', 'zone-b']] });
+    const reach = connectivityOf(index, { failed: [], cuts: [['zone-a', 'zone-b']] });
     expect(reach.sides).toHaveLength(3);
     expect(reach.reaches(0, 1)).toBe(false);
     expect(reach.connected(0, 1)).toBe(true);
@@ -193,7 +193,7 @@ describe('reachOf', () => {
     for (let i = 0; i < 1000; i += 1) hosts.host(`h${i}`);
     const index = indexTopology(hosts.build());
     const cuts = index.topology.hosts.map(({ id }) => [id]);
-    expect(reachOf(index, { failed: [], cuts }).sides).toHaveLength(257);
+    expect(connectivityOf(index, { failed: [], cuts }).sides).toHaveLength(257);
     expect(evaluateScenario(index, { failed: [], cuts })).toHaveLength(257);
   });
 });

@@ -7,8 +7,8 @@ import {
   type Message,
 } from '../../design/model/message.ts';
 import { partId } from '../../design/model/ids.ts';
-import { stopsOf } from '../conditions/stops.ts';
-import { describeHeldTwice, describeStop } from './describe-stop.ts';
+import { configFaultsOf } from '../conditions/stops.ts';
+import { describeVipHeldTwice, describeConfigFault } from './describe-stop.ts';
 import type { ClusterState, EtcdState, UnavailabilityCause } from './verdict.ts';
 
 const causeTexts = localizedTexts({
@@ -26,12 +26,12 @@ const keptByFailed: Localized = { en: 'a failed load balancer still holds the VI
 const keptByMaster: Localized = { en: '{name} keeps {vip} without a working API server' };
 
 /** Why the API is unavailable, as a part of a sentence. */
-export function describeCause(
+export function describeOutageCause(
   index: TopologyIndex,
   state: ClusterState,
   cause: UnavailabilityCause,
 ): Message {
-  const twice = cause === 'no-endpoint' ? describeHeldTwice(index, state) : undefined;
+  const twice = cause === 'no-endpoint' ? describeVipHeldTwice(index, state) : undefined;
   if (twice !== undefined) return twice;
   if (isVipHeldButUnusable(state, cause)) return describeUnusableVip(index, state);
   const kept = cause === 'no-control-plane' ? describeVipStuckOnMaster(index, state) : undefined;
@@ -68,8 +68,8 @@ function describeUnusableVip(index: TopologyIndex, { vipHolders }: ClusterState)
       holder === null || unused === true ? [] : [endpoint, partId(endpoint, holder)],
     ),
   );
-  const stop = stopsOf(index).find(({ ids }) => ids.some((id) => held.has(id)));
-  return stop === undefined ? message(keptByFailed) : describeStop(index, stop);
+  const stop = configFaultsOf(index).find(({ ids }) => ids.some((id) => held.has(id)));
+  return stop === undefined ? message(keptByFailed) : describeConfigFault(index, stop);
 }
 
 /** Whether clients have no endpoint although a host holds the VIP. */
@@ -97,7 +97,10 @@ export function clusterWithoutQuorum(
 }
 
 /** Whether etcd has its quorum, but the masters that are up use only members that are down. */
-export function mastersLackMembers(index: TopologyIndex, { up, causes }: ClusterState): boolean {
+export function mastersReachNoEtcdMember(
+  index: TopologyIndex,
+  { up, causes }: ClusterState,
+): boolean {
   if (!causes.includes('no-control-plane')) return false;
   const isUp = ({ id }: { readonly id: string }): boolean => up.includes(id);
   const masters = index.controlPlanes.filter(isUp);

@@ -5,7 +5,7 @@ import {
   message,
   type Message,
 } from '../../design/model/message.ts';
-import { smallNumberWord, zoneNoun } from './words.ts';
+import { lowercaseNumberWord, domainKindNoun } from './words.ts';
 import type { FailureDomainKind } from '../../design/model/topology.ts';
 
 const texts = localizedTexts({
@@ -22,10 +22,14 @@ export function describeSurvival(survival: Survival, kind: FailureDomainKind): M
   // A design that survives N zone failures also survives N host failures.
   const hosts = Math.max(survival.hosts, zones);
   if (hosts === 0) return message(texts.survivesNothing);
-  const data = { number: smallNumberWord(hosts), count: hosts, zones: zoneNoun(kind, zones) };
+  const data = {
+    number: lowercaseNumberWord(hosts),
+    count: hosts,
+    zones: domainKindNoun(kind, zones),
+  };
   if (zones === 0) return message(texts.survivesHosts, data);
   if (zones === hosts) return message(texts.survivesEither, data);
-  return message(texts.survivesBoth, { ...data, other: smallNumberWord(zones) });
+  return message(texts.survivesBoth, { ...data, other: lowercaseNumberWord(zones) });
 }
 
 /**
@@ -38,5 +42,5 @@ export function describeDemand({ survive, kind }: Demand): Message {
 }
 
 export function describeHostPlusZone(kind: FailureDomainKind): Message {
-  return message(texts.hostToo, { zone: zoneNoun(kind) });
+  return message(texts.hostToo, { zone: domainKindNoun(kind) });
 }

@@ -3,7 +3,7 @@ import { topology, type TopologyBuilder } from '../../testing/topology-builder.t
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { computeVerdict } from './compute-verdict.ts';
-import { describeState, describeVerdict } from './describe.ts';
+import { describeState, describeTolerances } from './describe.ts';
 import { evaluateScenario } from './evaluate.ts';
 
 function stateSentences(builder: TopologyBuilder, ...failed: string[]): { en: string; zh: string } {
@@ -15,7 +15,7 @@ function stateSentences(builder: TopologyBuilder, ...failed: string[]): { en: st
 function weakestPoints(builder: TopologyBuilder): Record<string, string | null> {
   const index = indexTopology(builder.build());
   return Object.fromEntries(
-    describeVerdict(index, computeVerdict(index)).map((part) => [
+    describeTolerances(index, computeVerdict(index)).map((part) => [
       `${part.kind} ${part.tolerated}/${part.elements}`,
       part.weakest && renderMessage(part.weakest, 'en'),
     ]),
@@ -71,7 +71,7 @@ describe('describeState', () => {
   });
 });
 
-describe('describeVerdict', () => {
+describe('describeTolerances', () => {
   it('names what the design does not survive, with the numbers', () => {
     expect(weakestPoints(withExternalEtcd())).toEqual({
       'component 1/8': 'etcd-1, etcd-2 (2 of 3 etcd voters)',

@@ -8,7 +8,7 @@ import type { LosingLink } from './verdict.ts';
  * if its target does not answer and removing it lowers the failing share. This avoids repeating the
  * health check logic of `StructureFunction`.
  */
-export function losingLinks(plan: FailureModel, fn: StructureFunction): LosingLink[] {
+export function linksWithFailingRequests(plan: FailureModel, fn: StructureFunction): LosingLink[] {
   if (!fn.serves || fn.share === 0) return [];
   const { endpointTargets } = fn.structure;
   return endpointTargets.flatMap((endpoint, at) => {

@@ -1,8 +1,8 @@
-import { elementsOfKind, relevantElements } from './elements.ts';
+import { elementsOfKind, elementsAffectingApi } from './elements.ts';
 import { ScenarioEvaluator } from './evaluate.ts';
 import { failureModelOf } from './structure/failure-model.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { hostsWithout } from '../../design/graph/unplaced.ts';
+import { hostsLackingLocation } from '../../design/graph/unplaced.ts';
 import type { Demand } from '../../design/model/demand.ts';
 
 /** Maximum number of hosts, without workers, for which all combinations of failures are tried. */
@@ -15,7 +15,7 @@ const always = 1e9;
  * has too many hosts. The score counts the minimal fatal sets. Smaller sets weigh more, so that
  * each useful change lowers it.
  */
-export function missingSurvival(
+export function toleranceGapScore(
   { survive, kind }: Demand,
   index: TopologyIndex,
 ): number | undefined {
@@ -23,7 +23,7 @@ export function missingSurvival(
   const hosts = elementsOfKind(plan, 'host');
   const zones = elementsOfKind(plan, kind);
   if (hosts.length > mostHosts) return undefined;
-  const judge = new ScenarioEvaluator(plan, relevantElements(plan));
+  const judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
   const isFatal = (failed: readonly string[]): boolean => {
     judge.setFailures(failed);
     judge.fn.run();
@@ -40,7 +40,7 @@ export function missingSurvival(
   };
   // Add a penalty if a zone failure must be survived, but the design has no zones to check.
   let missing = zones.length === 0 && survive.zones > 0 ? 1e3 : 0;
-  if (survive.zones > 0) missing += hostsWithout(index, kind).length;
+  if (survive.zones > 0) missing += hostsLackingLocation(index, kind).length;
   for (let size = 1; size <= Math.max(survive.hosts, survive.zones); size += 1) {
     const weight = 100 ** (3 - size);
     if (size <= survive.zones) missing += weight * countNewFatal(subsetsOfSize(zones, size));

@@ -4,7 +4,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { computeVerdict } from './compute-verdict.ts';
 import { explainScenario } from './scenario/explain-scenario.ts';
-import { tellFailure } from './scenario/tell-failure.ts';
+import { failureHeadlineOf } from './scenario/tell-failure.ts';
 import { simulateScene } from './scenario/simulate-scene.ts';
 
 const withNodeProxies = (): TopologyBuilder =>
@@ -19,7 +19,7 @@ function explainFailure(design: TopologyBuilder, ...failed: string[]) {
     messages.map((each) => renderMessage(each, 'en'));
   return {
     api: report.api,
-    outcome: renderAll([tellFailure(index, { scenario, report })!.sentence])[0],
+    outcome: renderAll([failureHeadlineOf(index, { scenario, report })!.sentence])[0],
     sentence: renderMessage(report.sentence, 'en'),
     consequences: renderAll(side?.consequences),
     interruptions: renderAll(side?.interruptions.map(({ what }) => what)),

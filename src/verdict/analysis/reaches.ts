@@ -1,11 +1,11 @@
 import type { Verdict } from './verdict.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { hostsWithout } from '../../design/graph/unplaced.ts';
+import { hostsLackingLocation } from '../../design/graph/unplaced.ts';
 import type { Demand } from '../../design/model/demand.ts';
-import { missingSurvival } from './missing-survival.ts';
+import { toleranceGapScore } from './missing-survival.ts';
 
 /** Whether a design survives all host and zone failures that the `Demand` asks for. */
-export function isReached(
+export function meetsToleranceDemand(
   { survive, kind }: Demand,
   index: TopologyIndex,
   { tolerates }: Pick<Verdict, 'tolerates'>,
@@ -15,7 +15,7 @@ export function isReached(
   return (
     (tolerates.host?.tolerated ?? 0) >= hosts &&
     (tolerates[kind]?.tolerated ?? 0) >= zones &&
-    (zones === 0 || hostsWithout(index, kind).length === 0) &&
-    (!hostToo || missingSurvival(both, index) === 0)
+    (zones === 0 || hostsLackingLocation(index, kind).length === 0) &&
+    (!hostToo || toleranceGapScore(both, index) === 0)
   );
 }

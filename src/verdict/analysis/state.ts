@@ -1,22 +1,22 @@
-import { kindHas } from '../../design/model/schema/endpoint-traits.ts';
+import { endpointKindHas } from '../../design/model/schema/endpoint-traits.ts';
 import type { FailureModel } from './structure/failure-model.ts';
-import { lostSpares, redundancyOf, type Redundancy } from './structure/redundancy.ts';
+import { layersThatLostRedundancy, redundancyOf, type Redundancy } from './structure/redundancy.ts';
 import type { StructureFunction } from './structure/structure-function.ts';
 import type { ApiState, ClusterState, UnavailabilityCause } from './verdict.ts';
-import { losingLinks } from './losing-links.ts';
+import { linksWithFailingRequests } from './losing-links.ts';
 
 /**
  * Converts the results of the last run to a state. `intact` is the redundancy of the design without
  * failures. `fn` may also evaluate the structure as seen from one side of a cut.
  */
-export function readState(
+export function readClusterState(
   plan: FailureModel,
   fn: StructureFunction,
   intact: Redundancy,
   up: readonly string[],
 ): ClusterState {
   const causes = unavailabilityCausesOf(fn);
-  const lost = fn.writable ? lostSpares(intact, redundancyOf(fn)) : [];
+  const lost = fn.writable ? layersThatLostRedundancy(intact, redundancyOf(fn)) : [];
   const isServing = (at: number): boolean =>
     fn.endpointTargetServes[at] === 1 && fn.isUsedByClients(fn.structure.endpointTargets[at]!);
   const ids = (all: readonly string[], holds: (at: number) => boolean): string[] =>
@@ -28,7 +28,7 @@ export function readState(
     cause: causes[0] ?? null,
     causes,
     failingShare: fn.serves && !fn.outOfSpace ? fn.share : 0,
-    ...(api === 'partial' && { losing: losingLinks(plan, fn) }),
+    ...(api === 'partial' && { losing: linksWithFailingRequests(plan, fn) }),
     lostSpares: lost,
     etcd: plan.clusterIds.map((cluster, at) => ({
       cluster,
@@ -101,7 +101,7 @@ function vipHolders(plan: FailureModel, fn: StructureFunction): ClusterState['vi
   return fn.structure.endpointTargets.flatMap((endpointTarget, at) => {
     const { kind, targets } = endpointTarget;
     const endpoint = plan.endpointTargetIds[at];
-    if (endpoint === undefined || !kindHas(kind, 'holders')) return [];
+    if (endpoint === undefined || !endpointKindHas(kind, 'holders')) return [];
     const first = fn.holder[at] ?? -1;
     const target = targets[first];
     const holder =

@@ -1,4 +1,4 @@
-import { siteAround } from '../../design/graph/device-cards.ts';
+import { enclosingSiteOf } from '../../design/graph/device-cards.ts';
 import { hostOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { partId } from '../../design/model/ids.ts';
 import type { ExternalLoadBalancer, FailureDomain } from '../../design/model/topology.ts';
@@ -23,7 +23,7 @@ export function deviceZones(
   { devices }: ExternalLoadBalancer,
 ): readonly (FailureDomain | undefined)[] {
   return devices.flatMap(({ failureDomain: place }) =>
-    place === undefined || !index.domains.has(place) ? [] : [siteAround(index, place)],
+    place === undefined || !index.domains.has(place) ? [] : [enclosingSiteOf(index, place)],
   );
 }
 
@@ -32,7 +32,7 @@ export function masterZones(index: TopologyIndex): readonly FailureDomain[] {
   const counts = new Map<FailureDomain, number>();
   for (const master of index.controlPlanes) {
     const host = hostOf(index, master);
-    const zone = host && siteAround(index, host.failureDomain);
+    const zone = host && enclosingSiteOf(index, host.failureDomain);
     if (zone !== undefined) counts.set(zone, (counts.get(zone) ?? 0) + 1);
   }
   return [...counts].toSorted(([, a], [, b]) => b - a).map(([zone]) => zone);
@@ -42,10 +42,10 @@ export function masterZones(index: TopologyIndex): readonly FailureDomain[] {
  * Reports an external load balancer with a single device, or whose devices are (or may be) in one
  * zone while the masters span several.
  */
-export const devicesTogether: Condition<ExternalLoadBalancer, 'single' | 'oneZone' | 'unknown'> = (
-  endpoint,
-  { index },
-) => {
+export const devicesLackRedundancy: Condition<
+  ExternalLoadBalancer,
+  'single' | 'oneZone' | 'unknown'
+> = (endpoint, { index }) => {
   const masters = masterZones(index);
   const places = deviceZones(index, endpoint);
   const isPlaced = places.length > 0 && places.length === endpoint.devices.length;
@@ -77,7 +77,7 @@ export const lacksSiteFailover: Condition<ExternalLoadBalancer, 'unknown' | 'sta
   { index },
 ) => {
   const placed = devicesOf(endpoint).flatMap(({ id, failureDomain }) => {
-    const site = siteAround(index, failureDomain);
+    const site = enclosingSiteOf(index, failureDomain);
     return site === undefined ? [] : [{ id, site }];
   });
   const home = placed[0]?.site;

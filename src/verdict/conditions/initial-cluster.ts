@@ -1,8 +1,13 @@
-import { hostnameSlug, withRoleIfNumber } from '../../format/slug.ts';
+import { hostnameSlug, prefixRoleIfNumeric } from '../../format/slug.ts';
 import { memberHosts } from '../../design/graph/etcd-hosts.ts';
 import { flowPorts } from '../../design/graph/flows.ts';
 import { nodeAddress, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import { isOwnHost, optionOf, parseUrl, urlsOf } from '../../design/model/etcd-options.ts';
+import {
+  isLoopbackOrWildcardUrl,
+  etcdFlagValueOf,
+  parseUrl,
+  urlsInEtcdFlag,
+} from '../../design/model/etcd-options.ts';
 import { canonicalIp, ipFamily } from '../../design/model/ip.ts';
 import type { EtcdCluster } from '../../design/model/topology.ts';
 import type { Condition, Violation } from './condition.ts';
@@ -27,7 +32,7 @@ type Text = 'missing' | 'unknown' | 'address' | 'same';
 type Found = Violation<Text>;
 
 function memberListProblems(index: TopologyIndex, cluster: EtcdCluster): Found[] {
-  const option = optionOf(cluster, listOption);
+  const option = etcdFlagValueOf(cluster, listOption);
   if (option === undefined) return [];
   const given = new Map(
     option.split(',').flatMap((entry): [string, string][] => {
@@ -39,7 +44,7 @@ function memberListProblems(index: TopologyIndex, cluster: EtcdCluster): Found[]
   const drawn = memberHosts(index, cluster).map(({ host, member, learner }) => ({
     name:
       cluster.placement === 'stacked'
-        ? hostnameSlug(withRoleIfNumber(host.name, 'master'), 'host')
+        ? hostnameSlug(prefixRoleIfNumeric(host.name, 'master'), 'host')
         : hostnameSlug(member.name, 'etcd'),
     learner,
     address: canonicalIp(nodeAddress(host) ?? ''),
@@ -48,7 +53,7 @@ function memberListProblems(index: TopologyIndex, cluster: EtcdCluster): Found[]
   const missing = drawn.flatMap(({ name, learner }) => (given.has(name) || learner ? [] : [name]));
   const unknown = [...given.keys()].filter((name) => !names.has(name));
   const wrong =
-    optionOf(cluster, peerOption) === undefined ? drawn.flatMap(wrongPeerUrlIn(given)) : [];
+    etcdFlagValueOf(cluster, peerOption) === undefined ? drawn.flatMap(wrongPeerUrlIn(given)) : [];
   const found: Found[] = [];
   if (missing.length > 0) found.push({ says: 'missing', data: { members: missing } });
   if (unknown.length > 0) found.push({ says: 'unknown', data: { members: unknown } });
@@ -70,7 +75,8 @@ function wrongPeerUrlIn(given: ReadonlyMap<string, string>) {
 }
 
 function sharedPeerUrlProblems(index: TopologyIndex, cluster: EtcdCluster): Found[] {
-  const [url] = urlsOf(cluster, peerOption);
-  if (url === undefined || isOwnHost(url) || memberHosts(index, cluster).length < 2) return [];
+  const [url] = urlsInEtcdFlag(cluster, peerOption);
+  if (url === undefined || isLoopbackOrWildcardUrl(url) || memberHosts(index, cluster).length < 2)
+    return [];
   return [{ says: 'same', data: { given: url.text } }];
 }

@@ -4,7 +4,7 @@ import { renderMessage } from '../../design/model/message.ts';
 import type { LoadBalancer } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { sayVerdict } from '../statement/say-verdict.ts';
-import { wholeStatement } from '../statement/statement.ts';
+import { fullVerdictText } from '../statement/statement.ts';
 
 const mistakes: [string, Partial<LoadBalancer>][] = [
   ['HTTP mode', { mode: 'http' }],
@@ -25,7 +25,7 @@ describe.each(mistakes)('a load balancer with %s', (_name, mistake) => {
         .toSorted((a, b) => b.priority - a.priority);
       Object.assign(ranked[rank]!, mistake);
       const verdict = sayVerdict(indexTopology(design));
-      const said = renderMessage(wholeStatement(verdict), 'en');
+      const said = renderMessage(fullVerdictText(verdict), 'en');
       expect(said).not.toContain('cannot take over');
       return verdict.likely;
     };
@@ -41,7 +41,7 @@ it.each(mistakes.slice(0, 2))(
       design.components.find(({ id }) => id === 'lb1')!,
       mistake,
     );
-    const said = renderMessage(wholeStatement(sayVerdict(indexTopology(design))), 'en');
+    const said = renderMessage(fullVerdictText(sayVerdict(indexTopology(design))), 'en');
     expect(said).toBe('33% of API requests fail.');
   },
 );

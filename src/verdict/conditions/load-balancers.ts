@@ -8,7 +8,7 @@ import { canonicalIp } from '../../design/model/ip.ts';
 import { loadBalancerSettings, hasProxy } from '../../design/model/load-balancer-settings.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import type { Component, LoadBalancer } from '../../design/model/topology.ts';
-import { ifUnknown } from '../../design/model/unknown.ts';
+import { findUnknownFact } from '../../design/model/unknown.ts';
 import type { Condition } from './condition.ts';
 import { partId } from '../../design/model/ids.ts';
 import { conflictingListener } from '../../design/graph/listeners.ts';
@@ -60,7 +60,7 @@ export const fileLimitTooLow: Condition<LoadBalancer, 'haproxy' | 'nginx'> = (
   const { maxConnections: connections, fileLimit: files } = loadBalancerSettings(balancer);
   const needed = neededOpenFiles.perConnection * connections + neededOpenFiles.others;
   if (files >= needed) return false;
-  const assumes = ifUnknown(index.topology, 'file-limit', balancer.id);
+  const assumes = findUnknownFact(index.topology, 'file-limit', balancer.id);
   const problem = { says: software, data: { files, needed, connections }, assumes };
   return software === 'nginx'
     ? { ...problem, severity: 'warning' }
@@ -72,7 +72,10 @@ export const fileLimitTooLow: Condition<LoadBalancer, 'haproxy' | 'nginx'> = (
  * load balancer, so that no rule reports a guess.
  */
 export function hasKnownPort({ topology }: TopologyIndex, { id }: LoadBalancer): boolean {
-  return (ifUnknown(topology, 'port', id) ?? ifUnknown(topology, 'invented', id)) === undefined;
+  return (
+    (findUnknownFact(topology, 'port', id) ?? findUnknownFact(topology, 'invented', id)) ===
+    undefined
+  );
 }
 
 export const portTaken: Condition<LoadBalancer> = (balancer, { index }) => {
@@ -89,7 +92,7 @@ export const portTaken: Condition<LoadBalancer> = (balancer, { index }) => {
  * Reports a load balancer that binds to the VIP without `ip_nonlocal_bind`. Only a standby fails to
  * start, because the holder has the address.
  */
-export const bindsToForeignAddress: Condition<LoadBalancer> = (balancer, { index }) => {
+export const lacksNonlocalBind: Condition<LoadBalancer> = (balancer, { index }) => {
   const { bindTo, nonlocalBind } = loadBalancerSettings(balancer);
   const vips = (index.vipsOf.get(balancer.id) ?? []).filter(
     ({ address }) => canonicalIp(address) !== undefined,
@@ -101,7 +104,7 @@ export const bindsToForeignAddress: Condition<LoadBalancer> = (balancer, { index
       return other?.kind === 'load-balancer' && other.priority > balancer.priority;
     }),
   );
-  const assumes = ifUnknown(index.topology, 'nonlocal-bind', balancer.id);
+  const assumes = findUnknownFact(index.topology, 'nonlocal-bind', balancer.id);
   return { stops: isStandby ? [proxyPartId(balancer)] : [], assumes };
 };
 
@@ -112,7 +115,7 @@ export const nameOfServer = 'master';
  * Reports masters whose names give the same backend server name as an earlier master's. Each is
  * reported once, not once per load balancer.
  */
-export const sameServerName: Condition<TopologyIndex> = (index) => {
+export const duplicateBackendName: Condition<TopologyIndex> = (index) => {
   const found = new Map<Component, { balancers: LoadBalancer[]; first: Component }>();
   for (const balancer of index.loadBalancers) {
     const backends = controlPlaneBackendsOf(index, balancer.id).map(({ component }) => component);

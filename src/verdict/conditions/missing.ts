@@ -3,8 +3,8 @@ import { ipFamily, isNetworkOrBroadcast, isUnicastHostAddress } from '../../desi
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { virtualIps, type VirtualIp } from '../../design/graph/virtual-ips.ts';
 import type { Host } from '../../design/model/topology.ts';
-import { listedUnknown, isUnknown, ifUnknown } from '../../design/model/unknown.ts';
-import { sharedEndpoint } from '../../design/site/shared-endpoint.ts';
+import { listedUnknownFacts, isUnknown, findUnknownFact } from '../../design/model/unknown.ts';
+import { derivedSharedApiHost } from '../../design/site/shared-endpoint.ts';
 import { networkSettings, type Violation } from './condition.ts';
 
 // Checks for missing values that clients and config files need. They do not change the verdict.
@@ -17,13 +17,13 @@ export function lacksVipAddress({ address }: VirtualIp): boolean {
 /**
  * Reports a design with neither `cluster.endpoint` nor a shared address in front of all masters.
  */
-export function withoutEndpoint(index: TopologyIndex): Violation<'one' | 'several'> | false {
+export function missingEndpointProblem(index: TopologyIndex): Violation<'one' | 'several'> | false {
   const { topology, controlPlanes } = index;
   const masters = controlPlanes.length;
   if (masters === 0 || topology.cluster.endpoint.trim() !== '' || isUnknown(topology, 'endpoint'))
     return false;
-  const open = ifUnknown(topology, 'vip-address', apiEndpointOf(index)?.id ?? '');
-  if (open !== undefined || sharedEndpoint(index) !== undefined) return false;
+  const open = findUnknownFact(topology, 'vip-address', apiEndpointOf(index)?.id ?? '');
+  if (open !== undefined || derivedSharedApiHost(index) !== undefined) return false;
   return masters === 1
     ? { data: { masters }, severity: 'warning' }
     : { says: 'several', data: { masters } };
@@ -33,10 +33,12 @@ export function withoutEndpoint(index: TopologyIndex): Violation<'one' | 'severa
  * Reports each host without an IP address, except workers. If no host or VIP has one yet, the
  * design is an early draft and gets a single note instead.
  */
-export function hostsWithoutAddress(index: TopologyIndex): Violation<'missing' | 'missingAll'>[] {
+export function missingAddressProblems(
+  index: TopologyIndex,
+): Violation<'missing' | 'missingAll'>[] {
   const { hosts } = index.topology;
   const unknown = new Set(
-    listedUnknown(index.topology).flatMap(({ fact, element }) =>
+    listedUnknownFacts(index.topology).flatMap(({ fact, element }) =>
       fact === 'address' ? [element] : [],
     ),
   );

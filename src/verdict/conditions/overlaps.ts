@@ -15,7 +15,7 @@ type Overlap = Violation<'subnet' | 'hosts'>;
  * their packets into the pod network.
  */
 export const hostsInPodNetwork: Condition<TopologyIndex, 'subnet' | 'hosts'> = (index) =>
-  nodeOverlaps(index, index.topology.cluster.podSubnets).map((overlap) => ({
+  overlapsWithHostNetwork(index, index.topology.cluster.podSubnets).map((overlap) => ({
     ...overlap,
     stops: index.topology.hosts.flatMap(({ id, addresses }) =>
       addresses.some((each) => cidrContains(String(overlap.data?.['cidr']), each)) ? [id] : [],
@@ -26,7 +26,7 @@ export const hostsInPodNetwork: Condition<TopologyIndex, 'subnet' | 'hosts'> = (
  * Returns overlaps of pod or service networks with host subnets and host addresses. Addresses in an
  * overlapping subnet are omitted, because they would only repeat the problem.
  */
-export function nodeOverlaps(index: TopologyIndex, cidrs: readonly string[]): Overlap[] {
+export function overlapsWithHostNetwork(index: TopologyIndex, cidrs: readonly string[]): Overlap[] {
   const subnets = index.topology.network.hostSubnets.map(({ cidr }) => cidr);
   return [...new Set(cidrs)].flatMap((cidr): Overlap[] => {
     const touched = subnets.filter((subnet) => cidrsOverlap(cidr, subnet));

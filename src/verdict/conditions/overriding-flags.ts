@@ -2,7 +2,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { optionValue } from '../../design/model/control-plane-timers.ts';
 import { etcdFolderFlags } from '../../design/model/etcd-settings.ts';
 import { isPlainKubeadm } from '../../design/model/installer.ts';
-import { networkList } from '../../design/model/ip.ts';
+import { canonicalCidrList } from '../../design/model/ip.ts';
 import { clusterSettings, type Condition, type Violation } from './condition.ts';
 import { apiServersOn, hostsOfMasters } from './masters.ts';
 
@@ -37,8 +37,8 @@ export const overridingFlags: Condition<TopologyIndex, 'port' | 'network' | 'fol
   }
   for (const [list, flag, setting] of networkFlags) {
     const value = optionValue(cluster[list], flag);
-    const own = networkList(cluster[setting]);
-    if (value === undefined || networkList(value.split(',')) === own) continue;
+    const own = canonicalCidrList(cluster[setting]);
+    if (value === undefined || canonicalCidrList(value.split(',')) === own) continue;
     found.push({ says: 'network', data: { list, flag, value, own }, on: [clusterSettings] });
   }
   // Check etcd's folders only for plain kubeadm. Other installers manage the folders themselves.

@@ -1,17 +1,21 @@
-import { fixedSettings, onSealedHost, unsupportedEtcd } from './installer-limits.ts';
-import { statedIndex } from '../../design/graph/stated.ts';
+import {
+  overridesFixedSetting,
+  balancerOnImmutableNode,
+  unsupportedEtcd,
+} from './installer-limits.ts';
+import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { virtualIps } from '../../design/graph/virtual-ips.ts';
 import type { MessageData } from '../../design/model/message.ts';
 import { isWaived } from '../../design/model/waivers.ts';
-import { familyMismatch } from './families.ts';
+import { ipFamilyMismatch } from './families.ts';
 import { wrongInitialCluster } from './initial-cluster.ts';
 import * as kubeadm from './kubeadm.ts';
 import { duplicateAddress } from './masters.ts';
 import { invalidAddresses } from './missing.ts';
 import { unusableApiSettings } from './unusable-settings.ts';
-import { isHostAddress } from './vips.ts';
-import { violationsOf } from './violations.ts';
+import { vipUsesHostAddress } from './vips.ts';
+import { violationFinder } from './violations.ts';
 
 /** A problem because of which the cluster cannot be installed. */
 export interface InstallRefusal {
@@ -32,35 +36,35 @@ const allEtcdClusters = ({ topology }: TopologyIndex) => topology.etcdClusters;
  * they cause other problems.
  */
 const conditions = {
-  'network/ip-invalid': violationsOf(wholeDesign, (index) => [
+  'network/ip-invalid': violationFinder(wholeDesign, (index) => [
     ...invalidAddresses(index),
     ...kubeadm.invalidNetworks(index),
   ]),
-  'network/ip-duplicate': violationsOf(wholeDesign, duplicateAddress),
-  'lb/vip-is-host-ip': violationsOf(virtualIps, isHostAddress),
-  'control-plane/unusable-setting': violationsOf(wholeDesign, unusableApiSettings),
-  'control-plane/api-version': violationsOf(wholeDesign, kubeadm.oldConfigApi),
-  'control-plane/feature-gate': violationsOf(wholeDesign, kubeadm.unknownGate),
-  'etcd/kubeadm-min-version': violationsOf(allEtcdClusters, kubeadm.oldExternalEtcd),
-  'etcd/initial-cluster': violationsOf(allEtcdClusters, wrongInitialCluster),
-  'control-plane/installer-setting': violationsOf(wholeDesign, fixedSettings),
-  'etcd/installer-placement': violationsOf(allEtcdClusters, unsupportedEtcd),
-  'lb/sealed-host': violationsOf(({ loadBalancers }) => loadBalancers, onSealedHost),
-  'naming/hostname-invalid': violationsOf(allHosts, kubeadm.invalidHostName),
-  'naming/hostname-duplicate': violationsOf(wholeDesign, kubeadm.sameHostName),
-  'network/family-mismatch': violationsOf(wholeDesign, familyMismatch),
-  'network/pod-mask-diff': violationsOf(wholeDesign, kubeadm.largePodNetwork),
-  'network/service-large': violationsOf(wholeDesign, kubeadm.largeServiceNetwork),
-  'network/service-small': violationsOf(wholeDesign, kubeadm.smallServiceNetwork),
-  'sizing/master-min': violationsOf(wholeDesign, kubeadm.smallMaster),
+  'network/ip-duplicate': violationFinder(wholeDesign, duplicateAddress),
+  'lb/vip-is-host-ip': violationFinder(virtualIps, vipUsesHostAddress),
+  'control-plane/unusable-setting': violationFinder(wholeDesign, unusableApiSettings),
+  'control-plane/api-version': violationFinder(wholeDesign, kubeadm.tooOldForV1beta4),
+  'control-plane/feature-gate': violationFinder(wholeDesign, kubeadm.unknownFeatureGate),
+  'etcd/kubeadm-min-version': violationFinder(allEtcdClusters, kubeadm.oldExternalEtcd),
+  'etcd/initial-cluster': violationFinder(allEtcdClusters, wrongInitialCluster),
+  'control-plane/installer-setting': violationFinder(wholeDesign, overridesFixedSetting),
+  'etcd/installer-placement': violationFinder(allEtcdClusters, unsupportedEtcd),
+  'lb/sealed-host': violationFinder(({ loadBalancers }) => loadBalancers, balancerOnImmutableNode),
+  'naming/hostname-invalid': violationFinder(allHosts, kubeadm.invalidHostName),
+  'naming/hostname-duplicate': violationFinder(wholeDesign, kubeadm.duplicateHostName),
+  'network/family-mismatch': violationFinder(wholeDesign, ipFamilyMismatch),
+  'network/pod-mask-diff': violationFinder(wholeDesign, kubeadm.largePodNetwork),
+  'network/service-large': violationFinder(wholeDesign, kubeadm.largeServiceNetwork),
+  'network/service-small': violationFinder(wholeDesign, kubeadm.smallServiceNetwork),
+  'sizing/master-min': violationFinder(wholeDesign, kubeadm.undersizedMaster),
 } as const;
 
 export type RefusalRule = keyof typeof conditions;
 
 /** Returns the problems because of which a new cluster cannot be installed. */
-export function refusalsOf(index: TopologyIndex): readonly InstallRefusal[] {
+export function installBlockersOf(index: TopologyIndex): readonly InstallRefusal[] {
   const { waivers } = index.topology.checks;
-  const stated = statedIndex(index);
+  const stated = indexWithoutAssumptions(index);
   return (Object.keys(conditions) as RefusalRule[]).flatMap((rule) =>
     conditions[rule](stated).flatMap(({ about, refused, says, data = {} }) =>
       refused === true && !isWaived(waivers, rule, about)

@@ -1,10 +1,10 @@
 import { configuredProxies } from '../../design/graph/node-proxy.ts';
 import { controlPlaneBackendsOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { answersReadyz, installerOf } from '../../design/model/installer.ts';
-import { asLoadBalancer } from '../../design/model/node-proxy.ts';
+import { nodeProxyAsBalancer } from '../../design/model/node-proxy.ts';
 import type { Condition, Violation } from './condition.ts';
 import { runsKubeadm } from './kubeadm.ts';
-import { rejectsProbes } from './masters.ts';
+import { rejectsKubeletProbes } from './masters.ts';
 
 type Text = 'probes' | 'installer' | 'flag' | 'unsure';
 
@@ -12,14 +12,14 @@ type Text = 'probes' | 'installer' | 'flag' | 'unsure';
  * Reports `/readyz` health checks against API servers that reject anonymous requests. The checks
  * send no credentials, so they get 401.
  */
-export const rejectedChecks: Condition<TopologyIndex, Text> = (index, context) => {
+export const rejectedReadyzChecks: Condition<TopologyIndex, Text> = (index, context) => {
   const { cluster } = index.topology;
   const answers = answersReadyz(cluster);
   if (answers === true) return false;
   // With kubeadm, the kubelet's probes fail too, so the API servers keep restarting.
-  if (runsKubeadm(index)) return rejectsProbes(index, context);
+  if (runsKubeadm(index)) return rejectsKubeletProbes(index, context);
   const { name: installer, answersReadyz: isUsual } = installerOf(cluster);
-  const forwarders = [...index.loadBalancers, ...configuredProxies(index).map(asLoadBalancer)];
+  const forwarders = [...index.loadBalancers, ...configuredProxies(index).map(nodeProxyAsBalancer)];
   return forwarders.flatMap(({ id, name, software, healthCheck }): Violation<Text>[] => {
     const links = controlPlaneBackendsOf(index, id).map(({ link }) => link.id);
     if (software !== 'haproxy' || healthCheck !== 'readyz' || links.length === 0) return [];

@@ -23,7 +23,7 @@ const flags = {
  * Reports flags that all masters get, but that contain one master's own address.
  * `apiServerBindProblem` checks the API server's `bind-address`, which has more effects.
  */
-export function sharedAddresses(
+export function hostSpecificFlagProblems(
   index: TopologyIndex,
   masters: readonly Host[],
 ): Violation<'shared' | 'advertised'>[] {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { ruleById } from '../diagnostics/registry.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { conditions, isStopped, stopsOf, withoutStops } from './stops.ts';
+import { conditions, isDisabledByFault, configFaultsOf, withoutConfigFaults } from './stops.ts';
 
 const inHttpMode = () => {
   const design = topology().stacked(3).loadBalancers(1, { mode: 'http' }).build();
@@ -15,27 +15,27 @@ const inHttpMode = () => {
 it('names what never works, and the rule that reports it', () => {
   const { design, proxy } = inHttpMode();
   const index = indexTopology(design);
-  expect(stopsOf(index)).toEqual([
+  expect(configFaultsOf(index)).toEqual([
     { rule: 'lb/l7-mode', about: proxy.split(':')[0], ids: [proxy] },
   ]);
-  expect(isStopped(index, proxy)).toBe(true);
-  expect(isStopped(withoutStops(index), proxy)).toBe(false);
+  expect(isDisabledByFault(index, proxy)).toBe(true);
+  expect(isDisabledByFault(withoutConfigFaults(index), proxy)).toBe(false);
 });
 
 it('names nothing for a waived problem', () => {
   const { design } = inHttpMode();
   design.checks.waivers = [{ rule: 'lb/l7-mode', severity: 'off', reason: 'Replaced this week' }];
-  expect(stopsOf(indexTopology(design))).toEqual([]);
+  expect(configFaultsOf(indexTopology(design))).toEqual([]);
 });
 
 it('can leave out what nobody knows', () => {
   const design = topology().stacked(3).loadBalancers(2, { mode: 'http' }).vip('10.0.1.9').build();
   const index = indexTopology(design);
-  const assumed = stopsOf(index).filter(({ assumes }) => assumes !== undefined);
+  const assumed = configFaultsOf(index).filter(({ assumes }) => assumes !== undefined);
   expect(assumed).toMatchObject([{ about: 'vip', assumes: { fact: 'subnet', element: 'vip' } }]);
-  const known = withoutStops(index, ({ assumes }) => assumes !== undefined);
-  expect(stopsOf(known).map(({ rule }) => rule)).toEqual(['lb/l7-mode', 'lb/l7-mode']);
-  expect(stopsOf(index)).toHaveLength(3);
+  const known = withoutConfigFaults(index, ({ assumes }) => assumes !== undefined);
+  expect(configFaultsOf(known).map(({ rule }) => rule)).toEqual(['lb/l7-mode', 'lb/l7-mode']);
+  expect(configFaultsOf(index)).toHaveLength(3);
 });
 
 it('has a rule for every condition', () => {

@@ -1,4 +1,4 @@
-import { statedIndex } from '../../design/graph/stated.ts';
+import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { virtualIps } from '../../design/graph/virtual-ips.ts';
 import { memoizeWeak } from '../../design/model/memoize.ts';
@@ -12,23 +12,27 @@ import type {
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import { isWaived } from '../../design/model/waivers.ts';
 import {
-  pointsNowhere,
-  pointsToMaster,
+  endpointMatchesNothing,
+  endpointIsOneMaster,
   unusedEndpoint,
   endpointPortMismatch,
 } from './api-endpoint.ts';
 import type { Condition } from './condition.ts';
 import * as etcd from './etcd.ts';
-import { lacksSiteFailover, devicesTogether, externalBalancers } from './external-balancers.ts';
-import { familyMismatch } from './families.ts';
+import {
+  lacksSiteFailover,
+  devicesLackRedundancy,
+  externalBalancers,
+} from './external-balancers.ts';
+import { ipFamilyMismatch } from './families.ts';
 import { portBlocked } from './firewalls.ts';
 import { faultyElements, importedFaults } from './imported-faults.ts';
 import * as balancers from './load-balancers.ts';
 import * as masters from './masters.ts';
 import { hostsInPodNetwork } from './overlaps.ts';
 import { overridingFlags } from './overriding-flags.ts';
-import { violationsOf } from './violations.ts';
-import { rejectedChecks } from './rejected-checks.ts';
+import { violationFinder } from './violations.ts';
+import { rejectedReadyzChecks } from './rejected-checks.ts';
 import * as vips from './vips.ts';
 
 /**
@@ -53,7 +57,7 @@ function faultCheck<Element extends object>(
   elementsOf: (index: TopologyIndex) => readonly Element[],
   condition: Condition<Element, string>,
 ): Check {
-  const problemsIn = violationsOf(elementsOf, condition);
+  const problemsIn = violationFinder(elementsOf, condition);
   return (index) =>
     problemsIn(index).flatMap(({ about, stops: ids = [], assumes }) =>
       ids.length === 0 ? [] : [{ about, ids, ...(assumes && { assumes }) }],
@@ -73,47 +77,47 @@ const keepalivedVips = ({ topology }: TopologyIndex): { readonly endpoint: VipEn
  * The checks for faults that disable parts of a design, by the ID of the rule that reports them.
  */
 export const conditions = {
-  'control-plane/bind-address': faultCheck(wholeDesign, masters.bindAddress),
-  'control-plane/colocated': faultCheck(allHosts, masters.sharesHost),
-  'control-plane/endpoint-mismatch': faultCheck(wholeDesign, pointsNowhere),
-  'control-plane/endpoint-node-ip': faultCheck(wholeDesign, pointsToMaster),
+  'control-plane/bind-address': faultCheck(wholeDesign, masters.bindAddressProblems),
+  'control-plane/colocated': faultCheck(allHosts, masters.mastersShareHost),
+  'control-plane/endpoint-mismatch': faultCheck(wholeDesign, endpointMatchesNothing),
+  'control-plane/endpoint-node-ip': faultCheck(wholeDesign, endpointIsOneMaster),
   'control-plane/endpoint-port': faultCheck(allEndpoints, endpointPortMismatch),
   'control-plane/endpoint-unused': faultCheck(allEndpoints, unusedEndpoint),
   'control-plane/overriding-flag': faultCheck(wholeDesign, overridingFlags),
   'control-plane/unusable-setting': faultCheck(wholeDesign, vips.invalidInterfaces),
   'etcd/advertise-loopback': faultCheck(allEtcdClusters, etcd.advertisesLoopback),
-  'etcd/election-max': faultCheck(allEtcdClusters, etcd.electionTooLong),
-  'etcd/election-ratio': faultCheck(allEtcdClusters, etcd.electionTooShort),
-  'etcd/listen-dns': faultCheck(allEtcdClusters, etcd.listensOnName),
-  'etcd/removed-flag': faultCheck(allEtcdClusters, etcd.removedFlag),
+  'etcd/election-max': faultCheck(allEtcdClusters, etcd.electionTimeoutTooLong),
+  'etcd/election-ratio': faultCheck(allEtcdClusters, etcd.electionTimeoutTooShort),
+  'etcd/listen-dns': faultCheck(allEtcdClusters, etcd.listensOnDnsName),
+  'etcd/removed-flag': faultCheck(allEtcdClusters, etcd.usesRemovedEtcdFlag),
   'etcd/state-flag': faultCheck(allEtcdClusters, etcd.wrongInitialClusterState),
   'lb/external-address': faultCheck(externalBalancers, lacksSiteFailover),
-  'lb/external-devices': faultCheck(externalBalancers, devicesTogether),
+  'lb/external-devices': faultCheck(externalBalancers, devicesLackRedundancy),
   'lb/fd-limit': faultCheck(allBalancers, balancers.fileLimitTooLow),
   'lb/imported-fault': faultCheck(faultyElements, importedFaults),
-  'lb/kube-vip-stays': faultCheck(allEndpoints, vips.outlivesMaster),
+  'lb/kube-vip-stays': faultCheck(allEndpoints, vips.kubeVipOutlivesMaster),
   'lb/l7-mode': faultCheck(allBalancers, balancers.terminatesTls),
   'lb/port-clash': faultCheck(allBalancers, balancers.portTaken),
   'lb/priority-255': faultCheck(allBalancers, vips.invalidPriority),
-  'lb/readyz-anonymous': faultCheck(wholeDesign, rejectedChecks),
-  'lb/script-user': faultCheck(keepalivedVips, vips.userMissing),
-  'lb/vip-bind': faultCheck(allBalancers, balancers.bindsToForeignAddress),
-  'lb/vip-duplicate': faultCheck(virtualIps, vips.sharedAddress),
-  'lb/vip-is-host-ip': faultCheck(virtualIps, vips.isHostAddress),
-  'lb/vip-subnet': faultCheck(virtualIps, vips.outsideSubnet),
+  'lb/readyz-anonymous': faultCheck(wholeDesign, rejectedReadyzChecks),
+  'lb/script-user': faultCheck(keepalivedVips, vips.scriptUserMissing),
+  'lb/vip-bind': faultCheck(allBalancers, balancers.lacksNonlocalBind),
+  'lb/vip-duplicate': faultCheck(virtualIps, vips.duplicateVipAddress),
+  'lb/vip-is-host-ip': faultCheck(virtualIps, vips.vipUsesHostAddress),
+  'lb/vip-subnet': faultCheck(virtualIps, vips.vipOutsideSubnet),
   'lb/vrid-range': faultCheck(keepalivedVips, vips.invalidRouterId),
   'lb/vrid-collision': faultCheck(keepalivedVips, vips.sharedRouterId),
   'lb/vrrp-firewall': faultCheck(wholeDesign, vips.vrrpBlocked),
-  'lb/vrrp-public-cloud': faultCheck(virtualIps, vips.inPublicCloud),
-  'lb/vrrp-strict': faultCheck(keepalivedVips, vips.strictMode),
-  'naming/etcd-name': faultCheck(allEtcdClusters, etcd.sameMemberName),
-  'naming/haproxy-server': faultCheck(wholeDesign, balancers.sameServerName),
-  'network/family-mismatch': faultCheck(wholeDesign, familyMismatch),
+  'lb/vrrp-public-cloud': faultCheck(virtualIps, vips.vipInPublicCloud),
+  'lb/vrrp-strict': faultCheck(keepalivedVips, vips.vrrpStrictConflict),
+  'naming/etcd-name': faultCheck(allEtcdClusters, etcd.duplicateMemberName),
+  'naming/haproxy-server': faultCheck(wholeDesign, balancers.duplicateBackendName),
+  'network/family-mismatch': faultCheck(wholeDesign, ipFamilyMismatch),
   'network/ip-duplicate': faultCheck(wholeDesign, masters.duplicateAddress),
   'network/pod-node-overlap': faultCheck(wholeDesign, hostsInPodNetwork),
   'network/port-blocked': faultCheck(wholeDesign, portBlocked),
-  'network/service-order': faultCheck(wholeDesign, masters.otherServiceFamily),
-  'network/vip-in-cluster-cidr': faultCheck(virtualIps, vips.inClusterNetwork),
+  'network/service-order': faultCheck(wholeDesign, masters.serviceFamilyMismatch),
+  'network/vip-in-cluster-cidr': faultCheck(virtualIps, vips.vipInClusterNetwork),
 } as const satisfies Readonly<Record<string, Check>>;
 
 const known = new WeakMap<TopologyIndex, readonly Stop[]>();
@@ -122,11 +126,11 @@ const known = new WeakMap<TopologyIndex, readonly Stop[]>();
  * Returns the configuration faults that permanently disable parts of a design, except waived ones.
  * Cached for each index.
  */
-export function stopsOf(index: TopologyIndex): readonly Stop[] {
+export function configFaultsOf(index: TopologyIndex): readonly Stop[] {
   let stops = known.get(index);
   if (stops === undefined) {
     const { waivers } = index.topology.checks;
-    const stated = statedIndex(index);
+    const stated = indexWithoutAssumptions(index);
     stops = Object.entries<Check>(conditions).flatMap(([rule, check]) =>
       check(stated).flatMap((stop) =>
         isWaived(waivers, rule, stop.about) ? [] : [{ rule, ...stop }],
@@ -138,14 +142,14 @@ export function stopsOf(index: TopologyIndex): readonly Stop[] {
 }
 
 /**
- * Returns a copy of `index` for which `stopsOf` omits the faults that match `without`, by default
+ * Returns a copy of `index` for which `configFaultsOf` omits the faults that match `without`, by default
  * all. The analysis then treats their parts as working.
  */
-export function withoutStops(
+export function withoutConfigFaults(
   index: TopologyIndex,
   without: (stop: Stop) => boolean = () => true,
 ): TopologyIndex {
-  const stops = stopsOf(index);
+  const stops = configFaultsOf(index);
   const rest = stops.filter((stop) => !without(stop));
   if (rest.length === stops.length) return index;
   const sound = { ...index };
@@ -160,6 +164,6 @@ const disabledPartIds = memoizeWeak(
 /**
  * Whether a configuration fault permanently disables this part. `id` is as in `Violation.stops`.
  */
-export function isStopped(index: TopologyIndex, id: string): boolean {
-  return disabledPartIds(stopsOf(index)).has(id);
+export function isDisabledByFault(index: TopologyIndex, id: string): boolean {
+  return disabledPartIds(configFaultsOf(index)).has(id);
 }

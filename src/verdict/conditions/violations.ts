@@ -10,7 +10,7 @@ export interface WaivableViolation extends Violation {
  * Returns a function that runs `condition` on each element from `elementsOf`, and collects the
  * problems.
  */
-export function violationsOf<Element extends object>(
+export function violationFinder<Element extends object>(
   elementsOf: (index: TopologyIndex) => readonly Element[],
   condition: Condition<Element, string>,
 ): (index: TopologyIndex) => readonly WaivableViolation[] {

@@ -10,7 +10,7 @@ import type { RuleContext } from './rule.ts';
  * Drops each “losing X takes the API down” problem if another problem reports its cause. The cause
  * gets the higher of both severities, so that a failing check still fails.
  */
-export function withoutConsequences(
+export function keepRootCauses(
   { design, verdict }: RuleContext,
   all: readonly Diagnostic[],
 ): Diagnostic[] {

@@ -1,8 +1,8 @@
 import { computeVerdict } from '../analysis/compute-verdict.ts';
-import { withoutStops } from '../conditions/stops.ts';
-import { statedIndex } from '../../design/graph/stated.ts';
+import { withoutConfigFaults } from '../conditions/stops.ts';
+import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { demandOf, isSiteKind } from '../../design/model/demand.ts';
+import { survivalGoalOf, isSiteKind } from '../../design/model/demand.ts';
 import type { Facts, Rule, RuleContext } from './rule.ts';
 
 export interface DiagnosticOptions {
@@ -16,10 +16,10 @@ export interface DiagnosticOptions {
 export function ruleContext(index: TopologyIndex, options: DiagnosticOptions = {}): RuleContext {
   // Rules get the verdict without configuration faults. Each fault has its own rule, and must not
   // trigger the rules about redundancy too.
-  const whole = withoutStops(index);
-  const { survive, kind } = demandOf(index.topology.checks);
+  const whole = withoutConfigFaults(index);
+  const { survive, kind } = survivalGoalOf(index.topology.checks);
   return {
-    index: statedIndex(index),
+    index: indexWithoutAssumptions(index),
     design: index,
     verdict: () => computeVerdict(whole),
     today: options.today,
@@ -34,7 +34,11 @@ export function ruleContext(index: TopologyIndex, options: DiagnosticOptions = {
  * Returns `context` plus the values that the rule's `needs` compute for `element`. Undefined if one
  * is unknown.
  */
-export function factsFor({ needs }: Rule, context: RuleContext, element: never): Facts | undefined {
+export function resolveRuleNeeds(
+  { needs }: Rule,
+  context: RuleContext,
+  element: never,
+): Facts | undefined {
   if (needs === undefined) return context as Facts;
   const facts: Record<string, unknown> = { ...context };
   for (const [name, fact] of Object.entries(needs)) {

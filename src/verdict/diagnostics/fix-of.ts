@@ -4,10 +4,10 @@ import type { Fix } from './diagnostic.ts';
 import type { Facts, RuleViolation, Rule, RuleFix } from './rule.ts';
 import { DesignDraft } from '../../design/commands/draft.ts';
 import { clusterSettings, networkSettings } from '../conditions/condition.ts';
-import { patchOf } from './support/target.ts';
+import { patchTargetCommand } from './support/target.ts';
 
 /** Returns the edit that fixes a problem with an element, or undefined. */
-export function fixOf(
+export function buildRuleFix(
   { fix }: Rule,
   context: Facts,
   checked: never,
@@ -38,9 +38,9 @@ function fixCommandsOf(
     return draft.commands;
   }
   return [
-    ...(patch === undefined ? [] : [patchOf(diagnostic.targets[0], patch)]),
-    ...(cluster === undefined ? [] : [patchOf(clusterSettings, cluster)]),
-    ...(network === undefined ? [] : [patchOf(networkSettings, network)]),
+    ...(patch === undefined ? [] : [patchTargetCommand(diagnostic.targets[0], patch)]),
+    ...(cluster === undefined ? [] : [patchTargetCommand(clusterSettings, cluster)]),
+    ...(network === undefined ? [] : [patchTargetCommand(networkSettings, network)]),
     ...commands,
   ];
 }

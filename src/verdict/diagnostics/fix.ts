@@ -2,9 +2,9 @@ import { applyCommand } from '../../design/commands/apply.ts';
 import type { Command } from '../../design/commands/command.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { factsFor, ruleContext, type DiagnosticOptions } from './context.ts';
+import { resolveRuleNeeds, ruleContext, type DiagnosticOptions } from './context.ts';
 import { diagnosticKey, severities, type Diagnostic, type Fix } from './diagnostic.ts';
-import { fixOf } from './fix-of.ts';
+import { buildRuleFix } from './fix-of.ts';
 import { ruleById } from './registry.ts';
 import { runDiagnostics } from './run.ts';
 import { isAvailableWithoutFailures } from './support/survival.ts';
@@ -23,8 +23,8 @@ export function fixFor(
   const checked = about.find((id) => elements.has(id));
   if (checked === undefined) return undefined;
   const element = elements.get(checked) as never;
-  const facts = factsFor(rule, ruleContext(index, options), element);
-  return facts && fixOf(rule, facts, element, diagnostic);
+  const facts = resolveRuleNeeds(rule, ruleContext(index, options), element);
+  return facts && buildRuleFix(rule, facts, element, diagnostic);
 }
 
 /** The topology after a fix, or undefined if one of its edits is rejected. */

@@ -15,7 +15,7 @@ export const ruleGroups: Readonly<Record<RuleGroup, Localized>> = {
 
 export const ruleGroupIds = Object.keys(ruleGroups).filter(isRuleGroup);
 
-export function groupOf(rule: Rule): RuleGroup {
+export function ruleGroupOf(rule: Rule): RuleGroup {
   const group = rule.id.split('/')[0] ?? '';
   if (!isRuleGroup(group)) throw new Error(`no group of rules: ${group}`);
   return group;

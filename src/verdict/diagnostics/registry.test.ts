@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { severities } from './diagnostic.ts';
-import { groupOf, ruleGroups } from './groups.ts';
+import { ruleGroupOf, ruleGroups } from './groups.ts';
 import { notBuilt } from '../../help/rule-pages/not-built.ts';
 import { ruleById, rules } from './registry.ts';
 
@@ -54,7 +54,7 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (_, rule) => 
 
   it('belongs to a group with a name', () => {
     expect(Object.keys(ruleGroups)).toContain(rule.id.split('/')[0]);
-    expect(groupOf(rule)).toBe(rule.id.split('/')[0]);
+    expect(ruleGroupOf(rule)).toBe(rule.id.split('/')[0]);
   });
 
   it('becomes more severe with the profile, up to “error”', () => {

@@ -26,7 +26,7 @@ export type RenderedDiagnostic = Texts<string>;
  * Returns the texts of a problem. If this version does not know the rule (from a saved report), the
  * ids are shown instead.
  */
-export function textsOf({ rule: id, messageId, data }: Diagnostic): DiagnosticTexts {
+export function diagnosticTextsOf({ rule: id, messageId, data }: Diagnostic): DiagnosticTexts {
   const rule = ruleById.get(id);
   const text = rule?.says[messageId];
   if (rule === undefined || text === undefined) {
@@ -45,7 +45,7 @@ export function textsOf({ rule: id, messageId, data }: Diagnostic): DiagnosticTe
 
 /** Returns the texts of a problem in one language. */
 export function renderDiagnostic(diagnostic: Diagnostic, language: Language): RenderedDiagnostic {
-  const texts = textsOf(diagnostic);
+  const texts = diagnosticTextsOf(diagnostic);
   return {
     title: renderMessage(texts.title, language),
     message: renderMessage(texts.message, language),
@@ -61,6 +61,9 @@ const uncertain: Localized = { en: '{problem} This does not apply if {condition}
  * Returns the message of a problem that depends on an open question, followed by “This does not
  * apply if …”.
  */
-export function describeConditional(diagnostic: ConditionalDiagnostic): Message {
-  return message(uncertain, { problem: textsOf(diagnostic).message, condition: diagnostic.unless });
+export function describeConditionalProblem(diagnostic: ConditionalDiagnostic): Message {
+  return message(uncertain, {
+    problem: diagnosticTextsOf(diagnostic).message,
+    condition: diagnostic.unless,
+  });
 }

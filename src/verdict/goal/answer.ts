@@ -1,9 +1,9 @@
 import type { Topology } from '../../design/model/topology.ts';
 import { buildGoalDesign } from './build.ts';
 import { chooseDesigns, type GoalChoice } from './choose.ts';
-import { headingOf } from './describe.ts';
+import { hostsNeededHeading } from './describe.ts';
 import type { Goal } from './goal.ts';
-import { whyImpossible, type Impossible } from './why-impossible.ts';
+import { explainImpossibleGoal, type Impossible } from './why-impossible.ts';
 import type { Message } from '../../design/model/message.ts';
 
 /**
@@ -27,14 +27,14 @@ export interface Proof {
   readonly failed: string;
 }
 
-export function answerTo(goal: Goal): GoalAnswer {
+export function solveGoal(goal: Goal): GoalAnswer {
   const choices = chooseDesigns(goal);
   const [recommended] = choices;
   if (recommended !== undefined) {
-    return { goal, heading: headingOf(recommended), choices, impossible: undefined };
+    return { goal, heading: hostsNeededHeading(recommended), choices, impossible: undefined };
   }
-  // `whyImpossible` always has a reason if there is no design.
-  const impossible = whyImpossible(goal)!;
+  // `explainImpossibleGoal` always has a reason if there is no design.
+  const impossible = explainImpossibleGoal(goal)!;
   return {
     goal,
     heading: impossible.heading,

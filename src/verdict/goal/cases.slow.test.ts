@@ -6,16 +6,16 @@ import { renderMessage, type Message } from '../../design/model/message.ts';
 import { chooseDesigns } from './choose.ts';
 import {
   describeDowntime,
-  headingOf,
-  notesOn,
-  reasonFor,
-  choiceTitle,
-  warningOn,
+  hostsNeededHeading,
+  notesForAllChoices,
+  whenToChooseText,
+  goalChoiceTitle,
+  etcdLatencyWarning,
 } from './describe.ts';
 import type { Survival } from '../../design/model/demand.ts';
 import { usualGoal, type Goal, type GoalZone } from './goal.ts';
 import { sum, type GoalLayout } from './layout.ts';
-import { whyImpossible } from './why-impossible.ts';
+import { explainImpossibleGoal } from './why-impossible.ts';
 
 const inEnglish = (told: Message): string => renderMessage(told, 'en');
 const zonesWithRoom = (name: string, ...room: number[]): readonly GoalZone[] =>
@@ -221,7 +221,7 @@ describe('the answer to', () => {
         `${layoutText(choice.layout)}: ${inEnglish(describeSurvival(choice.survives, goal.kind))}, ${inEnglish(describeDowntime(choice))}`,
     );
     expect(answers).toEqual(designs);
-    const impossible = choices.length === 0 ? whyImpossible(goal) : undefined;
+    const impossible = choices.length === 0 ? explainImpossibleGoal(goal) : undefined;
     expect(impossible && inEnglish(impossible.reason)).toBe(reason);
     expect(impossible?.remedies.map(({ label }) => inEnglish(label))).toEqual(remedies);
     const changed = impossible?.remedies.flatMap((remedy) => remedy.goal ?? []) ?? [];
@@ -274,24 +274,24 @@ it('keeps addresses, and invents none', () => {
 
 it('says what is equal in all designs once, and why to choose each', () => {
   const choices = chooseDesigns(usualGoal);
-  expect(inEnglish(headingOf(choices[0]!))).toBe('Three hosts are enough');
-  expect(choices.map((choice) => inEnglish(choiceTitle(choice, choices)))).toEqual([
+  expect(inEnglish(hostsNeededHeading(choices[0]!))).toBe('Three hosts are enough');
+  expect(choices.map((choice) => inEnglish(goalChoiceTitle(choice, choices)))).toEqual([
     'Three hosts, kube-vip',
     'Three hosts, HAProxy on the masters',
     'Five hosts, separate load balancers',
     'Five hosts, kube-vip',
   ]);
   expect(
-    new Set(choices.map((choice) => inEnglish(reasonFor(choice, usualGoal, choices)))).size,
+    new Set(choices.map((choice) => inEnglish(whenToChooseText(choice, usualGoal, choices)))).size,
   ).toBe(4);
-  expect(notesOn(usualGoal, choices).map(inEnglish)[0]).toBe(
+  expect(notesForAllChoices(usualGoal, choices).map(inEnglish)[0]).toBe(
     'While a zone is down, no host may fail.',
   );
-  expect(warningOn(usualGoal)).toBeUndefined();
+  expect(etcdLatencyWarning(usualGoal)).toBeUndefined();
 });
 
 it('says first what a write costs across regions', () => {
-  expect(inEnglish(warningOn({ ...usualGoal, kind: 'region', roundTrip: 20 })!)).toBe(
+  expect(inEnglish(etcdLatencyWarning({ ...usualGoal, kind: 'region', roundTrip: 20 })!)).toBe(
     'A write to etcd waits 20 ms for another region. Most people run one cluster in each region.',
   );
 });

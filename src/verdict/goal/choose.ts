@@ -7,7 +7,7 @@ import type { Severity } from '../diagnostics/diagnostic.ts';
 import { fixAllSafe } from '../diagnostics/fix.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { textsOf } from '../diagnostics/render.ts';
+import { diagnosticTextsOf } from '../diagnostics/render.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { sayVerdict } from '../statement/say-verdict.ts';
 import type { SaidVerdict } from '../statement/statement.ts';
@@ -15,7 +15,7 @@ import { buildGoalDesign } from './build.ts';
 import type { Survival } from '../../design/model/demand.ts';
 import { hasRealHosts, type Goal } from './goal.ts';
 import { hostTotal, sum, type GoalLayout } from './layout.ts';
-import { survivalOf } from './survival.ts';
+import { toleranceOfLayout } from './survival.ts';
 import { hasCloudBalancer, survivingLayouts, type Survivor } from './survivors.ts';
 
 /** A proposed design that meets the user's goal. */
@@ -89,7 +89,7 @@ function evaluateLayout(goal: Goal, { size, layout }: Survivor): GoalChoice | un
   const drawn = buildGoalDesign(goal, layout);
   // Skip the safe fixes if the user gave existing hosts, because a fix could rename them.
   const design = hasRealHosts(goal) ? drawn : fixAllSafe(drawn).topology;
-  const downtime = ownDowntimeOf(design);
+  const downtime = downtimeOfTopology(design);
   if (exceedsDowntimeLimit(goal, downtime)) return undefined;
   const index = indexTopology(design);
   const found = runDiagnostics(index).filter(
@@ -99,14 +99,14 @@ function evaluateLayout(goal: Goal, { size, layout }: Survivor): GoalChoice | un
   const problems = [...groupBy(found, ({ rule }) => rule).values()].map(([first]) => ({
     rule: first.rule,
     severity: first.severity,
-    text: textsOf(first).message,
+    text: diagnosticTextsOf(first).message,
   }));
   const verdict = sayVerdict(index);
   return {
     layout,
     design,
     hosts: hostTotal(size),
-    survives: survivalOf(layout),
+    survives: toleranceOfLayout(layout),
     downtime,
     verdict,
     problems,
@@ -152,7 +152,7 @@ function isOptInBalancing(goal: Goal, { front }: GoalLayout): boolean {
   return front === 'node-proxy' || front === 'dns-checked';
 }
 
-export function ownDowntimeOf(design: Topology): OwnDowntime | null {
+export function downtimeOfTopology(design: Topology): OwnDowntime | null {
   return availabilityOf(indexTopology(design))?.own ?? null;
 }
 
@@ -165,7 +165,7 @@ function newAdvantages(
   chosen: readonly GoalChoice[],
   { size, layout }: Survivor,
 ): readonly GoalOffer[] {
-  const survives = survivalOf(layout);
+  const survives = toleranceOfLayout(layout);
   const survivesMore = (of: 'hosts' | 'zones'): boolean =>
     chosen.every((choice) => survives[of] > choice.survives[of]);
   const isFirstChoiceWith = (test: (layout: GoalLayout) => boolean): boolean =>

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { renderMessage, type Message } from '../../design/model/message.ts';
-import { answerTo } from './answer.ts';
-import { describeHosts } from './describe-hosts.ts';
+import { solveGoal } from './answer.ts';
+import { describeHostRoles } from './describe-hosts.ts';
 import {
-  choiceTitle,
-  describeAssumption,
+  goalChoiceTitle,
+  describePrerequisite,
   describeDowntime,
-  warningOn,
-  describeParts,
+  etcdLatencyWarning,
+  describeGoalLayout,
 } from './describe.ts';
 import { usualGoal, zonesNamed, type Goal } from './goal.ts';
 
@@ -22,20 +22,20 @@ const zonesWithRoom = (...rooms: number[]) => rooms.map((room, at) => ({ name: `
  */
 function answerText(special: Partial<Goal>): string {
   const goal = { ...usualGoal, ...special };
-  const { heading, impossible, choices } = answerTo(goal);
-  const titles = choices.map((choice) => inEnglish(choiceTitle(choice, choices)));
+  const { heading, impossible, choices } = solveGoal(goal);
+  const titles = choices.map((choice) => inEnglish(goalChoiceTitle(choice, choices)));
   expect(new Set(titles).size).toBe(choices.length);
   const card = choices
     .slice(0, 1)
     .flatMap((best) => [
-      describeParts(best.layout, goal),
+      describeGoalLayout(best.layout, goal),
       best.verdict.sentence,
       describeDowntime(best),
-      describeAssumption(best, goal),
+      describePrerequisite(best, goal),
       ...best.problems.map(({ text }) => text),
-      ...describeHosts(best, goal),
+      ...describeHostRoles(best, goal),
     ]);
-  return [heading, warningOn(goal), impossible?.reason, ...card].map(inEnglish).join('\n');
+  return [heading, etcdLatencyWarning(goal), impossible?.reason, ...card].map(inEnglish).join('\n');
 }
 
 it.each<[string, Partial<Goal>, readonly (string | RegExp)[]]>([

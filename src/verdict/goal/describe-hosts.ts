@@ -22,7 +22,7 @@ const roles = [
  * Lists the user's existing hosts by the role that they get, and the unused ones. Empty if the goal
  * has no existing hosts.
  */
-export function describeHosts(
+export function describeHostRoles(
   { design: { hosts, components } }: GoalChoice,
   { zones }: Goal,
 ): readonly Message[] {
@@ -44,7 +44,7 @@ export function describeHosts(
  * Returns the host count per zone, which the preview picture does not label: “Hosts: 2 in FRA, 2 in
  * MUC, 1 in BER”. Undefined without zones.
  */
-export function describeSpread({
+export function describeHostsPerZone({
   design: { hosts, failureDomains },
 }: GoalChoice): Message | undefined {
   const zones = failureDomains.flatMap(({ id, name }) => {

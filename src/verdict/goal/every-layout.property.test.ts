@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { computeTolerances } from '../analysis/compute-verdict.ts';
-import { elementsOfKind, relevantElements } from '../analysis/elements.ts';
+import { elementsOfKind, elementsAffectingApi } from '../analysis/elements.ts';
 import { ScenarioEvaluator } from '../analysis/evaluate.ts';
 import { failureModelOf } from '../analysis/structure/failure-model.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
@@ -9,7 +9,7 @@ import { buildGoalDesign } from './build.ts';
 import { chooseDesigns } from './choose.ts';
 import type { Survival } from '../../design/model/demand.ts';
 import { usualGoal, zonesNamed, type Goal } from './goal.ts';
-import { hostTotal, sizeOf, sum, type GoalFront, type GoalLayout } from './layout.ts';
+import { hostTotal, hostCountsOfLayout, sum, type GoalFront, type GoalLayout } from './layout.ts';
 
 const mostHosts = 5;
 
@@ -47,13 +47,13 @@ const goalWithZones = (zones: number): Goal => ({
 
 /**
  * Returns what a layout survives according to the exact analysis, as an independent check of
- * `survivalOf`.
+ * `toleranceOfLayout`.
  */
 function exactSurvivalOf(layout: GoalLayout): Survival {
   const index = indexTopology(buildGoalDesign(goalWithZones(layout.masters.length), layout));
   const { host, zone } = computeTolerances(index);
   const plan = failureModelOf(index);
-  const judge = new ScenarioEvaluator(plan, relevantElements(plan));
+  const judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
   const survives = (failed: readonly string[]): boolean =>
     judge.stateAfter(failed).api !== 'unavailable';
   const pairs = elementsOfKind(plan, 'zone').flatMap((place) =>
@@ -89,7 +89,7 @@ it('finds a design whenever there is one, and the smallest', () => {
       const fitting = known[room.length - 1]!.filter(
         ({ layout, survives }) =>
           survivesAtLeast(survives, survive) &&
-          hostTotal(sizeOf(layout)) <= most &&
+          hostTotal(hostCountsOfLayout(layout)) <= most &&
           room.every((free, at) => layout.masters[at]! + layout.balancers[at]! <= free),
       );
       const usual = goalWithZones(room.length);
@@ -101,7 +101,9 @@ it('finds a design whenever there is one, and the smallest', () => {
       });
       expect(choices.length > 0).toBe(fitting.length > 0);
       fc.pre(choices.length > 0);
-      const fewest = Math.min(...fitting.map(({ layout }) => hostTotal(sizeOf(layout))));
+      const fewest = Math.min(
+        ...fitting.map(({ layout }) => hostTotal(hostCountsOfLayout(layout))),
+      );
       expect(choices[0]!.hosts).toBe(fewest);
       for (const { layout, survives } of choices) {
         expect(exactSurvivalOf(layout)).toEqual(survives);

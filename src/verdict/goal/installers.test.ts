@@ -3,13 +3,13 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import { chooseInstaller } from '../../testing/distribution-designs.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
-import { answerTo } from './answer.ts';
+import { solveGoal } from './answer.ts';
 import { usualGoal } from './goal.ts';
 
 it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
   'finds only designs that %s can build',
   (installer) => {
-    const { choices } = answerTo({ ...usualGoal, installer, nodes: 500 });
+    const { choices } = solveGoal({ ...usualGoal, installer, nodes: 500 });
     expect(new Set(choices.map(({ design }) => design.cluster.installer))).toEqual(
       new Set([installer]),
     );
@@ -29,7 +29,7 @@ it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
 );
 
 it('gives k0s on Azure a pod network that works there', () => {
-  const { choices } = answerTo({ ...usualGoal, installer: 'k0s', environment: 'azure' });
+  const { choices } = solveGoal({ ...usualGoal, installer: 'k0s', environment: 'azure' });
   expect(new Set(choices.map(({ design }) => design.cluster.podNetwork))).toEqual(
     new Set(['calico']),
   );

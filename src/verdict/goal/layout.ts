@@ -37,7 +37,7 @@ export interface GoalLayout {
 
 export const sum = (counts: readonly number[]): number => counts.reduce((all, n) => all + n, 0);
 
-export function sizeOf({ front, masters, etcd, balancers }: GoalLayout): HostCounts {
+export function hostCountsOfLayout({ front, masters, etcd, balancers }: GoalLayout): HostCounts {
   return { front, masters: sum(masters), etcd: sum(etcd), balancers: sum(balancers) };
 }
 

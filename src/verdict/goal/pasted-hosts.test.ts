@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { renderMessage } from '../../design/model/message.ts';
 import { chooseDesigns } from './choose.ts';
-import { describeHosts } from './describe-hosts.ts';
+import { describeHostRoles } from './describe-hosts.ts';
 import { usualGoal, type Goal } from './goal.ts';
 import { withPastedHosts } from './pasted-hosts.ts';
 
@@ -28,7 +28,7 @@ it('takes hosts, zones and addresses from copied cells', () => {
   ]);
   expect(goal.sharedNetwork).toBe(false);
   const [recommended] = chooseDesigns(goal);
-  const told = describeHosts(recommended!, goal).map((each) => renderMessage(each, 'en'));
+  const told = describeHostRoles(recommended!, goal).map((each) => renderMessage(each, 'en'));
   expect(told).toEqual([
     'Masters: fra-1, muc-1, ber-1',
     'etcd: fra-1, muc-1, ber-1',

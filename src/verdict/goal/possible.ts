@@ -1,6 +1,6 @@
 import type { OwnDowntime } from '../analysis/exact/analysis.ts';
 import { buildGoalDesign } from './build.ts';
-import { ownDowntimeOf, exceedsDowntimeLimit } from './choose.ts';
+import { downtimeOfTopology, exceedsDowntimeLimit } from './choose.ts';
 import { mostGoalHosts, type Goal } from './goal.ts';
 import type { GoalLayout } from './layout.ts';
 import { survivingLayouts } from './survivors.ts';
@@ -27,7 +27,7 @@ export function relaxedGoal(goal: Goal, given: readonly GoalPart[]): Goal {
 }
 
 /** Whether any design reaches a goal. */
-export function isPossible(goal: Goal): boolean {
+export function isGoalReachable(goal: Goal): boolean {
   for (const { layout } of survivingLayouts(goal)) {
     if (
       goal.mostMinutes === Infinity ||
@@ -39,5 +39,5 @@ export function isPossible(goal: Goal): boolean {
 }
 
 export function downtimeOfLayout(goal: Goal, layout: GoalLayout): OwnDowntime | null {
-  return ownDowntimeOf(buildGoalDesign(goal, layout));
+  return downtimeOfTopology(buildGoalDesign(goal, layout));
 }

@@ -1,9 +1,9 @@
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { mostGoalZones, zoneName, type Goal } from './goal.ts';
+import { mostGoalZones, defaultGoalZoneName, type Goal } from './goal.ts';
 import { hostTotal, sum } from './layout.ts';
-import { downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './possible.ts';
+import { downtimeOfLayout, isGoalReachable, relaxedGoal, type GoalPart } from './possible.ts';
 import { survivingLayouts } from './survivors.ts';
-import { smallNumberWord, zoneNoun } from '../analysis/words.ts';
+import { lowercaseNumberWord, domainKindNoun } from '../analysis/words.ts';
 
 /** A change that makes an impossible goal reachable. */
 export interface Remedy {
@@ -34,9 +34,9 @@ const texts = localizedTexts({
  * Returns the ways to make an impossible goal reachable, each by relaxing one constraint. `core`
  * lists the conflicting constraints.
  */
-export function remediesFor(goal: Goal, core: readonly GoalPart[]): readonly Remedy[] {
+export function impossibleGoalRemedies(goal: Goal, core: readonly GoalPart[]): readonly Remedy[] {
   const isPair = goal.zones.length === 2 && goal.survive.zones === 1;
-  const clusters = message(texts.clusters, { zone: zoneNoun(goal.kind) });
+  const clusters = message(texts.clusters, { zone: domainKindNoun(goal.kind) });
   const remedies: readonly (Remedy | undefined)[] = [
     // Do not suggest another zone just to meet the downtime limit.
     core.includes('minutes') ? undefined : addZoneRemedy(goal),
@@ -48,7 +48,7 @@ export function remediesFor(goal: Goal, core: readonly GoalPart[]): readonly Rem
   ];
   return remedies
     .filter((remedy) => remedy !== undefined)
-    .filter(({ goal: changed }) => changed === undefined || isPossible(changed));
+    .filter(({ goal: changed }) => changed === undefined || isGoalReachable(changed));
 }
 
 /**
@@ -62,17 +62,17 @@ function adviceForTwoHostsOrZones(
   const hosts = Math.min(mostHosts, sum(zones.map(({ room }) => room)));
   if (hosts === 2 && survive.hosts <= 1)
     return [message(texts.smallVoter), message(texts.oneMaster)];
-  return hasTwoZones && hosts > 2 ? [message(texts.mainZone, { zone: zoneNoun(kind) })] : [];
+  return hasTwoZones && hosts > 2 ? [message(texts.mainZone, { zone: domainKindNoun(kind) })] : [];
 }
 
 function addZoneRemedy(goal: Goal): Remedy | undefined {
   const { kind, zones } = goal;
   if (zones.length >= mostGoalZones) return undefined;
   const names = new Set(zones.map(({ name }) => name));
-  const free = Array.from({ length: zones.length + 1 }, (_, at) => zoneName(kind, at));
-  const name = free.findLast((each) => !names.has(each)) ?? zoneName(kind, zones.length);
+  const free = Array.from({ length: zones.length + 1 }, (_, at) => defaultGoalZoneName(kind, at));
+  const name = free.findLast((each) => !names.has(each)) ?? defaultGoalZoneName(kind, zones.length);
   return {
-    label: message(texts.zone, { zone: zoneNoun(kind) }),
+    label: message(texts.zone, { zone: domainKindNoun(kind) }),
     goal: { ...goal, zones: [...zones, { name, room: 1 }] },
   };
 }
@@ -82,9 +82,9 @@ function moreHostsRemedy(goal: Goal): Remedy | undefined {
   const [smallest] = survivingLayouts(wide);
   if (smallest === undefined) return undefined;
   const count = hostTotal(smallest.size);
-  const data = { number: smallNumberWord(count), count, zones: zoneNoun(goal.kind, 2) };
+  const data = { number: lowercaseNumberWord(count), count, zones: domainKindNoun(goal.kind, 2) };
   const allowed = { ...goal, mostHosts: Math.max(count, goal.mostHosts) };
-  if (isPossible(allowed)) return { label: message(texts.allow, data), goal: allowed };
+  if (isGoalReachable(allowed)) return { label: message(texts.allow, data), goal: allowed };
   const text = goal.zones.length > 1 ? texts.provideAround : texts.provide;
   return { label: message(text, data), goal: { ...allowed, zones: wide.zones } };
 }
@@ -94,14 +94,14 @@ function moreDowntimeRemedy(goal: Goal): Remedy | undefined {
   if (goal.mostMinutes === Infinity || smallest === undefined) return undefined;
   const count = Math.ceil(downtimeOfLayout(goal, smallest.layout)?.minutesPerYear ?? Infinity);
   return {
-    label: message(texts.minutes, { number: smallNumberWord(count), count }),
+    label: message(texts.minutes, { number: lowercaseNumberWord(count), count }),
     goal: { ...goal, mostMinutes: count },
   };
 }
 
 function* lowerToleranceRemedies(goal: Goal): Generator<Remedy> {
   const { survive, kind } = goal;
-  const zone = zoneNoun(kind);
+  const zone = domainKindNoun(kind);
   const goalSurviving = (changed: Partial<Goal['survive']>): Goal => ({
     ...goal,
     survive: { ...survive, ...changed },
@@ -111,15 +111,19 @@ function* lowerToleranceRemedies(goal: Goal): Generator<Remedy> {
   }
   if (survive.hosts > 1) {
     const count = survive.hosts - 1;
-    const data = { number: smallNumberWord(count), count, before: smallNumberWord(survive.hosts) };
+    const data = {
+      number: lowercaseNumberWord(count),
+      count,
+      before: lowercaseNumberWord(survive.hosts),
+    };
     yield { label: message(texts.hosts, data), goal: goalSurviving({ hosts: count }) };
   }
   if (survive.zones === 0) return;
   const count = survive.zones - 1;
   const data = {
-    number: smallNumberWord(count),
-    zones: zoneNoun(kind, count),
-    before: smallNumberWord(survive.zones),
+    number: lowercaseNumberWord(count),
+    zones: domainKindNoun(kind, count),
+    before: lowercaseNumberWord(survive.zones),
   };
   yield {
     label: count === 0 ? message(texts.noZone, { zone }) : message(texts.zones, data),

@@ -4,9 +4,9 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { azureRegions, azureRoundTrip } from './azure-regions.ts';
 import { chooseDesigns } from './choose.ts';
-import { warningOn } from './describe.ts';
+import { etcdLatencyWarning } from './describe.ts';
 import { goalOfDesign } from './goal-of-design.ts';
-import { usualGoal, withKind, zonesNamed, type Goal } from './goal.ts';
+import { usualGoal, withZoneKind, zonesNamed, type Goal } from './goal.ts';
 
 const goalWithRegions = (environment: Goal['environment'], ...names: string[]): Goal => ({
   ...usualGoal,
@@ -14,7 +14,7 @@ const goalWithRegions = (environment: Goal['environment'], ...names: string[]): 
   environment,
   zones: zonesNamed(names),
 });
-const warningText = (goal: Goal): string => renderMessage(warningOn(goal)!, 'en');
+const warningText = (goal: Goal): string => renderMessage(etcdLatencyWarning(goal)!, 'en');
 const roundTripsOf = (goal: Goal): readonly number[] =>
   chooseDesigns(goal)[0]!.design.network.roundTripTimes.map(({ milliseconds }) => milliseconds);
 
@@ -36,7 +36,7 @@ it.each([
   goalWithRegions('aws', 'eu-west-1', 'eu-west-2', 'eu-west-3'),
   goalWithRegions('gcp', 'West Europe', 'North Europe', 'UK South'),
   goalWithRegions('azure', 'West Europe', 'East US', 'Japan East'),
-  withKind(usualGoal, 'region'),
+  withZoneKind(usualGoal, 'region'),
 ])('invents no round trip between regions: $environment', (goal) => {
   expect(roundTripsOf(goal)).toEqual([]);
   expect(warningText(goal)).toContain('Enter the round trip');
@@ -62,6 +62,6 @@ it.each(['azure', 'on-premises'] as const)(
 );
 
 it('renames only the zones that nobody has named', () => {
-  const { zones } = withKind({ ...usualGoal, zones: zonesNamed(['zone-a', 'FRA']) }, 'rack');
+  const { zones } = withZoneKind({ ...usualGoal, zones: zonesNamed(['zone-a', 'FRA']) }, 'rack');
   expect(zones.map(({ name }) => name)).toEqual(['rack-a', 'FRA']);
 });

@@ -20,7 +20,7 @@ export function enoughHostsRemain(
  * Whether a layout survives the failures in `survive`. It only counts hosts, which gives the same
  * result as the exact analysis.
  */
-export function isSurvivor(
+export function layoutSurvives(
   { masters, etcd, balancers, front }: GoalLayout,
   survive: Survival,
 ): boolean {
@@ -33,16 +33,16 @@ export function isSurvivor(
 }
 
 /** Returns the largest numbers of host and zone failures that a layout survives. */
-export function survivalOf(layout: GoalLayout): Survival {
+export function toleranceOfLayout(layout: GoalLayout): Survival {
   const maxFailures = (of: 'hosts' | 'zones'): number => {
     let n = 0;
-    while (isSurvivor(layout, { hosts: 0, zones: 0, hostToo: false, [of]: n + 1 })) n += 1;
+    while (layoutSurvives(layout, { hosts: 0, zones: 0, hostToo: false, [of]: n + 1 })) n += 1;
     return n;
   };
   const zones = layout.masters.length === 1 ? 0 : maxFailures('zones');
   return {
     hosts: maxFailures('hosts'),
     zones,
-    hostToo: zones > 0 && isSurvivor(layout, { hosts: 0, zones: 1, hostToo: true }),
+    hostToo: zones > 0 && layoutSurvives(layout, { hosts: 0, zones: 1, hostToo: true }),
   };
 }

@@ -3,7 +3,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
 import { templateById } from '../../design/model/templates/registry.ts';
 import { buildGoalDesign } from './build.ts';
-import { ownDowntimeOf } from './choose.ts';
+import { downtimeOfTopology } from './choose.ts';
 import { usualGoal, type Goal } from './goal.ts';
 import { hostTotal, type GoalFront, type HostCounts } from './layout.ts';
 import { survivingLayouts } from './survivors.ts';
@@ -41,9 +41,9 @@ it.each(cases)('no design beats %s at its own demand', (id, front, masters, node
     template.components.filter(({ kind }) => kind !== 'worker').map(({ host }) => host),
   );
   expect(used.size).toBe(hostTotal(best.size));
-  const own = ownDowntimeOf(template)!.minutesPerYear;
+  const own = downtimeOfTopology(template)!.minutesPerYear;
   expect(own).toBeLessThan(
-    ownDowntimeOf(buildGoalDesign(goal, best.layout))!.minutesPerYear * 1.001,
+    downtimeOfTopology(buildGoalDesign(goal, best.layout))!.minutesPerYear * 1.001,
   );
   expect(runDiagnostics(index).filter(({ severity }) => severity !== 'info')).toEqual([]);
 });

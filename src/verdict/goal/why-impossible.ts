@@ -9,10 +9,16 @@ import {
 import type { Survival, ZoneKind } from '../../design/model/demand.ts';
 import type { Goal } from './goal.ts';
 import { sum } from './layout.ts';
-import { goalParts, downtimeOfLayout, isPossible, relaxedGoal, type GoalPart } from './possible.ts';
-import { remediesFor, type Remedy } from './remedies.ts';
+import {
+  goalParts,
+  downtimeOfLayout,
+  isGoalReachable,
+  relaxedGoal,
+  type GoalPart,
+} from './possible.ts';
+import { impossibleGoalRemedies, type Remedy } from './remedies.ts';
 import { survivingLayouts } from './survivors.ts';
-import { capitalNumberWord, smallNumberWord, zoneNoun } from '../analysis/words.ts';
+import { capitalNumberWord, lowercaseNumberWord, domainKindNoun } from '../analysis/words.ts';
 
 /** Why no design reaches a goal, and the smallest changes of the goal that help. */
 export interface Impossible {
@@ -56,18 +62,18 @@ const texts = localizedTexts({
  * Explains why no design meets the goal, or returns undefined if one does. It drops each constraint
  * without which the goal is still impossible. The rest are the conflict.
  */
-export function whyImpossible(goal: Goal): Impossible | undefined {
-  if (isPossible(goal)) return undefined;
+export function explainImpossibleGoal(goal: Goal): Impossible | undefined {
+  if (isGoalReachable(goal)) return undefined;
   const given: GoalPart[] = [];
   for (const demand of goalParts) {
-    if (!isPossible(relaxedGoal(goal, [...given, demand]))) given.push(demand);
+    if (!isGoalReachable(relaxedGoal(goal, [...given, demand]))) given.push(demand);
   }
   const core = goalParts.filter((demand) => !given.includes(demand));
   return {
     demands: core,
     heading: impossibleGoalHeading(goal, core),
     reason: impossibleGoalReason(relaxedGoal(goal, given), core),
-    remedies: remediesFor(goal, core),
+    remedies: impossibleGoalRemedies(goal, core),
   };
 }
 
@@ -79,7 +85,7 @@ function impossibleGoalHeading(
   const countData = (count: number): MessageData => ({
     Number: capitalNumberWord(count),
     count,
-    zones: zoneNoun(kind, count),
+    zones: domainKindNoun(kind, count),
   });
   if (core.join() === 'zones') return message(texts.fewZones, countData(zones.length));
   return core.includes('mostHosts')
@@ -98,19 +104,19 @@ function impossibleGoalReason(goal: Goal, core: readonly GoalPart[]): Message {
   if (smallest === undefined) {
     if (!survive.hostToo) return message(texts.voters);
     return open === 3
-      ? message(texts.hostTooOfThree, { zone: zoneNoun(kind) })
+      ? message(texts.hostTooOfThree, { zone: domainKindNoun(kind) })
       : message(texts.hostToo, {
-          all: smallNumberWord(open),
-          zones: zoneNoun(kind, open),
-          lost: smallNumberWord(survive.zones),
-          lostZones: zoneNoun(kind, survive.zones),
+          all: lowercaseNumberWord(open),
+          zones: domainKindNoun(kind, open),
+          lost: lowercaseNumberWord(survive.zones),
+          lostZones: domainKindNoun(kind, survive.zones),
         });
   }
   const voters = smallest.size.masters;
   return message(texts.need, {
     losses: describeDemandedFailures(survive, kind, core),
-    voters: smallNumberWord(voters),
-    rest: smallNumberWord((voters + 1) / 2),
+    voters: lowercaseNumberWord(voters),
+    rest: lowercaseNumberWord((voters + 1) / 2),
     limit: hostLimitReason(goal, core, voters),
   });
 }
@@ -121,17 +127,17 @@ function hostLimitReason(
   voters: number,
 ): Message {
   if (core.includes('mostHosts')) {
-    return message(texts.allowed, { number: smallNumberWord(mostHosts) });
+    return message(texts.allowed, { number: lowercaseNumberWord(mostHosts) });
   }
   if (survive.zones === 0 || !core.includes('zones')) {
-    return message(texts.room, { number: smallNumberWord(sum(zones.map(({ room }) => room))) });
+    return message(texts.room, { number: lowercaseNumberWord(sum(zones.map(({ room }) => room))) });
   }
   const share = (voters - 1) / 2 - (survive.hostToo ? 1 : 0);
   const room = sum(zones.map((zone) => Math.min(zone.room, share)));
   const data = {
-    zone: zoneNoun(kind),
-    share: smallNumberWord(share),
-    number: smallNumberWord(room),
+    zone: domainKindNoun(kind),
+    share: lowercaseNumberWord(share),
+    number: lowercaseNumberWord(room),
   };
   return message(texts.share, data);
 }
@@ -143,11 +149,14 @@ function describeDemandedFailures(
 ): Message {
   const losses: Message[] = [];
   if (hosts > 0 && core.includes('hosts')) {
-    losses.push(message(texts.hosts, { number: smallNumberWord(hosts), count: hosts }));
+    losses.push(message(texts.hosts, { number: lowercaseNumberWord(hosts), count: hosts }));
   }
   if (core.includes('zones')) {
     losses.push(
-      message(texts.zones, { number: smallNumberWord(zones), zones: zoneNoun(kind, zones) }),
+      message(texts.zones, {
+        number: lowercaseNumberWord(zones),
+        zones: domainKindNoun(kind, zones),
+      }),
     );
   }
   if (core.includes('hostToo')) losses.push(message(texts.another));
@@ -163,18 +172,18 @@ function downtimeReason(goal: Goal, core: readonly GoalPart[]): Message {
   // Round up to a tenth below 10 minutes. Otherwise 1.3 would be “two minutes” here, but “about 1
   // minute” elsewhere.
   const count = least < 10 ? Math.ceil(least * 10) / 10 : Math.ceil(least);
-  const minutes: MessageValue = smallNumberWord(count);
+  const minutes: MessageValue = lowercaseNumberWord(count);
   if (!core.includes('mostHosts')) return message(texts.minutes, { minutes, count });
   const { mostHosts: most } = goal;
-  return message(texts.minutesWithin, { hosts: smallNumberWord(most), most, minutes, count });
+  return message(texts.minutesWithin, { hosts: lowercaseNumberWord(most), most, minutes, count });
 }
 
 function tooFewZonesReason(zones: number, survive: Survival, kind: ZoneKind): Message {
-  if (zones <= 1) return message(texts.oneZone, { zone: zoneNoun(kind) });
-  if (zones === 2) return message(texts.twoZones, { zones: zoneNoun(kind, 2) });
+  if (zones <= 1) return message(texts.oneZone, { zone: domainKindNoun(kind) });
+  if (zones === 2) return message(texts.twoZones, { zones: domainKindNoun(kind, 2) });
   return message(texts.split, {
     All: capitalNumberWord(zones),
-    zones: zoneNoun(kind, zones),
-    size: smallNumberWord(survive.zones),
+    zones: domainKindNoun(kind, zones),
+    size: lowercaseNumberWord(survive.zones),
   });
 }

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { DesignDraft } from '../../design/commands/draft.ts';
 import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { renderMessage, type Message } from '../../design/model/message.ts';
-import { listedDesign } from '../../testing/pasted-rows.ts';
+import { designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { explainScenario } from '../analysis/scenario/explain-scenario.ts';
-import { timelineOf } from '../analysis/scenario/timeline.ts';
+import { failureTimelineOf } from '../analysis/scenario/timeline.ts';
 import { questionOf } from '../unknown/questions.ts';
-import { resultOf, sayFailure } from './say-failure.ts';
+import { simulateWhatIf, summariseFailure } from './say-failure.ts';
 import { sayVerdict } from './say-verdict.ts';
 
 const en = (text: Message): string => renderMessage(text, 'en');
@@ -54,17 +54,17 @@ it.each([
 ])('says “%s” for %s, but not for %s', (condition, doubtful, safe, design) => {
   const index = indexTopology(design.build());
   const played = simulateLossOf(index, doubtful);
-  const { colour, result } = sayFailure(index, played)!;
+  const { colour, result } = summariseFailure(index, played)!;
   expect(`${colour} ${en(result)}`).toMatch(/^amber The API keeps working, if /);
   expect(en(result)).toContain(condition);
-  const { outcome } = resultOf(index, { name: result, ids: played.scenario.failed });
+  const { outcome } = simulateWhatIf(index, { name: result, ids: played.scenario.failed });
   expect(en(outcome as Message)).toContain(condition);
-  expect(sayFailure(index, simulateLossOf(index, safe))!.colour).toBe('green');
+  expect(summariseFailure(index, simulateLossOf(index, safe))!.colour).toBe('green');
 });
 
 async function routedSites(vip = '10.1.0.100') {
   const index = indexTopology(
-    await listedDesign(`name,ip,site,role
+    await designFromPastedHosts(`name,ip,site,role
 cp1,10.1.0.11,fra,master+etcd
 cp2,10.2.0.11,muc,master+etcd
 cp3,10.3.0.11,ber,master+etcd
@@ -93,7 +93,9 @@ it.each([[['fra']], [['fra', 'ber']]])('blames no lost holder for the VIP: %s', 
   const draft = new DesignDraft(index);
   for (const command of answers[1]!.commands) draft.run(command);
   const { scenario, report } = simulateLossOf(draft.index, ...sites);
-  expect(timelineOf(draft.index, scenario, report.sides[0]!).map(({ what }) => en(what))).toEqual([
+  expect(
+    failureTimelineOf(draft.index, scenario, report.sides[0]!).map(({ what }) => en(what)),
+  ).toEqual([
     expect.stringContaining('The API stops: f5-b cannot take over'),
     'Pods on other hosts keep running',
   ]);

@@ -5,12 +5,12 @@ import type { UnknownFact } from '../../design/model/unknown.ts';
 import type { Scenario } from '../analysis/verdict.ts';
 import { hostsPossiblyIn } from '../unknown/location-question.ts';
 import { questionOf } from '../unknown/questions.ts';
-import { namesakesOf } from '../unknown/same-location-question.ts';
-import { allGuesses } from './place-facts.ts';
+import { similarLocationIds } from '../unknown/same-location-question.ts';
+import { allGuessedFacts } from './place-facts.ts';
 
 /** For each guessed fact, the designs that result from each possible answer to its question. */
 const designsPerAnswer = memoizeWeak((index: TopologyIndex) =>
-  allGuesses(index).map((fact) => ({
+  allGuessedFacts(index).map((fact) => ({
     fact,
     designs: (questionOf(index, fact)?.answers ?? []).map(({ commands }) => {
       const draft = new DesignDraft(index);
@@ -24,7 +24,7 @@ const designsPerAnswer = memoizeWeak((index: TopologyIndex) =>
  * Returns the guessed facts for which another answer makes the scenario worse, alone or if the
  * hosts with an uncertain location fail too.
  */
-export function decisiveGuesses(
+export function guessesAffectingScenario(
   index: TopologyIndex,
   scenario: Scenario,
   isWorse: (design: TopologyIndex, scenario: Scenario) => boolean,
@@ -57,5 +57,5 @@ function possiblyAlsoFailed(
   failed: readonly string[],
 ): readonly string[] {
   if (unknown.fact === 'location') return hostsPossiblyIn(index, unknown, failed);
-  return unknown.fact === 'same-location' ? namesakesOf(index, unknown, failed) : [];
+  return unknown.fact === 'same-location' ? similarLocationIds(index, unknown, failed) : [];
 }

@@ -4,7 +4,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { sayVerdict } from './say-verdict.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { afterAnswer, openSentence } from '../../testing/open-verdict.ts';
+import { answerFirstQuestion, conditionalVerdictText } from '../../testing/open-verdict.ts';
 
 describe('devices of an external load balancer at unknown locations', () => {
   const design = (...devices: { name: string; failureDomain?: string }[]): Topology =>
@@ -29,11 +29,11 @@ describe('devices of an external load balancer at unknown locations', () => {
     ],
   ])('%s', (_, devices, apart, together) => {
     const before = design(...devices);
-    expect(openSentence(before)).toBe(expected);
-    const yes = afterAnswer(before, 'They are');
+    expect(conditionalVerdictText(before)).toBe(expected);
+    const yes = answerFirstQuestion(before, 'They are');
     expect([devicesOf(yes.after), yes.unknown, yes.sentence]).toEqual([apart, [], undefined]);
     expect(yes.rules).not.toContain('lb/external-devices');
-    const no = afterAnswer(before, `All devices are in ${together[0]}`);
+    const no = answerFirstQuestion(before, `All devices are in ${together[0]}`);
     expect([devicesOf(no.after), no.unknown, no.sentence]).toEqual([together, [], undefined]);
     expect(no.rules).toContain('lb/external-devices');
   });
@@ -41,7 +41,7 @@ describe('devices of an external load balancer at unknown locations', () => {
   it('do not matter if two others are in different zones', () => {
     const [a, b] = ['zone-a', 'zone-b'];
     const placed = design({ name: 'a', failureDomain: a }, { name: 'b', failureDomain: b });
-    expect(openSentence(placed)).toBeUndefined();
+    expect(conditionalVerdictText(placed)).toBeUndefined();
   });
 });
 
@@ -52,10 +52,13 @@ describe('an external load balancer in two sites', () => {
     .externalLoadBalancer(['zone-a', 'zone-b'], { siteFailover: undefined })
     .build();
   const verdictAfter = (answer: string): string =>
-    renderMessage(sayVerdict(indexTopology(afterAnswer(design, answer).after)).sentence, 'en');
+    renderMessage(
+      sayVerdict(indexTopology(answerFirstQuestion(design, answer).after)).sentence,
+      'en',
+    );
 
   it('survives a zone only if its address moves', () => {
-    expect(openSentence(design)).toBe(
+    expect(conditionalVerdictText(design)).toBe(
       'Survives any one host or zone, if the address of “f5” moves between sites.',
     );
     expect(verdictAfter('By BGP')).toBe('Survives any one host or zone');
@@ -65,7 +68,9 @@ describe('an external load balancer in two sites', () => {
   });
 
   it('names the only device that serves, and promises nothing for hosts', () => {
-    const { notes, signs } = sayVerdict(indexTopology(afterAnswer(design, 'It cannot move').after));
+    const { notes, signs } = sayVerdict(
+      indexTopology(answerFirstQuestion(design, 'It cannot move').after),
+    );
     expect(notes.map((note) => renderMessage(note, 'en'))).toEqual([
       'The loss of f5-1 is fatal, too',
     ]);

@@ -10,7 +10,7 @@ import { applyFix } from '../diagnostics/fix.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { questionOf } from '../unknown/questions.ts';
 import { ruleById } from '../diagnostics/registry.ts';
-import { afterAnswer, openSentence } from '../../testing/open-verdict.ts';
+import { answerFirstQuestion, conditionalVerdictText } from '../../testing/open-verdict.ts';
 
 /** Three zones, with one load balancer in each of the first two. */
 const vipAcrossZones = (
@@ -77,7 +77,7 @@ describe('a VIP whose hosts may be in two subnets', () => {
     ],
   ])('%s', (_, builder, expected) => {
     const design = builder.build();
-    expect(openSentence(design)).toBe(expected);
+    expect(conditionalVerdictText(design)).toBe(expected);
     const { diagnostics, unknown } = checkDesign(indexTopology(design));
     expect(diagnostics.map(({ rule }) => rule)).not.toContain('lb/vip-subnet');
     expect(unknown.map(({ fact }) => fact)).toEqual(['subnet']);
@@ -85,14 +85,14 @@ describe('a VIP whose hosts may be in two subnets', () => {
 
   it('takes an answer', () => {
     const design = vipAcrossZones(['10.20.1.5', '10.20.2.5'], '10.20.1.100').build();
-    const yes = afterAnswer(design, 'They do');
+    const yes = answerFirstQuestion(design, 'They do');
     expect(yes.after.network.hostSubnets).toEqual([{ cidr: '10.20.0.0/22', stretched: true }]);
     expect([yes.rules.includes('lb/vip-subnet'), yes.unknown, yes.sentence]).toEqual([
       false,
       [],
       undefined,
     ]);
-    const no = afterAnswer(design, 'They don’t');
+    const no = answerFirstQuestion(design, 'They don’t');
     expect([no.rules.includes('lb/vip-subnet'), no.unknown, no.sentence]).toEqual([
       true,
       [],
@@ -146,10 +146,10 @@ describe('parts that no file names', () => {
       'On the masters',
     ],
   ])('%s', (_, design, expected, yes, no) => {
-    expect(openSentence(design)).toBe(expected);
+    expect(conditionalVerdictText(design)).toBe(expected);
     const before = checkDesign(indexTopology(design)).diagnostics.map(({ rule }) => rule);
     expect(before).not.toContain('failure-domain/host-not-survived');
-    const good = afterAnswer(design, yes);
+    const good = answerFirstQuestion(design, yes);
     // The answer adds elements, whose addresses and settings are still unknown.
     const ofNewParts = /address$|^etcd-|^certificate/;
     expect(good.unknown.filter((fact) => !ofNewParts.test(fact))).toEqual([]);
@@ -158,7 +158,7 @@ describe('parts that no file names', () => {
     expect(good.rules).not.toContain('failure-domain/host-not-survived');
     expect(good.rules).not.toContain('network/ip-invalid');
     expect(good.rules).not.toContain('lb/vip-missing');
-    const bad = afterAnswer(design, no);
+    const bad = answerFirstQuestion(design, no);
     expect([bad.unknown, bad.sentence]).toEqual([[], undefined]);
     expect(bad.rules.filter((rule) => ruleById.get(rule)?.explains)).not.toEqual([]);
   });
@@ -169,21 +169,21 @@ describe('parts that no file names', () => {
       'load-balancers',
       'masters',
     );
-    expect(openSentence(design)).toBe(
+    expect(conditionalVerdictText(design)).toBe(
       'Survives any one host, if there are more masters and there is a second load balancer.',
     );
   });
 
   it('takes etcd to be on the masters, and says so', () => {
     const design = topology().stacked(1).loadBalancers(2).vip('10.0.0.100');
-    expect(openSentence(listing(design, 'masters', 'etcd-placement'))).toBe(
+    expect(conditionalVerdictText(listing(design, 'masters', 'etcd-placement'))).toBe(
       'Survives any one host, if there are more masters and etcd runs on the masters.',
     );
   });
 
   it('says nothing if the answer changes nothing', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
-    expect(openSentence(listing(design, 'load-balancers', 'masters'))).toBeUndefined();
+    expect(conditionalVerdictText(listing(design, 'load-balancers', 'masters'))).toBeUndefined();
   });
 });
 
@@ -259,16 +259,16 @@ describe('a wide prefix length of a VIP', () => {
     ['with IPv6', ['fd00:0:0:1::5', 'fd00:0:0:2::5'], 'fd00:0:0:1::9', 48, 'fd00::/48'],
   ] as const)('does not show that zones share a subnet: %s', (_, addresses, vip, prefix, cidr) => {
     const design = wide(addresses, vip, prefix).build();
-    expect(openSentence(design)).toMatch(
+    expect(conditionalVerdictText(design)).toMatch(
       /zone, if (FRA-1 and MUC-2|MUC-2 and FRA-1) share a subnet\.$/,
     );
 
-    const yes = afterAnswer(design, 'They do');
+    const yes = answerFirstQuestion(design, 'They do');
     expect(subnets(yes.after)).toEqual([cidr]);
     expect(yes.rules.filter((rule) => rule.startsWith('lb/vip'))).toEqual([]);
     expect(yes.sentence).toBeUndefined();
 
-    const no = afterAnswer(design, 'They don’t');
+    const no = answerFirstQuestion(design, 'They don’t');
     expect(computeVerdict(indexTopology(no.after)).tolerates.zone?.tolerated).toBe(0);
     expect(no.rules).toContain('lb/vip-subnet');
     expect(no.sentence).toBeUndefined();
@@ -280,7 +280,7 @@ describe('a wide prefix length of a VIP', () => {
         for (const domain of failureDomains) domain.kind = 'region';
       })
       .build();
-    expect(openSentence(design)).toMatch(/region, if .* share a subnet\.$/);
+    expect(conditionalVerdictText(design)).toMatch(/region, if .* share a subnet\.$/);
   });
 
   it('is enough inside one zone, and for neighbouring addresses', () => {
@@ -316,5 +316,5 @@ http {
 `,
   });
   expect(alarms).not.toEqual([]);
-  expect(openSentence(design)).toBeUndefined();
+  expect(conditionalVerdictText(design)).toBeUndefined();
 });

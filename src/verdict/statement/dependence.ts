@@ -1,15 +1,15 @@
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { toleranceKinds, type Verdict } from '../analysis/verdict.ts';
-import { stopsOf, withoutStops } from '../conditions/stops.ts';
-import { bestCase, openLayers } from '../unknown/best-case.ts';
-import { verdictIfApart } from './placed-apart.ts';
-import { conditionOf, guessOf } from '../unknown/questions.ts';
-import { allGuesses } from './place-facts.ts';
-import { isSketch } from '../../design/graph/sketch.ts';
+import { configFaultsOf, withoutConfigFaults } from '../conditions/stops.ts';
+import { bestCase, unknownLayerFacts } from '../unknown/best-case.ts';
+import { verdictIfPlacedApart } from './placed-apart.ts';
+import { conditionOf, assumedAnswerOf } from '../unknown/questions.ts';
+import { allGuessedFacts } from './place-facts.ts';
+import { lacksMastersOrEtcd } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { joinMessagesWith, localizedTexts, type Message } from '../../design/model/message.ts';
 import { memoizeWeak } from '../../design/model/memoize.ts';
-import { factKey, isAboutCells, type UnknownFact } from '../../design/model/unknown.ts';
+import { factKey, isHostListCellFact, type UnknownFact } from '../../design/model/unknown.ts';
 
 /**
  * How a result improves if some unknown facts have their favourable answers. The design as drawn
@@ -30,21 +30,25 @@ const texts = localizedTexts({ both: { en: '{one} and {next}', as: 'conditions' 
  * Returns the unknown facts that a result depends on. Undefined if the best case changes nothing.
  * @param resultOf what is compared. By default, what the design survives
  */
-export function dependenceOf(
+export function dependenceOnUnknowns(
   index: TopologyIndex,
   resultOf: (index: TopologyIndex) => string = survivalKey,
 ): Dependence | undefined {
-  const all = openFacts(index);
+  const all = unknownsThatMayHelp(index);
   if (all.length === 0) return undefined;
-  const best = resultOf(ifGood(index, all));
-  const facts = neededFacts(all, (some) => resultOf(ifGood(index, some)) === best);
-  const conditions = conditionsOf(index, facts);
+  const best = resultOf(withBestAnswers(index, all));
+  const facts = minimalFactSubset(all, (some) => resultOf(withBestAnswers(index, some)) === best);
+  const conditions = conditionClausesOf(index, facts);
   if (conditions.length === 0) return undefined;
-  return { facts, condition: allConditions(conditions), index: ifGood(index, facts) };
+  return {
+    facts,
+    condition: joinConditionClauses(conditions),
+    index: withBestAnswers(index, facts),
+  };
 }
 
 /** Returns a minimal subset of `all` for which `areEnough` is still true. */
-export function neededFacts(
+export function minimalFactSubset(
   all: readonly UnknownFact[],
   areEnough: (facts: readonly UnknownFact[]) => boolean,
 ): readonly UnknownFact[] {
@@ -59,7 +63,7 @@ export function neededFacts(
  * Returns the clauses for “if …”, without duplicates: the favourable answer to each of `facts`, and
  * the assumed answer to each of `guesses`.
  */
-export function conditionsOf(
+export function conditionClausesOf(
   index: TopologyIndex,
   facts: readonly UnknownFact[],
   guesses: readonly UnknownFact[] = [],
@@ -67,29 +71,32 @@ export function conditionsOf(
   const conditions = [
     // Guesses about cells of an imported host list come first, so that the first condition matches
     // the first question that the user is asked.
-    ...[...guesses.filter(isAboutCells), ...facts].flatMap(
+    ...[...guesses.filter(isHostListCellFact), ...facts].flatMap(
       (fact) => conditionOf(index, fact) ?? [],
     ),
-    ...guesses.flatMap((fact) => guessOf(index, fact) ?? []),
+    ...guesses.flatMap((fact) => assumedAnswerOf(index, fact) ?? []),
   ];
   return [...new Map(conditions.map((each) => [JSON.stringify(each), each])).values()];
 }
 
-export function allConditions(conditions: readonly Message[]): Message {
+export function joinConditionClauses(conditions: readonly Message[]): Message {
   return joinMessagesWith(texts.both, conditions);
 }
 
 /** Returns the unknown facts whose favourable answer could improve the verdict. */
-export function openFacts(index: TopologyIndex): readonly UnknownFact[] {
-  const assumed = stopsOf(index).flatMap(({ assumes }) => assumes ?? []);
-  const facts = [...openLayers(index), ...assumed];
+export function unknownsThatMayHelp(index: TopologyIndex): readonly UnknownFact[] {
+  const assumed = configFaultsOf(index).flatMap(({ assumes }) => assumes ?? []);
+  const facts = [...unknownLayerFacts(index), ...assumed];
   return [...new Map(facts.map((fact) => [factKey(fact), fact])).values()];
 }
 
 const bestCaseCacheOf = memoizeWeak<TopologyIndex, Map<string, TopologyIndex>>(() => new Map());
 
 /** Returns the design as it would be with the favourable answer to each of `facts`. Cached. */
-export function ifGood(index: TopologyIndex, facts: readonly UnknownFact[]): TopologyIndex {
+export function withBestAnswers(
+  index: TopologyIndex,
+  facts: readonly UnknownFact[],
+): TopologyIndex {
   if (facts.length === 0) return index;
   const keys = facts.map(factKey).toSorted();
   const cases = bestCaseCacheOf(index);
@@ -100,7 +107,7 @@ export function ifGood(index: TopologyIndex, facts: readonly UnknownFact[]): Top
       // Otherwise that answer would not help.
       fact !== undefined &&
       (keys.includes(factKey(fact)) || !index.elements.has(fact.element ?? ''));
-    found = withoutStops(bestCase(index, facts), ({ assumes }) => isGood(assumes));
+    found = withoutConfigFaults(bestCase(index, facts), ({ assumes }) => isGood(assumes));
     cases.set(keys.join(), found);
   }
   return found;
@@ -108,7 +115,7 @@ export function ifGood(index: TopologyIndex, facts: readonly UnknownFact[]): Top
 
 /** Returns a string that is equal for two designs if they have the same failure tolerances. */
 export function survivalKey(index: TopologyIndex): string {
-  if (isSketch(index)) return 'sketch';
+  if (lacksMastersOrEtcd(index)) return 'sketch';
   const { intact, tolerates, single } = computeVerdict(index);
   const tolerated = toleranceKinds.map((kind) =>
     kind === 'component'
@@ -130,13 +137,13 @@ export interface BetterCase extends Omit<Dependence, 'index'> {
  * Returns the best-case verdict with its conditions. Null if the verdict depends on no unknown
  * fact.
  */
-export function betterCaseOf(index: TopologyIndex): BetterCase | null {
-  const { facts = [], index: better = index } = dependenceOf(index) ?? {};
-  const verdict = verdictIfApart(better);
+export function bestCaseVerdictOf(index: TopologyIndex): BetterCase | null {
+  const { facts = [], index: better = index } = dependenceOnUnknowns(index) ?? {};
+  const verdict = verdictIfPlacedApart(better);
   const survives = toleranceKinds.some((kind) => (verdict.tolerates[kind]?.tolerated ?? 0) > 0);
   const keys = new Set(facts.map(factKey));
-  const guesses = survives ? allGuesses(index).filter((each) => !keys.has(factKey(each))) : [];
-  const conditions = conditionsOf(index, facts, guesses);
+  const guesses = survives ? allGuessedFacts(index).filter((each) => !keys.has(factKey(each))) : [];
+  const conditions = conditionClausesOf(index, facts, guesses);
   if (conditions.length === 0) return null;
-  return { facts: [...facts, ...guesses], condition: allConditions(conditions), verdict };
+  return { facts: [...facts, ...guesses], condition: joinConditionClauses(conditions), verdict };
 }

@@ -29,7 +29,7 @@ const typingErrors = localizedTexts({
 });
 
 /** Names a typing error, or says why the installer or etcd refuses to install the cluster. */
-export function describeRefusal({ rule, says, data }: InstallRefusal): Message {
+export function describeInstallBlocker({ rule, says, data }: InstallRefusal): Message {
   if (rule === 'network/ip-duplicate' || rule === 'lb/vip-is-host-ip')
     return message(typingErrors.sameAddress, data);
   if (rule === 'control-plane/unusable-setting') return message(typingErrors.notAName, data);

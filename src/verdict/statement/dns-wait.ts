@@ -1,7 +1,7 @@
 import { impliedProxyOf } from '../../design/graph/installer-proxy.ts';
 import { apiEndpointOf } from '../../design/graph/endpoint-target.ts';
 import { backendsOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
-import { openConnectionWait, waitForNextAddress } from '../../design/model/dns-settings.ts';
+import { openConnectionWait, dnsFallbackSeconds } from '../../design/model/dns-settings.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 
 const texts = localizedTexts({
@@ -19,5 +19,5 @@ export function dnsWaitNotes(index: TopologyIndex): Message[] {
   const addresses = endpoint?.kind === 'dns' ? backendsOf(index, endpoint.id).length : 0;
   if (addresses < 2) return [];
   const text = impliedProxyOf(index) === undefined ? texts.wait : texts.outside;
-  return [message(text, { wait: waitForNextAddress(1, addresses), open: openConnectionWait })];
+  return [message(text, { wait: dnsFallbackSeconds(1, addresses), open: openConnectionWait })];
 }

@@ -5,7 +5,7 @@ import { hasFault } from '../../design/model/faults.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { faultyElements } from '../conditions/imported-faults.ts';
-import { advertisesFront } from '../conditions/masters.ts';
+import { foreignAdvertiseAddress } from '../conditions/masters.ts';
 import type { Stop } from '../conditions/stops.ts';
 
 const texts = localizedTexts({
@@ -22,7 +22,7 @@ interface Failing {
  * Returns notes on requests that fail although every part runs, such as x509 errors. The failure
  * analysis does not model these.
  */
-export function failingRequests(index: TopologyIndex): Failing[] {
+export function unmodelledRequestFailures(index: TopologyIndex): Failing[] {
   const { cluster, checks } = index.topology;
   const usesName = Boolean(cluster.endpoint) && canonicalIp(cluster.endpoint) === undefined;
   const uncertified = faultyElements(index).filter(
@@ -34,7 +34,7 @@ export function failingRequests(index: TopologyIndex): Failing[] {
       note: message(texts.certificate),
       cause: { rule: 'lb/imported-fault', about: id },
     })),
-    ...advertisesFront(index).map(() => ({
+    ...foreignAdvertiseAddress(index).map(() => ({
       note: message(texts.advertised),
       cause: { rule: 'control-plane/bind-address', about: 'cluster' },
     })),

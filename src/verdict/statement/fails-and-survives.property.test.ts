@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { arbitraryLikelyDesign, asRunning } from '../../testing/arbitrary-installer.ts';
+import { arbitraryLikelyDesign, withImportedVariants } from '../../testing/arbitrary-installer.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { sayVerdict } from './say-verdict.ts';
 
 it('says “Survives” after “Fails” only of another kind of loss', () => {
   const reached = countCases(10);
   fc.assert(
-    fc.property(asRunning(arbitraryLikelyDesign), (design) => {
+    fc.property(withImportedVariants(arbitraryLikelyDesign), (design) => {
       const index = indexTopology(design);
       const { sentence, notes, ids } = sayVerdict(index);
       const [first = '', ...more] = [sentence, ...notes].map((each) => renderMessage(each, 'en'));

@@ -15,8 +15,8 @@ import { questionOf } from '../unknown/questions.ts';
 import { explainScenario } from '../analysis/scenario/explain-scenario.ts';
 import { evaluateScenario } from '../analysis/evaluate.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { sayFailure } from './say-failure.ts';
-import { allGuesses, placeFacts } from './place-facts.ts';
+import { summariseFailure } from './say-failure.ts';
+import { allGuessedFacts, placementUnknowns } from './place-facts.ts';
 
 /** One to five sites, with every host in a location. */
 const placed = fc
@@ -107,7 +107,11 @@ it('any answers end the questions, and each keeps the stated locations', () => {
   fc.assert(
     fc.property(placed, exits, fc.nat(20), (design, moves, choice) => {
       let index = moves.reduce(withHostMovedOut, indexTopology(design));
-      for (let [fact] = placeFacts(index); fact !== undefined; [fact] = placeFacts(index)) {
+      for (
+        let [fact] = placementUnknowns(index);
+        fact !== undefined;
+        [fact] = placementUnknowns(index)
+      ) {
         const { answers } = questionOf(index, fact)!;
         const { label, commands } = answers[choice % answers.length]!;
         const after = afterCommand(index, { type: 'batch', label, commands });
@@ -128,7 +132,7 @@ it('a failure that answers make fatal is amber and has a condition', () => {
   fc.assert(
     fc.property(placed, exits, fc.nat(20), (design, moves, choice) => {
       const index = moves.reduce(withHostMovedOut, indexTopology(design));
-      const after = allGuesses(index).reduce((now, fact) => {
+      const after = allGuessedFacts(index).reduce((now, fact) => {
         const answers = questionOf(now, fact)?.answers ?? [];
         const answer = answers[choice % answers.length];
         return answer
@@ -138,7 +142,10 @@ it('a failure that answers make fatal is amber and has a condition', () => {
       for (const id of [...index.domains.keys(), ...index.hosts.keys()]) {
         if (stops(index, id) || !stops(after, id)) continue;
         const scenario = { failed: [id] };
-        const said = sayFailure(index, { scenario, report: explainScenario(index, scenario) })!;
+        const said = summariseFailure(index, {
+          scenario,
+          report: explainScenario(index, scenario),
+        })!;
         decided(design);
         expect(`${id} ${said.colour} ${renderMessage(said.result, 'en')}`).toMatch(
           / amber .*, if /,
@@ -162,7 +169,11 @@ it('the good answers give what the verdict promised', () => {
       let index = moves.reduce(withHostMovedOut, indexTopology(design));
       const before = sayVerdict(index);
       fc.pre(before.likely === 'survives' && before.facts.length > 0);
-      for (let [fact] = placeFacts(index); fact !== undefined; [fact] = placeFacts(index)) {
+      for (
+        let [fact] = placementUnknowns(index);
+        fact !== undefined;
+        [fact] = placementUnknowns(index)
+      ) {
         const { label, commands } = questionOf(index, fact)!.answers[0]!;
         index = afterCommand(index, { type: 'batch', label, commands });
       }

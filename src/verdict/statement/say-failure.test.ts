@@ -3,11 +3,11 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
 import { explainScenario } from '../analysis/scenario/explain-scenario.ts';
-import { sayFailure } from './say-failure.ts';
+import { summariseFailure } from './say-failure.ts';
 
 function resultOfLosing(design: TopologyBuilder, id: string) {
   const [index, scenario] = [indexTopology(design.vip('10.0.0.100').build()), { failed: [id] }];
-  const { colour, result, effect } = sayFailure(index, {
+  const { colour, result, effect } = summariseFailure(index, {
     scenario,
     report: explainScenario(index, scenario),
   })!;

@@ -3,14 +3,14 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { ordinaryDesign } from '../../testing/ordinary-design.ts';
-import { frontChoices } from '../advice/front-choices.ts';
+import { loadBalancingChoices } from '../advice/front-choices.ts';
 import { verdictColour } from './statement.ts';
 
 it('marks each front like its verdict, if another front shows that the rest is sound', () => {
   const count = countCases();
   fc.assert(
     fc.property(ordinaryDesign, (design) => {
-      const choices = frontChoices(indexTopology(design));
+      const choices = loadBalancingChoices(indexTopology(design));
       fc.pre(choices.some(({ verdict }) => verdictColour(verdict) === 'green'));
       count(design);
       // Skip `nodeProxy`. Its verdict is green for the nodes, while its mark also rates clients

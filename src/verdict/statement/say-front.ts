@@ -1,5 +1,5 @@
 import { apiEndpointOf, masterOfOutsideClients } from '../../design/graph/endpoint-target.ts';
-import { isSketch } from '../../design/graph/sketch.ts';
+import { lacksMastersOrEtcd } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { hasDevices } from '../../design/model/schema/endpoint-traits.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
@@ -7,10 +7,15 @@ import type { UnknownFact } from '../../design/model/unknown.ts';
 import type { VerdictColour } from '../analysis/colour.ts';
 import { computeVerdict } from '../analysis/compute-verdict.ts';
 import type { ClusterState } from '../analysis/verdict.ts';
-import { allConditions, conditionsOf, ifGood, openFacts } from './dependence.ts';
-import { fatalLosses } from './fatal-losses.ts';
-import { describeFatal } from './headline.ts';
-import { allGuesses } from './place-facts.ts';
+import {
+  joinConditionClauses,
+  conditionClausesOf,
+  withBestAnswers,
+  unknownsThatMayHelp,
+} from './dependence.ts';
+import { singlePointsOfFailure } from './fatal-losses.ts';
+import { describeFatalLosses } from './headline.ts';
+import { allGuessedFacts } from './place-facts.ts';
 import { sayVerdict } from './say-verdict.ts';
 
 const texts = localizedTexts({
@@ -32,13 +37,13 @@ export interface FrontMark {
 }
 
 /** Judges the endpoint and the load balancers. Losses that only etcd or the masters cause do not count. */
-export function sayFront(index: TopologyIndex): FrontMark {
+export function rateLoadBalancing(index: TopologyIndex): FrontMark {
   const unjudged = { colour: undefined, sentence: message(texts.unjudged) };
   if (apiEndpointOf(index)?.kind === 'direct')
     return { colour: 'red', sentence: message(texts.direct) };
-  if (isSketch(index)) return unjudged;
-  const open = openFacts(index);
-  const best = ifGood(index, open);
+  if (lacksMastersOrEtcd(index)) return unjudged;
+  const open = unknownsThatMayHelp(index);
+  const best = withBestAnswers(index, open);
   const verdict = computeVerdict(best);
   const { intact, refusal } = verdict;
   if (refusal !== undefined) {
@@ -50,27 +55,27 @@ export function sayFront(index: TopologyIndex): FrontMark {
     const colour = intact.api === 'partial' ? 'amber' : 'red';
     return { colour, sentence: sayVerdict(index).sentence };
   }
-  const losses = fatalLosses(best, verdict).filter(
+  const losses = singlePointsOfFailure(best, verdict).filter(
     ({ id, state }) => index.elements.has(id) && isBalancingAtFault(best, state),
   );
-  const fatal = describeFatal(
+  const fatal = describeFatalLosses(
     best,
     losses.filter(({ state }) => state.api === 'unavailable'),
   ).short;
   if (fatal !== undefined) return { colour: 'red', sentence: fatal };
   const isAboutBalancing = ({ fact, element = '' }: UnknownFact): boolean =>
     fact === 'movable-address' || isPartOfBalancing(index, element);
-  const conditions = conditionsOf(
+  const conditions = conditionClausesOf(
     index,
     open.filter(isAboutBalancing),
-    allGuesses(index).filter(isAboutBalancing),
+    allGuessedFacts(index).filter(isAboutBalancing),
   );
   const weakness =
     conditions.length > 0
-      ? message(texts.depends, { condition: allConditions(conditions) })
+      ? message(texts.depends, { condition: joinConditionClauses(conditions) })
       : masterOfOutsideClients(index)
         ? message(texts.forNodes)
-        : describeFatal(best, losses).short;
+        : describeFatalLosses(best, losses).short;
   return { colour: weakness ? 'amber' : 'green', sentence: weakness ?? message(texts.sound) };
 }
 

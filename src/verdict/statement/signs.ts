@@ -1,23 +1,26 @@
-import { verdictIfApart } from './placed-apart.ts';
-import { allGuesses } from './place-facts.ts';
+import { verdictIfPlacedApart } from './placed-apart.ts';
+import { allGuessedFacts } from './place-facts.ts';
 import { toleranceKinds } from '../analysis/verdict.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import type { Sign, SaidVerdict } from './statement.ts';
 import { colourOfStates } from '../analysis/colour.ts';
-import { onlyServingDevice, fatalLosses } from './fatal-losses.ts';
+import { onlyServingDevice, singlePointsOfFailure } from './fatal-losses.ts';
 
 /**
  * Returns the badges that summarise the verdict in pictures: one for hosts, and one for each kind
  * of failure domain whose loss is survived or fatal.
  */
-export function survivalSigns(
+export function verdictBadgesOf(
   index: TopologyIndex,
   likely: TopologyIndex,
   { state, fatal, losesRequests }: Omit<SaidVerdict, 'signs'>,
 ): readonly Sign[] {
-  const [sure, hoped] = [verdictIfApart(index).tolerates, verdictIfApart(likely).tolerates];
-  const isStated = allGuesses(index).length === 0;
-  const losses = fatalLosses(likely, verdictIfApart(likely));
+  const [sure, hoped] = [
+    verdictIfPlacedApart(index).tolerates,
+    verdictIfPlacedApart(likely).tolerates,
+  ];
+  const isStated = allGuessedFacts(index).length === 0;
+  const losses = singlePointsOfFailure(likely, verdictIfPlacedApart(likely));
   const signs = toleranceKinds.flatMap((kind): Sign[] => {
     const { tolerated, exhaustive } = hoped[kind] ?? {};
     if (kind === 'component' || tolerated === undefined) return [];

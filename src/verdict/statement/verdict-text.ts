@@ -3,8 +3,8 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { describeOwnDowntime } from '../analysis/exact/downtime-notes.ts';
 import { survivalKey } from './dependence.ts';
-import { likelyCase, sayVerdict } from './say-verdict.ts';
-import { apiLikelyWorks, asSentences, wholeStatement } from './statement.ts';
+import { withLikelyAnswers, sayVerdict } from './say-verdict.ts';
+import { apiLikelyWorks, asSentences, fullVerdictText } from './statement.ts';
 
 const texts = localizedTexts({
   sentences: '{one} {next}',
@@ -15,17 +15,18 @@ const texts = localizedTexts({
  * Describes the downtime with the likely answers: “About 1 minute down a year”. Undefined if the
  * API does not work.
  */
-export function sayDowntime(index: TopologyIndex): Message | undefined {
+export function describeLikelyDowntime(index: TopologyIndex): Message | undefined {
   const said = sayVerdict(index);
   // Show no downtime if only assumed elements are fatal, because they would dominate the figure.
   const isGuess = said.state === 'depends' && said.condition === undefined;
-  const own = apiLikelyWorks(said) && !isGuess ? availabilityOf(likelyCase(index))?.own : undefined;
+  const own =
+    apiLikelyWorks(said) && !isGuess ? availabilityOf(withLikelyAnswers(index))?.own : undefined;
   return own && describeOwnDowntime(index.topology, own);
 }
 
 /** The whole verdict, and then the downtime. */
 export function verdictWithDowntime(index: TopologyIndex): Message {
-  const [one, downtime] = [wholeStatement(sayVerdict(index)), sayDowntime(index)];
+  const [one, downtime] = [fullVerdictText(sayVerdict(index)), describeLikelyDowntime(index)];
   return downtime === undefined
     ? one
     : message(texts.sentences, { one, next: asSentences([downtime]) });
@@ -35,6 +36,8 @@ export function verdictWithDowntime(index: TopologyIndex): Message {
  * Returns a warning for tables, whose figures count uncertain parts as failed. Undefined if the
  * likely answers give the same tolerances.
  */
-export function figuresCaveat(index: TopologyIndex): Message | undefined {
-  return survivalKey(index) === survivalKey(likelyCase(index)) ? undefined : message(texts.worse);
+export function worstCaseFiguresNote(index: TopologyIndex): Message | undefined {
+  return survivalKey(index) === survivalKey(withLikelyAnswers(index))
+    ? undefined
+    : message(texts.worse);
 }

@@ -1,14 +1,14 @@
-import { endpointOfKind } from '../../design/commands/layers/front.ts';
+import { ensureEndpointOfKind } from '../../design/commands/layers/front.ts';
 import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { ipFamily } from '../../design/model/ip.ts';
 import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
-import { listedUnknown, type UnknownFact } from '../../design/model/unknown.ts';
+import { listedUnknownFacts, type UnknownFact } from '../../design/model/unknown.ts';
 import { closeUnknownFact } from './as-found.ts';
 import { answers, type Definition } from './definition.ts';
 
 /** Asks whether a load balancer really exists that the import assumed although no file shows it. */
-export function inventedQuestion(index: TopologyIndex, unknown: UnknownFact): Definition {
+export function assumedBalancerQuestion(index: TopologyIndex, unknown: UnknownFact): Definition {
   const endpoint = index.endpoints.get(unknown.element ?? '');
   if (endpoint !== undefined && isOutsideBalancer(endpoint)) {
     return {
@@ -22,14 +22,14 @@ export function inventedQuestion(index: TopologyIndex, unknown: UnknownFact): De
             { en: 'No, kube-vip holds it' },
             (draft) => {
               draft.run(closeUnknownFact(index, unknown));
-              endpointOfKind(draft, endpoint, 'kube-vip');
+              ensureEndpointOfKind(draft, endpoint, 'kube-vip');
             },
             'kube-vip',
           ],
         }),
     };
   }
-  const alike = listedUnknown(index.topology).filter(
+  const alike = listedUnknownFacts(index.topology).filter(
     ({ fact, element = '' }) => fact === 'invented' && index.components.has(element),
   );
   return {

@@ -8,7 +8,7 @@ import { joinWithAnd } from '../../design/model/join-list.ts';
 import { failureDomainKindNames } from '../../design/model/kind-names.ts';
 import { memoizeWeak } from '../../design/model/memoize.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { locationsOf } from '../../design/model/outside-balancer.ts';
+import { endpointLocationIds } from '../../design/model/outside-balancer.ts';
 import type { FailureDomain } from '../../design/model/topology.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import type { Definition, FurtherAnswer } from './definition.ts';
@@ -211,7 +211,7 @@ function isBlankLocation({ topology, hostsIn, domainsIn }: TopologyIndex, id: st
   return (
     !hostsIn.has(id) &&
     !domainsIn.has(id) &&
-    !topology.endpoints.flatMap(locationsOf).includes(id) &&
+    !topology.endpoints.flatMap(endpointLocationIds).includes(id) &&
     [...hostSubnets, ...firewalls].every(({ failureDomain }) => failureDomain !== id)
   );
 }

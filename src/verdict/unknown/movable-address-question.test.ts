@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { DesignDraft } from '../../design/commands/draft.ts';
-import { switchFront } from '../../design/commands/layers/front.ts';
+import { switchLoadBalancing } from '../../design/commands/layers/front.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
@@ -35,7 +35,7 @@ it('asks in which zones the load balancer of another cloud runs', () => {
     topology().cluster({ environment: 'other' }).zones(3).stacked(3).build(),
   );
   const draft = new DesignDraft(index);
-  switchFront(draft, 'cloud');
+  switchLoadBalancing(draft, 'cloud');
   const { answers } = questionOf(draft.index, sayVerdict(draft.index).facts[0]!)!;
   const designs = answers.map(({ commands }) => runCommands(draft.index.topology, ...commands));
   expect(designs.map((each) => verdictColour(sayVerdict(indexTopology(each))))).toEqual([

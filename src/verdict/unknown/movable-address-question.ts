@@ -1,7 +1,7 @@
 import type { DesignDraft } from '../../design/commands/draft.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { virtualIps } from '../../design/graph/virtual-ips.ts';
-import { canAddressMove } from '../../design/model/environment.ts';
+import { supportsFloatingVip } from '../../design/model/environment.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import type { Definition } from './definition.ts';
 
@@ -9,8 +9,8 @@ import type { Definition } from './definition.ts';
  * Returns the open fact `movable-address` if the design has a VIP in a cloud that may not support
  * one.
  */
-export function unknownAddressMoves(index: TopologyIndex): readonly UnknownFact[] {
-  const isOpen = canAddressMove(index.topology.cluster) === undefined;
+export function unknownVipSupport(index: TopologyIndex): readonly UnknownFact[] {
+  const isOpen = supportsFloatingVip(index.topology.cluster) === undefined;
   return isOpen && virtualIps(index).length > 0 ? [{ fact: 'movable-address' }] : [];
 }
 

@@ -1,17 +1,21 @@
 import { mergeLocations } from '../../design/commands/layers/merge-locations.ts';
-import { domainChain, hostsBelow, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import {
+  domainChain,
+  allHostsInDomain,
+  type TopologyIndex,
+} from '../../design/graph/topology-index.ts';
 import { devicesOf } from '../../design/model/devices.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import { failureDomainKindNames } from '../../design/model/kind-names.ts';
-import { spellingsOf } from '../../design/model/location-name.ts';
+import { fuzzyLocationKeys } from '../../design/model/location-name.ts';
 import { memoizeWeak } from '../../design/model/memoize.ts';
 import type { FailureDomain } from '../../design/model/topology.ts';
 import type { UnknownFact } from '../../design/model/unknown.ts';
 import { apiComponents, hostsOf } from '../../design/graph/domains.ts';
-import { locationsOf } from '../../design/model/outside-balancer.ts';
+import { endpointLocationIds } from '../../design/model/outside-balancer.ts';
 import type { CommonLoss, Definition } from './definition.ts';
 
-const spellings = memoizeWeak(({ name }: FailureDomain) => spellingsOf(name));
+const spellings = memoizeWeak(({ name }: FailureDomain) => fuzzyLocationKeys(name));
 
 /**
  * Maps each location that the API uses to the similarly named locations that may be the same one.
@@ -21,7 +25,7 @@ function similarlyNamedLocations(
 ): ReadonlyMap<FailureDomain, Set<FailureDomain>> {
   const used = [
     ...hostsOf(index, apiComponents(index)).map((host) => host.failureDomain),
-    ...index.topology.endpoints.flatMap(locationsOf),
+    ...index.topology.endpoints.flatMap(endpointLocationIds),
   ];
   const matters = new Set(used.flatMap((id) => domainChain(index, id)));
   const domains = index.topology.failureDomains.filter((each) => matters.has(each));
@@ -84,7 +88,7 @@ const similarLocationPairs = memoizeWeak((index: TopologyIndex) => {
   });
 });
 
-export function doubtfulLocations(index: TopologyIndex): readonly CommonLoss[] {
+export function possiblySameLocations(index: TopologyIndex): readonly CommonLoss[] {
   return similarLocationPairs(index).map(({ other, elements }) => ({
     fact: { fact: 'same-location', element: other.id },
     elements,
@@ -95,7 +99,7 @@ export function doubtfulLocations(index: TopologyIndex): readonly CommonLoss[] {
  * The ids of all similarly named locations in a question, if any is in or inside `locations`.
  * Otherwise empty.
  */
-export function namesakesOf(
+export function similarLocationIds(
   index: TopologyIndex,
   { element }: UnknownFact,
   locations: readonly string[],
@@ -114,9 +118,9 @@ function firstOccupantName(index: TopologyIndex, domain: FailureDomain): string 
   const { endpoints } = index.topology;
   const isInside = (id: string | undefined): boolean => domainChain(index, id).includes(domain);
   const occupant =
-    hostsBelow(index, domain.id)[0] ??
+    allHostsInDomain(index, domain.id)[0] ??
     endpoints.flatMap(devicesOf).find(({ failureDomain }) => isInside(failureDomain)) ??
-    endpoints.find((each) => locationsOf(each).some(isInside));
+    endpoints.find((each) => endpointLocationIds(each).some(isInside));
   return occupant?.name ?? domain.id;
 }
 

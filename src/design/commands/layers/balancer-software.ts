@@ -12,7 +12,7 @@ export function softwareSettings(
 }
 
 /** Returns the edit that gives all load balancers one software. */
-export function withSoftware(
+export function planBalancerSoftware(
   { loadBalancers }: TopologyIndex,
   software: LoadBalancer['software'],
 ): Command {

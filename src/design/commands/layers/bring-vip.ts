@@ -1,4 +1,4 @@
-import { canAddressMove } from '../../model/environment.ts';
+import { supportsFloatingVip } from '../../model/environment.ts';
 import type { Command } from '../command.ts';
 import { DesignDraft } from '../draft.ts';
 
@@ -12,6 +12,6 @@ export const firstVip: Command = { type: 'add-endpoint', kind: 'vip', name: 'api
 export function addVipIfNeeded(draft: DesignDraft): void {
   const { loadBalancers, topology } = draft.index;
   if (loadBalancers.length < 2 || topology.endpoints.length > 0) return;
-  if (canAddressMove(topology.cluster) !== false && topology.checks.noSharedVip !== true)
+  if (supportsFloatingVip(topology.cluster) !== false && topology.checks.noSharedVip !== true)
     draft.run(firstVip);
 }

@@ -6,7 +6,10 @@ import { componentKinds, type Component } from '../../model/topology.ts';
  * master, its stacked etcd member, and any kind that runs on all masters and nowhere else. Empty
  * unless `component` is a master or stacked member, so a new load balancer never adds a master.
  */
-export function companionsOf(index: TopologyIndex, component: Component): readonly Component[] {
+export function coupledComponentsOf(
+  index: TopologyIndex,
+  component: Component,
+): readonly Component[] {
   const isStacked = ({ id }: Component): boolean =>
     index.clusterOfMember.get(id)?.placement === 'stacked';
   const there = index.componentsOnHost.get(component.host) ?? [];

@@ -8,7 +8,7 @@ import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts
 import type { ComponentKind, Topology } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
 import { possibleOffers } from '../offers/offer.ts';
-import { addAnother, planShrinkLayer, planGrowLayer } from './count-layer.ts';
+import { planAddSimilarHost, planShrinkLayer, planGrowLayer } from './count-layer.ts';
 
 const hardware = { interface: 'ens192', cpus: 6, disk: 'nvme' } as const;
 const settings = { software: 'nginx', idleTimeout: 7200 } as const;
@@ -50,7 +50,7 @@ const componentKindsOn = (index: TopologyIndex, host: string): string =>
 function possibleEditsOf(index: TopologyIndex): (readonly [string, readonly Command[]])[] {
   const offers = familiesWithFixes.flatMap((family) => [...possibleOffers(index, family(index))]);
   const buttons = index.topology.components.flatMap((each) => [
-    addAnother(index, each),
+    planAddSimilarHost(index, each),
     planGrowLayer(index, componentIdsOf(index, each.kind)),
   ]);
   return [

@@ -1,11 +1,11 @@
 import { apiNameOf, clientAddressOf, endpointTargetOf } from '../../graph/endpoint-target.ts';
 import type { TopologyIndex } from '../../graph/topology-index.ts';
 import { vipObstacleOf } from '../../graph/vip-obstacle.ts';
-import { holdersOf, subnetOf } from '../../graph/virtual-ips.ts';
+import { vipHostsOf, subnetOf } from '../../graph/virtual-ips.ts';
 import { canonicalIp } from '../../model/ip.ts';
 import { isUnknown } from '../../model/unknown.ts';
 import { DesignDraft } from '../draft.ts';
-import { freeAddress } from '../parts/proposed-addresses.ts';
+import { firstFreeAddress } from '../parts/proposed-addresses.ts';
 
 /**
  * Moves the address that clients use from a load balancer's host to the new VIP, and proposes
@@ -14,16 +14,18 @@ import { freeAddress } from '../parts/proposed-addresses.ts';
  *
  * @param before the design without the VIP
  */
-export function keepApiAddress(draft: DesignDraft, before: TopologyIndex): void {
+export function moveApiAddressToVip(draft: DesignDraft, before: TopologyIndex): void {
   const vip = endpointTargetOf(draft.index);
   if (vip?.kind !== 'vip' || before.endpoints.has(vip.id)) return;
   if (vipObstacleOf(draft.index, vip) !== undefined || mayHaveUnlistedVip(before)) return;
   const address = clientAddressOf(before);
   const isClientAddress = (each: string): boolean => canonicalIp(each) === address;
-  const host = holdersOf(draft.index, vip).find(({ addresses }) => addresses.some(isClientAddress));
+  const host = vipHostsOf(draft.index, vip).find(({ addresses }) =>
+    addresses.some(isClientAddress),
+  );
   if (host === undefined || draft.index.componentsOnHost.get(host.id)?.length !== 1) return;
   draft.patch('endpoints', vip.id, { address });
-  const free = freeAddress(draft.index, subnetOf(before, address)?.cidr ?? '', before) ?? [];
+  const free = firstFreeAddress(draft.index, subnetOf(before, address)?.cidr ?? '', before) ?? [];
   const patch = {
     addresses: host.addresses.flatMap((each) => (isClientAddress(each) ? free : each)),
   };

@@ -2,14 +2,14 @@ import { etcdAccessOf, backendsOf, type TopologyIndex } from '../../graph/topolo
 import { hasHolders } from '../../model/schema/endpoint-traits.ts';
 import type { ControlPlane, LoadBalancer, Endpoint } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';
-import { addToHost } from './grow.ts';
+import { addComponentToHost } from './grow.ts';
 
 /** This file adds the missing etcd members and links without which the API cannot work. */
 
 /**
  * Returns the hosts of the masters that lack a stacked etcd member. Empty if any etcd is external.
  */
-export function hostsWithoutMember(index: TopologyIndex): readonly string[] {
+export function masterHostsWithoutEtcd(index: TopologyIndex): readonly string[] {
   const isStacked = index.topology.etcdClusters.every(({ placement }) => placement === 'stacked');
   return isStacked ? [...new Set(mastersWithoutEtcd(index).map(({ host }) => host))] : [];
 }
@@ -20,7 +20,7 @@ function mastersWithoutEtcd(index: TopologyIndex): readonly ControlPlane[] {
 
 /** Gives each master that reaches no etcd a member on its host, or a link to the external cluster. */
 export function giveMastersEtcd(draft: DesignDraft): void {
-  for (const host of hostsWithoutMember(draft.index)) addToHost(draft, host, 'etcd');
+  for (const host of masterHostsWithoutEtcd(draft.index)) addComponentToHost(draft, host, 'etcd');
   const external = draft.index.topology.etcdClusters.find(
     ({ placement, members }) => placement === 'external' && members.length > 0,
   );

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { DesignDraft } from '../draft.ts';
-import { ensureDomainFor, domainsForHosts } from './places.ts';
+import { ensureNestedDomain, domainsForHosts } from './places.ts';
 
 const designWithRacks = () =>
   topology()
@@ -26,16 +26,16 @@ describe('location inside a domain', () => {
   const draft = () => new DesignDraft(indexTopology(designWithRacks().host('x', 'rack-1').build()));
 
   it('is the emptiest one with the same kinds around it', () => {
-    expect(ensureDomainFor(draft(), 'zone-a', 'rack-1')).toBe('rack-2');
-    expect(ensureDomainFor(draft(), 'zone-b', undefined)).toBe('zone-b');
-    expect(ensureDomainFor(draft(), 'zone-b', 'zone-a')).toBe('zone-b');
+    expect(ensureNestedDomain(draft(), 'zone-a', 'rack-1')).toBe('rack-2');
+    expect(ensureNestedDomain(draft(), 'zone-b', undefined)).toBe('zone-b');
+    expect(ensureNestedDomain(draft(), 'zone-b', 'zone-a')).toBe('zone-b');
   });
 
   it('is created once if there is none', () => {
     const changed = draft();
-    const place = ensureDomainFor(changed, 'zone-b', 'rack-1');
+    const place = ensureNestedDomain(changed, 'zone-b', 'rack-1');
     expect(changed.index.domains.get(place)).toMatchObject({ kind: 'rack', parent: 'zone-b' });
-    expect(ensureDomainFor(changed, 'zone-b', 'rack-1')).toBe(place);
+    expect(ensureNestedDomain(changed, 'zone-b', 'rack-1')).toBe(place);
     expect(changed.refused).toBe(false);
   });
 });

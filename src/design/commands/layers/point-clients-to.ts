@@ -21,7 +21,7 @@ export function pointClientsTo(draft: DesignDraft, id: string): void {
 }
 
 /** Calls `pointClientsTo` for a new endpoint, unless clients already use one that can fail over. */
-export function pointClientsToNew(draft: DesignDraft, id: string): void {
+export function repointClientsIfNoFailover(draft: DesignDraft, id: string): void {
   const endpointTarget = endpointTargetOf(draft.index);
   if (endpointTarget === undefined || !canFailOver(endpointTarget)) pointClientsTo(draft, id);
 }

@@ -1,8 +1,8 @@
 import { type Cloud, hasAddressPerZone } from '../../model/environment.ts';
 import { exampleDomain } from '../../model/examples.ts';
 import { ipFamily } from '../../model/ip.ts';
-import { selfAccessFor } from '../../model/outside-balancer.ts';
-import { selfAccessProblem } from '../../model/self-access.ts';
+import { hairpinWorkaroundFor } from '../../model/outside-balancer.ts';
+import { hairpinWorkaroundProblem } from '../../model/self-access.ts';
 import type { DesignDraft } from '../draft.ts';
 
 /**
@@ -17,10 +17,13 @@ export function setCloud(draft: DesignDraft, cloud: Cloud): void {
     draft.run({ type: 'update-settings', part: 'cluster', patch: { environment: cloud } });
   for (const { id, provider } of balancers())
     if (provider !== cloud)
-      draft.patch('endpoints', id, { provider: cloud, ...selfAccessFor(cloud) });
+      draft.patch('endpoints', id, { provider: cloud, ...hairpinWorkaroundFor(cloud) });
   for (const { id } of balancers()) dropZonalAddress(draft, id);
   const { cluster } = draft.index.topology;
-  if (name === '' && balancers().some((each) => selfAccessProblem(cluster, each) === 'no-name'))
+  if (
+    name === '' &&
+    balancers().some((each) => hairpinWorkaroundProblem(cluster, each) === 'no-name')
+  )
     draft.run({
       type: 'update-settings',
       part: 'cluster',

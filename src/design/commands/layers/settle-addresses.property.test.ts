@@ -9,7 +9,7 @@ import { hasAddress } from '../../model/schema/endpoint-traits.ts';
 import { endpointKinds } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';
 import { offerFamilies } from '../offers/registry.ts';
-import { endpointOfKind, frontKinds, switchFront } from './front.ts';
+import { ensureEndpointOfKind, frontKinds, switchLoadBalancing } from './front.ts';
 
 /** Designs whose API address is one of the first that Quorate would propose for a new host. */
 const designs = fc
@@ -35,10 +35,13 @@ function indexAfterEdit(index: TopologyIndex, edit: Edit): TopologyIndex {
 }
 
 const endpointEditsOf = (index: TopologyIndex): (readonly [string, Edit])[] => [
-  ...frontKinds.map((front): [string, Edit] => [front, (draft) => switchFront(draft, front)]),
+  ...frontKinds.map((front): [string, Edit] => [
+    front,
+    (draft) => switchLoadBalancing(draft, front),
+  ]),
   ...endpointKinds.map((kind): [string, Edit] => [
     kind,
-    (draft) => endpointOfKind(draft, index.topology.endpoints[0], kind),
+    (draft) => ensureEndpointOfKind(draft, index.topology.endpoints[0], kind),
   ]),
   ...offerFamilies
     .flatMap((family) => [...family(index)])
@@ -55,7 +58,9 @@ it('proposes no address that has another owner before or after the edit', () => 
   fc.assert(
     fc.property(designs, (design) => {
       for (const front of frontKinds) {
-        const before = indexAfterEdit(indexTopology(design), (draft) => switchFront(draft, front));
+        const before = indexAfterEdit(indexTopology(design), (draft) =>
+          switchLoadBalancing(draft, front),
+        );
         for (const [id, edit] of endpointEditsOf(before)) {
           const now = indexAfterEdit(before, edit);
           const hosts = hostAddresses(now);

@@ -2,7 +2,7 @@ import type { TopologyIndex } from '../../graph/topology-index.ts';
 import { subnetOf } from '../../graph/virtual-ips.ts';
 import type { DesignDraft } from '../draft.ts';
 import { endpointAddresses } from '../parts/free-addresses.ts';
-import { freeAddress } from '../parts/proposed-addresses.ts';
+import { firstFreeAddress } from '../parts/proposed-addresses.ts';
 
 /**
  * Replaces each proposed address of a new host that clashes with an endpoint's address from before
@@ -23,7 +23,7 @@ export function replaceClashingAddresses(
     const { index } = draft;
     const free = addresses.flatMap((address) =>
       isClashing(address)
-        ? (freeAddress(index, subnetOf(index, address)?.cidr ?? '', before) ?? [])
+        ? (firstFreeAddress(index, subnetOf(index, address)?.cidr ?? '', before) ?? [])
         : address,
     );
     const patch = { addresses: free };

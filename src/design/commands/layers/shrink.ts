@@ -3,7 +3,7 @@ import { groupByDomain, mainLocationKind } from '../../graph/domains.ts';
 import type { TopologyIndex } from '../../graph/topology-index.ts';
 import type { Component } from '../../model/topology.ts';
 import type { DesignDraft } from '../draft.ts';
-import { companionsOf } from './companions.ts';
+import { coupledComponentsOf } from './companions.ts';
 
 /**
  * Removes `count` components of a layer, always the last one in the fullest location, and returns
@@ -18,7 +18,7 @@ export function shrinkLayer(
   const chosen = componentsToRemove(index, layer, count);
   removeWithHosts(
     draft,
-    chosen.flatMap((each) => [each, ...companionsOf(index, each)]),
+    chosen.flatMap((each) => [each, ...coupledComponentsOf(index, each)]),
   );
   return chosen;
 }

@@ -1,10 +1,10 @@
-import { sayOtherDatastore, missingLayer } from '../../graph/sketch.ts';
+import { nonEtcdDatastoreMessage, missingLayer } from '../../graph/sketch.ts';
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import { localizedTexts, message, type Message, type Localized } from '../../model/message.ts';
 import type { EtcdCluster, Host } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
 import { DesignDraft } from '../draft.ts';
-import { addToHost, growMastersTo, growLayer } from './grow.ts';
+import { addComponentToHost, growMastersTo, growLayer } from './grow.ts';
 import { giveMastersEtcd } from './missing-parts.ts';
 
 const texts = localizedTexts({
@@ -35,7 +35,7 @@ export function nextSketchStep(index: TopologyIndex): SketchStep | undefined {
     const command = draft.toBatch(message(step));
     return command === undefined ? [] : [{ label: message(label), command }];
   };
-  const sentence = sayOtherDatastore(index);
+  const sentence = nonEtcdDatastoreMessage(index);
   if (sentence !== undefined) return { sentence, choices: [] };
   switch (missingLayer(index)) {
     case undefined:
@@ -84,7 +84,7 @@ function freeHostMasterChoices(index: TopologyIndex): SketchStep['choices'] {
     );
   }
   const draft = new DesignDraft(index);
-  for (const { id } of chosen) addToHost(draft, id, 'control-plane');
+  for (const { id } of chosen) addComponentToHost(draft, id, 'control-plane');
   const names = chosen.map(({ name }) => name.replace(/\.\D.*/, ''));
   const label = message(texts.useHosts, { names, count: names.length });
   const command = draft.toBatch(label);

@@ -2,7 +2,7 @@ import { domainOfKind, failureTolerance, hostOf, votersOf } from '../../graph/to
 import type { Component, EtcdCluster, FailureDomainKind } from '../../model/topology.ts';
 import { domainsOfKind } from '../../graph/domains.ts';
 import type { DesignDraft } from '../draft.ts';
-import { ensureDomainFor } from './places.ts';
+import { ensureNestedDomain } from './places.ts';
 import { relocateHost } from './relocate.ts';
 import { addLocationLike, spreadLayer } from './spread-layer.ts';
 
@@ -39,7 +39,7 @@ export function ensureZones(draft: DesignDraft, count: number): void {
 export function moveHostOf(draft: DesignDraft, component: Component, domain: string): void {
   const host = hostOf(draft.index, component);
   if (host === undefined || host.failureDomain === domain) return;
-  relocateHost(draft, host.id, ensureDomainFor(draft, domain, host.failureDomain));
+  relocateHost(draft, host.id, ensureNestedDomain(draft, domain, host.failureDomain));
 }
 
 /** Returns the id of the zone that contains a component. */

@@ -4,7 +4,7 @@ import { explainScenario } from '../../../verdict/analysis/scenario/explain-scen
 import { endpointTargetOf } from '../../graph/endpoint-target.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { isCloud } from '../../model/environment.ts';
-import { isExample, possibleExamples } from '../../model/examples.ts';
+import { isExample, networkValuesOf } from '../../model/examples.ts';
 import { ipFamily } from '../../model/ip.ts';
 import { parseTopology } from '../../model/parse-topology.ts';
 import { templates } from '../../model/templates/registry.ts';
@@ -64,11 +64,11 @@ it('leads from any kind to any kind: the API works, and no address is made up un
           expect(design.endpoints.map((each) => each.kind)).toEqual([kind]);
           expect(endpointTargetOf(index)).toBe(design.endpoints[0]);
           expect(parseTopology(design).ok).toBe(true);
-          const stated = [...possibleExamples(design)].filter(
+          const stated = [...networkValuesOf(design)].filter(
             (each) => ipFamily(each) !== undefined && !isExample(design, each),
           );
           expect(
-            stated.filter((each) => !possibleExamples(start).has(each) || isExample(start, each)),
+            stated.filter((each) => !networkValuesOf(start).has(each) || isExample(start, each)),
           ).toEqual([]);
           if (index.controlPlanes.length === 0) continue;
           reached(kinds);

@@ -1,12 +1,12 @@
 import { planCopy } from '../parts/plan-paste.ts';
-import { planSpread } from '../spread-hosts.ts';
+import { planHostSpread } from '../spread-hosts.ts';
 import type { DesignDraft } from '../draft.ts';
-import { ensureDomainFor } from './places.ts';
+import { ensureNestedDomain } from './places.ts';
 import { ensureZones } from './spread.ts';
 import { relocateHost } from './relocate.ts';
 
 /** Adds copies of a zone with everything in it, connected like the original. */
-export function addZonesLike(draft: DesignDraft, zone: string, count: number): void {
+export function addZoneCopies(draft: DesignDraft, zone: string, count: number): void {
   const parent = draft.index.domains.get(zone)?.parent;
   for (let n = 0; n < count; n += 1) draft.run(planCopy(draft.index, zone, parent));
 }
@@ -15,7 +15,7 @@ export function addZonesLike(draft: DesignDraft, zone: string, count: number): v
 export function spreadOverZones(draft: DesignDraft, count: number): void {
   ensureZones(draft, count);
   const { index } = draft;
-  const plan = planSpread(
+  const plan = planHostSpread(
     index,
     index.topology.hosts.map(({ id }) => id),
   );
@@ -24,6 +24,6 @@ export function spreadOverZones(draft: DesignDraft, count: number): void {
     if (command.type !== 'move-host' || command.failureDomain === null) continue;
     const { host, failureDomain: zone } = command;
     const from = index.hosts.get(host)?.failureDomain;
-    relocateHost(draft, host, ensureDomainFor(draft, zone, from));
+    relocateHost(draft, host, ensureNestedDomain(draft, zone, from));
   }
 }

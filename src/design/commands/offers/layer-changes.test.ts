@@ -5,8 +5,8 @@ import { indexTopology, votersOf } from '../../graph/topology-index.ts';
 import { renderMessage } from '../../model/message.ts';
 import { templateById } from '../../model/templates/registry.ts';
 import type { Topology } from '../../model/topology.ts';
-import { addAnother } from '../layers/count-layer.ts';
-import { planPlacement } from '../layers/etcd-placement.ts';
+import { planAddSimilarHost } from '../layers/count-layer.ts';
+import { planEtcdPlacement } from '../layers/etcd-placement.ts';
 import type { LayerChangeId } from './layer-change-ids.ts';
 import { layerChanges, type LayerChange } from './layer-changes.ts';
 
@@ -94,7 +94,7 @@ describe('etcd', () => {
     const design = topology().zones(3).controlPlanes(3).externalEtcd(5).build();
     const stacked = run(
       design,
-      planPlacement(indexTopology(design), design.etcdClusters[0]!, 'stacked'),
+      planEtcdPlacement(indexTopology(design), design.etcdClusters[0]!, 'stacked'),
     );
     const index = indexTopology(stacked);
     expect(index.controlPlanes).toHaveLength(5);
@@ -107,7 +107,7 @@ describe('etcd', () => {
     const design = topology().externalEtcd(3).build();
     const stacked = run(
       design,
-      planPlacement(indexTopology(design), design.etcdClusters[0]!, 'stacked'),
+      planEtcdPlacement(indexTopology(design), design.etcdClusters[0]!, 'stacked'),
     );
     expect(stacked.components).toEqual(design.components);
     expect(stacked.etcdClusters[0]?.placement).toBe('stacked');
@@ -227,7 +227,7 @@ describe('zones', () => {
 it('another load balancer joins the VIP and goes into the emptiest zone', () => {
   const design = buildTemplate('stacked-3-zones');
   const index = indexTopology(design);
-  const command = addAnother(index, index.loadBalancers[0]!);
+  const command = planAddSimilarHost(index, index.loadBalancers[0]!);
   const after = run(design, command!);
   expect(describeHosts(after, /^lb/).at(-1)).toBe('zone-c/lb-3 10.0.0.13: lb-3');
   expect(indexTopology(after).vipsOf.size).toBe(3);

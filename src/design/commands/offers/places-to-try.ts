@@ -1,4 +1,4 @@
-import { enclosingKinds, domainsForHosts } from '../layers/places.ts';
+import { enclosingDomainKinds, domainsForHosts } from '../layers/places.ts';
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import type { Component, FailureDomain, FailureDomainKind, Host } from '../../model/topology.ts';
 
@@ -9,21 +9,25 @@ const mostPlaces = 12;
  * Returns the locations to which a host could move, emptiest first. They are nested like its
  * current one: a host in a rack moves only to racks. Of equivalent locations, only one is returned.
  */
-export function placesForMove(index: TopologyIndex, host: Host): readonly string[] {
+export function moveLocationCandidates(index: TopologyIndex, host: Host): readonly string[] {
   if (host.failureDomain === undefined) return [];
-  return distinctLocations(index, enclosingKinds(index, host.failureDomain), host.failureDomain);
+  return distinctLocations(
+    index,
+    enclosingDomainKinds(index, host.failureDomain),
+    host.failureDomain,
+  );
 }
 
 /**
  * Returns the locations for a new host that joins `peers`. If there are none, returns only
  * `undefined`, which means the open canvas.
  */
-export function placesForNew(
+export function newHostLocationCandidates(
   index: TopologyIndex,
   peers: readonly Component[],
 ): readonly (string | undefined)[] {
   const around = peers.map(({ host }) =>
-    enclosingKinds(index, index.hosts.get(host)?.failureDomain),
+    enclosingDomainKinds(index, index.hosts.get(host)?.failureDomain),
   );
   const [first = new Set<FailureDomainKind>(['zone'])] = around;
   const shared = [...first].filter((kind) => around.every((kinds) => kinds.has(kind)));

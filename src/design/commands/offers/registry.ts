@@ -1,24 +1,24 @@
-import { moreLoadBalancers } from './families/add-load-balancer.ts';
-import { moreVoters, moreMasters } from './families/add-voters.ts';
+import { extraBalancerOffers } from './families/add-load-balancer.ts';
+import { extraVoterOffers, extraMasterOffers } from './families/add-voters.ts';
 import { allZonesOffers } from './families/cloud-zones.ts';
-import { otherPlacement } from './families/etcd-placement.ts';
-import { fewerVoters } from './families/fewer-voters.ts';
-import { otherFront, frontWithMasters } from './families/front.ts';
+import { etcdPlacementOffers } from './families/etcd-placement.ts';
+import { voterRemovalOffers } from './families/fewer-voters.ts';
+import { loadBalancingOffers, threeMasterOffers } from './families/front.ts';
 import { readyzCheckOffers } from './families/health-check.ts';
-import { largerLayer } from './families/larger-layer.ts';
-import { hostMoves } from './families/move-host.ts';
+import { layerGrowthOffers } from './families/larger-layer.ts';
+import { hostMoveOffers } from './families/move-host.ts';
 import { balancerOnMasterOffers } from './families/on-masters.ts';
-import { evenSpreads } from './families/spread.ts';
-import { thirdZone } from './families/third-zone.ts';
-import { zoneChanges } from './families/zones.ts';
+import { evenSpreadOffers } from './families/spread.ts';
+import { thirdZoneOffers } from './families/third-zone.ts';
+import { zoneLayoutOffers } from './families/zones.ts';
 import type { OfferFamily } from './offer.ts';
 
 /** The offer generators that change a whole layer, in the order of the inspector. */
 export const layerFamilies: readonly OfferFamily[] = [
-  otherPlacement,
-  largerLayer,
-  otherFront,
-  zoneChanges,
+  etcdPlacementOffers,
+  layerGrowthOffers,
+  loadBalancingOffers,
+  zoneLayoutOffers,
 ];
 
 /**
@@ -27,14 +27,14 @@ export const layerFamilies: readonly OfferFamily[] = [
  * id.
  */
 export const offerFamilies: readonly OfferFamily[] = [
-  hostMoves,
-  evenSpreads,
-  thirdZone,
-  frontWithMasters,
-  moreLoadBalancers,
-  moreVoters,
-  moreMasters,
-  fewerVoters,
+  hostMoveOffers,
+  evenSpreadOffers,
+  thirdZoneOffers,
+  threeMasterOffers,
+  extraBalancerOffers,
+  extraVoterOffers,
+  extraMasterOffers,
+  voterRemovalOffers,
   balancerOnMasterOffers,
   readyzCheckOffers,
   allZonesOffers,

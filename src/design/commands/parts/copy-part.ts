@@ -1,14 +1,17 @@
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
-import { emptyPart, type CopiedPart } from '../../model/part.ts';
+import { emptyCopiedPart, type CopiedPart } from '../../model/part.ts';
 import { notesInDesign, withDesignNotes } from '../../model/notes.ts';
-import { withLocations } from '../../model/outside-balancer.ts';
+import { mapEndpointLocations } from '../../model/outside-balancer.ts';
 import { hasHolders, isOutsideBalancer } from '../../model/schema/endpoint-traits.ts';
 
 /**
  * Copies the selection as a part: domains and hosts with their contents, components with their
  * host, etcd clusters with their members, and the links and memberships between all of these.
  */
-export function copyPart(index: TopologyIndex, selection: Iterable<string>): CopiedPart {
+export function copySelectedElements(
+  index: TopologyIndex,
+  selection: Iterable<string>,
+): CopiedPart {
   const { topology } = index;
   const selected = new Set(selection);
   const domains = new Set(
@@ -52,7 +55,7 @@ export function copyPart(index: TopologyIndex, selection: Iterable<string>): Cop
     carriers: [...carriers],
     partial,
     topology: {
-      ...withDesignNotes(emptyPart(topology.metadata.name).topology, notes),
+      ...withDesignNotes(emptyCopiedPart(topology.metadata.name).topology, notes),
       failureDomains: topology.failureDomains
         .filter(({ id }) => kept.has(id))
         .map((domain) => withoutUncopiedParent(domain, 'parent', kept)),
@@ -65,7 +68,7 @@ export function copyPart(index: TopologyIndex, selection: Iterable<string>): Cop
         .filter(({ id }) => kept.has(id))
         .map((endpoint) => {
           if (isOutsideBalancer(endpoint)) {
-            return withLocations(endpoint, (id) => (kept.has(id) ? id : undefined));
+            return mapEndpointLocations(endpoint, (id) => (kept.has(id) ? id : undefined));
           }
           return hasHolders(endpoint)
             ? { ...endpoint, members: endpoint.members.filter((id) => kept.has(id)) }
@@ -88,7 +91,7 @@ function withoutUncopiedParent<T extends object, K extends keyof T & string>(
   return copy;
 }
 
-export function isEmptyPart({ topology }: CopiedPart): boolean {
+export function isEmptyCopy({ topology }: CopiedPart): boolean {
   const { failureDomains, hosts, endpoints } = topology;
   return failureDomains.length + hosts.length + endpoints.length === 0;
 }

@@ -3,21 +3,21 @@ import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../graph/topology-index.ts';
 import { parseTopology } from '../../model/parse-topology.ts';
 import { usedIds } from '../../model/ids.ts';
-import { rootsOf, type CopiedPart } from '../../model/part.ts';
+import { copiedTopLevelIds, type CopiedPart } from '../../model/part.ts';
 import { emptyTopology, type Topology } from '../../model/topology.ts';
 import { templateById } from '../../model/templates/registry.ts';
-import { readPart, looksLikePart } from '../../persistence/part-text.ts';
-import { writePart } from '../../persistence/write-part.ts';
+import { parseCopiedSelection, looksLikeCopiedSelection } from '../../persistence/part-text.ts';
+import { serialiseCopiedSelection } from '../../persistence/write-part.ts';
 import { arbitraryTopology } from '../../../testing/arbitrary-topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { applyCommand } from '../apply.ts';
 import type { Command } from '../command.ts';
-import { copyPart, isEmptyPart } from './copy-part.ts';
-import { pastedRoots, planDuplicate, planPaste, type PastePlace } from './plan-paste.ts';
+import { copySelectedElements, isEmptyCopy } from './copy-part.ts';
+import { pastedTopLevelIds, planDuplicate, planPaste, type PastePlace } from './plan-paste.ts';
 
 function copySelection(design: Topology, ids: Iterable<string>): CopiedPart {
   const index = indexTopology(design);
-  return copyPart(index, ids);
+  return copySelectedElements(index, ids);
 }
 
 function applyOrThrow(design: Topology, command: Command | undefined): Topology {
@@ -56,7 +56,7 @@ it('gives a copied load balancer none of the faults in the files of the original
   expect(copies.map((copy) => [copy.kind, 'faults' in copy])).toEqual([['load-balancer', false]]);
 });
 
-describe('copyPart', () => {
+describe('copySelectedElements', () => {
   it('includes the hosts of a zone, their components and the links between them', () => {
     const design = stackedDesign();
     const part = copySelection(design, ['zone-a']);
@@ -76,7 +76,7 @@ describe('copyPart', () => {
 
   it('ignores links without their ends', () => {
     const design = stackedDesign();
-    expect(isEmptyPart(copySelection(design, [design.links[0]?.id ?? '']))).toBe(true);
+    expect(isEmptyCopy(copySelection(design, [design.links[0]?.id ?? '']))).toBe(true);
   });
 });
 
@@ -244,12 +244,12 @@ describe('any part of any design', () => {
         const all = [...usedIds(from)];
         const ids = picks.map((n) => all[n % Math.max(1, all.length)] ?? '');
         const part = copySelection(from, ids);
-        fc.pre(!isEmptyPart(part));
-        const text = writePart(part);
-        expect(looksLikePart(text)).toBe(true);
-        const reading = readPart(text, 'clipboard');
+        fc.pre(!isEmptyCopy(part));
+        const text = serialiseCopiedSelection(part);
+        expect(looksLikeCopiedSelection(text)).toBe(true);
+        const reading = parseCopiedSelection(text, 'clipboard');
         if (!reading.ok) throw new Error(reading.message.text.en);
-        expect(rootsOf(reading.part)).toEqual(rootsOf(part));
+        expect(copiedTopLevelIds(reading.part)).toEqual(copiedTopLevelIds(part));
         const target = same ? from : into;
         const after = afterPaste(target, reading.part, {});
         expect(parseTopology(JSON.parse(JSON.stringify(after))).ok).toBe(true);
@@ -272,7 +272,7 @@ describe('any part of any design', () => {
         fc.pre(command !== undefined);
         const after = applyOrThrow(design, command);
         expect(parseTopology(JSON.parse(JSON.stringify(after))).ok).toBe(true);
-        expect(pastedRoots(design, after)).not.toEqual([]);
+        expect(pastedTopLevelIds(design, after)).not.toEqual([]);
       }),
     );
   });

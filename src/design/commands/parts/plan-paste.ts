@@ -1,11 +1,11 @@
-import { placeOf, type TopologyIndex } from '../../graph/topology-index.ts';
+import { parentElementIdOf, type TopologyIndex } from '../../graph/topology-index.ts';
 import { devicesIn, deviceIdOf } from '../../model/devices.ts';
 import { hasId } from '../../model/ids.ts';
 import { message } from '../../model/message.ts';
-import { rootsOf, type CopiedPart } from '../../model/part.ts';
+import { copiedTopLevelIds, type CopiedPart } from '../../model/part.ts';
 import type { Topology } from '../../model/topology.ts';
 import type { Command } from '../command.ts';
-import { copyPart, isEmptyPart } from './copy-part.ts';
+import { copySelectedElements, isEmptyCopy } from './copy-part.ts';
 import { nearestAllowedContainer } from './paste.ts';
 
 /** Where to paste a copied selection. */
@@ -26,7 +26,7 @@ export function planPaste(
   cutFrom?: Topology,
 ): Command {
   const containers = Object.fromEntries(
-    rootsOf(part).map((id) => [id, pasteContainerFor(index, part, id, domain) ?? null]),
+    copiedTopLevelIds(part).map((id) => [id, pasteContainerFor(index, part, id, domain) ?? null]),
   );
   const onto = host === undefined ? {} : { host };
   return { type: 'paste', verb: 'paste', part, containers, ...onto, cutFrom };
@@ -41,14 +41,14 @@ export function planDuplicate(
   selection: Iterable<string>,
 ): Command | undefined {
   const ids = [...selection];
-  const part = copyPart(index, ids);
+  const part = copySelectedElements(index, ids);
   const containers = Object.fromEntries(
-    rootsOf(part).map((id) => [id, placeOf(index, id) ?? null]),
+    copiedTopLevelIds(part).map((id) => [id, parentElementIdOf(index, id) ?? null]),
   );
   const devices = devicesIn(index.topology);
   return withDeviceCopies(
     index.topology,
-    isEmptyPart(part) ? undefined : { type: 'paste', verb: 'duplicate', part, containers },
+    isEmptyCopy(part) ? undefined : { type: 'paste', verb: 'duplicate', part, containers },
     new Map(ids.map((id) => [id, devices.get(deviceIdOf(id) ?? '')?.failureDomain])),
   );
 }
@@ -82,13 +82,13 @@ export function planCopy(index: TopologyIndex, id: string, container: string | u
   return {
     type: 'paste',
     verb: 'duplicate',
-    part: copyPart(index, [id]),
+    part: copySelectedElements(index, [id]),
     containers: { [id]: container ?? null },
   };
 }
 
 /** Returns the ids of the shapes that a paste added, without those inside another added shape. */
-export function pastedRoots(before: Topology, after: Topology): readonly string[] {
+export function pastedTopLevelIds(before: Topology, after: Topology): readonly string[] {
   // This runs on every undo, so it first compares ids at the same list position, which avoids most
   // searches.
   const isNew =

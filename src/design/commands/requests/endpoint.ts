@@ -1,19 +1,19 @@
 import { apiEndpointOf } from '../../graph/endpoint-target.ts';
 import { devicesOf } from '../../model/devices.ts';
-import { lacksCloudName } from '../../model/environment.ts';
+import { lacksCloudProvider } from '../../model/environment.ts';
 import { canonicalIp } from '../../model/ip.ts';
 import { localizedTexts } from '../../model/message.ts';
-import { selfAccessFor } from '../../model/outside-balancer.ts';
-import { hasAddress, hasHolders, kindHas } from '../../model/schema/endpoint-traits.ts';
+import { hairpinWorkaroundFor } from '../../model/outside-balancer.ts';
+import { hasAddress, hasHolders, endpointKindHas } from '../../model/schema/endpoint-traits.ts';
 import { cloudProviders, endpointKinds } from '../../model/schema/endpoints.ts';
 import type { Endpoint, EndpointKind } from '../../model/topology.ts';
 import { isUnknown } from '../../model/unknown.ts';
 import { refuseCommand } from '../definition.ts';
 import { DesignDraft } from '../draft.ts';
-import { pointClientsToNew } from '../layers/point-clients-to.ts';
+import { repointClientsIfNoFailover } from '../layers/point-clients-to.ts';
 import { replaceClashingAddresses } from '../layers/settle-addresses.ts';
-import { editRequest, runDraft, type RequestEditor } from './request.ts';
-import { endpointOfKind } from '../layers/front.ts';
+import { defineEditRequest, applyViaDraft, type RequestEditor } from './request.ts';
+import { ensureEndpointOfKind } from '../layers/front.ts';
 
 const texts = localizedTexts({
   about:
@@ -24,7 +24,7 @@ const texts = localizedTexts({
   impossible: 'The design cannot get this kind of API endpoint.',
 });
 
-export const endpointRequest = editRequest({
+export const endpointRequest = defineEditRequest({
   about: texts.about,
   needs: { kind: endpointKinds },
   may: {
@@ -44,7 +44,7 @@ export const endpointRequest = editRequest({
     };
     const [field] = Object.keys(ofName);
     if (field !== undefined && kind !== 'dns') refuseCommand(texts.only, { field, kind: 'dns' });
-    if (devices && !kindHas(kind, 'devices'))
+    if (devices && !endpointKindHas(kind, 'devices'))
       refuseCommand(texts.only, { field: 'devices', kind: 'external-lb' });
     if (provider && kind !== 'cloud-lb')
       refuseCommand(texts.only, { field: 'provider', kind: 'cloud-lb' });
@@ -53,22 +53,22 @@ export const endpointRequest = editRequest({
         ? apiEndpointOf(editor.index)
         : (editor.index.endpoints.get(of) ?? refuseCommand(texts.noEndpoint));
     const before = editor.index;
-    const id = add ? addEndpointOf(editor, kind).id : switchEndpointKind(editor, old, kind);
-    if (!add && of === undefined) leadClientsTo(editor, id);
+    const id = add ? addEndpointOfKind(editor, kind).id : switchEndpointKind(editor, old, kind);
+    if (!add && of === undefined) repointClientsInEditor(editor, id);
     if (name !== undefined) editor.run({ type: 'rename', id, name });
     if (provider !== undefined) {
-      const patch = { provider, ...selfAccessFor(provider) };
+      const patch = { provider, ...hairpinWorkaroundFor(provider) };
       editor.run({ type: 'update-element', collection: 'endpoints', id, patch });
-      // Set the environment here, because `followCloud` sees no change if `provider` is the
+      // Set the environment here, because `syncCloudProvider` sees no change if `provider` is the
       // default, `other`.
-      if (lacksCloudName(editor.index.topology))
+      if (lacksCloudProvider(editor.index.topology))
         editor.run({ type: 'update-settings', part: 'cluster', patch: { environment: provider } });
     }
     if (field !== undefined) {
       editor.run({ type: 'update-element', collection: 'endpoints', id, patch: ofName });
     }
     if (address !== undefined) setEndpointAddress(editor, id, address);
-    runDraft(editor, (draft) => replaceClashingAddresses(draft, before));
+    applyViaDraft(editor, (draft) => replaceClashingAddresses(draft, before));
     if (devices === undefined) return;
     // Reuse existing devices by name, so that they keep their notes and their steps in scenarios.
     const own = devicesOf(editor.index.endpoints.get(id)!);
@@ -85,7 +85,11 @@ export const endpointRequest = editRequest({
   },
 });
 
-export function addEndpointOf(editor: RequestEditor, kind: EndpointKind, name?: string): Endpoint {
+export function addEndpointOfKind(
+  editor: RequestEditor,
+  kind: EndpointKind,
+  name?: string,
+): Endpoint {
   editor.run({ type: 'add-endpoint', kind, ...(name !== undefined && { name }) });
   return editor.index.topology.endpoints.at(-1)!;
 }
@@ -97,15 +101,15 @@ function switchEndpointKind(
   kind: EndpointKind,
 ): string {
   const draft = new DesignDraft(editor.index);
-  const id = endpointOfKind(draft, old, kind);
+  const id = ensureEndpointOfKind(draft, old, kind);
   if (draft.refused) refuseCommand(texts.impossible);
   for (const command of draft.commands ?? []) editor.run(command);
   return id;
 }
 
 /** Makes clients use an endpoint, unless they use one that can fail over. */
-export function leadClientsTo(editor: RequestEditor, id: string): void {
-  runDraft(editor, (draft) => pointClientsToNew(draft, id));
+export function repointClientsInEditor(editor: RequestEditor, id: string): void {
+  applyViaDraft(editor, (draft) => repointClientsIfNoFailover(draft, id));
 }
 
 /**
@@ -121,14 +125,14 @@ function setEndpointAddress(editor: RequestEditor, id: string, given: string): v
   const address =
     canonicalIp(given) ?? (isVip ? refuseCommand(texts.address, { address: given }) : given);
   editor.run({ type: 'update-element', collection: 'endpoints', id, patch: { address } });
-  confirmEndpoint(editor);
+  markEndpointKnown(editor);
 }
 
 /**
  * Settles the open question of which endpoint clients use, by resetting `cluster.endpoint`. Called
  * when the user gives an endpoint's address, which implies the answer.
  */
-export function confirmEndpoint(editor: RequestEditor): void {
+export function markEndpointKnown(editor: RequestEditor): void {
   if (isUnknown(editor.index.topology, 'endpoint')) {
     editor.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });
   }

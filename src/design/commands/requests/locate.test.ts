@@ -3,7 +3,7 @@ import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology, domainChain } from '../../graph/topology-index.ts';
 import { applyCommand } from '../apply.ts';
 import { EditRefusal } from '../definition.ts';
-import { locateHost, type NamedLocation } from './locate.ts';
+import { ensureHostLocation, type NamedLocation } from './locate.ts';
 import type { RequestEditor } from './request.ts';
 
 /** Gives hosts of a design with three zones a location, and returns where all masters are. */
@@ -22,7 +22,7 @@ function locateMasters(...wanted: readonly (readonly [number, NamedLocation])[])
   };
   for (const [at, named] of wanted) {
     const { id, failureDomain } = index.topology.hosts[at]!;
-    const place = locateHost(editor, named, failureDomain, before) ?? null;
+    const place = ensureHostLocation(editor, named, failureDomain, before) ?? null;
     editor.run({ type: 'move-host', host: id, failureDomain: place });
   }
   return index.topology.hosts.map(({ failureDomain }) =>

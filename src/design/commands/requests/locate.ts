@@ -29,7 +29,7 @@ const outermostFirst = failureDomainKinds.toSorted(
  * @param now the current location of the host
  * @param before the design before the edit, to detect new locations
  */
-export function locateHost(
+export function ensureHostLocation(
   editor: RequestEditor,
   named: NamedLocation,
   now: string | undefined,

@@ -1,7 +1,7 @@
 import { addressesInCell } from './cell-addresses.ts';
 import { isEndpointName } from './list-names.ts';
 import type { Cells } from './merged-cells.ts';
-import { placeFields, placeIn, readRoles, type RowRole } from './words.ts';
+import { placeFields, locationInCell, readRoles, type RowRole } from './words.ts';
 
 /**
  * An external load balancer in a host list, which has rows for its devices, its address or both.
@@ -20,7 +20,7 @@ export interface ListedBalancer {
  * Collects the external load balancer from the rows. Two rows with the role “F5” are two devices of
  * one load balancer, and a VIP row gives their shared address.
  */
-export function balancerInRows(all: readonly Cells[]): ListedBalancer | undefined {
+export function externalBalancerInRows(all: readonly Cells[]): ListedBalancer | undefined {
   const rowsWithRole = (role: RowRole): Cells[] =>
     all.filter((row) => {
       const read = readRoles(row.role ?? '');
@@ -34,7 +34,7 @@ export function balancerInRows(all: readonly Cells[]): ListedBalancer | undefine
   const boxes = own.filter(({ name, role }) => name && !/vip|virtual/i.test(`${name} ${role}`));
   const devices = boxes.filter(
     (row) =>
-      placeFields.some((field) => placeIn(field, row[field]) !== '') ||
+      placeFields.some((field) => locationInCell(field, row[field]) !== '') ||
       // Quorate exports `external-lb` as the role of a whole load balancer, so that row is not a
       // device.
       (boxes.length > 1 && row.role !== 'external-lb'),

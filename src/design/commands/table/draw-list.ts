@@ -1,8 +1,8 @@
 import { componentPrefixes } from '../../model/kind-names.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
-import { holdersOf, virtualIps } from '../../graph/virtual-ips.ts';
+import { vipHostsOf, virtualIps } from '../../graph/virtual-ips.ts';
 import { blankTopology } from '../../model/blank-topology.ts';
-import { exampleInterface, isExample, withExamples } from '../../model/examples.ts';
+import { exampleInterface, isExample, withExampleValues } from '../../model/examples.ts';
 import { fallbackHealthCheck } from '../../model/installer.ts';
 import { cidrContains } from '../../model/ip.ts';
 import { newEtcdVersion } from '../../model/releases/newest.ts';
@@ -21,14 +21,14 @@ import {
   type Topology,
   type TopologyElement,
 } from '../../model/topology.ts';
-import { layerFacts, listedUnknown } from '../../model/unknown.ts';
+import { layerFacts, listedUnknownFacts } from '../../model/unknown.ts';
 import { DesignDraft } from '../draft.ts';
 import { applyPatch, idSource } from '../edit.ts';
 import { softwareSettings } from '../layers/balancer-software.ts';
 import { addMissingLinks, giveMastersEtcd } from '../layers/missing-parts.ts';
-import { usedAddresses, withFreeNetworks } from '../parts/proposed-addresses.ts';
-import { nextPriority } from '../wiring/add-load-balancer.ts';
-import { apiNameInList, inCountingOrder, isEndpointName } from './list-names.ts';
+import { usedAddresses, withUsableClusterCidrs } from '../parts/proposed-addresses.ts';
+import { nextVrrpPriority } from '../wiring/add-load-balancer.ts';
+import { apiNameInList, sortNumberedDomains, isEndpointName } from './list-names.ts';
 import { withListedSubnets } from './listed-subnets.ts';
 import { pairElements } from './pair-elements.ts';
 
@@ -56,7 +56,7 @@ export function withListedHosts(design: Topology, read: Topology, namesSoftware 
     ...kept,
     metadata: { ...kept.metadata, name: nameAfterReplacing(design) },
     cluster: { ...kept.cluster, ...kubernetesVersionPatch(listed), ...apiNameInList(listed) },
-    failureDomains: inCountingOrder(listed.failureDomains).map(
+    failureDomains: sortNumberedDomains(listed.failureDomains).map(
       (each) =>
         applyPatch({ ...domains.get(each.id), ...each }, { parent: each.parent }) as typeof each,
     ),
@@ -80,9 +80,9 @@ export function withListedHosts(design: Topology, read: Topology, namesSoftware 
     checks: mergeChecks(kept, listed, fronts.length > 0),
     layout: {},
   };
-  const linked = withEdits(withExamples(drawn, examples), addMissingLinks);
+  const linked = withEdits(withExampleValues(drawn, examples), addMissingLinks);
   const subnets = listed.network.hostSubnets.map(({ cidr }) => cidr);
-  return withFreeNetworks(withListedSubnets(withoutOldAddresses(design, linked), subnets));
+  return withUsableClusterCidrs(withListedSubnets(withoutOldAddresses(design, linked), subnets));
 }
 
 /**
@@ -94,7 +94,7 @@ function nameAfterReplacing({ hosts, metadata: { name } }: Topology): string {
 }
 
 /** Whether a list is probably meant instead of the hosts of a design, and not in addition to them. */
-export function replacesHosts(design: Topology, listed: Topology): boolean {
+export function shouldReplaceHosts(design: Topology, listed: Topology): boolean {
   if (design.hosts.length === 0) return true;
   const countMasters = (topology: Topology): number => indexTopology(topology).controlPlanes.length;
   const roles = new Set(listed.components.map(({ kind }) => kind));
@@ -195,7 +195,7 @@ function withInheritedIds(
     })),
     checks: {
       ...list.checks,
-      unknown: listedUnknown(list).map((each) => ({
+      unknown: listedUnknownFacts(list).map((each) => ({
         ...each,
         ...(each.element !== undefined && { element: mapId(each.element) }),
       })),
@@ -289,10 +289,14 @@ function mergeComponent(
   const peer = [...design.components, own].findLast((each) => each?.kind === 'load-balancer');
   const others = before.filter((each) => each.kind === 'load-balancer');
   if (peer === undefined)
-    return { ...component, ...fallbackHealthCheck(design.cluster), priority: nextPriority(others) };
+    return {
+      ...component,
+      ...fallbackHealthCheck(design.cluster),
+      priority: nextVrrpPriority(others),
+    };
   const { faults: _, ...settings } = peer;
   return {
-    ...(own === undefined ? { ...settings, priority: nextPriority([peer, ...others]) } : peer),
+    ...(own === undefined ? { ...settings, priority: nextVrrpPriority([peer, ...others]) } : peer),
     ...(namesSoftware &&
       software !== peer.software && {
         ...softwareSettings(software),
@@ -333,11 +337,11 @@ function mergeChecks(design: Topology, listed: Topology, hasEndpoint: boolean): 
     ...(design.checks.unknown ?? []).filter(
       ({ fact }) => !layerFacts.some((each) => each === fact),
     ),
-    ...listedUnknown(listed).filter(
+    ...listedUnknownFacts(listed).filter(
       ({ fact }) => layerFacts.includes(fact) && !(hasEndpoint && fact === 'load-balancers'),
     ),
     // Keeps the question about each new endpoint, because an address alone does not show its kind.
-    ...listedUnknown(listed).filter(
+    ...listedUnknownFacts(listed).filter(
       ({ fact, element }) =>
         fact === 'invented' &&
         listed.endpoints.some(({ id }) => id === element) &&
@@ -362,7 +366,7 @@ function withoutOldAddresses(before: Topology, after: Topology): Topology {
     const { index } = draft;
     for (const vip of virtualIps(index)) {
       const isStranded = before.network.hostSubnets.some(
-        ({ cidr }) => cidrContains(cidr, vip.address) && !hasHostIn(cidr, holdersOf(index, vip)),
+        ({ cidr }) => cidrContains(cidr, vip.address) && !hasHostIn(cidr, vipHostsOf(index, vip)),
       );
       if (isStranded) draft.patch('endpoints', vip.id, { address: '' });
     }

@@ -1,17 +1,17 @@
 import { ipFamily } from '../../model/ip.ts';
-import { isMaster, looksLikeHostName, type Table } from './column-fields.ts';
-import { headField, placeFields, readRoles, type TableField } from './words.ts';
+import { hasMasterRole, looksLikeHostName, type Table } from './column-fields.ts';
+import { fieldOfHeader, placeFields, readRoles, type TableField } from './words.ts';
 
 /**
  * The kind of location that a heading implies: `hypervisor` for `pve1`, `zone` for `Site Leeds`.
  */
-export function placeOfLabel(label: string): (typeof placeFields)[number] | undefined {
+export function locationKindOfLabel(label: string): (typeof placeFields)[number] | undefined {
   const words = label.match(/\p{L}+/gu) ?? [];
   // The label must name one location. “Proxmox hosts” does not.
   const isOne = /\d$|[ _-][a-z]$/i.test(label) || /^(?:[Ss]ite|[Zz]one|DC):? \p{Lu}/u.test(label);
   if (!isOne || label.split(' ').length > 2) return undefined;
   const fields = new Set(
-    words.map((word) => headField(word) ?? (word.length > 2 && headField(`${word}host`))),
+    words.map((word) => fieldOfHeader(word) ?? (word.length > 2 && fieldOfHeader(`${word}host`))),
   );
   return placeFields.findLast((field) => fields.has(field));
 }
@@ -21,7 +21,9 @@ export function placeOfLabel(label: string): (typeof placeFields)[number] | unde
  */
 export function isRoleLabel(label: string): boolean {
   return (
-    !/\d$/.test(label) && placeOfLabel(label) === undefined && roleOfLabel(label) !== undefined
+    !/\d$/.test(label) &&
+    locationKindOfLabel(label) === undefined &&
+    roleOfLabel(label) !== undefined
   );
 }
 
@@ -33,19 +35,22 @@ function roleOfLabel(label: string): string | undefined {
  * Writes headings into the rows below them, as their role or their location.
  * @param headings those of each row, the outermost first
  */
-export function withHeadings(table: Table, headings: readonly (readonly string[])[]): Table {
+export function copyHeadingsIntoRows(
+  table: Table,
+  headings: readonly (readonly string[])[],
+): Table {
   const all = [...new Set(headings.flat())];
   const others = all.filter((each) => !isRoleLabel(each));
   // Headings count as roles only if one means masters, so “Kubernetes nodes” does not make all
   // hosts workers.
-  const areRoles = all.some((each) => isRoleLabel(each) && isMaster(each));
+  const areRoles = all.some((each) => isRoleLabel(each) && hasMasterRole(each));
   const fields = [...table.fields];
   const unread = new Set(table.unread);
   const guessed = new Set<string>();
   const fieldOfHeading = (label: string, depth: number): TableField | undefined => {
     const isBesideRoles = areRoles && headings.some((each) => isRoleLabel(each[depth] ?? '0'));
     if (isBesideRoles) return 'role';
-    return others.includes(label) ? (placeOfLabel(label) ?? 'zone') : undefined;
+    return others.includes(label) ? (locationKindOfLabel(label) ?? 'zone') : undefined;
   };
   const rows = table.rows.map((given, at) => {
     const row = [...given];
@@ -54,7 +59,7 @@ export function withHeadings(table: Table, headings: readonly (readonly string[]
       if (field === undefined) continue;
       if (!fields.includes(field)) fields.push(field);
       const column = fields.indexOf(field);
-      if (!row[column] && field === 'zone' && !placeOfLabel(label)) guessed.add(label);
+      if (!row[column] && field === 'zone' && !locationKindOfLabel(label)) guessed.add(label);
       row[column] ||= field === 'role' ? (roleOfLabel(label) ?? label) : label;
       if (field !== 'role' && row[column] !== label) unread.add(label);
     }
@@ -75,7 +80,7 @@ const nameWithoutDigits = (name = ''): string => name.replace(/\d/g, '').toLower
  * Treats rows with a single cell, such as “Frankfurt”, as headings, and copies them into the rows
  * below.
  */
-export function withHeadingRows(table: Table): Table {
+export function applyHeadingRows(table: Table): Table {
   const { rows, fields, heads } = table;
   const filled = rows.map((row) => row.filter((cell) => cell !== ''));
   const full = rows.filter((_row, at) => filled[at]?.length !== 1);
@@ -85,7 +90,7 @@ export function withHeadingRows(table: Table): Table {
       (fields.indexOf('role') > 0 && cell === rows[at]?.[fields.indexOf('role')]) ||
       stems.has(nameWithoutDigits(cell)) ||
       ipFamily(cell) !== undefined ||
-      (looksLikeHostName(cell) && placeOfLabel(cell) === undefined);
+      (looksLikeHostName(cell) && locationKindOfLabel(cell) === undefined);
     return second === undefined && !isHost ? cell.replace(/^#+ ?|[:：]$/g, '') : undefined;
   });
   const isAlwaysFilled = (field: TableField): boolean =>
@@ -107,5 +112,5 @@ export function withHeadingRows(table: Table): Table {
     else if (at > 0) unread.push(label.split(/[\s:：=]/)[0] ?? '');
   }
   const hosts = rows.filter((_row, at) => labels[at] === undefined);
-  return withHeadings({ ...table, rows: hosts, unread }, headings);
+  return copyHeadingsIntoRows({ ...table, rows: hosts, unread }, headings);
 }

@@ -27,7 +27,7 @@ const sortKey = ({ name }: FailureDomain): string =>
   name.replace(counter, (count) => count.padStart(9, '0'));
 
 /** Sorts series such as `R01` or `zone-a`. Other locations keep the order of the list. */
-export function inCountingOrder(domains: readonly FailureDomain[]): FailureDomain[] {
+export function sortNumberedDomains(domains: readonly FailureDomain[]): FailureDomain[] {
   const sorted = domains.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
   const series = groupBy(sorted, numberedSeriesKey);
   return domains.map((each) => series.get(numberedSeriesKey(each))?.shift() ?? each);

@@ -18,7 +18,7 @@ const mergeableFields = [...placeFields, 'role'] as const;
  * an empty one or repeats a value in consecutive rows.
  * @param merged the columns whose empty cells count as merged
  */
-export function cellsAbove(
+export function mergedCellValues(
   rows: readonly (readonly string[])[],
   fields: ColumnFields,
   merged: readonly TableField[],
@@ -38,7 +38,7 @@ export function cellsAbove(
       if (field !== 'role' && cell !== '' && cell !== above) elsewhere.add(at);
       // A new zone resets `above`, so a rack name is not copied from the previous zone.
       if (cell !== '' || (field !== 'role' && elsewhere.has(at))) above = cell;
-      else if (isMerged && above !== '' && (field !== 'role' || isOfHosts(above))) {
+      else if (isMerged && above !== '' && (field !== 'role' || isHostRoleCell(above))) {
         taken[at] = { ...taken[at], [field]: above };
       }
     }
@@ -47,7 +47,7 @@ export function cellsAbove(
 }
 
 /** Replaces each 同上, “as above”, with the cell above. */
-export function withoutDittos(rows: readonly (readonly string[])[]): (readonly string[])[] {
+export function expandDittoMarks(rows: readonly (readonly string[])[]): (readonly string[])[] {
   let above: readonly string[] = [];
   return rows.map(
     (row) => (above = row.map((cell, at) => (cell === '同上' ? (above[at] ?? '') : cell))),
@@ -55,7 +55,7 @@ export function withoutDittos(rows: readonly (readonly string[])[]): (readonly s
 }
 
 /** Whether a role cell describes hosts or components, not a failure domain or an API endpoint. */
-export function isOfHosts(role: string): boolean {
+export function isHostRoleCell(role: string): boolean {
   const reading = readRoles(role);
   return (
     reading.ok &&

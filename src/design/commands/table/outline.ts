@@ -1,7 +1,7 @@
 import { ipFamily } from '../../model/ip.ts';
 import { addressesInCell } from './cell-addresses.ts';
 import { looksLikeHostName } from './column-fields.ts';
-import { isRoleLabel, placeOfLabel } from './headings.ts';
+import { isRoleLabel, locationKindOfLabel } from './headings.ts';
 
 /** A line about one host in an outline or a hosts file, with the headings above it. */
 export interface OutlineItem {
@@ -15,7 +15,7 @@ export interface OutlineItem {
  * Reads the hosts from lines such as `pve1: a, b`, from lines indented below headings, or from a
  * hosts file with comments. Undefined for any other text.
  */
-export function outlineItems(lines: readonly string[]): readonly OutlineItem[] | undefined {
+export function parseHostOutline(lines: readonly string[]): readonly OutlineItem[] | undefined {
   return (
     hostsFileItems(lines) ??
     hostsUnderHeadings(withIndentedHosts(lines.filter((line) => !/^\s*(?:#|$)/.test(line))))
@@ -30,7 +30,7 @@ const beginsWithAddress = (line: string): boolean =>
  * For each line of a hosts file, its own comment or the one above its block. Comments that name a
  * role or have more than three words are ignored.
  */
-export function commentsOfLines(lines: readonly string[]): string[] {
+export function hostsFileComments(lines: readonly string[]): string[] {
   let above = '';
   return lines.map((line) => {
     const [before = '', ...after] = line.split('#');
@@ -43,7 +43,7 @@ export function commentsOfLines(lines: readonly string[]): string[] {
     if (beginsWithAddress(said)) return above;
     const comment = words.length > 3 || isRoleLabel(said) ? '' : said;
     if (before.trim() === '' && (said !== '' || after.length === 0)) above = comment;
-    return placeOfLabel(above) && !placeOfLabel(comment) ? above : comment || above;
+    return locationKindOfLabel(above) && !locationKindOfLabel(comment) ? above : comment || above;
   });
 }
 
@@ -51,11 +51,13 @@ function hostsFileItems(lines: readonly string[]): OutlineItem[] | undefined {
   const hosts = lines.map((line) => line.split('#')[0]?.trim() ?? '');
   if (!hosts.every((text) => text === '' || (beginsWithAddress(text) && !/[,;]/.test(text))))
     return undefined;
-  const items = commentsOfLines(lines).flatMap((comment, at): OutlineItem[] => {
+  const items = hostsFileComments(lines).flatMap((comment, at): OutlineItem[] => {
     const text = hosts[at] ?? '';
     if (text === '') return [];
     return [
-      placeOfLabel(comment) ? { text, headings: [comment] } : { text, headings: [], comment },
+      locationKindOfLabel(comment)
+        ? { text, headings: [comment] }
+        : { text, headings: [], comment },
     ];
   });
   return items.some(({ headings, comment }) => headings[0] ?? comment) ? items : undefined;
@@ -110,7 +112,7 @@ function hostsUnderHeadings(lines: readonly string[]): OutlineItem[] | undefined
     ({ text, headings }) =>
       (isList && (looksLikeHostName(firstWord(text)) || beginsWithAddress(text))) ||
       (/^\S+(?: [\d./]{7,18})?$/.test(text) &&
-        headings.every((each) => placeOfLabel(each) ?? (isList && isRoleLabel(each)))),
+        headings.every((each) => locationKindOfLabel(each) ?? (isList && isRoleLabel(each)))),
   );
   const addressed = lines.filter((line) => nameWithAddress.test(line));
   if (items.length < 2 || Math.max(hosts.length, addressed.length) * 2 <= items.length)
@@ -120,8 +122,8 @@ function hostsUnderHeadings(lines: readonly string[]): OutlineItem[] | undefined
     ({ headings: [first = '', second] }) =>
       first === items[0]?.headings[0] &&
       second !== undefined &&
-      !placeOfLabel(second) &&
-      !(isRoleLabel(second) && (placeOfLabel(first) ?? !first.includes(' '))),
+      !locationKindOfLabel(second) &&
+      !(isRoleLabel(second) && (locationKindOfLabel(first) ?? !first.includes(' '))),
   );
   return hasTitle ? items.map((each) => ({ ...each, headings: each.headings.slice(1) })) : items;
 }

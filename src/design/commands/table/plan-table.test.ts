@@ -7,15 +7,20 @@ import type { Topology } from '../../model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { applyCommand } from '../apply.ts';
 import { readTable } from './read-table.ts';
-import { writeRows } from './write-rows.ts';
-import { mergedRows, pasteRows, planRows, tableOf } from '../../../testing/pasted-rows.ts';
+import { elementsToTsv } from './write-rows.ts';
+import {
+  parseHostRows,
+  applyHostRows,
+  planHostImport,
+  parsePastedTable,
+} from '../../../testing/pasted-rows.ts';
 import { runCommands } from '../../../testing/run-commands.ts';
 
 const empty = topology().build();
 
 describe('planning a table', () => {
   it('adds hosts, their components, and the locations that they name', () => {
-    const design = pasteRows(
+    const design = applyHostRows(
       empty,
       'name,role,address,zone,rack\nm1,"master, etcd",10.0.0.11,zone-a,r1\nm2,"master, etcd",10.0.0.12,zone-b,r1',
     );
@@ -43,25 +48,25 @@ describe('planning a table', () => {
     ['stacked', 'm1,master+etcd', 'master+etcd', 3],
     ['external', 'e1,etcd\nm1,master', 'master', 1],
   ])('gives new masters the %s etcd of their peers (%#)', (placement, rows, role, members) => {
-    const before = pasteRows(empty, `name,role\n${rows}`);
-    const index = indexTopology(pasteRows(before, `name,role\nm2,${role}\nm3,${role}`));
+    const before = applyHostRows(empty, `name,role\n${rows}`);
+    const index = indexTopology(applyHostRows(before, `name,role\nm2,${role}\nm3,${role}`));
     const used = index.controlPlanes.map((each) => etcdAccessOf(index, each)?.placement);
     expect(used).toEqual([placement, placement, placement]);
     expect(index.etcdMembers).toHaveLength(members);
   });
 
   it('changes existing hosts by name, and reports unchanged ones', () => {
-    const before = pasteRows(
+    const before = applyHostRows(
       empty,
       'name,role,address,zone\nm1,master,10.0.0.11,zone-a\nm2,master,10.0.0.12,zone-a',
     );
     const table = 'name,role,address,zone\nM1,master,10.0.0.21,zone-b\nm2,master,,\nm3,worker,,';
-    expect(planRows(before, table).rows.map(({ change }) => change)).toEqual([
+    expect(planHostImport(before, table).rows.map(({ change }) => change)).toEqual([
       'add',
       'same',
       'add',
     ]);
-    const after = pasteRows(before, table);
+    const after = applyHostRows(before, table);
     expect(after.hosts.map(({ addresses }) => addresses)).toEqual([
       ['10.0.0.21'],
       ['10.0.0.12'],
@@ -71,7 +76,7 @@ describe('planning a table', () => {
   });
 
   it('adds endpoints and locations by their rows', () => {
-    const after = pasteRows(
+    const after = applyHostRows(
       empty,
       'name,role,address,region\nr,region,,\nz,可用区,,r\nvip-1,VIP,10.0.0.100,',
     );
@@ -80,7 +85,7 @@ describe('planning a table', () => {
   });
 
   it('reports errors by row and column, and applies the other rows', () => {
-    const result = planRows(
+    const result = planHostImport(
       empty,
       'name,role,address,port\n,master,,\na,wizard,,\nb,master,10.0.0.300,\nc,lb,,70000\nd,"zone, master",,\ne,worker,,\ne,worker,,',
     );
@@ -99,14 +104,14 @@ describe('planning a table', () => {
   });
 
   it('stops at a table without names, with one message', () => {
-    const result = planRows(empty, 'zone,ip\nzone-a,10.0.0.1');
+    const result = planHostImport(empty, 'zone,ip\nzone-a,10.0.0.1');
     expect(result).toMatchObject({ rows: [], command: undefined });
     expect(renderMessage(result.problem ?? { text: { en: '' } }, 'en')).toContain('name');
   });
 
   it('refuses only the row that does not fit its location', () => {
-    const before = pasteRows(empty, 'name,role,zone\nz,zone,\nr,region,');
-    const result = planRows(before, 'name,role,zone\nr,region,z\nm1,master,z');
+    const before = applyHostRows(empty, 'name,role,zone\nz,zone,\nr,region,');
+    const result = planHostImport(before, 'name,role,zone\nr,region,z\nm1,master,z');
     expect(result.rows.map(({ change }) => change)).toEqual(['wrong', 'add']);
   });
 });
@@ -121,9 +126,9 @@ describe('merged cells', () => {
   it('put new hosts at the location of the rows above, with or without headings', () => {
     const rows = 'zone-a\tm1\t10.0.0.1\n\tm2\t10.0.0.2\nzone-b\tm3\t10.0.0.3\n\tm4\t10.0.0.4';
     const expected = ['m1,zone-a', 'm2,zone-a', 'm3,zone-b', 'm4,zone-b'];
-    expect(hostLocations(pasteRows(empty, `zone\tname\tip\n${rows}`))).toEqual(expected);
-    expect(hostLocations(pasteRows(empty, rows))).toEqual(expected);
-    expect(mergedRows(empty, rows).map(({ filled }) => filled)).toEqual([
+    expect(hostLocations(applyHostRows(empty, `zone\tname\tip\n${rows}`))).toEqual(expected);
+    expect(hostLocations(applyHostRows(empty, rows))).toEqual(expected);
+    expect(parseHostRows(empty, rows).map(({ filled }) => filled)).toEqual([
       {},
       { zone: 'zone-a' },
       {},
@@ -132,7 +137,7 @@ describe('merged cells', () => {
   });
 
   it('repeat the component on new hosts, but create no second VIP', () => {
-    const { components, endpoints, hosts } = pasteRows(
+    const { components, endpoints, hosts } = applyHostRows(
       empty,
       'role,name\nmaster + etcd,m1\n,m2\nworker,w1\n,w2\nvip,api\n,spare',
     );
@@ -150,7 +155,7 @@ describe('merged cells', () => {
 
   it('include racks, but only within their zone', () => {
     const text = 'zone,rack,name\na,r1,m1\n,,m2\n,r2,m3\nb,,m4\n,,m5\n,r3,m6';
-    expect(hostLocations(pasteRows(empty, text))).toEqual([
+    expect(hostLocations(applyHostRows(empty, text))).toEqual([
       'm1,r1,a',
       'm2,r1,a',
       'm3,r2,a',
@@ -161,12 +166,12 @@ describe('merged cells', () => {
   });
 
   it('are none where a column begins empty or repeats itself', () => {
-    expect(hostLocations(pasteRows(empty, 'name,zone\nm1,\nm2,a\nm3,'))).toEqual([
+    expect(hostLocations(applyHostRows(empty, 'name,zone\nm1,\nm2,a\nm3,'))).toEqual([
       'm1',
       'm2,a',
       'm3',
     ]);
-    expect(hostLocations(pasteRows(empty, 'name,zone\nm1,a\nm2,a\nm3,'))).toEqual([
+    expect(hostLocations(applyHostRows(empty, 'name,zone\nm1,a\nm2,a\nm3,'))).toEqual([
       'm1,a',
       'm2,a',
       'm3',
@@ -174,13 +179,13 @@ describe('merged cells', () => {
   });
 
   it('move no existing host, and ignore rows copied from a design', () => {
-    const before = pasteRows(empty, 'name,zone\nm1,a\nm2,b');
-    const after = pasteRows(before, 'name,zone,ip\nm1,c,\nm2,,10.0.0.2');
+    const before = applyHostRows(empty, 'name,zone\nm1,a\nm2,b');
+    const after = applyHostRows(before, 'name,zone,ip\nm1,c,\nm2,,10.0.0.2');
     expect(hostLocations(after)).toEqual(['m1,c', 'm2,b']);
     const design = topology().zones(2).host('m1', 'zone-a').host('m2', 'zone-b').host('free');
     const ids = design.build().hosts.map(({ id }) => id);
-    const text = writeRows(indexTopology(design.build()), ids);
-    expect(hostLocations(pasteRows(empty, text))).toEqual(['m1,zone-a', 'm2,zone-b', 'free']);
+    const text = elementsToTsv(indexTopology(design.build()), ids);
+    expect(hostLocations(applyHostRows(empty, text))).toEqual(['m1,zone-a', 'm2,zone-b', 'free']);
   });
 });
 
@@ -188,13 +193,13 @@ describe('writing rows', () => {
   it('writes rows that can be read again unchanged', () => {
     const design = topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
     const index = indexTopology(design);
-    const text = writeRows(
+    const text = elementsToTsv(
       index,
       [...design.failureDomains, ...design.hosts, ...design.components, ...design.endpoints].map(
         ({ id }) => id,
       ),
     );
-    const result = planRows(design, text);
+    const result = planHostImport(design, text);
     expect(result.rows.flatMap(({ problems }) => problems)).toEqual([]);
     expect(new Set(result.rows.map(({ change }) => change))).toEqual(new Set(['same']));
     expect(result.command).toBeUndefined();
@@ -202,10 +207,10 @@ describe('writing rows', () => {
 
   it('prevents formulas in names, and restores the name', () => {
     const name = '=HYPERLINK("http://evil")';
-    const design = pasteRows(empty, `name\n"${name.replaceAll('"', '""')}"`);
-    const text = writeRows(indexTopology(design), [design.hosts[0]?.id ?? '']);
+    const design = applyHostRows(empty, `name\n"${name.replaceAll('"', '""')}"`);
+    const text = elementsToTsv(indexTopology(design), [design.hosts[0]?.id ?? '']);
     expect(text.split('\n')[1]).toMatch(/^"'=/);
-    expect(tableOf(text).rows[0]?.[0]).toBe(name);
+    expect(parsePastedTable(text).rows[0]?.[0]).toBe(name);
   });
 });
 
@@ -236,7 +241,7 @@ describe('any table', () => {
         (rows, separator) => {
           const text = rows.map((row) => row.join(separator)).join('\n');
           fc.pre(readTable(text).ok);
-          const { command, rows: planned } = planRows(empty, text);
+          const { command, rows: planned } = planHostImport(empty, text);
           for (const { change, commands } of planned) {
             expect(commands.length > 0).toBe(change === 'add' || change === 'change');
           }
@@ -244,7 +249,7 @@ describe('any table', () => {
           const design = runCommands(empty, command);
           expect(parseTopology(design)).toMatchObject({ ok: true });
           // Pasting the same rows again changes nothing.
-          const again = planRows(design, text);
+          const again = planHostImport(design, text);
           expect(again.rows.filter(({ change }) => change === 'add')).toEqual([]);
         },
       ),
@@ -258,8 +263,10 @@ describe('any table', () => {
         fc.pre(name !== '');
         const added = applyCommand(empty, { type: 'add-host', name });
         fc.pre(added.ok);
-        const text = writeRows(indexTopology(added.topology), [added.topology.hosts[0]?.id ?? '']);
-        expect(tableOf(text).rows[0]?.[0]).toBe(name);
+        const text = elementsToTsv(indexTopology(added.topology), [
+          added.topology.hosts[0]?.id ?? '',
+        ]);
+        expect(parsePastedTable(text).rows[0]?.[0]).toBe(name);
       }),
     );
   });

@@ -8,7 +8,7 @@ import { inLanguage, languages, type Localized } from '../../model/message.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { looksLikeTable, readTable } from './read-table.ts';
 import { readRoles } from './words.ts';
-import { pasteRows, planRows, tableOf } from '../../../testing/pasted-rows.ts';
+import { applyHostRows, planHostImport, parsePastedTable } from '../../../testing/pasted-rows.ts';
 
 const empty = topology().build();
 
@@ -45,31 +45,38 @@ describe('reading a table', () => {
     ['quotes', '"name","role"\n"m1","master"'],
     ['a byte order mark', '\uFEFFname,role\nm1,master'],
   ])('reads cells separated by %s', (_what, text) => {
-    expect(tableOf(text)).toMatchObject({ rows: [['m1', 'master']], fields: ['name', 'role'] });
+    expect(parsePastedTable(text)).toMatchObject({
+      rows: [['m1', 'master']],
+      fields: ['name', 'role'],
+    });
   });
 
   it('keeps separators, line breaks and quotes inside quoted cells', () => {
-    expect(tableOf('name,role\n"a ""b"", c\nd",etcd').rows).toEqual([['a "b", c\nd', 'etcd']]);
+    expect(parsePastedTable('name,role\n"a ""b"", c\nd",etcd').rows).toEqual([
+      ['a "b", c\nd', 'etcd'],
+    ]);
   });
 
   it('recognises Chinese headings in any order, and ignores unknown ones', () => {
-    const { fields } = tableOf(
+    const { fields } = parsePastedTable(
       '可用区\t主机名\t序列号\tIP地址\t角色\t机柜\nz\tm\t7\t10.0.0.1\t主节点\tr',
     );
     expect(fields).toEqual(['zone', 'name', null, 'address', 'role', 'rack']);
   });
 
   it('accepts addresses with a prefix length, but no network addresses', () => {
-    const { hosts } = pasteRows(empty, 'name,ip\nm1,10.0.0.11/24\nm2,"fd00::2/64, 10.0.0.12"');
+    const { hosts } = applyHostRows(empty, 'name,ip\nm1,10.0.0.11/24\nm2,"fd00::2/64, 10.0.0.12"');
     expect(hosts.map(({ addresses }) => addresses)).toEqual([
       ['10.0.0.11'],
       ['fd00::2', '10.0.0.12'],
     ]);
-    expect(planRows(empty, 'name,ip\nm1,10.0.0.0/24').command).toBeUndefined();
+    expect(planHostImport(empty, 'name,ip\nm1,10.0.0.0/24').command).toBeUndefined();
   });
 
   it('finds the headers below a title', () => {
-    const { rows, fields } = tableOf('Servers 2026\t\t\n\t\t\nName\tIP\tAZ\nm1\t10.0.0.1\ta');
+    const { rows, fields } = parsePastedTable(
+      'Servers 2026\t\t\n\t\t\nName\tIP\tAZ\nm1\t10.0.0.1\ta',
+    );
     expect([rows, fields]).toEqual([[['m1', '10.0.0.1', 'a']], ['name', 'address', 'zone']]);
   });
 
@@ -117,7 +124,7 @@ describe('reading a table', () => {
     ],
   ])('understands the whole table with %s', (_what, text) => {
     expect(looksLikeTable(text)).toBe(true);
-    const { hosts, components, failureDomains } = pasteRows(empty, text);
+    const { hosts, components, failureDomains } = applyHostRows(empty, text);
     expect(hosts.map(({ name, addresses }) => [name, ...addresses])).toEqual([
       ['m1', '10.0.0.1'],
       ['m2', '10.0.0.2'],
@@ -137,7 +144,7 @@ describe('reading a table', () => {
   ])('takes no alias in “%s” for a zone', (names, zones) => {
     const lines = [1, 2, 3].map((n) => `10.0.0.${n} ${names.replaceAll('#', String(n))}`);
     const vip = zones.length === 0 ? ['10.0.0.9 k8s.corp.example k8s-vip'] : [];
-    const { failureDomains } = pasteRows(empty, [...vip, ...lines].join('\n'));
+    const { failureDomains } = applyHostRows(empty, [...vip, ...lines].join('\n'));
     expect(failureDomains.map(({ name }) => name)).toEqual(zones);
   });
 
@@ -145,7 +152,7 @@ describe('reading a table', () => {
     'keeps the zones %j of a list that is no hosts file',
     (sites) => {
       const lines = sites.map((site, at) => `cp-${at},10.0.0.1${at},master,${site}`);
-      const { failureDomains } = pasteRows(empty, lines.join('\n'));
+      const { failureDomains } = applyHostRows(empty, lines.join('\n'));
       expect(failureDomains.map(({ name }) => name)).toEqual(sites);
     },
   );
@@ -157,15 +164,17 @@ describe('reading a table', () => {
     ['master 节点', 'control-plane'],
     ['etcd（外部）', 'etcd'],
   ])('recognises the role of a %s', (role, kind) => {
-    expect(pasteRows(empty, `name,role\na,${role}`).components).toMatchObject([{ kind }]);
+    expect(applyHostRows(empty, `name,role\na,${role}`).components).toMatchObject([{ kind }]);
   });
 
   it('treats a single “host” column as the name', () => {
-    expect(tableOf('ip,host\n10.0.0.1,m1').fields).toEqual(['address', 'name']);
+    expect(parsePastedTable('ip,host\n10.0.0.1,m1').fields).toEqual(['address', 'name']);
   });
 
   it('guesses the columns without headings', () => {
-    const { heads, fields } = tableOf('10.0.0.1,m1,zone-a,master\n10.0.0.2,m2,zone-b,master+etcd');
+    const { heads, fields } = parsePastedTable(
+      '10.0.0.1,m1,zone-a,master\n10.0.0.2,m2,zone-b,master+etcd',
+    );
     expect(heads).toBeUndefined();
     expect(fields).toEqual(['address', 'name', 'zone', 'role']);
   });

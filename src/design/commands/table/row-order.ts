@@ -1,8 +1,8 @@
 import type { TopologyIndex } from '../../graph/topology-index.ts';
 import type { Host } from '../../model/topology.ts';
-import { tierOf } from '../../layout/layers.ts';
+import { mainComponentKind } from '../../layout/layers.ts';
 
-const layers: readonly ReturnType<typeof tierOf>[] = [
+const layers: readonly ReturnType<typeof mainComponentKind>[] = [
   'load-balancer',
   'control-plane',
   'etcd',
@@ -12,7 +12,7 @@ const layers: readonly ReturnType<typeof tierOf>[] = [
 
 /** The sort position of a host: the index of its layer in `layers`. 0 for an endpoint. */
 export function layerRank({ hosts, componentsOnHost }: TopologyIndex, id: string): number {
-  return hosts.has(id) ? layers.indexOf(tierOf(componentsOnHost.get(id) ?? [])) : 0;
+  return hosts.has(id) ? layers.indexOf(mainComponentKind(componentsOnHost.get(id) ?? [])) : 0;
 }
 
 /** The hosts as the table lists them: layer by layer. */

@@ -115,7 +115,7 @@ function cleanCell(cell: string): string {
  * Converts box-drawing characters and the `||` of wiki headers to Markdown's `|` and `-`. Also
  * shortens a cell such as `private=10.0.0.1` to the address.
  */
-export function withPlainBars(text: string): string {
+export function normalizeTableBorders(text: string): string {
   return text
     .replace(/[│┃║]/g, '|')
     .replace(/[\u2500-\u257F]/g, '-')

@@ -1,6 +1,6 @@
 import { componentPrefixes } from '../../model/kind-names.ts';
 import { componentKinds } from '../../model/topology.ts';
-import { isMaster, isNumbered, listsPrograms, type Table } from './column-fields.ts';
+import { hasMasterRole, endsWithDigit, isProgramsColumn, type Table } from './column-fields.ts';
 import { programsIn, rolesOfPrograms, softwareInCell } from './programs.ts';
 import { withApiVipFirst, withVipRows, type StatedVip } from './vip-rows.ts';
 import { knownRolesIn, storageDevice } from './words.ts';
@@ -29,7 +29,7 @@ function mergeTickedRoleColumns(table: Table): Table {
     knownRolesIn(heads[at]).length > 0 &&
     rows.every((row) => isTicked(row[at]) || /^(?:[-–0n否]?|no|false)$/i.test(row[at] ?? ''));
   const marks = fields.flatMap((field, at) => (field === null && isTickColumn(at) ? at : []));
-  if (fields.includes('role') || !marks.some((at) => isMaster(heads[at] ?? ''))) return table;
+  if (fields.includes('role') || !marks.some((at) => hasMasterRole(heads[at] ?? ''))) return table;
   const withoutTickColumns = <Cell>(row: readonly Cell[]): Cell[] =>
     row.filter((_, at) => !marks.includes(at));
   const joinHeaders = (some: readonly number[]): string => some.map((at) => heads[at]).join(', ');
@@ -91,7 +91,10 @@ function withNamesFromRoles(table: Table): Table {
   const role = fields.indexOf('role');
   if (heads === undefined || role < 0 || fields.includes('name')) return table;
   const cells = rows.map((row) => row[role] ?? '');
-  if (new Set(cells).size < cells.length || cells.filter(isNumbered).length * 2 <= cells.length) {
+  if (
+    new Set(cells).size < cells.length ||
+    cells.filter(endsWithDigit).length * 2 <= cells.length
+  ) {
     return table;
   }
   return {
@@ -112,7 +115,7 @@ function withServersAsMasters(table: Table): Table {
   const [name, role] = [fields.indexOf('name'), fields.indexOf('role')];
   const roleCellOf = (row: readonly string[]): string => row[role] ?? '';
   const servers = rows.filter((row) => serverWord.test(roleCellOf(row)));
-  if (servers.length === 0 || rows.some((row) => isMaster(roleCellOf(row)))) return table;
+  if (servers.length === 0 || rows.some((row) => hasMasterRole(roleCellOf(row)))) return table;
   // Under the header “Type”, or for a name such as `k8s-node1`, “server” means hardware and not a
   // role.
   const isHardware =
@@ -144,13 +147,13 @@ function withProgramRoles(table: Table): Table {
   const { rows, heads, fields } = table;
   if (heads === undefined) return table;
   const role = fields.indexOf('role');
-  const masters = rows.filter((row) => isMaster(row[role] ?? ''));
+  const masters = rows.filter((row) => hasMasterRole(row[role] ?? ''));
   // In the role column, the programs are in brackets.
   const programsAt = (row: readonly string[], at: number): ReadonlySet<string> =>
     programsIn((at === role ? /[(（]([^()（）]*)/.exec(row[at] ?? '')?.[1] : row[at]) ?? '');
   const column = fields.findIndex((field, at) => {
     if (field !== null && field !== 'role') return false;
-    if (role < 0) return listsPrograms(rows, at);
+    if (role < 0) return isProgramsColumn(rows, at);
     // Every master must list programs, because a list for only the first may be meant for all of
     // them.
     return masters.length > 0 && masters.every((row) => programsAt(row, at).size > 0);
@@ -201,7 +204,7 @@ function withNumberedNames(table: Table): Table {
   const addresses = new Map<string, string[]>();
   for (const { [name]: word = '', [address]: own = '' } of table.rows) {
     const before = addresses.get(word) ?? [];
-    if (!isNumbered(word) && own !== '' && !before.includes(own))
+    if (!endsWithDigit(word) && own !== '' && !before.includes(own))
       addresses.set(word, [...before, own]);
   }
   const rows = table.rows.map((row) => {

@@ -1,23 +1,23 @@
-import { virtualIps, holdersOf } from '../../graph/virtual-ips.ts';
+import { virtualIps, vipHostsOf } from '../../graph/virtual-ips.ts';
 import { isExample } from '../../model/examples.ts';
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
 import { hasAddress, isOutsideBalancer } from '../../model/schema/endpoint-traits.ts';
 import type { Host, ComponentKind } from '../../model/topology.ts';
-import { ownFields, placeFields, type TableField } from './words.ts';
+import { exportedTableFields, placeFields, type TableField } from './words.ts';
 
 /**
  * Returns elements as tab-separated rows for a spreadsheet, below a header row. Only failure
  * domains, hosts, components and endpoints are included.
  */
-export function writeRows(index: TopologyIndex, ids: readonly string[]): string {
-  const holders = new Set(virtualIps(index).flatMap((vip) => holdersOf(index, vip)));
+export function elementsToTsv(index: TopologyIndex, ids: readonly string[]): string {
+  const holders = new Set(virtualIps(index).flatMap((vip) => vipHostsOf(index, vip)));
   const rows = ids.flatMap((id) => tableRowOfElement(index, id, holders) ?? []);
-  const fields = ownFields((field) => rows.some((row) => row[field] !== undefined));
-  return writeCells([fields, ...rows.map((row) => fields.map((field) => row[field] ?? ''))]);
+  const fields = exportedTableFields((field) => rows.some((row) => row[field] !== undefined));
+  return cellsToTsv([fields, ...rows.map((row) => fields.map((field) => row[field] ?? ''))]);
 }
 
 /** Joins cells into tab-separated lines, the clipboard format of spreadsheets. */
-export function writeCells(rows: readonly (readonly string[])[]): string {
+export function cellsToTsv(rows: readonly (readonly string[])[]): string {
   return rows.map((row) => row.map(escapeTsvCell).join('\t')).join('\n');
 }
 

@@ -32,7 +32,7 @@ export function addLoadBalancer(topology: Topology, host: string, name: string):
     kind: 'load-balancer',
     host,
     name,
-    priority: nextPriority(index.loadBalancers),
+    priority: nextVrrpPriority(index.loadBalancers),
     port: newBalancerPort(topology, partner, sharesHost),
   });
   const added = appendElement(topology, 'components', loadBalancer);
@@ -64,7 +64,7 @@ function newBalancerPort(
  * The VRRP priority for a new load balancer: 110, 100, 90…, always 10 below the lowest. It stays in
  * 1..254, because 255 is reserved for the address owner.
  */
-export function nextPriority(loadBalancers: readonly LoadBalancer[]): number {
+export function nextVrrpPriority(loadBalancers: readonly LoadBalancer[]): number {
   if (loadBalancers.length === 0) return 110;
   const used = new Set(loadBalancers.map(({ priority }) => priority));
   const next = loadBalancers.reduce((low, { priority }) => Math.min(low, priority), 264) - 10;

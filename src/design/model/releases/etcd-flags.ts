@@ -71,7 +71,7 @@ const renamed = new Set(
 );
 
 /** Whether an etcd version no longer has a flag. 3.7 also removed all experimental ones. */
-export function isRemoved(name: string, { major, minor }: Release): boolean {
+export function isEtcdFlagRemoved(name: string, { major, minor }: Release): boolean {
   if (major !== 3) return false;
   return (
     (minor >= 6 && removedIn36.has(name)) ||
@@ -85,13 +85,13 @@ const usualGates = 'InitialCorruptCheck=true';
 /**
  * Returns the flags for an etcd version. Removed ones are renamed if possible, otherwise omitted.
  */
-export function modernOptions(
+export function migrateEtcdFlags(
   options: readonly ProgramOption[],
   release: Release,
 ): ProgramOption[] {
-  const gated = withFeatureGates(options);
-  const kept = gated.filter(({ name }) => !isRemoved(name, release));
-  for (const option of gated.filter(({ name }) => isRemoved(name, release))) {
+  const gated = convertToEtcdFeatureGates(options);
+  const kept = gated.filter(({ name }) => !isEtcdFlagRemoved(name, release));
+  for (const option of gated.filter(({ name }) => isEtcdFlagRemoved(name, release))) {
     const name = option.name.slice(EXPERIMENTAL.length);
     const isNew = renamed.has(option.name) && !kept.some((each) => each.name === name);
     if (isNew) kept.push({ ...option, name });
@@ -104,7 +104,7 @@ export function modernOptions(
  * its gate are set together, and the bundle and kubeadm set a gate (etcd server/embed/config.go,
  * SetFeatureGatesFromExperimentalFlags, of 3.6.8).
  */
-export function withFeatureGates(options: readonly ProgramOption[]): ProgramOption[] {
+export function convertToEtcdFeatureGates(options: readonly ProgramOption[]): ProgramOption[] {
   const isGate = ({ name }: ProgramOption): boolean => Object.hasOwn(featureGates, name);
   const gates = options
     .filter(isGate)

@@ -1,6 +1,6 @@
 import { isOlder, parseRelease, type Release } from './release.ts';
 import releases from './releases.json' with { type: 'json' };
-import { kubeadmFacts } from './kubernetes.ts';
+import { kubeadmEtcdVersions } from './kubernetes.ts';
 
 /**
  * By etcd minor version, the minimum patch release from which to upgrade to the next minor. Older
@@ -23,16 +23,16 @@ const oldestMaintained = '3.5.0';
 export const firstImageWithEtcdutl = '3.6.5';
 
 /** The newest patch release of etcd 3.`minor`, or undefined if unknown. */
-export function newestEtcd(minor: number): string | undefined {
+export function newestEtcdPatch(minor: number): string | undefined {
   const patch = new Map(Object.entries(releases.etcd)).get(String(minor));
   return patch === undefined ? undefined : `3.${minor}.${patch}`;
 }
 
 /** An etcd version with all fixes. kubeadm accepts it for every listed Kubernetes version. */
-export const goodEtcd: string = newestEtcd(5) ?? '';
+export const goodEtcd: string = newestEtcdPatch(5) ?? '';
 
 /** If `version` is newer than every known etcd minor version, returns the newest known one. */
-export function newestEtcdBefore(version: string): string | undefined {
+export function newestEtcdIfExceeded(version: string): string | undefined {
   const release = parseRelease(version);
   const minor = Math.max(...Object.keys(releases.etcd).map(Number));
   const isNewer =
@@ -41,7 +41,7 @@ export function newestEtcdBefore(version: string): string | undefined {
 }
 
 /** The minimum etcd patch release from which to upgrade to the next minor version, if known. */
-export function leastBeforeUpgrade({ major, minor }: Release): string | undefined {
+export function minEtcdPatchForUpgrade({ major, minor }: Release): string | undefined {
   return major === 3 ? leastBeforeNext[minor] : undefined;
 }
 
@@ -51,14 +51,14 @@ export function isUnmaintainedEtcd(version: Release): boolean {
 }
 
 /** The etcd that kubeadm installs on stacked masters, or undefined if unknown. */
-export function stackedEtcd(kubernetesVersion: string): Release | undefined {
+export function kubeadmEtcdRelease(kubernetesVersion: string): Release | undefined {
   const kubernetes = parseRelease(kubernetesVersion);
-  return parseRelease((kubernetes && kubeadmFacts(kubernetes)?.etcd) ?? '');
+  return parseRelease((kubernetes && kubeadmEtcdVersions(kubernetes)?.etcd) ?? '');
 }
 
 /** Whether kubeadm certainly rejects an external etcd of this version. */
 export function kubeadmRefusesEtcd(etcdVersion: string, kubernetesVersion: string): boolean {
   const kubernetes = parseRelease(kubernetesVersion);
-  const least = kubernetes && kubeadmFacts(kubernetes)?.leastEtcd;
+  const least = kubernetes && kubeadmEtcdVersions(kubernetes)?.leastEtcd;
   return least !== undefined && isOlder(etcdVersion, least);
 }

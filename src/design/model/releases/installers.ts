@@ -58,7 +58,7 @@ export interface InstallerGap {
  * Returns the nearest supported version if the installer's newest release cannot install
  * `kubernetesVersion`, otherwise undefined.
  */
-export function installerGap(
+export function installerVersionGap(
   name: ReleasedInstaller,
   kubernetesVersion: string,
 ): InstallerGap | undefined {

@@ -93,7 +93,7 @@ export const localModeOffByDefault = { first: 31, last: 32 } as const;
  * If this kubeadm version rejects a known feature gate, returns the minor version that adds it
  * (`first`) or removed it (`gone`).
  */
-export function refusedGate(
+export function whyKubeadmRejectsGate(
   gate: string,
   { major, minor }: Release,
 ): { readonly first: number } | { readonly gone: number } | undefined {
@@ -124,7 +124,7 @@ export interface ContainerdNeed {
  * Returns the minimum containerd for a Kubernetes version. An unlisted version gets that of the
  * nearest listed one, because no answer would read as "any containerd will do".
  */
-export function containerdFor({ minor }: Release): ContainerdNeed {
+export function minContainerdFor({ minor }: Release): ContainerdNeed {
   const [oldest] = containerd;
   const listed = Math.min(Math.max(minor, oldest?.from ?? minor), newestListed);
   const least = containerd.findLast(({ from }) => from <= listed)?.least ?? '';
@@ -134,7 +134,11 @@ export function containerdFor({ minor }: Release): ContainerdNeed {
 /**
  * The default and minimum etcd versions of a kubeadm version. A missing patch number counts as 0.
  */
-export function kubeadmFacts({ major, minor, patch = 0 }: Release): KubeadmFacts | undefined {
+export function kubeadmEtcdVersions({
+  major,
+  minor,
+  patch = 0,
+}: Release): KubeadmFacts | undefined {
   if (major !== 1) return undefined;
   return minors.get(minor)?.kubeadm.findLast(({ from }) => from <= patch);
 }
@@ -156,7 +160,7 @@ export function newestPatch(minor: number): string | undefined {
 }
 
 /** The oldest external etcd that kubeadm of a version accepts, or undefined if unknown. */
-export function leastExternalEtcd(kubernetesVersion: string): string | undefined {
+export function minExternalEtcdVersion(kubernetesVersion: string): string | undefined {
   const kubernetes = parseRelease(kubernetesVersion);
-  return kubernetes && kubeadmFacts(kubernetes)?.leastEtcd;
+  return kubernetes && kubeadmEtcdVersions(kubernetes)?.leastEtcd;
 }

@@ -23,7 +23,7 @@ export const newEtcdVersion: string = newest.etcd;
  * If `version` is newer than every known Kubernetes minor version, and so may be a typo, returns
  * the newest known one.
  */
-export function newestKnownBefore(version: string): string | undefined {
+export function newestKubernetesIfExceeded(version: string): string | undefined {
   const release = parseRelease(version);
   const known = parseRelease(newKubernetesVersion);
   if (release === undefined || known === undefined) return undefined;

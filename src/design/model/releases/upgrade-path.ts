@@ -1,4 +1,4 @@
-import { leastBeforeUpgrade, newestEtcd, stackedEtcd } from './etcd.ts';
+import { minEtcdPatchForUpgrade, newestEtcdPatch, kubeadmEtcdRelease } from './etcd.ts';
 import { newestPatch } from './kubernetes.ts';
 import { isOlder, parseRelease, releaseText, type Release } from './release.ts';
 
@@ -6,9 +6,9 @@ import { isOlder, parseRelease, releaseText, type Release } from './release.ts';
  * Returns the upgrade steps of external etcd, one minor version at a time and ending with `to`.
  * Empty if `to` is not newer.
  */
-export function etcdPath(from: string, to: string): readonly string[] {
-  return upgradeVersionSequence(from, to, newestEtcd, (start) => {
-    const least = leastBeforeUpgrade(start);
+export function etcdUpgradePath(from: string, to: string): readonly string[] {
+  return upgradeVersionSequence(from, to, newestEtcdPatch, (start) => {
+    const least = minEtcdPatchForUpgrade(start);
     return least !== undefined && (start.patch === undefined || isOlder(start, least));
   });
 }
@@ -18,11 +18,15 @@ export function etcdPath(from: string, to: string): readonly string[] {
  * stacked etcd to a new minor version, the first step is the newest patch of the current version.
  * With older patches, etcd members become learners again (etcd issue 20793).
  */
-export function kubernetesPath(from: string, to: string, stacked: boolean): readonly string[] {
+export function kubernetesUpgradePath(
+  from: string,
+  to: string,
+  stacked: boolean,
+): readonly string[] {
   return upgradeVersionSequence(from, to, newestPatch, (start) => {
     const newest = newestPatch(start.minor);
     if (!stacked || newest === undefined) return false;
-    const [now, next] = [newest, newestPatch(start.minor + 1) ?? ''].map(stackedEtcd);
+    const [now, next] = [newest, newestPatch(start.minor + 1) ?? ''].map(kubeadmEtcdRelease);
     return now?.minor !== next?.minor && (start.patch === undefined || isOlder(start, newest));
   });
 }

@@ -1,6 +1,6 @@
 import { z } from './z.ts';
 import { faults, loadBalancerFaults } from './faults.ts';
-import { availability, id, name, number, port, shortText, wholeBetween } from './primitives.ts';
+import { availability, id, name, number, port, shortText, integerBetween } from './primitives.ts';
 
 export const componentKinds = ['load-balancer', 'control-plane', 'etcd', 'worker'] as const;
 /** The proxies that Quorate writes files for. */
@@ -43,15 +43,15 @@ export const loadBalancerSchema = z.looseObject({
   /** Whether the host can bind to an address that it does not hold (net.ipv4.ip_nonlocal_bind). */
   nonlocalBind: z.optional(z.boolean()),
   /** Maximum number of simultaneous connections. */
-  maxConnections: z.optional(wholeBetween(1, 100_000_000)),
+  maxConnections: z.optional(integerBetween(1, 100_000_000)),
   /** Open file limit of the service (LimitNOFILE). */
-  fileLimit: z.optional(wholeBetween(1, 1_000_000_000)),
+  fileLimit: z.optional(integerBetween(1, 1_000_000_000)),
   /** Idle timeout in seconds. */
   idleTimeout: z.optional(number(0, 31_536_000)),
   /** Seconds between two checks of a master. */
   checkInterval: z.optional(number(0.1, 3_600)),
   /** Failed checks until a master counts as down. */
-  checkFall: z.optional(wholeBetween(1, 1_000)),
+  checkFall: z.optional(integerBetween(1, 1_000)),
   /** Addresses at which Prometheus can read the load balancer's metrics. */
   metrics: z.optional(z.enum(['off', 'loopback', 'any'])),
   /** Misconfigurations that an import found in the load balancer's config files. */

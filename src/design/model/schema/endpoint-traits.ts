@@ -133,7 +133,7 @@ export type EndpointWith<T extends Trait> = OfKind<EndpointKindWith<T>>;
 const rows: Readonly<Partial<Record<string, Readonly<Record<Trait, boolean>>>>> = endpointTraits;
 
 /** Whether an endpoint kind has a trait. False for the kinds of other elements, such as masters. */
-export function kindHas<T extends Trait>(
+export function endpointKindHas<T extends Trait>(
   kind: string | undefined,
   trait: T,
 ): kind is EndpointKindWith<T> {
@@ -141,14 +141,15 @@ export function kindHas<T extends Trait>(
 }
 
 export function endpointKindsWith<T extends Trait>(trait: T): EndpointKindWith<T>[] {
-  return Object.keys(endpointTraits).filter((kind) => kindHas(kind, trait));
+  return Object.keys(endpointTraits).filter((kind) => endpointKindHas(kind, trait));
 }
 
 /** @__NO_SIDE_EFFECTS__ */
 function endpointTraitGuard<T extends Trait>(trait: T) {
   return <Element extends { readonly kind: string }>(
     element: Element | undefined,
-  ): element is Element & { readonly kind: EndpointKindWith<T> } => kindHas(element?.kind, trait);
+  ): element is Element & { readonly kind: EndpointKindWith<T> } =>
+    endpointKindHas(element?.kind, trait);
 }
 
 export const hasAddress = endpointTraitGuard('address');
@@ -163,6 +164,6 @@ export const failsOverByItself = endpointTraitGuard('failsOver');
 export const leadsToBalancers = endpointTraitGuard('leadsToBalancers');
 
 /** Ids of the load balancers or masters that may hold the address of an endpoint. */
-export function holderIds(endpoint: Endpoint | undefined): readonly string[] {
+export function vipMemberIds(endpoint: Endpoint | undefined): readonly string[] {
   return hasHolders(endpoint) ? endpoint.members : [];
 }

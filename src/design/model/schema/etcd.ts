@@ -1,5 +1,5 @@
 import { z } from './z.ts';
-import { id, list, name, programOptions, shortText, wholeBetween } from './primitives.ts';
+import { id, list, name, programOptions, shortText, integerBetween } from './primitives.ts';
 
 export const etcdClusterSchema = z.looseObject({
   id,
@@ -23,7 +23,7 @@ export const etcdClusterSchema = z.looseObject({
   /** Where snapshots are copied to, outside the members: a host, a bucket or a share. */
   backupTarget: z.optional(shortText),
   /** Lifetime of an external cluster's certificates in days. 365 if absent. */
-  certificateDays: z.optional(wholeBetween(1, 36_500)),
+  certificateDays: z.optional(integerBetween(1, 36_500)),
   /** Whether the certificates are renewed automatically before they expire. */
   certificateRenewal: z.optional(z.boolean()),
 });

@@ -1,4 +1,10 @@
-import { buildTemplate, etcdPart, hostPlan, loadBalancerHost, masterPart } from './design.ts';
+import {
+  buildTemplate,
+  templateEtcdMember,
+  hostPlan,
+  loadBalancerHost,
+  templateMaster,
+} from './design.ts';
 import type { Template } from './template.ts';
 
 const spread = [
@@ -28,11 +34,11 @@ export const externalFive: Template = {
         loadBalancerHost(3, 'c'),
         ...spread.map(([n, zone]) => ({
           ...hostPlan(`master-${n}`, 20 + n, zone),
-          parts: [masterPart(`master-${n}`)],
+          parts: [templateMaster(`master-${n}`)],
         })),
         ...spread.map(([n, zone]) => ({
           ...hostPlan(`etcd-${n}`, 30 + n, zone),
-          parts: [etcdPart(`etcd-${n}`)],
+          parts: [templateEtcdMember(`etcd-${n}`)],
         })),
       ],
       etcd: { name: 'etcd-cluster', placement: 'external' },

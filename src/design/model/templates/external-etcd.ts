@@ -1,4 +1,10 @@
-import { buildTemplate, etcdPart, hostPlan, loadBalancerPart, masterPart } from './design.ts';
+import {
+  buildTemplate,
+  templateEtcdMember,
+  hostPlan,
+  templateBalancer,
+  templateMaster,
+} from './design.ts';
 import type { Template } from './template.ts';
 
 /** An etcd cluster on separate hosts, for large clusters. Source: fourth diagram of “服务高可用设计”. */
@@ -12,14 +18,14 @@ export const externalEtcdTemplate: Template = {
       name: 'external-etcd',
       profile: 'production',
       hosts: [
-        { ...hostPlan('lb', 11), parts: [loadBalancerPart('LB', 110)] },
+        { ...hostPlan('lb', 11), parts: [templateBalancer('LB', 110)] },
         ...[1, 2, 3].map((n) => ({
           ...hostPlan(`master${n}`, 20 + n),
-          parts: [masterPart(`service${n}`)],
+          parts: [templateMaster(`service${n}`)],
         })),
         ...[1, 2, 3].map((n) => ({
           ...hostPlan(`node${n}`, 30 + n),
-          parts: [etcdPart(`etcd${n}`)],
+          parts: [templateEtcdMember(`etcd${n}`)],
         })),
       ],
       etcd: { name: 'db-cluster', placement: 'external' },

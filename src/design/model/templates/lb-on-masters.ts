@@ -1,4 +1,4 @@
-import { buildTemplate, loadBalancerPart, stackedMaster } from './design.ts';
+import { buildTemplate, templateBalancer, stackedMaster } from './design.ts';
 import type { Template } from './template.ts';
 
 export const loadBalancersOnMasters: Template = {
@@ -16,7 +16,7 @@ export const loadBalancersOnMasters: Template = {
       hosts: ['a', 'b', 'c'].map((zone, at) => {
         const master = stackedMaster(at + 1, zone);
         // Port 8443, because the kube-apiserver on the same host uses 6443.
-        const loadBalancer = loadBalancerPart(`lb-${at + 1}`, 110 - 10 * at, { port: 8443 });
+        const loadBalancer = templateBalancer(`lb-${at + 1}`, 110 - 10 * at, { port: 8443 });
         return { ...master, parts: [loadBalancer, ...master.parts] };
       }),
       etcd: { name: 'etcd-cluster', placement: 'stacked' },

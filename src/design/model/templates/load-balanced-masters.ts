@@ -1,4 +1,4 @@
-import { buildTemplate, hostPlan, loadBalancerPart, masterPart } from './design.ts';
+import { buildTemplate, hostPlan, templateBalancer, templateMaster } from './design.ts';
 import type { Template } from './template.ts';
 
 /**
@@ -17,14 +17,14 @@ export const loadBalancedMasters: Template = {
       name: 'load-balanced-masters',
       profile: 'production',
       hosts: [
-        { ...hostPlan('lb1', 11), parts: [loadBalancerPart('loadbalancer1', 110)] },
+        { ...hostPlan('lb1', 11), parts: [templateBalancer('loadbalancer1', 110)] },
         {
           ...hostPlan('lb2', 12),
-          parts: [loadBalancerPart('loadbalancer2', 100, { standby: true })],
+          parts: [templateBalancer('loadbalancer2', 100, { standby: true })],
         },
         ...[1, 2, 3].map((n) => ({
           ...hostPlan(`m${n}`, 20 + n),
-          parts: [masterPart(`master${n}`)],
+          parts: [templateMaster(`master${n}`)],
         })),
       ],
     }),

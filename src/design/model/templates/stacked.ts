@@ -1,4 +1,10 @@
-import { buildTemplate, etcdPart, hostPlan, loadBalancerPart, masterPart } from './design.ts';
+import {
+  buildTemplate,
+  templateEtcdMember,
+  hostPlan,
+  templateBalancer,
+  templateMaster,
+} from './design.ts';
 import type { Template } from './template.ts';
 
 /** etcd on the masters, for small and medium clusters. Source: third diagram of “服务高可用设计”. */
@@ -14,10 +20,10 @@ export const stackedTemplate: Template = {
       name: 'stacked',
       profile: 'production',
       hosts: [
-        { ...hostPlan('lb', 11), parts: [loadBalancerPart('LB', 110)] },
+        { ...hostPlan('lb', 11), parts: [templateBalancer('LB', 110)] },
         ...[1, 2, 3].map((n) => ({
           ...hostPlan(`node${n}`, 20 + n),
-          parts: [masterPart(`master${n}`), etcdPart(`etcd-node${n}`)],
+          parts: [templateMaster(`master${n}`), templateEtcdMember(`etcd-node${n}`)],
         })),
       ],
       etcd: { name: 'etcd-cluster', placement: 'stacked' },

@@ -1,4 +1,4 @@
-import { buildTemplate, hostPlan, loadBalancerPart } from './design.ts';
+import { buildTemplate, hostPlan, templateBalancer } from './design.ts';
 import type { Template } from './template.ts';
 
 /** Only two load balancers with VRRP between them. Source: first diagram of “服务高可用设计”. */
@@ -14,8 +14,8 @@ export const vrrpPairTemplate: Template = {
       name: 'vrrp-pair',
       profile: 'production',
       hosts: [
-        { ...hostPlan('lb1', 11), parts: [loadBalancerPart('LB1', 110)] },
-        { ...hostPlan('lb2', 12), parts: [loadBalancerPart('LB2', 100)] },
+        { ...hostPlan('lb1', 11), parts: [templateBalancer('LB1', 110)] },
+        { ...hostPlan('lb2', 12), parts: [templateBalancer('LB2', 100)] },
       ],
       endpoint: 'vip',
     }),

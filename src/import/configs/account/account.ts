@@ -17,7 +17,7 @@ import {
   type AddressUse,
 } from './mentions.ts';
 import {
-  clientsOfOneMaster,
+  findCiliumVipBypasses,
   isDocOrExample,
   unreadFiles,
   unreadTutorials,
@@ -118,7 +118,7 @@ export class Account {
       ...addresses,
       ...this.#missingNames(sources, own, addresses),
       ...this.#missingPorts(design.topology, own),
-      ...clientsOfOneMaster(this.#files, design.topology),
+      ...findCiliumVipBypasses(this.#files, design.topology),
       ...unreadTutorials(this.#files, sources, design.topology),
     ];
     const listed = new Set(

@@ -2,14 +2,14 @@ import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { LoadBalancer } from '../../../design/model/topology.ts';
 import type { FactId } from '../../../design/model/unknown.ts';
-import { assumedCheck, unforwardedPorts } from '../distributions/named-installer.ts';
+import { assumedHealthCheck, unforwardedPorts } from '../distributions/named-installer.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { isNodeLocal, type Evidence } from './evidence.ts';
 import type { FileLine, ProxyFact, ProxyAnswers } from '../facts.ts';
 import { roleOfName } from '../text/role-of-name.ts';
-import { placeText, type KnownHost } from './known-hosts.ts';
-import { notOnVip } from './vip-faults.ts';
-import { natBetweenMasters, directSettings } from './without-proxy.ts';
+import { formatFileLine, type KnownHost } from './known-hosts.ts';
+import { notBoundToVipFaults } from './vip-faults.ts';
+import { lvsNatFaults, proxylessVipSettings } from './without-proxy.ts';
 
 const texts = localizedTexts({
   oneMachine:
@@ -46,7 +46,7 @@ export function balancersOf(evidence: Evidence): readonly FoundBalancer[] {
     if (before === undefined) found.set(machine, balancerFromConfig(evidence, machine, proxy));
     else if (before.settings.port !== proxy.settings.port) {
       const [place = proxy.at] = before.places;
-      const data = { machine: evidence.nameOf(machine, 'lb'), place: placeText(place) };
+      const data = { machine: evidence.nameOf(machine, 'lb'), place: formatFileLine(place) };
       evidence.addNote(proxy.at, texts.second, data, ['file']);
     }
   };
@@ -159,14 +159,14 @@ function balancerFromConfig(
   const { mode, faults = [], ...stated } = proxy.settings;
   const settings = {
     ...stated,
-    ...(stated.healthCheck === undefined && assumedCheck(evidence, stated.software)),
+    ...(stated.healthCheck === undefined && assumedHealthCheck(evidence, stated.software)),
     port: stated.port ?? likelyBalancerPort(evidence, machine),
     ...(mode === 'http' && { mode }),
     ...(isBound && { bindTo: 'vip' as const }),
     faults: [
       ...faults,
-      ...notOnVip(evidence, machine, proxy),
-      ...natBetweenMasters(evidence, machine, proxy),
+      ...notBoundToVipFaults(evidence, machine, proxy),
+      ...lvsNatFaults(evidence, machine, proxy),
       ...unforwardedPorts(evidence, machine, proxy),
     ],
   };
@@ -198,7 +198,7 @@ function impliedBalancer(evidence: Evidence, machine: KnownHost): FoundBalancer 
   const isListed = evidence.machines.some(
     (fact) => fact.roles.includes('load-balancer') && evidence.machineOf(fact.machine) === machine,
   );
-  const direct = directSettings(evidence, machine);
+  const direct = proxylessVipSettings(evidence, machine);
   if (direct !== undefined) {
     return {
       machine,
@@ -223,7 +223,7 @@ function impliedBalancer(evidence: Evidence, machine: KnownHost): FoundBalancer 
       .software;
   const settings: Partial<LoadBalancer> = {
     ...(named === undefined ? {} : { software: named }),
-    ...assumedCheck(evidence, named),
+    ...assumedHealthCheck(evidence, named),
     port: port ?? likelyBalancerPort(evidence, machine),
   };
   const backends = new Map([...evidence.masters].map((master) => [master, false]));
@@ -248,7 +248,7 @@ function reportBackendMismatches(evidence: Evidence, { at, backends }: ProxyFact
     const machine = evidence.machineOf(clue);
     const before = seen.get(machine);
     if (before === undefined) seen.set(machine, place);
-    else evidence.addNote(place, texts.twice, { place: placeText(before) });
+    else evidence.addNote(place, texts.twice, { place: formatFileLine(before) });
   }
   const named = evidence.etcd
     .flatMap(({ members }) => members.map((clue) => evidence.machineOf(clue)))
@@ -261,7 +261,7 @@ function reportBackendMismatches(evidence: Evidence, { at, backends }: ProxyFact
     if (seen.has(master) || seen.size === 0 || place === undefined) continue;
     evidence.addNote(at, texts.missing, {
       machine: evidence.nameOf(master, 'lb'),
-      place: placeText(place),
+      place: formatFileLine(place),
     });
   }
 }

@@ -3,11 +3,11 @@ import { isPlainKubeadm, installerOf } from '../../../design/model/installer.ts'
 import { localizedTexts, type Localized } from '../../../design/model/message.ts';
 import { cloudProviders, type Cluster } from '../../../design/model/topology.ts';
 import { unexplainedEndpoints, type FoundBalancer } from './assemble-balancers.ts';
-import { installerIn, noteInstaller } from '../distributions/named-installer.ts';
+import { installerIn, reportInstallerConflicts } from '../distributions/named-installer.ts';
 import type { FoundVips } from './assemble-vips.ts';
 import type { Evidence } from './evidence.ts';
 import type { CloudBalancerFact, FileLine } from '../facts.ts';
-import { mergeKeptFields } from './kubeadm-fields.ts';
+import { mergeKeptKubeadmFields } from './kubeadm-fields.ts';
 import type { KnownHost } from './known-hosts.ts';
 
 const texts = localizedTexts({
@@ -44,7 +44,7 @@ export interface FoundEndpointTarget {
  * Merges the cluster settings from all files. If two files differ, the first one counts.
  * @param hasNodeProxy nodes need no API endpoint then, because each has its own proxy
  */
-export function clusterOf(
+export function assembleClusterSettings(
   evidence: Evidence,
   balancers: readonly FoundBalancer[],
   { vips }: FoundVips,
@@ -62,7 +62,7 @@ export function clusterOf(
   const installer = installerIn(evidence);
   const { name: installerName, networks } = installerOf({ installer });
   if (installer !== undefined) {
-    noteInstaller(evidence, installer);
+    reportInstallerConflicts(evidence, installer);
     // The installer's default networks are filled in, but not added to `told`: a file that was not
     // imported may override them.
     settings['installer'] = installer;
@@ -106,7 +106,7 @@ export function clusterOf(
   // Collects the mirrors of all files, because containerd has one file for each registry.
   const mirrors = evidence.clusters.flatMap((fact) => fact.settings.registryMirrors ?? []);
   if (mirrors.length > 0) settings['registryMirrors'] = [...new Set(mirrors)];
-  return { ...settings, ...mergeKeptFields(evidence) };
+  return { ...settings, ...mergeKeptKubeadmFields(evidence) };
 }
 
 /**

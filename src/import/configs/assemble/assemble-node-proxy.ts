@@ -1,7 +1,7 @@
 import { installerOf } from '../../../design/model/installer.ts';
 import type { NodeProxy } from '../../../design/model/topology.ts';
 import { builtInProxyFact } from '../distributions/built-in-proxy.ts';
-import { installerIn, assumedCheck } from '../distributions/named-installer.ts';
+import { installerIn, assumedHealthCheck } from '../distributions/named-installer.ts';
 import { isNodeLocal, type Evidence } from './evidence.ts';
 import type { FileLine, ProxyFact } from '../facts.ts';
 import type { KnownHost } from './known-hosts.ts';
@@ -37,7 +37,7 @@ export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodePro
   const [first] = found;
   if (first === undefined) return undefined;
   const { software, port, checkInterval, checkFall, idleTimeout } = first.settings;
-  const { healthCheck = assumedCheck(evidence, software).healthCheck } = first.settings;
+  const { healthCheck = assumedHealthCheck(evidence, software).healthCheck } = first.settings;
   const { faults = [] } = first.settings;
   const isUnchecked = faults.some(({ kind }) => kind === 'masters-unchecked');
   const others = faults.filter(({ kind }) => kind !== 'masters-unchecked');

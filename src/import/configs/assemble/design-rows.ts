@@ -4,8 +4,8 @@ import { ElementRows } from '../../element-rows.ts';
 import type { ImportedElement } from '../../importer.ts';
 import type { FileLine } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
-import { locatingFact } from './host-location.ts';
-import { placesMessage } from './merged-notes.ts';
+import { pickLocationFact } from './host-location.ts';
+import { fileLinesMessage } from './merged-notes.ts';
 
 const implied: Localized = { en: 'Inferred from the other files.' };
 
@@ -28,7 +28,7 @@ export class DesignRows extends ElementRows {
       id,
       name,
       readAs,
-      evidence: first === undefined ? message(implied) : placesMessage(places),
+      evidence: first === undefined ? message(implied) : fileLinesMessage(places),
       confidence: first === undefined ? 'guess' : 'sure',
       alternatives: [],
     });
@@ -40,7 +40,7 @@ export class DesignRows extends ElementRows {
   ensureDomain(evidence: Evidence, facts: Evidence['machines']): string | undefined {
     let parent: string | undefined;
     for (const kind of ['region', 'zone', 'rack', 'hypervisor'] as const) {
-      const fact = locatingFact(evidence, facts, kind);
+      const fact = pickLocationFact(evidence, facts, kind);
       const name = fact?.[kind];
       if (fact === undefined || name === undefined) continue;
       const known = this.rows.failureDomains.find(

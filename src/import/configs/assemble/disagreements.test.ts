@@ -5,7 +5,11 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { checkDesign } from '../../../verdict/diagnostics/run.ts';
-import { applyClaimCommand, isUndecided, type Disagreement } from '../../disagreement.ts';
+import {
+  resolveConflictCommand,
+  isConflictUnresolved,
+  type Disagreement,
+} from '../../disagreement.ts';
 import { importConfigs } from '../read-configs.ts';
 
 const kubeadmConfig = (lines = '', port = 6443): string => `apiVersion: kubeadm.k8s.io/v1beta4
@@ -40,10 +44,10 @@ function withAnswer(
 ): Topology {
   const claim = question?.claims.find((each) => each.text === text);
   if (question === undefined || claim === undefined) throw new Error(`no answer ${text}`);
-  expect(isUndecided(question, topology)).toBe(true);
-  const result = applyCommand(topology, applyClaimCommand(question, claim, topology));
+  expect(isConflictUnresolved(question, topology)).toBe(true);
+  const result = applyCommand(topology, resolveConflictCommand(question, claim, topology));
   if (!result.ok) throw new Error(renderMessage(result.reason, 'en'));
-  expect(isUndecided(question, result.topology)).toBe(false);
+  expect(isConflictUnresolved(question, result.topology)).toBe(false);
   return result.topology;
 }
 

@@ -5,7 +5,7 @@ import type { Claim, Disagreement } from '../../disagreement.ts';
 import type { FileLine } from '../facts.ts';
 import type { FoundBalancer } from './assemble-balancers.ts';
 import { placed, type Evidence } from './evidence.ts';
-import { placeText } from './known-hosts.ts';
+import { formatFileLine } from './known-hosts.ts';
 
 export const differs: Localized = {
   en: '{setting} is {value} here but {other} in {place}. {value} is used.',
@@ -27,7 +27,7 @@ const keywords = {
 } as const;
 
 function valueWithSource(value: unknown, at: FileLine): Claim {
-  return { value, text: [value].flat().join(','), place: placeText(at) };
+  return { value, text: [value].flat().join(','), place: formatFileLine(at) };
 }
 
 /** Returns the settings of the cluster that have several values in the files. */
@@ -59,7 +59,7 @@ export function differingSettings(evidence: Evidence): Disagreement[] {
  * @param hasOwnPort whether the endpoint is a node proxy or external load balancer that listens on
  * this port
  */
-export function unusedPort(
+export function unservedEndpointPort(
   evidence: Evidence,
   balancers: readonly FoundBalancer[],
   hasOwnPort: boolean,

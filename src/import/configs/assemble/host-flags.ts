@@ -5,7 +5,7 @@ import type { ClusterFact, ConfigNote, Fact } from '../facts.ts';
 import { isLoopback, readAddressPort } from '../text/address-port.ts';
 import { leftOutNote } from '../text/notes.ts';
 import { differs } from './disagreements.ts';
-import { placeText } from './known-hosts.ts';
+import { formatFileLine } from './known-hosts.ts';
 
 const lists = ['apiServerOptions', 'controllerManagerOptions', 'schedulerOptions'] as const;
 type List = (typeof lists)[number];
@@ -91,6 +91,9 @@ function etcdFlagConflictNotes(facts: readonly Fact[]): ConfigNote[] {
     const other = others.find(({ value }) => value !== first?.value);
     if (first === undefined || other === undefined) return [];
     const data = { setting: etcdFlags[key], value: first.value, other: other.value };
-    return { at: first.at, message: message(differs, { ...data, place: placeText(other.at) }) };
+    return {
+      at: first.at,
+      message: message(differs, { ...data, place: formatFileLine(other.at) }),
+    };
   });
 }

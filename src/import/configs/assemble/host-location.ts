@@ -7,7 +7,7 @@ import type { Evidence } from './evidence.ts';
  * it.
  * @param facts all facts of one host
  */
-export function locatingFact(
+export function pickLocationFact(
   evidence: Evidence,
   facts: readonly HostFact[],
   kind: 'region' | 'zone' | 'rack' | 'hypervisor',

@@ -1,4 +1,4 @@
-import { hostnameSlug, withRoleIfNumber } from '../../../format/slug.ts';
+import { hostnameSlug, prefixRoleIfNumeric } from '../../../format/slug.ts';
 import { isHostName } from '../../../design/model/host-name.ts';
 import type { KnownHost } from './known-hosts.ts';
 
@@ -26,7 +26,7 @@ export class HostNames {
     const wanted =
       given === undefined || isHostName(given)
         ? given
-        : hostnameSlug(withRoleIfNumber(given, role), role);
+        : hostnameSlug(prefixRoleIfNumeric(given, role), role);
     let name = wanted ?? `${role}-1`;
     for (let n = wanted === undefined ? 1 : 2; this.#used.has(name.toLowerCase()); n += 1) {
       name = `${wanted ?? role}-${n}`;

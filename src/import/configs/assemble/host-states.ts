@@ -1,10 +1,10 @@
-import { partsOfProgram } from '../../../design/graph/program-parts.ts';
+import { programFailureIds } from '../../../design/graph/program-parts.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { folderOfHost } from '../../../design/model/installer-paths.ts';
 import { limits, type Host, type Topology } from '../../../design/model/topology.ts';
 import type { Fact, FileLine, StateFact } from '../facts.ts';
 import { Evidence, isNodeLocal } from './evidence.ts';
-import { placeText, type KnownHost } from './known-hosts.ts';
+import { formatFileLine, type KnownHost } from './known-hosts.ts';
 
 type HostFault = NonNullable<Host['faults']>[number];
 
@@ -21,7 +21,7 @@ const hostOf = (evidence: Evidence, { of }: StateFact): KnownHost | undefined =>
  * Adds faults from the collected state of each host, such as a stopped or missing program. A
  * program counts only if the design needs it on that host.
  */
-export function withHostStates(
+export function withHostStateFaults(
   evidence: Evidence,
   topology: Topology,
   ids: ReadonlyMap<KnownHost | undefined, string>,
@@ -38,7 +38,7 @@ export function withHostStates(
         const own = faults.get(id) ?? index.hosts.get(id)?.faults ?? [];
         // Skips duplicates, because the same cluster-wide lists are collected on each master.
         if (own.some((each) => each.kind === kind && each.about === about)) return;
-        const place = (fault ? placeText(at) : at.file).slice(-limits.name);
+        const place = (fault ? formatFileLine(at) : at.file).slice(-limits.name);
         faults.set(id, [...own, { kind, place, ...(about && { about }) }]);
       };
       if (fault !== undefined) addFault(fault, state.about);
@@ -48,7 +48,7 @@ export function withHostStates(
       if (
         programs.get('k3s') === 'stopped' &&
         evidence.machines.some(({ lacksEtcd }) => lacksEtcd) &&
-        partsOfProgram(index, id, 'etcd').length > 0
+        programFailureIds(index, id, 'etcd').length > 0
       )
         addFault('program-stopped', 'etcd');
       const hasVip = evidence.virtual.size > 0;
@@ -60,7 +60,7 @@ export function withHostStates(
       const isBalancer = index.loadBalancers.some(({ host }) => host === id);
       for (const program of usual) {
         const isProxy = proxies.includes(program);
-        if ((isProxy && hasProxy) || partsOfProgram(index, id, program).length === 0) continue;
+        if ((isProxy && hasProxy) || programFailureIds(index, id, program).length === 0) continue;
         if (programs.get(program) === 'stopped') addFault('program-stopped', program);
         // A missing proxy is a fault only on a load balancer, because not every installer gives
         // each node a proxy.

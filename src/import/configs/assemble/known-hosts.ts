@@ -19,7 +19,7 @@ export interface KnownHost {
 }
 
 /** Formats a file and line as `haproxy.cfg:12`. */
-export function placeText({ file, line }: FileLine): string {
+export function formatFileLine({ file, line }: FileLine): string {
   return `${file}:${line}`;
 }
 
@@ -82,7 +82,7 @@ export class KnownHosts {
       const [place] = other?.places ?? [];
       if (other !== undefined && other !== machine && place !== undefined) {
         if (other.addresses.length > 0 && machine.addresses.length > 0) {
-          const data = { name, address: machine.addresses[0] ?? '', place: placeText(place) };
+          const data = { name, address: machine.addresses[0] ?? '', place: formatFileLine(place) };
           this.notes.push({ at, message: message(texts.otherName, data) });
           continue;
         }
@@ -139,7 +139,7 @@ export class KnownHosts {
       const [known] = alike;
       if (known === undefined || alike.some((each) => clue.addresses.includes(each))) continue;
       const [name = ''] = machine.names;
-      const data = { name, address, known, place: placeText(place) };
+      const data = { name, address, known, place: formatFileLine(place) };
       this.notes.push({
         at,
         message: message(texts.twoAddresses, data),
@@ -156,7 +156,7 @@ type PlacedClue = readonly [HostReference, FileLine];
  * Returns extra references that merge `cp1` with `cp1.example.com`. It skips a short name with
  * several domains, and a pair in which both names have an address.
  */
-export function shortNameClues(clues: readonly PlacedClue[]): PlacedClue[] {
+export function shortNameAliases(clues: readonly PlacedClue[]): PlacedClue[] {
   const named = clues.flatMap(([{ names, addresses }, at]) =>
     names.map((name) => ({ name: name.toLowerCase(), isPlaced: addresses.length > 0, at })),
   );

@@ -1,21 +1,21 @@
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import {
-  fieldLines,
+  flattenKubeadmFields,
   type FieldTree,
   type KubeadmFields,
 } from '../../../design/model/kubeadm-fields.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { isRecord } from '../../../design/model/values.ts';
-import { drawnSans } from '../../../design/site/cert-sans.ts';
+import { sansFromTopology } from '../../../design/site/cert-sans.ts';
 import { controlPlanePrograms, extraVolumes } from '../../../design/site/extra-volumes.ts';
 import { buildSite } from '../../../design/site/site.ts';
-import { withApiServerSettings } from '../../../design/site/api-server-settings.ts';
-import { proxyException, proxyVariables } from '../../../design/site/proxy.ts';
+import { foldFlagsIntoSettings } from '../../../design/site/api-server-settings.ts';
+import { parseNoProxyEntry, proxyVariables } from '../../../design/site/proxy.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { differs } from './disagreements.ts';
 import type { Evidence } from './evidence.ts';
-import { placeText } from './known-hosts.ts';
+import { formatFileLine } from './known-hosts.ts';
 
 const texts = localizedTexts({
   kept: 'The design has no properties for these kubeadm settings: {fields}. They are kept and exported unchanged.',
@@ -25,7 +25,7 @@ const texts = localizedTexts({
  * Merges the kubeadm fields that are passed through unchanged, from all files. If two files differ,
  * the first one wins.
  */
-export function mergeKeptFields(evidence: Evidence): { readonly kubeadm?: KubeadmFields } {
+export function mergeKeptKubeadmFields(evidence: Evidence): { readonly kubeadm?: KubeadmFields } {
   const first = new Map<string, (typeof evidence.clusters)[number]>();
   const kubeadm: Record<string, FieldTree> = {};
   for (const fact of evidence.clusters) {
@@ -36,11 +36,11 @@ export function mergeKeptFields(evidence: Evidence): { readonly kubeadm?: Kubead
         kubeadm[kind] = tree;
         continue;
       }
-      const others = fieldLines({ [kind]: tree });
-      for (const { name, value } of fieldLines({ [kind]: kubeadm[kind] ?? {} })) {
+      const others = flattenKubeadmFields({ [kind]: tree });
+      for (const { name, value } of flattenKubeadmFields({ [kind]: kubeadm[kind] ?? {} })) {
         const other = others.find((line) => line.name === name)?.value;
         if (other === undefined || other === value) continue;
-        const place = placeText(fact.at);
+        const place = formatFileLine(fact.at);
         evidence.addNote(known.at, differs, { setting: name, value, other, place });
       }
     }
@@ -59,13 +59,13 @@ export function withoutDerivedFields(topology: Topology): {
   const { kubeadm, noProxy, ...cluster } = topology.cluster;
   const exceptions = noProxy && withoutDefaultNoProxy(noProxy, topology);
   const left = kubeadm && withoutDerivedSansAndVolumes(kubeadm, topology);
-  const all = [left, ...topology.hosts.map((host) => host.kubeadm)].flatMap(fieldLines);
+  const all = [left, ...topology.hosts.map((host) => host.kubeadm)].flatMap(flattenKubeadmFields);
   const fields = [...new Set(all.map(({ name }) => name))];
   return {
     topology: {
       ...topology,
       cluster: {
-        ...withApiServerSettings(cluster),
+        ...foldFlagsIntoSettings(cluster),
         ...omitUndefined({
           kubeadm: left,
           noProxy: exceptions?.length === 0 ? undefined : exceptions,
@@ -84,7 +84,7 @@ function withoutDefaultNoProxy(exceptions: readonly string[], topology: Topology
   });
   const written = proxyVariables(index, buildSite(index)).flatMap(({ value }) => value.split(','));
   const usual = new Set([...written, '127.0.0.1']);
-  return exceptions.filter((each) => !usual.has(proxyException(each) ?? each));
+  return exceptions.filter((each) => !usual.has(parseNoProxyEntry(each) ?? each));
 }
 
 function withoutDerivedSansAndVolumes(
@@ -92,7 +92,7 @@ function withoutDerivedSansAndVolumes(
   topology: Topology,
 ): KubeadmFields | undefined {
   const index = indexTopology(topology);
-  const sans = drawnSans({ index, site: buildSite(index) });
+  const sans = sansFromTopology({ index, site: buildSite(index) });
   // Computes the `extraVolumes` that the export writes even without imported kubeadm fields.
   const bare = { ...topology.cluster, kubeadm: undefined };
   const written: Readonly<Record<string, readonly string[]>> = Object.fromEntries(

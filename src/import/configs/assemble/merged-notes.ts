@@ -5,29 +5,29 @@ import { message, verbatim, type Message } from '../../../design/model/message.t
 import type { Topology } from '../../../design/model/topology.ts';
 import type { ConfigNote, FileLine } from '../facts.ts';
 import { placed } from './evidence.ts';
-import { placeText } from './known-hosts.ts';
+import { formatFileLine } from './known-hosts.ts';
 import { groupBy } from '../../../design/model/group-by.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { faultyElements } from '../../../verdict/conditions/imported-faults.ts';
 
 /** Lists one location per file name, because many hosts have a copy of the same file. */
-export function placesMessage(places: readonly FileLine[]): Message {
+export function fileLinesMessage(places: readonly FileLine[]): Message {
   const byName = new Map(
-    places.toReversed().map((place) => [place.file.split('/').at(-1), placeText(place)]),
+    places.toReversed().map((place) => [place.file.split('/').at(-1), formatFileLine(place)]),
   );
   return verbatim([...byName.values()].toReversed());
 }
 
 /** Merges equal notes from several files into one with all locations. */
-export function placedNotes(notes: readonly ConfigNote[]): Message[] {
+export function mergeEqualNotes(notes: readonly ConfigNote[]): Message[] {
   const places = new Map<string, { readonly said: Message; readonly at: string[] }>();
   for (const { at, message: said, leftOut } of notes) {
     // Notes with `leftOut` are skipped here, because `checks.leftOut` lists them.
     if (leftOut !== undefined) continue;
     const key = JSON.stringify(said);
     const known = places.get(key);
-    if (known === undefined) places.set(key, { said, at: [placeText(at)] });
-    else known.at.push(placeText(at));
+    if (known === undefined) places.set(key, { said, at: [formatFileLine(at)] });
+    else known.at.push(formatFileLine(at));
   }
   return [...places.values()].map(({ said, at }) => message(placed, { places: at, note: said }));
 }
@@ -47,8 +47,8 @@ export function faultNotes(topology: Topology): Message[] {
 }
 
 /** Converts notes with `leftOut` or `doubt` into entries for `checks.leftOut`. */
-export function leftOutIn(notes: readonly ConfigNote[]): LeftOut[] {
+export function leftOutEntriesOf(notes: readonly ConfigNote[]): LeftOut[] {
   return notes.flatMap(({ at, doubt, leftOut = doubt && { kind: doubt[0], about: doubt[1] } }) =>
-    leftOut ? { ...leftOut, place: placeText(at) } : [],
+    leftOut ? { ...leftOut, place: formatFileLine(at) } : [],
   );
 }

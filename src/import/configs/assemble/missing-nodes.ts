@@ -1,13 +1,15 @@
 import type { Fault } from '../../../design/model/faults.ts';
 import type { HostReference, FileLine } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
-import { placeText, type KnownHost } from './known-hosts.ts';
+import { formatFileLine, type KnownHost } from './known-hosts.ts';
 
 /**
  * Returns hosts that other files name as masters or etcd members, although the list of all nodes
  * lacks them. Deleting a node removes neither its etcd member nor its entry in a load balancer.
  */
-export function missingNodes(evidence: Evidence): ReadonlyMap<KnownHost, Fault<'not-a-node'>> {
+export function hostsMissingFromNodeList(
+  evidence: Evidence,
+): ReadonlyMap<KnownHost, Fault<'not-a-node'>> {
   const nodes = evidence.machines.filter(({ isNode }) => isNode);
   const known = new Set(nodes.map(({ machine }) => evidence.machineOf(machine)));
   const listed: readonly (readonly (readonly [HostReference, FileLine])[])[] = [
@@ -30,7 +32,7 @@ export function missingNodes(evidence: Evidence): ReadonlyMap<KnownHost, Fault<'
       const about = evidence.nameOf(machine, 'etcd');
       missing.set(machine, {
         kind: 'not-a-node',
-        place: `${placeText(at)}, ${placeText(node.at)}`,
+        place: `${formatFileLine(at)}, ${formatFileLine(node.at)}`,
         about,
       });
     }

@@ -4,7 +4,7 @@ import type { ConfigNote, Fact, FileLine, HostReference } from '../facts.ts';
 import { leftOutNote } from '../text/notes.ts';
 import type { FactSource } from './clusters-apart.ts';
 import { Evidence } from './evidence.ts';
-import { placeText } from './known-hosts.ts';
+import { formatFileLine } from './known-hosts.ts';
 
 const texts = localizedTexts({
   itself:
@@ -15,7 +15,7 @@ const texts = localizedTexts({
  * Removes VIPs and pod addresses from backends, etcd members and host facts, so that they do not
  * become hosts.
  */
-export function withOnlyHosts(given: readonly FactSource[]): {
+export function withoutVipAndPodAddresses(given: readonly FactSource[]): {
   readonly sources: readonly FactSource[];
   readonly notes: readonly ConfigNote[];
 } {
@@ -59,7 +59,8 @@ export function withOnlyHosts(given: readonly FactSource[]): {
         const vip = virtualAddresses.find(({ settings }) =>
           machine.addresses.includes(settings.address ?? ''),
         );
-        if (vip) notes.push({ at, message: message(texts.itself, { place: placeText(vip.at) }) });
+        if (vip)
+          notes.push({ at, message: message(texts.itself, { place: formatFileLine(vip.at) }) });
       }
       return {
         ...fact,

@@ -18,7 +18,7 @@ interface Sorted {
  * Drops keepalived facts that would add false API load balancers: VIPs of other services, and hosts
  * that the inventory does not list.
  */
-export function withoutOtherHolders(given: readonly Fact[]): Sorted {
+export function withoutUnrelatedVipHolders(given: readonly Fact[]): Sorted {
   const ofApi = withoutNonApiVips(given);
   const listed = assignConfigsToBalancers(ofApi.facts);
   return { facts: listed.facts, notes: [...ofApi.notes, ...listed.notes] };

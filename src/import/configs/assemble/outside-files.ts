@@ -4,7 +4,7 @@ import { hasProxy, loadBalancerSettings } from '../../../design/model/load-balan
 import type { Localized } from '../../../design/model/message.ts';
 import type { FailureDomain, Topology } from '../../../design/model/topology.ts';
 import type { UnknownFact } from '../../../design/model/unknown.ts';
-import { filesFor } from '../../../verdict/diagnostics/support/connections.ts';
+import { requiredFileLimit } from '../../../verdict/diagnostics/support/connections.ts';
 import type { Evidence } from './evidence.ts';
 
 // Handles values that the files do not state, and for which a default would give a false verdict.
@@ -92,7 +92,7 @@ function withFileLimits(topology: Topology): Settled {
     if (each.kind !== 'load-balancer' || !hasProxy(each) || each.fileLimit !== undefined)
       return each;
     const { maxConnections, fileLimit: usual } = loadBalancerSettings(each);
-    const fileLimit = filesFor(each, maxConnections);
+    const fileLimit = requiredFileLimit(each, maxConnections);
     if (fileLimit <= usual) return each;
     unknown.push({ fact: 'file-limit', element: each.id });
     return { ...each, fileLimit };

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { completeDesign } from '../../../bundle/complete-design.ts';
 import { buildDesignBundle } from '../../../bundle/design-bundle.ts';
-import { assumedValues } from '../../../change/assumed-values.ts';
+import { guessedValueObstacles } from '../../../change/assumed-values.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { installedBy } from '../../../testing/arbitrary-installer.ts';
+import { designWithInstaller } from '../../../testing/arbitrary-installer.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
@@ -71,7 +71,7 @@ describe('the flags of one host', () => {
     const own = await importWithVerdict(files((n) => `--bind-address=10.0.0.1${n}`));
     expect(own.alarms).not.toContain('lb/port-clash');
     expect(own.verdict).toMatch(/^Survives/);
-    const forKubeadm = installedBy('kubeadm', own.topology);
+    const forKubeadm = designWithInstaller('kubeadm', own.topology);
     const errorsOf = (design: Topology): string =>
       JSON.stringify(buildDesignBundle(design, 'en').errors);
     expect(errorsOf(own.topology)).not.toContain('"listener"');
@@ -236,7 +236,7 @@ describe('keepalived alone on the masters', () => {
     const { topology } = await direct(keepalivedWithoutCheck);
     const { index } = completeDesign(topology);
     expect(runDiagnostics(index).filter(({ severity }) => severity === 'error')).toEqual([]);
-    const [said] = assumedValues(topology, topology, []);
+    const [said] = guessedValueObstacles(topology, topology, []);
     expect(renderMessage(said!, 'en')).toContain('commands only for HAProxy and NGINX');
   });
 

@@ -6,21 +6,21 @@ import { hostRoleOfName, roleOfName, type ConfigRole } from '../text/role-of-nam
 import { Evidence, isNodeLocal } from './evidence.ts';
 import { withSharedFlags } from './host-flags.ts';
 import { isNameless } from './join-folders.ts';
-import { withoutAdvertised } from './shared-addresses.ts';
-import { withDaemonSets } from './without-proxy.ts';
+import { withoutSharedAdvertiseIps } from './shared-addresses.ts';
+import { withDaemonSetVipPeers } from './without-proxy.ts';
 
 /**
  * Resolves facts whose meaning depends on other files, such as host roles, VIP holders and the API
  * endpoint.
  */
-export function settleFacts(given: readonly Fact[]): {
+export function resolveCrossFileFacts(given: readonly Fact[]): {
   readonly facts: readonly Fact[];
   readonly notes: readonly ConfigNote[];
 } {
-  const flags = withSharedFlags(withoutAdvertised(given));
+  const flags = withSharedFlags(withoutSharedAdvertiseIps(given));
   const named = withRolesFromNames(withPublishedPorts(withoutDisabledIpv6(flags.facts)));
   const facts = flagLoopbackBalancers(
-    withEndpointFromSans(withVipHolders(withDaemonSets(named.facts))),
+    withEndpointFromSans(withVipHolders(withDaemonSetVipPeers(named.facts))),
   );
   return { facts, notes: [...flags.notes, ...named.notes] };
 }
@@ -66,7 +66,7 @@ function withPublishedPorts(facts: readonly Fact[]): readonly Fact[] {
  * Infers a role from the name of each host without one, such as `master1` in /etc/hosts, unless
  * another file lists the hosts of that role.
  */
-function withRolesFromNames(facts: readonly Fact[]): ReturnType<typeof settleFacts> {
+function withRolesFromNames(facts: readonly Fact[]): ReturnType<typeof resolveCrossFileFacts> {
   const isHostWithoutRole = (fact: Fact): fact is HostFact =>
     fact.kind === 'machine' && fact.roles.length === 0;
   if (!facts.some(isHostWithoutRole)) return { facts, notes: [] };

@@ -54,7 +54,7 @@ export function addressesSharedByHosts(facts: readonly Fact[]): ReadonlySet<stri
  * Removes from the hosts an address that several of them advertise, because it belongs to their
  * load balancer.
  */
-export function withoutAdvertised(facts: readonly Fact[]): readonly Fact[] {
+export function withoutSharedAdvertiseIps(facts: readonly Fact[]): readonly Fact[] {
   const shared = addressesSharedByHosts(
     facts.filter((fact) => fact.kind === 'machine' && fact.isAdvertised),
   );

@@ -3,7 +3,7 @@ import { locationKey } from '../../../design/model/location-name.ts';
 import type { Fact } from '../facts.ts';
 
 /** Gives each location the spelling that the files use first. */
-export function withOneSpelling(facts: readonly Fact[]): readonly Fact[] {
+export function unifyLocationSpelling(facts: readonly Fact[]): readonly Fact[] {
   const first = new Map<string, string>();
   return facts.map((fact) => {
     if (fact.kind !== 'machine') return fact;

@@ -2,7 +2,7 @@ import type { Fault } from '../../../design/model/faults.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import type { ProxyFact, VirtualAddressFact } from '../facts.ts';
 import type { Evidence } from './evidence.ts';
-import { placeText, type KnownHost } from './known-hosts.ts';
+import { formatFileLine, type KnownHost } from './known-hosts.ts';
 
 /**
  * Returns a fault if the API certificate lacks the VIP `address`. kubeadm includes only the API
@@ -23,7 +23,7 @@ export function missingCertificateNames(
   );
   return config === undefined || isIncluded
     ? []
-    : [{ kind: 'not-in-certificate', place: placeText(config.at), about: address }];
+    : [{ kind: 'not-in-certificate', place: formatFileLine(config.at), about: address }];
 }
 
 /**
@@ -44,7 +44,7 @@ function missingTlsSanFaults(evidence: Evidence, address: string): Fault<'not-in
   return servers.flatMap(({ at, names }) =>
     names.some(mayBeVip)
       ? []
-      : { kind: 'not-in-certificate' as const, place: placeText(at), about: address },
+      : { kind: 'not-in-certificate' as const, place: formatFileLine(at), about: address },
   );
 }
 
@@ -52,7 +52,7 @@ function missingTlsSanFaults(evidence: Evidence, address: string): Fault<'not-in
  * Returns a fault if the load balancer of a VIP holder binds only other addresses. A DNS name is no
  * fault, because it may resolve to the VIP.
  */
-export function notOnVip(
+export function notBoundToVipFaults(
   evidence: Evidence,
   host: KnownHost,
   { at, boundTo, isForVip }: ProxyFact,
@@ -69,7 +69,7 @@ export function notOnVip(
     canonicalIp(settings.address ?? ''),
   );
   return about !== undefined && isHolder && isKnown && !mayBeVip && !hasLvs
-    ? [{ kind: 'not-on-vip', place: placeText(at), about }]
+    ? [{ kind: 'not-on-vip', place: formatFileLine(at), about }]
     : [];
 }
 
@@ -77,7 +77,7 @@ export function notOnVip(
  * Returns a fault if kube-vip and kube-proxy both use IPVS. kube-proxy deletes IPVS entries that it
  * did not create, unless their addresses are excluded.
  */
-export function sharedIpvs(
+export function sharedIpvsFaults(
   { clusters }: Evidence,
   facts: readonly VirtualAddressFact[],
   address: string,
@@ -86,5 +86,7 @@ export function sharedIpvs(
   const vip = facts.find(({ usesIpvs }) => usesIpvs);
   if (proxy === undefined || vip === undefined) return [];
   const about = `${address}/${address.includes(':') ? 128 : 32}`;
-  return [{ kind: 'shared-ipvs', place: `${placeText(vip.at)}, ${placeText(proxy.at)}`, about }];
+  return [
+    { kind: 'shared-ipvs', place: `${formatFileLine(vip.at)}, ${formatFileLine(proxy.at)}`, about },
+  ];
 }

@@ -2,16 +2,16 @@ import type { Fault } from '../../../design/model/faults.ts';
 import { localModeOffByDefault } from '../../../design/model/releases/kubernetes.ts';
 import type { LoadBalancer } from '../../../design/model/topology.ts';
 import type { Fact, ProxyFact, VirtualAddressFact } from '../facts.ts';
-import { asksReadiness } from '../load-balancer/api-server.ts';
+import { requestsHealthPath } from '../load-balancer/api-server.ts';
 import { Evidence } from './evidence.ts';
-import { placeText, type KnownHost } from './known-hosts.ts';
+import { formatFileLine, type KnownHost } from './known-hosts.ts';
 
 // keepalived without HAProxy or NGINX: alone on the masters, or with LVS.
 
 /**
  * Makes all masters the peers of a VIP that a DaemonSet holds, because its manifest names no hosts.
  */
-export function withDaemonSets(facts: readonly Fact[]): readonly Fact[] {
+export function withDaemonSetVipPeers(facts: readonly Fact[]): readonly Fact[] {
   const isDaemonSet = (fact: Fact): fact is VirtualAddressFact =>
     fact.kind === 'virtual-address' && fact.isDaemonSet === true;
   if (!facts.some(isDaemonSet)) return facts;
@@ -41,24 +41,24 @@ export function daemonSetVipFaults(
   );
   return set === undefined || !isEndpoint || isLocal
     ? []
-    : [{ kind: 'started-by-api', place: placeText(set.at), about: address }];
+    : [{ kind: 'started-by-api', place: formatFileLine(set.at), about: address }];
 }
 
 /** The settings of a master that serves its VIP directly. Undefined for other hosts. */
-export function directSettings(
+export function proxylessVipSettings(
   evidence: Evidence,
   machine: KnownHost,
 ): Partial<LoadBalancer> | undefined {
   const vip = evidence.virtualAddresses.find(
     (fact) =>
-      evidence.isWithoutProxy(fact) &&
+      evidence.isVipWithoutProxy(fact) &&
       [fact.machine ?? [], fact.peers].flat().some((each) => evidence.machineOf(each) === machine),
   );
   if (vip === undefined) return undefined;
   const { command } = vip;
   const scripts = evidence.scripts.map(({ text }) => text);
   const isSeen = command !== undefined && (scripts.length > 0 || !command.includes('.sh'));
-  const isShallow = isSeen && ![command, ...scripts].some(asksReadiness);
+  const isShallow = isSeen && ![command, ...scripts].some(requestsHealthPath);
   const healthCheck = isShallow ? 'tcp' : 'readyz';
   return { software: 'none', port: evidence.apiServerPort, healthCheck };
 }
@@ -67,13 +67,13 @@ export function directSettings(
  * Returns a fault if LVS on a master forwards to other masters in NAT mode. Replies must return
  * through the LVS host, but masters do not route through each other.
  */
-export function natBetweenMasters(
+export function lvsNatFaults(
   evidence: Evidence,
   machine: KnownHost,
   { at, usesNat, backends }: ProxyFact,
 ): Fault<'nat-between-masters'>[] {
   const hosts = backends.map((each) => evidence.machineOf(each.machine));
   return usesNat === true && hosts.includes(machine) && hosts.length > 1
-    ? [{ kind: 'nat-between-masters', place: placeText(at) }]
+    ? [{ kind: 'nat-between-masters', place: formatFileLine(at) }]
     : [];
 }

@@ -75,7 +75,7 @@ export class SimulatedHost {
 
   /** Whether the process named in `text` is running. Undefined if `text` names no known process. */
   isRunning(text: string): boolean | undefined {
-    const name = processIn(text);
+    const name = processNamedIn(text);
     if (name === undefined) return undefined;
     const isRunning =
       name === 'keepalived' ||
@@ -87,7 +87,7 @@ export class SimulatedHost {
   }
 
   isPidRunning(id: string): boolean {
-    const name = processOfId(id);
+    const name = processOfPid(id);
     return name === 'keepalived' || (name !== undefined && this.state[name]);
   }
 
@@ -130,22 +130,22 @@ export class SimulatedHost {
    * nginx` does nothing on a host with HAProxy.
    */
   #installedProcessIn(text: string): ProcessName | undefined {
-    const name = processIn(text);
+    const name = processNamedIn(text);
     const { software = '' } = this.host;
     return name === 'balancer' && !text.toLowerCase().includes(software) ? undefined : name;
   }
 }
 
-export function processIn(text: string): ProcessName | undefined {
+export function processNamedIn(text: string): ProcessName | undefined {
   if (/haproxy|nginx/i.test(text)) return 'balancer';
   if (/kube-?apiserver/i.test(text)) return 'apiServer';
   return /keepalived/i.test(text) ? 'keepalived' : undefined;
 }
 
-export function idOf(name: ProcessName): string {
+export function simulatedPidOf(name: ProcessName): string {
   return String(processIds[name]);
 }
 
-export function processOfId(id: string): ProcessName | undefined {
-  return (Object.keys(processIds) as ProcessName[]).find((name) => idOf(name) === id);
+export function processOfPid(id: string): ProcessName | undefined {
+  return (Object.keys(processIds) as ProcessName[]).find((name) => simulatedPidOf(name) === id);
 }

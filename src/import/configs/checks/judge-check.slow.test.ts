@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckedHost } from './host-state.ts';
-import { judgeCheck, stopsBalancer } from './judge-check.ts';
+import { classifyVrrpCheck, stopsBalancer } from './judge-check.ts';
 
 const host: CheckedHost = {
   addresses: ['10.0.0.11'],
@@ -14,13 +14,17 @@ const path = '/etc/keepalived/check.sh';
 
 /** Returns the kind of check and its fault as one string. */
 async function describeCheck(script: string, changes: Partial<CheckedHost> = {}): Promise<string> {
-  const { check, fault } = await judgeCheck(path, { [path]: script }, { ...host, ...changes });
+  const { check, fault } = await classifyVrrpCheck(
+    path,
+    { [path]: script },
+    { ...host, ...changes },
+  );
   return fault === undefined ? check : `${check}, ${fault.kind} ${fault.about}`;
 }
 
 const url = 'https://127.0.0.1:8443/readyz';
 
-describe('judgeCheck', () => {
+describe('classifyVrrpCheck', () => {
   it.each([
     // The exit status is that of the last command.
     ['never fails', `curl -sfk ${url} && echo up || echo down`, 'none'],
@@ -99,7 +103,7 @@ describe('judgeCheck', () => {
     );
     // The unknown program makes no difference here.
     expect(await describeCheck('pidof haproxy || { /opt/alarm; exit 1; }')).toBe('load-balancer');
-    expect((await judgeCheck('/etc/keepalived/none.sh', {}, host)).fault?.kind).toBe(
+    expect((await classifyVrrpCheck('/etc/keepalived/none.sh', {}, host)).fault?.kind).toBe(
       'check-unknown',
     );
   });

@@ -4,10 +4,15 @@ import { clusterSchema } from '../../../design/model/schema/cluster.ts';
 import type { VrrpCheck } from '../../../design/model/topology.ts';
 import { balancersOf, type FoundBalancer } from '../assemble/assemble-balancers.ts';
 import { Evidence } from '../assemble/evidence.ts';
-import { placeText } from '../assemble/known-hosts.ts';
+import { formatFileLine } from '../assemble/known-hosts.ts';
 import type { Fact, HostReference, FileLine, VirtualAddressFact } from '../facts.ts';
 import type { CheckedHost } from './host-state.ts';
-import { judgeCheck, mayStartBalancer, stopsBalancer, type JudgedCheck } from './judge-check.ts';
+import {
+  classifyVrrpCheck,
+  mayStartBalancer,
+  stopsBalancer,
+  type JudgedCheck,
+} from './judge-check.ts';
 
 /**
  * The kind of health check in one keepalived.conf, and the faults of its check and notify commands.
@@ -21,7 +26,7 @@ export interface JudgedCommands {
 export type JudgedFacts = ReadonlyMap<Fact, JudgedCommands>;
 
 /** Runs the health checks and notify scripts of all keepalived files. */
-export async function judgeFacts(facts: readonly Fact[]): Promise<JudgedFacts> {
+export async function simulateVrrpScripts(facts: readonly Fact[]): Promise<JudgedFacts> {
   const judged = new Map<Fact, JudgedCommands>();
   const hasCheckOrNotify = (fact: Fact): fact is VirtualAddressFact =>
     fact.kind === 'virtual-address' && (fact.command ?? fact.onBackup) !== undefined;
@@ -39,16 +44,16 @@ export async function judgeFacts(facts: readonly Fact[]): Promise<JudgedFacts> {
     if (command !== undefined) {
       const files = scriptsCalledBy(command, at, evidence.scripts);
       const key = JSON.stringify([command, files, host]);
-      const answer = known.get(key) ?? judgeCheck(command, files, host);
+      const answer = known.get(key) ?? classifyVrrpCheck(command, files, host);
       known.set(key, answer);
       const { fault, ...found } = await answer;
       ({ check } = found);
-      if (fault !== undefined) faults.push({ ...fault, place: placeText(at) });
+      if (fault !== undefined) faults.push({ ...fault, place: formatFileLine(at) });
     }
     for (const { line, option, command: notify } of onBackup) {
       const files = scriptsCalledBy(notify, at, evidence.scripts);
       if ((await stopsBalancer(notify, files, host)) !== true) continue;
-      const place = placeText({ ...at, line });
+      const place = formatFileLine({ ...at, line });
       const starts = await Promise.all(
         [...onMaster, ...(command === undefined ? [] : [command])].map((each) =>
           mayStartBalancer(each, scriptsCalledBy(each, at, evidence.scripts), host),

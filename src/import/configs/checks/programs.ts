@@ -1,6 +1,6 @@
-import { idOf, processIn, processOfId, type SimulatedHost } from './host-state.ts';
+import { simulatedPidOf, processNamedIn, processOfPid, type SimulatedHost } from './host-state.ts';
 import type { Program, ProgramResult } from './program.ts';
-import { requestPrograms } from './request-programs.ts';
+import { fakeNetworkClients } from './request-programs.ts';
 
 const done: ProgramResult = { status: 0 };
 
@@ -21,12 +21,15 @@ const harmless =
  * Stand-ins for the programs that checks and notify scripts call on a host with a load balancer.
  * @param script its text, because some programs see the script itself: `ps | grep NAME`
  */
-export function programsOf(host: SimulatedHost, script: string): Readonly<Record<string, Program>> {
+export function fakeProgramsFor(
+  host: SimulatedHost,
+  script: string,
+): Readonly<Record<string, Program>> {
   const findProcess: Program = (args) => {
     const text = args.join(' ');
     const isRunning = host.isRunning(text);
     if (isRunning !== true) return exitStatusOf(isRunning);
-    const id = idOf(processIn(text) ?? 'balancer');
+    const id = simulatedPidOf(processNamedIn(text) ?? 'balancer');
     return { status: 0, output: args.includes('-c') ? '1\n' : `${id}\n` };
   };
   const killByName: Program = (args) => {
@@ -44,7 +47,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
         balancer: host.host.software ?? 'haproxy',
         apiServer: 'kube-apiserver',
         keepalived: 'keepalived',
-      }[processOfId(id) ?? 'apiServer'],
+      }[processOfPid(id) ?? 'apiServer'],
     );
     return done;
   };
@@ -110,7 +113,7 @@ export function programsOf(host: SimulatedHost, script: string): Readonly<Record
     };
   return {
     ...Object.fromEntries(harmless.map((name) => [name, () => done])),
-    ...requestPrograms(host),
+    ...fakeNetworkClients(host),
     pidof: findProcess,
     pgrep: findProcess,
     killall: killByName,

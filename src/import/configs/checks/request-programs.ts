@@ -11,7 +11,7 @@ interface Answer {
 }
 
 /** Stand-ins for programs that connect to a port. */
-export function requestPrograms(host: SimulatedHost): Readonly<Record<string, Program>> {
+export function fakeNetworkClients(host: SimulatedHost): Readonly<Record<string, Program>> {
   const simulateRequest = (url: string): Answer | undefined => {
     const [, scheme = 'http', bracketed, plain = '', port, page = '/'] =
       /^(?:(https?):\/\/)?(?:[^/@]*@)?(?:\[([^\]]+)\]|([^:/?#\s]+))(?::(\d+))?([/?#]\S*)?$/i.exec(

@@ -1,6 +1,6 @@
 import { Bash, defineCommand, InMemoryFs } from 'just-bash/browser';
 import type { SimulatedHost } from './host-state.ts';
-import { programsOf } from './programs.ts';
+import { fakeProgramsFor } from './programs.ts';
 
 /** Folders where a script keeps its own files, which do not exist before its first run. */
 const ownFiles = /^\/(?:tmp|run|dev\/shm|var\/(?:tmp|run|log|lock|lib))\b/;
@@ -146,7 +146,7 @@ export async function runCommand(
   guess: 'absent' | 'succeeds',
 ): Promise<ShellResult> {
   const script = [command, ...Object.values(files)].join('\n');
-  const programs = programsOf(host, script);
+  const programs = fakeProgramsFor(host, script);
   const unclear = new Set<string>();
   const commands = Object.entries(programs).map(([name, program]) =>
     defineCommand(name, async (args) => {

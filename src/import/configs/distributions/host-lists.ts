@@ -7,8 +7,8 @@ import {
   readKubernetesVersion,
   subnetsOf,
 } from '../kubernetes/kubernetes-values.ts';
-import { placesInLabels } from '../kubernetes/place-labels.ts';
-import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
+import { locationFromLabelPairs } from '../kubernetes/place-labels.ts';
+import { toHostReference, isLoopback, readAddressPort } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { isAddressPlaceholder } from '../text/placeholder.ts';
 import { FileNotes } from '../text/notes.ts';
@@ -247,12 +247,12 @@ function installerFileFacts(
     kind: 'machine',
     at: { file, line },
     // Ignores a loopback address, which is an SSH port forward on the user's computer.
-    machine: clueOf(
+    machine: toHostReference(
       at === undefined || isLoopback(at) ? '' : at,
       ...(name === undefined ? [] : [name]),
     ),
     roles,
-    ...placesInLabels(labels),
+    ...locationFromLabelPairs(labels),
   }));
   const at = { file, line: document.line };
   const masters = machines.filter(({ roles }) => roles.includes('control-plane'));

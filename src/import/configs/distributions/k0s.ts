@@ -1,6 +1,6 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
-import { etcdFlagSettings, etcdEndpoints } from '../etcd/etcd-options.ts';
+import { etcdFlagSettings, etcdFactFromUrls } from '../etcd/etcd-options.ts';
 import type { Fact, FileLine } from '../facts.ts';
 import { readPort, optionsToKeep, extraArgs } from '../kubernetes/kubernetes-values.ts';
 import { isLoopback } from '../text/address-port.ts';
@@ -94,7 +94,7 @@ function readK0sDatastore(
   }
   return [
     urls.length > 0
-      ? { ...etcdEndpoints(urls), at, placement: 'external' }
+      ? { ...etcdFactFromUrls(urls), at, placement: 'external' }
       : {
           kind: 'etcd',
           at,

@@ -8,7 +8,7 @@ import {
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { LoadBalancer } from '../../../design/model/topology.ts';
 import type { Evidence } from '../assemble/evidence.ts';
-import { placeText, type KnownHost } from '../assemble/known-hosts.ts';
+import { formatFileLine, type KnownHost } from '../assemble/known-hosts.ts';
 import type { ProxyFact } from '../facts.ts';
 
 const texts = localizedTexts({
@@ -38,7 +38,7 @@ export function installerIn({ clusters }: Evidence): InstallerId | undefined {
 }
 
 /** Adds notes on files of another installer. */
-export function noteInstaller(evidence: Evidence, id: InstallerId): void {
+export function reportInstallerConflicts(evidence: Evidence, id: InstallerId): void {
   const { name: installer } = installers[id];
   const own = evidence.clusters.find(({ settings }) => settings.installer === id);
   for (const {
@@ -47,7 +47,7 @@ export function noteInstaller(evidence: Evidence, id: InstallerId): void {
   } of evidence.clusters) {
     const mayBeSame = named === id || named === 'manual' || (named === 'k3s' && id === 'rke2');
     if (mayBeSame || own === undefined) continue;
-    const data = { other: installers[named].name, place: placeText(own.at), installer };
+    const data = { other: installers[named].name, place: formatFileLine(own.at), installer };
     evidence.addNote(at, texts.differs, data, ['conflict', named]);
   }
 }
@@ -66,7 +66,7 @@ export function unforwardedPorts(
   if (evidence.masters.has(machine) || settings.port === undefined) return [];
   return installerOf({ installer: installerIn(evidence) }).ports.flatMap(({ port }) =>
     openPorts?.includes(port) === false
-      ? { kind: 'port-not-forwarded' as const, place: placeText(at), about: `tcp/${port}` }
+      ? { kind: 'port-not-forwarded' as const, place: formatFileLine(at), about: `tcp/${port}` }
       : [],
   );
 }
@@ -75,7 +75,7 @@ export function unforwardedPorts(
  * Returns the health check to assume if no config states one. It is chosen so that it causes no
  * false problem.
  */
-export function assumedCheck(
+export function assumedHealthCheck(
   evidence: Evidence,
   software: LoadBalancer['software'] | undefined,
 ): { readonly healthCheck?: 'tcp' } {

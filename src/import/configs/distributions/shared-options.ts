@@ -36,7 +36,7 @@ const k3sDefaults = {
   'disable-network-policy': 'false',
 };
 
-export function sharedOptionsOf(
+export function criticalServerOptionsOf(
   keys: readonly string[],
   valueOf: (key: string) => string,
 ): Record<string, string> {
@@ -60,7 +60,7 @@ function hashJoinToken(token: string): string {
  * Reports critical options that differ between k3s or RKE2 servers, which prevents joining. This is
  * a doubt and not a fault, because a command-line flag can override the file.
  */
-export function noteUnequalOptions(evidence: Evidence): void {
+export function reportUnequalServerOptions(evidence: Evidence): void {
   const installer = installerIn(evidence);
   if (installer !== 'k3s' && installer !== 'rke2') return;
   const servers = groupBy(

@@ -10,12 +10,12 @@ import {
   extraArgs,
 } from '../kubernetes/kubernetes-values.ts';
 import { locationFromLabels } from '../kubernetes/place-labels.ts';
-import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
+import { toHostReference, isLoopback, readAddressPort } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { FileNotes } from '../text/notes.ts';
 import { hasPlaceholder, isAddressPlaceholder } from '../text/placeholder.ts';
 import { roleOfName } from '../text/role-of-name.ts';
-import { templateFault } from '../text/template.ts';
+import { unrenderedTemplateError } from '../text/template.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 import { builtInProxyFact } from './built-in-proxy.ts';
 import { fromJsonPatch } from './json-patch.ts';
@@ -41,7 +41,7 @@ export const talosReader: ConfigReader = {
   read: (text, file) => {
     const notes = new FileNotes(file);
     const read = readYamlFile(text, notes);
-    if (!read.ok) return templateFault(text) ?? read;
+    if (!read.ok) return unrenderedTemplateError(text) ?? read;
     const printed = read.documents.filter((each) => each.at('node') && each.at('spec'));
     const facts =
       printed.length > 0
@@ -49,7 +49,7 @@ export const talosReader: ConfigReader = {
         : talosHostFacts(read.documents.flatMap(fromJsonPatch), file);
     const [first] = facts;
     return first === undefined
-      ? (templateFault(text) ?? { ok: false, message: message(nothing) })
+      ? (unrenderedTemplateError(text) ?? { ok: false, message: message(nothing) })
       : { ok: true, facts, notes: notes.all };
   },
 };
@@ -101,8 +101,8 @@ function talosHostFacts(documents: readonly ConfigValue[], file: string, node = 
   // The `node` address of talosctl is the last resort, because it may be outside the cluster's
   // network.
   if (names.length + addresses.length === 0 && node !== vip && !isLoopback(node)) {
-    addresses.push(...clueOf(node).addresses);
-    names.push(...clueOf(node).names);
+    addresses.push(...toHostReference(node).addresses);
+    names.push(...toHostReference(node).names);
   }
   const roles = talosRolesOf(textAt(main, 'machine', 'type'), vip, names[0]);
   const isPattern = names.length + addresses.length === 0;

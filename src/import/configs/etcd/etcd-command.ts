@@ -20,7 +20,7 @@ const telling =
  * The flags of every etcd that a text starts or configures, as flags or as `ETCD_…` variables: an
  * environment file, a unit, a script, a pod, a Compose file. One list per member.
  */
-export function etcdCommands(text: string): readonly (readonly GivenOption[])[] {
+export function etcdFlagsPerMember(text: string): readonly (readonly GivenOption[])[] {
   const words = commandWords(text.replace(/\{\{[^{}\n]*\}\}/g, '{{}}'));
   const commands: GivenOption[][] = [[]];
   let version: GivenOption | undefined;

@@ -1,6 +1,6 @@
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { ProgramOption } from '../../../design/model/topology.ts';
-import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
+import { toHostReference, isLoopback, readAddressPort } from '../text/address-port.ts';
 import type { EtcdFact, HostReference, HostFact } from '../facts.ts';
 import { optionsToKeep, wholeNumber } from '../kubernetes/kubernetes-values.ts';
 import type { GivenOption } from '../text/command-words.ts';
@@ -109,10 +109,10 @@ function noteIneffectiveFlags(options: ReadonlyMap<string, GivenOption>, notes: 
 }
 
 /** Converts the etcd URLs of an API server to a fact. */
-export function etcdEndpoints(urls: readonly string[]): Omit<EtcdFact, 'at'> {
+export function etcdFactFromUrls(urls: readonly string[]): Omit<EtcdFact, 'at'> {
   return {
     kind: 'etcd',
-    members: urls.map((url) => clueOf(hostOfUrl(url))),
+    members: urls.map((url) => toHostReference(hostOfUrl(url))),
     settings: urls.some((url) => url.startsWith('http:'))
       ? { options: [plainHttpFlag('listen-client-urls', 2379)] }
       : {},
@@ -143,7 +143,7 @@ function hostReferenceOfUrl(url: string): HostReference {
   const host = hostOfUrl(url);
   return host === '' || isLoopback(host) || hasPlaceholder(host)
     ? { names: [], addresses: [] }
-    : clueOf(host);
+    : toHostReference(host);
 }
 
 /** Returns the address or name in a URL. Empty for a wildcard address and for an invalid URL. */
@@ -219,7 +219,7 @@ function riskyEtcdFlags(options: ReadonlyMap<string, GivenOption>): ProgramOptio
     !hasPlaceholder(optionValue(guard)) &&
     !/^(?:1|t|true)$/i.test(optionValue(guard));
   const unreachable = ['advertise-client-urls', 'initial-advertise-peer-urls'].flatMap((name) =>
-    loopbackUrl(name, optionValue(name).split(',')),
+    flagWithLoopbackUrl(name, optionValue(name).split(',')),
   );
   return [
     ...(usesPlainHttp('listen-client-urls') || usesPlainHttp('advertise-client-urls')
@@ -239,7 +239,7 @@ function riskyEtcdFlags(options: ReadonlyMap<string, GivenOption>): ProgramOptio
 }
 
 /** Returns the flag if one of its URLs is a loopback address, which other hosts cannot reach. */
-export function loopbackUrl(name: string, urls: readonly string[]): ProgramOption[] {
+export function flagWithLoopbackUrl(name: string, urls: readonly string[]): ProgramOption[] {
   const found = urls.find((url) => url !== '' && isLoopback(hostOfUrl(url)));
   return found === undefined ? [] : [{ name, value: found.trim() }];
 }

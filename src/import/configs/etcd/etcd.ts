@@ -1,15 +1,15 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import { clueOf, isLoopback } from '../text/address-port.ts';
-import { etcdCommands } from './etcd-command.ts';
-import { etcdFacts, hostOfUrl, loopbackUrl } from './etcd-options.ts';
+import { toHostReference, isLoopback } from '../text/address-port.ts';
+import { etcdFlagsPerMember } from './etcd-command.ts';
+import { etcdFacts, hostOfUrl, flagWithLoopbackUrl } from './etcd-options.ts';
 import type { ConfigReader, ConfigReading, Fact } from '../facts.ts';
 import type { GivenOption } from '../text/command-words.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { FileNotes } from '../text/notes.ts';
-import { withoutShell, withVariables } from '../text/shell-text.ts';
-import { templateFault, unfilledValue } from '../text/template.ts';
+import { extractYamlHeredocs, expandScriptVariables } from '../text/shell-text.ts';
+import { unrenderedTemplateError, placeholderValueError } from '../text/template.ts';
 import { readYamlFile } from '../text/yaml-file.ts';
-import { unstartedFact } from './etcdctl-output.ts';
+import { unstartedMemberFact } from './etcdctl-output.ts';
 
 const texts = localizedTexts({
   elsewhere: 'This unit contains no settings. They are in {file}. Import that file too.',
@@ -44,18 +44,19 @@ export const etcdReader: ConfigReader = {
     if (workload.test(text) && !staticPod.test(text)) return false;
     if (isMemberList(text) || configFile.test(text) || unit.test(text)) return true;
     return (
-      /-urls|_URLS|initial-cluster|INITIAL_CLUSTER/.test(text) && etcdCommands(text).length > 0
+      /-urls|_URLS|initial-cluster|INITIAL_CLUSTER/.test(text) &&
+      etcdFlagsPerMember(text).length > 0
     );
   },
   read: (text, file) => {
     if (isMemberList(text)) return readMemberList(text, file);
     if (configFile.test(text)) {
       return readEtcdConfigFile(
-        withoutShell(text, (body) => configFile.test(body)),
+        extractYamlHeredocs(text, (body) => configFile.test(body)),
         file,
       );
     }
-    const commands = etcdCommands(withVariables(text));
+    const commands = etcdFlagsPerMember(expandScriptVariables(text));
     const notes = new FileNotes(file);
     const [first] = commands;
     const [, settings] = /^EnvironmentFile=-?(\S+)/m.exec(text) ?? [];
@@ -85,7 +86,7 @@ function readEtcdOptions(
 ): ConfigReading {
   const facts = commands.flatMap((options) => etcdFacts(options, file, notes));
   const hasMembers = facts.some((fact) => fact.kind === 'etcd' && fact.members.length > 0);
-  const fault = templateFault(text);
+  const fault = unrenderedTemplateError(text);
   if (hasMembers) {
     // Only `{{…}}` is noted as an unrendered template, because shell variables are normal in a
     // script.
@@ -102,7 +103,7 @@ function readEtcdOptions(
     };
   }
   const values = commands.flat().map((option) => ({ text: option.value, line: option.line }));
-  return fault ?? unfilledValue(values) ?? { ok: false, message: message(texts.nothing) };
+  return fault ?? placeholderValueError(values) ?? { ok: false, message: message(texts.nothing) };
 }
 
 function readEtcdConfigFile(text: string, file: string): ConfigReading {
@@ -134,7 +135,7 @@ function readMemberList(text: string, file: string): ConfigReading {
       .flatMap((key) => member.at(key)?.items() ?? [])
       .map((url) => hostOfUrl(url.text() ?? ''))
       .filter((host) => host !== '' && !isLoopback(host));
-    const clues = [...new Set(hosts)].map((host) => clueOf(host));
+    const clues = [...new Set(hosts)].map((host) => toHostReference(host));
     return {
       names: [...(name === undefined ? [] : [name]), ...clues.flatMap(({ names }) => names)],
       addresses: clues.flatMap(({ addresses }) => addresses),
@@ -143,7 +144,7 @@ function readMemberList(text: string, file: string): ConfigReading {
   });
   if (members.length === 0) return { ok: false, message: message(texts.nothing) };
   const peerUrls = (list?.items() ?? []).flatMap((member) => member.at('peerURLs')?.items() ?? []);
-  const unreachable = loopbackUrl(
+  const unreachable = flagWithLoopbackUrl(
     'initial-advertise-peer-urls',
     peerUrls.map((url) => url.text() ?? ''),
   );
@@ -155,6 +156,6 @@ function readMemberList(text: string, file: string): ConfigReading {
   };
   // Members without a name count as unstarted, because etcd names a member when it first starts.
   const unstarted = members.filter((_, at) => !list?.items()?.[at]?.at('name')?.text());
-  const facts = [fact, ...unstarted.map((each) => unstartedFact(fact.at, each))];
+  const facts = [fact, ...unstarted.map((each) => unstartedMemberFact(fact.at, each))];
   return { ok: true, facts, notes: notes.all };
 }

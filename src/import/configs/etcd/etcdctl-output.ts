@@ -1,7 +1,7 @@
 import { groupBy } from '../../../design/model/group-by.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact, FileLine, HostReference } from '../facts.ts';
-import { clueOf, isLoopback } from '../text/address-port.ts';
+import { toHostReference, isLoopback } from '../text/address-port.ts';
 import { FileNotes } from '../text/notes.ts';
 import { hostOfUrl } from './etcd-options.ts';
 
@@ -94,7 +94,7 @@ export const etcdctlReader: ConfigReader = {
           ...(isTalos && { placement: 'stacked' as const }),
         },
         ...(isTalos ? [{ kind: 'cluster', at, settings: { installer: 'talos' } } as const] : []),
-        ...rows.flatMap((row) => (row.unstarted ? unstartedFact(row.at, row.of) : [])),
+        ...rows.flatMap((row) => (row.unstarted ? unstartedMemberFact(row.at, row.of) : [])),
         ...raised,
         ...lastRowPerHost(answers).flatMap((row): Fact[] =>
           row.isHealthy
@@ -130,7 +130,7 @@ function isHealthyAfterLine(line: number, answers: readonly Row[]): boolean {
   );
 }
 
-export function unstartedFact(at: FileLine, of: HostReference): Fact {
+export function unstartedMemberFact(at: FileLine, of: HostReference): Fact {
   return { kind: 'state', at, of, fault: 'member-unstarted' };
 }
 
@@ -157,7 +157,7 @@ const hostKeyOf = ({ names, addresses }: HostReference): string | undefined =>
 function hostOfMemberRow({ name, urls }: Printed): HostReference {
   const clues = [...new Set(urls.map(hostOfUrl))]
     .filter((host) => host !== '' && !isLoopback(host))
-    .map((host) => clueOf(host));
+    .map((host) => toHostReference(host));
   return {
     names: [...(name ? [name] : []), ...clues.flatMap(({ names }) => names)],
     addresses: clues.flatMap(({ addresses }) => addresses),

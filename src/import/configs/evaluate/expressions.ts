@@ -2,10 +2,10 @@ import { applyFilter } from './filters.ts';
 import type { JinjaNode } from './jinja-syntax.ts';
 import {
   asList,
-  holdsTrue,
+  truthinessOf,
   isUnresolved,
   isSameValue,
-  memberOf,
+  getJinjaProperty,
   formatAsPython,
   unknownValue,
   type Named,
@@ -28,7 +28,7 @@ const constants = new Map<string, unknown>([
 ]);
 
 const logicalNot = (value: unknown): unknown =>
-  isUnresolved(value) ? unknownValue : !holdsTrue(value);
+  isUnresolved(value) ? unknownValue : !truthinessOf(value);
 
 export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work): unknown {
   work.spend(1);
@@ -66,7 +66,7 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       const { object, property, computed } = node;
       const owner = evaluate(object);
       if (property.type !== 'SliceExpression')
-        return memberOf(owner, computed ? evaluate(property) : identifierTextOf(property));
+        return getJinjaProperty(owner, computed ? evaluate(property) : identifierTextOf(property));
       const [from, to] = [property.start, property.stop].map(
         (x) => x && Number(formatAsPython(evaluate(x))),
       );
@@ -97,11 +97,11 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
         ? logicalNot(evaluate(node.argument))
         : applyOperator(node.operator.value, 0, evaluate(node.argument), work);
     case 'Ternary': {
-      const holds = holdsTrue(evaluate(node.condition));
+      const holds = truthinessOf(evaluate(node.condition));
       return holds === undefined ? unknownValue : evaluate(holds ? node.trueExpr : node.falseExpr);
     }
     case 'SelectExpression': {
-      const holds = holdsTrue(evaluate(node.test));
+      const holds = truthinessOf(evaluate(node.test));
       return holds === undefined ? unknownValue : holds ? evaluate(node.lhs) : '';
     }
     case 'BinaryExpression': {
@@ -110,9 +110,9 @@ export function valueOfExpression(node: JinjaNode, scope: JinjaScope, work: Work
       if (operator !== 'and' && operator !== 'or')
         return applyOperator(operator, left, evaluate(node.right), work);
       const decides = operator === 'or';
-      if (holdsTrue(left) === decides) return left;
+      if (truthinessOf(left) === decides) return left;
       const right = evaluate(node.right);
-      return !isUnresolved(left) || holdsTrue(right) === decides ? right : unknownValue;
+      return !isUnresolved(left) || truthinessOf(right) === decides ? right : unknownValue;
     }
     default:
       return unknownValue;
@@ -147,5 +147,7 @@ function applyOperator(operator: string, a: unknown, b: unknown, work: Work): un
   if (operator === '+' && Array.isArray(a)) return work.spendOnValue(a.concat(b));
   if (typeof a !== 'number' || typeof b !== 'number') return unknownValue;
   const results = { '+': a + b, '-': a - b, '*': a * b, '/': a / b, '%': a % b };
-  return operator === '//' ? Math.floor(a / b) : (memberOf(results, operator) ?? unknownValue);
+  return operator === '//'
+    ? Math.floor(a / b)
+    : (getJinjaProperty(results, operator) ?? unknownValue);
 }

@@ -4,13 +4,13 @@ import { isRecord } from '../../../design/model/values.ts';
 import { hole } from '../text/template.ts';
 import {
   asList,
-  elementsOf,
-  holdsTrue,
+  iterateAsPython,
+  truthinessOf,
   isUnresolved,
   isSameValue,
   LazyMapping,
-  memberOf,
-  pairsOf,
+  getJinjaProperty,
+  mappingEntriesOf,
   formatAsPython,
   unknownValue,
   type Named,
@@ -20,7 +20,7 @@ import type { Work } from './work.ts';
 type Filter = (value: unknown, given: readonly unknown[], named: Named, work: Work) => unknown;
 
 const valueAt = (value: unknown, path: unknown): unknown =>
-  path === undefined ? value : formatAsPython(path).split('.').reduce(memberOf, value);
+  path === undefined ? value : formatAsPython(path).split('.').reduce(getJinjaProperty, value);
 const equalityKeyOf = (value: unknown): string => formatAsPython(value, true);
 const uniqueValues = (all: readonly unknown[]): unknown[] => [
   ...new Map(all.map((each) => [equalityKeyOf(each), each])).values(),
@@ -48,16 +48,16 @@ function containsValue(all: unknown, one: unknown): unknown {
   const isFound =
     typeof all === 'string'
       ? all.includes(formatAsPython(one))
-      : elementsOf(all).some((each) => isSameValue(each, one));
+      : iterateAsPython(all).some((each) => isSameValue(each, one));
   return isFound || (asList(all).some(isUnresolved) ? unknownValue : false);
 }
 
 const membershipFilter =
   (isWanted: boolean): Filter =>
   (all, [other]) => {
-    const keys = new Set(elementsOf(other).map(equalityKeyOf));
+    const keys = new Set(iterateAsPython(other).map(equalityKeyOf));
     return uniqueValues(
-      elementsOf(all).filter((each) => keys.has(equalityKeyOf(each)) === isWanted),
+      iterateAsPython(all).filter((each) => keys.has(equalityKeyOf(each)) === isWanted),
     );
   };
 
@@ -65,16 +65,16 @@ const selectFilter =
   (isWanted: boolean, byKey: boolean): Filter =>
   (all, given, _, work) => {
     const [test, ...rest] = given.slice(byKey ? 1 : 0);
-    const results = elementsOf(all).map((each) => {
+    const results = iterateAsPython(all).map((each) => {
       const value = byKey ? valueAt(each, given[0]) : each;
-      return holdsTrue(
+      return truthinessOf(
         test === undefined
           ? value
           : applyFilter(`is_${formatAsPython(test)}`, value, rest, {}, work),
       );
     });
     if (results.includes(undefined)) return unknownValue;
-    return elementsOf(all).filter((_each, index) => results[index] === isWanted);
+    return iterateAsPython(all).filter((_each, index) => results[index] === isWanted);
   };
 
 const regexFilter =
@@ -87,7 +87,7 @@ const regexFilter =
   };
 
 /** Converts a Python regex replacement to JavaScript: `\1` and `\g<1>` become `$01`. */
-export const replacementOf = (python: unknown): string =>
+export const toJsRegexReplacement = (python: unknown): string =>
   formatAsPython(python ?? '')
     .replaceAll('$', '$$$$')
     .replace(/\\{1,2}(?:g<(\d)>|(\d))/g, '$$0$1$2');
@@ -112,18 +112,18 @@ const filters: Readonly<Record<string, Filter>> = {
   combine: (one, others, named) =>
     named['recursive'] === true
       ? others.reduce(deepMerge, one)
-      : Object.fromEntries([one, ...others].flatMap(pairsOf)),
+      : Object.fromEntries([one, ...others].flatMap(mappingEntriesOf)),
   comment: (text) => formatAsPython(text).replace(/^/gm, '# '),
-  dict2items: (all) => pairsOf(all).map(([key, value]) => ({ key, value })),
-  dictsort: (all) => pairsOf(all).toSorted(([a], [b]) => compareValues(a, b)),
+  dict2items: (all) => mappingEntriesOf(all).map(([key, value]) => ({ key, value })),
+  dictsort: (all) => mappingEntriesOf(all).toSorted(([a], [b]) => compareValues(a, b)),
   difference: membershipFilter(false),
   dirname: (path) => formatAsPython(path).split('/').slice(0, -1).join('/'),
   endswith: (text, [end]) => formatAsPython(text).endsWith(formatAsPython(end)),
   extend: mutatingFilter((all, more) => Array.isArray(all) && all.push(...asList(more))),
-  extract: (key, [from, path]) => [key, ...asList(path)].reduce(memberOf, from),
+  extract: (key, [from, path]) => [key, ...asList(path)].reduce(getJinjaProperty, from),
   find: (text, [part]) => formatAsPython(text).indexOf(formatAsPython(part)),
-  first: (all) => elementsOf(all)[0],
-  flatten: (all) => elementsOf(all).flat(9),
+  first: (all) => iterateAsPython(all)[0],
+  flatten: (all) => iterateAsPython(all).flat(9),
   float: (value) => Number(value) || 0,
   format: (text, given) => {
     const rest = [...given];
@@ -131,11 +131,11 @@ const filters: Readonly<Record<string, Filter>> = {
       formatAsPython(rest.shift()).padStart(toInteger(width), '0'),
     );
   },
-  get: (all, [key, otherwise = null]) => memberOf(all, key) ?? otherwise,
+  get: (all, [key, otherwise = null]) => getJinjaProperty(all, key) ?? otherwise,
   indent: (text, [given], { width = given ?? 4 }) =>
     formatAsPython(text).replace(/\n(?=.)/g, `\n${' '.repeat(Math.abs(toInteger(width)) % 40)}`),
   index: (all, [one]) => {
-    const found = elementsOf(all).findIndex((each) => isSameValue(each, one));
+    const found = iterateAsPython(all).findIndex((each) => isSameValue(each, one));
     return found < 0 ? unknownValue : found;
   },
   int: toInteger,
@@ -143,30 +143,32 @@ const filters: Readonly<Record<string, Filter>> = {
   ipaddr: (value, [query = 'address']) =>
     (query === 'address' && canonicalIp(formatAsPython(value).split('/')[0] ?? '')) || unknownValue,
   ipwrap: (value) => (formatAsPython(value).includes(':') ? `[${formatAsPython(value)}]` : value),
-  items: pairsOf,
+  items: mappingEntriesOf,
   join: (value, [other = ''], { attribute }, work) => {
     // `','.join(list)` in Python, `list | join(',')` in Jinja.
     const [all, between] = Array.isArray(other) ? [other, value] : [value, other];
-    work.spendOnText(elementsOf(all).length * formatAsPython(between).length);
-    return elementsOf(all)
+    work.spendOnText(iterateAsPython(all).length * formatAsPython(between).length);
+    return iterateAsPython(all)
       .map((each) => formatAsPython(valueAt(each, attribute)))
       .join(formatAsPython(between));
   },
-  keys: elementsOf,
-  last: (all) => elementsOf(all).at(-1),
-  length: (all) => elementsOf(all).length,
-  list: (all) => [...elementsOf(all)],
+  keys: iterateAsPython,
+  last: (all) => iterateAsPython(all).at(-1),
+  length: (all) => iterateAsPython(all).length,
+  list: (all) => [...iterateAsPython(all)],
   lower: (text) => formatAsPython(text).toLowerCase(),
   mandatory: (value) => value,
   map: (all, [name, ...rest], named, work) =>
-    elementsOf(all).map((each) =>
+    iterateAsPython(all).map((each) =>
       name === undefined
         ? (valueAt(each, named['attribute']) ?? named['default'])
         : applyFilter(formatAsPython(name), each, rest, named, work),
     ),
   product: (all, [other], _, work) =>
-    elementsOf(all).flatMap((a) => work.spendOnValue(elementsOf(other).map((b) => [a, b]))),
-  regex_replace: regexFilter('g', (from, text, to) => text.replace(from, replacementOf(to))),
+    iterateAsPython(all).flatMap((a) =>
+      work.spendOnValue(iterateAsPython(other).map((b) => [a, b])),
+    ),
+  regex_replace: regexFilter('g', (from, text, to) => text.replace(from, toJsRegexReplacement(to))),
   regex_search: regexFilter('', (pattern, text, group) =>
     group === undefined ? (pattern.exec(text)?.[0] ?? null) : unknownValue,
   ),
@@ -177,16 +179,18 @@ const filters: Readonly<Record<string, Filter>> = {
     work.spendOnText(parts.length * formatAsPython(to).length);
     return parts.join(formatAsPython(to));
   },
-  reverse: (all) => elementsOf(all).toReversed(),
+  reverse: (all) => iterateAsPython(all).toReversed(),
   select: selectFilter(true, false),
   selectattr: selectFilter(true, true),
   sort: (all, _, { attribute }) =>
-    elementsOf(all).toSorted((a, b) => compareValues(valueAt(a, attribute), valueAt(b, attribute))),
+    iterateAsPython(all).toSorted((a, b) =>
+      compareValues(valueAt(a, attribute), valueAt(b, attribute)),
+    ),
   split: (text, [by]) =>
     by ? formatAsPython(text).split(formatAsPython(by)) : formatAsPython(text).trim().split(/\s+/),
   startswith: (text, [start]) => formatAsPython(text).startsWith(formatAsPython(start)),
   string: (value) => formatAsPython(value),
-  ternary: (test, [yes, no]) => (holdsTrue(test) ? yes : no),
+  ternary: (test, [yes, no]) => (truthinessOf(test) ? yes : no),
   to_json: jsonOf,
   to_yaml: (value, _, __, work) => {
     const json = jsonOf(value);
@@ -194,16 +198,16 @@ const filters: Readonly<Record<string, Filter>> = {
     return stringify(JSON.parse(json), { lineWidth: 0 });
   },
   trim: (text) => formatAsPython(text).trim(),
-  union: (all, [other]) => uniqueValues([...elementsOf(all), ...elementsOf(other)]),
-  unique: (all) => uniqueValues(elementsOf(all)),
+  union: (all, [other]) => uniqueValues([...iterateAsPython(all), ...iterateAsPython(other)]),
+  unique: (all) => uniqueValues(iterateAsPython(all)),
   update: mutatingFilter((all, more) => {
-    for (const [key, value] of pairsOf(more)) setMember(all, key, value);
+    for (const [key, value] of mappingEntriesOf(more)) setJinjaProperty(all, key, value);
   }),
   upper: (text) => formatAsPython(text).toUpperCase(),
-  values: (all) => pairsOf(all).map(([, value]) => value),
+  values: (all) => mappingEntriesOf(all).map(([, value]) => value),
   zip: (all, [other]) => {
-    const others = elementsOf(other);
-    return elementsOf(all)
+    const others = iterateAsPython(other);
+    return iterateAsPython(all)
       .slice(0, others.length)
       .map((each, index) => [each, others[index]]);
   },
@@ -253,12 +257,15 @@ const takeOpenValues = /^(?:append|format|indent|join|lower|string|ternary|to_js
 
 function deepMerge(a: unknown, b: unknown): unknown {
   if (!isRecord(a) || !isRecord(b)) return b;
-  const more = pairsOf(b).map(([key, value]) => [key, deepMerge(memberOf(a, key), value)]);
-  return Object.fromEntries([...pairsOf(a), ...more]);
+  const more = mappingEntriesOf(b).map(([key, value]) => [
+    key,
+    deepMerge(getJinjaProperty(a, key), value),
+  ]);
+  return Object.fromEntries([...mappingEntriesOf(a), ...more]);
 }
 
 /** Sets `owner[key]` with `defineProperty`, so that `__proto__` is an ordinary key. */
-export function setMember(owner: unknown, key: string, value: unknown): void {
+export function setJinjaProperty(owner: unknown, key: string, value: unknown): void {
   if (!isRecord(owner) || owner instanceof LazyMapping) return;
   Object.defineProperty(owner, key, { value, enumerable: true, writable: true });
 }
@@ -273,12 +280,12 @@ export function applyFilter(
   if (typeof value === 'symbol')
     return /^(?:lower|string|d|default)$/.test(called) ? value : unknownValue;
   if (called === 'default' || called === 'd') {
-    const isMissing = value === undefined || (given[1] === true && holdsTrue(value) === false);
+    const isMissing = value === undefined || (given[1] === true && truthinessOf(value) === false);
     return isMissing ? (given.length === 0 ? '' : given[0]) : value;
   }
   if (called === 'is_defined' || called === 'is_undefined')
     return (value === undefined) === (called === 'is_undefined');
-  const name = formatAsPython(memberOf(aliases, called) ?? called);
+  const name = formatAsPython(getJinjaProperty(aliases, called) ?? called);
   const filter = Object.hasOwn(filters, name) ? filters[name] : undefined;
   const isOpen = takeOpenValues.test(name)
     ? value === undefined || (name === 'ternary' && isUnresolved(value))

@@ -1,28 +1,28 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigNote, GivenConfig, ProxyFact, LocatedReading } from '../facts.ts';
-import { piecesOf } from '../pieces.ts';
+import { findConfigsInText } from '../pieces.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { readPossibleTemplate } from '../text/literal-reading.ts';
 import { FileNotes, leftOutNote } from '../text/notes.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
 import type { ConfigRole } from '../text/role-of-name.ts';
 import { hole } from '../text/template.ts';
-import { plainValue, type Inventory } from '../tools/ansible-inventory.ts';
+import { parseIniValue, type Inventory } from '../tools/ansible-inventory.ts';
 import { inventoryIn, readInventory, roleOfGroup } from '../tools/ansible.ts';
 import type { PlayedText } from './host-files.ts';
 import { PlayedHosts } from './hosts.ts';
 import {
   kindsOnHosts,
-  restOfProject,
-  kindsIn,
-  programsWithoutFiles,
+  classifyUndeployedFiles,
+  detectConfigKinds,
+  missingProgramConfigNotes,
   installerConflictNotes,
-  kindsOfFile,
+  configKindsOfFile,
   type PlayedProject,
 } from './played-project.ts';
 import { Jinja } from './jinja.ts';
 import { DryRun } from './playbooks.ts';
-import { AnsibleProject, folderAround, lastPartOf } from './project.ts';
+import { AnsibleProject, parentFolderOf, lastPathSegment } from './project.ts';
 import { inferHostRoles } from './roles.ts';
 import { TooMuchWork, Work } from './work.ts';
 
@@ -55,7 +55,7 @@ interface Rendered extends PlayedText {
  * Simulates the playbooks of an Ansible project. Returns one result for each inventory for which
  * they set up a control plane.
  */
-export function followPlaybooks(given: readonly GivenConfig[]): FollowedProject[] {
+export function simulatePlaybooks(given: readonly GivenConfig[]): FollowedProject[] {
   const project = new AnsibleProject(given);
   const playbooks = project.topLevelPlaybooks();
   const work = new Work();
@@ -71,14 +71,14 @@ export function followPlaybooks(given: readonly GivenConfig[]): FollowedProject[
   const all = inventories.map(({ file, inventory }) => {
     // Uses the playbooks of the nearest enclosing folder, because a repository can hold several
     // projects.
-    let folder = folderAround(file);
+    let folder = parentFolderOf(file);
     const playbooksInFolder = (): string[] => playbooks.filter((each) => each.startsWith(folder));
     while (folder !== '' && playbooksInFolder().length === 0)
-      folder = folderAround(folder.slice(0, -1));
+      folder = parentFolderOf(folder.slice(0, -1));
     const rivals = inventories.map((each) => each.file).filter((each) => each !== file);
     const hosts = new PlayedHosts(project, file, inventory, jinja, work);
     const run = new DryRun(project, hosts, jinja, work);
-    const base = folderAround(playbooksInFolder()[0] ?? '');
+    const base = parentFolderOf(playbooksInFolder()[0] ?? '');
     let addresses = new Map<string, Map<string, string>>();
     const open: ConfigNote[] = [];
     try {
@@ -117,7 +117,7 @@ function collectPlaybookResults(
       host.name,
       inferHostRoles(
         host,
-        run.modules.onHosts.get(played.hosts.standInFor(host.name)),
+        run.modules.onHosts.get(played.hosts.representativeOf(host.name)),
         namesMasters,
       ),
     ]),
@@ -165,7 +165,7 @@ function collectPlaybookResults(
   const uncertainTaskNote = (source: string, about: string): ConfigNote =>
     leftOutNote({ file: source, line: 1 }, 'task', about);
   const found = new Set(rendered.flatMap(({ kinds }) => kinds));
-  const { read, others, unused } = restOfProject(played, found, installs);
+  const { read, others, unused } = classifyUndeployedFiles(played, found, installs);
   return {
     title: file,
     inventory: { file, reading },
@@ -195,12 +195,15 @@ function collectPlaybookResults(
       ),
       ...rendered.flatMap(({ isUnsure, source, file: path, kinds }) =>
         isUnsure && kinds.some((kind) => kindsOnHosts.test(kind))
-          ? uncertainTaskNote(source, lastPartOf(path))
+          ? uncertainTaskNote(source, lastPathSegment(path))
           : [],
       ),
       ...(isStopped
         ? []
-        : [...unused, ...programsWithoutFiles(played, [...found, ...read.flatMap(kindsOfFile)])]),
+        : [
+            ...unused,
+            ...missingProgramConfigNotes(played, [...found, ...read.flatMap(configKindsOfFile)]),
+          ]),
     ],
     others,
     isInformative:
@@ -234,7 +237,7 @@ function renderedFiles({ inventory, run }: PlayedProject): {
       const file = `${host}/${path.replaceAll(hole, '_')}`.replace(/\/+/g, '/');
       const text = `${placed.text.replace(/\n$/, '')}\n`;
       const key = `${path} ${text}`;
-      const kinds = known.get(key) ?? kindsIn(text.replaceAll(hole, 'x'), file);
+      const kinds = known.get(key) ?? detectConfigKinds(text.replaceAll(hole, 'x'), file);
       known.set(key, kinds);
       const isWanted = kinds.some(
         (kind) =>
@@ -257,7 +260,7 @@ function renderedFiles({ inventory, run }: PlayedProject): {
 /** Returns the API load balancers that a rendered file configures, without node-local proxies. */
 function proxiesIn({ text, file, kinds }: Rendered): ProxyFact[] {
   if (!kinds.some((kind) => /^(?:haproxy|nginx|keepalived)$/.test(kind))) return [];
-  return piecesOf(text, file).flatMap(({ reader }) => {
+  return findConfigsInText(text, file).flatMap(({ reader }) => {
     const reading = 'read' in reader ? readPossibleTemplate(reader, text, file) : undefined;
     return (reading?.ok ? reading.facts : []).flatMap((fact) =>
       fact.kind === 'proxy' && !fact.boundTo.some(isLoopback) ? [fact] : [],
@@ -301,7 +304,7 @@ function inventoryWithAddresses(
         k8s_nodename: hosts.hostnameOf(host.name),
       };
       const more = Object.entries(given).flatMap(([name, value]) =>
-        value === undefined ? [] : [[name, plainValue(value, host.line)] as const],
+        value === undefined ? [] : [[name, parseIniValue(value, host.line)] as const],
       );
       return { ...host, variables: new Map([...host.variables, ...more]) };
     }),

@@ -1,6 +1,6 @@
 import { hole } from '../text/template.ts';
-import { replacementOf } from './filters.ts';
-import { lastPartOf } from './project.ts';
+import { toJsRegexReplacement } from './filters.ts';
+import { lastPathSegment } from './project.ts';
 import { isUnresolved, formatAsPython, type Named } from './values.ts';
 import { TooMuchWork, type Work } from './work.ts';
 
@@ -41,13 +41,13 @@ export class PlayedFiles {
     this.files.set(path, isRival ? { ...placed, isUnsure: true } : placed);
   }
 
-  run(command: PlayedText): void {
+  recordCommand(command: PlayedText): void {
     this.#work.spend(20 + this.files.size);
     if (this.commands.length > mostOnHost) throw new TooMuchWork();
     this.commands.push(command);
     const edits = /\bsed\b/.test(command.text) && /\s-\w?i/.test(command.text);
     for (const [path, file] of this.files) {
-      const name = lastPartOf(path);
+      const name = lastPathSegment(path);
       this.#work.spendOnText(command.text.length / 8);
       if (!command.text.includes(name)) continue;
       if (edits) this.files.set(path, { ...file, isUnsure: true });
@@ -77,7 +77,7 @@ export class PlayedFiles {
     const lastMatchIndex = (source: unknown): number =>
       source === undefined ? -1 : lines.findLastIndex((x) => regexFor(source, x)?.test(x));
     if (module === 'replace') {
-      const to = replacementOf(options['replace']);
+      const to = toJsRegexReplacement(options['replace']);
       for (const [at, line] of lines.entries()) {
         this.#work.spendOnText((line.length * to.length) / 8);
         lines[at] = line.replace(regexFor(pattern, line) ?? hole, to);

@@ -5,14 +5,14 @@ import { hole } from '../text/template.ts';
 import type { Inventory, InventoryHost, Variables } from '../tools/ansible-inventory.ts';
 import type { JinjaScope } from './expressions.ts';
 import type { Jinja } from './jinja.ts';
-import { folderAround, type AnsibleProject } from './project.ts';
+import { parentFolderOf, type AnsibleProject } from './project.ts';
 import {
   asList,
   asMapping,
   LazyMapping,
   formatAsPython,
   unknownValue,
-  unknownNameOf,
+  unknownHostnameOf,
   type Named,
 } from './values.ts';
 import type { Work } from './work.ts';
@@ -30,7 +30,7 @@ export interface TaskVariables {
   readonly parameters: readonly Named[];
 }
 
-export const variablesOfHost = (host: string, base: string): TaskVariables => ({
+export const emptyTaskVariables = (host: string, base: string): TaskVariables => ({
   host,
   base,
   defaults: [],
@@ -74,7 +74,7 @@ export class PlayedHosts {
     this.#project = project;
     this.#jinja = jinja;
     this.#work = work;
-    this.#folder = folderAround(file);
+    this.#folder = parentFolderOf(file);
     this.#inventory = inventory;
     this.#hosts = new Map(inventory.hosts.map((host) => [host.name, host]));
     for (const group of inventory.groups.slice(0, mostGroups))
@@ -94,7 +94,7 @@ export class PlayedHosts {
    * Returns the simulated host that represents `host`. That is `host` itself, unless there are more
    * than `mostAlike` similar hosts.
    */
-  standInFor(host: string): string {
+  representativeOf(host: string): string {
     return this.#standIns.get(host) ?? host;
   }
 
@@ -149,7 +149,7 @@ export class PlayedHosts {
 
   /** The addresses that the variables of a host give it, by the name of the variable. */
   addressesOf(host: string, base: string): Map<string, string> {
-    const scope = this.scopeFor(variablesOfHost(host, base));
+    const scope = this.scopeFor(emptyTaskVariables(host, base));
     const names = Object.keys(this.#ownVariables(host, base)).filter((name) =>
       /(?:^|_)(?:ip|ipv4|addr|address)$|^ansible_(?:ssh_)?host$/.test(name),
     );
@@ -213,7 +213,7 @@ export class PlayedHosts {
    * the host's address.
    */
   #builtInVariable(name: string, { host, base }: TaskVariables): unknown {
-    const scopeOf = (other: string): JinjaScope => this.scopeFor(variablesOfHost(other, base));
+    const scopeOf = (other: string): JinjaScope => this.scopeFor(emptyTaskVariables(other, base));
     if (name === 'hostvars') {
       this.#work.spendOnText(this.#hosts.size);
       const isKnown = (other: string): boolean => this.#hosts.has(other) || this.#facts.has(other);
@@ -245,7 +245,7 @@ export class PlayedHosts {
     if (!name.startsWith('ansible_')) return name.includes(hole) ? unknownValue : undefined;
     if (/^ansible_(?:hostname|nodename|fqdn)$/.test(name)) {
       const whole = this.hostnameOf(host) ?? host;
-      if (canonicalIp(whole)) return unknownNameOf(whole);
+      if (canonicalIp(whole)) return unknownHostnameOf(whole);
       return name === 'ansible_hostname' ? whole.split('.')[0] : whole;
     }
     const own = this.#ownVariables(host, base);

@@ -1,16 +1,16 @@
 import { isRecord } from '../../../design/model/values.ts';
-import { mergeBranches, hole } from '../text/template.ts';
+import { mergeIfElseTexts, hole } from '../text/template.ts';
 import { valueOfExpression, type JinjaFunction, type JinjaScope } from './expressions.ts';
-import { setMember } from './filters.ts';
+import { setJinjaProperty } from './filters.ts';
 import { parseJinja, type JinjaNode } from './jinja-syntax.ts';
 import {
-  elementsOf,
-  holdsTrue,
+  iterateAsPython,
+  truthinessOf,
   isUnresolved,
   isSameValue,
   LazyMapping,
-  memberOf,
-  pairsOf,
+  getJinjaProperty,
+  mappingEntriesOf,
   formatAsPython,
   unknownValue,
 } from './values.ts';
@@ -56,7 +56,7 @@ export class Jinja {
     if (Array.isArray(value)) return value.map((each) => this.renderValue(each, scope));
     if (isRecord(value) && !(value instanceof LazyMapping))
       return Object.fromEntries(
-        pairsOf(value).map(([key, x]) => [key, this.renderValue(x, scope)]),
+        mappingEntriesOf(value).map(([key, x]) => [key, this.renderValue(x, scope)]),
       );
     if (typeof value !== 'string') return value;
     // Vault secrets and placeholders such as `<your-ip>` or `x.x.x.x` are unknown.
@@ -69,7 +69,7 @@ export class Jinja {
     // Ansible turns a text that looks like a list into one.
     const [list, more] = text.trim().startsWith('[') ? (this.#nodesOf(`{{${text}}}`) ?? []) : [];
     const isList = list?.type === 'ArrayLiteral' && more === undefined;
-    const items = isList ? elementsOf(this.#evaluate(list, () => undefined)) : [undefined];
+    const items = isList ? iterateAsPython(this.#evaluate(list, () => undefined)) : [undefined];
     return items.includes(undefined) ? text : items;
   }
 
@@ -115,7 +115,7 @@ export class Jinja {
       case 'For':
         return this.#renderLoop(node, scope);
       case 'If': {
-        const holds = holdsTrue(this.#evaluate(node.test, scope));
+        const holds = truthinessOf(this.#evaluate(node.test, scope));
         if (holds !== undefined)
           return this.#renderNodes(holds ? node.body : node.alternate, outer, own);
         const [one, other]: [Locals, Locals] = [new Map(), new Map()];
@@ -123,14 +123,14 @@ export class Jinja {
         const no = this.#renderNodes(node.alternate, scope, other);
         for (const name of [...one.keys(), ...other.keys()])
           own.set(name, isSameValue(one.get(name), other.get(name)) ? one.get(name) : unknownValue);
-        return this.#work.spendOnValue(mergeBranches(yes, no));
+        return this.#work.spendOnValue(mergeIfElseTexts(yes, no));
       }
       case 'Set': {
         const { assignee: target, value: given, body } = node;
         const value = given ? this.#evaluate(given, scope) : this.#renderNodes(body, outer, own);
         if (target.type === 'MemberExpression' && target.property.type === 'Identifier') {
           const owner = this.#evaluate(target.object, scope);
-          setMember(owner, target.property.value, value);
+          setJinjaProperty(owner, target.property.value, value);
           this.#work.spendOnValue(owner);
         } else bindTarget(target, value, own);
         return '';
@@ -143,7 +143,7 @@ export class Jinja {
               bindTarget(each.key, given[at] ?? this.#evaluate(each.value, scope), locals);
             else bindTarget(each, given[at], locals);
           }
-          for (const [name, value] of pairsOf(named)) locals.set(name, value);
+          for (const [name, value] of mappingEntriesOf(named)) locals.set(name, value);
           return this.#withDepthLimit(() => this.#renderNodes(node.body, scope, locals), hole);
         };
         own.set(node.name.value, macro);
@@ -162,11 +162,11 @@ export class Jinja {
       outer,
     );
     const localsFor = (item: unknown): Locals => bindTarget(loopvar, item, new Map());
-    const known = isUnresolved(all) ? [unknownValue] : elementsOf(all);
+    const known = isUnresolved(all) ? [unknownValue] : iterateAsPython(all);
     this.#work.spend(known.length);
     const items = known.flatMap((item) => {
       const holds = test
-        ? holdsTrue(this.#evaluate(test, childScope(outer, localsFor(item))))
+        ? truthinessOf(this.#evaluate(test, childScope(outer, localsFor(item))))
         : true;
       return holds === false ? [] : [holds ? item : unknownValue];
     });
@@ -187,6 +187,7 @@ export class Jinja {
 function bindTarget(target: JinjaNode, value: unknown, own: Locals): Locals {
   if (target.type === 'Identifier') own.set(target.value, value);
   if (target.type === 'TupleLiteral')
-    for (const [at, each] of target.value.entries()) bindTarget(each, memberOf(value, at), own);
+    for (const [at, each] of target.value.entries())
+      bindTarget(each, getJinjaProperty(value, at), own);
   return own;
 }

@@ -4,13 +4,13 @@ import type { JinjaFunction, JinjaScope } from './expressions.ts';
 import { PlayedFiles } from './host-files.ts';
 import type { PlayedHosts, TaskVariables } from './hosts.ts';
 import type { Jinja } from './jinja.ts';
-import { folderAround, lastPartOf, type AnsibleProject } from './project.ts';
+import { parentFolderOf, lastPathSegment, type AnsibleProject } from './project.ts';
 import {
   asList,
   asMapping,
   isUnresolved,
   isSameValue,
-  pairsOf,
+  mappingEntriesOf,
   formatAsPython,
   unknownValue,
   type Named,
@@ -48,7 +48,7 @@ const folders = /\/(?:haproxy|keepalived|nginx|kubernetes|manifests|etcd|system|
 const mostOpenTemplates = 8;
 
 /** Returns the module of a task and its arguments. Undefined if the module is not simulated. */
-export function moduleOf(task: Named): readonly [string, unknown] | undefined {
+export function ansibleModuleOf(task: Named): readonly [string, unknown] | undefined {
   const key = Object.keys(task).find((each) => followed.test(each));
   return key === undefined ? undefined : [key.replace(followed, '$1'), task[key]];
 }
@@ -56,7 +56,7 @@ export function moduleOf(task: Named): readonly [string, unknown] | undefined {
 /**
  * Returns a module's arguments as a mapping. Also parses the string form `src=a.j2 dest="/etc/a"`.
  */
-export function optionsOf(given: unknown): Named {
+export function parseModuleArguments(given: unknown): Named {
   if (isRecord(given)) return given;
   const pairs = formatAsPython(given).matchAll(
     /(?<!\S)(\w+)=(?:"([^"]*)"|'([^']*)'|((?:\{\{[^{}]*\}\}|\S)*))/g,
@@ -113,7 +113,7 @@ export class Modules {
    */
   findFiles(folder: string, name: string, { file, role, base }: TaskContext): string[] {
     this.#work.spend(30);
-    const places = [`${role}${folder}/`, role, folderAround(file), `${base}${folder}/`, base, ''];
+    const places = [`${role}${folder}/`, role, parentFolderOf(file), `${base}${folder}/`, base, ''];
     // For an absolute path, tries each suffix, because the project's location on its author's
     // computer is unknown.
     const paths = name.startsWith('/')
@@ -122,12 +122,12 @@ export class Modules {
           .map((_, at, parts) => parts.slice(at).join('/'))
           .slice(0, -1)
       : places.map((place) => place + name);
-    const [start = '', ...rest] = lastPartOf(name).split(/[*\uFFFC]/);
+    const [start = '', ...rest] = lastPathSegment(name).split(/[*\uFFFC]/);
     if (rest.length === 0) return [this.#project.find(...paths) ?? []].flat();
     const matchesName = (each: string): boolean =>
-      lastPartOf(each).startsWith(start) && each.endsWith(rest.at(-1) ?? '');
+      lastPathSegment(each).startsWith(start) && each.endsWith(rest.at(-1) ?? '');
     return this.#work
-      .spendOnValue(this.#project.filesAt(folderAround(paths[0] ?? '')))
+      .spendOnValue(this.#project.filesAt(parentFolderOf(paths[0] ?? '')))
       .filter(matchesName);
   }
 
@@ -135,8 +135,8 @@ export class Modules {
    * Simulates one task on one host. Returns the result for `register`, which is known only for
    * `set_fact`.
    */
-  run(task: Named, context: TaskContext): Named | void {
-    const [module = '', raw] = moduleOf(task) ?? [];
+  simulateTask(task: Named, context: TaskContext): Named | void {
+    const [module = '', raw] = ansibleModuleOf(task) ?? [];
     const scope = this.scopeFor(context);
     const renderInScope = (value: unknown): unknown => this.#jinja.renderValue(value, scope);
     const host = formatAsPython(renderInScope(task['delegate_to']) ?? context.host);
@@ -148,9 +148,11 @@ export class Modules {
       // generates it at run time, so only the variable's name is known.
       const isJoin = words[0]?.trim().startsWith(hole) && /join/i.test(formatAsPython(line));
       const text = `${isJoin ? 'kubeadm join ' : ''}${words.join(' ').trim()}`;
-      return this.#filesOn(host).run({ ...origin, text });
+      return this.#filesOn(host).recordCommand({ ...origin, text });
     }
-    const options = asMapping(renderInScope({ ...asMapping(task['args']), ...optionsOf(raw) }));
+    const options = asMapping(
+      renderInScope({ ...asMapping(task['args']), ...parseModuleArguments(raw) }),
+    );
     const fileArgument = (): string =>
       formatAsPython(
         isRecord(raw) ? (options['file'] ?? options['cmd'] ?? options['dir']) : renderInScope(raw),
@@ -177,14 +179,14 @@ export class Modules {
         if (isUnresolved(name)) return;
         for (const each of formatAsPython(groups).match(/[\w-]+/g) ?? [])
           this.#hosts.addToGroup(each, formatAsPython(name));
-        for (const [key, value] of pairsOf(rest))
+        for (const [key, value] of mappingEntriesOf(rest))
           this.#hosts.setFact(formatAsPython(name), key, value);
         return;
       }
       case 'script': {
         const [source] = this.findFiles('files', fileArgument(), context);
         const text = source && this.#textOf(source);
-        if (source && text) this.#filesOn(host).run({ ...origin, source, text });
+        if (source && text) this.#filesOn(host).recordCommand({ ...origin, source, text });
         return;
       }
       case 'template':
@@ -250,7 +252,7 @@ export class Modules {
     const name = formatAsPython(options['src']);
     const from = options['remote_src'] ? context.host : 'localhost';
     const made = this.onHosts.get(from)?.files.get(name);
-    if (made !== undefined) return [[lastPartOf(name), made.text, made.source]];
+    if (made !== undefined) return [[lastPathSegment(name), made.text, made.source]];
     if (options['remote_src']) return [];
     const isTemplate = module === 'template';
     const files = this.findFiles(isTemplate ? 'templates' : 'files', name, context);
@@ -260,14 +262,14 @@ export class Modules {
       this.#work.spendOnText(Math.min(text.length, 20_000) / 16);
       if (!ofControlPlane.test(file) && !ofControlPlane.test(text.slice(0, 20_000))) return [];
       return [
-        [lastPartOf(file), this.#textOf(file, isTemplate ? scope : undefined), file] as const,
+        [lastPathSegment(file), this.#textOf(file, isTemplate ? scope : undefined), file] as const,
       ];
     });
   }
 
   #setFacts(facts: Named, context: TaskContext): void {
     const scope = this.scopeFor(context);
-    for (const [name, value] of pairsOf(facts)) {
+    for (const [name, value] of mappingEntriesOf(facts)) {
       const before = context.isUndecided ? scope(name) : undefined;
       const isSure = before === undefined || isSameValue(before, value);
       this.#hosts.setFact(context.host, name, isSure ? (value ?? unknownValue) : unknownValue);

@@ -1,11 +1,11 @@
 import { groupBy } from '../../../design/model/group-by.ts';
 import { isRecord } from '../../../design/model/values.ts';
 import type { JinjaScope } from './expressions.ts';
-import { variablesOfHost, type PlayedHosts } from './hosts.ts';
+import { emptyTaskVariables, type PlayedHosts } from './hosts.ts';
 import type { Jinja } from './jinja.ts';
-import { Modules, moduleOf, optionsOf, type TaskContext } from './modules.ts';
+import { Modules, ansibleModuleOf, parseModuleArguments, type TaskContext } from './modules.ts';
 import {
-  folderAround,
+  parentFolderOf,
   includedPlaybook,
   isMaintenancePlaybook,
   type AnsibleProject,
@@ -13,10 +13,10 @@ import {
 import {
   asList,
   asMapping,
-  holdsTrue,
+  truthinessOf,
   isUnresolved,
-  memberOf,
-  pairsOf,
+  getJinjaProperty,
+  mappingEntriesOf,
   formatAsPython,
   unknownValue,
   type Named,
@@ -56,16 +56,17 @@ export class DryRun {
 
   runPlaybook(file: string, playbook = file, depth = 0, given: readonly Named[] = []): void {
     if (depth > deepest) throw new TooMuchWork();
-    const base = folderAround(file);
+    const base = parentFolderOf(file);
     this.modules.current = file;
     for (const play of asList(this.#project.readYaml(file)).map(asMapping)) {
       this.#work.spend(20);
       const prompts = asList(play['vars_prompt']).map((each) => ({
-        [formatAsPython(memberOf(each, 'name'))]: memberOf(each, 'default') ?? unknownValue,
+        [formatAsPython(getJinjaProperty(each, 'name'))]:
+          getJinjaProperty(each, 'default') ?? unknownValue,
       }));
       const variables = [asMapping(play['vars']), ...prompts, ...given];
       const start: TaskContext = {
-        ...variablesOfHost('localhost', base),
+        ...emptyTaskVariables('localhost', base),
         variables,
         file,
         playbook,
@@ -105,7 +106,7 @@ export class DryRun {
       'ansible_play_batch',
     ];
     const played = Object.fromEntries(lists.map((name) => [name, hosts]));
-    const own = hosts.filter((host) => this.#hosts.standInFor(host) === host);
+    const own = hosts.filter((host) => this.#hosts.representativeOf(host) === host);
     const all = own.map((host) => {
       this.#work.spend(5 + roles.length);
       const { variables } = withVarsFiles({ ...start, host });
@@ -185,7 +186,7 @@ export class DryRun {
         const value = this.#jinja.renderValue(test, scope);
         const isText = typeof each === 'string' && each.includes('{{') && typeof value === 'string';
         const result = isText ? this.#jinja.renderValue(`{{ ${value} }}`, scope) : value;
-        const holds = /^(?:false|no)$/i.test(formatAsPython(result)) ? false : holdsTrue(result);
+        const holds = /^(?:false|no)$/i.test(formatAsPython(result)) ? false : truthinessOf(result);
         if (holds === false) return [];
         isUndecided ||= holds === undefined;
         isUnsure ||= holds === undefined && choosesHosts;
@@ -200,7 +201,7 @@ export class DryRun {
     for (const task of asList(tasks).map(asMapping)) {
       this.modules.current = first.file;
       this.#work.spend(5);
-      const [module, given] = moduleOf(task) ?? [];
+      const [module, given] = ansibleModuleOf(task) ?? [];
       const results = new Map<string, unknown[]>();
       if (module !== undefined) {
         const vars = asMapping(task['vars']);
@@ -218,7 +219,7 @@ export class DryRun {
           // previous item set.
           for (const round of rounds)
             for (const each of this.#filterByWhen(task['when'], [round])) {
-              const result = this.modules.run(task, each);
+              const result = this.modules.simulateTask(task, each);
               if (result && task['when'] === undefined)
                 results.set(each.host, [...(results.get(each.host) ?? []), result]);
             }
@@ -248,14 +249,14 @@ export class DryRun {
   ): void {
     if (all.length === 0 && skipped !== undefined && module.endsWith('_role')) {
       const folder = this.#project.roleFolder(
-        formatAsPython(this.#renderValue(optionsOf(given)['name'], skipped)),
+        formatAsPython(this.#renderValue(parseModuleArguments(given)['name'], skipped)),
         skipped.base,
       );
       if (folder !== undefined) this.reached.add(folder);
     }
     const named = all.map((context) => {
       const filled = this.#renderValue(given, context);
-      const options = optionsOf(filled);
+      const options = parseModuleArguments(filled);
       const first = isRecord(filled) ? options['file'] : formatAsPython(filled).split(' ')[0];
       const name = formatAsPython(module.endsWith('_role') ? options['name'] : first);
       const own = isRecord(filled) ? [] : [options];
@@ -308,7 +309,7 @@ export class DryRun {
       case 'with_indexed_items':
         return list.flat().map((item, at) => [at, item]);
       case 'with_dict':
-        return list.flatMap(pairsOf).map(([name, value]) => ({ key: name, value }));
+        return list.flatMap(mappingEntriesOf).map(([name, value]) => ({ key: name, value }));
       case 'with_inventory_hostnames':
         return this.#hosts.hostsMatching(list) ?? [];
       case 'with_nested':

@@ -2,14 +2,14 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import { memoizeWeak } from '../../../design/model/memoize.ts';
 import { isDocOrExample } from '../account/unread-files.ts';
 import type { ConfigNote, GivenConfig } from '../facts.ts';
-import { piecesOf } from '../pieces.ts';
+import { findConfigsInText } from '../pieces.ts';
 import { configReaders } from '../registry.ts';
 import { leftOutNote } from '../text/notes.ts';
-import { hole, templateFault } from '../text/template.ts';
+import { hole, unrenderedTemplateError } from '../text/template.ts';
 import type { Inventory } from '../tools/ansible-inventory.ts';
 import type { PlayedHosts } from './hosts.ts';
 import type { DryRun } from './playbooks.ts';
-import { folderAround, lastPartOf, type AnsibleProject } from './project.ts';
+import { parentFolderOf, lastPathSegment, type AnsibleProject } from './project.ts';
 import { unexecutedScriptNotes } from './not-run.ts';
 
 const texts = localizedTexts({
@@ -46,18 +46,20 @@ const decisive =
  * Returns the IDs of the readers that recognise a file. The control plane readers are tried first,
  * to reject the many unrelated files quickly.
  */
-export function kindsIn(text: string, file: string): string[] {
+export function detectConfigKinds(text: string, file: string): string[] {
   const mayMatter = configReaders.some(
     (each) =>
       (kindsOnHosts.test(each.id) ||
         /^(?:check-script|hosts|ansible|kubectl|etcdctl)$/.test(each.id)) &&
       each.canRead(text, file),
   );
-  const pieces = mayMatter ? piecesOf(text, file) : [];
+  const pieces = mayMatter ? findConfigsInText(text, file) : [];
   return pieces.flatMap(({ reader, isQuoted }) => (isQuoted ? [] : reader.id));
 }
 
-export const kindsOfFile = memoizeWeak(({ text, file }: GivenConfig) => kindsIn(text, file));
+export const configKindsOfFile = memoizeWeak(({ text, file }: GivenConfig) =>
+  detectConfigKinds(text, file),
+);
 
 /**
  * Splits the files that no task put on a host into `read` (imported as they are) and `others`.
@@ -65,17 +67,17 @@ export const kindsOfFile = memoizeWeak(({ text, file }: GivenConfig) => kindsIn(
  * @param found the kinds of the rendered files
  * @param installs whether the project's own tasks set up the masters
  */
-export function restOfProject(
+export function classifyUndeployedFiles(
   { project, file: inventory, rivals, folder, run }: PlayedProject,
   found: ReadonlySet<string>,
   installs: boolean,
 ): { read: GivenConfig[]; others: GivenConfig[]; unused: ConfigNote[] } {
   const firstLineOf = (file: string): ConfigNote['at'] => ({ file, line: 1 });
-  const own = folderAround(inventory);
+  const own = parentFolderOf(inventory);
   const tasks = [...run.reached].map((file) => project.texts.get(file) ?? '').join('\n');
   const roles = [...run.reached].filter((each) => each.endsWith('/'));
   const ofRivals = rivals
-    .map(folderAround)
+    .map(parentFolderOf)
     .filter((each) => !own.startsWith(each) && each !== folder);
   // Whether the simulation used the file, or it belongs to another inventory. An unused file of a
   // reached role or task counts too, because it is disabled.
@@ -86,10 +88,10 @@ export function restOfProject(
     [...roles, ...ofRivals].some((each) => file.startsWith(each)) ||
     (file !== inventory &&
       !/(?:group|host)_vars\//.test(file) &&
-      tasks.includes(`src: ${lastPartOf(file)}`));
+      tasks.includes(`src: ${lastPathSegment(file)}`));
   const rest = project.files.filter(({ file }) => !isCoveredByPlaybooks(file));
   const kindsOf = (given: GivenConfig): readonly string[] =>
-    given.file === inventory ? [] : kindsOfFile(given);
+    given.file === inventory ? [] : configKindsOfFile(given);
   const isUnrenderedKind = (kind: string): boolean => kindsOnHosts.test(kind) && !found.has(kind);
   const read = rest.filter((given) => {
     const { file, text } = given;
@@ -97,7 +99,8 @@ export function restOfProject(
     // Reads `group_vars` as the settings of an installer such as Kubespray, unless the project's
     // own tasks install the cluster.
     if (file.startsWith(`${own}group_vars/`)) return !installs && kinds.includes('ansible');
-    const isPlain = !/(?:^|\/)roles\/|\.(?:sh|j2)$/.test(file) && templateFault(text) === undefined;
+    const isPlain =
+      !/(?:^|\/)roles\/|\.(?:sh|j2)$/.test(file) && unrenderedTemplateError(text) === undefined;
     const adds = kinds.some(
       (kind) => isUnrenderedKind(kind) || /^(?:kubectl|etcdctl|hosts)$/.test(kind),
     );
@@ -141,7 +144,7 @@ const frontCommands = {
 } as const;
 
 /** Notes on programs that a task starts, although no config of theirs was found. */
-export function programsWithoutFiles(
+export function missingProgramConfigNotes(
   { run }: PlayedProject,
   kinds: readonly string[],
 ): ConfigNote[] {

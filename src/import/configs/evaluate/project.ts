@@ -2,11 +2,11 @@ import { parse } from 'yaml';
 import { isRecord } from '../../../design/model/values.ts';
 import type { GivenConfig } from '../facts.ts';
 import { looksLikePlaybook } from './playbook-file.ts';
-import { asList, asMapping, pairsOf, formatAsPython, type Named } from './values.ts';
+import { asList, asMapping, mappingEntriesOf, formatAsPython, type Named } from './values.ts';
 
 /** The folder of a file, with its slash. */
-export const folderAround = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
-export const lastPartOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+export const parentFolderOf = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
+export const lastPathSegment = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 /**
  * Whether a playbook or task file is for teardown, upgrades, backups or tests, and not for the
@@ -14,12 +14,12 @@ export const lastPartOf = (path: string): string => path.slice(path.lastIndexOf(
  */
 export const isMaintenancePlaybook = (file: string): boolean =>
   /(?<![a-z])(?:reset|remove|uninstall|destroy|clean|del|teardown|upgrade|renew|restore|backup|rollback|test)(?:up|ete|s)?(?![a-z])/i.test(
-    lastPartOf(file),
+    lastPathSegment(file),
   ) || /(?:^|\/)(?:molecule|roles\/[^/]+\/tests)\//.test(file);
 
 /** The playbook that an entry of another one includes. */
 export const includedPlaybook = (play: unknown): unknown =>
-  pairsOf(play).find(([key]) => /(?:import_playbook|^include)$/.test(key))?.[1];
+  mappingEntriesOf(play).find(([key]) => /(?:import_playbook|^include)$/.test(key))?.[1];
 
 /** The maximum length of a YAML file that is parsed. Longer ones are manifests or data. */
 const longestYaml = 200_000;
@@ -81,7 +81,7 @@ export class AnsibleProject {
     if (known !== undefined) return known;
     const files = this.filesAt(path).filter(
       (file) =>
-        /^[^.]*$|\.(?:ya?ml|json|\d+)$/.test(lastPartOf(file)) || file === normalizePath(path),
+        /^[^.]*$|\.(?:ya?ml|json|\d+)$/.test(lastPathSegment(file)) || file === normalizePath(path),
     );
     const variables = asMapping(files.map((file) => this.readYaml(file)));
     this.#variables.set(path, variables);
@@ -93,7 +93,7 @@ export class AnsibleProject {
     const near = [`${base}roles/${name}`, base + name].map(normalizePath);
     const isRole = (folder: string): boolean =>
       ['tasks', 'meta', 'defaults', 'vars'].some((part) => this.#folders.has(`${folder}/${part}`));
-    const end = `/${lastPartOf(normalizePath(name)).replace(/^\w+\.\w+\./, '')}`;
+    const end = `/${lastPathSegment(normalizePath(name)).replace(/^\w+\.\w+\./, '')}`;
     const folder =
       near.find(isRole) ??
       [...this.#folders.keys()].find((each) => `/${each}`.endsWith(end) && isRole(each));
@@ -114,7 +114,7 @@ export class AnsibleProject {
     const included = new Set(
       all.flatMap((file) =>
         asList(this.readYaml(file)).map((play) =>
-          this.find(folderAround(file) + formatAsPython(includedPlaybook(play))),
+          this.find(parentFolderOf(file) + formatAsPython(includedPlaybook(play))),
         ),
       ),
     );

@@ -6,7 +6,9 @@ import { hasKnownInstaller, looksLikePlaybook } from './playbook-file.ts';
  * Simulates the Ansible project in `files`, loading the evaluator lazily. Empty if there is no
  * project that sets up a control plane.
  */
-export async function followProjects(files: readonly GivenConfig[]): Promise<FollowedProject[]> {
+export async function simulateAnsibleProjects(
+  files: readonly GivenConfig[],
+): Promise<FollowedProject[]> {
   if (!files.some(looksLikePlaybook) || hasKnownInstaller(files)) return [];
-  return (await import('./follow-playbooks.ts')).followPlaybooks(files);
+  return (await import('./follow-playbooks.ts')).simulatePlaybooks(files);
 }

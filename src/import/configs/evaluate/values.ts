@@ -8,7 +8,7 @@ export const unknownValue: unique symbol = Symbol('unknown');
  * Returns a symbol for the unknown host name of `address`, so that comparing two such names still
  * works.
  */
-export const unknownNameOf = (address: string): symbol => Symbol.for(address);
+export const unknownHostnameOf = (address: string): symbol => Symbol.for(address);
 
 export type Named = Readonly<Record<string, unknown>>;
 
@@ -40,7 +40,7 @@ export const isUnresolved = (value: unknown): boolean =>
   value === undefined ||
   (typeof value === 'string' && value.includes(hole));
 
-export function memberOf(owner: unknown, key: unknown): unknown {
+export function getJinjaProperty(owner: unknown, key: unknown): unknown {
   if (owner instanceof LazyMapping) return owner.get(formatAsPython(key));
   if (typeof owner === 'symbol' || isUnresolved(key)) return unknownValue;
   const name = formatAsPython(key);
@@ -49,15 +49,15 @@ export function memberOf(owner: unknown, key: unknown): unknown {
   return isRecord(owner) && Object.hasOwn(owner, name) ? owner[name] : undefined;
 }
 
-export function elementsOf(value: unknown): unknown[] {
+export function iterateAsPython(value: unknown): unknown[] {
   if (value instanceof LazyMapping) return value.keys();
   if (typeof value === 'string') return Array.from(value);
   return Array.isArray(value) ? value : isRecord(value) ? Object.keys(value) : [];
 }
 
-export const pairsOf = (value: unknown): [string, unknown][] =>
+export const mappingEntriesOf = (value: unknown): [string, unknown][] =>
   isRecord(value)
-    ? elementsOf(value).map((key) => [formatAsPython(key), memberOf(value, key)])
+    ? iterateAsPython(value).map((key) => [formatAsPython(key), getJinjaProperty(value, key)])
     : [];
 
 /** Wraps a single value in a list, as Ansible does. */
@@ -65,13 +65,13 @@ export const asList = (value: unknown): unknown[] => [value ?? []].flat();
 
 /** Merges a list of mappings into one mapping, as Ansible does. */
 export const asMapping = (value: unknown): Named =>
-  isRecord(value) ? value : Object.fromEntries(asList(value).flatMap(pairsOf));
+  isRecord(value) ? value : Object.fromEntries(asList(value).flatMap(mappingEntriesOf));
 
 /** Returns the truthiness of `value` as in Python. Undefined if the value is unknown. */
-export function holdsTrue(value: unknown): boolean | undefined {
+export function truthinessOf(value: unknown): boolean | undefined {
   if (isUnresolved(value)) return undefined;
   if (value instanceof LazyMapping) return true;
-  return typeof value === 'object' ? elementsOf(value).length > 0 : Boolean(value);
+  return typeof value === 'object' ? iterateAsPython(value).length > 0 : Boolean(value);
 }
 
 /** Formats a value as Python prints it. `isInner` quotes strings, as inside a list. */
@@ -83,7 +83,9 @@ export function formatAsPython(value: unknown, isInner = false): string {
   if (Array.isArray(value))
     return `[${value.map((each) => formatAsPython(each, true)).join(', ')}]`;
   if (!isRecord(value) || value instanceof LazyMapping) return hole;
-  const pairs = pairsOf(value).map(([key, each]) => `'${key}': ${formatAsPython(each, true)}`);
+  const pairs = mappingEntriesOf(value).map(
+    ([key, each]) => `'${key}': ${formatAsPython(each, true)}`,
+  );
   return `{${pairs.join(', ')}}`;
 }
 

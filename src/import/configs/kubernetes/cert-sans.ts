@@ -1,6 +1,6 @@
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
-import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
+import { toHostReference, isLoopback, readAddressPort } from '../text/address-port.ts';
 import type { ClusterFact, HostFact } from '../facts.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
 import type { ConfigValue } from '../text/yaml-file.ts';
@@ -59,7 +59,7 @@ export function mastersOfCertificate(
   return names.map((name, at) => ({
     kind: 'machine',
     at: { file, line: list.line },
-    machine: clueOf(own[at] ?? '', name),
+    machine: toHostReference(own[at] ?? '', name),
     roles: ['control-plane'],
   }));
 }

@@ -1,5 +1,5 @@
 import { localizedTexts } from '../../../design/model/message.ts';
-import { anyRegistry, registryMirror } from '../../../design/site/registry-mirrors.ts';
+import { anyRegistry, parseRegistryMirror } from '../../../design/site/registry-mirrors.ts';
 import type { FileNotes } from '../text/notes.ts';
 
 const texts = localizedTexts({
@@ -45,7 +45,7 @@ export function mirrorsIn(text: string, file: string, notes: FileNotes): string[
     if (registry === undefined) return [];
     // Strips credentials from the URL, and defaults to https as containerd does.
     const plain = (url.includes('://') ? url : `https://${url}`).replace(/\/\/[^/]*@/, '//');
-    const mirror = registryMirror(`${registry}=${plain}`);
+    const mirror = parseRegistryMirror(`${registry}=${plain}`);
     if (mirror === undefined) notes.add(line, texts.invalid);
     return mirror === undefined || isUpstreamUrl(mirror)
       ? []

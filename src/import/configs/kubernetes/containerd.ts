@@ -3,7 +3,7 @@ import type { Cluster } from '../../../design/model/topology.ts';
 import type { ConfigReader } from '../facts.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { FileNotes } from '../text/notes.ts';
-import { registryOfPause } from '../tools/kubeasz.ts';
+import { pauseImageRegistry } from '../tools/kubeasz.ts';
 import { mirrorsIn, mirrorTable } from './containerd-mirrors.ts';
 
 const nothing: Localized = {
@@ -43,7 +43,7 @@ export const containerdReader: ConfigReader = {
     const notes = new FileNotes(file);
     const mirrors = mirrorsIn(text, file, notes);
     const settings: Partial<Cluster> = omitUndefined({
-      imageRegistry: registryOfPause(pauseImage.exec(text)?.[1]),
+      imageRegistry: pauseImageRegistry(pauseImage.exec(text)?.[1]),
       registryMirrors: mirrors.length === 0 ? undefined : mirrors,
       httpProxy: url || undefined,
       noProxy: exceptions.length === 0 ? undefined : exceptions,

@@ -1,5 +1,5 @@
 import {
-  fieldsToKeep,
+  kubeadmFieldsToKeep,
   type FieldTree,
   type KubeadmFields,
   type KubeadmKind,
@@ -21,7 +21,7 @@ const texts = localizedTexts({
 const usualTimeout = '4m0s';
 
 /** Returns the fields of a document that the design has no property for, by the document's kind. */
-export function keptFields(
+export function passThroughKubeadmFields(
   kind: KubeadmKind,
   document: ConfigValue,
   { notes }: KubeadmContext,
@@ -40,7 +40,10 @@ export function keptFields(
   if (timeout !== undefined && value !== undefined && value !== usualTimeout) {
     notes.add(timeout.line, texts.timeout, { value });
   }
-  const tree = withoutSecrets(fieldsToKeep(kind, normalizeNodeRegistration(data)), []) as FieldTree;
+  const tree = withoutSecrets(
+    kubeadmFieldsToKeep(kind, normalizeNodeRegistration(data)),
+    [],
+  ) as FieldTree;
   return Object.keys(tree).length === 0 ? {} : { kubeadm: { [kind]: tree } };
 }
 

@@ -1,14 +1,14 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
+import { toHostReference, isLoopback, readAddressPort } from '../text/address-port.ts';
 import { commandWords, flagsOf, type GivenOption } from '../text/command-words.ts';
-import { etcdEndpoints } from '../etcd/etcd-options.ts';
+import { etcdFactFromUrls } from '../etcd/etcd-options.ts';
 import type { ConfigReader, Fact } from '../facts.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { readKubernetesVersion, optionsToKeep, readPort, subnetsOf } from './kubernetes-values.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { FileNotes } from '../text/notes.ts';
 import { podContainers } from './pod-containers.ts';
-import { templateFault } from '../text/template.ts';
+import { unrenderedTemplateError } from '../text/template.ts';
 import { readYamlFile } from '../text/yaml-file.ts';
 
 const texts = localizedTexts({
@@ -34,7 +34,7 @@ export const kubeApiserverReader: ConfigReader = {
     const notes = new FileNotes(file);
     if (unit.test(text)) {
       const facts = apiServerFactsOf(flagsOf(commandWords(text)), undefined, file);
-      return templateFault(text) ?? { ok: true, facts, notes: [] };
+      return unrenderedTemplateError(text) ?? { ok: true, facts, notes: [] };
     }
     const read = readYamlFile(text, notes);
     if (!read.ok) return read;
@@ -63,7 +63,7 @@ function apiServerFactsOf(
     options.findLast((each) => each.name === name);
   const line = options[0]?.line ?? 1;
   const address = findFlag('advertise-address')?.value ?? '';
-  const clue = clueOf(address);
+  const clue = toHostReference(address);
   const names = [...clue.names, ...(hostOfPath(file)?.names ?? [])];
   const urls = (findFlag('etcd-servers')?.value ?? '').split(',').filter(Boolean);
   const remote = urls.filter((url) => !isLoopback(readAddressPort(url).host));
@@ -83,7 +83,7 @@ function apiServerFactsOf(
     {
       kind: 'cluster',
       at: { file, line },
-      ofHost: hostOfPath(file) ?? clueOf(''),
+      ofHost: hostOfPath(file) ?? toHostReference(''),
       settings: omitUndefined({
         kubernetesVersion: readKubernetesVersion(/:(v?1\.[\d.]+)/.exec(image ?? '')?.[1]),
         installer: image === undefined ? ('manual' as const) : undefined,
@@ -93,7 +93,7 @@ function apiServerFactsOf(
       }),
     },
     {
-      ...etcdEndpoints(remote),
+      ...etcdFactFromUrls(remote),
       at: { file, line: findFlag('etcd-servers')?.line ?? line },
       servers: { remote: remote.length, hasLocal: remote.length < urls.length },
       // etcd is stacked if `--etcd-servers` has only loopback URLs.

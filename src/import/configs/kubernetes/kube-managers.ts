@@ -1,5 +1,5 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import { clueOf } from '../text/address-port.ts';
+import { toHostReference } from '../text/address-port.ts';
 import { commandWords, flagsOf, type CommandWord } from '../text/command-words.ts';
 import type { ClusterFact, ConfigReader } from '../facts.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
@@ -7,7 +7,7 @@ import { omitUndefined } from '../text/omit-undefined.ts';
 import { optionsToKeep, subnetsOf, unlessPlaceholder } from './kubernetes-values.ts';
 import { FileNotes } from '../text/notes.ts';
 import { podContainers } from './pod-containers.ts';
-import { templateFault } from '../text/template.ts';
+import { unrenderedTemplateError } from '../text/template.ts';
 import { readYamlFile } from '../text/yaml-file.ts';
 
 const texts = localizedTexts({
@@ -44,7 +44,7 @@ export const kubeManagersReader: ConfigReader = {
     const notes = new FileNotes(file);
     if (unit.test(text)) {
       return (
-        templateFault(text) ?? {
+        unrenderedTemplateError(text) ?? {
           ok: true,
           facts: managerOrSchedulerFacts(commandWords(text), file),
           notes: [],
@@ -77,7 +77,7 @@ function managerOrSchedulerFacts(words: readonly CommandWord[], file: string): C
     {
       kind: 'cluster',
       at: { file, line: words[start]?.line ?? 1 },
-      ofHost: hostOfPath(file) ?? clueOf(''),
+      ofHost: hostOfPath(file) ?? toHostReference(''),
       settings: omitUndefined({
         clusterName: unlessPlaceholder(flagValue('cluster-name')),
         podSubnets: subnetsOf(flagValue('cluster-cidr')),

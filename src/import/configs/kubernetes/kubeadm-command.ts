@@ -1,5 +1,5 @@
 import type { ConfigReader, Fact } from '../facts.ts';
-import { clueOf, readAddressPort } from '../text/address-port.ts';
+import { toHostReference, readAddressPort } from '../text/address-port.ts';
 import { flagsOf } from '../text/command-words.ts';
 import { commandsIn } from '../text/commands-in.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
@@ -20,7 +20,7 @@ function readKubeadmInitCommands(text: string, file: string): Fact[] {
       serviceSubnets: subnetsOf(flagValue('service-cidr')),
     });
     if (Object.keys(settings).length === 0) return [];
-    const { addresses } = clueOf(
+    const { addresses } = toHostReference(
       readAddressPort(flagValue('apiserver-advertise-address') ?? '').host,
     );
     const machine = { names: [], addresses };

@@ -1,9 +1,9 @@
-import { fieldLines } from '../../../design/model/kubeadm-fields.ts';
+import { flattenKubeadmFields } from '../../../design/model/kubeadm-fields.ts';
 import { localizedTexts } from '../../../design/model/message.ts';
-import { clueOf, isLoopback, readAddressPort } from '../text/address-port.ts';
+import { toHostReference, isLoopback, readAddressPort } from '../text/address-port.ts';
 import type { HostReference } from '../facts.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
-import { keptFields } from './kept-fields.ts';
+import { passThroughKubeadmFields } from './kept-fields.ts';
 import { extraArgs, readPort } from './kubernetes-values.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
@@ -21,7 +21,7 @@ const exampleAddress = '1.2.3.4';
 /**
  * InitConfiguration, JoinConfiguration, or the corresponding part of an old MasterConfiguration.
  */
-export function nodeConfiguration(document: ConfigValue, context: KubeadmContext): void {
+export function readInitOrJoinConfig(document: ConfigValue, context: KubeadmContext): void {
   const { file, facts, notes } = context;
   const isJoin = document.at('kind')?.text() === 'JoinConfiguration';
   const isMaster = !isJoin || document.at('controlPlane') !== undefined;
@@ -43,13 +43,13 @@ export function nodeConfiguration(document: ConfigValue, context: KubeadmContext
   );
   // An empty list of taints means that the master also runs ordinary workloads.
   const isWorker = !isMaster || registration?.at('taints')?.items()?.length === 0;
-  const settings = keptFields(
+  const settings = passThroughKubeadmFields(
     isJoin ? 'JoinConfiguration' : 'InitConfiguration',
     document,
     context,
   );
   if (machine === undefined && settings.kubeadm !== undefined) {
-    const fields = fieldLines(settings.kubeadm).map(({ name }) => name);
+    const fields = flattenKubeadmFields(settings.kubeadm).map(({ name }) => name);
     notes.add(document.line, texts.noHost, { fields });
   }
   if (machine !== undefined) {
@@ -82,12 +82,12 @@ export function nodeConfiguration(document: ConfigValue, context: KubeadmContext
 }
 
 /** ClusterStatus, which kubeadm stored in the cluster up to 1.21: every master by its name. */
-export function clusterStatus(document: ConfigValue, { file, facts }: KubeadmContext): void {
+export function readClusterStatus(document: ConfigValue, { file, facts }: KubeadmContext): void {
   for (const [name, endpoint] of document.at('apiEndpoints')?.entries() ?? []) {
     facts.push({
       kind: 'machine',
       at: { file, line: endpoint.line },
-      machine: clueOf(endpoint.at('advertiseAddress')?.text() ?? '', name),
+      machine: toHostReference(endpoint.at('advertiseAddress')?.text() ?? '', name),
       roles: ['control-plane'],
     });
   }
@@ -102,7 +102,7 @@ function hostReferenceOf(
   const clues = addresses
     .map((address) => address.trim())
     .filter((address) => address !== '' && !hasPlaceholder(address) && !isLoopback(address))
-    .map((address) => clueOf(address));
+    .map((address) => toHostReference(address));
   const own = name === undefined || hasPlaceholder(name) ? hostOfPath(file)?.names : [name];
   const names = [...(own ?? []), ...clues.flatMap((clue) => clue.names)];
   const found = [...new Set(clues.flatMap((clue) => clue.addresses))];

@@ -3,11 +3,11 @@ import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { ConfigReader, Fact } from '../facts.ts';
 import { readClusterConfiguration } from './kubeadm-cluster.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
-import { clusterStatus, nodeConfiguration } from './kubeadm-node.ts';
-import { keptFields } from './kept-fields.ts';
+import { readClusterStatus, readInitOrJoinConfig } from './kubeadm-node.ts';
+import { passThroughKubeadmFields } from './kept-fields.ts';
 import { FileNotes } from '../text/notes.ts';
-import { withoutShell } from '../text/shell-text.ts';
-import { templateFault } from '../text/template.ts';
+import { extractYamlHeredocs } from '../text/shell-text.ts';
+import { unrenderedTemplateError } from '../text/template.ts';
 import { itemsAt, readYamlFile, textAt, type ConfigValue } from '../text/yaml-file.ts';
 
 const texts = localizedTexts({
@@ -35,10 +35,10 @@ export const kubeadmReader: ConfigReader = {
   canRead: (text) => !/^[ \t]*```/m.test(text) && (group.test(text) || configMap.test(text)),
   read: (text, file) => {
     const notes = new FileNotes(file);
-    const config = withoutShell(text, (body) => group.test(body));
+    const config = extractYamlHeredocs(text, (body) => group.test(body));
     // Placeholders mean an unrendered template only in a plain file. In a script, they are shell
     // variables.
-    const fault = config === text ? templateFault(text) : undefined;
+    const fault = config === text ? unrenderedTemplateError(text) : undefined;
     if (fault !== undefined) return fault;
     const read = readYamlFile(config, notes);
     if (!read.ok) return read;
@@ -97,14 +97,14 @@ function readKubeadmDocument(document: ConfigValue, context: KubeadmContext): bo
       break;
     case 'InitConfiguration':
     case 'JoinConfiguration':
-      nodeConfiguration(document, context);
+      readInitOrJoinConfig(document, context);
       break;
     case 'MasterConfiguration':
       readClusterConfiguration(document, context);
-      nodeConfiguration(document, context);
+      readInitOrJoinConfig(document, context);
       break;
     case 'ClusterStatus':
-      clusterStatus(document, context);
+      readClusterStatus(document, context);
       break;
     default:
       return false;
@@ -118,7 +118,7 @@ function addKeptFieldsFact(
   document: ConfigValue,
   context: KubeadmContext,
 ): void {
-  const { kubeadm } = keptFields(kind, document, context);
+  const { kubeadm } = passThroughKubeadmFields(kind, document, context);
   if (kubeadm === undefined) return;
   const at = { file: context.file, line: document.line };
   context.facts.push({ kind: 'cluster', at, settings: {}, kubeadm });

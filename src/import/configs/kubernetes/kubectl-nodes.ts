@@ -1,6 +1,6 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { Cluster } from '../../../design/model/topology.ts';
-import { clueOf } from '../text/address-port.ts';
+import { toHostReference } from '../text/address-port.ts';
 import type { ConfigReader, Fact, HostFact } from '../facts.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
@@ -86,7 +86,7 @@ function hostFactOfNode(node: ConfigValue, file: string): HostFact {
   const addresses = (status?.at('addresses')?.items() ?? []).flatMap((item) => {
     // Takes only `InternalIP`, because an external address is not on the host itself.
     const isOwn = item.at('type')?.text() === 'InternalIP';
-    return isOwn ? clueOf(item.at('address')?.text() ?? '').addresses : [];
+    return isOwn ? toHostReference(item.at('address')?.text() ?? '').addresses : [];
   });
   const line = (node.at('metadata', 'name') ?? node).line;
   const cpus = parseQuantity(status?.at('capacity', 'cpu')?.text());

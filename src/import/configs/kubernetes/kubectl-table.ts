@@ -1,6 +1,6 @@
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { ConfigReading, Fact, HostFact } from '../facts.ts';
-import { clueOf } from '../text/address-port.ts';
+import { toHostReference } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import type { FileNotes } from '../text/notes.ts';
 import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
@@ -41,7 +41,7 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
     const place = { file, line: from + 2 + at };
     const machine = {
       names: [name],
-      addresses: clueOf(cellInColumn('INTERNAL-IP') ?? '').addresses,
+      addresses: toHostReference(cellInColumn('INTERNAL-IP') ?? '').addresses,
     };
     if (!status.startsWith('Ready')) states.push(notReadyFact({ at: place, machine }));
     machines.push({

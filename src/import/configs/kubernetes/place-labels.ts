@@ -4,11 +4,13 @@ import type { ConfigValue } from '../text/yaml-file.ts';
 
 /** Returns the location of a host from its node labels. There is no standard label for racks. */
 export function locationFromLabels(labels: ConfigValue | undefined): PlacesInFact {
-  return placesInLabels(labels?.entries().map(([key, value]) => `${key}=${value.text() ?? ''}`));
+  return locationFromLabelPairs(
+    labels?.entries().map(([key, value]) => `${key}=${value.text() ?? ''}`),
+  );
 }
 
 /** Returns the region, zone and rack from node labels in the form `key=value`. */
-export function placesInLabels(labels: readonly string[] = []): PlacesInFact {
+export function locationFromLabelPairs(labels: readonly string[] = []): PlacesInFact {
   const entries = labels.map((each) => each.split('='));
   const labelValue = (pattern: RegExp): string | undefined =>
     entries.find(([key = '']) => pattern.test(key))?.[1] || undefined;

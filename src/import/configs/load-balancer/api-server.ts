@@ -9,7 +9,7 @@ const apiNames =
  * Whether a proxy forwards to API servers, recognised by their usual port or otherwise by name.
  * @param ports undefined for one that is unknown
  */
-export function leadsToApiServers(
+export function looksLikeApiBackend(
   ports: readonly (number | undefined)[],
   names: readonly string[],
 ): boolean {
@@ -21,6 +21,6 @@ export function leadsToApiServers(
 }
 
 /** Whether `text` requests `/readyz`, `/healthz` or `/livez`. Each counts as a readiness check. */
-export function asksReadiness(text: string): boolean {
+export function requestsHealthPath(text: string): boolean {
   return /\/(?:readyz|healthz|livez)\b/.test(text);
 }

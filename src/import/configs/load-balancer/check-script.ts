@@ -1,5 +1,5 @@
 import type { ConfigReader } from '../facts.ts';
-import { writesFiles } from '../text/shell-text.ts';
+import { hasHeredoc } from '../text/shell-text.ts';
 
 const shellNames = /\.(?:ba|da|k)?sh$/i;
 const shellLine = /^#!.*\b(?:ba|da|k|a)?sh\b/;
@@ -21,7 +21,7 @@ export const checkScriptReader: ConfigReader = {
     const name = file.split(/[/\\]/).at(-1) ?? '';
     const isShell = shellNames.test(name) || shellLine.test(text);
     const isShort = text.split('\n').length <= mostLines;
-    return isShell && !writesFiles(text) && (names.test(name) || (isShort && words.test(text)));
+    return isShell && !hasHeredoc(text) && (names.test(name) || (isShort && words.test(text)));
   },
   read: (text, file) => ({
     ok: true,

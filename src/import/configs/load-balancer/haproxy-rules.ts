@@ -7,7 +7,7 @@ export function backendRules(lines: readonly HaproxyLine[]): HaproxyLine[] {
 }
 
 /** Lists the rules for `backend` as left out if each has a condition, because Quorate evaluates no ACLs. */
-export function noteConditions(
+export function reportConditionalBackend(
   lines: readonly HaproxyLine[],
   backend: string | undefined,
   notes: FileNotes,

@@ -2,7 +2,7 @@ import { canonicalIp } from '../../../design/model/ip.ts';
 import type { ConfigReader, Fact, HostReference, FileLine, VrrpAnswers } from '../facts.ts';
 import { readPort, wholeNumber } from '../kubernetes/kubernetes-values.ts';
 import { podContainers } from '../kubernetes/pod-containers.ts';
-import { clueOf } from '../text/address-port.ts';
+import { toHostReference } from '../text/address-port.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { FileNotes } from '../text/notes.ts';
@@ -87,7 +87,7 @@ function vipFactsFromEnv(
     (envValue(name) ?? '').split(/[\s,'"[\]/]+/).flatMap((word) => canonicalIp(word) ?? []);
   const [address, ...alongside] = envAddresses('VIRTUAL_IPS');
   if (address === undefined) return [];
-  const peers = envAddresses('UNICAST_PEERS').map((each) => clueOf(each));
+  const peers = envAddresses('UNICAST_PEERS').map((each) => toHostReference(each));
   return [
     {
       kind: 'virtual-address',
@@ -97,7 +97,7 @@ function vipFactsFromEnv(
       // usually includes its host.
       ...(isDaemonSet
         ? { isDaemonSet }
-        : (host !== undefined || peers.length < 2) && { machine: host ?? clueOf('') }),
+        : (host !== undefined || peers.length < 2) && { machine: host ?? toHostReference('') }),
       peers,
       alongside,
       settings: {

@@ -1,16 +1,22 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import { nginxClients } from '../../../design/model/nginx-connections.ts';
-import { clueOf, readAddressPort, type AddressPort } from '../text/address-port.ts';
-import { leadsToApiServers } from './api-server.ts';
+import { nginxClientCapacity } from '../../../design/model/nginx-connections.ts';
+import { toHostReference, readAddressPort, type AddressPort } from '../text/address-port.ts';
+import { looksLikeApiBackend } from './api-server.ts';
 import type { ConfigReader, ProxyFact, ProxyAnswers } from '../facts.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import { FileNotes } from '../text/notes.ts';
 import { parseNginx } from './nginx-syntax.ts';
 import { parseSeconds } from './seconds.ts';
-import { allOf, lastOf, statementNumber, valueOf, type Statement } from './statements.ts';
-import { isExpanded, withoutScript } from '../text/shell-text.ts';
-import { templateFault } from '../text/template.ts';
+import {
+  findStatements,
+  lastStatement,
+  statementNumber,
+  statementValue,
+  type Statement,
+} from './statements.ts';
+import { isExpandedByShell, extractConfigHeredocs } from '../text/shell-text.ts';
+import { unrenderedTemplateError } from '../text/template.ts';
 
 const texts = localizedTexts({
   nothing: 'This NGINX has no kube-apiserver as a backend, so it is not part of a control plane.',
@@ -43,12 +49,12 @@ export const nginxReader: ConfigReader = {
     /^[ \t]*(?:stream|upstream[ \t]+\S+|server|http)[ \t\n]*\{/m.test(text) &&
     /^(?:(?!#).)*\b(?:proxy_pass|listen|server)[ \t]+\S.*;/m.test(text),
   read: (given, file) => {
-    const text = withoutScript(given, (body) => nginxReader.canRead(body, file));
-    const template = templateFault(text);
+    const text = extractConfigHeredocs(given, (body) => nginxReader.canRead(body, file));
+    const template = unrenderedTemplateError(text);
     if (template !== undefined) return template;
     const root = parseNginx(text);
     const [proxy, ...others] = proxiesIn(root, [], false).filter(({ name, backends }) =>
-      leadsToApiServers(
+      looksLikeApiBackend(
         backends.map((each) => addressOf(each).port),
         [name],
       ),
@@ -62,8 +68,8 @@ export const nginxReader: ConfigReader = {
     for (const { server } of others)
       notes.add(server.line, texts.more, {}, ['unjudged', 'server { … }']);
     reportDuplicateLbMethods(proxy, notes);
-    const key = lastOf(proxy.upstream?.block, 'hash');
-    if (key?.words[1]?.startsWith('$') === true && isExpanded(given, key.line)) {
+    const key = lastStatement(proxy.upstream?.block, 'hash');
+    if (key?.words[1]?.startsWith('$') === true && isExpandedByShell(given, key.line)) {
       notes.add(key.line, texts.emptied, { variable: key.words[1] });
     }
     return {
@@ -80,20 +86,21 @@ function proxiesIn(
   upstreams: readonly Statement[],
   isHttp: boolean,
 ): Proxy[] {
-  const known = [...upstreams, ...allOf(block, 'upstream')];
+  const known = [...upstreams, ...findStatements(block, 'upstream')];
   return block.flatMap((statement) => {
     const { words, block: inner } = statement;
     if (inner === undefined || words[0] === 'upstream') return [];
     if (words[0] !== 'server') return proxiesIn(inner, known, isHttp || words[0] === 'http');
     // In `http`, `proxy_pass` is inside a location.
-    const pass = [...inner, ...allOf(inner, 'location').flatMap((each) => each.block ?? [])].find(
-      (each) => each.words[0] === 'proxy_pass',
-    );
+    const pass = [
+      ...inner,
+      ...findStatements(inner, 'location').flatMap((each) => each.block ?? []),
+    ].find((each) => each.words[0] === 'proxy_pass');
     const to = (pass?.words[1] ?? '').replace(/^https?:\/\//, '').replace(/\/.*/, '');
     if (pass === undefined) return [];
     const upstream = known.find((each) => each.words[1] === to);
     const single: Statement = { words: ['server', to], line: pass.line };
-    const backends = upstream === undefined ? [single] : allOf(upstream.block, 'server');
+    const backends = upstream === undefined ? [single] : findStatements(upstream.block, 'server');
     return [{ server: statement, name: to, isHttp, upstream, backends }];
   });
 }
@@ -136,9 +143,9 @@ function nginxFactOf(
   // Converts NGINX's connection limit to a number of clients, which need two connections each.
   // Quorate's own files keep a reserve. For other files, only the listening socket is subtracted.
   const clientsOf = isExported
-    ? nginxClients
+    ? nginxClientCapacity
     : (all: number) => Math.max(1, Math.floor((all - 1) / 2));
-  const listens = allOf(server.block, 'listen').map(({ words: [, text = ''] }) =>
+  const listens = findStatements(server.block, 'listen').map(({ words: [, text = ''] }) =>
     // A bare number or placeholder is a port.
     readAddressPort(/^(?:\d+|<[^<>]*>)$/.test(text) ? `:${text}` : text),
   );
@@ -152,7 +159,8 @@ function nginxFactOf(
     return !isDown;
   });
   const stream = root.find(({ words }) => words[0] === 'stream')?.block;
-  const timeout = valueOf(server.block, 'proxy_timeout') ?? valueOf(stream, 'proxy_timeout');
+  const timeout =
+    statementValue(server.block, 'proxy_timeout') ?? statementValue(stream, 'proxy_timeout');
   const events = root.find(({ words }) => words[0] === 'events')?.block;
   const connections = statementNumber(events, 'worker_connections');
   const fileLimit = statementNumber(root, 'worker_rlimit_nofile');
@@ -164,7 +172,8 @@ function nginxFactOf(
     ...(ports.size > 0 ? { otherPorts: [...ports] } : {}),
     ...omitUndefined({
       connectTimeout: parseSeconds(
-        valueOf(server.block, 'proxy_connect_timeout') ?? valueOf(stream, 'proxy_connect_timeout'),
+        statementValue(server.block, 'proxy_connect_timeout') ??
+          statementValue(stream, 'proxy_connect_timeout'),
         's',
       ),
     }),
@@ -174,8 +183,8 @@ function nginxFactOf(
       software: 'nginx',
       port,
       mode: isHttp ? 'http' : 'tcp',
-      ...((valueOf(server.block, 'proxy_protocol') ?? valueOf(stream, 'proxy_protocol')) ===
-        'on' && {
+      ...((statementValue(server.block, 'proxy_protocol') ??
+        statementValue(stream, 'proxy_protocol')) === 'on' && {
         faults: [notes.createFault('proxy-protocol', server.line, 'proxy_protocol on')],
       }),
       // NGINX has no active health checks. It only notices failed connections.
@@ -195,7 +204,7 @@ function nginxFactOf(
       const { host, port: at } = addressOf(each);
       return {
         at: { file, line: each.line },
-        machine: clueOf(host),
+        machine: toHostReference(host),
         port: at,
         standby: each.words.includes('backup'),
       };

@@ -1,7 +1,7 @@
 import type { LoadBalancer } from '../../../design/model/topology.ts';
 
 /** Returns the load balancer software that a text mentions. */
-export function softwareIn(text: string): LoadBalancer['software'] | undefined {
+export function proxySoftwareNamedIn(text: string): LoadBalancer['software'] | undefined {
   if (/haproxy/i.test(text)) return 'haproxy';
   return /nginx/i.test(text) ? 'nginx' : undefined;
 }

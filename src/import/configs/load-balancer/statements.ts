@@ -9,31 +9,34 @@ export interface Statement {
 }
 
 /** The statements that start with a keyword, in order. */
-export function allOf(block: readonly Statement[] | undefined, keyword: string): Statement[] {
+export function findStatements(
+  block: readonly Statement[] | undefined,
+  keyword: string,
+): Statement[] {
   return (block ?? []).filter(({ words }) => words[0] === keyword);
 }
 
 /** The last statement that starts with a keyword. Only that one applies. */
-export function lastOf(
+export function lastStatement(
   block: readonly Statement[] | undefined,
   keyword: string,
 ): Statement | undefined {
-  return allOf(block, keyword).at(-1);
+  return findStatements(block, keyword).at(-1);
 }
 
 /** The word after a keyword. */
-export function valueOf(
+export function statementValue(
   block: readonly Statement[] | undefined,
   keyword: string,
 ): string | undefined {
-  return lastOf(block, keyword)?.words[1];
+  return lastStatement(block, keyword)?.words[1];
 }
 
 export function statementNumber(
   block: readonly Statement[] | undefined,
   keyword: string,
 ): number | undefined {
-  const value = valueOf(block, keyword);
+  const value = statementValue(block, keyword);
   return value !== undefined && /^[+-]?\d+(?:\.\d+)?$/.test(value) ? Number(value) : undefined;
 }
 
@@ -46,7 +49,7 @@ export function numberOrDefault(
   keyword: string,
   usual: number | undefined,
 ): number | undefined {
-  if (hasPlaceholder(valueOf(block, keyword) ?? '')) return undefined;
+  if (hasPlaceholder(statementValue(block, keyword) ?? '')) return undefined;
   return statementNumber(block, keyword) ?? usual;
 }
 

@@ -1,13 +1,13 @@
 import { callFunction } from './functions.ts';
 import { childNodesOf, type Expression, type Node } from './hcl.ts';
 import {
-  entriesOf,
+  hclEntries,
   isList,
-  itemOf,
+  hclLookup,
   mostItems,
   hclNumber,
   hclText,
-  truthOf,
+  hclBoolean,
   Unfinished,
   type Value,
 } from './values.ts';
@@ -65,7 +65,7 @@ export class Evaluator {
       const colon = marks.findIndex((mark) =>
         mark === '?' ? ++open < 0 : mark === ':' && --open === 0,
       );
-      const holds = truthOf(evaluateSlice(0, question));
+      const holds = hclBoolean(evaluateSlice(0, question));
       return holds === undefined
         ? undefined
         : holds
@@ -80,7 +80,7 @@ export class Evaluator {
         return applyOperator(marks[at] ?? '', evaluateSlice(0, at), evaluateSlice(at + 1));
     }
     if (marks[0] === '-') return applyOperator('-', 0, evaluateSlice(1));
-    if (marks[0] === '!') return applyOperator('==', truthOf(evaluateSlice(1)), false);
+    if (marks[0] === '!') return applyOperator('==', hclBoolean(evaluateSlice(1)), false);
     const [first, ...steps] = nodes;
     if (first === undefined) return undefined;
     const evaluateNode = (node: Node | null | undefined): Value =>
@@ -101,7 +101,7 @@ export class Evaluator {
         step.firstChild?.name === 'NewIndex'
           ? evaluateNode(step.firstChild.getChild('Expression'))
           : sourceOf(step).slice(1).trim();
-      return applyAccessors(itemOf(value, key), rest);
+      return applyAccessors(hclLookup(value, key), rest);
     };
     return applyAccessors(this.#evaluateTerm(first, source, scope), steps);
   }
@@ -168,7 +168,7 @@ export class Evaluator {
     const intro = node.getChild('ForIntro');
     const evaluateChild = (each: Node | null | undefined, inner: NameScope): Value =>
       this.valueOf(each ? { node: each, source } : undefined, inner);
-    const entries = entriesOf(evaluateChild(intro?.getChild('Expression'), scope));
+    const entries = hclEntries(evaluateChild(intro?.getChild('Expression'), scope));
     if (entries === undefined || node.getChild('Ellipsis') !== null) return undefined;
     const [item, key] = (intro?.getChildren('Identifier') ?? [])
       .map(({ from, to }) => source.slice(from, to))
@@ -177,7 +177,7 @@ export class Evaluator {
     const rows: Value[][] = [];
     for (const [at, each] of entries) {
       const inner: NameScope = (name) => (name === item ? each : name === key ? at : scope(name));
-      const isKept = condition ? truthOf(evaluateChild(condition, inner)) : true;
+      const isKept = condition ? hclBoolean(evaluateChild(condition, inner)) : true;
       if (isKept === undefined || this.isExhausted) return undefined;
       if (isKept)
         rows.push(node.getChildren('Expression').map((result) => evaluateChild(result, inner)));
@@ -212,7 +212,7 @@ function flattenExpression(expression: Node): Node[] {
 function applyOperator(operator: string, left: Value, right: Value): Value {
   if (operator === '&&' || operator === '||') {
     const decides = operator === '||';
-    const both = [truthOf(left), truthOf(right)];
+    const both = [hclBoolean(left), hclBoolean(right)];
     return both.includes(decides) ? decides : both.includes(undefined) ? undefined : !decides;
   }
   if (operator === '==' || operator === '!=') {

@@ -1,9 +1,9 @@
 import ipaddr from 'ipaddr.js';
 import {
-  entriesOf,
+  hclEntries,
   isList,
   isMapping,
-  itemOf,
+  hclLookup,
   mostItems,
   hclNumber,
   hclText,
@@ -35,15 +35,15 @@ const flattenDeep = (value: Value, depth = 5): Value[] =>
  * hosts.
  */
 const functions: Readonly<Record<string, Call>> = {
-  length: (value) => (typeof value === 'string' ? value.length : entriesOf(value)?.length),
+  length: (value) => (typeof value === 'string' ? value.length : hclEntries(value)?.length),
   element: (list, at) =>
     isList(list) ? list[(hclNumber(at) ?? Number.NaN) % list.length] : undefined,
   lookup: (mapping, key, usual) =>
     isMapping(mapping) && typeof key === 'string' && !mapping.has(key)
       ? usual
-      : itemOf(mapping, key),
-  keys: (mapping) => entriesOf(mapping)?.map(([key]) => key),
-  values: (mapping) => entriesOf(mapping)?.map(([, value]) => value),
+      : hclLookup(mapping, key),
+  keys: (mapping) => hclEntries(mapping)?.map(([key]) => key),
+  values: (mapping) => hclEntries(mapping)?.map(([, value]) => value),
   concat: (...lists) => (lists.every(isList) ? lists.flat() : undefined),
   flatten: (list) => (isList(list) ? flattenDeep(list) : undefined),
   slice: (list, from, to) =>

@@ -1,7 +1,7 @@
 import type { Evaluator, NameScope } from './evaluate.ts';
 import type { HclInputBlock } from './hcl.ts';
 import {
-  entriesOf,
+  hclEntries,
   isList,
   isMapping,
   Lazy,
@@ -74,7 +74,7 @@ function flattenBlockAttributes(
       // A `dynamic` block repeats its `content` for each item. If the items are unknown, it is
       // evaluated once, for its constant values.
       const [label = ''] = inner.labels;
-      const items = entriesOf(evaluator.valueOf(inner.attributes.get('for_each'), scope));
+      const items = hclEntries(evaluator.valueOf(inner.attributes.get('for_each'), scope));
       return (items ?? [[undefined, undefined]]).flatMap(([key, value]) => {
         evaluator.spend(10);
         if (evaluator.isExhausted) return [];
@@ -175,14 +175,14 @@ export function expandModule(
       const [count, each] = [block.attributes.get('count'), block.attributes.get('for_each')];
       if (count === undefined && each === undefined) return make(scope, labels);
       const value = evaluator.valueOf(count ?? each, scope);
-      const length = count === undefined ? entriesOf(value)?.length : hclNumber(value);
+      const length = count === undefined ? hclEntries(value)?.length : hclNumber(value);
       evaluator.spend(10 * Math.max(0, Math.min(length ?? 0, mostItems)));
       if (length === undefined || length > mostItems || evaluator.isExhausted)
         return void uncounted.push({ block, labels });
       if (count !== undefined)
         return Array.from({ length }, (_, index) => make(scopeWith('count', { index }), labels));
       return new Map(
-        entriesOf(value)?.map(([at, item]) => {
+        hclEntries(value)?.map(([at, item]) => {
           const key = hclText(isList(value) ? item : at) ?? String(at);
           const roles = isMapping(item)
             ? ['role', 'node_type'].flatMap((name) => hclText(item.get(name)) ?? [])

@@ -38,18 +38,18 @@ export function hclNumber(value: Value): number | undefined {
   return text === undefined || text === '' || Number.isNaN(Number(text)) ? undefined : Number(text);
 }
 
-export function truthOf(value: Value): boolean | undefined {
+export function hclBoolean(value: Value): boolean | undefined {
   const text = hclText(value);
   return text === 'true' ? true : text === 'false' ? false : undefined;
 }
 
 /** The keys and values of a collection. Terraform sorts a mapping by its keys. */
-export function entriesOf(value: Value): (readonly [string | number, Value])[] | undefined {
+export function hclEntries(value: Value): (readonly [string | number, Value])[] | undefined {
   if (isList(value)) return [...value.entries()];
   return isMapping(value) ? [...value].toSorted(([a], [b]) => (a < b ? -1 : 1)) : undefined;
 }
 
-export function itemOf(value: Value, key: Value): Value {
+export function hclLookup(value: Value, key: Value): Value {
   const name = hclText(key);
   if (name === undefined) return undefined;
   if (isList(value)) return value[hclNumber(name) ?? -1];

@@ -29,7 +29,7 @@ export function isLoopback(host: string): boolean {
  * Builds a `HostReference` from an address or name, and further names. Placeholders are dropped, so
  * that five servers at `<IP>` do not merge into one host.
  */
-export function clueOf(host: string, ...names: readonly string[]): HostReference {
+export function toHostReference(host: string, ...names: readonly string[]): HostReference {
   const address = canonicalIp(host);
   const known = address === undefined && !isAddressPlaceholder(host) ? [...names, host] : names;
   return {

@@ -1,10 +1,10 @@
 import { commandWords, type CommandWord } from './command-words.ts';
-import { withVariables } from './shell-text.ts';
+import { expandScriptVariables } from './shell-text.ts';
 
 /** The words of each command that matches, in a script, a unit or a terminal. Comments do not count. */
 export function commandsIn(text: string, pattern: RegExp): CommandWord[][] {
   if (!pattern.test(text)) return [];
-  const lines = withVariables(text).split('\n');
+  const lines = expandScriptVariables(text).split('\n');
   const commands: CommandWord[][] = [];
   for (let at = 0; at < lines.length; at += 1) {
     const first = at;

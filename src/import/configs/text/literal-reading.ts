@@ -1,8 +1,13 @@
 import type { ConfigReader, ConfigReading, Fact, HostReference } from '../facts.ts';
 import { leftOutNote } from './notes.ts';
 import { programMarks, hasPlaceholder } from './placeholder.ts';
-import { withVariables } from './shell-text.ts';
-import { mergeBranches, hole, isTemplateFault, templateFault } from './template.ts';
+import { expandScriptVariables } from './shell-text.ts';
+import {
+  mergeIfElseTexts,
+  hole,
+  isUnrenderedTemplateError,
+  unrenderedTemplateError,
+} from './template.ts';
 import { unsetVariableNotes } from './open-variables.ts';
 
 /**
@@ -27,7 +32,7 @@ export function readPossibleTemplate(
 ): ConfigReading {
   const isRendered = text.includes(hole);
   const whole = isRendered ? undefined : reader.read(text, file);
-  const refusal = whole?.ok === false && isTemplateFault(whole) ? whole : undefined;
+  const refusal = whole?.ok === false && isUnrenderedTemplateError(whole) ? whole : undefined;
   const hasBranches =
     whole?.ok === true && whole.facts.length > 0 && hasTemplateLogic(reader, text);
   if (whole !== undefined && refusal === undefined && !hasBranches) {
@@ -35,18 +40,18 @@ export function readPossibleTemplate(
       ? { ...whole, notes: [...unsetVariableNotes(reader, text, file), ...whole.notes] }
       : whole;
   }
-  const holed = isRendered ? text : maskTemplateSyntax(withVariables(text));
+  const holed = isRendered ? text : maskTemplateSyntax(expandScriptVariables(text));
   const plain = dropUnknownSettings(holed);
   const reading = reader.read(plain, file);
   const facts = reading.ok ? reading.facts.filter(isOfKnownHost).map(withoutUnidentifiedHosts) : [];
   const open = isRendered
     ? unresolvedSettings(holed).map(({ line, key }) => leftOutNote({ file, line }, 'value', key))
-    : [leftOutNote({ file, line: templateFault(text)?.line ?? 1 }, 'template')];
+    : [leftOutNote({ file, line: unrenderedTemplateError(text)?.line ?? 1 }, 'template')];
   if (!reading.ok || !facts.some((fact) => isRendered || hasConcreteValues(fact))) {
     const lacksVip = open.some(({ leftOut }) => leftOut?.about === 'virtual_ipaddress');
     return lacksVip
       ? { ok: true, facts, notes: open }
-      : (refusal ?? templateFault(text) ?? reading);
+      : (refusal ?? unrenderedTemplateError(text) ?? reading);
   }
   // Drops notes that only the template syntax caused: those on a line with a hole, or on the key
   // above a removed line.
@@ -92,7 +97,7 @@ function maskTemplateSyntax(text: string): string {
   };
   const closeBlock = (): void => {
     const [yes = '', no, ...more] = open.pop() ?? [];
-    const one = no === undefined ? yes : mergeBranches(yes, no);
+    const one = no === undefined ? yes : mergeIfElseTexts(yes, no);
     const lineCount = (part: string): number => part.split('\n').length;
     add(one + '\n'.repeat(Math.max(0, lineCount([yes, no, ...more].join('')) - lineCount(one))));
   };

@@ -6,7 +6,7 @@ const said: Localized = {
 };
 
 /** Replaces no-break spaces by spaces, and adds a note if they are outside comments. */
-export function withPlainBlanks(text: string, notes: FileNotes, above = 0): string {
+export function replaceNoBreakSpaces(text: string, notes: FileNotes, above = 0): string {
   if (!text.includes('\u00A0')) return text;
   const line = text.split('\n').findIndex((each) => /^[^#]*\u00A0/.test(each));
   if (line >= 0) notes.add(above + line + 1, said, {}, ['rejected', 'U+00A0']);

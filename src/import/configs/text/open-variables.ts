@@ -1,6 +1,6 @@
 import type { ConfigNote, ConfigReader, ConfigReading } from '../facts.ts';
 import { leftOutNote } from './notes.ts';
-import { withVariables } from './shell-text.ts';
+import { expandScriptVariables } from './shell-text.ts';
 
 /**
  * Matches `${name}` and `$NAME`. A bare lower-case name is excluded, because NGINX has its own
@@ -47,7 +47,9 @@ export function unsetVariableNotes(reader: ConfigReader, text: string, file: str
       return factsAsJson(reader.read(filled, file)) !== facts;
     });
   // Variables that the file itself assigns do not count, because the readers expand them.
-  const unset = new Set(Array.from(withVariables(text).matchAll(variable), ([, a, b]) => a ?? b));
+  const unset = new Set(
+    Array.from(expandScriptVariables(text).matchAll(variable), ([, a, b]) => a ?? b),
+  );
   return [...lines]
     .filter(([name]) => unset.has(name))
     .filter(([name], at) => at >= mostProbed || affectsFacts(name))

@@ -41,7 +41,7 @@ export function hostRoleOfName(...names: readonly string[]): ConfigRole | undefi
 }
 
 /** Whether a role such as “bastion” or “MySQL master” is that of a host outside the cluster. */
-export function isOutsideRole(cell: string): boolean {
+export function isNonClusterRole(cell: string): boolean {
   const role = roleOfName(cell.toLowerCase());
   const isOther = role === 'other' || (role === undefined && isOfOtherProgram(cell));
   // False for “master, nfs”, which is also a master, and for “ingress VIP”, which is not a host.

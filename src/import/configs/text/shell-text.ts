@@ -1,7 +1,7 @@
 const hereDocument = /<<-?[ \t]*(["']?)([A-Za-z_]\w*)\1/;
 
 /** Whether a text has a here-document, as in a script that writes config files. */
-export function writesFiles(text: string): boolean {
+export function hasHeredoc(text: string): boolean {
   return hereDocument.test(text);
 }
 
@@ -10,7 +10,7 @@ export function writesFiles(text: string): boolean {
  * numbers. Simple variables of the script are expanded. A text without here-documents is returned
  * unchanged.
  */
-export function withoutShell(text: string, isWanted: (body: string) => boolean): string {
+export function extractYamlHeredocs(text: string, isWanted: (body: string) => boolean): string {
   if (!hereDocument.test(text)) return text;
   const variables = new Map<string, string>();
   const lines = text.split('\n');
@@ -34,9 +34,9 @@ export function withoutShell(text: string, isWanted: (body: string) => boolean):
   return kept.join('\n');
 }
 
-/** Like {@link withoutShell}, for formats other than YAML. Other texts are returned unchanged. */
-export function withoutScript(text: string, isWanted: (body: string) => boolean): string {
-  const own = withoutShell(text, isWanted).replace(/^---$/gm, '');
+/** Like {@link extractYamlHeredocs}, for formats other than YAML. Other texts are returned unchanged. */
+export function extractConfigHeredocs(text: string, isWanted: (body: string) => boolean): string {
+  const own = extractYamlHeredocs(text, isWanted).replace(/^---$/gm, '');
   return own.trim() === '' ? text : own;
 }
 
@@ -44,7 +44,7 @@ export function withoutScript(text: string, isWanted: (body: string) => boolean)
  * Whether the shell expands variables in `line` (1-based) of a here-document: the delimiter is
  * unquoted and `$` is not escaped.
  */
-export function isExpanded(script: string, line: number): boolean {
+export function isExpandedByShell(script: string, line: number): boolean {
   const lines = script.split('\n', line);
   const [, quote] =
     hereDocument.exec(lines.findLast((each) => hereDocument.test(each)) ?? '') ?? [];
@@ -52,7 +52,7 @@ export function isExpanded(script: string, line: number): boolean {
 }
 
 /** Replaces the simple variables of a script. Line numbers do not change. */
-export function withVariables(text: string): string {
+export function expandScriptVariables(text: string): string {
   const variables = new Map<string, string>();
   return text
     .split('\n')

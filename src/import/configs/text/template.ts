@@ -9,10 +9,10 @@ const said: Localized = {
 
 type Refused = ConfigReading & { readonly ok: false };
 
-export const isTemplateFault = ({ message: { text } }: Refused): boolean => text === said;
+export const isUnrenderedTemplateError = ({ message: { text } }: Refused): boolean => text === said;
 
 /** Returns an “unrendered template” error if one of the values is a placeholder. */
-export function unfilledValue(
+export function placeholderValueError(
   values: readonly { readonly text: string; readonly line: number }[],
 ): Refused | undefined {
   const open = values.find(({ text }) => hasPlaceholder(text));
@@ -20,7 +20,7 @@ export function unfilledValue(
 }
 
 /** Returns an error if the file is a template that must still be rendered, otherwise undefined. */
-export function templateFault(text: string): Refused | undefined {
+export function unrenderedTemplateError(text: string): Refused | undefined {
   for (const [at, line] of text.split('\n').entries()) {
     if (/^\s*[#!](?![A-Z][A-Z0-9_]*#)/.test(line)) continue;
     // Variables in quotes belong to commands and log formats, so they are not placeholders.
@@ -41,7 +41,7 @@ export const hole = '\uFFFC';
  * Merges the two branches of an `if` whose condition is unknown. Words that differ become `hole`.
  * Optional lines count as present, so that their absence is not reported as a fault.
  */
-export function mergeBranches(yes: string, no: string): string {
+export function mergeIfElseTexts(yes: string, no: string): string {
   if (yes === no) return yes;
   if (!`${yes}${no}`.includes('\n')) return hole;
   if (yes.trim() === '' || no.trim() === '') return yes.trim() === '' ? no : yes;

@@ -13,11 +13,11 @@ import {
 } from 'yaml';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
 import { looksLikeJson, maxYamlLength } from '../../../design/persistence/decode-text.ts';
-import { sourceTree, type SourceNode } from '../../../design/persistence/source-tree.ts';
+import { sourcePositionTree, type SourceNode } from '../../../design/persistence/source-tree.ts';
 import { yamlDeeperThan } from '../../../design/persistence/yaml-depth.ts';
 import type { FileNotes } from './notes.ts';
-import { withPlainBlanks } from './odd-blanks.ts';
-import { templateFault } from './template.ts';
+import { replaceNoBreakSpaces } from './odd-blanks.ts';
+import { unrenderedTemplateError } from './template.ts';
 
 const texts = localizedTexts({
   syntax:
@@ -67,7 +67,7 @@ export function readYamlFile(text: string, notes: FileNotes, above = 0): YamlFil
   if (yamlDeeperThan(text, maxDepth)) return { ok: false, message: message(texts.tooDeep) };
   const lineCounter = new LineCounter();
   const lineOf = (offset: number): number => above + Math.max(1, lineCounter.linePos(offset).line);
-  const parsed = parseAllDocuments(withPlainBlanks(text, notes, above), {
+  const parsed = parseAllDocuments(replaceNoBreakSpaces(text, notes, above), {
     lineCounter,
     prettyErrors: false,
     merge: true,
@@ -78,7 +78,7 @@ export function readYamlFile(text: string, notes: FileNotes, above = 0): YamlFil
     for (const { code, pos } of document.errors) {
       const line = lineOf(pos[0]);
       if (code !== 'DUPLICATE_KEY') {
-        const mark = templateFault(text.split('\n')[line - above - 1] ?? '');
+        const mark = unrenderedTemplateError(text.split('\n')[line - above - 1] ?? '');
         if (mark !== undefined) return { ...mark, line };
         const isTab =
           code === 'TAB_AS_INDENT' || text.split('\n')[line - above - 1]?.startsWith('\t');
@@ -170,7 +170,7 @@ function readJson(text: string): YamlFile | undefined {
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) breaks.push(at);
   const document = wrapJsonValue(
     value,
-    sourceTree(text),
+    sourcePositionTree(text),
     (offset) => 1 + countBelow(breaks, offset),
   );
   return { ok: true, documents: [document] };

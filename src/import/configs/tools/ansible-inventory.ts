@@ -130,7 +130,8 @@ export function parseIniInventory(text: string): Inventory | undefined {
       sections += 1;
     } else if (kind === 'vars') {
       const [, key, value = ''] = /^([A-Za-z_]\w*)\s*=\s*(\S.*)?$/.exec(line) ?? [];
-      if (key !== undefined) found.ensureGroup(group).variables.set(key, plainValue(value, at + 1));
+      if (key !== undefined)
+        found.ensureGroup(group).variables.set(key, parseIniValue(value, at + 1));
     } else {
       const words = line.match(/(?:[^\s"'#]|(?<=\S)#|"[^"]*"|'[^']*')+|#.*/g) ?? [];
       const [host = '', ...assignments] = words.filter((word) => !word.startsWith('#'));
@@ -146,7 +147,7 @@ export function parseIniInventory(text: string): Inventory | undefined {
       } else {
         const variables = assignments.map((word): [string, ConfigValue] => {
           const equals = word.indexOf('=');
-          return [word.slice(0, equals), plainValue(word.slice(equals + 1), at + 1)];
+          return [word.slice(0, equals), parseIniValue(word.slice(equals + 1), at + 1)];
         });
         found.addHosts(group, host, at + 1, variables);
       }
@@ -159,7 +160,7 @@ export function parseIniInventory(text: string): Inventory | undefined {
  * Parses the value of an INI variable. Ansible evaluates lists and dicts as Python, which is close
  * enough to read them as YAML.
  */
-export function plainValue(raw: string, line: number): ConfigValue {
+export function parseIniValue(raw: string, line: number): ConfigValue {
   const plain = raw
     .replace(/^(["'])(.*)\1(?:\s+[#;].*)?$/, '$2')
     .replace(/[\uE020-\uE03D]/g, togglePrivateUseMask)

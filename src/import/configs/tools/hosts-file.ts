@@ -1,14 +1,14 @@
-import { placeOfLabel } from '../../../design/commands/table/headings.ts';
-import { commentsOfLines } from '../../../design/commands/table/outline.ts';
+import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
+import { hostsFileComments } from '../../../design/commands/table/outline.ts';
 import { readRoles } from '../../../design/commands/table/words.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { leftOutNote } from '../text/notes.ts';
 import { hostRoleOfName } from '../text/role-of-name.ts';
-import { writesFiles } from '../text/shell-text.ts';
+import { hasHeredoc } from '../text/shell-text.ts';
 import type { ConfigReader, HostFact } from '../facts.ts';
-import { listOfUnusedValues } from './table-columns.ts';
+import { unusedValuesAsHostList } from './table-columns.ts';
 
 const nothing: Localized = { en: 'This hosts file contains only its own host.' };
 
@@ -23,19 +23,19 @@ export const hostsFileReader: ConfigReader = {
       /(?:^|[/\\])(?:etc[-_.])?(?:quorate-)?hosts(?:-joined)?(?:\.txt)?$/.test(file) &&
       /^[ \t]*[\d.]{7,15}[ \t]+[A-Za-z]/m.test(text)) ||
     /^[ \t]*(?:127\.0\.0\.1|::1)[ \t]+(?:\S+[ \t]+)*(?:ip6-)?localhost\b/m.test(text) ||
-    (writesFiles(text) &&
+    (hasHeredoc(text) &&
       text.includes('/etc/hosts') &&
       /^[ \t]*[\d.]{7,15}[ \t]+[A-Za-z]/m.test(text)) ||
     hasAliases(text),
   read: (text, file) => {
     const lines = text.split('\n');
-    const comments = commentsOfLines(lines);
+    const comments = hostsFileComments(lines);
     const facts = lines.flatMap((line, at): HostFact[] => {
       const [first = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
       const address = canonicalIp(first);
       if (address === undefined || isLoopback(address) || names.length === 0) return [];
       if (address === '255.255.255.255' || /^f[ef]0/.test(address)) return [];
-      const place = placeOfLabel(comments[at] ?? '');
+      const place = locationKindOfLabel(comments[at] ?? '');
       return [
         {
           kind: 'machine',
@@ -55,13 +55,13 @@ export const hostsFileReader: ConfigReader = {
     // Reports comments that divide the masters into groups as left out, because they may name
     // locations.
     const notes = [...groups].flatMap(([comment, at]) =>
-      groups.size > 1 && !placeOfLabel(comment) && !hostRoleOfName(comment)
+      groups.size > 1 && !locationKindOfLabel(comment) && !hostRoleOfName(comment)
         ? leftOutNote(at, 'comment', comment)
         : [],
     );
     // If the comments group the hosts like locations, they become an unused column, and the verdict
     // asks about it instead.
-    const list = listOfUnusedValues(
+    const list = unusedValuesAsHostList(
       notes.length > 0 ? ['#'] : [],
       facts.flatMap((fact) => {
         const role = hostRoleOfName(...fact.machine.names);

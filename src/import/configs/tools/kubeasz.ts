@@ -1,4 +1,4 @@
-import { registryOf } from '../../../design/model/kubeadm-fields.ts';
+import { customImageRegistry } from '../../../design/model/kubeadm-fields.ts';
 import type { Inventory, InventoryHost, Variables } from './ansible-inventory.ts';
 import type {
   ClusterFact,
@@ -25,10 +25,10 @@ export const kubeaszVariables =
  * Returns the registry of a pause image. kubeasz' own registry and folder on Docker Hub do not count,
  * because they lack the images that kubeadm needs.
  */
-export function registryOfPause(image: string | undefined): string | undefined {
+export function pauseImageRegistry(image: string | undefined): string | undefined {
   const [, registry] = /^(\S+)\/pause(?:[:@]|$)/.exec(image ?? '') ?? [];
   const isUsable = registry !== undefined && !hasPlaceholder(registry);
-  return isUsable && !/(?:^|\/)easzlab$/.test(registry) ? registryOf(registry) : undefined;
+  return isUsable && !/(?:^|\/)easzlab$/.test(registry) ? customImageRegistry(registry) : undefined;
 }
 
 /** Returns the cluster settings from kubeasz' variables. */
@@ -43,7 +43,7 @@ export function kubeaszFacts(variables: Variables, file: string): ClusterFact[] 
     dnsDomain: text('CLUSTER_DNS_DOMAIN')?.replace(/\.$/, ''),
     apiServerPort: readPort(text('SECURE_PORT') ?? text('APISERVER_SECURE_PORT')),
     // Bypasses `text`, which would drop the whole image name if its tag is a placeholder.
-    imageRegistry: registryOfPause(variables.get('SANDBOX_IMAGE')?.text()),
+    imageRegistry: pauseImageRegistry(variables.get('SANDBOX_IMAGE')?.text()),
     auditLog: /^(?:true|yes|on)$/i.test(text('ENABLE_CLUSTER_AUDIT') ?? '') || undefined,
     // Plugins other than flannel become `none`, because their ports depend on settings that are not
     // read.

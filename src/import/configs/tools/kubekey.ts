@@ -1,6 +1,6 @@
-import { registryOf } from '../../../design/model/kubeadm-fields.ts';
+import { customImageRegistry } from '../../../design/model/kubeadm-fields.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import { clueOf, isLoopback } from '../text/address-port.ts';
+import { toHostReference, isLoopback } from '../text/address-port.ts';
 import { hostsOfPattern } from './host-pattern.ts';
 import type { ConfigReader, Fact, HostReference, HostFact, FileLine } from '../facts.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
@@ -13,7 +13,7 @@ import {
 import { FileNotes } from '../text/notes.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
 import { locationFromLabels } from '../kubernetes/place-labels.ts';
-import { loginFacts } from './login.ts';
+import { sshLoginFacts } from './login.ts';
 import { readYamlFile, type ConfigValue } from '../text/yaml-file.ts';
 
 const texts = localizedTexts({
@@ -103,7 +103,7 @@ function sshFacts(spec: ConfigValue, file: string, notes: FileNotes): Fact[] {
     user: (host.at('user') ?? host.at('connector', 'user'))?.text(),
     port: (host.at('port') ?? host.at('connector', 'port'))?.text(),
   }));
-  return loginFacts(given, file, notes);
+  return sshLoginFacts(given, file, notes);
 }
 
 function etcdMembersAmong(machines: readonly HostFact[]): HostReference[] {
@@ -164,7 +164,7 @@ function kubekeyHostsByName(hosts: ConfigValue | undefined): ReadonlyMap<string,
       ]
         .map((text) => text?.trim() ?? '')
         .filter((text) => text !== '' && !isLoopback(text) && !hasPlaceholder(text))
-        .map((text) => clueOf(text));
+        .map((text) => toHostReference(text));
       const machine = {
         names: [...new Set([name, ...addresses.flatMap(({ names }) => names)])],
         addresses: [...new Set(addresses.flatMap((clue) => clue.addresses))],
@@ -230,7 +230,7 @@ function privateRegistry(spec: ConfigValue): string | undefined {
   const folder = spec.at('registry', 'namespaceOverride')?.text() ?? '';
   return registry === '' || hasPlaceholder(registry + folder)
     ? undefined
-    : registryOf(`${registry}/${folder || 'kubesphere'}`);
+    : customImageRegistry(`${registry}/${folder || 'kubesphere'}`);
 }
 
 function kubekeyConfigFacts(spec: ConfigValue, file: string): Fact[] {
@@ -250,7 +250,7 @@ function kubekeyConfigFacts(spec: ConfigValue, file: string): Fact[] {
     serviceSubnets: subnetsOf(textAt('cni', 'service_cidr')),
     apiServerPort: readPort(textAt('kubernetes', 'apiserver', 'port')),
     endpoint: textAt(...front, 'host'),
-    imageRegistry: registryOf(textAt('kubernetes', 'image_repository')),
+    imageRegistry: customImageRegistry(textAt('kubernetes', 'image_repository')),
   });
   return [
     {

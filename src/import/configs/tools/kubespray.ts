@@ -1,4 +1,4 @@
-import { registryOf } from '../../../design/model/kubeadm-fields.ts';
+import { customImageRegistry } from '../../../design/model/kubeadm-fields.ts';
 import type { Variables } from './ansible-inventory.ts';
 import type { EtcdFact, Fact, FileLine, ProxyAnswers } from '../facts.ts';
 import { readAddressPort } from '../text/address-port.ts';
@@ -97,7 +97,7 @@ export function kubesprayFacts(variables: Variables, file: string, notes: FileNo
     serviceSubnets: subnetsIn(...families.map((family) => `kube_service_addresses${family}`)),
     apiServerPort: readPort(variableText('kube_apiserver_port')),
     endpoint,
-    imageRegistry: registryOf(variableText('kube_image_repo')),
+    imageRegistry: customImageRegistry(variableText('kube_image_repo')),
     httpProxy: variableText('https_proxy') || variableText('http_proxy') || undefined,
     noProxy: subnetsOf(variableText('additional_no_proxy') ?? variableText('no_proxy')),
   });

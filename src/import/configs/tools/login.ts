@@ -25,7 +25,11 @@ export interface GivenLogin {
  * Returns a fact with the SSH settings that all hosts share, omitting defaults. Adds a note if they
  * differ.
  */
-export function loginFacts(logins: readonly GivenLogin[], file: string, notes: FileNotes): Fact[] {
+export function sshLoginFacts(
+  logins: readonly GivenLogin[],
+  file: string,
+  notes: FileNotes,
+): Fact[] {
   const [first] = logins;
   let differ = false;
   const sharedValue = (part: 'user' | 'port' | 'jumpHost'): string | undefined => {

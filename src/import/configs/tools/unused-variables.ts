@@ -1,14 +1,18 @@
 import {
-  isMaster,
-  isNumbered,
+  hasMasterRole,
+  endsWithDigit,
   usualInterface,
 } from '../../../design/commands/table/column-fields.ts';
-import { placeOfLabel } from '../../../design/commands/table/headings.ts';
-import { headField, looseHeadField, storageDevice } from '../../../design/commands/table/words.ts';
+import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
+import {
+  fieldOfHeader,
+  guessFieldOfHeader,
+  storageDevice,
+} from '../../../design/commands/table/words.ts';
 import type { HostFact } from '../facts.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
 import type { InventoryHost } from './ansible-inventory.ts';
-import { listOfUnusedValues } from './table-columns.ts';
+import { unusedValuesAsHostList } from './table-columns.ts';
 
 /**
  * Whether a value is a boolean, a path, an interface or a role (`state=MASTER`), and so not a
@@ -17,12 +21,12 @@ import { listOfUnusedValues } from './table-columns.ts';
 const isNonLocationValue = (value: string): boolean =>
   /^(?:true|false|yes|no)$|^[/~$-]/i.test(value) ||
   usualInterface.test(value) ||
-  (isMaster(value) && !isNumbered(value));
+  (hasMasterRole(value) && !endsWithDigit(value));
 
 /**
  * Returns the unused inventory variables that may name locations, as unused columns of a host list.
  */
-export function listOfUnusedVariables(hosts: readonly (readonly [HostFact, InventoryHost])[]) {
+export function unusedVariablesAsHostList(hosts: readonly (readonly [HostFact, InventoryHost])[]) {
   const unusedValueOf = ([fact, { variables }]: (typeof hosts)[number], name: string): string => {
     const value = variables.get(name)?.text() ?? '';
     const read = [
@@ -50,11 +54,11 @@ export function listOfUnusedVariables(hosts: readonly (readonly [HostFact, Inven
     // suggests a server, location or storage.
     return (
       second !== undefined ||
-      [headField(name), placeOfLabel(first)].includes('hypervisor') ||
-      (isOwn && (looseHeadField(name) !== undefined || storageDevice.test(first)))
+      [fieldOfHeader(name), locationKindOfLabel(first)].includes('hypervisor') ||
+      (isOwn && (guessFieldOfHeader(name) !== undefined || storageDevice.test(first)))
     );
   });
-  return listOfUnusedValues(
+  return unusedValuesAsHostList(
     heads,
     hosts.map((host) => [host[0], heads.map((name) => unusedValueOf(host, name))]),
   );

@@ -18,7 +18,7 @@ function hostNameOf({ label, stated }: FlowchartVertex): string {
  * members
  * @param onUnknown called with each name that matches no host
  */
-export function linesOfArrow(
+export function expandLayerArrow(
   { label = '', ...arrow }: FlowchartEdge,
   [sources, targets]: readonly [readonly FlowchartVertex[], readonly FlowchartVertex[]],
   hosts: LayerHosts,

@@ -1,6 +1,6 @@
 import { ipFamily } from '../../../design/model/ip.ts';
 import { softwareNames } from '../../../design/model/load-balancer-settings.ts';
-import { kindHas } from '../../../design/model/schema/endpoint-traits.ts';
+import { endpointKindHas } from '../../../design/model/schema/endpoint-traits.ts';
 import type { ComponentKind } from '../../../design/model/topology.ts';
 import { mermaidId } from '../../../format/mermaid-id.ts';
 import { processNames } from '../../../picture/mermaid/words.ts';
@@ -10,10 +10,10 @@ import type {
   NamedPlace,
   StatedFacts,
 } from '../../flowchart.ts';
-import { placeInLine } from '../flowchart-places.ts';
+import { parseLocationLine } from '../flowchart-places.ts';
 import { firstLine } from '../roles.ts';
-import { workersIn } from '../view-habits.ts';
-import { endpointOfWords, layerPatterns, softwareSetting } from './words.ts';
+import { parseWorkerCount } from '../view-habits.ts';
+import { parseEndpointKindWords, layerPatterns, softwareSetting } from './words.ts';
 
 /**
  * One layer of a layered diagram, such as the masters: its subgraph, and its shapes in text order.
@@ -95,9 +95,11 @@ const layerPriorityOf = ({ kind }: TextLayer): number =>
 /**
  * Parses a location line such as `in rack R1`. Without a kind, as in `in Frankfurt`, it is a zone.
  */
-export function placeInShortLine(line: string): NamedPlace | undefined {
+export function parseLocationOrZone(line: string): NamedPlace | undefined {
   const name = line.replace(layerPatterns.in, '').slice(0, 512);
-  return placeInLine(line) ?? (layerPatterns.in.test(line) ? { kind: 'zone', name } : undefined);
+  return (
+    parseLocationLine(line) ?? (layerPatterns.in.test(line) ? { kind: 'zone', name } : undefined)
+  );
 }
 
 const fixedLines = new Set<string>([
@@ -115,11 +117,11 @@ export function readLayerShape(
   const isUnnamed = on.test(vertex.label);
   const lines = vertex.label.split('\n', 30).slice(isUnnamed ? 0 : 1);
   const locationOfLine = (line: string): NamedPlace | undefined => {
-    if (!on.test(line)) return placeInShortLine(line);
+    if (!on.test(line)) return parseLocationOrZone(line);
     const name = line.replace(on, '');
     const host = hosts.findFullName(name);
     return host === undefined
-      ? (placeInLine(line) ?? { kind: 'host', name })
+      ? (parseLocationLine(line) ?? { kind: 'host', name })
       : { kind: 'host', name: host };
   };
   const places = lines.flatMap((line) => locationOfLine(line) ?? []);
@@ -136,7 +138,8 @@ export function readLayerShape(
   const isAlsoWorker = kind !== 'worker' && lines.some((line) => alsoWorker.test(line));
   // A shape such as `40 workers` keeps no further lines, because those such as `13 racks` are only
   // summaries.
-  const kept = kind === 'device' ? ['appliance'] : workersIn(name) === undefined ? others : [];
+  const kept =
+    kind === 'device' ? ['appliance'] : parseWorkerCount(name) === undefined ? others : [];
   return {
     ...vertex,
     label: [name, ...kept].join('\n'),
@@ -161,7 +164,7 @@ export function readLayerShape(
 export function readLayerEndpoint(vertex: FlowchartVertex): StatedVertex | undefined {
   const [first = '', ...below] = vertex.label.split('\n');
   const at = first.lastIndexOf(' (');
-  const found = at > 0 && first.endsWith(')') && endpointOfWords(first.slice(at + 2, -1));
+  const found = at > 0 && first.endsWith(')') && parseEndpointKindWords(first.slice(at + 2, -1));
   if (!found || vertex.shape !== 'stadium') return undefined;
   const [kind, own] = found;
   const last = below.pop() ?? '';
@@ -173,7 +176,7 @@ export function readLayerEndpoint(vertex: FlowchartVertex): StatedVertex | undef
   const port = Number(digits);
   const settings = {
     ...own,
-    ...(kindHas(kind, 'address') && address !== '' && { address }),
+    ...(endpointKindHas(kind, 'address') && address !== '' && { address }),
     ...(port >= 1 && port <= 65_535 && { port }),
   };
   const label = [first.slice(0, at), ...below, address].join('\n').trim();

@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyCommand } from '../../../design/commands/apply.ts';
-import { possibleHolders } from '../../../design/graph/connections.ts';
+import { vipCandidateComponents } from '../../../design/graph/connections.ts';
 import { withDeviceCards } from '../../../design/graph/device-cards.ts';
-import { addressIn } from '../../../design/graph/endpoint-target.ts';
+import { configuredEndpointAddress } from '../../../design/graph/endpoint-target.ts';
 import {
   type Backend,
   backendsOf,
@@ -24,7 +24,7 @@ import {
 } from '../../../design/model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { isUnknown } from '../../../design/model/unknown.ts';
-import { forOlderMermaid } from '../../../picture/files/page-text.ts';
+import { downgradeForOldMermaid } from '../../../picture/files/page-text.ts';
 import { drawView } from '../../../picture/mermaid/registry.ts';
 import { endpointKindWords } from '../../../picture/words.ts';
 import { flowchartOf } from '../../../testing/flowchart-reader.ts';
@@ -61,7 +61,7 @@ function redundancySummaryOf(design: Topology): string[] {
     ),
     ...design.endpoints.map(
       (each) =>
-        `${endpointKindWords(index, each, 'en')} ${addressIn(each)} held by ${sortedNames(possibleHolders(index, each))} to ${describeBackends(backendsOf(index, each.id))}`,
+        `${endpointKindWords(index, each, 'en')} ${configuredEndpointAddress(each)} held by ${sortedNames(vipCandidateComponents(index, each))} to ${describeBackends(backendsOf(index, each.id))}`,
     ),
   ].toSorted();
 }
@@ -124,7 +124,7 @@ it('says all that the verdict needs: the text alone imports as the same hosts an
       fc.boolean(),
       async (design, language, colours) => {
         const { text } = drawView(indexTopology(design), 'cluster', { language, colours });
-        const read = readFlowchart(await flowchartOf(forOlderMermaid(text)), 'page');
+        const read = readFlowchart(await flowchartOf(downgradeForOldMermaid(text)), 'page');
         expect(read.ok).toBe(true);
         expect(redundancySummaryOf(read.design.topology)).toEqual(redundancySummaryOf(design));
       },
@@ -137,7 +137,7 @@ it.each(['en', 'zh'] as const)('keeps an assumed place of etcd open (%s)', async
   for (const isAssumed of [false, true]) {
     const checks = { ...design.checks, unknown: isAssumed ? [{ fact: 'etcd-placement' }] : [] };
     const { text } = drawView(indexTopology({ ...design, checks }), 'cluster', { language });
-    const read = readFlowchart(await flowchartOf(forOlderMermaid(text)), 'page');
+    const read = readFlowchart(await flowchartOf(downgradeForOldMermaid(text)), 'page');
     expect(isUnknown(read.design.topology, 'etcd-placement')).toBe(isAssumed);
     expect(redundancySummaryOf(read.design.topology)).toEqual(redundancySummaryOf(design));
   }

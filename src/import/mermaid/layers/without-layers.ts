@@ -1,5 +1,5 @@
 import { type Message, localizedTexts, message } from '../../../design/model/message.ts';
-import { kindHas } from '../../../design/model/schema/endpoint-traits.ts';
+import { endpointKindHas } from '../../../design/model/schema/endpoint-traits.ts';
 import { layerIds } from '../../../picture/mermaid/words.ts';
 import {
   type Flowchart,
@@ -11,11 +11,11 @@ import {
 } from '../../flowchart.ts';
 import { isNoteShape } from '../flowchart-notes.ts';
 import { oneLine } from '../label-readings.ts';
-import { linesOfArrow, mostLayerLines } from './arrows.ts';
+import { expandLayerArrow, mostLayerLines } from './arrows.ts';
 import {
   LayerHosts,
   type TextLayer,
-  placeInShortLine,
+  parseLocationOrZone,
   readLayerEndpoint,
   readLayerShape,
 } from './shapes.ts';
@@ -64,7 +64,7 @@ export function flattenLayers(
     if (from === undefined && to === undefined) edges.push(edge);
     else if (edges.length <= mostLayerLines)
       edges.push(
-        ...linesOfArrow(
+        ...expandLayerArrow(
           edge,
           [shapesAt(edge.from), shapesAt(edge.to)],
           hosts,
@@ -178,7 +178,7 @@ function readLayeredShapes(
     const name = hosts.findFullName(owner);
     const places =
       name === undefined
-        ? locationChainTo(placeInShortLine(owner))
+        ? locationChainTo(parseLocationOrZone(owner))
         : [{ kind: 'host', name } as const];
     return places
       ? { ...note, label: lines.join('\n'), stated: { roles: [], places, settings: {} } }
@@ -222,7 +222,7 @@ function movePortsToBalancers(
       !endpoint.stated ||
       port === undefined ||
       kind === 'load-balancer' ||
-      kindHas(kind, 'balances')
+      endpointKindHas(kind, 'balances')
     )
       continue;
     shapes.set(endpoint.id, { ...endpoint, stated: { ...endpoint.stated, settings } });

@@ -33,7 +33,7 @@ type StatedEndpoint = readonly [
  * Parses an endpoint's kind and settings from words such as `AWS load balancer`, which
  * `endpointKindWords` writes.
  */
-export function endpointOfWords(words: string): StatedEndpoint | undefined {
+export function parseEndpointKindWords(words: string): StatedEndpoint | undefined {
   if (words === 'VIP') return ['vip', {}];
   if (words === 'kube-vip' || words.endsWith(' VIP')) return ['kube-vip', {}];
   if (/^(?:external load balancer|外部负载均衡器)$/.test(words)) return ['external-lb', {}];

@@ -1,5 +1,5 @@
 import { type TopologyIndex, domainChain } from '../../../design/graph/topology-index.ts';
-import { type Grid, type GridRow, isFreeHost } from '../../../design/layout/grid.ts';
+import { type Grid, type GridRow, isManuallyPlacedHost } from '../../../design/layout/grid.ts';
 import { layerOfHost, layerOrder } from '../../../design/layout/layers.ts';
 import { groupBy } from '../../../design/model/group-by.ts';
 import { memoizeWeak } from '../../../design/model/memoize.ts';
@@ -93,7 +93,7 @@ function domainIdsOfHosts(index: TopologyIndex, isMeant: (host: Host) => boolean
 function canCollapseHost(index: TopologyIndex, host: Host): boolean {
   const components = index.componentsOnHost.get(host.id) ?? [];
   const isPlain = components.length <= 1 && components.every(({ kind }) => kind === 'worker');
-  return isPlain && !isFreeHost(index, host);
+  return isPlain && !isManuallyPlacedHost(index, host);
 }
 
 function buildGridWithFrames(index: TopologyIndex, candidates: readonly FailureDomain[]): Grid {

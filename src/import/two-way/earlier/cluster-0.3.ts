@@ -9,22 +9,22 @@ import type { Component, EtcdCluster, Host } from '../../../design/model/topolog
 import {
   type Fan,
   databaseVertex,
-  fanEdges,
-  inOrder,
-  isNamedLike,
+  mergeFanOutEdges,
+  withOrderingLinks,
+  isNamedLikeHost,
   meaningOfElements,
   meaningOfHostBox,
   mermaidBox,
   mermaidVertex,
-  partOf,
+  meaningOfElementPart,
 } from '../../../picture/mermaid/drawing.ts';
-import { forwardFans } from '../../../picture/mermaid/entries.ts';
-import { numbersOf } from '../../../picture/mermaid/numbers.ts';
-import { countOf } from '../../../picture/mermaid/summary.ts';
+import { backendFanOuts } from '../../../picture/mermaid/entries.ts';
+import { assignStableNumbers } from '../../../picture/mermaid/numbers.ts';
+import { componentCountText } from '../../../picture/mermaid/summary.ts';
 import { apiServerWord, kindWords, processNames } from '../../../picture/mermaid/words.ts';
 import { drawEarlierEndpoint } from './entries.ts';
 import { earlierMostWorkers } from './hosts.ts';
-import { mastersInRows, mostMastersInRow } from './rows.ts';
+import { groupManyMastersInBox, mostMastersInRow } from './rows.ts';
 import type { EarlierWriter } from './writer.ts';
 
 /** The view `cluster` up to version 0.3. */
@@ -47,7 +47,7 @@ export class ClusterOfVersion3 {
     this.#index = index;
     this.#rolesOnly = rolesOnly;
     for (const list of [index.controlPlanes, index.etcdMembers, index.workers]) {
-      for (const [id, n] of numbersOf(list)) this.#numbers.set(id, n);
+      for (const [id, n] of assignStableNumbers(list)) this.#numbers.set(id, n);
     }
     this.#workersAsOne = index.workers.length > earlierMostWorkers;
   }
@@ -161,7 +161,7 @@ export class ClusterOfVersion3 {
     }
     // A component named like its host is labelled with its role, to avoid two nested boxes with the
     // same name.
-    const alike = isNamedLike(component, host);
+    const alike = isNamedLikeHost(component, host);
     const role = kindWords[component.kind];
     const name = alike ? role : this.#drawing.nameOf(component);
     const id = alike
@@ -196,7 +196,7 @@ export class ClusterOfVersion3 {
   #processShapes(component: Component): MermaidStatement[] {
     const n = this.#numbers.get(component.id) ?? 0;
     const newProcessId = (letter: string): string =>
-      this.#drawing.newId(`${letter}${n}`, partOf(component));
+      this.#drawing.newId(`${letter}${n}`, meaningOfElementPart(component));
     if (component.kind === 'etcd') return [databaseVertex(newProcessId('d'), processNames.etcd)];
     return [
       mermaidVertex(newProcessId('a'), processNames.apiServer, 'stadium'),
@@ -216,7 +216,7 @@ export class ClusterOfVersion3 {
       const id = this.#drawing.newId(name, meaningOfElements(cluster));
       this.#clusterBoxes.set(cluster.id, id);
       this.#statements.push(
-        mermaidBox(id, name, inOrder(hosts.flatMap((host) => this.#hostShape(host)))),
+        mermaidBox(id, name, withOrderingLinks(hosts.flatMap((host) => this.#hostShape(host)))),
       );
     } else if (cluster.placement === 'external' && cluster.members.length === 0) {
       const id = this.#drawing.newId(name, meaningOfElements(cluster));
@@ -230,7 +230,9 @@ export class ClusterOfVersion3 {
     const count = this.#index.workers.length;
     const id = this.#drawing.newId('workers');
     this.#workerShapes.push(id);
-    this.#statements.push(mermaidVertex(id, countOf(this.#drawing, 'worker', count), 'round'));
+    this.#statements.push(
+      mermaidVertex(id, componentCountText(this.#drawing, 'worker', count), 'round'),
+    );
   }
 
   #drawEdges(): void {
@@ -241,7 +243,7 @@ export class ClusterOfVersion3 {
     for (const { id } of this.#index.loadBalancers) {
       const from = this.#shapes.get(id);
       if (from === undefined) continue;
-      fans.push(...forwardFans(this.#index, id, from, this.#shapes));
+      fans.push(...backendFanOuts(this.#index, id, from, this.#shapes));
     }
     for (const controlPlane of this.#index.controlPlanes) {
       const from = this.#shapes.get(controlPlane.id);
@@ -255,7 +257,7 @@ export class ClusterOfVersion3 {
       fans.push({ from, to: [...to], style: { head: 'open' } });
     }
     const masters = this.#index.controlPlanes.flatMap(({ id }) => this.#shapes.get(id) ?? []);
-    this.#statements.push(...fanEdges(mastersInRows(this.#drawing, masters, fans)));
+    this.#statements.push(...mergeFanOutEdges(groupManyMastersInBox(this.#drawing, masters, fans)));
     this.#drawWorkerEdges();
   }
 
@@ -270,7 +272,7 @@ export class ClusterOfVersion3 {
     const to = this.#shapes.get(endpointTarget.id) ?? this.#drawing.shapeOf(endpointTarget.id);
     if (to === undefined) return;
     this.#statements.push(
-      ...fanEdges(this.#workerShapes.map((from) => ({ from, to: [to], style: {} }))),
+      ...mergeFanOutEdges(this.#workerShapes.map((from) => ({ from, to: [to], style: {} }))),
     );
   }
 

@@ -19,25 +19,25 @@ import {
 } from '../../../design/model/topology.ts';
 import {
   databaseVertex,
-  fanEdges,
-  inOrder,
-  isNamedLike,
+  mergeFanOutEdges,
+  withOrderingLinks,
+  isNamedLikeHost,
   meaningOfElements,
   meaningOfHostBox,
   mermaidBox,
   mermaidVertex,
-  partOf,
+  meaningOfElementPart,
 } from '../../../picture/mermaid/drawing.ts';
-import { forwardFans } from '../../../picture/mermaid/entries.ts';
-import { carriesOnlyWorkers, componentsByRank } from '../../../picture/mermaid/hosts.ts';
-import { numbersOf } from '../../../picture/mermaid/numbers.ts';
+import { backendFanOuts } from '../../../picture/mermaid/entries.ts';
+import { isWorkerOnlyHost, componentsByRank } from '../../../picture/mermaid/hosts.ts';
+import { assignStableNumbers } from '../../../picture/mermaid/numbers.ts';
 import { kindWords, processNames } from '../../../picture/mermaid/words.ts';
 import { drawEarlierEndpoint } from './entries.ts';
 import {
   type HostShape,
   earlierShownLocations,
   frameOfWorker,
-  inFrames,
+  nestInLocationFrames,
   unframedLocations,
   withEarlierLocationLines,
   withUnframedLocations,
@@ -47,10 +47,10 @@ import {
   earlierHostVertex,
   earlierWorkersVertex,
   hadManyWorkers,
-  inEarlierOrder,
+  sortAsEarlierRelease,
 } from './hosts.ts';
-import { throughJunctions } from './junctions.ts';
-import { mastersInRows, mostMastersInRow } from './rows.ts';
+import { routeThroughJunctions } from './junctions.ts';
+import { groupManyMastersInBox, mostMastersInRow } from './rows.ts';
 import type { EarlierWriter } from './writer.ts';
 
 /** The view `cluster` of version 0.4. */
@@ -69,14 +69,14 @@ export class ClusterOfVersion4 {
     // Omits the processes if there are many masters, which would not fit into a page with them.
     this.#rolesOnly = rolesOnly || index.controlPlanes.length > mostMastersInRow;
     this.#numbers = new Map(
-      [index.controlPlanes, index.etcdMembers].flatMap((list) => [...numbersOf(list)]),
+      [index.controlPlanes, index.etcdMembers].flatMap((list) => [...assignStableNumbers(list)]),
     );
   }
 
   draw(): void {
     const [drawing, index] = [this.#drawing, this.#index];
     const { hosts, etcdClusters } = index.topology;
-    const balancers = inEarlierOrder(drawing, index, index.loadBalancers).map((each) =>
+    const balancers = sortAsEarlierRelease(drawing, index, index.loadBalancers).map((each) =>
       this.#shapeInOwnLayer(each),
     );
     const framed = hosts.flatMap((host): HostShape[] => {
@@ -90,7 +90,7 @@ export class ClusterOfVersion4 {
     const workers = this.#workerShapes();
     drawing.statements.push(
       ...balancers,
-      ...inFrames(drawing, index, [...framed, ...workers]),
+      ...nestInLocationFrames(drawing, index, [...framed, ...workers]),
       ...etcdClusters.flatMap((cluster) => this.#externalEtcdShapes(cluster)),
     );
     this.#drawEdges();
@@ -158,7 +158,7 @@ export class ClusterOfVersion4 {
     }
     // Omits the inner box for etcd and for a component named like its host, to avoid a repeated
     // name. Links end at the host's box.
-    const isPlain = only.kind === 'etcd' || isNamedLike(only, host);
+    const isPlain = only.kind === 'etcd' || isNamedLikeHost(only, host);
     const inside = isPlain ? this.#processShapes(only) : [this.#shapeInHost(only, host)];
     this.#shapes.set(only.id, id);
     return mermaidBox(id, title, inside);
@@ -167,7 +167,7 @@ export class ClusterOfVersion4 {
   #shapeInHost(component: Component, host: Host): MermaidStatement {
     const drawing = this.#drawing;
     const role = kindWords[component.kind];
-    const [own, isAlike] = [drawing.nameOf(component), isNamedLike(component, host)];
+    const [own, isAlike] = [drawing.nameOf(component), isNamedLikeHost(component, host)];
     const id = drawing.newId(isAlike ? `${own}-${role}` : own, meaningOfElements(component));
     const name = isAlike ? role : own;
     this.#shapes.set(component.id, id);
@@ -179,7 +179,7 @@ export class ClusterOfVersion4 {
   #processShapes(component: Component): MermaidStatement[] {
     const n = this.#numbers.get(component.id) ?? 0;
     const newProcessId = (letter: string): string =>
-      this.#drawing.newId(`${letter}${n}`, partOf(component));
+      this.#drawing.newId(`${letter}${n}`, meaningOfElementPart(component));
     if (component.kind === 'etcd') return [databaseVertex(newProcessId('d'), processNames.etcd)];
     return [
       mermaidVertex(newProcessId('a'), processNames.apiServer, 'stadium'),
@@ -194,7 +194,7 @@ export class ClusterOfVersion4 {
    */
   #workerShapes(): HostShape[] {
     const [drawing, index] = [this.#drawing, this.#index];
-    const all = index.topology.hosts.filter((each) => carriesOnlyWorkers(index, each));
+    const all = index.topology.hosts.filter((each) => isWorkerOnlyHost(index, each));
     if (!hadManyWorkers(index))
       return all.map((host) => ({ host, shape: this.#earlierHostVertex(host) }));
     const groups = groupBy(all, (host) => frameOfWorker(drawing, index, host));
@@ -218,10 +218,14 @@ export class ClusterOfVersion4 {
     const name = drawing.nameOf(cluster);
     const id = drawing.newId(name, meaningOfElements(cluster));
     this.#shapes.set(cluster.id, id);
-    const inside = inEarlierOrder(drawing, index, members).map((member) =>
+    const inside = sortAsEarlierRelease(drawing, index, members).map((member) =>
       this.#shapeInOwnLayer(member),
     );
-    return [inside.length === 0 ? databaseVertex(id, name) : mermaidBox(id, name, inOrder(inside))];
+    return [
+      inside.length === 0
+        ? databaseVertex(id, name)
+        : mermaidBox(id, name, withOrderingLinks(inside)),
+    ];
   }
 
   #drawEdges(): void {
@@ -229,11 +233,11 @@ export class ClusterOfVersion4 {
     const fans = index.topology.endpoints.flatMap((endpoint) =>
       drawEarlierEndpoint(drawing, index, endpoint, shapes),
     );
-    for (const { id } of inEarlierOrder(drawing, index, index.loadBalancers)) {
+    for (const { id } of sortAsEarlierRelease(drawing, index, index.loadBalancers)) {
       const from = shapes.get(id);
-      if (from !== undefined) fans.push(...forwardFans(index, id, from, shapes));
+      if (from !== undefined) fans.push(...backendFanOuts(index, id, from, shapes));
     }
-    const masters = inEarlierOrder(drawing, index, index.controlPlanes);
+    const masters = sortAsEarlierRelease(drawing, index, index.controlPlanes);
     for (const master of masters) {
       const from = shapes.get(master.id);
       if (from === undefined) continue;
@@ -247,8 +251,8 @@ export class ClusterOfVersion4 {
       fans.push({ from, to: [...to], style: { head: 'open' } });
     }
     const ids = masters.flatMap(({ id }) => shapes.get(id) ?? []);
-    const lines = throughJunctions(drawing, mastersInRows(drawing, ids, fans));
-    drawing.statements.push(...fanEdges(lines));
+    const lines = routeThroughJunctions(drawing, groupManyMastersInBox(drawing, ids, fans));
+    drawing.statements.push(...mergeFanOutEdges(lines));
   }
 
   /** A stacked cluster has no shape, so a link to it leads to its members. */
@@ -267,7 +271,7 @@ export class ClusterOfVersion4 {
     const to = target && (this.#shapes.get(target.id) ?? drawing.shapeOf(target.id));
     if (to === undefined) return;
     drawing.statements.push(
-      ...fanEdges(workers.map(({ shape }) => ({ from: shape.id, to: [to], style: {} }))),
+      ...mergeFanOutEdges(workers.map(({ shape }) => ({ from: shape.id, to: [to], style: {} }))),
     );
   }
 }

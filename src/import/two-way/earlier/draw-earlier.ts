@@ -1,8 +1,11 @@
 import { withDeviceCards } from '../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { componentKinds } from '../../../design/model/schema/components.ts';
-import { drawCollapsed, drawDomainCounts } from '../../../picture/mermaid/failure-domains.ts';
-import { drawCounts } from '../../../picture/mermaid/summary.ts';
+import {
+  drawCollapsedDomains,
+  drawDomainCounts,
+} from '../../../picture/mermaid/failure-domains.ts';
+import { drawComponentCounts } from '../../../picture/mermaid/summary.ts';
 import type { Diagram, EarlierOptions, ViewId } from '../../../picture/mermaid/view.ts';
 import { ClusterOfVersion3 } from './cluster-0.3.ts';
 import { ClusterOfVersion4 } from './cluster-0.4.ts';
@@ -35,7 +38,7 @@ export function drawEarlierView(
   }
   const drawing = new EarlierWriter(options, index.topology);
   if (view === 'failure-domains') drawDomainCounts(drawing, index);
-  else drawCounts(drawing, index, countedKinds[view]);
+  else drawComponentCounts(drawing, index, countedKinds[view]);
   return drawing.finish(hasNotes ? index : undefined).diagram;
 }
 
@@ -67,8 +70,8 @@ function renderersByDetailLevel(
     case 'failure-domains':
       return [
         (drawing) => drawEarlierDomains(drawing, index),
-        (drawing) => drawCollapsed(drawing, index, 'innermost'),
-        (drawing) => drawCollapsed(drawing, index, 'outermost'),
+        (drawing) => drawCollapsedDomains(drawing, index, 'innermost'),
+        (drawing) => drawCollapsedDomains(drawing, index, 'outermost'),
       ];
   }
 }

@@ -1,10 +1,10 @@
-import { addressIn, dnsNameOf } from '../../../design/graph/endpoint-target.ts';
+import { configuredEndpointAddress, dnsNameOf } from '../../../design/graph/endpoint-target.ts';
 import { vipMembers, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { shownKind } from '../../../design/model/installer.ts';
 import type { Localized } from '../../../design/model/message.ts';
 import type { Endpoint } from '../../../design/model/topology.ts';
 import { type Fan, meaningOfElements, mermaidVertex } from '../../../picture/mermaid/drawing.ts';
-import { type Shapes, forwardFans } from '../../../picture/mermaid/entries.ts';
+import { type Shapes, backendFanOuts } from '../../../picture/mermaid/entries.ts';
 import type { EarlierWriter } from './writer.ts';
 
 const kindLabels: Readonly<Record<Endpoint['kind'], Localized>> = {
@@ -43,11 +43,11 @@ export function drawEarlierEndpoint(
   if (endpoint.kind === 'kube-vip') {
     return [{ from: id, to: shapesOf(endpoint.members), style }];
   }
-  return forwardFans(index, endpoint.id, id, shapes, style);
+  return backendFanOuts(index, endpoint.id, id, shapes, style);
 }
 
 function endpointLabel(drawing: EarlierWriter, index: TopologyIndex, endpoint: Endpoint): string {
-  const address = addressIn(endpoint) ?? index.topology.cluster.endpoint;
+  const address = configuredEndpointAddress(endpoint) ?? index.topology.cluster.endpoint;
   const name = drawing.nameOf(endpoint);
   const kind = drawing.translate(kindLabels[shownKind(index.topology.cluster, endpoint.kind)]);
   const named = drawing.options.beforeHostIds === true ? `${kind} ${name}` : `${name} (${kind})`;

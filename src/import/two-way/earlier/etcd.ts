@@ -12,16 +12,16 @@ import type { Component, ControlPlane, EtcdCluster } from '../../../design/model
 import {
   type Fan,
   databaseVertex,
-  fanEdges,
+  mergeFanOutEdges,
   meaningOfElements,
   mermaidBox,
   mermaidVertex,
 } from '../../../picture/mermaid/drawing.ts';
-import { standsForHost } from '../../../picture/mermaid/hosts.ts';
-import { numbersOf } from '../../../picture/mermaid/numbers.ts';
-import { earlierComponentVertex, earlierHostVertex, inEarlierOrder } from './hosts.ts';
-import { throughJunctions } from './junctions.ts';
-import { mastersInRows } from './rows.ts';
+import { isDrawnAsItsHost } from '../../../picture/mermaid/hosts.ts';
+import { assignStableNumbers } from '../../../picture/mermaid/numbers.ts';
+import { earlierComponentVertex, earlierHostVertex, sortAsEarlierRelease } from './hosts.ts';
+import { routeThroughJunctions } from './junctions.ts';
+import { groupManyMastersInBox } from './rows.ts';
 import type { EarlierWriter } from './writer.ts';
 
 const texts = localizedTexts({
@@ -37,7 +37,7 @@ export function drawEarlierEtcd(
 ): void {
   const shapes = new Map<string, string>();
   const numbers = new Map(
-    [index.controlPlanes, index.etcdMembers].flatMap((list) => [...numbersOf(list)]),
+    [index.controlPlanes, index.etcdMembers].flatMap((list) => [...assignStableNumbers(list)]),
   );
   const vertexOf = (component: Component): MermaidVertex => {
     if (drawing.options.beforeHostIds !== true) {
@@ -51,7 +51,7 @@ export function drawEarlierEtcd(
   };
   // A master and its stacked etcd member are one shape, inside the box of the etcd cluster.
   const stacked = new Map<string, MermaidVertex>();
-  const masters = inEarlierOrder(drawing, index, index.controlPlanes).map((controlPlane) => {
+  const masters = sortAsEarlierRelease(drawing, index, index.controlPlanes).map((controlPlane) => {
     const access =
       drawing.options.beforeHostIds === true ? undefined : etcdAccessOf(index, controlPlane);
     const [own] = access?.placement === 'stacked' ? access.members : [];
@@ -59,7 +59,7 @@ export function drawEarlierEtcd(
     if (
       own !== undefined &&
       host !== undefined &&
-      standsForHost(index, controlPlane, ['control-plane'])
+      isDrawnAsItsHost(index, controlPlane, ['control-plane'])
     ) {
       const { id, label = id } = earlierHostVertex(drawing, index, host, [controlPlane, own]);
       stacked.set(own.id, databaseVertex(id, label));
@@ -79,7 +79,7 @@ export function drawEarlierEtcd(
   for (const cluster of index.topology.etcdClusters) {
     const id = drawing.newId(drawing.nameOf(cluster), meaningOfElements(cluster));
     const title = clusterTitle(drawing, index, cluster);
-    const members = inEarlierOrder(
+    const members = sortAsEarlierRelease(
       drawing,
       index,
       cluster.members.flatMap(({ component }) => index.components.get(component) ?? []),
@@ -104,7 +104,7 @@ export function drawEarlierEtcd(
       mermaidBox(
         drawing.newId('unclustered'),
         title,
-        inEarlierOrder(drawing, index, free).flatMap(memberShape),
+        sortAsEarlierRelease(drawing, index, free).flatMap(memberShape),
       ),
     );
   }
@@ -116,8 +116,8 @@ export function drawEarlierEtcd(
     style: { head: 'open' },
   }));
   const ids = masters.map(({ id }) => id);
-  const lines = throughJunctions(drawing, mastersInRows(drawing, ids, fans));
-  drawing.statements.push(...fanEdges(lines));
+  const lines = routeThroughJunctions(drawing, groupManyMastersInBox(drawing, ids, fans));
+  drawing.statements.push(...mergeFanOutEdges(lines));
 }
 
 function clusterTitle(drawing: EarlierWriter, index: TopologyIndex, cluster: EtcdCluster): string {

@@ -11,12 +11,12 @@ import {
 import {
   arrangeLocations,
   collapsedDomain,
-  componentInHost,
+  componentVertexInHostBox,
   componentNumbers,
   hostsWithoutLocation,
   outermostDomains,
 } from '../../../picture/mermaid/failure-domains.ts';
-import { carriesOnlyWorkers, componentsByRank } from '../../../picture/mermaid/hosts.ts';
+import { isWorkerOnlyHost, componentsByRank } from '../../../picture/mermaid/hosts.ts';
 import { deepestNesting } from '../../../picture/mermaid/locations.ts';
 import { kindWords } from '../../../picture/mermaid/words.ts';
 import {
@@ -48,12 +48,12 @@ export function drawEarlierDomains(drawing: EarlierWriter, index: TopologyIndex)
       return mermaidVertex(id, `${name}\n${roles.join(', ')}`, 'rect');
     }
     const inside = components.map((component) =>
-      componentInHost(drawing, host, component, numbers),
+      componentVertexInHostBox(drawing, host, component, numbers),
     );
     return mermaidBox(id, drawing.titleWithAddress(name, host), inside);
   };
   const hostShapes = (hosts: readonly Host[]): Shape[] => {
-    const together = workersAsOne ? hosts.filter((host) => carriesOnlyWorkers(index, host)) : [];
+    const together = workersAsOne ? hosts.filter((host) => isWorkerOnlyHost(index, host)) : [];
     const apart = new Set(isEarlier || together.length > 1 ? together : []);
     const shapes = hosts.filter((host) => !apart.has(host)).map(hostShape);
     return apart.size === 0 ? shapes : [...shapes, earlierWorkersVertex(drawing, index, together)];

@@ -11,7 +11,7 @@ import type {
 } from '../../../format/mermaid-text.ts';
 import { plainText } from '../../../format/text.ts';
 import { mermaidBox } from '../../../picture/mermaid/drawing.ts';
-import { deepestNesting, saysKind } from '../../../picture/mermaid/locations.ts';
+import { deepestNesting, nameStartsWithKind } from '../../../picture/mermaid/locations.ts';
 import { earlierGridOf } from './canvas-frames.ts';
 import type { EarlierWriter } from './writer.ts';
 
@@ -113,7 +113,7 @@ export function withEarlierLocationLines(
     const { kind } = domain;
     const own = drawing.nameOf(domain);
     const word = failureDomainKindNames[kind];
-    const place = saysKind(own, kind) ? own : `${drawing.translate(word)} ${own}`;
+    const place = nameStartsWithKind(own, kind) ? own : `${drawing.translate(word)} ${own}`;
     return kind === 'region' || kind === 'zone' || kind === 'rack'
       ? drawing.translate(texts.in, { place })
       : drawing.translate(texts.on, { name: place });
@@ -122,7 +122,7 @@ export function withEarlierLocationLines(
 }
 
 /** Puts shapes into the frames of their locations. */
-export function inFrames(
+export function nestInLocationFrames(
   drawing: EarlierWriter,
   index: TopologyIndex,
   shapes: readonly HostShape[],

@@ -9,13 +9,13 @@ import type {
 } from '../../../design/model/topology.ts';
 import type { MermaidVertex } from '../../../format/mermaid-text.ts';
 import {
-  isNamedLike,
+  isNamedLikeHost,
   meaningOfElements,
   meaningOfHostBox,
   mermaidVertex,
 } from '../../../picture/mermaid/drawing.ts';
-import { componentsByRank, roleVertex, standsForHost } from '../../../picture/mermaid/hosts.ts';
-import { countOf } from '../../../picture/mermaid/summary.ts';
+import { componentsByRank, roleVertex, isDrawnAsItsHost } from '../../../picture/mermaid/hosts.ts';
+import { componentCountText } from '../../../picture/mermaid/summary.ts';
 import { kindWords } from '../../../picture/mermaid/words.ts';
 import type { EarlierWriter } from './writer.ts';
 
@@ -27,7 +27,7 @@ const texts = localizedTexts({
 export const earlierMostWorkers = 10;
 
 /** Components in the order of their hosts, as on the canvas. */
-export function inEarlierOrder<Kind extends Component>(
+export function sortAsEarlierRelease<Kind extends Component>(
   { options }: EarlierWriter,
   { topology }: TopologyIndex,
   components: readonly Kind[],
@@ -72,12 +72,12 @@ export function earlierComponentVertex(
   shown: readonly ComponentKind[],
 ): MermaidVertex {
   const host = hostOf(index, component);
-  if (host !== undefined && standsForHost(index, component, shown)) {
+  if (host !== undefined && isDrawnAsItsHost(index, component, shown)) {
     return earlierHostVertex(drawing, index, host, [component]);
   }
   const role = kindWords[component.kind];
   const name = drawing.nameOf(component);
-  const isAlike = host !== undefined && isNamedLike(component, host);
+  const isAlike = host !== undefined && isNamedLikeHost(component, host);
   const id = drawing.newId(isAlike ? `${name}-${role}` : name, meaningOfElements(component));
   const below =
     host === undefined ? [] : [drawing.translate(texts.onHost, { name: drawing.nameOf(host) })];
@@ -107,5 +107,5 @@ export function earlierWorkersVertex(
     places: placesOf(host).map((each) => ({ kind: each.kind, name: drawing.nameOf(each) })),
   }));
   if (drawing.options.beforeHostIds !== true) drawing.counted.set(id, listed);
-  return mermaidVertex(id, countOf(drawing, 'worker', count), 'round');
+  return mermaidVertex(id, componentCountText(drawing, 'worker', count), 'round');
 }

@@ -12,7 +12,7 @@ const mostDirectLines = 6;
  * draws the edge from the first load balancer to the last master through the second load balancer.
  * @param port the targets' port, shown in the dot
  */
-export function throughJunctions(
+export function routeThroughJunctions(
   drawing: EarlierWriter,
   fans: readonly Fan[],
   port?: string,

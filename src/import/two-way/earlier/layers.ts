@@ -1,10 +1,10 @@
 import { hostOf, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { ComponentKind, ControlPlane, LoadBalancer } from '../../../design/model/topology.ts';
 import { meaningOfElements, mermaidVertex } from '../../../picture/mermaid/drawing.ts';
-import { standsForHost } from '../../../picture/mermaid/hosts.ts';
-import { numbersOf } from '../../../picture/mermaid/numbers.ts';
-import { inFrames, withEarlierLocationLines } from './frames.ts';
-import { earlierComponentVertex, inEarlierOrder } from './hosts.ts';
+import { isDrawnAsItsHost } from '../../../picture/mermaid/hosts.ts';
+import { assignStableNumbers } from '../../../picture/mermaid/numbers.ts';
+import { nestInLocationFrames, withEarlierLocationLines } from './frames.ts';
+import { earlierComponentVertex, sortAsEarlierRelease } from './hosts.ts';
 import type { EarlierWriter } from './writer.ts';
 
 /**
@@ -26,7 +26,7 @@ export function drawEarlierBalancer(
     return id;
   }
   const vertex = earlierComponentVertex(drawing, index, balancer, shown);
-  const located = standsForHost(index, balancer, shown) ? host : undefined;
+  const located = isDrawnAsItsHost(index, balancer, shown) ? host : undefined;
   drawing.statements.push(withEarlierLocationLines(drawing, index, located, vertex));
   return vertex.id;
 }
@@ -39,7 +39,7 @@ export function drawEarlierMasters(
   shapes: Map<string, string>,
 ): void {
   if (drawing.options.beforeHostIds === true) {
-    const numbers = numbersOf(index.controlPlanes);
+    const numbers = assignStableNumbers(index.controlPlanes);
     for (const master of masters) {
       const id = drawing.newId(`m${numbers.get(master.id) ?? 0}`, meaningOfElements(master));
       const host = hostOf(index, master);
@@ -51,10 +51,10 @@ export function drawEarlierMasters(
     }
     return;
   }
-  const drawn = inEarlierOrder(drawing, index, masters).map((master) => {
+  const drawn = sortAsEarlierRelease(drawing, index, masters).map((master) => {
     const vertex = earlierComponentVertex(drawing, index, master, ['control-plane']);
     shapes.set(master.id, vertex.id);
     return { host: hostOf(index, master), shape: { ...vertex, shape: 'round' } } as const;
   });
-  drawing.statements.push(...inFrames(drawing, index, drawn));
+  drawing.statements.push(...nestInLocationFrames(drawing, index, drawn));
 }

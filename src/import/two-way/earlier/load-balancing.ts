@@ -13,27 +13,27 @@ import type {
   LoadBalancer,
 } from '../../../design/model/topology.ts';
 import {
-  fanEdges,
+  mergeFanOutEdges,
   meaningOfElements,
   meaningOfHostBox,
   mermaidBox,
   mermaidVertex,
-  partOf,
+  meaningOfElementPart,
 } from '../../../picture/mermaid/drawing.ts';
-import { forwardFans } from '../../../picture/mermaid/entries.ts';
-import { standsForHost } from '../../../picture/mermaid/hosts.ts';
+import { backendFanOuts } from '../../../picture/mermaid/entries.ts';
+import { isDrawnAsItsHost } from '../../../picture/mermaid/hosts.ts';
 import { vrrpEdges } from '../../../picture/mermaid/load-balancing.ts';
-import { numbersOf } from '../../../picture/mermaid/numbers.ts';
+import { assignStableNumbers } from '../../../picture/mermaid/numbers.ts';
 import { drawEarlierEndpoint } from './entries.ts';
-import { type HostShape, inFrames } from './frames.ts';
-import { inEarlierOrder } from './hosts.ts';
-import { throughJunctions } from './junctions.ts';
+import { type HostShape, nestInLocationFrames } from './frames.ts';
+import { sortAsEarlierRelease } from './hosts.ts';
+import { routeThroughJunctions } from './junctions.ts';
 import { drawEarlierBalancer, drawEarlierMasters } from './layers.ts';
 import type { EarlierWriter } from './writer.ts';
 
 export function drawEarlierLoadBalancing(drawing: EarlierWriter, index: TopologyIndex): void {
   const shapes = new Map<string, string>();
-  const numbers = numbersOf(index.loadBalancers);
+  const numbers = assignStableNumbers(index.loadBalancers);
   const { detail, grouping, beforeHostIds: isEarlier = false } = drawing.options;
   const masters = isEarlier ? mastersOfEndpoints(index) : index.controlPlanes;
   const shown: ComponentKind[] =
@@ -42,13 +42,13 @@ export function drawEarlierLoadBalancing(drawing: EarlierWriter, index: Topology
   // box title has no room for a location.
   const isOutside = !isEarlier && grouping === 'zone' && masters.length > 0;
   const boxes: HostShape[] = [];
-  for (const balancer of inEarlierOrder(drawing, index, index.loadBalancers)) {
+  for (const balancer of sortAsEarlierRelease(drawing, index, index.loadBalancers)) {
     if (detail === 'roles' || isOutside || isDevice(balancer.id)) {
       shapes.set(balancer.id, drawEarlierBalancer(drawing, index, balancer, shown));
       continue;
     }
     const host = hostOf(index, balancer);
-    const isHost = host !== undefined && !isEarlier && standsForHost(index, balancer, shown);
+    const isHost = host !== undefined && !isEarlier && isDrawnAsItsHost(index, balancer, shown);
     const name = drawing.nameOf(isHost ? host : balancer);
     const id = isHost
       ? drawing.hostId(host, meaningOfHostBox(host, [balancer], balancer))
@@ -63,21 +63,27 @@ export function drawEarlierLoadBalancing(drawing: EarlierWriter, index: Topology
       boxes.push({ host, shape });
     }
   }
-  drawing.statements.push(...inFrames(drawing, index, boxes));
+  drawing.statements.push(...nestInLocationFrames(drawing, index, boxes));
   drawEarlierMasters(drawing, index, masters, shapes);
   const fans = index.topology.endpoints.flatMap((endpoint) =>
     drawing.options.beforeNotes === true && isVipOfUnlinkedPair(index, endpoint)
       ? []
       : drawEarlierEndpoint(drawing, index, endpoint, shapes),
   );
-  const forwards = inEarlierOrder(drawing, index, isEarlier ? [] : index.loadBalancers).flatMap(
-    ({ id }) => forwardFans(index, id, shapes.get(id) ?? '', shapes),
+  const forwards = sortAsEarlierRelease(
+    drawing,
+    index,
+    isEarlier ? [] : index.loadBalancers,
+  ).flatMap(({ id }) => backendFanOuts(index, id, shapes.get(id) ?? '', shapes));
+  const lines = routeThroughJunctions(
+    drawing,
+    forwards,
+    String(index.topology.cluster.apiServerPort),
   );
-  const lines = throughJunctions(drawing, forwards, String(index.topology.cluster.apiServerPort));
   // Omits VRRP edges if there are edges to masters, because Mermaid would then place one load
   // balancer behind the other.
   const vrrp = lines.some(({ to }) => to.length > 0) ? [] : vrrpEdges(index, shapes);
-  drawing.statements.push(...fanEdges([...fans, ...lines]), ...vrrp);
+  drawing.statements.push(...mergeFanOutEdges([...fans, ...lines]), ...vrrp);
 }
 
 function balancerProcessShapes(
@@ -86,7 +92,7 @@ function balancerProcessShapes(
   loadBalancer: LoadBalancer,
   n: number,
 ): readonly (ReturnType<typeof mermaidVertex> | MermaidEdge)[] {
-  const meaning = partOf(loadBalancer);
+  const meaning = meaningOfElementPart(loadBalancer);
   const hasPort =
     drawing.options.beforeHostIds !== true && backendsOf(index, loadBalancer.id).length > 0;
   const program = `${loadBalancer.software}${hasPort ? ` :${loadBalancer.port}` : ''}`;

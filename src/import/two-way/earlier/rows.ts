@@ -1,6 +1,6 @@
 import { type Fan, mermaidBox } from '../../../picture/mermaid/drawing.ts';
-import { haveSameLines } from '../../../picture/mermaid/request-path.ts';
-import { countOf } from '../../../picture/mermaid/summary.ts';
+import { haveSameEdges } from '../../../picture/mermaid/request-path.ts';
+import { componentCountText } from '../../../picture/mermaid/summary.ts';
 import type { EarlierWriter } from './writer.ts';
 
 /** The maximum number of masters side by side. More make the diagram too wide for a page. */
@@ -12,7 +12,7 @@ export const mostMastersInRow = 8;
  * @param masters the IDs of their shapes, which must be at the top level
  * @returns the remaining edges
  */
-export function mastersInRows(
+export function groupManyMastersInBox(
   drawing: EarlierWriter,
   masters: readonly string[],
   fans: readonly Fan[],
@@ -23,11 +23,15 @@ export function mastersInRows(
   const shapes = drawing.statements.filter(
     (statement) => statement.kind === 'vertex' && inside.has(statement.id),
   );
-  if (shapes.length !== inside.size || !haveSameLines(inside, fans)) return fans;
+  if (shapes.length !== inside.size || !haveSameEdges(inside, fans)) return fans;
   const id = drawing.newId('masters');
   const at = drawing.statements.findIndex((statement) => shapes.includes(statement));
   const others = drawing.statements.filter((statement) => !shapes.includes(statement));
-  const group = mermaidBox(id, countOf(drawing, 'control-plane', masters.length), shapes);
+  const group = mermaidBox(
+    id,
+    componentCountText(drawing, 'control-plane', masters.length),
+    shapes,
+  );
   drawing.statements.splice(0, Infinity, ...others);
   drawing.statements.splice(at, 0, group);
   const [first] = masters;

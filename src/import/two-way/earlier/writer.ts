@@ -1,6 +1,6 @@
 import { isDevice } from '../../../design/model/devices.ts';
 import { failureDomainKinds } from '../../../design/model/schema/places.ts';
-import { fitsInId, mermaidId } from '../../../format/mermaid-id.ts';
+import { isLosslessAsMermaidId, mermaidId } from '../../../format/mermaid-id.ts';
 import {
   mermaidIds,
   printMermaidFlowchart,
@@ -19,10 +19,13 @@ import {
   type MessageData,
 } from '../../../design/model/message.ts';
 import type { FailureDomain, Host, Topology } from '../../../design/model/topology.ts';
-import { type HostsOfShapes, withCountedHosts } from '../../../picture/mermaid/counted-hosts.ts';
+import {
+  type HostsOfShapes,
+  appendHostListComments,
+} from '../../../picture/mermaid/counted-hosts.ts';
 import { diagramLimits, meaningOfElements, mermaidBox } from '../../../picture/mermaid/drawing.ts';
 import { withNotes } from '../../../picture/mermaid/notes.ts';
-import { numbersOf } from '../../../picture/mermaid/numbers.ts';
+import { assignStableNumbers } from '../../../picture/mermaid/numbers.ts';
 import { edgeCount, withoutClasses } from '../../../picture/mermaid/statements.ts';
 import type { Diagram, EarlierOptions, ShapeMeaning } from '../../../picture/mermaid/view.ts';
 
@@ -62,12 +65,12 @@ export class EarlierWriter {
     for (const host of options.beforeHostIds === true ? [] : hosts) {
       this.#hostIds.set(
         host.id,
-        this.newId(fitsInId(host.name) ? host.name.trim() || host.id : host.id),
+        this.newId(isLosslessAsMermaidId(host.name) ? host.name.trim() || host.id : host.id),
       );
     }
     this.#domainNumbers = new Map(
       failureDomainKinds.flatMap((kind) => [
-        ...numbersOf(domains.filter((each) => each.kind === kind)),
+        ...assignStableNumbers(domains.filter((each) => each.kind === kind)),
       ]),
     );
   }
@@ -79,7 +82,8 @@ export class EarlierWriter {
    */
   newId(name: string, meaning?: ShapeMeaning): string {
     const [element] = meaning?.elements ?? [];
-    const keepsName = element === undefined || this.options.former === true || fitsInId(name);
+    const keepsName =
+      element === undefined || this.options.former === true || isLosslessAsMermaidId(name);
     const isEarlier = this.options.beforeHostIds === true;
     // Compares IDs case-insensitively, so that “LB” cannot take the printed ID of the host “lb”.
     const keyOf = (id: string): string => (isEarlier ? id : id.toLowerCase());
@@ -213,7 +217,7 @@ export class EarlierWriter {
     );
     const diagram = { text, shapes, notes: [] };
     return {
-      diagram: withCountedHosts(diagram, this.counted, diagramLimits.characters),
+      diagram: appendHostListComments(diagram, this.counted, diagramLimits.characters),
       fits: text.length <= diagramLimits.characters && edgeCount(statements) <= diagramLimits.edges,
     };
   }

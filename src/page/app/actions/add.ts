@@ -1,6 +1,6 @@
 import { Plus, StickyNote } from 'lucide-react';
 import type { ActionRow, ActionRows } from '../../platform/react/actions.tsx';
-import { addItem } from '../../platform/react/addition.ts';
+import { addPaletteItem } from '../../platform/react/addition.ts';
 import { kindIcons } from '../../platform/react/kind-icon.tsx';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { paletteChoices, paletteKind, type PaletteKind } from '../../store/place-item.ts';
@@ -22,7 +22,7 @@ function paletteActions() {
   const rows = paletteChoices.map((item): [string, ActionRow] => {
     const kind = paletteKind(item);
     const icon = kind === 'note' ? StickyNote : kindIcons[kind];
-    const run = (workspace: Workspace): void => addItem(workspace, item);
+    const run = (workspace: Workspace): void => addPaletteItem(workspace, item);
     return [`add-${kind}`, { icon, needs: [needsEditing], run }];
   });
   return Object.fromEntries(rows) as Record<`add-${PaletteKind}`, ActionRow>;

@@ -1,8 +1,8 @@
 import { Grid2x2, Split, Ungroup } from 'lucide-react';
-import { planSpread, selectedHosts } from '../../../design/commands/spread-hosts.ts';
+import { planHostSpread, selectedHosts } from '../../../design/commands/spread-hosts.ts';
 import { DesignDraft } from '../../../design/commands/draft.ts';
 import { mainLocations } from '../../../design/graph/domains.ts';
-import { siteAround, withDeviceCards } from '../../../design/graph/device-cards.ts';
+import { enclosingSiteOf, withDeviceCards } from '../../../design/graph/device-cards.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
@@ -70,7 +70,7 @@ async function spreadHosts(workspace: Workspace): Promise<void> {
   const index = withDeviceCards(topologyIndex(topology));
   const [first, second] = mainLocations(index);
   // New sites also need their racks and subnets, which `changeTopology` adds.
-  if (first === undefined || (second === undefined && siteAround(index, first.id) === first)) {
+  if (first === undefined || (second === undefined && enclosingSiteOf(index, first.id) === first)) {
     const { changeTopology } = await import('../change-topology.ts');
     changeTopology(workspace, 'spread');
     return;
@@ -80,7 +80,7 @@ async function spreadHosts(workspace: Workspace): Promise<void> {
   const draft = new DesignDraft(index);
   for (let left = second === undefined ? 2 : 0; left > 0; left -= 1)
     draft.run({ type: 'add-failure-domain', kind, ...(parent && { parent }) });
-  const moves = planSpread(draft.index, isPart ? selection : index.hosts.keys());
+  const moves = planHostSpread(draft.index, isPart ? selection : index.hosts.keys());
   if (moves !== undefined) draft.run(moves);
   const command = moves?.type === 'batch' ? draft.toBatch(moves.label) : undefined;
   if (command === undefined) {

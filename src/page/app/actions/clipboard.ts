@@ -1,8 +1,8 @@
-import { copyPart, isEmptyPart } from '../../../design/commands/parts/copy-part.ts';
-import { pastedRoots, planDuplicate } from '../../../design/commands/parts/plan-paste.ts';
+import { copySelectedElements, isEmptyCopy } from '../../../design/commands/parts/copy-part.ts';
+import { pastedTopLevelIds, planDuplicate } from '../../../design/commands/parts/plan-paste.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { CopiedPart } from '../../../design/model/part.ts';
-import { writePart } from '../../../design/persistence/write-part.ts';
+import { serialiseCopiedSelection } from '../../../design/persistence/write-part.ts';
 import { writeClipboard } from '../../platform/clipboard.ts';
 import { deleteElements } from '../../platform/react/edit.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
@@ -20,14 +20,14 @@ function copiableSelection({ document, session }: Workspace): CopiedPart | undef
   const { topology } = document.getState();
   const index = topologyIndex(topology);
   const ids = existingIds(topology, session.getState().selection);
-  const part = copyPart(index, ids);
-  return isEmptyPart(part) ? undefined : part;
+  const part = copySelectedElements(index, ids);
+  return isEmptyCopy(part) ? undefined : part;
 }
 
 /** The selection as clipboard text. Undefined if nothing in it can be copied. */
-export function selectedText(workspace: Workspace): string | undefined {
+export function selectionAsClipboardText(workspace: Workspace): string | undefined {
   const part = copiableSelection(workspace);
-  return part === undefined ? undefined : writePart(part);
+  return part === undefined ? undefined : serialiseCopiedSelection(part);
 }
 
 /**
@@ -46,7 +46,7 @@ export async function copySelection(workspace: Workspace): Promise<string | unde
   const part = copiableSelection(workspace);
   if (part === undefined) return undefined;
   const { notify } = workspace.session.getState();
-  const text = writePart(part);
+  const text = serialiseCopiedSelection(part);
   try {
     await writeClipboard(text);
     const { hosts, components, endpoints, failureDomains } = part.topology;
@@ -83,7 +83,7 @@ export function duplicateSelection({ document, session }: Workspace): void {
     notify('warning', result.reason);
     return;
   }
-  const made = pastedRoots(before, result.topology);
+  const made = pastedTopLevelIds(before, result.topology);
   select(made);
   requestView('reveal', made);
 }

@@ -13,7 +13,7 @@ import {
   Undo2,
   Wrench,
 } from 'lucide-react';
-import { pastedRoots } from '../../../design/commands/parts/plan-paste.ts';
+import { pastedTopLevelIds } from '../../../design/commands/parts/plan-paste.ts';
 import { isDevice } from '../../../design/model/devices.ts';
 import type { Localized, Message } from '../../../design/model/message.ts';
 import type { ActionRow, ActionRows } from '../../platform/react/actions.tsx';
@@ -21,7 +21,7 @@ import { deleteElements } from '../../platform/react/edit.ts';
 import { kindOf } from '../../platform/react/kind-icon.tsx';
 import { isNarrow } from '../../platform/react/narrow.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
-import { describeStep } from '../../store/describe-step.ts';
+import { describeScenarioStep } from '../../store/describe-step.ts';
 import { beginSimulation, stepBack, stepForward } from '../../store/simulation.ts';
 import { isApplePlatform } from '../../ui/shortcut.ts';
 import {
@@ -184,7 +184,7 @@ function undoRedoLabel(
     return (way === 'undo' ? history.past.at(-1) : history.future.at(0))?.label;
   }
   const step = simulation.steps[simulation.cursor - (way === 'undo' ? 1 : 0)];
-  return step && describeStep(topologyIndex(topology), step);
+  return step && describeScenarioStep(topologyIndex(topology), step);
 }
 
 /**
@@ -209,7 +209,7 @@ function undoRedoAction(way: 'undo' | 'redo', none: Localized) {
       const { topology: before } = document.getState();
       document.getState()[way]();
       // Select the elements that reappear.
-      const back = pastedRoots(before, document.getState().topology);
+      const back = pastedTopLevelIds(before, document.getState().topology);
       if (back.length > 0) select(back);
     },
   } satisfies ActionRow;

@@ -6,7 +6,7 @@ import type { LongTask, SessionStore } from '../../store/session-store.ts';
  * The next one cancels it too.
  * @param run receives a function that takes the finished share from 0 to 1
  */
-export async function runTask(
+export async function runTaskWithProgress(
   session: SessionStore,
   text: Localized,
   run: (signal: AbortSignal, onProgress: (share: number) => void) => Promise<void>,

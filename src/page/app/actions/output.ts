@@ -15,13 +15,13 @@ import { saveFile } from '../../platform/files.ts';
 import { runJob } from '../../platform/jobs/client.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import { copyDocument } from '../../platform/react/copy-document.ts';
-import { copyShared } from '../../platform/react/copy-shared.ts';
+import { copyLinkOrEmbedCode } from '../../platform/react/copy-shared.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import type { VersionStorage } from '../../platform/version-storage.ts';
 import { printPage } from '../printing.ts';
 import type { Services } from '../services.ts';
 import { components, content, opensDialog } from './action-helpers.ts';
-import { runTask } from './long-task.ts';
+import { runTaskWithProgress } from './long-task.ts';
 
 const texts = localizedTexts({
   writing: 'Writing the config files…',
@@ -77,7 +77,7 @@ export const outputActions = ({ language, versions }: Services) =>
       icon: Link,
       shortcuts: ['Shift+L'],
       needs: [content],
-      run: (workspace) => copyShared(workspace, 'link'),
+      run: (workspace) => copyLinkOrEmbedCode(workspace, 'link'),
     },
     export: { icon: ImageDown, needs: [content], run: opensDialog('export') },
   }) satisfies ActionRows;
@@ -90,7 +90,7 @@ function downloadBundle({ document, session }: Workspace, versions: VersionStora
   const { language, notify, set, zipHasExtras } = session.getState();
   const { topology, designId } = document.getState();
   const input = { topology, language, hasExtras: zipHasExtras };
-  return runTask(session, texts.writing, async (signal, onProgress) => {
+  return runTaskWithProgress(session, texts.writing, async (signal, onProgress) => {
     try {
       const { zip, isDraft } = await runJob('bundleZip', input, { signal, onProgress });
       const name = fileSlug(topology.metadata.name, 'design');
@@ -102,7 +102,7 @@ function downloadBundle({ document, session }: Workspace, versions: VersionStora
       return;
     }
     await import('../../platform/keep-export.ts')
-      .then(({ keepExport }) => keepExport(versions, designId, topology))
+      .then(({ saveExportAsVersion }) => saveExportAsVersion(versions, designId, topology))
       .catch(() => notify('warning', message(texts.notKept)));
   });
 }

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { copyPart } from '../../../design/commands/parts/copy-part.ts';
+import { copySelectedElements } from '../../../design/commands/parts/copy-part.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../../../design/model/topology.ts';
 import { createDocumentStore } from '../../store/document-store.ts';
 import { createPreferencesStore } from '../../store/preferences-store.ts';
 import { createSessionStore } from '../../store/session-store.ts';
-import { beginSimulation, chooseCutFrom } from '../../store/simulation.ts';
+import { beginSimulation, withFirstPartitionSide } from '../../store/simulation.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { select } from './select.ts';
 import { simulationIn } from '../../store/mode.ts';
@@ -65,7 +65,7 @@ describe('Escape', () => {
     const { session } = workspace;
     session
       .getState()
-      .enter({ kind: 'simulate', simulation: chooseCutFrom(beginSimulation(), 'zone-a') });
+      .enter({ kind: 'simulate', simulation: withFirstPartitionSide(beginSimulation(), 'zone-a') });
     session.getState().select(['host-1']);
     const left = async (): Promise<unknown> => {
       await select['clear-selection'].run(workspace);
@@ -84,7 +84,7 @@ it('selects everything that a copy of the design needs', async () => {
   const workspace = workspaceOf(design);
   await select['select-all'].run(workspace);
   const index = indexTopology(design);
-  const copied = copyPart(index, [...workspace.session.getState().selection]);
+  const copied = copySelectedElements(index, [...workspace.session.getState().selection]);
   for (const part of ['failureDomains', 'hosts', 'components', 'endpoints', 'links'] as const) {
     expect(copied.topology[part]).toHaveLength(design[part].length);
   }

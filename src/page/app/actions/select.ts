@@ -2,8 +2,8 @@ import { BoxSelect, Search } from 'lucide-react';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import { isNarrow } from '../../platform/react/narrow.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
-import { shownSize, panelWidth } from '../../store/open-panel.ts';
-import { chooseCutFrom } from '../../store/simulation.ts';
+import { shownPanelSize, panelWidth } from '../../store/open-panel.ts';
+import { withFirstPartitionSide } from '../../store/simulation.ts';
 import { content, opensDialog } from './action-helpers.ts';
 import { isReadOnly } from '../../store/mode.ts';
 
@@ -39,12 +39,12 @@ export const select = {
 function closeTopmost({ session }: Workspace): void {
   const state = session.getState();
   const { mode, selection, select: choose, set, simulate, leave } = state;
-  const size = shownSize(state);
+  const size = shownPanelSize(state);
   const covers = size !== null && (isNarrow() || panelWidth(size, innerWidth) === null);
   if (mode.kind === 'preview') leave('preview');
   else if (covers && mode.kind !== 'compare') set({ panel: null, inspecting: false });
   else if (mode.kind === 'simulate' && mode.simulation.firstCutLocation !== null)
-    simulate((now) => chooseCutFrom(now, null));
+    simulate((now) => withFirstPartitionSide(now, null));
   else if (selection.size > 0) choose([]);
   else if (isReadOnly({ mode })) leave(mode.kind);
   else set({ panel: null, inspecting: false });

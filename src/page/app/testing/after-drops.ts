@@ -2,7 +2,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { DropPlace } from '../../store/place-item.ts';
-import { additionTo, applyAddition } from '../../store/plan-addition.ts';
+import { planPaletteDrop, applyAddition } from '../../store/plan-addition.ts';
 import type { PaletteItem } from '../../store/session-store.ts';
 
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */
@@ -13,14 +13,17 @@ export interface Drop {
 }
 
 /** Drops palette entries on the canvas, one after another. A refused drop changes nothing. */
-export function afterDrops(drops: readonly Drop[], start: Topology = blankTopology()): Topology {
+export function applyPaletteDrops(
+  drops: readonly Drop[],
+  start: Topology = blankTopology(),
+): Topology {
   return drops.reduce((topology, { item, on }) => {
     const places: DropPlace[] = [
       ...topology.failureDomains.map(({ id }) => ({ failureDomain: id })),
       ...topology.hosts.map(({ id, failureDomain }) => ({ host: id, failureDomain })),
     ];
     const place = (on === undefined ? undefined : places[on % places.length]) ?? {};
-    const addition = additionTo(indexTopology(topology), item, place, () => true);
+    const addition = planPaletteDrop(indexTopology(topology), item, place, () => true);
     const result = applyAddition(topology, addition);
     return result.ok ? result.topology : topology;
   }, start);

@@ -7,15 +7,15 @@ import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { assessDesign } from '../../platform/jobs/assess.ts';
-import { addItem, markChosenPlaces } from '../../platform/react/addition.ts';
+import { addPaletteItem, markHostsAutoPlaced } from '../../platform/react/addition.ts';
 import { topologyIndex } from '../../platform/react/workspace.tsx';
 import type { Assessment, ExplainedDiagnostic } from '../../store/assessment.ts';
 import { createDocumentStore } from '../../store/document-store.ts';
-import { lineButtons, type LineButtons } from '../../store/line-buttons.ts';
+import { verdictLineButtons, type LineButtons } from '../../store/line-buttons.ts';
 import { paletteKind, paletteItems, type DropPlace } from '../../store/place-item.ts';
 import { createSessionStore, type PaletteItem } from '../../store/session-store.ts';
 import { isUnfinished } from '../../../design/graph/sketch.ts';
-import { frontChoices } from '../../../verdict/advice/front-choices.ts';
+import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
 import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
 import { verdictColour } from '../../../verdict/statement/statement.ts';
 
@@ -29,7 +29,7 @@ export interface PaletteDrop {
 /** `clickUntilDone` fails after this many clicks, which is more than any design needs. */
 const mostClicks = 12;
 
-/** Gives each design its own id, because `chosenPlacesOf` remembers placements by that id. */
+/** Gives each design its own id, because `autoPlacedPredicate` remembers placements by that id. */
 let designCount = 0;
 
 /**
@@ -79,7 +79,7 @@ export class LineUser {
       ];
       const place = (on === undefined ? undefined : places[on % places.length]) ?? {};
       this.story.push(`drop ${paletteKind(item)} ${place.host ?? place.failureDomain ?? ''}`);
-      addItem(this.#stores, item, place);
+      addPaletteItem(this.#stores, item, place);
     }
     return this;
   }
@@ -97,7 +97,7 @@ export class LineUser {
    * returned as `answers`.
    */
   get buttons(): LineButtons {
-    if (!isUnfinished(this.index)) return lineButtons(this.assessment);
+    if (!isUnfinished(this.index)) return verdictLineButtons(this.assessment);
     const answers = nextSketchStep(this.index)?.choices.map(({ label, command }) => ({
       kind: 'suggestion' as const,
       label,
@@ -111,14 +111,14 @@ export class LineUser {
     const { topology } = this.index;
     if (!this.edit({ type: 'batch', label, commands }, 'click'))
       this.fail('The button does nothing');
-    markChosenPlaces(this.#stores, topology);
+    markHostsAutoPlaced(this.#stores, topology);
   }
 
   /** The edits among which the user can choose now, the usual one first. */
   get edits(): readonly Pick<Fix, 'label' | 'commands'>[] {
     const { buttons } = this;
     if (buttons.are === 'front')
-      return frontChoices(this.index).filter((each) => each.isRecommended);
+      return loadBalancingChoices(this.index).filter((each) => each.isRecommended);
     return buttons.are === 'remedy'
       ? [buttons.remedy]
       : buttons.are === 'answers'

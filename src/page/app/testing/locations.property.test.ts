@@ -4,9 +4,9 @@ import { DesignDraft } from '../../../design/commands/draft.ts';
 import { growLayer } from '../../../design/commands/layers/grow.ts';
 import { shrinkLayer } from '../../../design/commands/layers/shrink.ts';
 import { nextSketchStep } from '../../../design/commands/layers/sketch-steps.ts';
-import { planSpread } from '../../../design/commands/spread-hosts.ts';
+import { planHostSpread } from '../../../design/commands/spread-hosts.ts';
 import { domainChain } from '../../../design/graph/topology-index.ts';
-import { gridOf } from '../../../design/layout/grid.ts';
+import { layoutGridOf } from '../../../design/layout/grid.ts';
 import { verbatim } from '../../../design/model/message.ts';
 import {
   componentKinds,
@@ -44,7 +44,7 @@ function drawWithLocationKind(kind: FailureDomainKind, gestures: readonly Gestur
     if (action === 'location')
       user.dropFromPalette([{ item: { make: 'failure-domain', kind }, on }]);
     if (action === 'step') user.edit(nextSketchStep(index)?.choices.at(-1)?.command);
-    if (action === 'spread') user.edit(planSpread(index, index.hosts.keys()));
+    if (action === 'spread') user.edit(planHostSpread(index, index.hosts.keys()));
     if (action === 'grow') growLayer(draft, layer);
     if (action === 'shrink') shrinkLayer(draft, peers, 1);
     user.edit(draft.toBatch(verbatim(action)));
@@ -82,7 +82,7 @@ it('the same gestures with zones, racks or hypervisors give the same placement a
     fc.property(fc.array(arbitraryGesture, { minLength: 6, maxLength: 16 }), (gestures) => {
       const [zones, ...others] = (['zone', 'rack', 'hypervisor'] as const).map((kind) => {
         const user = drawWithLocationKind(kind, gestures);
-        return { hosts: hostsByLocation(user), frames: gridOf(user.index).frames.length };
+        return { hosts: hostsByLocation(user), frames: layoutGridOf(user.index).frames.length };
       });
       expect(others).toEqual([zones, zones]);
       if (zones!.hosts.filter((names) => names !== '').length > 1) spread(gestures);

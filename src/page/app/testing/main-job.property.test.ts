@@ -8,16 +8,16 @@ import {
   hasSeparateSubnets,
 } from '../../../design/commands/fill-addresses.ts';
 import { switchEndpoint } from '../../../design/commands/layers/switch-endpoint.ts';
-import { acceptValue } from '../../../design/commands/state-value.ts';
+import { planConfirmValue } from '../../../design/commands/state-value.ts';
 import { parseCidr } from '../../../design/model/ip.ts';
 import { environments } from '../../../design/model/schema/cluster.ts';
 import { endpointKinds } from '../../../design/model/schema/endpoints.ts';
-import { openValues } from '../../../design/site/open-values.ts';
-import { writeCell } from '../../features/hosts/cells.ts';
+import { unfilledValuesOf } from '../../../design/site/open-values.ts';
+import { cellEditCommand } from '../../features/hosts/cells.ts';
 import { hostRows, type HostsTableCell } from '../../features/hosts/rows.ts';
 import { cellsOfDiagnostic, type HostsCell } from '../../store/hosts-cell.ts';
 import { LineUser, arbitraryDrop } from './line-user.ts';
-import { frontChoices } from '../../../verdict/advice/front-choices.ts';
+import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
 
 /** Ordinary networks, those that overlap the pod or the service network, and tiny ones. */
 const networks = [
@@ -73,7 +73,7 @@ function fillFromNetworks(
 }
 
 function typeInCell(user: LineUser, cell: HostsCell | undefined, text: string): void {
-  user.edit(cell && writeCell(user.index, cell, text), `type “${text}”`);
+  user.edit(cell && cellEditCommand(user.index, cell, text), `type “${text}”`);
 }
 
 const addressCells = ({ index }: LineUser): HostsTableCell[] =>
@@ -125,9 +125,10 @@ function fillOpenHostCells(user: LineUser, isAfresh: boolean): void {
   const byZone = hasSeparateSubnets(user.index);
   if (isAfresh || !fillFromNetworks(user, (zone, known) => known || usual(zone), byZone))
     fillFromNetworks(user, usual, byZone && !isAfresh);
-  for (const open of openValues(user.index)) {
+  for (const open of unfilledValuesOf(user.index)) {
     if (open.what === 'api-name') typeInCell(user, { what: 'api-name' }, 'api.corp.test');
-    else if (open.what !== 'address') user.edit(acceptValue(user.index.topology, open), 'Enter');
+    else if (open.what !== 'address')
+      user.edit(planConfirmValue(user.index.topology, open), 'Enter');
   }
 }
 
@@ -141,7 +142,9 @@ function fixAllProblems(user: LineUser): void {
     const buttons = user.clickUntilDone();
     const isGreen = user.assessment.statement.state === 'survives';
     const red = user.errors.flatMap(cellsOfDiagnostic);
-    const front = user.errors.some(({ asksFront }) => asksFront) ? frontChoices(user.index) : [];
+    const front = user.errors.some(({ asksFront }) => asksFront)
+      ? loadBalancingChoices(user.index)
+      : [];
     const fix =
       user.errors.find((each) => each.fix !== undefined)?.fix ??
       front.find((each) => each.isRecommended);

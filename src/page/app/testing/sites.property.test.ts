@@ -4,12 +4,12 @@ import { withListedHosts } from '../../../design/commands/table/draw-list.ts';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { renderMessage, type Message } from '../../../design/model/message.ts';
 import { countCases } from '../../../testing/count-cases.ts';
-import { listedDesign } from '../../../testing/pasted-rows.ts';
-import { frontChoices } from '../../../verdict/advice/front-choices.ts';
+import { designFromPastedHosts } from '../../../testing/pasted-rows.ts';
+import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
 import { verdictColour } from '../../../verdict/statement/statement.ts';
 import { LineUser } from './line-user.ts';
 import { subnetsByZone } from '../../../design/graph/virtual-ips.ts';
-import { statedIndex } from '../../../design/graph/stated.ts';
+import { indexWithoutAssumptions } from '../../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 
 const english = (text: Message): string => renderMessage(text, 'en');
@@ -43,11 +43,11 @@ const hostList = fc
   });
 
 const userAfterPasting = async (list: string): Promise<LineUser> =>
-  new LineUser(withListedHosts(blankTopology(), await listedDesign(list)));
+  new LineUser(withListedHosts(blankTopology(), await designFromPastedHosts(list)));
 
 /** Whether several sites have addresses, and each has its own subnet. */
 function hasSubnetPerSite(design: TopologyIndex): boolean {
-  const subnets = [...subnetsByZone(statedIndex(design)).values()].flatMap((own) => [
+  const subnets = [...subnetsByZone(indexWithoutAssumptions(design)).values()].flatMap((own) => [
     ...new Set(own),
   ]);
   return subnets.length > 1 && new Set(subnets).size === subnets.length;
@@ -102,7 +102,7 @@ it('gives each choice the verdict and the hosts that it announced, and a way on 
         for (const number of numbers) {
           const names = (): string[] => user.index.topology.hosts.map(({ name }) => name);
           const before = names();
-          const open = frontChoices(user.index).filter(
+          const open = loadBalancingChoices(user.index).filter(
             ({ ruledOut, commands }) => !ruledOut && commands.length > 0,
           );
           const choice = open[number % open.length]!;
@@ -129,7 +129,7 @@ it('asks for the front of two sites, although no answer makes them green', async
 it('puts new devices into racks, and does not count them among any two hosts', async () => {
   const rows = [1, 2, 3, 4, 5].map((n) => `m${n},master+etcd,R${n}`);
   const user = await userAfterPasting(['name,role,rack', ...rows].join('\n'));
-  user.click(frontChoices(user.index).find(({ front }) => front === 'external')!);
+  user.click(loadBalancingChoices(user.index).find(({ front }) => front === 'external')!);
   expect(user.sentence).toBe('Survives any two hosts or one rack');
   expect(user.assessment.statement.notes.map(english).join()).toContain('one of them must stay up');
 });
@@ -165,7 +165,7 @@ it.each([
   expect(verdictColour((await answered(0)).assessment.statement)).toBe('green');
   const denied = await answered(1);
   expect(denied.buttons.are).toBe('front');
-  const ruledOut = frontChoices(denied.index).filter((each) => each.ruledOut);
+  const ruledOut = loadBalancingChoices(denied.index).filter((each) => each.ruledOut);
   expect(ruledOut.map((each) => each.front)).toEqual(['pair', 'kubeVip']);
   denied.reachGreen();
 });
@@ -190,7 +190,7 @@ it.each(['', 'Ashburn'])(
     const user = await userAfterPasting(
       ['name,role,rack,site', ...[...rows, ...workers].map((row) => `${row},${site}`)].join('\n'),
     );
-    user.click(frontChoices(user.index).find(({ front }) => front === 'pair')!);
+    user.click(loadBalancingChoices(user.index).find(({ front }) => front === 'pair')!);
     expect(user.sentence).toBe('Survives any one host or rack');
   },
 );
@@ -204,7 +204,7 @@ it('offers a VIP to load balancers that share none today', async () => {
 
 it('asks where etcd runs before it moves an assumed member', async () => {
   const user = await userAfterPasting('name,role,site\nm1,master,A\nm2,master,A\nm3,master,B');
-  user.click(frontChoices(user.index).find(({ front }) => front === 'dns')!);
+  user.click(loadBalancingChoices(user.index).find(({ front }) => front === 'dns')!);
   expect(user.edits.map(({ label }) => english(label))).toEqual([
     'etcd runs on the masters',
     'etcd runs on other hosts',

@@ -3,7 +3,7 @@ import { useState, type ReactElement } from 'react';
 import { verbatim } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { fileSlug } from '../../../format/slug.ts';
-import { matrixCondition, matrixCsv } from '../../../report/failure-matrix-table.ts';
+import { failureMatrixCaveat, failureMatrixCsv } from '../../../report/failure-matrix-table.ts';
 import { availabilityText } from '../../../verdict/analysis/exact/availability-text.ts';
 import { describeOwnDowntime } from '../../../verdict/analysis/exact/downtime-notes.ts';
 import { saveFile } from '../../platform/files.ts';
@@ -23,7 +23,7 @@ import { testIds } from '../../ui/test-ids.ts';
 import styles from './analysis.module.css';
 import { Assumptions } from './assumptions.tsx';
 import { BestChange } from './best-change.tsx';
-import { Causes } from './causes.tsx';
+import { DowntimeCauseTable } from './causes.tsx';
 import { texts } from './texts.ts';
 
 /** The downtime of the API by cause, and the assumptions behind it. */
@@ -58,7 +58,7 @@ export function AnalysisPanel(): ReactElement {
         data-testid={testIds.analysis}
       >
         {explained && error === null ? (
-          <Causes explained={explained} condition={statement?.condition} />
+          <DowntimeCauseTable explained={explained} condition={statement?.condition} />
         ) : (
           <div className={styles['lead']}>{renderStatus()}</div>
         )}
@@ -82,9 +82,9 @@ function AnalysisFooter({ topology }: { topology: Topology }): ReactElement {
     setBusy(true);
     try {
       const matrix = await runJob('failures', topology);
-      const csv = matrixCsv(topologyIndex(topology), matrix, language);
+      const csv = failureMatrixCsv(topologyIndex(topology), matrix, language);
       saveFile(`${fileSlug(topology.metadata.name, 'design')}-failures.csv`, csv, 'text/csv');
-      const condition = matrixCondition(topologyIndex(topology));
+      const condition = failureMatrixCaveat(topologyIndex(topology));
       if (condition !== undefined) notify('warning', condition);
     } catch (error) {
       notify('error', verbatim(t('failed', { error: String(error) })));

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { NextChange } from '../../../verdict/advice/next-changes.ts';
-import { repairFirst } from '../../../verdict/advice/repair-first.ts';
+import { damagedClusterNotice } from '../../../verdict/advice/repair-first.ts';
 import { downtimeText } from '../../../verdict/analysis/exact/availability-text.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useJob } from '../../platform/react/use-job.ts';
@@ -12,9 +12,9 @@ import { announce } from '../../ui/announce.ts';
 import { Button } from '../../ui/button.tsx';
 import styles from './analysis.module.css';
 import { texts } from './texts.ts';
-import { describeOutcome, repairId } from '../../../verdict/advice/describe-repair.ts';
+import { describeRepairOutcome, repairId } from '../../../verdict/advice/describe-repair.ts';
 import { asSentences } from '../../../verdict/statement/statement.ts';
-import { usePointedPreview } from '../../platform/react/preview.ts';
+import { useHoverPreview } from '../../platform/react/preview.ts';
 
 /** Shows the most useful change to the design, and a button that opens the goal dialog. */
 export function BestChange({ topology }: { topology: Topology }): ReactElement {
@@ -22,7 +22,7 @@ export function BestChange({ topology }: { topology: Topology }): ReactElement {
   const set = useSession((state) => state.set);
   const { result, error } = useJob('nextChanges', topology);
   const { say } = useText();
-  const repair = repairFirst(indexTopology(topology));
+  const repair = damagedClusterNotice(indexTopology(topology));
   const none = repair === undefined ? t('better.none') : say(repair);
   const change = result?.[0];
   return (
@@ -50,7 +50,7 @@ function SuggestedChange({ change }: { change: NextChange }): ReactElement {
   const { say } = useText();
   const edit = useEdit();
   const { id, label, commands, minutesSaved } = change;
-  const { pointing, endPreview } = usePointedPreview(commands);
+  const { pointing, endPreview } = useHoverPreview(commands);
   const apply = (): void => {
     endPreview();
     const { ok } = edit({ type: 'batch', label, commands });
@@ -62,7 +62,7 @@ function SuggestedChange({ change }: { change: NextChange }): ReactElement {
         {say(asSentences(change.moves))}{' '}
         <span className={styles['small']}>
           {id === repairId(0)
-            ? say(describeOutcome(change))
+            ? say(describeRepairOutcome(change))
             : t('better.saves', { time: say(downtimeText(minutesSaved)) })}
         </span>
       </p>

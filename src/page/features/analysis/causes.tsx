@@ -1,7 +1,10 @@
 import { useEffect, useState, type ReactElement } from 'react';
 import type { Message } from '../../../design/model/message.ts';
 import type { Translate } from '../../../locales/text-table.ts';
-import { shareText, leastDowntime } from '../../../verdict/analysis/exact/availability-text.ts';
+import {
+  percentageText,
+  leastDowntime,
+} from '../../../verdict/analysis/exact/availability-text.ts';
 import type { Combination } from '../../../verdict/analysis/exact/causes.ts';
 import { elementOfEvent } from '../../../verdict/analysis/exact/describe-event.ts';
 import type { NamedDowntime } from '../../platform/jobs/analysis.ts';
@@ -23,7 +26,7 @@ interface CausesProps {
 }
 
 /** One row for each cause of downtime, the largest first. */
-export function Causes({ explained, condition }: CausesProps): ReactElement {
+export function DowntimeCauseTable({ explained, condition }: CausesProps): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const { sentence, causes, otherMinutes, downtime, names } = explained;
@@ -35,7 +38,7 @@ export function Causes({ explained, condition }: CausesProps): ReactElement {
   const most = Math.max(otherMinutes, ...causes.map(({ minutes }) => minutes));
   const shareCell = (minutes: number): ReactElement => (
     <td className={styles['share']}>
-      <span>{isMeasured ? timeText(minutes, t) : shareText(minutes / total)}</span>
+      <span>{isMeasured ? timeText(minutes, t) : percentageText(minutes / total)}</span>
       <i style={{ width: `${(60 * minutes) / most}%` }} />
     </td>
   );

@@ -11,7 +11,7 @@ import { simulationWithFailure } from '../../store/simulation.ts';
 import type { MenuItem } from '../../ui/menu-items.tsx';
 import { elementOfLine } from './scene/links.ts';
 import type { Scene } from './scene/use-scene.ts';
-import { useAdditions } from './use-additions.ts';
+import { useAddMenuItems } from './use-additions.ts';
 import { texts } from './texts.ts';
 
 /** The most links in the submenu. More would make it longer than the page. */
@@ -28,7 +28,7 @@ export function useCanvasMenu(scene: Scene, place: MenuPlace | null): readonly M
   const { session } = useWorkspace();
   const edit = useEdit();
   const { index } = scene;
-  const additions = useAdditions();
+  const additions = useAddMenuItems();
   const rename = useActionMenuItem('rename-selection');
   const connect = useActionMenuItem('connect-to');
   const move = useActionMenuItem('move-to');

@@ -4,7 +4,7 @@ import type { CanvasViewport } from './view-fit.ts';
 const windowSize = (): string => `${innerWidth} ${innerHeight}`;
 
 /** The view in which the user left a design, if the window still has the same size. */
-export function keptView(design: string): CanvasViewport | undefined {
+export function loadSavedViewport(design: string): CanvasViewport | undefined {
   try {
     const [of, size, ...numbers] = JSON.parse(viewStorage.read() ?? '[]') as unknown[];
     const [x, y, zoom] = numbers.map(Number);
@@ -19,7 +19,7 @@ export function keptView(design: string): CanvasViewport | undefined {
  * Saves the viewport whenever the page is hidden. Returns a function that removes the listener.
  * @param current the design and the view to open it with, or null to show all of it
  */
-export function keepView(
+export function saveViewportOnHide(
   current: () => { readonly design: string; readonly view: CanvasViewport } | null,
 ): () => void {
   const saveIfHidden = (): void => {

@@ -4,7 +4,7 @@ import { elementOfLine } from './scene/links.ts';
 /**
  * All links that share the line under the pointer. If some belong to a selected shape, only these.
  */
-export function linksUnder({ clientX, clientY }: MouseEvent): string[] {
+export function linkIdsUnderPointer({ clientX, clientY }: MouseEvent): string[] {
   const edges = document
     .elementsFromPoint(clientX, clientY)
     .flatMap((element) => element.closest<SVGElement>('.react-flow__edge.selectable') ?? []);
@@ -14,7 +14,7 @@ export function linksUnder({ clientX, clientY }: MouseEvent): string[] {
 }
 
 /** The id of the shape or link under a point of the page. */
-export function elementUnder(target: EventTarget): string | undefined {
+export function elementIdOfTarget(target: EventTarget): string | undefined {
   if (!(target instanceof Element)) return undefined;
   const drawn = target.closest<HTMLElement | SVGElement>(
     '.react-flow__node, .react-flow__edge.selectable',

@@ -1,5 +1,5 @@
 import { StickyNote } from 'lucide-react';
-import { addItem, planAddition } from '../../platform/react/addition.ts';
+import { addPaletteItem, planAddition } from '../../platform/react/addition.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { paletteKind, type DropPlace } from '../../store/place-item.ts';
 import { applyAddition } from '../../store/plan-addition.ts';
@@ -16,14 +16,14 @@ export type Additions = (
 ) => MenuAction[];
 
 /** Returns menu items that add elements and then select them. Refused ones are left out. */
-export function useAdditions(onAdded?: (id: string) => void): Additions {
+export function useAddMenuItems(onAdded?: (id: string) => void): Additions {
   const t = useTexts(texts);
   const { language } = useText();
   const workspace = useWorkspace();
   const { document, session } = workspace;
   const add = (item: PaletteChoice, place: DropPlace | undefined): void => {
     const before = session.getState().selection;
-    addItem(workspace, item, place);
+    addPaletteItem(workspace, item, place);
     const { selection, requestView } = session.getState();
     const [made] = selection;
     if (selection === before || made === undefined) return;

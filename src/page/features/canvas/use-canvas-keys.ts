@@ -7,11 +7,11 @@ import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { announce } from '../../ui/announce.ts';
 import { focusShape } from './focus-shape.ts';
-import { stepCommand } from './interaction/table-move.ts';
+import { keyboardMoveCommand } from './interaction/table-move.ts';
 import { nextShape, type Direction } from './interaction/walk.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { isTreeFocused } from './use-shape-tree.ts';
-import { listStack } from './use-stacks.ts';
+import { showStackInHostsPanel } from './use-stacks.ts';
 import { texts } from './texts.ts';
 
 const directions: Readonly<Record<string, { x: number; y: number; name: Direction }>> = {
@@ -64,7 +64,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
     const { selection } = session.getState();
     const moved = selection.has(id) ? selection : new Set(elementsShownBy(layout, [id]));
     if (moved !== selection) select(moved);
-    const command = stepCommand(index, moved, id, by.x + by.y > 0 ? 1 : -1);
+    const command = keyboardMoveCommand(index, moved, id, by.x + by.y > 0 ? 1 : -1);
     if (command === undefined) announce(t('aria.nothingThere'));
     else {
       session.getState().set({ isLayoutAnimated: true });
@@ -99,7 +99,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
         return true;
       case 'Enter':
         if (layout.stackOf.has(id)) {
-          listStack(session, elementsShownBy(layout, [id]));
+          showStackInHostsPanel(session, elementsShownBy(layout, [id]));
           return true;
         }
         select([id]);
@@ -116,7 +116,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
   };
   return {
     onKeyDownCapture: (event) => {
-      const id = shapeUnder(event.target);
+      const id = focusedShapeId(event.target);
       const enters = id === undefined && isTreeFocused(event.target) && event.key in directions;
       if (enters) goTo(nodes[0]?.id, true);
       else if (id === undefined || event.altKey || !handleKey(event, id)) return;
@@ -125,7 +125,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
       event.stopPropagation();
     },
     onKeyUp: (event) => {
-      const id = shapeUnder(event.target);
+      const id = focusedShapeId(event.target);
       if (event.key === ' ' && id !== undefined && id === space.current) {
         const { selection } = session.getState();
         const meant = new Set(elementsShownBy(layout, [id]));
@@ -145,7 +145,7 @@ export function useCanvasKeys(scene: Scene): CanvasKeys {
 }
 
 /** Id of a shape that has the focus itself. Undefined if an element inside it has the focus. */
-export function shapeUnder(target: EventTarget | null): string | undefined {
+export function focusedShapeId(target: EventTarget | null): string | undefined {
   return target instanceof HTMLElement && target.classList.contains('react-flow__node')
     ? target.dataset['id']
     : undefined;

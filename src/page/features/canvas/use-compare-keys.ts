@@ -1,7 +1,7 @@
 import { useCallback, type KeyboardEvent } from 'react';
 import { useAction } from '../../platform/react/actions.tsx';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
-import { shapeUnder } from './use-canvas-keys.ts';
+import { focusedShapeId } from './use-canvas-keys.ts';
 
 /** Handles keys on a focused shape during a comparison: Enter or Space selects, Escape leaves. */
 export function useCompareKeys(): (event: KeyboardEvent) => void {
@@ -9,7 +9,7 @@ export function useCompareKeys(): (event: KeyboardEvent) => void {
   const { run: escape } = useAction('clear-selection');
   return useCallback(
     (event) => {
-      const id = shapeUnder(event.target);
+      const id = focusedShapeId(event.target);
       if (id === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
       if (event.key !== 'Enter' && event.key !== ' ' && event.key !== 'Escape') return;
       // Stops the event. React Flow would deselect on Escape, before the page can decide what

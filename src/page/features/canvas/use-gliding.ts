@@ -7,7 +7,7 @@ import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 const glide = 300;
 
 /** Whether shapes are moving to new positions. Resets itself after the animation. */
-export function useGliding(): boolean {
+export function useIsLayoutAnimating(): boolean {
   const { session } = useWorkspace();
   const gliding = useSession((state) => state.isLayoutAnimated);
   useEffect(() => {

@@ -3,8 +3,8 @@ import { useLayoutEffect, useRef } from 'react';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { focusShape } from './focus-shape.ts';
 import type { Scene } from './scene/use-scene.ts';
-import { shapeUnder } from './use-canvas-keys.ts';
-import { treeIn } from './use-shape-tree.ts';
+import { focusedShapeId } from './use-canvas-keys.ts';
+import { findShapeContainer } from './use-shape-tree.ts';
 
 /**
  * Keeps the keyboard focus on the canvas when the focused element disappears:
@@ -23,8 +23,8 @@ export function useCanvasFocus({ nodes }: Scene): void {
     if (was === nodes) return;
     const { activeElement } = document;
     if (was.length === 0 && activeElement === document.body)
-      treeIn(flow.getState().domNode)?.focus();
-    const focused = shapeUnder(activeElement);
+      findShapeContainer(flow.getState().domNode)?.focus();
+    const focused = focusedShapeId(activeElement);
     if (focused === undefined) return;
     const left = new Set(nodes.map(({ id }) => id));
     const { selection } = session.getState();
@@ -38,6 +38,6 @@ export function useCanvasFocus({ nodes }: Scene): void {
     const at = was.findIndex(({ id }) => id === focused);
     const next = [...was.slice(at + 1), ...was.slice(0, Math.max(at, 0)).toReversed()];
     const heir = nodes.find(({ id }) => selection.has(id)) ?? next.find(({ id }) => left.has(id));
-    if (!focusShape(heir?.id)) treeIn(flow.getState().domNode)?.focus();
+    if (!focusShape(heir?.id)) findShapeContainer(flow.getState().domNode)?.focus();
   }, [nodes, flow, session]);
 }

@@ -2,21 +2,21 @@ import { useReactFlow } from '@xyflow/react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { withDeviceCards } from '../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { shapeShowing } from '../../../design/layout/layout.ts';
+import { visibleShapeOf } from '../../../design/layout/layout.ts';
 import type { Rect, Position } from '../../../design/layout/rect.ts';
 import type { Message } from '../../../design/model/message.ts';
-import { addItem, planAddition } from '../../platform/react/addition.ts';
+import { addPaletteItem, planAddition } from '../../platform/react/addition.ts';
 import { topologyIndex, useWorkspace, type Workspace } from '../../platform/react/workspace.tsx';
 import { addedElementId } from '../../store/place-item.ts';
 import { applyAddition } from '../../store/plan-addition.ts';
 import type { PaletteChoice } from '../../store/session-store.ts';
 import { clearDrag, type CanvasUiStore } from './canvas-ui.ts';
-import { heldCard, type HeldCard } from './interaction/held-card.ts';
-import { hintForItem } from './interaction/hint.ts';
-import { spotForItem, spotTarget, placeAtSpot, type DropSpot } from './interaction/spot.ts';
-import { bandAround } from './interaction/table-move.ts';
+import { draggedCardOf, type HeldCard } from './interaction/held-card.ts';
+import { paletteDropHint } from './interaction/hint.ts';
+import { paletteDropSpot, spotTarget, toDropPlace, type DropSpot } from './interaction/spot.ts';
+import { fullRowBounds } from './interaction/table-move.ts';
 
-import { keepsColumns, previewDropLayout } from './scene/drop-layout.ts';
+import { hasSameDomainColumns, previewDropLayout } from './scene/drop-layout.ts';
 import type { Scene } from './scene/use-scene.ts';
 import { fitZoom } from './view-after.ts';
 import { paletteRoom, leastMargin, type CanvasViewport } from './view-fit.ts';
@@ -54,7 +54,7 @@ export function usePaletteDrag(
     const startDrag = (item: PaletteChoice): void => {
       const { layout } = latest.current;
       const { after, id } = dropResultOf(workspace, item, {});
-      setHeld(item.make === 'note' ? 'note' : after && heldCard(after, id ?? ''));
+      setHeld(item.make === 'note' ? 'note' : after && draggedCardOf(after, id ?? ''));
       if (layout.shapes.size === 0) void flow.zoomTo(layout.isColumn === true ? 1 : fitZoom);
     };
 
@@ -68,13 +68,13 @@ export function usePaletteDrag(
       }
       const { index, layout } = latest.current;
       const point = flow.screenToFlowPosition({ x, y });
-      const spot = spotForItem(index, layout, item, point, ui.getState().dropLayout?.layout);
+      const spot = paletteDropSpot(index, layout, item, point, ui.getState().dropLayout?.layout);
       if (
         plan === undefined ||
         spotTarget(plan.spot) !== spotTarget(spot) ||
         plan.spot.isAmongCards !== spot.isAmongCards
       ) {
-        session.getState().set({ draggedOver: placeAtSpot(spot) });
+        session.getState().set({ draggedOver: toDropPlace(spot) });
         const left = (paletteRoom + leastMargin - flow.getViewport().x) / flow.getZoom();
         plan = showDropPreview(workspace, latest.current, ui, item, spot, left);
       }
@@ -90,7 +90,7 @@ export function usePaletteDrag(
     const drop = (item: PaletteChoice, { spot }: Plan): void => {
       const { topology } = design.getState();
       const shift = ui.getState().dropLayout?.shift;
-      addItem(workspace, item, placeAtSpot(spot));
+      addPaletteItem(workspace, item, toDropPlace(spot));
       if (shift === undefined || design.getState().topology === topology) return;
       // Pans by the offset of the preview, so that nothing jumps when the real layout replaces it.
       const { x, y, zoom } = flow.getViewport();
@@ -149,7 +149,7 @@ function dropResultOf(
 } {
   if (item.make === 'note') return {};
   const { topology } = workspace.document.getState();
-  const addition = planAddition(workspace, item, placeAtSpot(spot));
+  const addition = planAddition(workspace, item, toDropPlace(spot));
   const result = applyAddition(topology, addition);
   if (!result.ok) return { refusal: result.reason };
   return {
@@ -176,18 +176,18 @@ function showDropPreview(
   // Skips a preview that resizes a zone. The wider zone would catch a card that the user is
   // dragging to the next one.
   const isStill =
-    item.make === 'failure-domain' || (preview && keepsColumns(layout, preview.layout));
+    item.make === 'failure-domain' || (preview && hasSameDomainColumns(layout, preview.layout));
   const dropLayout = isStill ? preview : undefined;
   const card = dropLayout?.index.components.get(id ?? '')?.host ?? id;
-  const slot = dropLayout && shapeShowing(dropLayout.layout, card ?? '')?.rect;
+  const slot = dropLayout && visibleShapeOf(dropLayout.layout, card ?? '')?.rect;
   ui.setState({
     dropLayout,
     row:
       dropLayout && slot && item.make !== 'failure-domain'
-        ? bandAround(dropLayout.layout, slot)
+        ? fullRowBounds(dropLayout.layout, slot)
         : undefined,
     target: dropLayout === undefined ? spotTarget(spot) : undefined,
-    hint: hintForItem(index, item, spot),
+    hint: paletteDropHint(index, item, spot),
     refusal,
   });
   return { spot, slot };

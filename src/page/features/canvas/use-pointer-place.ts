@@ -1,5 +1,5 @@
 import { useEffect, useRef, type FocusEvent, type PointerEvent } from 'react';
-import { hitDomain, hitHost } from '../../../design/layout/hit.ts';
+import { domainAtPoint, hostAtPoint } from '../../../design/layout/hit.ts';
 import type { Position } from '../../../design/layout/rect.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import type { Scene } from './scene/use-scene.ts';
@@ -14,7 +14,7 @@ interface PointerWatch {
  * Provides the position of the pointer and the element under it. A move only stores the position.
  * The element is looked up on request.
  */
-export function usePointerPlace(
+export function usePointerTracking(
   { layout }: Scene,
   toCanvas: (event: { clientX: number; clientY: number }) => Position,
 ): PointerWatch {
@@ -33,8 +33,8 @@ export function usePointerPlace(
         return {
           point,
           client: { x, y },
-          host: hitHost(shown.current, point),
-          domain: hitDomain(shown.current, point),
+          host: hostAtPoint(shown.current, point),
+          domain: domainAtPoint(shown.current, point),
         };
       },
     });

@@ -1,20 +1,20 @@
 import { useStoreApi, type OnNodeDrag, type Transform } from '@xyflow/react';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { applyCommand } from '../../../design/commands/apply.ts';
-import { pastedRoots } from '../../../design/commands/parts/plan-paste.ts';
+import { pastedTopLevelIds } from '../../../design/commands/parts/plan-paste.ts';
 import { withoutDeviceCards } from '../../../design/graph/device-cards.ts';
 import type { Position } from '../../../design/layout/rect.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { clearDrag, type CanvasUiStore } from './canvas-ui.ts';
-import { createCarrier, type Carrier } from './interaction/carrier.ts';
+import { createDragCarrier, type Carrier } from './interaction/carrier.ts';
 import { copyCommand } from './interaction/copy.ts';
 import { movedShapes } from './interaction/dragged.ts';
 import { hintForCopies, hintForMoves } from './interaction/hint.ts';
 import { moveCommand } from './interaction/move.ts';
 import { displacedPositions } from './interaction/part-shapes.ts';
 import { spotTarget, type Moved } from './interaction/spot.ts';
-import { rowAround } from './interaction/table-move.ts';
+import { snapRowBounds } from './interaction/table-move.ts';
 
 import type { CanvasNode } from './scene/node-types.ts';
 import type { Scene } from './scene/use-scene.ts';
@@ -81,7 +81,7 @@ export function useShapeDrag(
       const last = lifted.current;
       // After the view has moved, React must place the shapes again.
       if (last !== undefined && last.transform === transform) {
-        last.carrier ??= createCarrier(domNode, nodes, links, new Set(places.keys()));
+        last.carrier ??= createDragCarrier(domNode, nodes, links, new Set(places.keys()));
         if (last.carrier !== 'react') {
           last.carrier.carry({ x: held.x - last.from.x, y: held.y - last.from.y });
           return;
@@ -151,7 +151,7 @@ export function useShapeDrag(
       const held = moved.current.find(({ id }) => id === node.id);
       const target = hint && spotTarget(held?.spot ?? {});
       const isLoose = node.type !== 'component' && held?.spot.domain === undefined;
-      const row = held && isLoose ? rowAround(index, layout, held) : undefined;
+      const row = held && isLoose ? snapRowBounds(index, layout, held) : undefined;
       ui.setState({ pointer });
       const key = `${hint?.key} ${target} ${row?.y}`;
       if (key === shown.current) return;
@@ -172,7 +172,7 @@ export function useShapeDrag(
       session.getState().set({ isLayoutAnimated: true });
       const result = command && edit(command);
       if (copying && result?.ok === true) {
-        session.getState().select(pastedRoots(topology, result.topology), { inspect: false });
+        session.getState().select(pastedTopLevelIds(topology, result.topology), { inspect: false });
       }
       putDown();
     },

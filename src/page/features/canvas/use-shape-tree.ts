@@ -11,12 +11,12 @@ export interface ShapeTree {
  * Gives React Flow's container of shapes the role `tree`. In a tree, screen readers pass keys on to
  * the page. In a group, they do not. Some also stay silent when the canvas itself has the focus.
  */
-export function useShapeTree(
+export function useAriaTreeRole(
   frame: RefObject<HTMLElement | null>,
   { label, help, empty }: ShapeTree,
 ): void {
   useLayoutEffect(() => {
-    const tree = treeIn(frame.current);
+    const tree = findShapeContainer(frame.current);
     tree?.setAttribute('role', 'tree');
     tree?.setAttribute('aria-multiselectable', 'true');
     tree?.setAttribute('aria-label', label);
@@ -32,6 +32,6 @@ export function isTreeFocused(target: EventTarget): boolean {
 }
 
 /** The element that contains the shapes of a canvas. */
-export function treeIn(canvas: Element | null | undefined): HTMLElement | null {
+export function findShapeContainer(canvas: Element | null | undefined): HTMLElement | null {
   return canvas?.querySelector<HTMLElement>('.react-flow__nodes') ?? null;
 }

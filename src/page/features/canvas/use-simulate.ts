@@ -6,7 +6,7 @@ import { simulationIn } from '../../store/mode.ts';
 import { beginSimulation, toggleAllFailed } from '../../store/simulation.ts';
 import { simulateClick } from './interaction/simulate.ts';
 import type { Scene } from './scene/use-scene.ts';
-import { shapeUnder } from './use-canvas-keys.ts';
+import { focusedShapeId } from './use-canvas-keys.ts';
 
 const noFailure: Localized = {
   en: 'An address cannot fail. Fail the host or load balancer that holds it.',
@@ -39,7 +39,7 @@ export function useSimulate({ index, layout }: Scene): Simulating {
   );
   const onKeys = useCallback(
     (event: KeyboardEvent) => {
-      const id = shapeUnder(event.target);
+      const id = focusedShapeId(event.target);
       if (id === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
       if (!['Enter', ' ', 'x', 'X', 'Escape'].includes(event.key)) return;
       // Stops the event. React Flow would pan on Space, select on Enter, and deselect on Escape

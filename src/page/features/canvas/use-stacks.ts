@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { showCell } from '../../platform/react/hosts-cell.ts';
+import { focusHostsCell } from '../../platform/react/hosts-cell.ts';
 import { useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 import type { SessionStore } from '../../store/session-store.ts';
 import type { Scene } from './scene/use-scene.ts';
@@ -7,7 +7,7 @@ import type { Scene } from './scene/use-scene.ts';
 /**
  * Opens the Hosts panel, filtered to the hosts of a stack, which have no individual cards to edit.
  */
-export function listStack(session: SessionStore, hosts: readonly string[]): void {
+export function showStackInHostsPanel(session: SessionStore, hosts: readonly string[]): void {
   session.getState().select(hosts, { inspect: false });
   session.getState().set({ panel: 'hosts', listedHosts: new Set(hosts) });
 }
@@ -22,6 +22,9 @@ export function useRenamingInStack({ index, layout }: Scene): void {
   useEffect(() => {
     if (renaming === null || !layout.stackOf.has(renaming)) return;
     session.getState().set({ renaming: null });
-    showCell(session, { what: 'name', element: index.components.get(renaming)?.host ?? renaming });
+    focusHostsCell(session, {
+      what: 'name',
+      element: index.components.get(renaming)?.host ?? renaming,
+    });
   }, [renaming, index, layout, session]);
 }

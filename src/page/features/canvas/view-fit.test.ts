@@ -1,47 +1,53 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { frameFor, isClearOfControls, isInView, viewFor, viewWith } from './view-fit.ts';
+import {
+  canvasFrameFor,
+  isClearOfControls,
+  isInView,
+  fitViewport,
+  panToReveal,
+} from './view-fit.ts';
 
 const zooms = { least: 0.1, most: 1 };
 const size = { width: 950, height: 540 };
 const frame = { ...size, left: 0, right: 0, isAtTop: false };
 
-describe('frameFor', () => {
+describe('canvasFrameFor', () => {
   it('keeps the space of palette and panel free on a wide page', () => {
     const right = (width: number, panel: number): number =>
-      frameFor({ width, height: 800 }, false, panel).right;
-    expect(frameFor({ width: 1440, height: 800 }, false, 0).left).toBe(96);
+      canvasFrameFor({ width, height: 800 }, false, panel).right;
+    expect(canvasFrameFor({ width: 1440, height: 800 }, false, 0).left).toBe(96);
     expect(right(1440, 0)).toBe(332);
     expect(right(1440, 320)).toBe(332);
     expect(right(1440, 400)).toBe(412);
     expect(right(950, 320)).toBe(0);
-    expect(frameFor({ width: 1440, height: 800 }, false, 0, 2000).right).toBe(0);
-    expect(frameFor({ width: 1440, height: 800 }, false, 320, 2000).right).toBe(332);
-    const phone = frameFor({ width: 390, height: 600 }, true, 320);
+    expect(canvasFrameFor({ width: 1440, height: 800 }, false, 0, 2000).right).toBe(0);
+    expect(canvasFrameFor({ width: 1440, height: 800 }, false, 320, 2000).right).toBe(332);
+    const phone = canvasFrameFor({ width: 390, height: 600 }, true, 320);
     expect(phone).toMatchObject({ left: 0, right: 0 });
   });
 });
 
-describe('viewFor', () => {
+describe('fitViewport', () => {
   it('never enlarges a small drawing, and centres it', () => {
-    const view = viewFor({ x: 100, y: 50, width: 200, height: 100 }, frame, zooms);
+    const view = fitViewport({ x: 100, y: 50, width: 200, height: 100 }, frame, zooms);
     expect(view.zoom).toBe(1);
     expect(view.x + 200).toBe(size.width / 2);
     expect(view.y + 100).toBe(size.height / 2);
   });
 
   it('leaves room above a high drawing for the answer to “What if this fails?”', () => {
-    expect(viewFor({ x: 0, y: 0, width: 200, height: 400 }, frame, zooms).y).toBe(112);
+    expect(fitViewport({ x: 0, y: 0, width: 200, height: 400 }, frame, zooms).y).toBe(112);
   });
 
   it('centres it between palette and panel', () => {
     const wide = { ...frame, width: 1400, height: 800, left: 100, right: 300 };
-    const view = viewFor({ x: 0, y: 0, width: 200, height: 100 }, wide, zooms);
+    const view = fitViewport({ x: 0, y: 0, width: 200, height: 100 }, wide, zooms);
     expect(view.x + 100).toBe(600);
   });
 
   it('puts it at the top of a narrow page, where no sheet covers it', () => {
-    const view = viewFor(
+    const view = fitViewport(
       { x: 0, y: 50, width: 200, height: 100 },
       { ...frame, isAtTop: true },
       zooms,
@@ -54,33 +60,33 @@ describe('viewFor', () => {
     const extent = fc.integer({ min: 1, max: 4000 });
     const inView = fc.property(coordinate, coordinate, extent, extent, (x, y, w, h) => {
       const bounds = { x, y, width: w, height: h };
-      const view = viewFor(bounds, frame, zooms);
+      const view = fitViewport(bounds, frame, zooms);
       return isInView(bounds, view, frame) && isClearOfControls(bounds, view, frame);
     });
     expect(fc.check(inView)).toMatchObject({ failed: false });
   });
 });
 
-describe('viewWith', () => {
+describe('panToReveal', () => {
   const view = { x: 0, y: 0, zoom: 1 };
   const shape = { x: 0, y: 0, width: 240, height: 120 };
 
   it('centres the first shape of a design', () => {
     expect(isInView(shape, view, frame)).toBe(false);
-    expect(viewWith(shape, shape, view, frame)).toEqual({ x: 355, y: 210, zoom: 1 });
+    expect(panToReveal(shape, shape, view, frame)).toEqual({ x: 355, y: 210, zoom: 1 });
   });
 
   it('shows the beginning of a zone that is higher than a phone', () => {
     const zone = { x: 20, y: 300, width: 350, height: 900 };
-    expect(viewWith(zone, zone, view, { ...frame, isAtTop: true }).y).toBe(-280);
+    expect(panToReveal(zone, zone, view, { ...frame, isAtTop: true }).y).toBe(-280);
   });
 
   it('moves a large drawing no further than needed', () => {
     const drawing = { x: 0, y: 0, width: 3000, height: 2000 };
     const right = { ...shape, x: 800, y: 100 };
-    expect(viewWith(right, drawing, view, frame)).toEqual({ x: -110, y: 0, zoom: 1 });
+    expect(panToReveal(right, drawing, view, frame)).toEqual({ x: -110, y: 0, zoom: 1 });
     const above = { ...shape, x: 300, y: -500 };
-    expect(viewWith(above, drawing, view, frame)).toEqual({ x: 0, y: 520, zoom: 1 });
+    expect(panToReveal(above, drawing, view, frame)).toEqual({ x: 0, y: 520, zoom: 1 });
   });
 
   it('shows the requested shapes, or the centre if they are too large', () => {
@@ -91,12 +97,12 @@ describe('viewWith', () => {
       fc.property(coordinate, coordinate, extent, extent, zoom, (x, y, width, height, at) => {
         const bounds = { x, y, width, height };
         const drawing = { x: -5000, y: -5000, width: 11_000, height: 11_000 };
-        const next = viewWith(bounds, drawing, { ...view, zoom: at }, frame);
+        const next = panToReveal(bounds, drawing, { ...view, zoom: at }, frame);
         expect(isInView(bounds, next, frame)).toBe(true);
       }),
     );
     const wide = { x: 0, y: 0, width: 2000, height: 100 };
-    const { x } = viewWith(wide, { ...wide, height: 900 }, view, frame);
+    const { x } = panToReveal(wide, { ...wide, height: 900 }, view, frame);
     expect(x + 1000).toBe(size.width / 2);
   });
 });

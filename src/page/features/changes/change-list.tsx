@@ -9,7 +9,7 @@ import { useSession, useText, useWorkspace } from '../../platform/react/workspac
 import type { VersionStorage } from '../../platform/version-storage.ts';
 import { Button } from '../../ui/button.tsx';
 import styles from './changes.module.css';
-import { decideChanges, type ChangeDecision } from './decide.ts';
+import { acceptOrUndoChanges, type ChangeDecision } from './decide.ts';
 import { texts } from './texts.ts';
 import type { ComparedStates } from './use-compared.ts';
 
@@ -58,7 +58,7 @@ export function ChangeList(props: {
               canDecide
                 ? (decision) => {
                     decided.current = { at, decision };
-                    decideChanges(workspace, props.versions, decision, row);
+                    acceptOrUndoChanges(workspace, props.versions, decision, row);
                   }
                 : undefined
             }

@@ -11,9 +11,9 @@ import { Button } from '../../ui/button.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import styles from './changes-line.module.css';
-import { decideChanges } from './decide.ts';
+import { acceptOrUndoChanges } from './decide.ts';
 import { texts } from './texts.ts';
-import { useCompared, type ComparedStates } from './use-compared.ts';
+import { useComparedStates, type ComparedStates } from './use-compared.ts';
 import { verdictColour } from '../../../verdict/statement/statement.ts';
 import { severityOfColour } from '../../platform/react/severity-of-colour.ts';
 
@@ -24,7 +24,7 @@ import { severityOfColour } from '../../platform/react/severity-of-colour.ts';
 export function ChangesLine({ versions }: { readonly versions: VersionStorage }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
-  const compared = useCompared();
+  const compared = useComparedStates();
   const narrow = useNarrow();
   const { result, error } = useJob(
     'verdicts',
@@ -61,7 +61,11 @@ export function ChangesLine({ versions }: { readonly versions: VersionStorage })
         </>
       )}
       {!narrow && (
-        <DecideAll compared={compared} versions={versions} isSafe={result?.isWorse === false} />
+        <AcceptOrUndoAllButtons
+          compared={compared}
+          versions={versions}
+          isSafe={result?.isWorse === false}
+        />
       )}
     </section>
   );
@@ -93,7 +97,11 @@ interface DecideAllProps {
   readonly isSafe?: boolean;
 }
 
-export function DecideAll({ compared, versions, isSafe = false }: DecideAllProps): ReactNode {
+export function AcceptOrUndoAllButtons({
+  compared,
+  versions,
+  isSafe = false,
+}: DecideAllProps): ReactNode {
   const t = useTexts(texts);
   const workspace = useWorkspace();
   const { length } = compared.changes;
@@ -101,13 +109,13 @@ export function DecideAll({ compared, versions, isSafe = false }: DecideAllProps
   const amount = length === 1 ? 'one' : length === 2 ? 'both' : 'all';
   return (
     <span className={styles['decide']}>
-      <Button size="s" onClick={() => decideChanges(workspace, versions, 'undo')}>
+      <Button size="s" onClick={() => acceptOrUndoChanges(workspace, versions, 'undo')}>
         {t(`undoAll.${amount}`)}
       </Button>
       <Button
         size="s"
         variant={isSafe ? 'primary' : 'default'}
-        onClick={() => decideChanges(workspace, versions, 'accept')}
+        onClick={() => acceptOrUndoChanges(workspace, versions, 'accept')}
       >
         {t(`acceptAll.${amount}`)}
       </Button>
@@ -119,10 +127,10 @@ export function DecideAll({ compared, versions, isSafe = false }: DecideAllProps
  * “With 3 changes from …”, shown next to the design name until incoming changes are accepted or
  * undone.
  */
-export function ChangesNote(): ReactNode {
+export function PendingChangesLabel(): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
-  const compared = useCompared();
+  const compared = useComparedStates();
   if (compared === null) return null;
   const { before, after } = compared.comparison;
   const name = say((after.topology === null ? before : after).name);

@@ -9,13 +9,13 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { TabPanel, Tabs } from '../../ui/tabs.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { ChangeList } from './change-list.tsx';
-import { DecideAll } from './changes-line.tsx';
+import { AcceptOrUndoAllButtons } from './changes-line.tsx';
 import styles from './changes.module.css';
-import { Meaning } from './meaning.tsx';
-import { StateChoice } from './state-choice.tsx';
+import { ChangeImpact } from './meaning.tsx';
+import { ComparisonSidePicker } from './state-choice.tsx';
 import { PlanSteps } from './steps.tsx';
 import { texts } from './texts.ts';
-import { useCompared } from './use-compared.ts';
+import { useComparedStates } from './use-compared.ts';
 import type { DesignOrigins } from './use-sources.ts';
 
 const tabs = ['changes', 'meaning', 'steps'] as const;
@@ -30,7 +30,7 @@ export function ChangesPanel(places: DesignOrigins): ReactNode {
   const { say } = useText();
   const narrow = useNarrow();
   const { enter, leave } = useSession(({ enter, leave }) => ({ enter, leave }));
-  const compared = useCompared();
+  const compared = useComparedStates();
   if (compared === null) return null;
   const { comparison, changes } = compared;
   const { tab = 'changes', notes = [], openApart } = comparison;
@@ -44,7 +44,7 @@ export function ChangesPanel(places: DesignOrigins): ReactNode {
         <h2 ref={takeFocus} tabIndex={-1} data-region-start>
           {changes.length === 0 ? t('noChanges') : t('count', { count: changes.length })}
         </h2>
-        {narrow && <DecideAll compared={compared} versions={places.versions} />}
+        {narrow && <AcceptOrUndoAllButtons compared={compared} versions={places.versions} />}
         <IconButton
           icon={X}
           size="s"
@@ -53,7 +53,7 @@ export function ChangesPanel(places: DesignOrigins): ReactNode {
           onClick={() => leave('compare')}
         />
       </div>
-      <StateChoice comparison={comparison} places={places} />
+      <ComparisonSidePicker comparison={comparison} places={places} />
       {notes.map((note) => (
         <p key={say(note)} className={cx(styles['note'], styles['origin'])}>
           {say(note)}
@@ -68,7 +68,7 @@ export function ChangesPanel(places: DesignOrigins): ReactNode {
       >
         <TabPanel value={tab}>
           {tab === 'changes' && <ChangeList compared={compared} versions={places.versions} />}
-          {tab === 'meaning' && <Meaning compared={compared} />}
+          {tab === 'meaning' && <ChangeImpact compared={compared} />}
           {tab === 'steps' && <PlanSteps key={comparison.before.id} compared={compared} />}
         </TabPanel>
       </Tabs>

@@ -1,4 +1,4 @@
-import { takeChange } from '../../../design/diff/take-changes.ts';
+import { cherryPickChange } from '../../../design/diff/take-changes.ts';
 import {
   localizedTexts,
   message,
@@ -7,11 +7,11 @@ import {
 } from '../../../design/model/message.ts';
 import { newVersion } from '../../platform/new-version.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
-import { storageFault } from '../../platform/storage-fault.ts';
+import { storageErrorMessage } from '../../platform/storage-fault.ts';
 import type { VersionStorage } from '../../platform/version-storage.ts';
 import type { ShownComparison } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
-import { comparedIn } from './use-compared.ts';
+import { resolveComparison } from './use-compared.ts';
 
 const texts = localizedTexts({
   accept: 'Accept the change of {name}',
@@ -32,7 +32,7 @@ export type ChangeDecision = 'accept' | 'undo';
  * Accepts or undoes `change`, or all changes if it is omitted. Saves the design as a version before
  * the first decision that edits it. The last decision closes the comparison.
  */
-export function decideChanges(
+export function acceptOrUndoChanges(
   { document, session }: Pick<Workspace, 'document' | 'session'>,
   versions: VersionStorage,
   decision: ChangeDecision,
@@ -42,7 +42,7 @@ export function decideChanges(
   const comparison = comparisonIn(session.getState());
   if (comparison === null) return;
   const { designId, topology: design, dispatch } = document.getState();
-  const { start, before, after } = comparedIn(comparison, design);
+  const { start, before, after } = resolveComparison(comparison, design);
   const accepts = decision === 'accept';
   const [target, source] = accepts ? [before, after] : [after, before];
   const side = accepts ? 'before' : 'after';
@@ -50,7 +50,7 @@ export function decideChanges(
   const { topology, along, isAll } =
     change === undefined
       ? { topology: source, along: 0, isAll: true }
-      : takeChange(target, source, change.key);
+      : cherryPickChange(target, source, change.key);
   const label =
     change === undefined
       ? message(texts[`${decision}All`], { name })
@@ -66,7 +66,7 @@ export function decideChanges(
       const title = message(accepts ? texts.beforeAccept : texts.beforeUndo, { name });
       const words = { name: renderMessage(title, language), note: '', origin: 'restore' } as const;
       versions.add(newVersion(designId, design, words)).catch((error: unknown) => {
-        notify('warning', message(texts.notKept, { error: storageFault(error) }));
+        notify('warning', message(texts.notKept, { error: storageErrorMessage(error) }));
       });
     }
   }

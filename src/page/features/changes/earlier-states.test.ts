@@ -7,7 +7,7 @@ import {
 } from '../../../design/commands/history.ts';
 import { message } from '../../../design/model/message.ts';
 import { emptyTopology } from '../../../design/model/topology.ts';
-import { earlierStates } from './earlier-states.ts';
+import { undoHistoryStates } from './earlier-states.ts';
 
 function historyAfter(edits: number): History {
   let history = emptyHistory;
@@ -19,7 +19,7 @@ function historyAfter(edits: number): History {
 }
 
 const summariseStates = (history: History): [string, string | undefined, string][] =>
-  earlierStates(history).map(({ id, step, topology }) => [
+  undoHistoryStates(history).map(({ id, step, topology }) => [
     id,
     step?.text.en,
     topology.metadata.name,
@@ -27,7 +27,7 @@ const summariseStates = (history: History): [string, string | undefined, string]
 
 describe('the earlier states of a design', () => {
   it('are none before the first edit', () => {
-    expect(earlierStates(emptyHistory)).toEqual([]);
+    expect(undoHistoryStates(emptyHistory)).toEqual([]);
   });
 
   it('start with the opened one, then go back from the last step', () => {
@@ -39,10 +39,10 @@ describe('the earlier states of a design', () => {
   });
 
   it('are limited, and report dropped steps', () => {
-    const states = earlierStates(historyAfter(historyLimit + 5));
+    const states = undoHistoryStates(historyAfter(historyLimit + 5));
     expect(states).toHaveLength(31);
     expect(states[0]?.truncated).toBe(true);
     expect(states.at(-1)?.id).toBe(`step-${historyLimit - 29}`);
-    expect(earlierStates(historyAfter(5))[0]?.truncated).toBe(false);
+    expect(undoHistoryStates(historyAfter(5))[0]?.truncated).toBe(false);
   });
 });

@@ -22,7 +22,7 @@ export interface EarlierState {
 const mostSteps = 30;
 
 /** The state as opened first, then the states before the last steps, newest first. */
-export function earlierStates({ past }: History): readonly EarlierState[] {
+export function undoHistoryStates({ past }: History): readonly EarlierState[] {
   const [oldest, ...later] = past;
   if (oldest === undefined) return [];
   const truncated = past.length >= historyLimit;

@@ -1,6 +1,6 @@
 import { CircleHelp, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { verdictSentences, compareReport } from '../../../report/compare-report.ts';
+import { verdictSentences, comparisonMarkdown } from '../../../report/compare-report.ts';
 import {
   serviceDowntime,
   type DesignComparison,
@@ -8,7 +8,7 @@ import {
   type Trend,
 } from '../../../verdict/advice/comparison.ts';
 import type { ApiOutcome } from '../../../verdict/advice/consequences.ts';
-import { describeRow } from '../../../verdict/advice/describe-comparison.ts';
+import { describeComparisonRow } from '../../../verdict/advice/describe-comparison.ts';
 import { ownDowntimeText } from '../../../verdict/analysis/exact/availability-text.ts';
 import { message, renderMessage, type Localized } from '../../../design/model/message.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
@@ -27,7 +27,7 @@ import type { ComparedStates } from './use-compared.ts';
 const copied: Localized = { en: 'The comparison was copied as Markdown.' };
 
 /** What each state survives, its downtime and size, and the problems that come or go. */
-export function Meaning({ compared }: { readonly compared: ComparedStates }): ReactNode {
+export function ChangeImpact({ compared }: { readonly compared: ComparedStates }): ReactNode {
   const t = useTexts(texts);
   const { say, language } = useText();
   const copy = useCopyText();
@@ -67,7 +67,7 @@ export function Meaning({ compared }: { readonly compared: ComparedStates }): Re
         ))}
         <Button
           icon={Copy}
-          onClick={() => copy(compareReport(comparison, language, names), message(copied))}
+          onClick={() => copy(comparisonMarkdown(comparison, language, names), message(copied))}
         >
           {t('copy')}
         </Button>
@@ -125,7 +125,7 @@ function ComparedMetricRows({ comparison }: { readonly comparison: DesignCompari
     return own === undefined ? t('unknown') : say(ownDowntimeText(own));
   };
   return comparison.rows.flatMap((row) => {
-    const { measure, trend, name, a, b } = describeRow(comparison, row);
+    const { measure, trend, name, a, b } = describeComparisonRow(comparison, row);
     const key = Object.values(measure).join(' ');
     if (measure.of === 'downtime') {
       if (measure.service !== 'api-writable') return [];

@@ -4,7 +4,7 @@ import { stepParts } from '../../../bundle/shell/step-blocks.ts';
 import { planTexts } from '../../../change/plan-report.ts';
 import { colon, message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { ChangeStep, PlanItem } from '../../../change/change-plan.ts';
-import { describeClusterHealth, hasWorseMoment } from '../../../change/describe-health.ts';
+import { describeClusterHealth, isWorseDuringStep } from '../../../change/describe-health.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { InlineText } from '../../platform/react/inline-text.tsx';
 import { useText } from '../../platform/react/workspace.tsx';
@@ -20,7 +20,7 @@ export function PlanStep({ step, number }: { step: ChangeStep; number: number })
   const t = useTexts(texts);
   const { say, pick } = useText();
   const { title, during, after, warnings, losesApi, noReturn, run, check, undo } = step;
-  const isWorse = hasWorseMoment(step);
+  const isWorse = isWorseDuringStep(step);
   return (
     <li>
       <details className={styles['step']}>

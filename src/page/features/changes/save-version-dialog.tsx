@@ -8,7 +8,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Failure } from '../../ui/failure.tsx';
 import { TextField } from '../../ui/text-field.tsx';
-import { suggestName } from './suggest-name.ts';
+import { suggestVersionName } from './suggest-name.ts';
 import { longest, useVersions, type Versions } from './use-versions.ts';
 import styles from './changes.module.css';
 import { texts } from './texts.ts';
@@ -102,6 +102,6 @@ function useSuggestedVersionName({ list }: Versions): string {
   const { topology: before } = useStoredDesign(newest);
   if (list === null || (newest !== undefined && before === null)) return '';
   const from = before ?? opened;
-  const suggested = from === undefined ? '' : suggestName(from, topology, language);
+  const suggested = from === undefined ? '' : suggestVersionName(from, topology, language);
   return suggested === '' ? t('version.firstName', { number: list.length + 1 }) : suggested;
 }

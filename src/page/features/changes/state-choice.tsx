@@ -1,12 +1,12 @@
 import { ArrowUpDown, FolderOpen } from 'lucide-react';
 import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
 import { verbatim, type Message } from '../../../design/model/message.ts';
-import { comparableTo } from '../../../import/open/same-design.ts';
+import { alignIdsForComparison } from '../../../import/open/same-design.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import {
-  givenState,
-  isGiven,
+  externalComparedState,
+  isExternalState,
   now,
   type ComparedState,
   type ShownComparison,
@@ -18,8 +18,8 @@ import { BareSelect } from '../../ui/select.tsx';
 import styles from './changes.module.css';
 import { texts } from './texts.ts';
 import {
-  sourceOf,
-  useSources,
+  toComparisonSource,
+  useComparisonSources,
   versionId,
   type DesignOrigins,
   type ComparisonSource,
@@ -38,7 +38,7 @@ const chooser = 'choose a file';
  * The “From” and “To” selectors of a comparison. Each offers the open design, its versions and
  * earlier states, other designs and files.
  */
-export function StateChoice(props: {
+export function ComparisonSidePicker(props: {
   comparison: ShownComparison;
   places: DesignOrigins;
 }): ReactNode {
@@ -47,24 +47,27 @@ export function StateChoice(props: {
   const { document, session } = useWorkspace();
   const { comparison, places } = props;
   const versions = useVersions(places.versions);
-  const known = useSources(places.storage, versions.list);
+  const known = useComparisonSources(places.storage, versions.list);
   const [files, setFiles] = useState<readonly ComparedState[]>([]);
   const [problem, setProblem] = useState<Message | null>(null);
   // Remembers compared states that came from a file, a link or pasted text, so that they stay in
   // the list after the user chooses another one.
   const unlisted = sides
     .map((side) => comparison[side])
-    .filter(isGiven)
+    .filter(isExternalState)
     .filter(({ id }) => !files.some((file) => file.id === id));
   if (unlisted.length > 0) setFiles([...files, ...unlisted]);
-  const listed = [...(known ?? [sourceOf(now)]), ...files.map((file) => sourceOf(file))];
+  const listed = [
+    ...(known ?? [toComparisonSource(now)]),
+    ...files.map((file) => toComparisonSource(file)),
+  ];
 
   const setSide = (side: Side, state: ComparedState, notes: readonly Message[] = []): void => {
     const shown = comparisonIn(session.getState());
     if (shown === null) return;
     const { before, after, tab = 'changes' } = shown;
     const design = document.getState().topology;
-    const topology = state.topology && comparableTo(state.topology, design);
+    const topology = state.topology && alignIdsForComparison(state.topology, design);
     setProblem(null);
     session.getState().compare({ before, after, tab, notes, [side]: { ...state, topology } });
   };
@@ -80,7 +83,9 @@ export function StateChoice(props: {
     const chosen = await places.chooseFiles(document.getState().topology);
     if (chosen?.ok === false) setProblem(chosen.message);
     if (chosen?.ok !== true) return;
-    const added = chosen.designs.map(({ name, topology }) => givenState(verbatim(name), topology));
+    const added = chosen.designs.map(({ name, topology }) =>
+      externalComparedState(verbatim(name), topology),
+    );
     setFiles([...files, ...added]);
     if (added[0] !== undefined) setSide(side, added[0], chosen.notes);
   };
@@ -108,7 +113,7 @@ export function StateChoice(props: {
         const shown = comparison[side];
         const all = listed.some(({ id }) => id === shown.id)
           ? listed
-          : [...listed, sourceOf(shown)];
+          : [...listed, toComparisonSource(shown)];
         return (
           <div key={side} className={styles['state']}>
             <span aria-hidden>{t(side)}</span>

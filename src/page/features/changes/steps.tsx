@@ -2,7 +2,7 @@ import { Copy, Download } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
 import { fileSlug } from '../../../format/slug.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
-import { listAsRunning } from '../../../change/likely-running.ts';
+import { hostListAsRunningDesign } from '../../../change/likely-running.ts';
 import { planReport } from '../../../change/plan-report.ts';
 import { saveFile } from '../../platform/files.ts';
 import { runJob } from '../../platform/jobs/client.ts';
@@ -16,7 +16,7 @@ import styles from './changes.module.css';
 import { PlanView } from './plan-view.tsx';
 import { texts } from './texts.ts';
 import type { ComparedStates } from './use-compared.ts';
-import { isListVersion } from './use-sources.ts';
+import { isHostListVersion } from './use-sources.ts';
 
 const fromList: Localized = {
   en: 'A list of hosts has no installer, network plugin, DNS domain or API server port, so the plan takes them from the target design.',
@@ -29,8 +29,11 @@ export function PlanSteps({ compared }: { readonly compared: ComparedStates }): 
   const { say, language } = useText();
   const copy = useCopyText();
   const { comparison, start, after: to } = compared;
-  const isList = isListVersion(comparison.before);
-  const from = useMemo(() => (isList ? listAsRunning(start, to) : start), [isList, start, to]);
+  const isList = isHostListVersion(comparison.before);
+  const from = useMemo(
+    () => (isList ? hostListAsRunningDesign(start, to) : start),
+    [isList, start, to],
+  );
   const [dead, setDead] = useState<readonly string[]>([]);
   const { result: plan, error } = useJob('plan', { from, to, dead });
   const [writing, setWriting] = useState(false);

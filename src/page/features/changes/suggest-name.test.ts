@@ -3,7 +3,7 @@ import { applyCommand } from '../../../design/commands/apply.ts';
 import type { Command } from '../../../design/commands/command.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { suggestName } from './suggest-name.ts';
+import { suggestVersionName } from './suggest-name.ts';
 
 const design = topology().zones(2).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 
@@ -15,11 +15,11 @@ function designAfter(...commands: Command[]): Topology {
   }, design);
 }
 
-describe('suggestName', () => {
+describe('suggestVersionName', () => {
   it('names a single change', () => {
     const moved = designAfter({ type: 'move-host', host: 'host-m1', failureDomain: 'zone-b' });
-    expect(suggestName(design, moved, 'en')).toBe('Moved: host master-1');
-    expect(suggestName(design, moved, 'zh')).toBe('移动：主机 master-1');
+    expect(suggestVersionName(design, moved, 'en')).toBe('Moved: host master-1');
+    expect(suggestVersionName(design, moved, 'zh')).toBe('移动：主机 master-1');
   });
 
   it('counts several changes, without links that change with them', () => {
@@ -27,11 +27,11 @@ describe('suggestName', () => {
       { type: 'remove', ids: ['lb2', 'host-lb2'] },
       { type: 'rename', id: 'm1', name: 'queen' },
     );
-    expect(suggestName(design, less, 'en')).toBe('2 removed, 2 changed');
+    expect(suggestVersionName(design, less, 'en')).toBe('2 removed, 2 changed');
   });
 
   it('is empty if nothing changed', () => {
-    expect(suggestName(design, structuredClone(design), 'en')).toBe('');
+    expect(suggestVersionName(design, structuredClone(design), 'en')).toBe('');
   });
 
   it('counts shapes that were only moved on the canvas', () => {
@@ -39,6 +39,6 @@ describe('suggestName', () => {
     // Compares two manual positions of the same host.
     const free = designAfter(move);
     const drawn = designAfter(move, { ...move, placements: { 'host-m1': { x: 300, y: 2 } } });
-    expect(suggestName(free, drawn, 'en')).toBe('1 moved on the canvas');
+    expect(suggestVersionName(free, drawn, 'en')).toBe('1 moved on the canvas');
   });
 });

@@ -11,7 +11,7 @@ const longest = 80;
  * Names a version after its changes: a single change by its title, several by their number. Empty
  * if nothing changed.
  */
-export function suggestName(before: Topology, now: Topology, language: Language): string {
+export function suggestVersionName(before: Topology, now: Topology, language: Language): string {
   const diff = diffTopologies(before, now);
   const told = describeDiff(diff, before, now);
   // Ignore links, which change together with the elements that they connect.

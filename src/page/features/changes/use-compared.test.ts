@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { now } from '../../store/comparison.ts';
 import { runCommands } from '../../../testing/run-commands.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { comparedIn } from './use-compared.ts';
+import { resolveComparison } from './use-compared.ts';
 
 test('a moved host is listed before a new address of an earlier host', () => {
   const mine = topology().zones(3).stacked(3).build();
@@ -16,6 +16,6 @@ test('a moved host is listed before a new address of an earlier host', () => {
     },
     { type: 'move-host', host: 'host-m3', failureDomain: 'zone-b' },
   );
-  const { changes } = comparedIn({ before: now, after: { ...now, topology: theirs } }, mine);
+  const { changes } = resolveComparison({ before: now, after: { ...now, topology: theirs } }, mine);
   expect(changes.map(({ key }) => key)).toEqual(['place host-m3', 'property host-m1 addresses']);
 });

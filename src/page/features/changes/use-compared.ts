@@ -1,4 +1,8 @@
-import { listChanges, structureFirst, type Change } from '../../../design/diff/list-changes.ts';
+import {
+  listChanges,
+  sortStructuralChangesFirst,
+  type Change,
+} from '../../../design/diff/list-changes.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { useDocument, useSession } from '../../platform/react/workspace.tsx';
 import type { ShownComparison } from '../../store/comparison.ts';
@@ -22,12 +26,12 @@ export interface ComparedStates {
  */
 const lists = new WeakMap<Topology, { after: Topology; changes: readonly Change[] }>();
 
-export function comparedIn(comparison: ShownComparison, design: Topology): ComparedStates {
+export function resolveComparison(comparison: ShownComparison, design: Topology): ComparedStates {
   const before = comparison.before.topology ?? design;
   const after = comparison.after.topology ?? design;
   const known = lists.get(before);
   const changes =
-    known?.after === after ? known.changes : structureFirst(listChanges(before, after));
+    known?.after === after ? known.changes : sortStructuralChangesFirst(listChanges(before, after));
   lists.set(before, { after, changes });
   const canDecide = comparison.before.topology === null || comparison.after.topology === null;
   const start = comparison.decided?.start ?? before;
@@ -35,8 +39,8 @@ export function comparedIn(comparison: ShownComparison, design: Topology): Compa
 }
 
 /** The comparison on the canvas. Null if there is none. */
-export function useCompared(): ComparedStates | null {
+export function useComparedStates(): ComparedStates | null {
   const comparison = useSession(comparisonIn);
   const design = useDocument((state) => state.topology);
-  return comparison && comparedIn(comparison, design);
+  return comparison && resolveComparison(comparison, design);
 }

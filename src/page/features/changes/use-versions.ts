@@ -1,9 +1,9 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { Topology } from '../../../design/model/topology.ts';
 import { newVersion } from '../../platform/new-version.ts';
-import { useTime } from '../../platform/react/use-time.ts';
+import { useDateTimeFormat } from '../../platform/react/use-time.ts';
 import { useDocument, useText } from '../../platform/react/workspace.tsx';
-import { storageFault } from '../../platform/storage-fault.ts';
+import { storageErrorMessage } from '../../platform/storage-fault.ts';
 import {
   TooManyVersionsError,
   versionLimits,
@@ -38,7 +38,7 @@ export function useVersions(storage: VersionStorage): Versions {
   const designId = useDocument((state) => state.designId);
   const [list, setList] = useState<readonly StoredVersion[] | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
-  const time = useTime();
+  const time = useDateTimeFormat();
   const reload = useCallback(() => {
     const withDefaultName = (version: StoredVersion): StoredVersion =>
       version.origin === 'export' && version.name === ''
@@ -48,7 +48,7 @@ export function useVersions(storage: VersionStorage): Versions {
       (all) => setList(all.map(withDefaultName)),
       (error: unknown) => {
         setList([]);
-        setProblem(t('version.unreadable', { error: say(storageFault(error)) }));
+        setProblem(t('version.unreadable', { error: say(storageErrorMessage(error)) }));
       },
     );
   }, [storage, designId, t, say, time]);
@@ -57,7 +57,7 @@ export function useVersions(storage: VersionStorage): Versions {
     setProblem(null);
     void made
       .catch((error: unknown) =>
-        setProblem(t('version.unchanged', { error: say(storageFault(error)) })),
+        setProblem(t('version.unchanged', { error: say(storageErrorMessage(error)) })),
       )
       .then(reload);
   };
@@ -69,7 +69,7 @@ export function useVersions(storage: VersionStorage): Versions {
     } catch (error) {
       return error instanceof TooManyVersionsError
         ? t('version.tooMany', { count: versionLimits.byHand })
-        : t('version.notKept', { error: say(storageFault(error)) });
+        : t('version.notKept', { error: say(storageErrorMessage(error)) });
     }
   };
   return {

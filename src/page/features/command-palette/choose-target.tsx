@@ -1,7 +1,7 @@
 import { Asterisk, LogOut } from 'lucide-react';
 import { useMemo, useRef, useState, type ReactElement } from 'react';
 import { connectableElements, connectEach } from '../../../design/commands/connect-each.ts';
-import { moveInto, moveTargets } from '../../../design/commands/move-into.ts';
+import { planSelectionMove, validMoveTargets } from '../../../design/commands/move-into.ts';
 import type { Command } from '../../../design/commands/command.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { fuzzyMatch } from '../../platform/fuzzy.ts';
@@ -14,8 +14,8 @@ import { Dialog } from '../../ui/dialog.tsx';
 import type { IconComponent } from '../../ui/icon.ts';
 import { SearchList, type SearchListItem } from '../../ui/search-list.tsx';
 import styles from './command-palette.module.css';
-import { elementEntries, findElements } from './element-entries.ts';
-import { foundItem } from './found-item.ts';
+import { searchableElements, findElements } from './element-entries.ts';
+import { toSearchListItem } from './found-item.ts';
 import { SearchKeyHints } from './walk-keys.tsx';
 import { texts } from './texts.ts';
 
@@ -49,12 +49,12 @@ function TargetPickerDialog({ verb }: { verb: 'connect' | 'move' }): ReactElemen
 
   const from = useMemo(() => [...selection], [selection]);
   const targets = useMemo(
-    () => (verb === 'connect' ? connectableElements(index, from) : moveTargets(index, from)),
+    () => (verb === 'connect' ? connectableElements(index, from) : validMoveTargets(index, from)),
     [verb, index, from],
   );
   const entries = useMemo(() => {
     const offered = new Set(targets);
-    return elementEntries(index, [], language).filter(({ id }) => offered.has(id));
+    return searchableElements(index, [], language).filter(({ id }) => offered.has(id));
   }, [index, targets, language]);
   const together = useAllOfKindChoices(index, targets);
   const specials = (
@@ -63,7 +63,7 @@ function TargetPickerDialog({ verb }: { verb: 'connect' | 'move' }): ReactElemen
   const found = findElements(entries, query);
   const items: readonly SearchListItem[] = [
     ...specials,
-    ...found.slice(0, mostTargets).map((each) => foundItem(each, language)),
+    ...found.slice(0, mostTargets).map((each) => toSearchListItem(each, language)),
   ];
   const active = items.some(({ id }) => id === walkedTo) ? walkedTo : items[0]?.id;
 
@@ -79,7 +79,7 @@ function TargetPickerDialog({ verb }: { verb: 'connect' | 'move' }): ReactElemen
     chosen.current =
       verb === 'connect'
         ? connectEach(index.topology, from, special?.targets ?? [id])
-        : moveInto(index, from, special === undefined ? id : null);
+        : planSelectionMove(index, from, special === undefined ? id : null);
     close();
   };
   return (

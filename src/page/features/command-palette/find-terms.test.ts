@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { findTerms } from './find-terms.ts';
+import { findGlossaryTerms } from './find-terms.ts';
 
-const foundIds = (query: string): string[] => findTerms(query, 'en').map(({ term }) => term.id);
+const foundIds = (query: string): string[] =>
+  findGlossaryTerms(query, 'en').map(({ term }) => term.id);
 
 it('finds a question by its words or its term, in either language', () => {
   expect(foundIds('what is an etcd quorum')[0]).toBe('quorum');

@@ -2,7 +2,7 @@ import type { Term } from '../../../help/glossary/term.ts';
 import { terms } from '../../../help/glossary/terms.ts';
 import { inLanguage, languages, type Language } from '../../../design/model/message.ts';
 import { fuzzyMatch, type TextRange } from '../../platform/fuzzy.ts';
-import { withOtherWords } from '../../platform/synonyms.ts';
+import { withSynonyms } from '../../platform/synonyms.ts';
 
 export interface FoundTerm {
   readonly term: Term;
@@ -18,14 +18,14 @@ export interface FoundTerm {
 const weight = 0.5;
 
 /** Finds glossary terms by question or name in either language, best matches first. */
-export function findTerms(query: string, language: Language): readonly FoundTerm[] {
+export function findGlossaryTerms(query: string, language: Language): readonly FoundTerm[] {
   if (query.trim() === '') return [];
   return terms
     .flatMap((term) => {
       const question = fuzzyMatch(query, inLanguage(term.question, language));
       const best = Math.max(
         question?.score ?? 0,
-        ...withOtherWords(
+        ...withSynonyms(
           languages.flatMap((spoken) => [
             inLanguage(term.name, spoken),
             inLanguage(term.question, spoken),

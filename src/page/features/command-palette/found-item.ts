@@ -4,7 +4,7 @@ import type { SearchListItem } from '../../ui/search-list.tsx';
 import type { FoundElement } from './element-entries.ts';
 
 /** Converts a found element to a list item with the same id. */
-export function foundItem(
+export function toSearchListItem(
   { entry, ranges, problemTitle }: FoundElement,
   language: Language,
 ): SearchListItem {

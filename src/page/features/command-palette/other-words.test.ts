@@ -4,8 +4,8 @@ import { translate } from '../../../locales/text-table.ts';
 import { actionTexts } from '../../platform/react/action-texts.ts';
 import type { ActionId } from '../../platform/react/actions.tsx';
 import { findActions } from './find-actions.ts';
-import { findTerms } from './find-terms.ts';
-import { actionWords } from './other-words.ts';
+import { findGlossaryTerms } from './find-terms.ts';
+import { actionSearchTerms } from './other-words.ts';
 
 const entries = (Object.keys(actionTexts.actions) as ActionId[]).map((id) => {
   const [label = '', ...others] = languages.map((language) =>
@@ -15,7 +15,7 @@ const entries = (Object.keys(actionTexts.actions) as ActionId[]).map((id) => {
     id,
     group: 'edit' as const,
     label,
-    otherLabels: actionWords(id, [label, ...others]),
+    otherLabels: actionSearchTerms(id, [label, ...others]),
     groupLabels: [],
     enabled: true,
   };
@@ -39,6 +39,6 @@ it.each([
 });
 
 it('finds terms by other words too', () => {
-  expect(findTerms('virtual IP', 'en')[0]?.term.id).toBe('vip');
-  expect(findTerms('混合部署', 'zh')[0]?.term.id).toBe('etcd-cluster');
+  expect(findGlossaryTerms('virtual IP', 'en')[0]?.term.id).toBe('vip');
+  expect(findGlossaryTerms('混合部署', 'zh')[0]?.term.id).toBe('etcd-cluster');
 });

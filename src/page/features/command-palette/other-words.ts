@@ -1,5 +1,5 @@
 import type { ActionId } from '../../platform/react/actions.tsx';
-import { withOtherWords } from '../../platform/synonyms.ts';
+import { withSynonyms } from '../../platform/synonyms.ts';
 
 /** Extra search terms of actions: their former labels, and the main things that they offer. */
 const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
@@ -34,6 +34,6 @@ const otherNames: Readonly<Partial<Record<ActionId, readonly string[]>>> = {
 };
 
 /** The search terms of an action: `labels`, its `otherNames` and their synonyms. */
-export function actionWords(id: ActionId, labels: readonly string[]): readonly string[] {
-  return withOtherWords([...labels, ...(otherNames[id] ?? [])]);
+export function actionSearchTerms(id: ActionId, labels: readonly string[]): readonly string[] {
+  return withSynonyms([...labels, ...(otherNames[id] ?? [])]);
 }

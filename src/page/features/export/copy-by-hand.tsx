@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { isOwnComputer } from '../../../design/share/own-computer.ts';
+import { isLocalOnlyUrl } from '../../../design/share/own-computer.ts';
 import { pageAddress } from '../../platform/page-address.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useSession } from '../../platform/react/workspace.tsx';
@@ -17,7 +17,7 @@ export function CopyByHand(): ReactNode {
     <Dialog title={t('byHand.title')} onClose={() => set({ dialog: null })}>
       <TextField
         label={t('byHand.label')}
-        hint={isOwnComputer(pageAddress()) ? t('onlyHere') : undefined}
+        hint={isLocalOnlyUrl(pageAddress()) ? t('onlyHere') : undefined}
         mono
         readOnly
         value={text ?? ''}

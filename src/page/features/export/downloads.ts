@@ -1,10 +1,10 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import { fileSlug } from '../../../format/slug.ts';
-import { carriedDesign } from '../../../picture/files/job.ts';
+import { designToEmbed } from '../../../picture/files/job.ts';
 import { connectionCsv } from '../../../report/connection-table.ts';
 import { designPageFile, type PageFormat } from '../../../report/page-file.ts';
 import { saveFile } from '../../platform/files.ts';
-import { pageFoot } from '../../platform/formatted-design.ts';
+import { documentFooterOf } from '../../platform/formatted-design.ts';
 import { runJob } from '../../platform/jobs/client.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
 
@@ -22,7 +22,7 @@ const fileTypes = {
 /**
  * Downloads the design document (“Page for Word”) in `format`. Errors are shown as a notification.
  */
-export async function downloadPage(
+export async function downloadDesignDocument(
   { document, session, preferences }: Workspace,
   format: PageFormat,
 ): Promise<void> {
@@ -31,9 +31,9 @@ export async function downloadPage(
   try {
     const page = await runJob('documentPage', { topology, language });
     const carry = format === 'html' && preferences.getState().carryDesign;
-    const { carried, notes } = carriedDesign(topology, carry);
+    const { carried, notes } = designToEmbed(topology, carry);
     const [extension, type] = fileTypes[format];
-    const text = designPageFile(format, page, pageFoot(topology, language), carried?.word);
+    const text = designPageFile(format, page, documentFooterOf(topology, language), carried?.word);
     saveFile(`${fileSlug(topology.metadata.name, 'design')}.${extension}`, text, type);
     for (const note of notes) notify('warning', note);
   } catch (error) {

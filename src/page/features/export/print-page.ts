@@ -1,10 +1,10 @@
 import { hasContent } from '../../../design/model/has-content.ts';
 import { message, type Language } from '../../../design/model/message.ts';
 import { heading, type Block } from '../../../report/blocks/block.ts';
-import { spansOf, type Inline } from '../../../report/blocks/inline.ts';
-import { designPage } from '../../../report/design-page.ts';
+import { renderTextSpans, type Inline } from '../../../report/blocks/inline.ts';
+import { designSummaryPage } from '../../../report/design-page.ts';
 import type { SvgElement } from '../../../format/svg-element.ts';
-import { pageFoot } from '../../platform/formatted-design.ts';
+import { documentFooterOf } from '../../platform/formatted-design.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
 import styles from './print.module.css';
 
@@ -23,14 +23,14 @@ export function preparePrintPage({ document: design, session }: Workspace): void
   paper?.remove();
   if (!hasContent(topology)) return;
   try {
-    const page = designPage(topologyIndex(topology), language);
+    const page = designSummaryPage(topologyIndex(topology), language);
     const toNodes = (blocks: readonly Block[]) =>
       blocks.map((block) => blockToNode(block, language));
     paper = createHtmlElement('article', [
       ...toNodes([heading(1, page.title), ...page.lead]),
       createSvgNode(page.picture.drawing),
       ...toNodes([...page.tables, ...page.problems]),
-      createHtmlElement('small', [pageFoot(topology, language).date]),
+      createHtmlElement('small', [documentFooterOf(topology, language).date]),
     ]);
     paper.className = styles['paper'] ?? '';
     document.body.append(paper);
@@ -59,7 +59,7 @@ function blockToNode(block: Block, language: Language): Node | string {
   const textElement = (tag: string, text: Inline): Node =>
     createHtmlElement(
       tag,
-      spansOf(text, language).map(({ text: words, code = false, strong = false }) =>
+      renderTextSpans(text, language).map(({ text: words, code = false, strong = false }) =>
         code || strong ? createHtmlElement(code ? 'code' : 'b', [words]) : words,
       ),
     );
@@ -83,7 +83,7 @@ function blockToNode(block: Block, language: Language): Node | string {
           block.rows.map((row) => listElement('tr', 'td', row)),
         ),
       ]);
-    // `designPage` produces no other kinds of block.
+    // `designSummaryPage` produces no other kinds of block.
     default:
       return '';
   }

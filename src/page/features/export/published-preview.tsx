@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { svgMarkup } from '../../../format/svg-element.ts';
-import { drawnJob } from '../../../picture/files/drawn/drawn-job.ts';
+import { preparePictureExport } from '../../../picture/files/drawn/drawn-job.ts';
 import { browserPainter } from '../../platform/browser-painter.ts';
 import { useSession, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -8,7 +8,7 @@ import { texts } from './texts.ts';
 import type { PictureChoices } from '../../platform/react/drawn-options.ts';
 
 /** A preview of the exported picture. */
-export function PublishedPreview({ options }: { readonly options: PictureChoices }): ReactNode {
+export function ExportPicturePreview({ options }: { readonly options: PictureChoices }): ReactNode {
   const t = useTexts(texts);
   const url = useImageUrl(usePictureSvg(options));
   return url !== null && <img src={url} alt={t('picture.preview')} />;
@@ -20,7 +20,12 @@ function usePictureSvg(options: PictureChoices): string {
   return useMemo(() => {
     // Reuses the verdict from the worker (`known`) instead of computing it. The picture is drawn
     // again when it arrives.
-    const job = drawnJob(index, { ...options, carry: false }, browserPainter, known ?? null);
+    const job = preparePictureExport(
+      index,
+      { ...options, carry: false },
+      browserPainter,
+      known ?? null,
+    );
     return svgMarkup(job.draw(options.theme));
   }, [index, options, known]);
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { buildBundle } from '../../../bundle/bundle.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { notesOf } from './file-notes.ts';
+import { fileRemarksOf } from './file-notes.ts';
 
 const bundle = buildBundle(
   topology()
@@ -17,7 +17,7 @@ const bundle = buildBundle(
   { language: 'en' },
 );
 const remarksText = (path: string, what: 'notes' | 'limits'): string =>
-  notesOf(bundle, path)
+  fileRemarksOf(bundle, path)
     [what].map(({ message }) => renderMessage(message, 'en'))
     .join('\n');
 

@@ -10,7 +10,7 @@ export interface FileRemarks {
  * The remarks on the file at `path`. A limit of a tool or cloud provider applies to every file in
  * its folder.
  */
-export function notesOf({ notes, limits }: Bundle, path: string): FileRemarks {
+export function fileRemarksOf({ notes, limits }: Bundle, path: string): FileRemarks {
   const folder = /^(?:tools|cloud)\/[^/]+\//.exec(path)?.[0];
   const isAbout = ({ paths }: Remark): boolean => paths.includes(path);
   return {

@@ -11,7 +11,7 @@ import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { baseName } from './file-groups.ts';
 import { FileLines } from './file-lines.tsx';
-import { notesOf } from './file-notes.ts';
+import { fileRemarksOf } from './file-notes.ts';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
 
@@ -47,7 +47,7 @@ export function FileView({ bundle, path, query, onBack }: FileViewProps): ReactN
     joinWithAnd(twins.slice(0, mostNames).map((each) => each.name)),
     language,
   );
-  const { notes, limits } = notesOf(bundle, path);
+  const { notes, limits } = fileRemarksOf(bundle, path);
   const absent = bundle.absent.find((each) => each.path === path);
   return (
     <section className={styles['file']} aria-label={path}>

@@ -3,10 +3,10 @@ import { useDeferredValue, useState, type ReactNode } from 'react';
 import { createStore, useStore } from 'zustand';
 import type { DesignBundle } from '../../../bundle/design-bundle.ts';
 import { installers } from '../../../design/model/installer.ts';
-import { inWords } from '../../../design/model/properties.ts';
+import { translateLabel } from '../../../design/model/properties.ts';
 import { installerIds } from '../../../design/model/schema/cluster.ts';
 import { useMedia } from '../../platform/react/media.ts';
-import { useColumn } from '../../platform/react/narrow.ts';
+import { useSingleColumn } from '../../platform/react/narrow.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useDocument, useLanguage, useSession } from '../../platform/react/workspace.tsx';
@@ -15,7 +15,7 @@ import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { BareSelect } from '../../ui/select.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
 import { testIds } from '../../ui/test-ids.ts';
-import { BundleButtons, ReadinessLine, NextStep } from './bundle-state.tsx';
+import { BundleButtons, ReadinessLine, BundleNextStep } from './bundle-state.tsx';
 import { pathToShow } from './file-groups.ts';
 import { FileList } from './file-list.tsx';
 import { FileView } from './file-view.tsx';
@@ -63,7 +63,7 @@ function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode
   const [typed, setTyped] = useState('');
   const query = useDeferredValue(typed.trim());
   // A phone has room for the list or for one file.
-  const isColumn = useColumn();
+  const isColumn = useSingleColumn();
   const [isReading, setIsReading] = useState(false);
   const fitsHead = useMedia('(width >= 1100px)');
   const path = pathToShow(bundle, chosen);
@@ -75,7 +75,7 @@ function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode
         label={t('installer')}
         options={installerIds.map((value) => ({
           value,
-          label: inWords(installers[value].name, language),
+          label: translateLabel(installers[value].name, language),
         }))}
         value={installer}
         onChange={(next) =>
@@ -106,7 +106,7 @@ function BundleBrowser({ bundle }: { readonly bundle: DesignBundle }): ReactNode
         footer={
           <div className={styles['footer']}>
             {!fitsHead && <ReadinessLine {...about} />}
-            {showsList && <NextStep {...about} />}
+            {showsList && <BundleNextStep {...about} />}
             {!fitsHead && <BundleButtons {...about} />}
           </div>
         }

@@ -2,14 +2,14 @@ import type { ReactNode } from 'react';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useDocument, useLanguage, useSession } from '../../platform/react/workspace.tsx';
-import { NextStep, ReadinessLine, ZipButton } from './bundle-state.tsx';
+import { BundleNextStep, ReadinessLine, ZipButton } from './bundle-state.tsx';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
 
 /**
  * The readiness line, download button and next step of the zip, for use outside the Files panel.
  */
-export function useZipOffer(): Record<'state' | 'button' | 'nextStep', ReactNode> {
+export function useZipDownloadControls(): Record<'state' | 'button' | 'nextStep', ReactNode> {
   const t = useTexts(texts);
   const language = useLanguage();
   const topology = useDocument((state) => state.topology);
@@ -25,7 +25,7 @@ export function useZipOffer(): Record<'state' | 'button' | 'nextStep', ReactNode
     button: <ZipButton bundle={bundle} />,
     nextStep: bundle !== null && (
       <div className={styles['sentence']}>
-        <NextStep bundle={bundle} />
+        <BundleNextStep bundle={bundle} />
       </div>
     ),
   };

@@ -7,9 +7,9 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import { dialogData } from '../../store/open-dialog.ts';
 import { FullWindow } from '../../ui/full-window.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { Designs } from './answer.tsx';
+import { SuggestedDesignList } from './answer.tsx';
 import styles from './goal.module.css';
-import { NoDesign } from './no-design.tsx';
+import { ImpossibleGoalNotice } from './no-design.tsx';
 import { GoalQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
 
@@ -43,9 +43,9 @@ export function GoalDialog(): ReactElement {
             <h2 aria-live="polite">{heading}</h2>
             {error !== null && <p role="alert">{t('failed')}</p>}
             {answer?.impossible === undefined ? (
-              answer !== undefined && <Designs answer={answer} />
+              answer !== undefined && <SuggestedDesignList answer={answer} />
             ) : (
-              <NoDesign impossible={answer.impossible} onChange={setGoal} />
+              <ImpossibleGoalNotice impossible={answer.impossible} onChange={setGoal} />
             )}
           </section>
         </div>

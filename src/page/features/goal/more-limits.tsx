@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { installers } from '../../../design/model/installer.ts';
-import { inWords } from '../../../design/model/properties.ts';
+import { translateLabel } from '../../../design/model/properties.ts';
 import { installerIds } from '../../../design/model/schema/cluster.ts';
 import { useLanguage } from '../../platform/react/workspace.tsx';
 import { mostGoalHosts } from '../../../verdict/goal/goal.ts';
@@ -9,14 +9,14 @@ import { ChoiceChips } from '../../ui/chips.tsx';
 import { NumberField } from '../../ui/number-field.tsx';
 import styles from './goal.module.css';
 import { GoalQuestion, type QuestionProps } from './question.tsx';
-import { RoundTrip } from './round-trip.tsx';
+import { RoundTripTimeField } from './round-trip.tsx';
 import { texts } from './texts.ts';
 
 const minutes = { tenMinutes: 10, oneHour: 60, anyTime: Infinity } as const;
 const durations = Object.keys(minutes) as readonly (keyof typeof minutes)[];
 
 /** Questions that most people need not answer. */
-export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
+export function AdvancedGoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const language = useLanguage();
   const { mostMinutes, nodes, zones } = goal;
@@ -28,7 +28,7 @@ export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
           label={t('limits.installer')}
           choices={installerIds.map((value) => ({
             value,
-            label: inWords(installers[value].name, language),
+            label: translateLabel(installers[value].name, language),
           }))}
           value={goal.installer ?? 'kubeadm'}
           onChange={(installer) => onChange({ ...goal, installer })}
@@ -54,7 +54,7 @@ export function MoreLimits({ goal, onChange }: QuestionProps): ReactElement {
       />
       {zones.length > 1 && (
         <>
-          {goal.kind !== 'region' && <RoundTrip goal={goal} onChange={onChange} />}
+          {goal.kind !== 'region' && <RoundTripTimeField goal={goal} onChange={onChange} />}
           {zones.map((zone, at) => (
             <NumberField
               // oxlint-disable-next-line react/no-array-index-key -- a name changes while it is typed

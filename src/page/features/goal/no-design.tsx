@@ -14,7 +14,7 @@ interface NoDesignProps {
 }
 
 /** Why nothing fits, and the changes of the goal that help, as buttons. */
-export function NoDesign({ impossible, onChange }: NoDesignProps): ReactElement {
+export function ImpossibleGoalNotice({ impossible, onChange }: NoDesignProps): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const { proof, reason, remedies } = impossible;

@@ -10,7 +10,7 @@ import type { QuestionProps } from './question.tsx';
 import { texts } from './texts.ts';
 
 /** A field for pasting the user's existing hosts. The suggested designs then use these hosts. */
-export function OwnHosts({ goal, onChange }: QuestionProps): ReactElement {
+export function ExistingHostsField({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const [text, setText] = useState('');

@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from 'react';
 import type { Goal } from '../../../verdict/goal/goal.ts';
-import { zoneNoun } from '../../../verdict/analysis/words.ts';
+import { domainKindNoun } from '../../../verdict/analysis/words.ts';
 import type { ZoneKind } from '../../../design/model/demand.ts';
 import { useText } from '../../platform/react/workspace.tsx';
 import styles from './goal.module.css';
@@ -20,7 +20,7 @@ export function GoalQuestion(props: { title: string; children: ReactNode }): Rea
 }
 
 /** The singular and plural noun for `kind`, such as “rack” and “racks”. */
-export function useZoneWords(kind: ZoneKind): { readonly zone: string; readonly zones: string } {
+export function useZoneNouns(kind: ZoneKind): { readonly zone: string; readonly zones: string } {
   const { pick } = useText();
-  return { zone: pick(zoneNoun(kind)), zones: pick(zoneNoun(kind, 2)) };
+  return { zone: pick(domainKindNoun(kind)), zones: pick(domainKindNoun(kind, 2)) };
 }

@@ -1,7 +1,7 @@
 import { Minus, Plus } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Survival, ZoneKind } from '../../../design/model/demand.ts';
-import { mostGoalHosts, withKind, type Goal } from '../../../verdict/goal/goal.ts';
+import { mostGoalHosts, withZoneKind, type Goal } from '../../../verdict/goal/goal.ts';
 import { cluster } from '../../../design/model/properties/settings.ts';
 import { environments, zoneKinds } from '../../../design/model/topology.ts';
 import { useText } from '../../platform/react/workspace.tsx';
@@ -10,20 +10,20 @@ import { Chip, Chips, ChoiceChips } from '../../ui/chips.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { NumberField } from '../../ui/number-field.tsx';
 import styles from './goal.module.css';
-import { MoreLimits } from './more-limits.tsx';
+import { AdvancedGoalQuestions } from './more-limits.tsx';
 import { NetworkQuestions } from './network-questions.tsx';
-import { OwnHosts } from './own-hosts.tsx';
-import { GoalQuestion, useZoneWords, type QuestionProps } from './question.tsx';
-import { Regions } from './round-trip.tsx';
+import { ExistingHostsField } from './own-hosts.tsx';
+import { GoalQuestion, useZoneNouns, type QuestionProps } from './question.tsx';
+import { RegionLatencyFields } from './round-trip.tsx';
 import { texts } from './texts.ts';
-import { ZoneNames } from './zone-names.tsx';
+import { ZoneNameFields } from './zone-names.tsx';
 
 /** The form for the goal. Each change recomputes the designs, so there is no submit button. */
 export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const { pick } = useText();
   const set = (patch: Partial<Goal>): void => onChange({ ...goal, ...patch });
-  const words = useZoneWords(goal.kind);
+  const words = useZoneNouns(goal.kind);
   const choices = cluster.rows.environment.choices;
   return (
     <form className={styles['questions']} onSubmit={(event) => event.preventDefault()}>
@@ -40,12 +40,12 @@ export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
             label={t('zones.kind')}
             choices={zoneKinds.map((value) => ({ value, label: t(`zones.kinds.${value}`) }))}
             value={goal.kind}
-            onChange={(kind) => onChange(withKind(goal, kind))}
+            onChange={(kind) => onChange(withZoneKind(goal, kind))}
           />
         </div>
-        <ZoneNames goal={goal} onChange={onChange} />
-        {goal.kind === 'region' && <Regions goal={goal} onChange={onChange} />}
-        <OwnHosts goal={goal} onChange={onChange} />
+        <ZoneNameFields goal={goal} onChange={onChange} />
+        {goal.kind === 'region' && <RegionLatencyFields goal={goal} onChange={onChange} />}
+        <ExistingHostsField goal={goal} onChange={onChange} />
       </GoalQuestion>
       <GoalQuestion title={t('hosts.question')}>
         <HostLimitField value={goal.mostHosts} onChange={(mostHosts) => set({ mostHosts })} />
@@ -59,7 +59,7 @@ export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {
         />
       </GoalQuestion>
       <NetworkQuestions goal={goal} onChange={onChange} />
-      <MoreLimits goal={goal} onChange={onChange} />
+      <AdvancedGoalQuestions goal={goal} onChange={onChange} />
     </form>
   );
 }
@@ -70,7 +70,7 @@ function FailureChips(props: {
   onChange: (survive: Survival) => void;
 }): ReactElement {
   const t = useTexts(texts);
-  const words = useZoneWords(props.kind);
+  const words = useZoneNouns(props.kind);
   const { hosts, zones, hostToo } = props.survive;
   const set = (patch: Partial<Survival>): void => props.onChange({ ...props.survive, ...patch });
   const chip = (label: string, pressed: boolean, on: Partial<Survival>, off: Partial<Survival>) => (

@@ -1,25 +1,25 @@
 import type { ReactElement } from 'react';
 import { azureRegions } from '../../../verdict/goal/azure-regions.ts';
-import { isUnnamed, mostGoalZones, zonesNamed } from '../../../verdict/goal/goal.ts';
+import { hasDefaultZoneName, mostGoalZones, zonesNamed } from '../../../verdict/goal/goal.ts';
 import { roundTripRange } from '../../../verdict/goal/round-trips.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Menu, MenuEntries } from '../../ui/menu.tsx';
 import { NumberField } from '../../ui/number-field.tsx';
 import styles from './goal.module.css';
-import { useZoneWords, type QuestionProps } from './question.tsx';
+import { useZoneNouns, type QuestionProps } from './question.tsx';
 import { texts } from './texts.ts';
 
 /**
  * The field for the round-trip time between zones. Its placeholder shows the range that is assumed
  * while it is empty.
  */
-export function RoundTrip({ goal, onChange }: QuestionProps): ReactElement {
+export function RoundTripTimeField({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const range = roundTripRange({ ...goal, roundTrip: undefined });
   return (
     <NumberField
-      label={t('limits.roundTrip', useZoneWords(goal.kind))}
+      label={t('limits.roundTrip', useZoneNouns(goal.kind))}
       value={goal.roundTrip ?? null}
       placeholder={range === undefined ? t('limits.unknown') : [...new Set(range)].join('–')}
       min={0}
@@ -41,10 +41,10 @@ export function RoundTrip({ goal, onChange }: QuestionProps): ReactElement {
  * Asks for the round-trip time between regions. The user types it, or chooses Azure regions, whose
  * times are known.
  */
-export function Regions({ goal, onChange }: QuestionProps): ReactElement {
+export function RegionLatencyFields({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const { zones, environment } = goal;
-  const unnamed = zones.findIndex(isUnnamed);
+  const unnamed = zones.findIndex(hasDefaultZoneName);
   const choose = (name: string): void =>
     onChange({
       ...goal,
@@ -71,7 +71,7 @@ export function Regions({ goal, onChange }: QuestionProps): ReactElement {
           }
         />
       )}
-      {zones.length > 1 && <RoundTrip goal={goal} onChange={onChange} />}
+      {zones.length > 1 && <RoundTripTimeField goal={goal} onChange={onChange} />}
     </div>
   );
 }

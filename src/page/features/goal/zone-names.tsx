@@ -5,15 +5,15 @@ import { limits } from '../../../design/model/topology.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import styles from './goal.module.css';
-import { useZoneWords, type QuestionProps } from './question.tsx';
+import { useZoneNouns, type QuestionProps } from './question.tsx';
 import { texts } from './texts.ts';
 
 /** The zones, each with its name in a field. */
-export function ZoneNames({ goal, onChange }: QuestionProps): ReactElement {
+export function ZoneNameFields({ goal, onChange }: QuestionProps): ReactElement {
   const t = useTexts(texts);
   const list = useRef<HTMLDivElement>(null);
   const { zones, kind } = goal;
-  const words = useZoneWords(kind);
+  const words = useZoneNouns(kind);
   const add = (): void =>
     onChange({ ...goal, zones: [...zones, ...zonesNamed([freeZoneName(goal)])] });
   const remove = (at: number): void => {

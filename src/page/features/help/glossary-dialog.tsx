@@ -7,7 +7,7 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { ReaderDialog } from '../../ui/reader-dialog.tsx';
-import { searchTerms } from './search-terms.ts';
+import { searchGlossary } from './search-terms.ts';
 import { TermIcon } from './term-icon.tsx';
 import { TermPage } from './term-page.tsx';
 import { texts } from './texts.ts';
@@ -20,7 +20,7 @@ export function GlossaryDialog(): ReactNode {
   const chosen = useSession(({ dialog }) => dialogData(dialog, 'glossary')?.term);
   const set = useSession((state) => state.set);
   const [query, setQuery] = useState('');
-  const groups = useMemo(() => searchTerms(query), [query]);
+  const groups = useMemo(() => searchGlossary(query), [query]);
   return (
     <ReaderDialog
       title={t('title')}

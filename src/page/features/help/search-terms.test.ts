@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { searchTerms } from './search-terms.ts';
+import { searchGlossary } from './search-terms.ts';
 
 const foundIds = (query: string): string[] =>
-  searchTerms(query).flatMap(({ terms }) => terms.map(({ id }) => id));
+  searchGlossary(query).flatMap(({ terms }) => terms.map(({ id }) => id));
 
 it('finds a term by words of either language, in any order and case', () => {
   expect(foundIds('QUORUM etcd')).toContain('quorum');
@@ -11,7 +11,7 @@ it('finds a term by words of either language, in any order and case', () => {
 });
 
 it('lists all without a query, and leaves out groups without a match', () => {
-  expect(searchTerms(' ').length).toBeGreaterThan(1);
-  expect(searchTerms('keepalived')).toHaveLength(1);
-  expect(searchTerms('no such word')).toEqual([]);
+  expect(searchGlossary(' ').length).toBeGreaterThan(1);
+  expect(searchGlossary('keepalived')).toHaveLength(1);
+  expect(searchGlossary('no such word')).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { termGroups, type TermGroup } from '../../../help/glossary/terms.ts';
 import { inLanguage, languages } from '../../../design/model/message.ts';
 
 /** Finds terms that contain all words of the query, in either language. Keeps the groups. */
-export function searchTerms(query: string): readonly TermGroup[] {
+export function searchGlossary(query: string): readonly TermGroup[] {
   const words = query.toLowerCase().split(/\s+/).filter(Boolean);
   return termGroups
     .map((group) => ({

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import type { Command } from '../../../design/commands/command.ts';
-import { addAnother } from '../../../design/commands/layers/count-layer.ts';
+import { planAddSimilarHost } from '../../../design/commands/layers/count-layer.ts';
 import { possibleOffers } from '../../../design/commands/offers/offer.ts';
-import { copyPart } from '../../../design/commands/parts/copy-part.ts';
+import { copySelectedElements } from '../../../design/commands/parts/copy-part.ts';
 import { planDuplicate, planPaste } from '../../../design/commands/parts/plan-paste.ts';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
@@ -12,7 +12,7 @@ import { topology } from '../../../testing/topology-builder.ts';
 import { familiesWithFixes } from '../../../verdict/advice/diagnostic-fixes.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
 import { paletteItems } from '../../store/place-item.ts';
-import { additionTo } from '../../store/plan-addition.ts';
+import { planPaletteDrop } from '../../store/plan-addition.ts';
 import { isExample } from '../../../design/model/examples.ts';
 
 /**
@@ -46,17 +46,19 @@ const asSingleEdits = (commands: readonly (Command | undefined)[]): Edits =>
 
 const ways: Readonly<Record<string, (index: TopologyIndex) => Edits>> = {
   drop: (index) =>
-    asSingleEdits(paletteItems.map((item) => additionTo(index, item, {}, () => true).command)),
+    asSingleEdits(paletteItems.map((item) => planPaletteDrop(index, item, {}, () => true).command)),
   duplicate: (index) =>
     asSingleEdits([...index.elements.keys()].map((id) => planDuplicate(index, [id]))),
   paste: (index) => {
     const parts = [[...index.hosts.keys()], [...index.elements.keys()]].map((ids) =>
-      copyPart(index, ids),
+      copySelectedElements(index, ids),
     );
     return asSingleEdits(parts.map((part) => planPaste(index, part, {})));
   },
   grow: (index) =>
-    asSingleEdits(index.topology.components.map((component) => addAnother(index, component))),
+    asSingleEdits(
+      index.topology.components.map((component) => planAddSimilarHost(index, component)),
+    ),
   fix: (index) => runDiagnostics(index).flatMap(({ fix }) => (fix ? [fix.commands] : [])),
   offer: (index) =>
     familiesWithFixes

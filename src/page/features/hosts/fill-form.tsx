@@ -38,7 +38,7 @@ export interface FillFormProps {
 /**
  * The form that assigns addresses from a CIDR. Table and canvas preview them while the user types.
  */
-export function FillForm({ onPreview, onClose }: FillFormProps): ReactElement {
+export function AddressFillForm({ onPreview, onClose }: FillFormProps): ReactElement {
   const t = useTexts(texts);
   const edit = useEdit();
   const { session } = useWorkspace();

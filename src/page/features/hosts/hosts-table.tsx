@@ -25,7 +25,7 @@ import { HostRowView } from './host-row.tsx';
 import styles from './hosts.module.css';
 import { CellErrorRows } from './reasons.tsx';
 import type { ClusterRow, HostRow } from './rows.ts';
-import { useTable } from './table-context.ts';
+import { useHostsTable } from './table-context.ts';
 import { TextCell } from './text-cell.tsx';
 import { texts } from './texts.ts';
 
@@ -43,7 +43,7 @@ export interface HostsTableProps {
  */
 export function HostsTable({ rows, scroller }: HostsTableProps): ReactElement {
   const t = useTexts(texts);
-  const { caret } = useTable();
+  const { caret } = useHostsTable();
   const at = rows.findIndex(({ cells }) =>
     Object.values(cells).some(({ key }) => key === caret.at),
   );
@@ -133,7 +133,7 @@ export function AddHost(): ReactElement {
   const { language } = useText();
   const workspace = useWorkspace();
   const actions = useActions();
-  const { caret, readOnly } = useTable();
+  const { caret, readOnly } = useHostsTable();
   const made = useRef<string | undefined>(undefined);
   const add = async (kind: (typeof addable)[number]): Promise<void> => {
     const { document, session } = workspace;
@@ -187,7 +187,7 @@ export function ClusterTable({ rows }: { rows: readonly ClusterRow[] }): ReactNo
 function ClusterRowView({ cell, why }: ClusterRow): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
-  const { caret } = useTable();
+  const { caret } = useHostsTable();
   // Enter does not accept an example DNS name, so the row explains that while it has the focus.
   const isStuck = caret.at === cell.key && cell.open !== undefined && isExampleName(cell.value);
   return (

@@ -4,19 +4,19 @@ import { softwareInCell } from '../../../design/commands/table/programs.ts';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import type { Command } from '../../../design/commands/command.ts';
 import type { Table } from '../../../design/commands/table/column-fields.ts';
-import { replacesHosts, withListedHosts } from '../../../design/commands/table/draw-list.ts';
+import { shouldReplaceHosts, withListedHosts } from '../../../design/commands/table/draw-list.ts';
 import {
   pasteLabel,
-  planTable,
+  planTablePaste,
   type TablePlan,
 } from '../../../design/commands/table/plan-table.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import {
-  designOfList,
-  editsOfList,
-  withoutEarlierDoubts,
+  importPastedHostList,
+  hostListPasteCommands,
+  withoutSupersededLeftOut,
 } from '../../../import/open/pasted-list.ts';
-import { readList } from '../../../import/configs/tools/read-list.ts';
+import { parseHostList } from '../../../import/configs/tools/read-list.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { SegmentedControl } from '../../ui/segmented-control.tsx';
 import styles from './paste.module.css';
@@ -42,7 +42,7 @@ const mostNames = 12;
  * Plans how a pasted list is applied: by adding its hosts, or by replacing those of the design.
  * `choice` is the control to switch, shown if both are possible.
  */
-export function useListUse(
+export function usePastedListPlan(
   topology: Topology,
   pasted: PastedList | undefined,
 ): {
@@ -61,13 +61,13 @@ export function useListUse(
   const listed = alone?.listed;
   const isEmpty = topology.hosts.length + topology.failureDomains.length === 0;
   const isReplacing =
-    listed !== undefined && (chosen ? chosen === 'replace' : replacesHosts(topology, listed));
+    listed !== undefined && (chosen ? chosen === 'replace' : shouldReplaceHosts(topology, listed));
   const list = useMemo(
-    () => pasted && readList(pasted.table, pasted.choices, isReplacing ? undefined : topology),
+    () => pasted && parseHostList(pasted.table, pasted.choices, isReplacing ? undefined : topology),
     [pasted, isReplacing, topology],
   );
   const plan = useMemo(
-    () => list && (isReplacing ? hostReplacementPlan(list) : planTable(topology, list.rows)),
+    () => list && (isReplacing ? hostReplacementPlan(list) : planTablePaste(topology, list.rows)),
     [isReplacing, list, topology],
   );
   const taken =
@@ -81,9 +81,13 @@ export function useListUse(
       ? {
           type: 'restore-version',
           label,
-          topology: withListedHosts(withoutEarlierDoubts(topology, list), listed, namesSoftware),
+          topology: withListedHosts(
+            withoutSupersededLeftOut(topology, list),
+            listed,
+            namesSoftware,
+          ),
         }
-      : { type: 'batch', label, commands: editsOfList(topology, list, plan) };
+      : { type: 'batch', label, commands: hostListPasteCommands(topology, list, plan) };
     const result = applyCommand(topology, command);
     // A refused command is returned too. The dialog shows the reason when the user applies it.
     return { command, after: result.ok ? result.topology : topology };
@@ -136,7 +140,7 @@ function useHostListAsDesign(pasted: PastedList | undefined) {
   useEffect(() => {
     if (pasted === undefined) return undefined;
     let isCurrent = true;
-    void designOfList(pasted.text, pasted.choices).then(
+    void importPastedHostList(pasted.text, pasted.choices).then(
       (listed) => isCurrent && setAlone({ pasted, listed }),
     );
     return () => {

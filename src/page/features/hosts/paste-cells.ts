@@ -1,12 +1,15 @@
 import type { Command } from '../../../design/commands/command.ts';
-import { mostFit, type ColumnFields } from '../../../design/commands/table/column-fields.ts';
-import { pasteLabel, planTable } from '../../../design/commands/table/plan-table.ts';
+import {
+  mostCellsFitField,
+  type ColumnFields,
+} from '../../../design/commands/table/column-fields.ts';
+import { pasteLabel, planTablePaste } from '../../../design/commands/table/plan-table.ts';
 import { readTable } from '../../../design/commands/table/read-table.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
-import { readList } from '../../../import/configs/tools/read-list.ts';
+import { parseHostList } from '../../../import/configs/tools/read-list.ts';
 import type { HostsCell } from '../../store/hosts-cell.ts';
-import { writeCell } from './cells.ts';
+import { cellEditCommand } from './cells.ts';
 import { hostRows, type HostRow } from './rows.ts';
 
 const texts = localizedTexts({
@@ -26,7 +29,7 @@ export type PastedCells =
  * Decides what to do with text that is pasted into the cell `at`. Rows are matched to hosts by
  * name, or otherwise fill the table downwards from that cell.
  */
-export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): PastedCells {
+export function planCellPaste(index: TopologyIndex, at: HostsCell, text: string): PastedCells {
   const rows = hostRows(index);
   const first = rows.findIndex(({ id }) => id === at.element);
   if (first < 0 || !/[\t\n]/.test(text.trim())) return { is: 'text' };
@@ -36,9 +39,9 @@ export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): P
   const names = new Set(rows.map(({ cells }) => cells.name.value.toLowerCase()));
   const named = table.rows.map((row) => row[table.fields.indexOf('name')]?.toLowerCase() ?? '');
   if (table.fields.length > 1 && named.some((name) => names.has(name))) {
-    const plan = planTable(
+    const plan = planTablePaste(
       index.topology,
-      readList(table, { mergedRoles: false }, index.topology).rows,
+      parseHostList(table, { mergedRoles: false }, index.topology).rows,
     );
     const isPlain = plan.rows.every(({ change }) => change === 'change' || change === 'same');
     return isPlain && plan.command !== undefined
@@ -60,7 +63,7 @@ export function pasteCells(index: TopologyIndex, at: HostsCell, text: string): P
       ? fillRowsDown(index, below, table.rows, table.fields)
       : { is: 'list' };
   }
-  if (table.fields.length > 1 && !mostFit(lines, 0, 'address')) return { is: 'list' };
+  if (table.fields.length > 1 && !mostCellsFitField(lines, 0, 'address')) return { is: 'list' };
   if (lines.length > below.length) {
     return {
       is: 'refused',
@@ -87,7 +90,7 @@ function fillRowsDown(
       const value = line[fields.indexOf(what)] ?? '';
       // Any host accepts an interface, even if its row has no interface cell.
       const isThere = what === 'interface' ? index.hosts.has(element) : cells?.[what] !== undefined;
-      return value === '' || !isThere ? [] : [writeCell(index, { what, element }, value)];
+      return value === '' || !isThere ? [] : [cellEditCommand(index, { what, element }, value)];
     });
   });
   return { is: 'edit', command: { type: 'batch', label: pasteLabel(lines.length), commands } };

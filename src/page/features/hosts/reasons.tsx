@@ -4,8 +4,8 @@ import { useText } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
 import styles from './hosts.module.css';
 import type { HostsTableCell } from './rows.ts';
-import { useTable } from './table-context.ts';
-import { reasonId } from './text-cell.tsx';
+import { useHostsTable } from './table-context.ts';
+import { cellErrorId } from './text-cell.tsx';
 
 /** An error line below a row for each invalid cell, with a button if there is a safe fix. */
 export function CellErrorRows({
@@ -17,7 +17,7 @@ export function CellErrorRows({
 }): ReactNode {
   const { say } = useText();
   const edit = useEdit();
-  const { errors, refusals, readOnly, caret } = useTable();
+  const { errors, refusals, readOnly, caret } = useHostsTable();
   return cells.map(({ key }) => {
     const error = refusals.has(key) ? undefined : errors.get(key);
     const reason = error === undefined ? refusals.get(key) : say(error.texts.message);
@@ -26,7 +26,7 @@ export function CellErrorRows({
     return (
       <tr key={key} className={styles['reason']}>
         <td colSpan={span}>
-          <span id={reasonId(key)} role={error === undefined ? 'alert' : undefined}>
+          <span id={cellErrorId(key)} role={error === undefined ? 'alert' : undefined}>
             {reason}
           </span>
           {fix !== undefined && (

@@ -25,7 +25,7 @@ export interface HostsTableState {
 
 export const TableContext = createContext<HostsTableState | null>(null);
 
-export function useTable(): HostsTableState {
+export function useHostsTable(): HostsTableState {
   const table = use(TableContext);
   if (table === null) throw new Error('TableContext is missing');
   return table;

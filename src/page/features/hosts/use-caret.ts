@@ -15,7 +15,7 @@ export interface Caret {
  * Tracks and moves the focused cell of the table. It also focuses `session.askedCell`, which a
  * click outside the panel sets.
  */
-export function useCaret(root: RefObject<HTMLElement | null>): Caret {
+export function useCellFocus(root: RefObject<HTMLElement | null>): Caret {
   const { document, session } = useWorkspace();
   const [wish, setWish] = useState<{ key: string; does?: 'focus' | 'show' } | undefined>(() => {
     const [id] = session.getState().selection;

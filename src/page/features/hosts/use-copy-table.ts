@@ -1,4 +1,4 @@
-import { writeRows } from '../../../design/commands/table/write-rows.ts';
+import { elementsToTsv } from '../../../design/commands/table/write-rows.ts';
 import { message } from '../../../design/model/message.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { topologyIndex, useWorkspace } from '../../platform/react/workspace.tsx';
@@ -13,6 +13,6 @@ export function useCopyTable(): () => void {
   return () => {
     const index = topologyIndex(document.getState().topology);
     const ids = hostRows(index).map(({ id }) => id);
-    copy(writeRows(index, ids), message(copied));
+    copy(elementsToTsv(index, ids), message(copied));
   };
 }

@@ -8,7 +8,7 @@ import type { HostRow } from './rows.ts';
  *
  * @param caret key of the focused cell
  */
-export function useListedRows(all: readonly HostRow[], caret: string | undefined) {
+export function useFilteredHostRows(all: readonly HostRow[], caret: string | undefined) {
   const { session } = useWorkspace();
   const listed = useSession((state) => state.listedHosts);
   const showAll = useCallback(() => session.getState().set({ listedHosts: null }), [session]);

@@ -1,7 +1,7 @@
 import { useId, type ReactNode } from 'react';
 import {
-  applyClaimCommand,
-  isUndecided,
+  resolveConflictCommand,
+  isConflictUnresolved,
   type Claim,
   type Disagreement,
 } from '../../../import/disagreement.ts';
@@ -15,7 +15,9 @@ import { texts } from './texts.ts';
 export function useOpenDisagreements(all: readonly Disagreement[] = []): readonly Disagreement[] {
   const topology = useDocument((state) => state.topology);
   const confirmed = useSession((state) => state.imported?.confirmed);
-  return all.filter((each) => isUndecided(each, topology) && confirmed?.includes(each) !== true);
+  return all.filter(
+    (each) => isConflictUnresolved(each, topology) && confirmed?.includes(each) !== true,
+  );
 }
 
 /** Lists the values on which the imported files disagree. The user clicks the right one. */
@@ -42,7 +44,7 @@ function DisagreementQuestion({ disagreement }: { disagreement: Disagreement }):
   const answer = (claim: Claim): void => {
     const { imported, set } = session.getState();
     const isKept = about !== 'port' && claim === claims[0];
-    if (!isKept) edit(applyClaimCommand(disagreement, claim, document.getState().topology));
+    if (!isKept) edit(resolveConflictCommand(disagreement, claim, document.getState().topology));
     else if (imported !== null) {
       set({ imported: { ...imported, confirmed: [...(imported.confirmed ?? []), disagreement] } });
     }

@@ -12,9 +12,9 @@ import { Select } from '../../ui/select.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { Disagreements, useOpenDisagreements } from './disagreements.tsx';
 import styles from './import.module.css';
-import { readingName } from './reading-name.ts';
+import { importedKindLabel } from './reading-name.ts';
 import { ShapeList } from './shape-list.tsx';
-import { showReading } from './show-reading.ts';
+import { openImportResult } from './show-reading.ts';
 import { texts } from './texts.ts';
 
 export interface ImportPanelProps {
@@ -87,7 +87,7 @@ export function ImportPanel({ leftOut, questions, onAdd }: ImportPanelProps): Re
           corrections={reading.corrections}
           isEdited={unedited === undefined}
           onChange={(corrections) =>
-            showReading(workspace, imported, { chosen: reading.chosen, corrections }, true)
+            openImportResult(workspace, imported, { chosen: reading.chosen, corrections }, true)
           }
         />
       ) : (
@@ -126,7 +126,7 @@ function DesignSelect({ imported, chosen }: { imported: Imported; chosen: number
   const choose = (at: number): void => {
     const result = imported.candidates[at]?.result;
     setFailure(result?.ok === false && result.design === undefined ? result.failure : null);
-    showReading(workspace, imported, { chosen: at, corrections: new Map() }, true);
+    openImportResult(workspace, imported, { chosen: at, corrections: new Map() }, true);
   };
   return (
     <>
@@ -191,7 +191,7 @@ function ImportEvidenceList({ design }: { design: ImportedDesign }): ReactNode {
           design.elements.map(({ id, name, readAs, evidence }) => (
             <div key={`${id} ${readAs}`}>
               <dt>
-                {name} <span className={styles['quiet']}>{readingName(readAs, t)}</span>
+                {name} <span className={styles['quiet']}>{importedKindLabel(readAs, t)}</span>
               </dt>
               <dd className={styles['quiet']}>{say(evidence)}</dd>
             </div>

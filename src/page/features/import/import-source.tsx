@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
-import { mayListHosts, whyNoList } from '../../../design/commands/table/read-table.ts';
+import { mayListHosts, whyNoHostList } from '../../../design/commands/table/read-table.ts';
 import type { ImportFailure } from '../../../import/importer.ts';
-import { candidatesOf, isKnownText, readAnyFile } from '../../../import/open/read-any-file.ts';
+import { candidatesOf, hasKnownFormat, readAnyFile } from '../../../import/open/read-any-file.ts';
 import { parseFlowchart } from '../../platform/mermaid-parser.ts';
 import { useSession, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -12,7 +12,7 @@ import styles from './import.module.css';
 import { texts } from './texts.ts';
 
 /** A dialog for pasting a text or link to import. An error is shown with its line and column. */
-export function ImportSource({ onText }: { onText: (text: string) => void }): ReactNode {
+export function ImportTextDialog({ onText }: { onText: (text: string) => void }): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const set = useSession((state) => state.set);
@@ -76,8 +76,8 @@ export function ImportSource({ onText }: { onText: (text: string) => void }): Re
 async function importErrorOf(given: string, name: string): Promise<ImportFailure | 'none' | null> {
   // Copied text often lacks the final line break, which some programs require.
   const text = `${given.trimEnd()}\n`;
-  if (!isKnownText(text, '')) {
-    const message = whyNoList(text);
+  if (!hasKnownFormat(text, '')) {
+    const message = whyNoHostList(text);
     return message ? { message } : mayListHosts(text) ? null : 'none';
   }
   const reading = await readAnyFile(new TextEncoder().encode(text), name, parseFlowchart);

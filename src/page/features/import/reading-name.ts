@@ -5,7 +5,7 @@ import { texts } from './texts.ts';
  * The display name of the kinds that an imported shape was recognised as: `Master + etcd member`.
  * An unknown kind is shown unchanged.
  */
-export function readingName(reading: string, t: Translate<typeof texts>): string {
+export function importedKindLabel(reading: string, t: Translate<typeof texts>): string {
   return reading
     .split('+')
     .map((kind) => (hasKindLabel(kind) ? t(`kind.${kind}`) : kind))

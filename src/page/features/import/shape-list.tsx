@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { SegmentedControl } from '../../ui/segmented-control.tsx';
 import styles from './import.module.css';
-import { readingName } from './reading-name.ts';
+import { importedKindLabel } from './reading-name.ts';
 import { texts } from './texts.ts';
 
 const pageSize = 150;
@@ -140,7 +140,7 @@ function ShapeRow(props: {
         >
           {kindChoicesOf(shape).map((choice) => (
             <option key={choice} value={choice} disabled={choice === 'inside'}>
-              {readingName(choice, t)}
+              {importedKindLabel(choice, t)}
             </option>
           ))}
         </select>
@@ -189,7 +189,7 @@ function ShapeRow(props: {
       <span className={styles['quiet']}>
         {say(shape.evidence)}
         {alternatives.length > 0 &&
-          ` ${t('orElse', { names: alternatives.map((each) => readingName(each, t)).join(t('comma')) })}`}
+          ` ${t('orElse', { names: alternatives.map((each) => importedKindLabel(each, t)).join(t('comma')) })}`}
       </span>
     </li>
   );

@@ -1,5 +1,5 @@
-import { withKeptNotes } from '../../../import/kept-notes.ts';
-import { readDrawing } from '../../../import/mermaid/mermaid-file.ts';
+import { withExtrasInDescription } from '../../../import/kept-notes.ts';
+import { importParsedDiagram } from '../../../import/mermaid/mermaid-file.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import type { Imported, ChosenReading } from '../../store/imported.ts';
@@ -11,7 +11,7 @@ type Files = Pick<Imported, 'files' | 'candidates'>;
 /**
  * The import result that is identical to the open design. Undefined if the design was edited since.
  */
-export function uneditedReading({ document, session }: Workspace): ChosenReading | undefined {
+export function uneditedImportResult({ document, session }: Workspace): ChosenReading | undefined {
   const { topology } = document.getState();
   return session.getState().imported?.readings.find((each) => each.topology === topology);
 }
@@ -22,7 +22,7 @@ export function uneditedReading({ document, session }: Workspace): ChosenReading
  * @param again replaces the previous import of the files as one undo step. A design that was edited
  * since is never replaced.
  */
-export function showReading(
+export function openImportResult(
   workspace: Workspace,
   { files, candidates }: Files,
   { chosen, corrections }: Pick<ChosenReading, 'chosen' | 'corrections'>,
@@ -36,14 +36,14 @@ export function showReading(
   const candidate =
     drawing === undefined || corrections.size === 0
       ? original
-      : { ...original, ...readDrawing(drawing, line, [...corrections.values()]) };
+      : { ...original, ...importParsedDiagram(drawing, line, [...corrections.values()]) };
   const { design } = candidate.result;
   if (design === undefined) return;
-  const topology = withKeptNotes(design, language);
+  const topology = withExtrasInDescription(design, language);
   const label = message(texts.step, { file });
   const replaces =
     again &&
-    uneditedReading(workspace) !== undefined &&
+    uneditedImportResult(workspace) !== undefined &&
     document.getState().dispatch({ type: 'restore-version', label, topology }).ok;
   if (replaces) requestView('fit');
   else openDesign(topology);

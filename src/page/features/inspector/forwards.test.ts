@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { topology } from '../../../testing/topology-builder.ts';
-import { forwardsOf, forwardTargets, toggleForward, toggleMember } from './forwards.ts';
+import { forwardsOf, forwardTargets, toggleForward, toggleVipMember } from './forwards.ts';
 
 const document = topology().controlPlanes(2).loadBalancers(2).vip('10.0.0.100').build();
 const index = indexTopology(document);
@@ -26,12 +26,12 @@ describe('toggleForward', () => {
   });
 });
 
-describe('toggleMember', () => {
+describe('toggleVipMember', () => {
   it('removes a load balancer from its VIP and adds it again', () => {
-    const out = applyCommand(document, toggleMember('vip', 'lb2', false));
+    const out = applyCommand(document, toggleVipMember('vip', 'lb2', false));
     if (!out.ok) throw new Error('refused');
     expect(indexTopology(out.topology).vipsOf.get('lb2')).toBeUndefined();
-    const back = applyCommand(out.topology, toggleMember('vip', 'lb2', true));
+    const back = applyCommand(out.topology, toggleVipMember('vip', 'lb2', true));
     expect(back.ok && indexTopology(back.topology).vipsOf.get('lb2')?.[0]?.id).toBe('vip');
   });
 });

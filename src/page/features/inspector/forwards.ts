@@ -39,7 +39,7 @@ export function toggleForward(
 }
 
 /** Returns the command that adds a component to a VIP or kube-vip endpoint, or removes it. */
-export function toggleMember(endpoint: string, member: string, on: boolean): Command {
+export function toggleVipMember(endpoint: string, member: string, on: boolean): Command {
   return on
     ? { type: 'connect', from: member, to: endpoint }
     : { type: 'leave-endpoint', endpoint, member };

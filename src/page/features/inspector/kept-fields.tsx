@@ -1,8 +1,8 @@
 import { Trash2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import {
-  fieldLines,
-  withoutField,
+  flattenKubeadmFields,
+  withoutKubeadmField,
   type KubeadmFields,
 } from '../../../design/model/kubeadm-fields.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -12,11 +12,11 @@ import styles from './inspector.module.css';
 import { texts } from './texts.ts';
 
 /** Lists the kubeadm config fields that an import preserved. They can only be removed. */
-export function KeptFields(props: ControlProps): ReactElement | null {
+export function ImportedKubeadmFields(props: ControlProps): ReactElement | null {
   const t = useTexts(texts);
   const { label, hint } = useCommonFieldProps(props);
   const fields = props.subject.elements[0]?.[props.name] as KubeadmFields | undefined;
-  const lines = fieldLines(fields);
+  const lines = flattenKubeadmFields(fields);
   if (fields === undefined || lines.length === 0) return null;
   return (
     <fieldset className={styles['group']} data-testid="kept-fields">
@@ -33,7 +33,7 @@ export function KeptFields(props: ControlProps): ReactElement | null {
             icon={Trash2}
             size="s"
             label={t('removeValue', { value: name })}
-            onClick={() => void props.subject.write(props.name, withoutField(fields, path))}
+            onClick={() => void props.subject.write(props.name, withoutKubeadmField(fields, path))}
           />
         </div>
       ))}

@@ -6,13 +6,13 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import type { Membership } from '../../store/membership.ts';
 import { Button } from '../../ui/button.tsx';
 import { SegmentedControl } from '../../ui/segmented-control.tsx';
-import { useLabel, useWords } from './controls.tsx';
+import { usePropertyLabel, useTranslateWords } from './controls.tsx';
 import { ElementLinks, Section } from './parts.tsx';
 import { texts } from './texts.ts';
 
 /** Makes a link active or standby. A standby link is used only if no active one works. */
-export function ModeChoice({ link }: { link: ForwardsLink }): ReactElement {
-  const words = useWords();
+export function ActiveStandbySwitch({ link }: { link: ForwardsLink }): ReactElement {
+  const words = useTranslateWords();
   const edit = useEdit();
   const { label, choices } = properties.forwards.rows.mode;
   return (
@@ -33,12 +33,12 @@ export function ModeChoice({ link }: { link: ForwardsLink }): ReactElement {
 
 export function LinkForm({ link }: { link: Link }): ReactElement {
   const t = useTexts(texts);
-  const label = useLabel();
+  const label = usePropertyLabel();
   return (
     <Section title={t(`linkKinds.${link.kind}`)}>
       <ElementLinks label={label(link.kind, 'from')} ids={[link.from]} />
       <ElementLinks label={label(link.kind, 'to')} ids={[link.to]} />
-      {link.kind === 'forwards' && <ModeChoice link={link} />}
+      {link.kind === 'forwards' && <ActiveStandbySwitch link={link} />}
     </Section>
   );
 }

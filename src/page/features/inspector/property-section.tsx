@@ -2,11 +2,11 @@ import type { ReactElement, ReactNode } from 'react';
 import { toPercent } from '../../../verdict/analysis/exact/availability-text.ts';
 import type { Language } from '../../../design/model/message.ts';
 import {
-  inWords,
+  translateLabel,
   properties,
   propertyOf,
-  valueText,
-  valueType,
+  propertyValueLabel,
+  propertyValueType,
   type PropertyGroup,
   type Property,
 } from '../../../design/model/properties.ts';
@@ -16,7 +16,7 @@ import { controls } from './controls.tsx';
 import styles from './inspector.module.css';
 import { Section } from './parts.tsx';
 import { gibibyte, specialControls } from './special-controls.tsx';
-import { commonValue, shownRows, type FormSubject } from './subject.ts';
+import { commonValue, visibleProperties, type FormSubject } from './subject.ts';
 import { texts } from './texts.ts';
 
 /**
@@ -38,7 +38,7 @@ export function PropertyField({
   const property = label === undefined ? row : { ...row, short: label };
   const Control =
     property.control === undefined
-      ? controls[valueType(subject.owner, name).type]
+      ? controls[propertyValueType(subject.owner, name).type]
       : specialControls[property.control];
   return Control === undefined ? null : (
     <div className={styles['property']} data-property={`${subject.owner}.${name}`}>
@@ -49,13 +49,13 @@ export function PropertyField({
 
 /** The properties of a group. Without a group, those that come first in the form. */
 function propertiesInGroup({ owner, elements }: FormSubject, group?: PropertyGroup) {
-  return shownRows(owner, elements).filter(
+  return visibleProperties(owner, elements).filter(
     ([, row]) => row.group === group && row.control !== 'none',
   );
 }
 
 /** Whether the subject has editable properties outside all groups. */
-export function hasFields(subject: FormSubject): boolean {
+export function hasUngroupedFields(subject: FormSubject): boolean {
   return propertiesInGroup(subject).length > 0;
 }
 
@@ -152,7 +152,7 @@ function summaryValueText(
     return value === 0 ? undefined : `${value / gibibyte} GiB`;
   }
   if (typeof value === 'boolean' && property.choices === undefined) {
-    return value ? inWords(property.label, language) : undefined;
+    return value ? translateLabel(property.label, language) : undefined;
   }
-  return valueText(property, value, language);
+  return propertyValueLabel(property, value, language);
 }

@@ -1,6 +1,6 @@
 import { Spline, Trash2 } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { moveInto, outermostElements } from '../../../design/commands/move-into.ts';
+import { planSelectionMove, outermostElements } from '../../../design/commands/move-into.ts';
 import { withDeviceCards } from '../../../design/graph/device-cards.ts';
 import { deviceIdOf, isDevice } from '../../../design/model/devices.ts';
 import { useAction } from '../../platform/react/actions.tsx';
@@ -23,7 +23,7 @@ import { CloseInspector, ElementLink, Section } from './parts.tsx';
 import { DomainProperty } from './domain-property.tsx';
 import { CommonProperties } from './common-properties.tsx';
 
-import { useWrite } from './subject.ts';
+import { useSilentDispatch } from './subject.ts';
 import { texts } from './texts.ts';
 
 /**
@@ -32,13 +32,13 @@ import { texts } from './texts.ts';
 const mostListed = 60;
 
 /** Common properties of several selected elements. */
-export function SeveralForm(): ReactElement {
+export function MultiSelectionForm(): ReactElement {
   const t = useTexts(texts);
   const index = withDeviceCards(usePositionFreeIndex());
   const selection = useSession((state) => state.selection);
   const { select } = useSessionCommands();
   const remove = useAction('delete-selection');
-  const write = useWrite();
+  const write = useSilentDispatch();
   const ids = [
     ...new Set(existingIds(index.topology, selection).map((id) => deviceIdOf(id) ?? id)),
   ];
@@ -59,7 +59,7 @@ export function SeveralForm(): ReactElement {
     moved.length > 0 &&
     (domains.length < index.domains.size || places.some((place) => place !== undefined));
   const move = (domain: string | null): ReturnType<typeof write> => {
-    const command = moveInto(index, moved, domain);
+    const command = planSelectionMove(index, moved, domain);
     return command === undefined ? undefined : write(command);
   };
   const listed = ids.filter((id) => kindOf(index, id) !== undefined).slice(0, mostListed);

@@ -8,7 +8,7 @@ import { useSession } from '../../platform/react/workspace.tsx';
 const controls = ['input, textarea, [role=switch], [role=combobox]', 'button'];
 
 /** Focuses the field named by `session.askedSetting`. Its section is already expanded. */
-export function useAskedSetting(): void {
+export function useFocusRequestedSetting(): void {
   const asked = useSession((state) => state.askedSetting);
   const set = useSession((state) => state.set);
   useEffect(() => {

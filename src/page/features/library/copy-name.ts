@@ -2,7 +2,7 @@
  * Returns a name for a copy that no other design has.
  * @param write returns the name of the copy with this number, from 1
  */
-export function copyName(
+export function unusedCopyName(
   name: string,
   taken: ReadonlySet<string>,
   write: (name: string, number: number) => string,

@@ -7,7 +7,7 @@ import { DesignPicture } from '../../platform/react/design-picture.tsx';
 import type { StoredDesign } from '../../platform/stored-design.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useStoredDesign } from '../../platform/react/use-stored-design.ts';
-import { useTime } from '../../platform/react/use-time.ts';
+import { useDateTimeFormat } from '../../platform/react/use-time.ts';
 import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -60,7 +60,7 @@ function DesignRowContent(props: DesignRowProps & { readonly name: string }): Re
   const { design, name, current, onOpen } = props;
   const { topology, error } = useStoredDesign(design);
   const [renaming, setRenaming] = useState(false);
-  const time = useTime();
+  const time = useDateTimeFormat();
   const inTrash = design.trashedAt !== undefined;
   return (
     <>

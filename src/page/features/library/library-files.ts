@@ -7,8 +7,8 @@ import {
   type LibraryVersion,
 } from '../../../design/share/library-zip.ts';
 import { readDocument } from '../../../design/persistence/read-document.ts';
-import { canonicalText } from '../../../design/persistence/canonical-text.ts';
-import { writeOwnText } from '../../../design/persistence/own-text.ts';
+import { canonicalDesignText } from '../../../design/persistence/canonical-text.ts';
+import { serialiseForStorage } from '../../../design/persistence/own-text.ts';
 import type { Added, DesignStorage } from '../../platform/design-storage.ts';
 import { chooseFiles, saveFile } from '../../platform/files.ts';
 import { newId } from '../../platform/new-id.ts';
@@ -42,7 +42,7 @@ export async function downloadLibrary(
       id,
       name,
       savedAt,
-      text: canonicalText(text),
+      text: canonicalDesignText(text),
       versions: await versions.list(id),
     });
   }
@@ -77,7 +77,7 @@ export async function addDesigns(
 }
 
 /** Lets the user choose a zip and reads its designs. Null if the user cancels. */
-export async function chooseLibrary(
+export async function pickAndReadLibraryZip(
   tooLarge: (file: string) => Message,
 ): Promise<ImportReading | null> {
   const [file] = await chooseFiles('.zip');
@@ -101,7 +101,7 @@ export async function chooseLibrary(
       // Capped at the current time. With a future date, the next visit would open this design
       // instead of the last edited one.
       savedAt: Math.min(savedAt ?? 0, Date.now()) || file.lastModified,
-      text: writeOwnText(reading.topology),
+      text: serialiseForStorage(reading.topology),
     };
     designs.push({ design, versions });
   }

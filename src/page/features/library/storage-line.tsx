@@ -9,7 +9,7 @@ import styles from './library.module.css';
 import { texts } from './texts.ts';
 
 /** How much the page stores, and whether the browser may delete it. */
-export function StorageLine({ changes }: { changes: unknown }): ReactElement | null {
+export function StorageUsageStatus({ changes }: { changes: unknown }): ReactElement | null {
   const t = useTexts(texts);
   const language = useLanguage();
   const [use, setUse] = useState<StorageUse | null>(null);

@@ -1,15 +1,15 @@
 import { useCallback, useEffect, useState } from 'react';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { message, renderMessage, type Localized } from '../../../design/model/message.ts';
-import { writeOwnText } from '../../../design/persistence/own-text.ts';
+import { serialiseForStorage } from '../../../design/persistence/own-text.ts';
 import type { DesignStorage } from '../../platform/design-storage.ts';
 import { newId } from '../../platform/new-id.ts';
-import { storageFault } from '../../platform/storage-fault.ts';
+import { storageErrorMessage } from '../../platform/storage-fault.ts';
 import { useSession, useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { readStoredDesign, type StoredDesign } from '../../platform/stored-design.ts';
 import type { VersionStorage } from '../../platform/version-storage.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { copyName } from './copy-name.ts';
+import { unusedCopyName } from './copy-name.ts';
 import { texts } from './texts.ts';
 
 const rescuedText: Localized = {
@@ -55,7 +55,7 @@ export function useLibrary(
     () =>
       storage.list().then(setDesigns, (error: unknown) => {
         setDesigns([]);
-        tell({ tone: 'error', text: t('unreadable', { error: say(storageFault(error)) }) });
+        tell({ tone: 'error', text: t('unreadable', { error: say(storageErrorMessage(error)) }) });
       }),
     [storage, t, say],
   );
@@ -68,7 +68,7 @@ export function useLibrary(
     void make()
       .catch((error: unknown): LibraryNote => ({
         tone: 'error',
-        text: t('unchanged', { error: say(storageFault(error)) }),
+        text: t('unchanged', { error: say(storageErrorMessage(error)) }),
       }))
       .then((told) => {
         tell(told);
@@ -80,7 +80,7 @@ export function useLibrary(
     const reading = await readStoredDesign(design);
     if (!reading.ok) throw new Error(renderMessage(reading.message, language));
     const { topology } = reading;
-    return writeOwnText({ ...topology, metadata: { ...topology.metadata, name } });
+    return serialiseForStorage({ ...topology, metadata: { ...topology.metadata, name } });
   };
   const nameData = ({ name }: StoredDesign) => ({ name: name || t('unnamed') });
   const restore = (design: StoredDesign): void =>
@@ -114,7 +114,7 @@ export function useLibrary(
     duplicate(design) {
       runAndReport(async () => {
         const taken = new Set((designs ?? []).map((other) => other.name));
-        const name = copyName(design.name, taken, (base, number) =>
+        const name = unusedCopyName(design.name, taken, (base, number) =>
           number === 1 ? t('copyOf', { name: base }) : t('furtherCopyOf', { name: base, number }),
         );
         const text = await renamedText(design, name);
@@ -125,8 +125,8 @@ export function useLibrary(
     },
     rescue(design) {
       runAndReport(async () => {
-        const { rescueText } = await import('../../../design/persistence/rescue-text.ts');
-        const rescued = rescueText(design.text);
+        const { recoverDamagedDesign } = await import('../../../design/persistence/rescue-text.ts');
+        const rescued = recoverDamagedDesign(design.text);
         if (rescued === undefined)
           return { tone: 'error', text: t('notRescued', nameData(design)) };
         openDesign(rescued.topology);

@@ -16,7 +16,7 @@ export interface ApplyStripProps {
  * The bar that summarises how the edited Mermaid text would change the design, or shows its syntax
  * error.
  */
-export function ApplyStrip({ edits, onLeave }: ApplyStripProps): ReactNode {
+export function ApplyEditsBar({ edits, onLeave }: ApplyStripProps): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const { proposal, mistake } = edits;

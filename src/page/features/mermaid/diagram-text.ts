@@ -12,6 +12,6 @@ export function countBoxes(text: string): number {
 }
 
 /** The direction in the first line of a view's text. */
-export function directionIn({ text }: Diagram): ViewOptions['direction'] {
+export function flowchartDirectionOf({ text }: Diagram): ViewOptions['direction'] {
   return text.startsWith('flowchart LR') ? 'LR' : 'TD';
 }

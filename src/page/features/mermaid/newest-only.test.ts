@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { createNewestOnly } from './newest-only.ts';
+import { createLatestOnlyRunner } from './newest-only.ts';
 
 /** Creates a `NewestOnly` whose computations the test resolves or rejects by hand. */
 function createHarness() {
   const started: string[] = [];
   const told: string[] = [];
   const ends = new Map<string, { resolve: (text: string) => void; reject: (e: Error) => void }>();
-  const work = createNewestOnly<string, string>(
+  const work = createLatestOnlyRunner<string, string>(
     (input) => {
       started.push(input);
       return new Promise((resolve, reject) => ends.set(input, { resolve, reject }));
@@ -24,7 +24,7 @@ function createHarness() {
   return { work, started, told, end };
 }
 
-describe('createNewestOnly', () => {
+describe('createLatestOnlyRunner', () => {
   it('skips outdated requests and drops outdated results', async () => {
     const { work, started, told, end } = createHarness();
     for (const input of ['a', 'b', 'c']) work.ask(input);

@@ -14,7 +14,7 @@ export interface NewestOnlyEvents<Input, Result> {
  * Runs one computation at a time, on the main thread. Meanwhile, only the latest request waits. A
  * result is dropped if there is a newer request.
  */
-export function createNewestOnly<Input, Result>(
+export function createLatestOnlyRunner<Input, Result>(
   compute: (input: Input) => Promise<Result>,
   { onResult, onError }: NewestOnlyEvents<Input, Result>,
 ): NewestOnly<Input> {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Command } from '../../../design/commands/command.ts';
-import { bareMermaid } from '../../../import/mermaid/mermaid-source.ts';
+import { sanitizeMermaidSource } from '../../../import/mermaid/mermaid-source.ts';
 import { describeTextEdits } from '../../../import/two-way/describe-edits.ts';
 import type { Diagram, ViewId, ViewOptions } from '../../../picture/mermaid/view.ts';
 import type { ParsedFlowchart } from '../../../import/flowchart.ts';
@@ -9,10 +9,10 @@ import { message, type Localized, type Message } from '../../../design/model/mes
 import type { Topology } from '../../../design/model/topology.ts';
 import { directionOf, reconcileTextEdits } from '../../../import/two-way/reconcile.ts';
 import { parseFlowchart } from '../../platform/mermaid-parser.ts';
-import { mermaidWork, shownText, type MermaidDraft } from '../../platform/mermaid-text.ts';
+import { mermaidWork, trimmedDiagramText, type MermaidDraft } from '../../platform/mermaid-text.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useDocument, useWorkspace } from '../../platform/react/workspace.tsx';
-import { directionIn } from './diagram-text.ts';
+import { flowchartDirectionOf } from './diagram-text.ts';
 
 /** Milliseconds without a key press until the text is read. */
 const pause = 300;
@@ -89,7 +89,7 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
     draft,
     proposal: current?.proposal,
     mistake: current?.mistake,
-    type: (text) => storeDraft(text === shownText(drawn) ? undefined : { text, drawn }),
+    type: (text) => storeDraft(text === trimmedDiagramText(drawn) ? undefined : { text, drawn }),
     discard: () => storeDraft(undefined),
     async apply() {
       if (draft === undefined) return;
@@ -100,7 +100,7 @@ export function useMermaidDraft(view: ViewId, diagram: Diagram): DraftState {
       const label = message(editedText);
       if (commands.length > 0 && !edit({ type: 'batch', label, commands }).ok) return;
       const { mermaidDirections, set } = preferences.getState();
-      if (direction !== directionIn(diagram)) {
+      if (direction !== flowchartDirectionOf(diagram)) {
         set({ mermaidDirections: { ...mermaidDirections, [view]: direction } });
       }
       storeDraft(undefined);
@@ -136,7 +136,7 @@ async function proposeEdits(
   const spacing = drawn.text.split('\n').filter((line) => line.trimStart().startsWith('%%{'));
   return {
     ok: true,
-    text: [bareMermaid(text).text, ...spacing].join('\n'),
+    text: [sanitizeMermaidSource(text).text, ...spacing].join('\n'),
     boxes: vertices.length + subgraphs.length,
     direction: directionOf(direction),
     commands,

@@ -3,7 +3,7 @@ import type { Size } from '../../../design/layout/rect.ts';
 import { message, type Message } from '../../../design/model/message.ts';
 import { drawDiagramImage, undrawable } from '../../platform/diagram-image.ts';
 import type { DiagramTheme } from '../../platform/mermaid-renderer.ts';
-import { createNewestOnly, type NewestOnly } from './newest-only.ts';
+import { createLatestOnlyRunner, type NewestOnly } from './newest-only.ts';
 
 /** Everything that determines a picture. */
 export interface PictureSource {
@@ -40,7 +40,7 @@ async function renderPicture(source: PictureSource): Promise<Drawing> {
 }
 
 /** Draws the latest source after a short pause. Null draws nothing. */
-export function usePicture(source: PictureSource | null): PictureState {
+export function useRenderedMermaid(source: PictureSource | null): PictureState {
   const [picture, setPicture] = useState<DecodedPicture | null>(null);
   const [failure, setFailure] = useState<{ source: PictureSource; error: Message } | null>(null);
   const work = useRef<NewestOnly<PictureSource> | null>(null);
@@ -56,7 +56,7 @@ export function usePicture(source: PictureSource | null): PictureState {
       took.current = performance.now() - started;
       return drawing;
     };
-    const created = createNewestOnly(renderAndTime, {
+    const created = createLatestOnlyRunner(renderAndTime, {
       onResult: (drawn, wanted) => {
         if (drawn.ok) setPicture(drawn.picture);
         setFailure(drawn.ok ? null : { source: wanted, error: drawn.error });

@@ -15,7 +15,7 @@ import { Tooltip } from '../../ui/tooltip.tsx';
 import { shownPaletteGroups } from './palette-items.ts';
 import styles from './palette.module.css';
 import { texts } from './texts.ts';
-import { useDragOut } from './use-drag-out.ts';
+import { usePaletteEntryDrag } from './use-drag-out.ts';
 
 /** Everything that can be drawn. Drag an entry to the canvas, or click it to add it immediately. */
 export function Palette(): ReactElement {
@@ -60,7 +60,7 @@ function PaletteEntry({ item }: { item: PaletteChoice }): ReactElement {
   const Icon = kind === 'note' ? StickyNote : kindIcons[kind];
   const name = t(`items.${kind}.name`);
   const verb = useAction(`add-${kind}`);
-  const { isDragged, ...pointer } = useDragOut(item, verb.run);
+  const { isDragged, ...pointer } = usePaletteEntryDrag(item, verb.run);
   // Opens the glossary at this kind. Notes have no glossary entry.
   const explain =
     kind === 'note'

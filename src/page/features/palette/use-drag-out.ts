@@ -17,7 +17,7 @@ export interface DragOut {
  * Pointer handlers for a palette entry. A click calls `add`. A drag sets `session.draggedItem`, and
  * the canvas takes over.
  */
-export function useDragOut(item: PaletteChoice, add: () => void): DragOut {
+export function usePaletteEntryDrag(item: PaletteChoice, add: () => void): DragOut {
   const { session } = useWorkspace();
   const press = useRef<{ readonly x: number; readonly y: number } | 'used' | null>(null);
   return {

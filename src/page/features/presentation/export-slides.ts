@@ -21,7 +21,7 @@ export type SlidesExport =
   | { readonly ok: false; readonly message: Message };
 
 /** File names of the pictures. They are numbered, so that they sort in the order of the slides. */
-export function pictureNames(
+export function slideFileNames(
   slides: readonly ToldSlide[],
   format: string,
   language: Language,
@@ -44,7 +44,7 @@ export async function exportSlides(
   { index, slides, format, theme, language }: ExportInput,
   onPicture: (number: number) => void,
 ): Promise<SlidesExport> {
-  const names = pictureNames(slides, format, language);
+  const names = slideFileNames(slides, format, language);
   const design = index.topology.metadata.name;
   const files: Record<string, Uint8Array> = {};
   for (const [at, told] of slides.entries()) {

@@ -22,7 +22,7 @@ import { exportSlides } from './export-slides.ts';
 import styles from './presentation.module.css';
 import { severityOfColour } from '../../platform/react/severity-of-colour.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useSlides, useToldSlides, type Slides } from './use-slides.ts';
+import { useSlides, useDescribedSlides, type Slides } from './use-slides.ts';
 import { texts } from './texts.ts';
 
 const failed: Localized = {
@@ -98,7 +98,7 @@ interface SlideListProps {
 
 function SlideList({ all, slides, shown }: SlideListProps): ReactElement {
   const t = useTexts(texts);
-  const told = useToldSlides(slides);
+  const told = useDescribedSlides(slides);
   const { say } = useText();
   const ids = all.shown.map(({ id }) => id);
   const move = (at: number, by: 1 | -1, title: string): void => {
@@ -173,7 +173,7 @@ function useSlideExport(slides: readonly Slide[]): Exporting {
   const t = useTexts(texts);
   const { session } = useWorkspace();
   const index = useTopologyIndex();
-  const told = useToldSlides(slides);
+  const told = useDescribedSlides(slides);
   const theme = useTheme();
   const { language } = useText();
   const [picture, setPicture] = useState(0);

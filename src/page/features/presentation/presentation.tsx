@@ -10,7 +10,7 @@ import {
 } from 'lucide-react';
 import { useEffect, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { svgMarkup } from '../../../format/svg-element.ts';
-import { drawSlide } from '../../../picture/slides/slide-picture.ts';
+import { drawDesignForSlide } from '../../../picture/slides/slide-picture.ts';
 import type { ToldSlide } from '../../../picture/slides/tell-slide.ts';
 import { pictureColours } from '../../../picture/drawn/colours.ts';
 import { useTheme } from '../../platform/react/theme.ts';
@@ -26,7 +26,7 @@ import { testIds } from '../../ui/test-ids.ts';
 import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
 import styles from './presentation.module.css';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useAskedSlide, useToldSlides } from './use-slides.ts';
+import { useSlidesAndStartIndex, useDescribedSlides } from './use-slides.ts';
 import { texts } from './texts.ts';
 
 const signs = { green: CircleCheck, amber: TriangleAlert, red: CircleX };
@@ -37,9 +37,9 @@ export function Presentation(): ReactElement {
   const { say } = useText();
   const set = useSession((state) => state.set);
   const design = useDocument((state) => state.topology.metadata.name);
-  const { shown, first } = useAskedSlide();
+  const { shown, first } = useSlidesAndStartIndex();
   const theme = useTheme();
-  const slides = useToldSlides(shown);
+  const slides = useDescribedSlides(shown);
   const [at, setAt] = useState(first);
   const [notes, setNotes] = useState(false);
   const last = slides.length - 1;
@@ -189,7 +189,7 @@ function SlidePicture({ told, title }: { told: ToldSlide; title: string }): Reac
   const theme = useTheme();
   const { language, say } = useText();
   const picture = useMemo(
-    () => svgMarkup(drawSlide(index, told, { theme, language })),
+    () => svgMarkup(drawDesignForSlide(index, told, { theme, language })),
     [index, theme, language, told],
   );
   const address = useMemo(

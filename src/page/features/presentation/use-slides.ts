@@ -5,7 +5,7 @@ import {
   slidesToShow,
   type Slide,
 } from '../../../picture/slides/slides.ts';
-import { tellSlide, type ToldSlide } from '../../../picture/slides/tell-slide.ts';
+import { simulateSlide, type ToldSlide } from '../../../picture/slides/tell-slide.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useSession, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { dialogData } from '../../store/open-dialog.ts';
@@ -42,16 +42,19 @@ export function useSlides(): Slides {
 }
 
 /** Adds the texts and results to each slide. */
-export function useToldSlides(slides: readonly Slide[]): readonly ToldSlide[] {
+export function useDescribedSlides(slides: readonly Slide[]): readonly ToldSlide[] {
   const index = useTopologyIndex();
-  return useMemo(() => slides.map((slide) => tellSlide(index, slide)), [index, slides]);
+  return useMemo(() => slides.map((slide) => simulateSlide(index, slide)), [index, slides]);
 }
 
 /**
  * The slides to show and the index to start at. If the presentation was opened for a scenario that
  * has no slide, one is inserted.
  */
-export function useAskedSlide(): { readonly shown: readonly Slide[]; readonly first: number } {
+export function useSlidesAndStartIndex(): {
+  readonly shown: readonly Slide[];
+  readonly first: number;
+} {
   const { shown } = useSlides();
   const [asked] = useState(useSession(({ dialog }) => dialogData(dialog, 'presentation')?.at));
   return useMemo(() => {

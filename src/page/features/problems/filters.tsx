@@ -19,7 +19,7 @@ import {
   type Filter,
   type Listed,
 } from './problem-groups.ts';
-import { useProblemsMemory } from './panel-memory.ts';
+import { useProblemsPanelState } from './panel-memory.ts';
 import styles from './problems.module.css';
 import { texts } from './texts.ts';
 
@@ -30,9 +30,9 @@ export interface FiltersProps {
 }
 
 /** Filters and grouping of the list, and the button that applies all safe fixes. */
-export function Filters({ all, plain }: FiltersProps): ReactNode {
+export function ProblemFilters({ all, plain }: FiltersProps): ReactNode {
   const t = useTexts(texts);
-  const { severity, category, fixableOnly, query, grouping, set } = useProblemsMemory();
+  const { severity, category, fixableOnly, query, grouping, set } = useProblemsPanelState();
   const count = (test: (diagnostic: Listed['diagnostic']) => boolean): number =>
     all.filter(({ diagnostic }) => test(diagnostic)).length;
   const safe = count(hasSafeFix);

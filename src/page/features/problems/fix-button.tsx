@@ -4,7 +4,7 @@ import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useDocument, usePositionFreeIndex, useText } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
-import { usePointedPreview } from '../../platform/react/preview.ts';
+import { useHoverPreview } from '../../platform/react/preview.ts';
 import styles from './problems.module.css';
 
 export interface FixButtonProps {
@@ -20,7 +20,7 @@ export function FixButton({ fix, shown, ...props }: FixButtonProps): ReactElemen
   const { say } = useText();
   const { topology } = usePositionFreeIndex();
   const edit = useEdit();
-  const { pointing, endPreview } = usePointedPreview(fix.commands, shown);
+  const { pointing, endPreview } = useHoverPreview(fix.commands, shown);
 
   if (useDocument((state) => state.readOnly)) return null;
   const [only, ...more] = fix.commands;

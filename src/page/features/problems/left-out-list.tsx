@@ -1,5 +1,9 @@
 import { useId, useRef, type ReactNode } from 'react';
-import { leftOutLines, sayIncomplete, type LeftOutLine } from '../../../design/model/left-out.ts';
+import {
+  skippedInputLines,
+  incompleteImportHeadline,
+  type LeftOutLine,
+} from '../../../design/model/left-out.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -12,7 +16,7 @@ import { texts } from './texts.ts';
 const dismissed: Localized = { en: 'Dismiss a part that was not imported' };
 
 /** Lists the parts that the import left out. The user can dismiss each line. */
-export function LeftOutList(): ReactNode {
+export function NotImportedList(): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const edit = useEdit();
@@ -20,7 +24,7 @@ export function LeftOutList(): ReactNode {
   const list = useRef<HTMLElement>(null);
   const all = useDocument(({ topology }) => topology.checks.leftOut);
   const readOnly = useDocument((state) => state.readOnly);
-  const headline = sayIncomplete(all);
+  const headline = incompleteImportHeadline(all);
   if (all === undefined || headline === undefined) return null;
   const dismiss = ({ entries }: LeftOutLine): void => {
     const left = all.filter((each) => !entries.includes(each));
@@ -44,7 +48,7 @@ export function LeftOutList(): ReactNode {
         <span id={id}>{say(headline)}</span>
       </p>
       <ul>
-        {leftOutLines(all).map((line, at) => (
+        {skippedInputLines(all).map((line, at) => (
           <li key={say(line.whole)}>
             <span id={`${id}-${at}`}>
               {say(line.note)} <span className={styles['place']}>{line.places.join(', ')}</span>

@@ -25,6 +25,6 @@ export const panelMemory = createStore<PanelMemory>()((set) => ({
   set: (patch) => set(patch),
 }));
 
-export function useProblemsMemory(): PanelMemory {
+export function useProblemsPanelState(): PanelMemory {
   return useStore(panelMemory);
 }

@@ -15,13 +15,13 @@ import {
   type ProblemGrouping,
   type Listed,
 } from './problem-groups.ts';
-import { panelMemory, useProblemsMemory } from './panel-memory.ts';
+import { panelMemory, useProblemsPanelState } from './panel-memory.ts';
 import { ProblemRow } from './problem-row.tsx';
 import styles from './problems.module.css';
 import { useElementName } from './use-element-name.ts';
-import { useListFocus, useSteadyRow, handleTreeKeys, type WalkActions } from './use-walk.ts';
+import { useListFocus, useRowScrollAnchor, handleTreeKeys, type WalkActions } from './use-walk.ts';
 import { WaiveDialog } from './waive-dialog.tsx';
-import { unusedKey, WaivedRows } from './waived-group.tsx';
+import { unusedWaiverKey, WaivedRows } from './waived-group.tsx';
 import { texts } from './texts.ts';
 
 const waivedHead = 'group waived';
@@ -43,7 +43,7 @@ export interface ProblemListProps {
 export function ProblemList({ groups, waived, unused, plain }: ProblemListProps): ReactNode {
   const t = useTexts(texts);
   const list = useRef<HTMLElement>(null);
-  const { grouping, open, closed, waivedOpen } = useProblemsMemory();
+  const { grouping, open, closed, waivedOpen } = useProblemsPanelState();
   const [waiving, setWaiving] = useState<ExplainedDiagnostic | null>(null);
   const [current, setCurrent] = useState<string | null>(null);
   const [further, setFurther] = useState<ReadonlyMap<string, number>>(new Map());
@@ -89,7 +89,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
     if (waived.length + unused.length > 0) above.set(waivedHead, undefined);
     if (waivedOpen) {
       for (const { key } of waived) above.set(`waived ${key}`, waivedHead);
-      for (const each of unused) above.set(unusedKey(each), waivedHead);
+      for (const each of unused) above.set(unusedWaiverKey(each), waivedHead);
     }
     return { diagnostics, above, keys: [...above.keys()] };
   }, [groups, drawn, waived, unused, waivedOpen, plain]);
@@ -133,7 +133,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
     };
   }, [shown, onOpenChange]);
   const kept = useListFocus(list, shown.keys);
-  useSteadyRow(list, open);
+  useRowScrollAnchor(list, open);
   const tabbable = current !== null && shown.above.has(current) ? current : (shown.keys[0] ?? null);
 
   const moreButton = (of: string, key: string, count: number): ReactNode => (

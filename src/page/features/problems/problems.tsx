@@ -1,7 +1,7 @@
 import { CircleCheck, CircleHelp, CircleX, ListChecks, SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
 import { isUnfinished } from '../../../design/graph/sketch.ts';
-import { wholeStatement } from '../../../verdict/statement/statement.ts';
+import { fullVerdictText } from '../../../verdict/statement/statement.ts';
 import {
   useDocument,
   useSession,
@@ -14,21 +14,21 @@ import { cx } from '../../ui/cx.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
-import { Filters } from './filters.tsx';
-import { LeftOutList } from './left-out-list.tsx';
+import { ProblemFilters } from './filters.tsx';
+import { NotImportedList } from './left-out-list.tsx';
 import {
   groupDiagnostics,
-  isSettingsNote,
+  isShownInSettingsOnly,
   withKeys,
   matchesFilter,
   type Listed,
 } from './problem-groups.ts';
-import { useProblemsMemory } from './panel-memory.ts';
+import { useProblemsPanelState } from './panel-memory.ts';
 import { ProblemList } from './problem-list.tsx';
 import styles from './problems.module.css';
 import { OpenQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
-import { useAskedProblem } from './use-asked-problem.ts';
+import { useRevealRequestedProblem } from './use-asked-problem.ts';
 
 /** The most problems that are listed without group headings. */
 const few = 5;
@@ -58,14 +58,14 @@ function ProblemsPanelContent(): ReactNode {
       topology.components.length + topology.hosts.length + topology.endpoints.length === 0,
   );
   const isIncomplete = useDocument(({ topology }) => (topology.checks.leftOut ?? []).length > 0);
-  const { severity, category, fixableOnly, query, grouping } = useProblemsMemory();
+  const { severity, category, fixableOnly, query, grouping } = useProblemsPanelState();
   const place = useElementOrder();
 
   const all = useMemo(
-    () => withKeys((assessment?.diagnostics ?? []).filter((each) => !isSettingsNote(each))),
+    () => withKeys((assessment?.diagnostics ?? []).filter((each) => !isShownInSettingsOnly(each))),
     [assessment],
   );
-  useAskedProblem(all);
+  useRevealRequestedProblem(all);
   // Once shown, the filters stay, so that the list does not jump as the user fixes problems.
   const [wasLong, setLong] = useState(false);
   if (!wasLong && all.length >= many) setLong(true);
@@ -98,10 +98,10 @@ function ProblemsPanelContent(): ReactNode {
   }
   const { unknown, statement } = assessment;
   const depends =
-    statement.facts.length > 0 ? wholeStatement({ ...statement, incomplete: undefined }) : null;
+    statement.facts.length > 0 ? fullVerdictText({ ...statement, incomplete: undefined }) : null;
   const questions = (unknown.length > 0 || isIncomplete) && (
     <div className={styles['asked']} data-scrolls>
-      <LeftOutList />
+      <NotImportedList />
       {unknown.length > 0 && <OpenQuestions facts={unknown} assumption={depends} />}
     </div>
   );
@@ -124,7 +124,7 @@ function ProblemsPanelContent(): ReactNode {
   return (
     <div className={styles['problems']}>
       {questions}
-      <Filters all={all} plain={isUsual && !wasLong} />
+      <ProblemFilters all={all} plain={isUsual && !wasLong} />
       {all.length === 0 && <NoProblems assessment={assessment} isAsking={false} />}
       {all.length > 0 && kept.groups.length === 0 && (
         <EmptyState icon={SearchX} title={t('noMatch')} text={t('noMatchText')} />

@@ -2,7 +2,7 @@ import { CircleHelp } from 'lucide-react';
 import { useId, useState, type ReactNode } from 'react';
 import type { Message } from '../../../design/model/message.ts';
 import { factKey } from '../../../design/model/unknown.ts';
-import { showCell } from '../../platform/react/hosts-cell.ts';
+import { focusHostsCell } from '../../platform/react/hosts-cell.ts';
 import { useText, useWorkspace } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import type { OpenFact } from '../../store/assessment.ts';
@@ -112,7 +112,7 @@ function useGoToAnswerField({ key, element }: OpenFact): () => void {
     const { select, requestView, set } = session.getState();
     if (element === null) set({ panel: 'settings' });
     else if (key === factKey({ fact: 'backup', element }))
-      showCell(session, { what: 'backup', element });
+      focusHostsCell(session, { what: 'backup', element });
     else {
       select([element]);
       set({ inspecting: true });

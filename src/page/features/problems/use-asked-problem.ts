@@ -4,7 +4,7 @@ import type { Listed } from './problem-groups.ts';
 import { panelMemory } from './panel-memory.ts';
 
 /** Opens the problem that a click outside the panel has asked for. */
-export function useAskedProblem(all: readonly Listed[]): void {
+export function useRevealRequestedProblem(all: readonly Listed[]): void {
   const asked = useSession((state) => state.askedProblem);
   const set = useSession((state) => state.set);
   useEffect(() => {

@@ -103,7 +103,7 @@ export function useListFocus(
 }
 
 /** Keeps the open row at its scroll position while rows above it are added or removed. */
-export function useSteadyRow(list: RefObject<HTMLElement | null>, open: string | null): void {
+export function useRowScrollAnchor(list: RefObject<HTMLElement | null>, open: string | null): void {
   const before = useRef<{ open: string; top: number } | null>(null);
   useLayoutEffect(() => {
     const row =

@@ -32,8 +32,8 @@ export function WaivedRows({ waived, unused, tabbable }: WaivedRowsProps): React
       ))}
       {unused.map((each) => (
         <UnusedWaiverRow
-          key={unusedKey(each)}
-          row={unusedKey(each)}
+          key={unusedWaiverKey(each)}
+          row={unusedWaiverKey(each)}
           unused={each}
           tabbable={tabbable}
         />
@@ -42,7 +42,7 @@ export function WaivedRows({ waived, unused, tabbable }: WaivedRowsProps): React
   );
 }
 
-export function unusedKey({ waiver }: Assessment['unusedWaivers'][number]): string {
+export function unusedWaiverKey({ waiver }: Assessment['unusedWaivers'][number]): string {
   return `unused ${waiver.rule} ${waiver.element ?? ''}`;
 }
 

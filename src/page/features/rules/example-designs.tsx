@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { RuleExample } from '../../../help/rule-pages/example.ts';
-import { changeText, pageWords } from '../../../help/rule-pages/words.ts';
+import { labelledChangeText, pageWords } from '../../../help/rule-pages/words.ts';
 import { useText } from '../../platform/react/workspace.tsx';
 import { ExamplePicture } from './example-picture.tsx';
 
@@ -18,7 +18,7 @@ export function ExampleDesigns({ example }: { example: RuleExample }): ReactNode
           <p>{pick(pageWords.fixed)}</p>
           <ul>
             {changes
-              .map((change) => changeText(change, language))
+              .map((change) => labelledChangeText(change, language))
               .map((text) => (
                 <li key={text}>{text}</li>
               ))}

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import { groupOf, ruleGroups } from '../../../verdict/diagnostics/groups.ts';
+import { ruleGroupOf, ruleGroups } from '../../../verdict/diagnostics/groups.ts';
 import { parseReference } from '../../../verdict/diagnostics/reference.ts';
 import type { Rule } from '../../../verdict/diagnostics/rule.ts';
 import type { RuleExample } from '../../../help/rule-pages/example.ts';
 import {
-  fixHeading,
-  fixText,
-  limitText,
+  fixKindPrefix,
+  describeFixCoverage,
+  thresholdText,
   pageWords,
   profileText,
   severityNames,
@@ -36,7 +36,7 @@ export interface RulePageProps {
 export function RulePage({ rule, count }: RulePageProps): ReactNode {
   const t = useTexts(texts);
   const { pick } = useText();
-  const { example, error } = useRuleExample(groupOf(rule), rule.id);
+  const { example, error } = useRuleExample(ruleGroupOf(rule), rule.id);
   return (
     <ReaderArticle title={pick(rule.title)}>
       <div className={styles['here']}>{count === 0 ? t('hereNone') : t('here', { count })}</div>
@@ -86,9 +86,9 @@ function RuleMetadata({ rule, example }: PartProps): ReactNode {
       <dt>{pick(pageWords.profile)}</dt>
       <dd>{profileText(rule, language)}</dd>
       <dt>{pick(pageWords.group)}</dt>
-      <dd>{pick(ruleGroups[groupOf(rule)])}</dd>
+      <dd>{pick(ruleGroups[ruleGroupOf(rule)])}</dd>
       <dt>{pick(pageWords.fix)}</dt>
-      <dd>{example === null ? '…' : fixText(example, language)}</dd>
+      <dd>{example === null ? '…' : describeFixCoverage(example, language)}</dd>
     </dl>
   );
 }
@@ -115,7 +115,7 @@ function RuleFixList({ example }: { example: RuleExample }): ReactNode {
     <ul>
       {example.fixes.map((fix) => (
         <li key={fix.text.en}>
-          <strong>{fixHeading(fix.kind, language)}</strong> {say(fix)}
+          <strong>{fixKindPrefix(fix.kind, language)}</strong> {say(fix)}
         </li>
       ))}
     </ul>
@@ -140,7 +140,7 @@ function RuleThresholdTable({ rule }: { rule: Rule }): ReactNode {
           {limits.map(([name, { value, unit = '', about }]) => (
             <tr key={name}>
               <td>{pick(about)}</td>
-              <td>{limitText(value, unit)}</td>
+              <td>{thresholdText(value, unit)}</td>
             </tr>
           ))}
         </tbody>

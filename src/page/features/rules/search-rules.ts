@@ -1,4 +1,4 @@
-import { groupOf, ruleGroupIds, ruleGroups } from '../../../verdict/diagnostics/groups.ts';
+import { ruleGroupOf, ruleGroupIds, ruleGroups } from '../../../verdict/diagnostics/groups.ts';
 import type { Rule, RuleGroup } from '../../../verdict/diagnostics/rule.ts';
 import { inLanguage, type Language } from '../../../design/model/message.ts';
 
@@ -22,12 +22,12 @@ export function searchRules(
     return words.every((word) => text.includes(word));
   });
   return ruleGroupIds
-    .map((group) => ({ group, rules: found.filter((rule) => groupOf(rule) === group) }))
+    .map((group) => ({ group, rules: found.filter((rule) => ruleGroupOf(rule) === group) }))
     .filter((each) => each.rules.length > 0);
 }
 
 function searchableTextOf(rule: Rule, language: Language): string {
   const { id, title, says, why } = rule;
-  const texts = [title, ruleGroups[groupOf(rule)], ...Object.values(says), why];
+  const texts = [title, ruleGroups[ruleGroupOf(rule)], ...Object.values(says), why];
   return [id, ...texts.map((text) => inLanguage(text, language))].join(' ').toLowerCase();
 }

@@ -10,7 +10,7 @@ import {
   useWorkspace,
 } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { describeStep } from '../../store/describe-step.ts';
+import { describeScenarioStep } from '../../store/describe-step.ts';
 import { announce } from '../../ui/announce.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -102,7 +102,7 @@ function useSuggestedName(): string {
   const simulation = useSession(simulationIn);
   const steps = simulation?.steps.slice(0, simulation.cursor) ?? [];
   return steps
-    .map((step) => say(describeStep(index, step)))
+    .map((step) => say(describeScenarioStep(index, step)))
     .join(', ')
     .slice(0, 80);
 }

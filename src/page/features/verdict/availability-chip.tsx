@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import { kindHas } from '../../../design/model/schema/endpoint-traits.ts';
+import { endpointKindHas } from '../../../design/model/schema/endpoint-traits.ts';
 import type { ServiceAvailability } from '../../../verdict/analysis/exact/analysis.ts';
 import {
   availabilityAndDowntime,
   roughDowntime,
   toPercent,
-  withPartialFailures,
+  withPartialOutageNote,
 } from '../../../verdict/analysis/exact/availability-text.ts';
 import {
   describeOwnDowntime,
@@ -32,7 +32,7 @@ export function AvailabilityChip(props: { availability: ServiceAvailability }): 
   const downtime = useDocument(({ topology }) =>
     say(
       lacksZones(topology)
-        ? withPartialFailures(roughDowntime(own), own)
+        ? withPartialOutageNote(roughDowntime(own), own)
         : describeOwnDowntime(topology, own),
     ),
   );
@@ -67,7 +67,7 @@ const mainFigures = [
 function hasElementOfKind(topology: Topology, key: (typeof mainFigures)[number]): boolean {
   if (key === 'zone') return topology.failureDomains.some(({ kind }) => kind === key);
   if (key === 'host') return topology.hosts.length > 0;
-  if (kindHas(key, 'outside')) {
+  if (endpointKindHas(key, 'outside')) {
     return topology.endpoints.some(({ kind }) => kind === key);
   }
   return topology.components.some(({ kind }) => kind === key);

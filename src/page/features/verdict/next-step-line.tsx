@@ -10,7 +10,7 @@ import {
   useSession,
 } from '../../platform/react/workspace.tsx';
 import { testIds } from '../../ui/test-ids.ts';
-import { FrontButton, StepButton } from './step-button.tsx';
+import { ChooseEndpointButton, ApplyCommandButton } from './step-button.tsx';
 import { texts } from './texts.ts';
 import { useAnnouncement } from './use-announcement.ts';
 import { useShowProblem } from './use-show-problem.ts';
@@ -67,7 +67,7 @@ export function NextStepLine(): ReactNode {
   if (step === undefined) {
     return (
       <NextStepSentence sentence={t('front.next')}>
-        <FrontButton>{t('front.choose')}</FrontButton>
+        <ChooseEndpointButton>{t('front.choose')}</ChooseEndpointButton>
         <FirstErrorButton />
       </NextStepSentence>
     );
@@ -75,14 +75,14 @@ export function NextStepLine(): ReactNode {
   return (
     <NextStepSentence sentence={say(step.sentence)}>
       {step.choices.map(({ label, command }, at) => (
-        <StepButton key={say(label)} label={label} command={command} isMain={at === 0} />
+        <ApplyCommandButton key={say(label)} label={label} command={command} isMain={at === 0} />
       ))}
     </NextStepSentence>
   );
 }
 
 /** The content that replaces the verdict line while a palette entry is dragged, if any. */
-export function useDragLine(isEmpty: boolean): ReactNode {
+export function usePaletteDragMessage(isEmpty: boolean): ReactNode {
   const t = useTexts(texts);
   const { say } = useText();
   const workspace = useWorkspace();

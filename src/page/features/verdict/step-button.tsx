@@ -2,41 +2,48 @@ import type { ReactNode } from 'react';
 import type { Command } from '../../../design/commands/command.ts';
 import { message, type Message, type Localized } from '../../../design/model/message.ts';
 import { asSentences } from '../../../verdict/statement/statement.ts';
-import { markChosenPlaces } from '../../platform/react/addition.ts';
+import { markHostsAutoPlaced } from '../../platform/react/addition.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText, useWorkspace, useSession, useDocument } from '../../platform/react/workspace.tsx';
-import { shownSize } from '../../store/open-panel.ts';
+import { shownPanelSize } from '../../store/open-panel.ts';
 import { Button, type ButtonProps } from '../../ui/button.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { Tooltip } from '../../ui/tooltip.tsx';
 import { texts } from './texts.ts';
 import type { Repair } from '../../../verdict/advice/advise.ts';
-import { describeOutcome } from '../../../verdict/advice/describe-repair.ts';
-import { usePointedPreview } from '../../platform/react/preview.ts';
+import { describeRepairOutcome } from '../../../verdict/advice/describe-repair.ts';
+import { useHoverPreview } from '../../platform/react/preview.ts';
 import styles from './verdict.module.css';
 
 const done: Localized = { en: 'Changes made: {changes}' };
 
 /** A button in the verdict line. The main one has the primary style. */
-export function LineButton({ isMain, ...props }: ButtonProps & { isMain: boolean }): ReactNode {
+export function VerdictBarButton({
+  isMain,
+  ...props
+}: ButtonProps & { isMain: boolean }): ReactNode {
   // Not primary while Export or a wide panel is open. These have a primary button, and a screen may
   // have only one.
   const isNext = useSession(
-    (state) => (shownSize(state) ?? 'slim') === 'slim' && state.dialog?.id !== 'export',
+    (state) => (shownPanelSize(state) ?? 'slim') === 'slim' && state.dialog?.id !== 'export',
   );
   const variant = isMain && isNext ? 'primary' : 'default';
   return <Button {...props} size="s" variant={variant} className={styles['answer']} />;
 }
 
 /** Opens “How do clients reach the API?” */
-export function FrontButton({ children }: { children: string }): ReactNode {
+export function ChooseEndpointButton({ children }: { children: string }): ReactNode {
   const set = useSession((state) => state.set);
   if (useDocument((state) => state.readOnly)) return null;
   return (
-    <LineButton isMain data-testid={testIds.step} onClick={() => set({ dialog: { id: 'front' } })}>
+    <VerdictBarButton
+      isMain
+      data-testid={testIds.step}
+      onClick={() => set({ dialog: { id: 'front' } })}
+    >
       {children}
-    </LineButton>
+    </VerdictBarButton>
   );
 }
 
@@ -54,7 +61,7 @@ interface StepButtonProps {
 }
 
 /** A button in the verdict line that applies `command` to the design. */
-export function StepButton({
+export function ApplyCommandButton({
   label,
   command,
   repair,
@@ -66,14 +73,14 @@ export function StepButton({
   const workspace = useWorkspace();
   const edit = useEdit();
   const isCurrent = useSession((state) => !state.assessing);
-  const { pointing, endPreview } = usePointedPreview(isCurrent ? repair?.commands : undefined);
+  const { pointing, endPreview } = useHoverPreview(isCurrent ? repair?.commands : undefined);
   const apply = ({ detail: clicks }: { detail: number }): void => {
     // Ignores the second click of a double-click, which would hit the next answer or repair unseen.
     if (clicks > 1 && (question ?? repair) !== undefined) return;
     endPreview();
     const { topology: before } = workspace.document.getState();
     if (!edit(command).ok) return;
-    markChosenPlaces(workspace, before);
+    markHostsAutoPlaced(workspace, before);
     const { select, notify } = workspace.session.getState();
     select([]);
     // Lists the changes in a notification too, because touch screens show no tooltip.
@@ -82,9 +89,9 @@ export function StepButton({
   };
   if (useDocument((state) => state.readOnly)) return null;
   const button = (
-    <LineButton {...pointing} isMain={isMain} data-testid={testIds.step} onClick={apply}>
+    <VerdictBarButton {...pointing} isMain={isMain} data-testid={testIds.step} onClick={apply}>
       {say(label)}
-    </LineButton>
+    </VerdictBarButton>
   );
   if (question !== undefined) return <Tooltip content={say(question)}>{button}</Tooltip>;
   if (repair === undefined) return button;
@@ -95,7 +102,7 @@ export function StepButton({
         // oxlint-disable-next-line react/no-array-index-key -- two changes can have one name
         <span key={at}>{`${at + 1}. ${say(change)}`}</span>
       ))}
-      <span>{say(describeOutcome(repair))}</span>
+      <span>{say(describeRepairOutcome(repair))}</span>
     </span>
   );
   return <Tooltip content={list}>{button}</Tooltip>;

@@ -10,7 +10,7 @@ function onResize(changed: () => void): () => void {
  * `least`. The count falls before the browser paints, as long as the bar is higher than usual. It
  * starts again when `words` change. If `least` parts are still too many, the bar stays higher.
  */
-export function useLineRoom(
+export function useCountThatFitsLine(
   sentenceRef: RefObject<HTMLElement | null>,
   words: string,
   { least, most }: { readonly least: number; readonly most: number },

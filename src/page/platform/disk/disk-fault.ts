@@ -25,7 +25,7 @@ const knownFaults: ReadonlyMap<string, Localized> = new Map([
 ]);
 
 /** Explains why a file was not written, and what to do. The text completes a sentence. */
-export function diskFault(error: unknown): Message {
+export function diskErrorMessage(error: unknown): Message {
   const known = error instanceof DOMException ? knownFaults.get(error.name) : undefined;
   return known === undefined
     ? message({ en: '{error}' }, { error: String(error) })

@@ -8,11 +8,11 @@ import { EarlierTexts } from '../../../design/working-copy/earlier-texts.ts';
 import type { DocumentStore } from '../../store/document-store.ts';
 import type { DiskState } from '../../store/session-store.ts';
 import { compareInWorker, mergedWithFile } from './compare-file.ts';
-import { diskFault } from './disk-fault.ts';
+import { diskErrorMessage } from './disk-fault.ts';
 import type { DiskFile, DiskFileStorage } from './disk-file-storage.ts';
 import {
-  isFault,
-  mayUse,
+  isDomException,
+  mayAccessFile,
   readHandle,
   writeHandle,
   type FileHandle,
@@ -117,7 +117,7 @@ export function startDiskSaves(
       await writeHandle(file.handle, next, tag);
     } catch (error) {
       // After a network error, keep both texts, because the write may have succeeded.
-      if (!isFault(error, 'NetworkError')) await storeFileRecord({ ...file, texts: [text] });
+      if (!isDomException(error, 'NetworkError')) await storeFileRecord({ ...file, texts: [text] });
       throw error;
     }
     await storeFileRecord({ ...file, texts: [next] });
@@ -141,7 +141,7 @@ export function startDiskSaves(
     const file = current;
     const { handle } = file;
     const { name } = handle;
-    if (!(await mayUse(handle, 'read'))) return onState({ file: name, state: 'asks' });
+    if (!(await mayAccessFile(handle, 'read'))) return onState({ file: name, state: 'asks' });
     const found = await readHandle(handle).catch((error: unknown) => ({ text: undefined, error }));
     if (isOtherDesign()) return;
     const { topology } = documentStore.getState();
@@ -199,7 +199,8 @@ export function startDiskSaves(
     // The design was edited during the comparison, so compare again.
     const isEdited = documentStore.getState().topology !== topology;
     if (standing.kind === 'behind') {
-      if (!(await mayUse(handle, 'readwrite'))) return onState({ file: name, state: 'asks' });
+      if (!(await mayAccessFile(handle, 'readwrite')))
+        return onState({ file: name, state: 'asks' });
       onState({ file: name, state: 'saving' });
       const next = own.earlier.textFor(topology, standing.next);
       await write(file, found, next);
@@ -240,7 +241,8 @@ export function startDiskSaves(
           const isServed = current?.handle.kind === 'served';
           if (
             isServed &&
-            (isFault(error, 'InvalidModificationError') || isFault(error, 'NetworkError'))
+            (isDomException(error, 'InvalidModificationError') ||
+              isDomException(error, 'NetworkError'))
           ) {
             scheduleSync(steadyDelay);
           } else {
@@ -288,7 +290,7 @@ export function startDiskSaves(
   ): Promise<ReadResult | undefined> => {
     const { name } = file.handle;
     const found = await readHandle(file.handle).catch((error: unknown) => {
-      const isGone = file.handle.kind === 'served' && isFault(error, 'NotFoundError');
+      const isGone = file.handle.kind === 'served' && isDomException(error, 'NotFoundError');
       if (!isGone || choice === 'theirs') throw error;
       return undefined;
     });
@@ -324,7 +326,7 @@ export function startDiskSaves(
       // After a page load, the file may not have been looked up yet.
       if (current === undefined) await run();
       if (current === undefined) return false;
-      await mayUse(current.handle, 'readwrite', true);
+      await mayAccessFile(current.handle, 'readwrite', true);
       await run();
       return true;
     },
@@ -357,8 +359,8 @@ function unreadableFileState(
   error: unknown,
   hasEdits: boolean,
 ): Pick<DiskState, 'state' | 'reason'> {
-  if (kind === 'served' && isFault(error, 'NotFoundError')) return { state: 'gone' };
-  if (kind === 'served' && isFault(error, 'NetworkError')) return { state: 'closed' };
+  if (kind === 'served' && isDomException(error, 'NotFoundError')) return { state: 'gone' };
+  if (kind === 'served' && isDomException(error, 'NetworkError')) return { state: 'closed' };
   if (hasEdits) return { state: 'failed' };
-  return { state: 'unreadable', reason: message(unreadable, { error: diskFault(error) }) };
+  return { state: 'unreadable', reason: message(unreadable, { error: diskErrorMessage(error) }) };
 }

@@ -1,7 +1,7 @@
 import { readText } from '../../../design/persistence/read-text.ts';
 import { goneTag } from '../../../design/working-copy/file-protocol.ts';
 import { hasFilePermission } from './file-pickers.ts';
-import { readServed, writeServed, type ServedFileHandle } from './served-file.ts';
+import { readServedFile, writeServedFile, type ServedFileHandle } from './served-file.ts';
 
 /** A file that the user chose in the browser, or one that `quorate open` serves. */
 export type FileHandle = FileSystemFileHandle | ServedFileHandle;
@@ -17,7 +17,7 @@ export interface FileText {
 export async function readHandle(handle: FileHandle): Promise<FileText> {
   const { bytes, ...about } =
     handle.kind === 'served'
-      ? await readServed(handle)
+      ? await readServedFile(handle)
       : { bytes: new Uint8Array(await (await handle.getFile()).arrayBuffer()) };
   if (bytes === undefined) throw new DOMException(handle.name, 'NotFoundError');
   const content = readText(bytes, handle.name);
@@ -32,7 +32,7 @@ export async function readHandle(handle: FileHandle): Promise<FileText> {
  * exist.
  */
 export async function writeHandle(handle: FileHandle, text: string, tag = goneTag): Promise<void> {
-  if (handle.kind === 'served') return writeServed(handle, text, tag);
+  if (handle.kind === 'served') return writeServedFile(handle, text, tag);
   const stream = await handle.createWritable();
   try {
     await stream.write(text);
@@ -47,7 +47,7 @@ export async function writeHandle(handle: FileHandle, text: string, tag = goneTa
  * Whether the page may read or write the file. With `ask`, the browser prompts the user, which
  * needs a click or key press.
  */
-export async function mayUse(
+export async function mayAccessFile(
   handle: FileHandle,
   mode: 'read' | 'readwrite',
   ask = false,
@@ -55,6 +55,6 @@ export async function mayUse(
   return handle.kind === 'served' || hasFilePermission(handle, mode, ask);
 }
 
-export function isFault(error: unknown, name: string): boolean {
+export function isDomException(error: unknown, name: string): boolean {
   return error instanceof DOMException && error.name === name;
 }

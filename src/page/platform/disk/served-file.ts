@@ -1,6 +1,6 @@
 import {
   fileHeaders,
-  filePath,
+  fileRequestPath,
   goneTag,
   type FileLink,
 } from '../../../design/working-copy/file-protocol.ts';
@@ -45,7 +45,7 @@ const requestTimeout = 15_000;
 let last: (ServedContent & { readonly id: string }) | undefined;
 
 /** Rejects with a `NetworkError` if `quorate open` does not serve the file any longer. */
-export async function readServed(link: FileLink): Promise<ServedContent> {
+export async function readServedFile(link: FileLink): Promise<ServedContent> {
   const known = last?.id === link.id ? last : undefined;
   const { status, headers, bytes } = await requestFile(link, 'GET', {
     'if-none-match': known?.tag ?? '""',
@@ -66,7 +66,7 @@ export async function readServed(link: FileLink): Promise<ServedContent> {
  * Writes a file through `quorate open`. Rejects with an `InvalidModificationError` if its ETag is
  * no longer `tag`.
  */
-export async function writeServed(link: FileLink, text: string, tag: string): Promise<void> {
+export async function writeServedFile(link: FileLink, text: string, tag: string): Promise<void> {
   await requestFile(link, 'PUT', { 'if-match': tag }, text);
 }
 
@@ -79,7 +79,7 @@ async function requestFile(
   const headers = new Headers(more);
   headers.set(fileHeaders.token, token);
   const signal = AbortSignal.timeout(requestTimeout);
-  const answer = await fetch(filePath(id), { method, headers, body: body ?? null, signal })
+  const answer = await fetch(fileRequestPath(id), { method, headers, body: body ?? null, signal })
     .then(async (response) => ({
       status: response.status,
       headers: response.headers,

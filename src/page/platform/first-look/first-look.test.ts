@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { firstLook, leaveFirstLook } from './leave.ts';
+import { prerenderedOverlay, removePrerenderedOverlay } from './leave.ts';
 
 async function openPage(): Promise<void> {
   vi.resetModules();
@@ -22,31 +22,31 @@ afterEach(() => {
 
 it('shows the prepared page on a first visit, hidden from screen readers', async () => {
   await openPage();
-  expect(firstLook()).toMatchObject({ inert: true, shadowRoot: null });
+  expect(prerenderedOverlay()).toMatchObject({ inert: true, shadowRoot: null });
 });
 
 it('shows nothing if a link opens a design, or if the user has drawn before', async () => {
   location.hash = '#quorate1:x';
   await openPage();
-  expect(firstLook()).toBeNull();
+  expect(prerenderedOverlay()).toBeNull();
   location.hash = '';
   localStorage.setItem('quorate.preferences', '{"backupDue":1}');
   await openPage();
-  expect(firstLook()).toBeNull();
+  expect(prerenderedOverlay()).toBeNull();
 });
 
 it('leaves at the first input', async () => {
   await openPage();
-  leaveFirstLook(() => new Promise(() => undefined));
-  expect(firstLook()).not.toBeNull();
+  removePrerenderedOverlay(() => new Promise(() => undefined));
+  expect(prerenderedOverlay()).not.toBeNull();
   dispatchEvent(new Event('pointerdown'));
-  expect(firstLook()).toBeNull();
+  expect(prerenderedOverlay()).toBeNull();
 });
 
 it('leaves once the page is whole', async () => {
   await openPage();
-  leaveFirstLook(() => Promise.resolve());
-  await vi.waitFor(() => expect(firstLook()).toBeNull(), { timeout: 300_000 });
+  removePrerenderedOverlay(() => Promise.resolve());
+  await vi.waitFor(() => expect(prerenderedOverlay()).toBeNull(), { timeout: 300_000 });
 });
 
 it('deletes the copy of the page that an earlier release stored, and nothing else', async () => {

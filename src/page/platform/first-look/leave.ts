@@ -1,13 +1,13 @@
 export const firstLookId = 'first-look';
 
 /** The prerendered start page, while it covers the app. */
-export function firstLook(): HTMLElement | null {
+export function prerenderedOverlay(): HTMLElement | null {
   return document.getElementById(firstLookId);
 }
 
 /** Removes the prerendered start page once `whenLoaded` resolves, or at the user's first input. */
-export function leaveFirstLook(whenLoaded: () => Promise<unknown>): void {
-  const look = firstLook();
+export function removePrerenderedOverlay(whenLoaded: () => Promise<unknown>): void {
+  const look = prerenderedOverlay();
   if (look === null) return;
   const heard = new AbortController();
   const removeOverlay = (): void => {

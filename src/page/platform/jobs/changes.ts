@@ -1,5 +1,9 @@
 import { compareDesigns } from '../../../verdict/advice/compare.ts';
-import { compareLosses, compareVerdicts, effectsOf } from '../../../verdict/advice/consequences.ts';
+import {
+  compareLosses,
+  compareVerdicts,
+  verdictEffectsOfChanges,
+} from '../../../verdict/advice/consequences.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 
@@ -17,10 +21,10 @@ export function effectsOfChanges({
   after,
   keys,
 }: States & { readonly keys: readonly string[] }) {
-  return effectsOf(before, after, keys);
+  return verdictEffectsOfChanges(before, after, keys);
 }
 
-export function compareStates({ before, after }: States) {
+export function compareDesignsAndLosses({ before, after }: States) {
   const [a, b] = [indexTopology(before), indexTopology(after)];
   return { comparison: compareDesigns(a, b), losses: compareLosses(a, b) };
 }

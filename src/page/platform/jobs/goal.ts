@@ -1,6 +1,6 @@
-import { answerTo, type GoalAnswer } from '../../../verdict/goal/answer.ts';
+import { solveGoal, type GoalAnswer } from '../../../verdict/goal/answer.ts';
 import type { Goal } from '../../../verdict/goal/goal.ts';
 
 export function designsForGoal(goal: Goal): GoalAnswer {
-  return answerTo(goal);
+  return solveGoal(goal);
 }

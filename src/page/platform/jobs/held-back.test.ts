@@ -3,12 +3,12 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
-import { dueDiagnostics } from './held-back.ts';
+import { dropPrematureDiagnostics } from './held-back.ts';
 
 function shownRules(design: Topology): string[] {
   const index = indexTopology(design);
   const found = runDiagnostics(index).filter(({ isGap }) => !isGap);
-  return dueDiagnostics(index, found).map(({ rule }) => rule);
+  return dropPrematureDiagnostics(index, found).map(({ rule }) => rule);
 }
 
 it('shows no problem of a sketch, except a value that is typed and wrong', () => {

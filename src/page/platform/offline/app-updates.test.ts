@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import { followUpdates, type UpdateBrowser } from './app-updates.ts';
-import { runningEntries } from './protocol.ts';
+import { watchAppUpdates, type UpdateBrowser } from './app-updates.ts';
+import { entryScriptsOfOpenPages } from './protocol.ts';
 
 class Worker extends EventTarget {
   state = 'installing';
@@ -75,7 +75,7 @@ async function openPageWithUpdates({ visited = true, refuses = false, failures =
     },
     reload,
   } as unknown as UpdateBrowser;
-  const updates = followUpdates(ENTRY, page);
+  const updates = watchAppUpdates(ENTRY, page);
   const heard = vi.fn<() => void>();
   updates.subscribe(heard);
   await new Promise((resolve) => setTimeout(resolve));
@@ -140,7 +140,7 @@ describe('app updates', () => {
   it('offers a build that has waited since an earlier visit', async () => {
     const container = new Container(new Worker());
     container.registration.waiting = new Worker();
-    const updates = followUpdates(ENTRY, {
+    const updates = watchAppUpdates(ENTRY, {
       workers: container as unknown as ServiceWorkerContainer,
       locks: undefined,
       settled: async () => undefined,
@@ -175,7 +175,7 @@ describe('app updates', () => {
 
   it('reports the running build while the page is open, and removes others', async () => {
     const { container, held } = await openPageWithUpdates();
-    expect(runningEntries(held.map((name) => ({ name })))).toEqual([ENTRY]);
+    expect(entryScriptsOfOpenPages(held.map((name) => ({ name })))).toEqual([ENTRY]);
     expect(container.controller?.heard).toEqual(['tidy']);
   });
 
@@ -200,5 +200,7 @@ describe('app updates', () => {
 });
 
 it('ignores locks of other code', () => {
-  expect(runningEntries([{ name: 'other' }, {}, { name: 'quorate runs x' }])).toEqual(['x']);
+  expect(entryScriptsOfOpenPages([{ name: 'other' }, {}, { name: 'quorate runs x' }])).toEqual([
+    'x',
+  ]);
 });

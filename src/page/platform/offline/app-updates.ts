@@ -1,4 +1,4 @@
-import { runningLock, workerFile, type WorkerMessage } from './protocol.ts';
+import { openPageLockName, workerFile, type WorkerMessage } from './protocol.ts';
 
 /** Newer builds of the app that can replace the running one. */
 export interface AppUpdates {
@@ -44,7 +44,7 @@ const maxFailures = 3;
  * @param entry URL of the script that started the page. The service worker keeps the build that
  *   contains it.
  */
-export function followUpdates(
+export function watchAppUpdates(
   entry: string,
   page: UpdateBrowser = realUpdateBrowser(),
 ): AppUpdates {
@@ -92,7 +92,7 @@ export function followUpdates(
       else if (controlled) offerUpdate(); // another tab applied the update
       controlled = true;
     });
-    await holdSharedLock(page.locks, runningLock(entry));
+    await holdSharedLock(page.locks, openPageLockName(entry));
     container.controller?.postMessage('tidy' satisfies WorkerMessage);
     await page.settled();
     const found = await container.register(workerFile, { updateViaCache: 'none' });

@@ -12,12 +12,12 @@ export type WorkerMessage = 'activate' | 'tidy';
 const lockPrefix = 'quorate runs ';
 
 /** Name of the lock that an open page holds. `entry` is the URL of the script that started it. */
-export function runningLock(entry: string): string {
+export function openPageLockName(entry: string): string {
   return lockPrefix + entry;
 }
 
 /** The scripts that started the open pages, from the names of all held locks. */
-export function runningEntries(locks: readonly { readonly name?: string }[]): string[] {
+export function entryScriptsOfOpenPages(locks: readonly { readonly name?: string }[]): string[] {
   return locks.flatMap(({ name }) =>
     name?.startsWith(lockPrefix) ? [name.slice(lockPrefix.length)] : [],
   );

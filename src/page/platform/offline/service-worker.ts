@@ -1,6 +1,6 @@
 /** Caches the build on this device. `tools/build/vite-offline.mjs` prepends the manifest. */
 import { createOfflineCache, type OfflineManifest } from './offline-cache.ts';
-import { runningEntries, type WorkerMessage } from './protocol.ts';
+import { entryScriptsOfOpenPages, type WorkerMessage } from './protocol.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 declare const OFFLINE_MANIFEST: OfflineManifest;
@@ -10,7 +10,7 @@ const offline = createOfflineCache(OFFLINE_MANIFEST, {
   scope: registration.scope,
   caches: self.caches,
   fetch: (...request) => self.fetch(...request),
-  running: async () => runningEntries((await self.navigator.locks.query()).held ?? []),
+  running: async () => entryScriptsOfOpenPages((await self.navigator.locks.query()).held ?? []),
   updating: () => registration.installing !== null || registration.waiting !== null,
 });
 

@@ -1,10 +1,14 @@
 import { withDeviceCards } from '../../../design/graph/device-cards.ts';
 import type { Host, Topology } from '../../../design/model/topology.ts';
 import { addedElementId, type DropPlace } from '../../store/place-item.ts';
-import { additionTo, firstAccepted, type PlannedAddition } from '../../store/plan-addition.ts';
+import {
+  planPaletteDrop,
+  firstValidAddition,
+  type PlannedAddition,
+} from '../../store/plan-addition.ts';
 import type { PaletteItem } from '../../store/session-store.ts';
 import { suggestLocations } from '../../store/suggest-locations.ts';
-import { chosenPlacesOf, keepChosenPlaces } from '../chosen-places.ts';
+import { autoPlacedPredicate, storeAutoPlacements } from '../chosen-places.ts';
 import { topologyIndex, type Workspace } from './workspace.tsx';
 
 type Stores = Pick<Workspace, 'document' | 'session'>;
@@ -22,9 +26,9 @@ export function planAddition(
   const { selection } = session.getState();
   const index = topologyIndex(topology);
   const plan = (at: DropPlace): PlannedAddition =>
-    additionTo(index, item, at, chosenPlacesOf(designId));
+    planPaletteDrop(index, item, at, autoPlacedPredicate(designId));
   if (place !== undefined || item.make === 'note') return plan(place ?? {});
-  return firstAccepted(
+  return firstValidAddition(
     index,
     suggestLocations(index, item, selection, history.past.at(-1)?.topology),
     plan,
@@ -32,7 +36,7 @@ export function planAddition(
 }
 
 /** Adds a palette entry and selects it. Opens nothing, so that the user can go on drawing. */
-export function addItem(
+export function addPaletteItem(
   stores: Stores,
   item: PaletteItem | { readonly make: 'note' },
   place?: DropPlace,
@@ -51,7 +55,7 @@ export function addItem(
     return;
   }
   const isAimed = place?.failureDomain !== undefined || place?.host !== undefined;
-  if (item.make === 'failure-domain' || !isAimed) markChosenPlaces(stores, before, place?.host);
+  if (item.make === 'failure-domain' || !isAimed) markHostsAutoPlaced(stores, before, place?.host);
   if (notice !== undefined) notify('info', notice.message, notice.action);
   const made = existing ?? addedElementId(before, document.getState().topology, item);
   if (made === undefined) return;
@@ -64,11 +68,11 @@ export function addItem(
  * Remembers that Quorate chose the locations of the hosts that the last edit added or moved.
  * @param except id of a host that the user placed in that edit
  */
-export function markChosenPlaces({ document }: Stores, before: Topology, except?: string): void {
+export function markHostsAutoPlaced({ document }: Stores, before: Topology, except?: string): void {
   const { topology, designId } = document.getState();
   const hostsAndDevicesOf = (design: Topology): readonly Host[] =>
     withDeviceCards(topologyIndex(design)).topology.hosts.filter(({ id }) => id !== except);
-  keepChosenPlaces(designId, hostsAndDevicesOf(before), hostsAndDevicesOf(topology));
+  storeAutoPlacements(designId, hostsAndDevicesOf(before), hostsAndDevicesOf(topology));
 }
 
 /**

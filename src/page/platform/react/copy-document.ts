@@ -1,5 +1,5 @@
 import { localizedTexts, message, type Language } from '../../../design/model/message.ts';
-import { writeFormatted } from '../clipboard.ts';
+import { writeHtmlToClipboard } from '../clipboard.ts';
 import type { Workspace } from './workspace.tsx';
 
 const texts = localizedTexts({
@@ -15,7 +15,7 @@ export async function copyDocument(
   const { topology } = document.getState();
   const { notify } = session.getState();
   try {
-    await writeFormatted(
+    await writeHtmlToClipboard(
       import('../formatted-design.ts').then(({ formattedDesign }) =>
         formattedDesign(topology, language),
       ),

@@ -11,13 +11,13 @@ const texts = localizedTexts({
 });
 
 /** Copies the link to the design, or the code that embeds it. Call it directly in a handler. */
-export async function copyShared(
+export async function copyLinkOrEmbedCode(
   { document, session }: Workspace,
   what: 'link' | 'embed',
 ): Promise<void> {
   const { notify, set } = session.getState();
-  const making = import('../shared-text.ts').then(({ sharedText }) =>
-    sharedText(document.getState().topology, what),
+  const making = import('../shared-text.ts').then(({ shareLinkOrEmbedCode }) =>
+    shareLinkOrEmbedCode(document.getState().topology, what),
   );
   const isCopied = await writeClipboard(
     making.then((made) => (made.ok ? made.text : Promise.reject(new Error(made.reason)))),

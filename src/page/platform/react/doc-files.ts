@@ -41,7 +41,7 @@ export interface DocFiles<Format> {
 /**
  * Copies and downloads files for documents. Reports the result as a toast.
  */
-export function useDocFiles<Format extends FileFormat>(
+export function usePictureExport<Format extends FileFormat>(
   makeFile: MakeFile<Format | 'png'>,
 ): DocFiles<Format | 'png'> {
   const { document, session, preferences } = useWorkspace();

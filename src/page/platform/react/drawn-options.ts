@@ -10,7 +10,7 @@ export type PictureChoices = Omit<DrawnOptions, 'carry'>;
  * Options of the drawn picture: the user's choices and the simulated scenario.
  * @param withFailures whether it shows the simulation
  */
-export function useDrawnOptions(withFailures = true): PictureChoices {
+export function usePictureOptions(withFailures = true): PictureChoices {
   const language = useLanguage();
   const chosen = usePreferences((state) => state.drawnPicture);
   const simulation = useSession(simulationIn);

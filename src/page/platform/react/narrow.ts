@@ -33,7 +33,7 @@ export function useLandscape(): boolean {
 }
 
 /** Whether the page is too narrow for the columns of a design, as a phone that is held upright. */
-export function useColumn(): boolean {
+export function useSingleColumn(): boolean {
   return useMedia('(width < 600px)');
 }
 

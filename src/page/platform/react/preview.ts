@@ -23,7 +23,7 @@ const hoverDelay = 250;
  * Previews commands while a button has the focus or the pointer. `pointing` has its event handlers.
  * Call `endPreview` before applying the commands, or the canvas draws their result twice.
  */
-export function usePointedPreview(commands: readonly Command[] | undefined, isAlwaysShown = false) {
+export function useHoverPreview(commands: readonly Command[] | undefined, isAlwaysShown = false) {
   const { session } = useWorkspace();
   const [focused, setFocused] = useState(false);
   const [pointed, setPointed] = useState(false);

@@ -1,17 +1,17 @@
 import type { PlayedScene } from '../../../verdict/analysis/scenario/played-scene.ts';
 import {
   explainScenario,
-  explainSteps,
+  explainScenarioSteps,
 } from '../../../verdict/analysis/scenario/explain-scenario.ts';
 import { scenarioAfter } from '../../../verdict/analysis/scenario/scenario-steps.ts';
 import type { ScenarioReport } from '../../../verdict/analysis/scenario/scenario-report.ts';
-import { outcomeOf } from '../../../verdict/analysis/scenario/tell-failure.ts';
+import { apiStateClause } from '../../../verdict/analysis/scenario/tell-failure.ts';
 import type { Scenario } from '../../../verdict/analysis/verdict.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { Message } from '../../../design/model/message.ts';
 import type { ScenarioStep } from '../../../design/model/topology.ts';
 import type { Simulation } from '../../store/simulation.ts';
-import { judgedScene, judgeFailure } from '../../../verdict/statement/say-failure.ts';
+import { colouredFailureScene, judgeFailure } from '../../../verdict/statement/say-failure.ts';
 import type { VerdictColour } from '../../../verdict/analysis/colour.ts';
 
 /** Effects of the simulated failures on the current design. */
@@ -23,7 +23,7 @@ export interface SimulationResult {
 }
 
 /** What happens if one element fails, in plain words. */
-export function failOnly(
+export function simulateSingleFailure(
   index: TopologyIndex,
   id: string,
 ): { readonly colour: VerdictColour; readonly outcome: Message } {
@@ -31,7 +31,7 @@ export function failOnly(
   const report = explainScenario(index, scenario);
   const { colour, qualify } = judgeFailure(index, { scenario, report });
   const [side] = report.sides;
-  return { colour, outcome: side === undefined ? report.sentence : qualify(outcomeOf(side)) };
+  return { colour, outcome: side === undefined ? report.sentence : qualify(apiStateClause(side)) };
 }
 
 interface Remembered {
@@ -65,10 +65,14 @@ function simulateSteps(
 ): [SimulationResult, ...SimulationResult[]] {
   const toResult = (scenario: Scenario, report: ScenarioReport): SimulationResult => {
     let scene: PlayedScene | undefined;
-    return { scenario, report, scene: () => (scene ??= judgedScene(index, { scenario, report })) };
+    return {
+      scenario,
+      report,
+      scene: () => (scene ??= colouredFailureScene(index, { scenario, report })),
+    };
   };
   const intact: Scenario = { failed: [] };
-  const played = [...explainSteps(index, steps)].map((report, at) =>
+  const played = [...explainScenarioSteps(index, steps)].map((report, at) =>
     toResult(scenarioAfter(steps.slice(0, at + 1)), report),
   );
   return [toResult(intact, explainScenario(index, intact)), ...played];

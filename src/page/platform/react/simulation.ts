@@ -1,6 +1,11 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { SimulationResult } from './run-simulation.ts';
-import { topologyIndex, useCalmPositionFreeIndex, useDocument, useSession } from './workspace.tsx';
+import {
+  topologyIndex,
+  useThrottledPositionFreeIndex,
+  useDocument,
+  useSession,
+} from './workspace.tsx';
 import { shownSimulationIn } from '../../store/mode.ts';
 
 type Player = typeof import('./run-simulation.ts');
@@ -22,10 +27,10 @@ function subscribeToSimulatorLoad(tell: () => void): () => void {
 }
 
 /** What happens if only this element fails. Null before the simulator loads. */
-export function useSingleFailure(id: string): ReturnType<Player['failOnly']> | null {
-  const index = useCalmPositionFreeIndex();
+export function useSingleFailure(id: string): ReturnType<Player['simulateSingleFailure']> | null {
+  const index = useThrottledPositionFreeIndex();
   const loaded = useSyncExternalStore(subscribeToSimulatorLoad, () => player);
-  return useMemo(() => loaded?.failOnly(index, id) ?? null, [loaded, index, id]);
+  return useMemo(() => loaded?.simulateSingleFailure(index, id) ?? null, [loaded, index, id]);
 }
 
 /** Effects of the simulated failures. Null without a simulation or before the simulator loads. */

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useLanguage } from './workspace.tsx';
 
 /** Returns a formatter for a date and time, such as `24 Dec 2026, 05:34`. */
-export function useTime(): (time: number | Date) => string {
+export function useDateTimeFormat(): (time: number | Date) => string {
   const language = useLanguage();
   return useMemo(() => {
     const format = new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {

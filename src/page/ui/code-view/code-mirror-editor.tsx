@@ -3,8 +3,8 @@ import { EditorView, keymap } from '@codemirror/view';
 import { useEffect, useRef, type ReactElement } from 'react';
 import { testIds } from '../test-ids.ts';
 import styles from './code-view.module.css';
-import { markChanged, markErrors } from './decorations.ts';
-import { FromOutside, mountCode, type MountedCode } from './mount.ts';
+import { highlightChangedLines, markErrors } from './decorations.ts';
+import { FromOutside, mountCodeMirror, type MountedCode } from './mount.ts';
 import type { CodeEditorProps, CodeMarker } from './types.ts';
 
 const NO_MARKERS: readonly CodeMarker[] = [];
@@ -33,7 +33,7 @@ export function CodeMirrorEditor({
   // The order of the effects matters: later ones need the editor that the first one creates.
   useEffect(() => {
     if (!host.current) return undefined;
-    const code = mountCode(host.current, [
+    const code = mountCodeMirror(host.current, [
       history(),
       keymap.of([
         { key: 'Mod-z', run: () => calls.current.onUndo?.() ?? false },
@@ -59,7 +59,7 @@ export function CodeMirrorEditor({
     return () => code.destroy();
   }, []);
   useEffect(() => {
-    const marks = [markErrors(markers), markChanged(changedLines)];
+    const marks = [markErrors(markers), highlightChangedLines(changedLines)];
     mounted.current?.configure({ labels, ariaLabel, readOnly, marks });
   }, [labels, ariaLabel, readOnly, markers, changedLines]);
   useEffect(() => mounted.current?.setText(value), [value]);

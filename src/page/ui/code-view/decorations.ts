@@ -34,7 +34,7 @@ function lineStarts(doc: Text, numbers: readonly number[]): number[] {
 }
 
 /** Highlights changed lines and their line numbers. */
-export function markChanged(numbers: readonly number[]): Extension {
+export function highlightChangedLines(numbers: readonly number[]): Extension {
   const starts = (state: EditorState): number[] => lineStarts(state.doc, numbers);
   return [
     EditorView.decorations.compute(['doc'], (state) =>

@@ -118,7 +118,7 @@ function settingsExtension({ labels, ariaLabel, readOnly, marks }: CodeSettings)
  * The view is in a shadow root. There, CodeMirror uses constructed style sheets. In the document,
  * it would add a `<style>` element, which a strict content security policy blocks.
  */
-export function mountCode(host: HTMLElement, extension: Extension): MountedCode {
+export function mountCodeMirror(host: HTMLElement, extension: Extension): MountedCode {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   const settings = new Compartment();
   const view = new EditorView({

@@ -7,10 +7,10 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { writeDrawio } from './drawio.ts';
-import { drawnJob } from './drawn-job.ts';
+import { preparePictureExport } from './drawn-job.ts';
 
 function cellsOf(design: Topology) {
-  const job = drawnJob(
+  const job = preparePictureExport(
     indexTopology(design),
     { language: 'en', theme: 'light', carry: true },
     quickPainter,

@@ -6,9 +6,9 @@ import {
 } from '../../../format/drawio.ts';
 import type { SvgElement } from '../../../format/svg-element.ts';
 import { inLanguage, type Localized } from '../../../design/model/message.ts';
-import { areaOf } from '../../drawn/any-font.ts';
+import { textBoundingBox } from '../../drawn/any-font.ts';
 import { pictureColours, type CardColours, type PictureColours } from '../../drawn/colours.ts';
-import { drawWithAreas, type DrawnDesign } from '../../drawn/draw-picture.ts';
+import { drawPictureWithBoxes, type DrawnDesign } from '../../drawn/draw-picture.ts';
 import { countTargetSets } from '../../drawn/draw-table.ts';
 import { joinWithDots, pictureName } from '../../drawn/names.ts';
 import type { PlacedNote } from '../../drawn/note-places.ts';
@@ -21,18 +21,18 @@ import {
   type CardPart,
   type Row,
 } from '../../drawn/table.ts';
-import { oneTheme } from '../draw-svg.ts';
+import { lightOrDark } from '../draw-svg.ts';
 import type { DrawnJob } from './drawn-job.ts';
-import { signCharacter } from '../../drawn/draw-head.ts';
+import { characterOfBadgePath } from '../../drawn/draw-head.ts';
 
 const notesLayer: Localized = { en: 'Title and legend' };
 
 /** The picture as shapes of draw.io: zones hold their hosts, and lines stay attached. */
 export function writeDrawio(job: DrawnJob): string {
-  const theme = oneTheme(job.theme);
+  const theme = lightOrDark(job.theme);
   const colours = pictureColours[theme];
   const page = new DrawioPageWriter();
-  const drawn = drawWithAreas(job.index, { ...job.shown, theme });
+  const drawn = drawPictureWithBoxes(job.index, { ...job.shown, theme });
   new Converter(page, drawn, colours).convert(inLanguage(notesLayer, job.language));
   return page.print(job.title, colours.ground, { quorate: job.carried?.word });
 }
@@ -310,7 +310,7 @@ class Converter {
     signs.forEach((each, at) => {
       if (each.name !== 'rect') return;
       const colour = each.attributes['stroke'];
-      const mark = signCharacter(String(signs[at + 1]?.attributes['d']));
+      const mark = characterOfBadgePath(String(signs[at + 1]?.attributes['d']));
       const text = `${mark} ${signs[at + 2]?.children.join('') ?? ''}`;
       const style = {
         ...roundedStyle(12),
@@ -349,7 +349,7 @@ class Converter {
     const { attributes, children } = element;
     const size = Number(attributes['font-size'] ?? 12);
     const [text, bold] = [children.join(''), attributes['font-weight'] === 'bold'];
-    const { x, y, width } = areaOf({ ...boxOf(element), words: text, size, bold });
+    const { x, y, width } = textBoundingBox({ ...boxOf(element), words: text, size, bold });
     const style = {
       text: '',
       fillColor: 'none',

@@ -6,7 +6,7 @@ import type { SaidVerdict } from '../../../verdict/statement/statement.ts';
 import { drawPicture } from '../../drawn/draw-picture.ts';
 import type { PictureOptions } from '../../drawn/options.ts';
 import type { CarriedDesign, PictureTheme } from '../doc-format.ts';
-import { carriedDesign } from '../job.ts';
+import { designToEmbed } from '../job.ts';
 import type { Painter } from '../painter.ts';
 import { captionOf, type Caption } from './caption.ts';
 
@@ -41,7 +41,7 @@ export interface DrawnJob extends Pick<Caption, 'title' | 'heading' | 'verdict'>
  * Prepares the drawn picture of a design for any file format.
  * @param known see {@link captionOf}
  */
-export function drawnJob(
+export function preparePictureExport(
   index: TopologyIndex,
   { theme, scale, carry, played, ...options }: DrawnOptions,
   painter: DrawnJob['painter'],
@@ -60,7 +60,7 @@ export function drawnJob(
     scale,
     shown,
     draw: (wanted) => drawPicture(index, { ...shown, theme: wanted === 'both' ? 'auto' : wanted }),
-    ...carriedDesign(index.topology, carry),
+    ...designToEmbed(index.topology, carry),
     painter,
   };
 }

@@ -26,7 +26,7 @@ const writers: Readonly<Record<LinkingFormat, (file: string, alternative: string
  * The Markdown, Hugo or AsciiDoc line that embeds the picture, with its alternative text.
  * @param file path of the picture, relative to the page
  */
-export function linkPicture(
+export function imageEmbedLine(
   format: LinkingFormat,
   {
     index,

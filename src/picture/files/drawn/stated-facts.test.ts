@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { quickPainter } from '../../../testing/doc-job.ts';
-import { shapesOf } from '../../../testing/picture-shapes.ts';
+import { pictureBoundingBoxes } from '../../../testing/picture-shapes.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { writeDrawio } from './drawio.ts';
-import { drawnJob } from './drawn-job.ts';
+import { preparePictureExport } from './drawn-job.ts';
 
 const pictureJobOf = (builder: TopologyBuilder, addresses = true) =>
-  drawnJob(
+  preparePictureExport(
     indexTopology(builder.build()),
     { language: 'en', theme: 'light', carry: false, addresses },
     quickPainter,
   );
 const pictureTextOf = (builder: TopologyBuilder, addresses = true): string =>
-  shapesOf(pictureJobOf(builder, addresses).draw('light'))
+  pictureBoundingBoxes(pictureJobOf(builder, addresses).draw('light'))
     .texts.map(({ text }) => text)
     .join(' ');
 

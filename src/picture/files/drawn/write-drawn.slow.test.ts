@@ -8,31 +8,31 @@ import { readPictureFile } from '../../../import/open/picture-file.ts';
 import { parseSvg } from '../../../format/svg-tree.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { readFont } from '../pdf/font-reader.ts';
-import { drawnJob, type DrawnJob, type DrawnOptions } from './drawn-job.ts';
-import { drawnFormats, writeDrawn } from './write-drawn.ts';
+import { preparePictureExport, type DrawnJob, type DrawnOptions } from './drawn-job.ts';
+import { drawnFormats, exportPictureAs } from './write-drawn.ts';
 
 const pictureJobOf = (design: Topology, options: Partial<DrawnOptions> = {}): DrawnJob =>
-  drawnJob(
+  preparePictureExport(
     indexTopology(design),
     { language: 'en', theme: 'light', carry: true, ...options },
     quickPainter,
   );
 
 it.each(drawnFormats)('%s opens as the same design, and is always the same', async (format) => {
-  const { content, notes } = await writeDrawn(format, pictureJobOf(hostileDesign));
+  const { content, notes } = await exportPictureAs(format, pictureJobOf(hostileDesign));
   expect(notes).toEqual([]);
-  expect((await writeDrawn(format, pictureJobOf(hostileDesign))).content).toEqual(content);
+  expect((await exportPictureAs(format, pictureJobOf(hostileDesign))).content).toEqual(content);
   const bytes = Uint8Array.from(Buffer.from(content as Uint8Array));
   expect(readPictureFile(bytes, `x.${format}`)).toMatchObject([
     { ok: true, topology: hostileDesign },
   ]);
-  const bare = await writeDrawn(format, pictureJobOf(hostileDesign, { carry: false }));
+  const bare = await exportPictureAs(format, pictureJobOf(hostileDesign, { carry: false }));
   expect(Buffer.from(bare.content as Uint8Array).toString('latin1')).not.toContain('quorate1:');
 });
 
 it('is SVG that any reader can parse, without anything that runs or loads', async () => {
   for (const theme of ['light', 'dark', 'both'] as const) {
-    const { content } = await writeDrawn('svg', pictureJobOf(hostileDesign, { theme }));
+    const { content } = await exportPictureAs('svg', pictureJobOf(hostileDesign, { theme }));
     expect(parseSvg(content.toString())).toBeDefined();
     expect(content.toString()).not.toMatch(/<(?:script|img|image|a|foreignObject)\b|\son\w+=/i);
   }
@@ -76,13 +76,13 @@ it('has a title in an empty design without a name', () => {
 
 it('has text and lines in PDF, and pixels only for names that its fonts lack', async () => {
   const design = topology().zones(2).stacked(2).kubeVip('10.0.0.100').build();
-  const plain = await writeDrawn('pdf', pictureJobOf(design));
+  const plain = await exportPictureAs('pdf', pictureJobOf(design));
   const operators = await pdfOperatorsOf(plain.content);
   expect(operators).toMatch(/<[\dA-F]{32}> Tj/i);
   expect(operators).not.toMatch(/\bDo\b/);
 
   for (const host of design.hosts) host.name = `主机 ${host.name}`;
-  const chinese = await writeDrawn('pdf', pictureJobOf(design));
+  const chinese = await exportPictureAs('pdf', pictureJobOf(design));
   expect(await pdfOperatorsOf(chinese.content)).toMatch(/\bDo\b/);
   const pdf = await PDFDocument.load(chinese.content);
   const fonts = pdf.getPage(0).node.Resources()?.lookup(PDFName.of('Font'));
@@ -92,7 +92,7 @@ it('has text and lines in PDF, and pixels only for names that its fonts lack', a
 it('has its fonts in the PDF, with whole glyphs', async () => {
   const design = topology().zones(2).stacked(2).kubeVip('10.0.0.100').build();
   const { context } = await PDFDocument.load(
-    (await writeDrawn('pdf', pictureJobOf(design))).content,
+    (await exportPictureAs('pdf', pictureJobOf(design))).content,
   );
   const embedded = context.enumerateIndirectObjects().flatMap(([, object]) => {
     const file = object instanceof PDFDict ? object.lookup(PDFName.of('FontFile2')) : undefined;

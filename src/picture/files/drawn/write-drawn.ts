@@ -1,5 +1,5 @@
 import {
-  inAsciiMarkup,
+  escapeNonAscii,
   svgElement,
   svgMarkup,
   type SvgElement,
@@ -8,7 +8,7 @@ import { withPngDensity, withPngText } from '../../../format/png-text.ts';
 import { descriptionOf } from '../../drawn/draw-picture.ts';
 import { pictureColours } from '../../drawn/colours.ts';
 import type { DocFile } from '../doc-format.ts';
-import { oneTheme } from '../draw-svg.ts';
+import { lightOrDark } from '../draw-svg.ts';
 import { pngKeyword } from '../formats/png.ts';
 import { htmlPage } from '../html-page.ts';
 import { writePdf } from '../pdf/write-pdf.ts';
@@ -24,20 +24,20 @@ export type DrawnFormat = (typeof drawnFormats)[number];
  * Writes a design as drawn on the canvas, with notes about everything that was left out.
  * @throws PictureError if the picture cannot be drawn
  */
-export async function writeDrawn(format: DrawnFormat, job: DrawnJob): Promise<DocFile> {
+export async function exportPictureAs(format: DrawnFormat, job: DrawnJob): Promise<DocFile> {
   const { content, notes } = await writers[format](job);
   return { content, notes: [...job.notes, ...notes] };
 }
 
 const writers: Readonly<Record<DrawnFormat, (job: DrawnJob) => Promise<DocFile>>> = {
   svg: async (job) => ({
-    content: inAsciiMarkup(svgMarkup(withDesignMetadata(job.draw(job.theme), job))),
+    content: escapeNonAscii(svgMarkup(withDesignMetadata(job.draw(job.theme), job))),
     notes: [],
   }),
   png: writePng,
   drawio: async (job) => ({ content: writeDrawio(job), notes: [] }),
   pdf: (job) => {
-    const picture = job.draw(oneTheme(job.theme));
+    const picture = job.draw(lightOrDark(job.theme));
     return writePdf({ ...job, picture, description: descriptionOf(picture) });
   },
   html: async (job) => ({
@@ -64,7 +64,7 @@ function withDesignMetadata(picture: SvgElement, { carried }: DrawnJob): SvgElem
 const usualPngScale = 2;
 
 async function writePng(job: DrawnJob): Promise<DocFile> {
-  const theme = oneTheme(job.theme);
+  const theme = lightOrDark(job.theme);
   const svg = svgMarkup(job.draw(theme));
   const { scale, notes } = pixelScale(svg, job.scale ?? usualPngScale);
   const painted = await job.painter.png(svg, pictureColours[theme].ground, scale);

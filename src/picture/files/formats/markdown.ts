@@ -1,5 +1,5 @@
 import { markdownFence } from '../../../format/markdown.ts';
-import { fileText } from '../../../format/text.ts';
+import { joinFileLines } from '../../../format/text.ts';
 import { diagramForPage, mermaidWithDesign } from '../carried-comment.ts';
 import type { DocFormat } from '../doc-format.ts';
 
@@ -12,11 +12,11 @@ export const markdownFormat: DocFormat = {
   async write(job) {
     if (job.noComment === true) {
       const inside = mermaidWithDesign(job);
-      return { content: fileText([mermaidBlock(inside.text)]), notes: inside.notes };
+      return { content: joinFileLines([mermaidBlock(inside.text)]), notes: inside.notes };
     }
     const { text, design, notes } = diagramForPage(job);
     const comment = design.length === 0 ? [] : [`<!-- ${design.join('\n')}`, '-->'];
-    return { content: fileText([mermaidBlock(text), ...comment]), notes };
+    return { content: joinFileLines([mermaidBlock(text), ...comment]), notes };
   },
 };
 

@@ -1,7 +1,7 @@
 import { parseSvg } from '../../../format/svg-tree.ts';
 import { localizedTexts, message } from '../../../design/model/message.ts';
 import type { DocFormat } from '../doc-format.ts';
-import { drawSvg, oneTheme } from '../draw-svg.ts';
+import { drawSvg, lightOrDark } from '../draw-svg.ts';
 import { PictureError } from '../painter.ts';
 import { writePdf } from '../pdf/write-pdf.ts';
 
@@ -17,7 +17,7 @@ export const pdfFormat: DocFormat = {
   themes: ['light', 'dark'],
   scale: 3,
   async write(job) {
-    const picture = parseSvg(await drawSvg({ ...job, carried: undefined }, oneTheme(job.theme)));
+    const picture = parseSvg(await drawSvg({ ...job, carried: undefined }, lightOrDark(job.theme)));
     if (picture === undefined) throw new PictureError(message(texts.unread));
     const { content, notes } = await writePdf({ ...job, picture, description: job.summary.text });
     return { content, notes: [...job.diagram.notes, ...notes] };

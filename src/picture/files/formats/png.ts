@@ -1,6 +1,6 @@
 import { withPngDensity, withPngText } from '../../../format/png-text.ts';
 import type { DocFormat } from '../doc-format.ts';
-import { drawSvg, oneTheme } from '../draw-svg.ts';
+import { drawSvg, lightOrDark } from '../draw-svg.ts';
 import { grounds } from '../mermaid-look.ts';
 import { pixelScale } from '../pixel-scale.ts';
 
@@ -16,7 +16,7 @@ export const pngFormat: DocFormat = {
   themes: ['light', 'dark'],
   scale: defaultScale,
   async write(job) {
-    const theme = oneTheme(job.theme);
+    const theme = lightOrDark(job.theme);
     const svg = await drawSvg({ ...job, carried: undefined }, theme);
     const { scale, notes } = pixelScale(svg, job.scale ?? defaultScale);
     const painted = await job.painter.png(svg, grounds[theme], scale);

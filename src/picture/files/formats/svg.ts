@@ -1,6 +1,6 @@
 import type { DocFormat } from '../doc-format.ts';
 import { drawSvg } from '../draw-svg.ts';
-import { inAsciiMarkup } from '../../../format/svg-element.ts';
+import { escapeNonAscii } from '../../../format/svg-element.ts';
 
 export const svgFormat: DocFormat = {
   id: 'svg',
@@ -8,7 +8,7 @@ export const svgFormat: DocFormat = {
   mediaType: 'image/svg+xml',
   themes: ['light', 'dark', 'both'],
   write: async (job) => ({
-    content: inAsciiMarkup(await drawSvg(job, job.theme)),
+    content: escapeNonAscii(await drawSvg(job, job.theme)),
     notes: job.diagram.notes,
   }),
 };

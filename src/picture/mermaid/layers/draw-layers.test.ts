@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { listedDesign } from '../../../testing/pasted-rows.ts';
+import { designFromPastedHosts } from '../../../testing/pasted-rows.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { drawView } from '../registry.ts';
 
@@ -83,7 +83,7 @@ it('neither counts nor reaches an appliance that cannot take over', () => {
 
 it('counts the workers of many racks in one shape', async () => {
   const rows = Array.from({ length: 36 }, (_, at) => `w${at},A${at % 18},worker`);
-  const design = await listedDesign(
+  const design = await designFromPastedHosts(
     ['name,rack,role', 'm1,A1,master', ...rows, 'spare,,worker'].join('\n'),
   );
   expect(textOf(design)).toContain('37 workers<br/>36 in 18 racks');

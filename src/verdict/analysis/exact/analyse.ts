@@ -13,7 +13,7 @@ import { BddManager } from './bdd.ts';
 import { Compiler } from './compile.ts';
 import { groupCutSets } from './cut-set-groups.ts';
 import { cutSetsOfFamily, searchCutSets, type CutSetSource } from './cut-sets.ts';
-import { planEvents, type PlannedEvent } from './events.ts';
+import { failureEventsOf, type PlannedEvent } from './events.ts';
 import { MinimalSolutions } from './minimal-solutions.ts';
 import { withinBudget } from './node-store.ts';
 import { importanceOf, computeProbabilities } from './probability.ts';
@@ -50,7 +50,7 @@ export function* analyseExactly(
 ): Generator<number, Analysis> {
   const { mostNodes, maxOrder, mostListed } = { ...defaults, ...options };
   const plan = failureModelOf(index);
-  const events = planEvents(plan);
+  const events = failureEventsOf(plan);
   const limits = new Set<Limit>();
   yield 0.05;
 

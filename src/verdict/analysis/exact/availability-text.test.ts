@@ -5,12 +5,12 @@ import {
   availabilityText,
   downtimeText,
   fromPercent,
-  percentFor,
-  shareText,
+  availabilityPercent,
+  percentageText,
   toPercent,
 } from './availability-text.ts';
 
-describe('percentFor', () => {
+describe('availabilityPercent', () => {
   it.each([
     [0.0013, '99.87'],
     [0.00018, '99.982'],
@@ -23,25 +23,25 @@ describe('percentFor', () => {
     [0, '100'],
     [1, '0'],
   ])('writes an unavailability of %s as %s', (unavailability, text) => {
-    expect(percentFor(unavailability)).toBe(text);
+    expect(availabilityPercent(unavailability)).toBe(text);
   });
 
   it('uses more digits to distinguish designs', () => {
-    expect(percentFor(5.02e-4, 3)).toBe('99.9498');
+    expect(availabilityPercent(5.02e-4, 3)).toBe('99.9498');
   });
 
   it('never rounds up to 100 nor down to 0', () => {
     for (let exponent = 0.01; exponent < 9; exponent += 0.003) {
       const u = 10 ** -exponent;
-      const text = percentFor(u) ?? '';
+      const text = availabilityPercent(u) ?? '';
       expect(Number(text)).toBeLessThan(100);
       expect(Math.abs(Number(text) / 100 - (1 - u))).toBeLessThanOrEqual(u * 0.051 + 1e-15);
-      expect(Number(percentFor(1 - u) ?? '')).toBeGreaterThan(0);
+      expect(Number(availabilityPercent(1 - u) ?? '')).toBeGreaterThan(0);
     }
   });
 
   it('gives up when the digits would be meaningless', () => {
-    expect(percentFor(1e-12)).toBeNull();
+    expect(availabilityPercent(1e-12)).toBeNull();
     expect(renderMessage(availabilityText(1e-12), 'en')).toBe('more than 99.9999999%');
   });
 });
@@ -77,7 +77,7 @@ it.each([
   [1, '100%'],
   [-0.02, '−2.0%'],
 ])('prints a share of %s as %s', (share, text) => {
-  expect(shareText(share)).toBe(text);
+  expect(percentageText(share)).toBe(text);
 });
 
 it('converts probabilities to per cent and back without rounding noise', () => {

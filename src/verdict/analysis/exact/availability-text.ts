@@ -28,7 +28,7 @@ const bothText: Localized = { en: '{percent}% ≈ {time}' };
  * `99.99945` for an unavailability of 5.5e-6. Never rounds up to 100 or down to 0, which mean
  * "cannot fail" and "never up". Returns `null` if there are more nines than are credible.
  */
-export function percentFor(unavailability: number, digits = 2): string | null {
+export function availabilityPercent(unavailability: number, digits = 2): string | null {
   const u = Math.min(1, Math.max(0, unavailability));
   if (u === 0) return '100';
   if (u === 1) return '0';
@@ -44,9 +44,9 @@ export function percentFor(unavailability: number, digits = 2): string | null {
   return decimals === 0 ? text : `${text.slice(0, -decimals)}.${text.slice(-decimals)}`;
 }
 
-/** Formats an availability, such as `99.982%`. See {@link percentFor}. */
+/** Formats an availability, such as `99.982%`. See {@link availabilityPercent}. */
 export function availabilityText(unavailability: number, digits = 2): Message {
-  const number = percentFor(unavailability, digits);
+  const number = availabilityPercent(unavailability, digits);
   return number === null
     ? message(moreThanText, { number: '99.9999999' })
     : message(percentText, { number });
@@ -70,7 +70,7 @@ const unmeasured: Localized = { en: 'downtime not measured' };
  */
 export function ownDowntimeText(own: OwnDowntime): Message {
   return own.isMeasured
-    ? withPartialFailures(downtimeText(own.minutesPerYear), own)
+    ? withPartialOutageNote(downtimeText(own.minutesPerYear), own)
     : message(unmeasured);
 }
 
@@ -80,7 +80,7 @@ const partial: Localized = { en: '{downtime}, counting partial outages in full' 
  * Appends “counting partial outages in full” if that applies. It explains why a TCP health check
  * raises the downtime from a minute to hours.
  */
-export function withPartialFailures(downtime: Message, own: OwnDowntime): Message {
+export function withPartialOutageNote(downtime: Message, own: OwnDowntime): Message {
   return own.isMeasured && own.countsPartial ? message(partial, { downtime }) : downtime;
 }
 
@@ -103,15 +103,15 @@ export function roughDowntime({ minutesPerYear: minutes, isMeasured }: OwnDownti
 
 /** Formats an unavailability as `99.982% ≈ 95 min/year`. */
 export function availabilityAndDowntime(unavailability: number): Message {
-  const percent = percentFor(unavailability);
+  const percent = availabilityPercent(unavailability);
   const time = downtimeText(unavailability * minutesPerYear);
   if (percent === null) return time;
   return message(bothText, { percent, time });
 }
 
 /** Formats a share, such as `34%` or `2.5%`. Only exact values appear as 0 or 100. */
-export function shareText(share: number): string {
-  if (share < 0) return `−${shareText(-share)}`;
+export function percentageText(share: number): string {
+  if (share < 0) return `−${percentageText(-share)}`;
   const percent = share * 100;
   if (percent > 0 && percent < 0.1) return '< 0.1%';
   if (percent > 99.9 && percent < 100) return '> 99.9%';

@@ -3,9 +3,9 @@ import { failureModelOf, type FailureModel } from '../structure/failure-model.ts
 import { minutesPerYear, type ClusterService, type ServiceAvailability } from './analysis.ts';
 import { BddManager } from './bdd.ts';
 import { Compiler } from './compile.ts';
-import { planEvents, type PlannedEvent } from './events.ts';
+import { failureEventsOf, type PlannedEvent } from './events.ts';
 import { withinBudget } from './node-store.ts';
-import { ownDowntime } from './own-downtime.ts';
+import { downtimeWithoutRegionOutage } from './own-downtime.ts';
 import { computeProbabilities } from './probability.ts';
 
 /** Maximum number of decision diagram nodes for `availabilityOf`, which must return at once. */
@@ -23,7 +23,7 @@ export function availabilityOf(
   service: ClusterService = 'api-writable',
 ): ServiceAvailability | null {
   const plan = failureModelOf(index);
-  return serviceAvailability(plan, planEvents(plan), service, quickBudget);
+  return serviceAvailability(plan, failureEventsOf(plan), service, quickBudget);
 }
 
 /** Like {@link availabilityOf}, with a node limit. */
@@ -39,7 +39,7 @@ export function serviceAvailability(
     service,
     unavailability,
     minutesPerYear: unavailability * minutesPerYear,
-    own: ownDowntime(plan, events, unavailability),
+    own: downtimeWithoutRegionOutage(plan, events, unavailability),
   };
 }
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
-import { asRunning } from '../../../testing/arbitrary-installer.ts';
+import { withImportedVariants } from '../../../testing/arbitrary-installer.ts';
 import { countCases } from '../../../testing/count-cases.ts';
-import { naiveState } from '../../../testing/naive/evaluator.ts';
+import { naiveClusterState } from '../../../testing/naive/evaluator.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
-import { stopsOf } from '../../conditions/stops.ts';
+import { configFaultsOf } from '../../conditions/stops.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { failureModelOf } from '../structure/failure-model.ts';
 import { StructureFunction } from '../structure/structure-function.ts';
@@ -14,7 +14,7 @@ import { runToEnd } from '../../../design/model/run-to-end.ts';
 import { services, type ClusterService } from './analysis.ts';
 import { unavailabilityByDiagram } from './availability.ts';
 import { listCutSets } from './cut-set-listing.ts';
-import { planEvents, type PlannedEvent } from './events.ts';
+import { failureEventsOf, type PlannedEvent } from './events.ts';
 
 /** Number of elements that can fail in a design for which every set of failures is tried. */
 const mostEvents = 12;
@@ -63,7 +63,7 @@ function blockAllBut({ failureDomains: [domain], network }: Topology, allow: str
  */
 const assumedDesign = fc
   .record({
-    design: asRunning(fc.oneof(arbitraryDesign, arbitrarySoundDesign)),
+    design: withImportedVariants(fc.oneof(arbitraryDesign, arbitrarySoundDesign)),
     figures: fc.array(figure, {
       minLength: mostEvents,
       maxLength: mostEvents,
@@ -77,7 +77,7 @@ const assumedDesign = fc
     const topology: Topology = structuredClone(design);
     for (const name of wrong) problems[name]!(topology);
     for (const process of own) topology.assumptions.availability[process as 'keepalived'] = 0.9;
-    const events = planEvents(failureModelOf(indexTopology(topology)));
+    const events = failureEventsOf(failureModelOf(indexTopology(topology)));
     const elements = new Map<string, { availability?: number | undefined }>(
       [...topology.failureDomains, ...topology.hosts, ...topology.components].map((each) => [
         each.id,
@@ -94,7 +94,9 @@ const assumedDesign = fc
     });
     return topology;
   })
-  .filter((topology) => planEvents(failureModelOf(indexTopology(topology))).length <= mostEvents);
+  .filter(
+    (topology) => failureEventsOf(failureModelOf(indexTopology(topology))).length <= mostEvents,
+  );
 
 /**
  * Whether each service is unavailable, for every set of failures. The bits of the index are the
@@ -153,7 +155,7 @@ describe('the exact analysis against every set of failures', () => {
     fc.assert(
       fc.property(assumedDesign, (topology) => {
         const plan = failureModelOf(indexTopology(topology));
-        const events = planEvents(plan);
+        const events = failureEventsOf(plan);
         const down = truthTables(topology, events);
         for (const service of services) {
           const expected = probabilityOf(down[service], events);
@@ -168,7 +170,7 @@ describe('the exact analysis against every set of failures', () => {
     fc.assert(
       fc.property(assumedDesign, (topology) => {
         const index = indexTopology(topology);
-        const events = planEvents(failureModelOf(index));
+        const events = failureEventsOf(failureModelOf(index));
         const minimal = minimalSets(truthTables(topology, events)['api-writable']);
         const expected = minimal
           .filter((set) => set !== 0)
@@ -200,7 +202,7 @@ describe('the exact analysis against every set of failures', () => {
     fc.assert(
       fc.property(assumedDesign, (topology) => {
         const index = indexTopology(topology);
-        const events = planEvents(failureModelOf(index));
+        const events = failureEventsOf(failureModelOf(index));
         const down = truthTables(topology, events)['api-writable'];
         const whole = probabilityOf(down, events);
         const given = (at: number, unavailability: number): number =>
@@ -227,9 +229,9 @@ describe('the exact analysis against every set of failures', () => {
         fc.array(fc.nat(), { minLength: 1, maxLength: 12 }),
         (topology, picks) => {
           const index = indexTopology(topology);
-          const events = planEvents(failureModelOf(index));
+          const events = failureEventsOf(failureModelOf(index));
           const down = truthTables(topology, events);
-          const stopped = stopsOf(index).flatMap(({ ids }) => ids);
+          const stopped = configFaultsOf(index).flatMap(({ ids }) => ids);
           // Skip designs that the naive evaluator cannot model. It ignores addresses, and fails
           // only whole elements and processes.
           fc.pre(topology.hosts.every(({ addresses }) => addresses.length === 0));
@@ -237,7 +239,7 @@ describe('the exact analysis against every set of failures', () => {
           for (const pick of picks) {
             const set = pick % 2 ** events.length;
             const failed = events.filter((_, at) => (set >> at) % 2 === 1).map(({ id }) => id);
-            const { api } = naiveState(topology, new Set([...failed, ...stopped]));
+            const { api } = naiveClusterState(topology, new Set([...failed, ...stopped]));
             expect(down['api-writable'][set]).toBe(['available', 'degraded'].includes(api) ? 0 : 1);
           }
         },

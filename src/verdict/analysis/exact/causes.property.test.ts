@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
-import { asRunning } from '../../../testing/arbitrary-installer.ts';
+import { withImportedVariants } from '../../../testing/arbitrary-installer.ts';
 import { evaluateScenario } from '../evaluate.ts';
 import { availabilityOf } from './availability.ts';
 import { explainDowntime } from './describe-causes.ts';
 
 it('lists fatal combinations whose downtimes add up to that of the design', () => {
   fc.assert(
-    fc.property(asRunning(fc.oneof(arbitrarySoundDesign, arbitraryDesign)), (design) => {
+    fc.property(withImportedVariants(fc.oneof(arbitrarySoundDesign, arbitraryDesign)), (design) => {
       const index = indexTopology(design);
       const { causes, otherMinutes } = explainDowntime(index)!;
       const headline = availabilityOf(index)!.own.minutesPerYear;

@@ -8,10 +8,10 @@ import { BddManager, no, yes, type Bdd } from './bdd.ts';
 import { Compiler } from './compile.ts';
 import { cutSetsOfFamily, type CutSet } from './cut-sets.ts';
 import { elementOfEvent } from './describe-event.ts';
-import { planEvents, type PlannedEvent } from './events.ts';
+import { failureEventsOf, type PlannedEvent } from './events.ts';
 import { MinimalSolutions } from './minimal-solutions.ts';
 import { withinBudget } from './node-store.ts';
-import { ownDowntime } from './own-downtime.ts';
+import { downtimeWithoutRegionOutage } from './own-downtime.ts';
 import { computeProbabilities } from './probability.ts';
 
 /** Ids of elements whose loss together stops the API. A host includes its programs. */
@@ -53,7 +53,7 @@ export function downtimeByCause<Kind>(
   kindOf: (combination: Combination) => Kind,
 ): DowntimeByCause<Kind> | null {
   const plan = failureModelOf(index);
-  const events = planEvents(plan);
+  const events = failureEventsOf(plan);
   if (events.length > mostDiagramEvents) return null;
   return withinBudget(() => splitDowntime(plan, events, kindOf)) ?? null;
 }
@@ -65,7 +65,11 @@ function splitDowntime<Kind>(
 ): DowntimeByCause<Kind> {
   const bdds = new BddManager(usualNodes);
   const whole = new Compiler(bdds, plan, all).failureOf('api-writable');
-  const downtime = ownDowntime(plan, all, computeProbabilities(bdds, whole, all).holds[whole]!);
+  const downtime = downtimeWithoutRegionOutage(
+    plan,
+    all,
+    computeProbabilities(bdds, whole, all).holds[whole]!,
+  );
   const events = all.filter(({ id }) => id !== downtime.region);
   const minutesOf = (root: Bdd): number =>
     computeProbabilities(bdds, root, events).holds[root]! * minutesPerYear;

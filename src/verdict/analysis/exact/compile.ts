@@ -10,7 +10,13 @@ import {
 } from '../structure/structure.ts';
 import type { ClusterService } from './analysis.ts';
 import { no, yes, type Bdd, type BddManager } from './bdd.ts';
-import { always, atLeastFailed, chainFailed, joinChains, type Chain } from './failure-chains.ts';
+import {
+  always,
+  atLeastFailed,
+  anyEventBdd,
+  mergeEventChains,
+  type Chain,
+} from './failure-chains.ts';
 
 /** An event, with the units that fail with it. */
 export interface Failing {
@@ -85,7 +91,7 @@ export class Compiler {
   }
 
   #unitFailed(unit: number): Bdd {
-    return chainFailed(this.#bdds, this.#chains[unit]!);
+    return anyEventBdd(this.#bdds, this.#chains[unit]!);
   }
 
   /**
@@ -100,10 +106,10 @@ export class Compiler {
     const { voters } = this.#structure.clusters[cluster]!;
     // If the master can use all voters, their failures can be ignored, because quorum implies that
     // one is up.
-    if (route.voters.length === voters.length) return joinChains(...parts);
+    if (route.voters.length === voters.length) return mergeEventChains(...parts);
     const [voter] = route.voters;
     if (voter === undefined || route.voters.length > 1) return undefined;
-    return joinChains(...parts, this.#chains[voter]!);
+    return mergeEventChains(...parts, this.#chains[voter]!);
   }
 
   #masterUnusable(at: number): Bdd {
@@ -123,7 +129,7 @@ export class Compiler {
 
   #masterFails(master: MasterPlan): Bdd {
     const chain = this.#chainOfMaster(master);
-    if (chain !== undefined) return chainFailed(this.#bdds, chain);
+    if (chain !== undefined) return anyEventBdd(this.#bdds, chain);
     const { apiserver, cluster, routes } = master;
     let noRoute = yes;
     for (const { link, voters } of routes) {
@@ -272,7 +278,7 @@ export class Compiler {
     const [first] = members;
     if (first === undefined) return yes;
     const chainOf = ({ keepalived, proxy }: BalancerPlan): Chain =>
-      joinChains(this.#chains[keepalived]!, this.#chains[proxy]!);
+      mergeEventChains(this.#chains[keepalived]!, this.#chains[proxy]!);
     const backends = new Set(first.masters);
     const isLikeFirst = ({ checks, masters }: BalancerPlan, at: number): boolean =>
       checks === 'readyz' &&
@@ -293,7 +299,7 @@ export class Compiler {
     for (const [at, member] of [...members.entries()].toReversed()) {
       const processes = staysAfterFailure
         ? this.#unitFailed(member.keepalived)
-        : chainFailed(this.#bdds, chainOf(member));
+        : anyEventBdd(this.#bdds, chainOf(member));
       const cannotHold =
         checksBackends && member.reportsBackends && !staysAfterFailure
           ? this.#bdds.or(processes, this.#noHealthyBackend(member))

@@ -6,7 +6,7 @@ import { BddManager } from './bdd.ts';
 import { Compiler } from './compile.ts';
 import { groupCutSets } from './cut-set-groups.ts';
 import { cutSetsOfFamily, type CutSetSource } from './cut-sets.ts';
-import { planEvents } from './events.ts';
+import { failureEventsOf } from './events.ts';
 import { MinimalSolutions } from './minimal-solutions.ts';
 import { withinBudget } from './node-store.ts';
 
@@ -25,7 +25,7 @@ export interface CutSetListing {
  */
 export function listCutSets(index: TopologyIndex, mostNodes: number): CutSetListing | null {
   const plan = failureModelOf(index);
-  const events = planEvents(plan);
+  const events = failureEventsOf(plan);
   const idOf = (event: number): string => events[event]!.id;
   if (events.length > mostDiagramEvents) return null;
   const source = withinBudget((): CutSetSource => {

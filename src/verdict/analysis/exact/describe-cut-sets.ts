@@ -57,7 +57,7 @@ export function describeCutSetGroup(index: TopologyIndex, group: CutSetGroup): M
     : message(texts.andLists, { plain: joinPhrases(plain), lists: joinPhrases(lists) });
 }
 
-export function describeLimit(limit: Limit): Message {
+export function describeAnalysisLimit(limit: Limit): Message {
   return message(limitTexts[limit]);
 }
 

@@ -1,4 +1,4 @@
-import { onlyZone } from '../../../design/graph/domains.ts';
+import { soleControlPlaneZone } from '../../../design/graph/domains.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import {
   localizedTexts,
@@ -8,7 +8,7 @@ import {
 } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { OwnDowntime } from './analysis.ts';
-import { withPartialFailures, downtimeText, roughDowntime } from './availability-text.ts';
+import { withPartialOutageNote, downtimeText, roughDowntime } from './availability-text.ts';
 
 const texts = localizedTexts({
   zone: 'Failures of a whole zone are not counted, because the design has no zones.',
@@ -53,13 +53,13 @@ const oneZone: Localized = { en: '{downtime}, all in one zone' };
  * Describes the downtime with its main caveat: “About 1 minute down a year, without zone failures”.
  */
 export function describeOwnDowntime(topology: Topology, own: OwnDowntime): Message {
-  const downtime = withPartialFailures(roughDowntime(own), own);
+  const downtime = withPartialOutageNote(roughDowntime(own), own);
   if (!own.isMeasured) return downtime;
   if (lacksZones(topology)) return message(withoutZones, { downtime });
   // Count the zones first, to avoid the slower `indexTopology`. The page calls this after each
   // edit.
   const zones = topology.failureDomains.filter(({ kind }) => kind === 'zone');
-  return zones.length === 1 && onlyZone(indexTopology(topology))
+  return zones.length === 1 && soleControlPlaneZone(indexTopology(topology))
     ? message(oneZone, { downtime })
     : downtime;
 }

@@ -3,14 +3,14 @@ import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { failureModelOf } from '../structure/failure-model.ts';
-import { planEvents } from './events.ts';
+import { failureEventsOf } from './events.ts';
 import { inLocationOrder } from './location-order.ts';
 
 function eventIdsOf(document: Topology): string[] {
-  return planEvents(failureModelOf(indexTopology(document))).map(({ id }) => id);
+  return failureEventsOf(failureModelOf(indexTopology(document))).map(({ id }) => id);
 }
 
-describe('planEvents', () => {
+describe('failureEventsOf', () => {
   it('sorts by location and omits what does not affect the API', () => {
     const document = topology().zones(2).stacked(2).workers(2).loadBalancers(1).vip('').build();
     expect(eventIdsOf(document)).toEqual([
@@ -48,7 +48,7 @@ describe('planEvents', () => {
     const document = topology().stacked(1).build();
     document.hosts[0]!.availability = 1;
     document.components[0]!.availability = 0.25;
-    const events = planEvents(failureModelOf(indexTopology(document)));
+    const events = failureEventsOf(failureModelOf(indexTopology(document)));
     expect(
       events.map(({ id, unavailability, overridden }) => [id, unavailability, overridden]),
     ).toEqual([

@@ -10,7 +10,7 @@ export type Chain = readonly number[];
 export const always = -1;
 
 /** The function "some event of the chain has happened". */
-export function chainFailed(bdds: BddManager, chain: Chain): Bdd {
+export function anyEventBdd(bdds: BddManager, chain: Chain): Bdd {
   if (chain[0] === always) return yes;
   let failed = no;
   for (let at = chain.length - 1; at >= 0; at -= 1) failed = bdds.makeNode(chain[at]!, failed, yes);
@@ -18,7 +18,7 @@ export function chainFailed(bdds: BddManager, chain: Chain): Bdd {
 }
 
 /** Merges chains. A part that needs several others fails with any of their events. */
-export function joinChains(...chains: readonly Chain[]): Chain {
+export function mergeEventChains(...chains: readonly Chain[]): Chain {
   const [first = [], second] = chains;
   if (second === undefined) return first;
   return [...new Set(chains.flat())].sort((a, b) => a - b);
@@ -119,7 +119,7 @@ function thresholdBddByCombining(bdds: BddManager, chains: readonly Chain[], cou
   const reached = new Int32Array(count + 1).fill(no);
   reached[0] = yes;
   for (const chain of chains.toReversed()) {
-    const failed = chainFailed(bdds, chain);
+    const failed = anyEventBdd(bdds, chain);
     for (let many = count; many > 0; many -= 1) {
       reached[many] = bdds.ifThenElse(failed, reached[many - 1]!, reached[many]!);
     }

@@ -5,7 +5,7 @@ import { failureModelOf } from '../structure/failure-model.ts';
 import { runToEnd } from '../../../design/model/run-to-end.ts';
 import { analyseExactly } from './analyse.ts';
 import { unavailabilityByDiagram } from './availability.ts';
-import { planEvents } from './events.ts';
+import { failureEventsOf } from './events.ts';
 
 const results = Object.entries(oracleResults());
 
@@ -19,7 +19,7 @@ function relativeError(found: number | undefined, expected: number): number {
 describe('an independent tool', () => {
   it.each(results)('agrees on %s: events and probability', (name, result) => {
     const plan = failureModelOf(indexTopology(oracleTopology(name)));
-    const events = planEvents(plan);
+    const events = failureEventsOf(plan);
     const found = unavailabilityByDiagram(plan, events, 'api-writable', 2_000_000);
     expect(events.length).toBe(result.basicEvents);
     expect(relativeError(found, Number(result.unavailability))).toBeLessThan(rounding);

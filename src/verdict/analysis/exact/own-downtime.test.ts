@@ -6,7 +6,7 @@ import type { Topology } from '../../../design/model/topology.ts';
 import { analyseExactly } from './analyse.ts';
 import { availabilityOf } from './availability.ts';
 import { downtimeNotes } from './downtime-notes.ts';
-import { ownImportance } from './own-importance.ts';
+import { importanceWithoutRegion } from './own-importance.ts';
 
 const design = templateById('stacked-3-zones')!.build();
 const withoutRegion: Topology = {
@@ -36,7 +36,7 @@ it('counts regions that the design can lose', () => {
 });
 
 it('shares the downtime among the parts inside the region', () => {
-  const inside = ownImportance(runToEnd(analyseExactly(indexTopology(design))))!;
+  const inside = importanceWithoutRegion(runToEnd(analyseExactly(indexTopology(design))))!;
   const alone = runToEnd(analyseExactly(indexTopology(withoutRegion))).importance!;
   expect(inside.map(({ id }) => id).toSorted()).toEqual(alone.map(({ id }) => id).toSorted());
   for (const { id, birnbaum, fussellVesely } of alone) {

@@ -1,22 +1,22 @@
-import { hostsBelow } from '../../../design/graph/topology-index.ts';
+import { allHostsInDomain } from '../../../design/graph/topology-index.ts';
 import { regionOfAllZones } from '../../../design/graph/unplaced.ts';
 import { elementsOfKind } from '../elements.ts';
 import type { FailureModel } from '../structure/failure-model.ts';
 import { minutesPerYear, type OwnDowntime } from './analysis.ts';
 import type { PlannedEvent } from './events.ts';
-import { isMeasured } from './figures.ts';
+import { isAvailabilityMeasured } from './figures.ts';
 import { StructureFunction } from '../structure/structure-function.ts';
 
 /**
  * Returns the downtime without outages of the region that contains the whole cluster.
  * `unavailability` includes them.
  */
-export function ownDowntime(
+export function downtimeWithoutRegionOutage(
   plan: FailureModel,
   events: readonly PlannedEvent[],
   unavailability: number,
 ): OwnDowntime {
-  const id = regionAround(plan);
+  const id = regionOfAllApiHosts(plan);
   const region = events.find((event) => event.id === id)?.unavailability ?? 0;
   // Solves `unavailability = region + (1 - region) * own`, because every service is down while the
   // region is.
@@ -29,7 +29,8 @@ export function ownDowntime(
     regionMinutesPerYear: region * minutesPerYear,
     countsPartial: canFailPartially(plan, events),
     isMeasured: events.every(
-      (event) => event.overridden || event.id === id || isMeasured(topology, event.figure),
+      (event) =>
+        event.overridden || event.id === id || isAvailabilityMeasured(topology, event.figure),
     ),
   };
 }
@@ -45,10 +46,10 @@ function canFailPartially({ structure }: FailureModel, events: readonly PlannedE
 }
 
 /** The region that holds every host that the API needs. */
-export function regionAround(plan: FailureModel): string | undefined {
+export function regionOfAllApiHosts(plan: FailureModel): string | undefined {
   const [region, another] = elementsOfKind(plan, 'region');
   if (region === undefined || another !== undefined) return undefined;
   if (regionOfAllZones(plan.index) !== undefined) return region;
-  const inside = new Set(hostsBelow(plan.index, region).map(({ id }) => id));
+  const inside = new Set(allHostsInDomain(plan.index, region).map(({ id }) => id));
   return elementsOfKind(plan, 'host').every((id) => inside.has(id)) ? region : undefined;
 }

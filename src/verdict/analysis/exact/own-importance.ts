@@ -4,7 +4,7 @@ import { minutesPerYear, type Analysis, type Importance } from './analysis.ts';
  * Rescales the importance of each event, assuming that the region around the whole cluster is up.
  * That region would otherwise dominate the downtime. Null if the analysis exceeded its budget.
  */
-export function ownImportance({
+export function importanceWithoutRegion({
   importance,
   availability,
 }: Pick<Analysis, 'importance' | 'availability'>): readonly Importance[] | null {

@@ -54,7 +54,7 @@ const table: readonly [string, TopologyBuilder, percent: string, minutes: string
   ],
 ];
 
-describe('table of the domain rules', () => {
+describe('availability of common designs', () => {
   it.each(table)('%s', (_, builder, percent, minutes) => {
     const found = availabilityOf(indexTopology(builder.build()))!;
     const digits = (text: string): number => text.split('.')[1]?.length ?? 0;

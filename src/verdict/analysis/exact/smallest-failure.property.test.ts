@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arbitraryDesign, arbitrarySoundDesign } from '../../../testing/arbitrary-design.ts';
-import { asRunning } from '../../../testing/arbitrary-installer.ts';
+import { withImportedVariants } from '../../../testing/arbitrary-installer.ts';
 import { oracleTopology } from '../../../testing/oracle-models.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
@@ -9,7 +9,7 @@ import { elementsOfKind } from '../elements.ts';
 import { failureModelOf, type FailureModel } from '../structure/failure-model.ts';
 import { StructureFunction } from '../structure/structure-function.ts';
 import { toleranceKinds } from '../verdict.ts';
-import { smallestFailure } from './smallest-failure.ts';
+import { smallestFatalSet } from './smallest-failure.ts';
 
 /** The first of the smallest fatal sets, found by trying every set. */
 function bruteForceCutSet(
@@ -42,22 +42,25 @@ it.each([
   ['a search, if the diagram is too large', 2],
 ])('finds the first smallest set with %s', (_, mostNodes) => {
   fc.assert(
-    fc.property(asRunning(fc.oneof(arbitraryDesign, arbitrarySoundDesign)), (document) => {
-      const plan = failureModelOf(indexTopology(document));
-      for (const kind of toleranceKinds) {
-        const elements = elementsOfKind(plan, kind);
-        const { counterExample, exhaustive } = smallestFailure(plan, elements, mostNodes);
-        expect(counterExample).toEqual(bruteForceCutSet(plan, elements));
-        expect(exhaustive).toBe(true);
-      }
-    }),
+    fc.property(
+      withImportedVariants(fc.oneof(arbitraryDesign, arbitrarySoundDesign)),
+      (document) => {
+        const plan = failureModelOf(indexTopology(document));
+        for (const kind of toleranceKinds) {
+          const elements = elementsOfKind(plan, kind);
+          const { counterExample, exhaustive } = smallestFatalSet(plan, elements, mostNodes);
+          expect(counterExample).toEqual(bruteForceCutSet(plan, elements));
+          expect(exhaustive).toBe(true);
+        }
+      },
+    ),
   );
 });
 
 it('finds how many of 51 voters in five zones may fail', () => {
   const plan = failureModelOf(indexTopology(oracleTopology('x51-ext')));
   const tolerated = (kind: 'component' | 'zone'): number =>
-    smallestFailure(plan, elementsOfKind(plan, kind)).tolerated;
+    smallestFatalSet(plan, elementsOfKind(plan, kind)).tolerated;
   expect(tolerated('zone')).toBe(2);
   expect(tolerated('component')).toBe(15);
 });
@@ -67,7 +70,7 @@ it('finds a lower bound if neither the diagram nor the search ends', () => {
   // Give each load balancer different masters, so that the decision diagram exceeds its node limit.
   design.links = design.links.filter((_, at) => (at * at * 7) % 11 < 5);
   const plan = failureModelOf(indexTopology(design));
-  expect(smallestFailure(plan, elementsOfKind(plan, 'component'))).toEqual({
+  expect(smallestFatalSet(plan, elementsOfKind(plan, 'component'))).toEqual({
     tolerated: 2,
     counterExample: null,
     exhaustive: false,

@@ -23,7 +23,7 @@ type SmallestFailure = Pick<Tolerance, 'tolerated' | 'counterExample' | 'exhaust
  * considers every set, however many there are. If it exceeds the budget, the sets are tried in order
  * of size, as far as time allows.
  */
-export function smallestFailure(
+export function smallestFatalSet(
   plan: FailureModel,
   elements: readonly string[],
   nodes = mostNodes,

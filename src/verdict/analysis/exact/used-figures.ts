@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { failureModelOf } from '../structure/failure-model.ts';
-import { planEvents } from './events.ts';
+import { failureEventsOf } from './events.ts';
 import { figureInfos, type FigureInfo } from './figures.ts';
 
 export interface UsedFigures {
@@ -10,8 +10,8 @@ export interface UsedFigures {
   readonly overrides: number;
 }
 
-export function usedFigures(index: TopologyIndex): UsedFigures {
-  const events = planEvents(failureModelOf(index));
+export function usedAvailabilityFigures(index: TopologyIndex): UsedFigures {
+  const events = failureEventsOf(failureModelOf(index));
   const used = new Set(events.flatMap(({ overridden, figure }) => (overridden ? [] : [figure])));
   return {
     figures: figureInfos.filter(({ key }) => used.has(key)),

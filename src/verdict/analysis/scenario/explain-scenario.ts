@@ -9,13 +9,13 @@ import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type { ScenarioStep } from '../../../design/model/topology.ts';
 import { vipHeldTwice } from '../describe-stop.ts';
 import { describeState } from '../describe.ts';
-import { addressMoves, unmovedAddresses } from './explain/address-moves.ts';
+import { vipFailovers, vipsKeptByHolder } from './explain/address-moves.ts';
 import { describeConsequences, splitBrainVips } from './explain/consequences.ts';
 import { interruptionsBetween } from './explain/interruptions.ts';
-import { spokenNames } from './explain/names.ts';
-import { nodesWithoutApi } from './explain/node-proxies.ts';
-import { recoverySteps } from './explain/recoveries.ts';
-import { sideLocation } from './explain/side-location.ts';
+import { nameListMessage } from './explain/names.ts';
+import { describeNodesWithoutApi } from './explain/node-proxies.ts';
+import { recoveryDelays } from './explain/recoveries.ts';
+import { describePartitionSide } from './explain/side-location.ts';
 import { Situation } from './explain/situation.ts';
 import type { ScenarioReport, ScenarioOutcome, SideOutcome } from './scenario-report.ts';
 import { scenarioAfter } from './scenario-steps.ts';
@@ -42,7 +42,7 @@ const worstFirst: readonly ApiState[] = ['unavailable', 'partial', 'degraded', '
  * (model/timers.ts) and are bounds for the configured programs, without delays of networks and
  * hosts. Never throws.
  *
- * `before` is treated as freshly started. Use {@link explainSteps} if earlier moves of VIPs matter.
+ * `before` is treated as freshly started. Use {@link explainScenarioSteps} if earlier moves of VIPs matter.
  */
 export function explainScenario(
   index: TopologyIndex,
@@ -56,7 +56,7 @@ export function explainScenario(
 /**
  * Explains the steps of a scenario in order, each from the situation that the previous ones left.
  */
-export function* explainSteps(
+export function* explainScenarioSteps(
   index: TopologyIndex,
   steps: readonly ScenarioStep[],
 ): Generator<ScenarioReport, void> {
@@ -69,7 +69,7 @@ export function* explainSteps(
 }
 
 /** {@link explainScenario} without the consequences, which take a third of the time with many nodes. */
-export function explainOutcome(index: TopologyIndex, scenario: Scenario): ScenarioOutcome {
+export function explainScenarioOutcome(index: TopologyIndex, scenario: Scenario): ScenarioOutcome {
   return buildScenarioOutcome(
     intactSituation(index),
     new Situation(index, scenario, intactSituation(index)),
@@ -88,20 +88,20 @@ function buildScenarioReport(earlier: Situation, now: Situation): ScenarioReport
 function buildScenarioOutcome(earlier: Situation, now: Situation): ScenarioOutcome {
   const { index } = now;
   const sides = now.sides.map((state): SideOutcome => {
-    const place = sideLocation(now, state);
+    const place = describePartitionSide(now, state);
     const said = joinMessagesWith(texts.sides, [
       describeState(index, state),
-      ...nodesWithoutApi(now, state),
+      ...describeNodesWithoutApi(now, state),
     ]);
     return {
       state,
       place,
       sentence: place === null ? said : message(texts.side, { place, sentence: said }),
-      moves: addressMoves(earlier, now, state),
-      unmoved: unmovedAddresses(now, state),
+      moves: vipFailovers(earlier, now, state),
+      unmoved: vipsKeptByHolder(now, state),
       interruptions: [
         ...interruptionsBetween(earlier, now, state),
-        ...recoverySteps(earlier, now, state),
+        ...recoveryDelays(earlier, now, state),
       ],
     };
   });
@@ -126,7 +126,7 @@ function summarySentence(
   const told = new Set(sides.map(({ state }) => vipHeldTwice(state)));
   const untold = heldTwice.filter((id) => !told.has(id));
   if (untold.length > 0) {
-    parts.push(message(texts.twice, { addresses: spokenNames(index, untold) }));
+    parts.push(message(texts.twice, { addresses: nameListMessage(index, untold) }));
   }
   return joinMessagesWith(texts.sides, parts);
 }

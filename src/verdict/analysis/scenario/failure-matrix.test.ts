@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { arbitraryDesign } from '../../../testing/arbitrary-design.ts';
-import { asRunning } from '../../../testing/arbitrary-installer.ts';
+import { withImportedVariants } from '../../../testing/arbitrary-installer.ts';
 import { countCases } from '../../../testing/count-cases.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import fc from 'fast-check';
 import { indexTopology, type TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { evaluateScenario } from '../evaluate.ts';
 import { failureMatrix, type FailureMatrix } from './failure-matrix.ts';
-import { matrixCsv, matrixTable } from '../../../report/failure-matrix-table.ts';
+import { failureMatrixCsv, failureMatrixTable } from '../../../report/failure-matrix-table.ts';
 import { printMarkdown } from '../../../report/blocks/print-markdown.ts';
 
 function runMatrix(index: TopologyIndex): { matrix: FailureMatrix; shares: number[] } {
@@ -67,7 +67,7 @@ describe('failureMatrix', () => {
   it('shows the same states as the simulation', () => {
     const reached = countCases();
     fc.assert(
-      fc.property(asRunning(arbitraryDesign), (document) => {
+      fc.property(withImportedVariants(arbitraryDesign), (document) => {
         const index = indexTopology(document);
         const { rows } = runMatrix(index).matrix;
         for (const { id, how, seenFrom, outcome } of rows) {
@@ -93,7 +93,7 @@ describe('failureMatrix', () => {
 describe('the table', () => {
   it('has result, holder, time and controllers in one row', () => {
     const index = indexOf(twoZoneDesign());
-    const { head, rows } = matrixTable(index, runMatrix(index).matrix, 'en');
+    const { head, rows } = failureMatrixTable(index, runMatrix(index).matrix, 'en');
     expect(head.join(', ')).toBe(
       'Element, Kind, Event, Seen from, API, Reads, Cause, etcd voters up, Address held by, Takeover, Controllers',
     );
@@ -117,10 +117,10 @@ describe('the table', () => {
     });
     const index = indexOf(named);
     const { matrix } = runMatrix(index);
-    const markdown = printMarkdown(matrixTable(index, matrix, 'zh'), 'zh').trimEnd();
+    const markdown = printMarkdown(failureMatrixTable(index, matrix, 'zh'), 'zh').trimEnd();
     expect(markdown.split('\n')).toHaveLength(matrix.rows.length + 3);
     expect(markdown).not.toContain('<b>');
-    const csv = matrixCsv(index, matrix, 'en');
+    const csv = failureMatrixCsv(index, matrix, 'en');
     expect(csv.split('\r\n')).toHaveLength(matrix.rows.length + 3);
     expect(csv).toContain(`"'=HYPERLINK(""http://x"")|<b>",host,fails`);
   });
@@ -132,7 +132,7 @@ describe('the table', () => {
       .vip('10.0.0.100')
       .vip('10.0.0.101', { members: ['lb2', 'lb1'] });
     const index = indexOf(two);
-    const { rows } = matrixTable(index, runMatrix(index).matrix, 'en');
+    const { rows } = failureMatrixTable(index, runMatrix(index).matrix, 'en');
     expect(rows[0]?.[8]).toBe('vip: lb-1; vip-2: lb-1');
     const lost = rows.find(([name, kind]) => name === 'lb-1' && kind === 'load balancer');
     expect(lost?.[9]).toBe('vip: 2.6–3.6 s; vip-2: 2.6–3.6 s');

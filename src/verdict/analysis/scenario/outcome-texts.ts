@@ -26,7 +26,7 @@ const causes: Readonly<Record<UnavailabilityCause, Localized>> = {
 export const outcomeTexts = {
   api: (state: Pick<ClusterState, 'api' | 'failingShare'>, language: Language): string =>
     renderMessage(
-      { text: api[state.api], data: { percent: percentOf(state.failingShare) } },
+      { text: api[state.api], data: { percent: failingPercent(state.failingShare) } },
       language,
     ),
   reads,
@@ -34,11 +34,11 @@ export const outcomeTexts = {
 } as const;
 
 /** Formats a count and its total as `2/3`. */
-export function figureText(part: number, whole: number): string {
+export function fractionText(part: number, whole: number): string {
   return `${part}/${whole}`;
 }
 
 /** Rounds the failing share of a partial outage to a whole percentage from 1 to 99. */
-export function percentOf(share: number): number {
+export function failingPercent(share: number): number {
   return Math.min(99, Math.max(1, Math.round(share * 100)));
 }

@@ -5,7 +5,12 @@ import type { StoppedParts } from './stopped-parts.ts';
  * Returns the canvas state without a simulated failure. It marks only the parts that configuration
  * faults disable.
  */
-export function sceneAtRest({ unusable, impaired, links, open }: StoppedParts): PlayedScene {
+export function sceneOfConfigFaults({
+  unusable,
+  impaired,
+  links,
+  open,
+}: StoppedParts): PlayedScene {
   const shapes = new Map<string, PlayedShape>([
     ...unusable.map((id) => [id, { fate: 'unusable', why: 'stopped' }] as const),
     ...impaired.map((id) => [id, { fate: 'impaired', why: 'stopped' }] as const),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withDeviceCards, balancerOnDevice } from '../../../design/graph/device-cards.ts';
+import { withDeviceCards, deviceBalancerId } from '../../../design/graph/device-cards.ts';
 import { explainScenario } from './explain-scenario.ts';
 import type { Scenario } from '../verdict.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
@@ -165,7 +165,7 @@ it('shows a lost device, and the next one at work', () => {
   const scene = sceneOf(design, { failed: ['zone-a'] });
   expect(scene.shapes.get('f5:device-1')).toMatchObject({ fate: 'dead', about: 'zone-a' });
   expect(scene.shapes.get('f5:device-2')).toBeUndefined();
-  expect(scene.shapes.get(balancerOnDevice('f5:device-2'))).toEqual({ took: true });
+  expect(scene.shapes.get(deviceBalancerId('f5:device-2'))).toEqual({ took: true });
   expect(links.slice(0, 2).map(scene.link)).toEqual(['dead', 'carries']);
   expect(shapeAfter(design, 'f5:device-2', 'f5:device-2')?.fate).toBe('failed');
 });

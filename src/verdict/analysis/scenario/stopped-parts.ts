@@ -1,4 +1,4 @@
-import { stopsOf } from '../../conditions/stops.ts';
+import { configFaultsOf } from '../../conditions/stops.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 
 /**
@@ -20,12 +20,12 @@ export interface StoppedParts {
  * Returns the elements to draw as broken because of configuration faults. Uncertain faults go into
  * `open` only. Undefined if there are none.
  */
-export function stoppedParts(index: TopologyIndex): StoppedParts | undefined {
+export function partsDisabledByFaults(index: TopologyIndex): StoppedParts | undefined {
   const unusable = new Set<string>();
   const impaired = new Set<string>();
   const links = new Set<string>();
   const drawnLinks = new Set(index.topology.links.map(({ id }) => id));
-  const stops = stopsOf(index);
+  const stops = configFaultsOf(index);
   const open = stops.flatMap(({ assumes, ids }) => (assumes ? ids : []));
   for (const id of stops.flatMap(({ assumes, ids }) => (assumes ? [] : ids))) {
     const [owner = '', part] = id.split(':');

@@ -4,7 +4,7 @@ import { renderMessage } from '../../../design/model/message.ts';
 import { stackedThreeZones } from '../../../design/model/templates/stacked-3-zones.ts';
 import { explainScenario } from './explain-scenario.ts';
 import type { ExampleOf } from './scenario-report.ts';
-import { tellFailure, detailsOf } from './tell-failure.ts';
+import { failureHeadlineOf, headlineDetails } from './tell-failure.ts';
 
 const index = indexTopology(stackedThreeZones.build());
 
@@ -14,17 +14,17 @@ function headlineTexts(names: readonly string[], example?: ExampleOf): readonly 
     (name) => [...hosts, ...failureDomains].find((each) => each.name === name)?.id ?? name,
   );
   const scenario = { failed };
-  const headline = tellFailure(index, {
+  const headline = failureHeadlineOf(index, {
     scenario,
     report: explainScenario(index, scenario),
     example,
   });
-  return [headline?.result, headline && detailsOf(headline)].flatMap((each) =>
+  return [headline?.result, headline && headlineDetails(headline)].flatMap((each) =>
     each === undefined ? [] : [renderMessage(each, 'en')],
   );
 }
 
-describe('tellFailure', () => {
+describe('failureHeadlineOf', () => {
   it.each<[names: readonly string[], said: readonly string[]]>([
     [[], []],
     [['worker-1'], ['The API keeps working', 'worker-1 is lost.']],
@@ -61,7 +61,10 @@ describe('tellFailure', () => {
 
   it('tells what each side of a partition has', () => {
     const scenario = { failed: [], cuts: [['zone-a']] };
-    const headline = tellFailure(index, { scenario, report: explainScenario(index, scenario) });
+    const headline = failureHeadlineOf(index, {
+      scenario,
+      report: explainScenario(index, scenario),
+    });
     expect(renderMessage(headline!.result, 'en')).toBe('The API stops for some clients');
     expect(renderMessage(headline!.sentence, 'en')).toBe('zone-a is isolated');
     expect(renderMessage(headline!.note!, 'en')).toMatch(/^From zone-a: the API stops\. From /);
@@ -71,7 +74,7 @@ describe('tellFailure', () => {
 it('names what has returned, because the seconds are those of its return', () => {
   const scenario = { failed: ['zone-a'] };
   const report = explainScenario(index, scenario, { failed: ['zone-a', 'zone-b'] });
-  expect(renderMessage(tellFailure(index, { scenario, report })!.what, 'en')).toBe(
+  expect(renderMessage(failureHeadlineOf(index, { scenario, report })!.what, 'en')).toBe(
     'zone-a is lost, and zone-b is back.',
   );
 });
@@ -81,8 +84,11 @@ it('promises no return of an API that fails without the loss', () => {
   for (const each of design.components) if (each.kind === 'load-balancer') each.mode = 'http';
   const broken = indexTopology(design);
   const scenario = { failed: [design.hosts.find(({ name }) => name === 'master-1')!.id] };
-  const headline = tellFailure(broken, { scenario, report: explainScenario(broken, scenario) });
-  expect(renderMessage(detailsOf(headline!), 'en')).toBe(
+  const headline = failureHeadlineOf(broken, {
+    scenario,
+    report: explainScenario(broken, scenario),
+  });
+  expect(renderMessage(headlineDetails(headline!), 'en')).toBe(
     'master-1 is lost. Requests also fail while nothing is lost.',
   );
 });

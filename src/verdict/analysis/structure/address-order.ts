@@ -8,7 +8,7 @@ import type { LoadBalancer } from '../../../design/model/topology.ts';
  * equal priorities the higher node address (RFC 9568, 6.4.3). If one of them has no address of the
  * same family to compare, they keep their order.
  */
-export function holdingOrder(
+export function sortByVrrpPriority(
   index: TopologyIndex,
   members: readonly LoadBalancer[],
 ): readonly LoadBalancer[] {

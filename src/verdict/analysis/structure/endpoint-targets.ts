@@ -5,7 +5,7 @@ import {
   type TopologyIndex,
 } from '../../../design/graph/topology-index.ts';
 import { devicesOf } from '../../../design/model/devices.ts';
-import { canOutsideCheckReadyz } from '../../../design/model/installer.ts';
+import { canExternalLbCheckReadyz } from '../../../design/model/installer.ts';
 import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
 import { clientsPartId } from '../../conditions/api-endpoint.ts';
 import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
@@ -16,7 +16,7 @@ import {
   deviceZonesPartId,
 } from '../../conditions/external-balancers.ts';
 import { nodeProxyOf } from '../../../design/model/node-proxy.ts';
-import { isStopped } from '../../conditions/stops.ts';
+import { isDisabledByFault } from '../../conditions/stops.ts';
 import type {
   CloudLoadBalancer,
   Component,
@@ -28,7 +28,7 @@ import type {
 } from '../../../design/model/topology.ts';
 import { vrrpSettings } from '../../../design/model/vrrp-settings.ts';
 import { keepsVipAfterFailure } from '../../../design/model/vrrp-times.ts';
-import { holdingOrder } from './address-order.ts';
+import { sortByVrrpPriority } from './address-order.ts';
 import { declaredFirewalls } from '../../../design/graph/flows.ts';
 import {
   neverFails,
@@ -37,8 +37,8 @@ import {
   type TargetPlan,
   type Wall,
 } from './structure.ts';
-import { homeDomain, type UnitTable } from './units.ts';
-import { nameAsksReadyz } from '../../../design/model/dns-settings.ts';
+import { zoneOrRegionId, type UnitTable } from './units.ts';
+import { dnsChecksReadyz } from '../../../design/model/dns-settings.ts';
 
 /** Indices of components, proxies on nodes, and links in the plan. */
 export interface Positions {
@@ -63,7 +63,7 @@ export interface EndpointTargets {
  * lb/vip-missing reports it), because the structure is evaluated before addresses are assigned.
  * Clients may also use the address of a load balancer or master.
  */
-export function planEndpointTargets(
+export function modelEndpoints(
   index: TopologyIndex,
   units: UnitTable,
   positions: Positions,
@@ -90,7 +90,9 @@ function directlyAddressedComponent(index: TopologyIndex): Component | undefined
   if (endpoints.length === 0) return component ?? index.loadBalancers[0] ?? index.controlPlanes[0];
   // Use the component only if rules mark every endpoint as unused. A waiver of that problem means
   // that clients do use an endpoint.
-  return endpoints.every((each) => isStopped(index, clientsPartId(each))) ? component : undefined;
+  return endpoints.every((each) => isDisabledByFault(index, clientsPartId(each)))
+    ? component
+    : undefined;
 }
 
 function clientAccessUnit(
@@ -99,14 +101,15 @@ function clientAccessUnit(
   endpointTarget: { id: string },
 ): number {
   const id = clientsPartId(endpointTarget);
-  return isStopped(index, id) ? units.addWithoutLocation(id) : neverFails;
+  return isDisabledByFault(index, id) ? units.addWithoutLocation(id) : neverFails;
 }
 
 /** Whether the holder keeps the VIP although its load balancer has failed. */
-export function staysWithFailedHolder(index: TopologyIndex, vip: VipEndpoint): boolean {
+export function vipStaysOnFailedHolder(index: TopologyIndex, vip: VipEndpoint): boolean {
   const priorities = vipMembers(index, vip).map(({ priority }) => priority);
   return (
-    isStopped(index, partId(vip.id, 'check')) || keepsVipAfterFailure(vrrpSettings(vip), priorities)
+    isDisabledByFault(index, partId(vip.id, 'check')) ||
+    keepsVipAfterFailure(vrrpSettings(vip), priorities)
   );
 }
 
@@ -124,14 +127,14 @@ function modelEndpoint(
     homes: none,
     ...(isForOutsiders && { isForOutsiders }),
   };
-  const checksPort = !canOutsideCheckReadyz(index.topology.cluster);
+  const checksPort = !canExternalLbCheckReadyz(index.topology.cluster);
   /**
    * Returns the unit for the VIP on one member: `neverFails`, unless a configuration fault disables
    * it.
    */
   const unitOf = (name: string): number => {
     const id = partId(endpoint.id, name);
-    return isStopped(index, id) ? units.addWithoutLocation(id) : neverFails;
+    return isDisabledByFault(index, id) ? units.addWithoutLocation(id) : neverFails;
   };
   switch (endpoint.kind) {
     case 'vip': {
@@ -139,11 +142,11 @@ function modelEndpoint(
         const component = index.components.get(id);
         return component?.kind === 'load-balancer' ? [component] : [];
       });
-      const order = holdingOrder(index, members);
+      const order = sortByVrrpPriority(index, members);
       const targets = order.flatMap(
         (member) => targetOf(positions, member, unitOf(member.id)) ?? [],
       );
-      const staysAfterFailure = staysWithFailedHolder(index, endpoint);
+      const staysAfterFailure = vipStaysOnFailedHolder(index, endpoint);
       const checksBackends = vrrpSettings(endpoint).check === 'backends';
       return {
         ...base,
@@ -160,7 +163,7 @@ function modelEndpoint(
         const kubeVip = positions.kubeVip.get(id) ?? neverFails;
         return master === undefined ? [] : [{ balancer: -1, master, link: unitOf(id), kubeVip }];
       });
-      const staysAfterFailure = isStopped(index, partId(endpoint.id, 'check'));
+      const staysAfterFailure = isDisabledByFault(index, partId(endpoint.id, 'check'));
       return { ...base, kind: 'kube-vip', targets, staysAfterFailure };
     }
     case 'cloud-lb': {
@@ -198,7 +201,7 @@ function modelEndpoint(
     case 'direct': {
       const linked = linkedTargets(index, positions, endpoint.id).map(({ target }) => target);
       const targets = endpoint.kind === 'direct' ? linked.slice(0, 1) : linked;
-      const checksReadyz = nameAsksReadyz(index.topology.cluster, endpoint);
+      const checksReadyz = dnsChecksReadyz(index.topology.cluster, endpoint);
       return { ...base, kind: endpoint.kind, targets, checksReadyz };
     }
   }
@@ -209,7 +212,7 @@ function modelEndpoint(
  * could be there. Only for devices with unknown locations.
  */
 function possiblyFatalZones(index: TopologyIndex, endpoint: Endpoint): readonly string[] {
-  if (!hasDevices(endpoint) || !isStopped(index, deviceZonesPartId(endpoint))) return [];
+  if (!hasDevices(endpoint) || !isDisabledByFault(index, deviceZonesPartId(endpoint))) return [];
   const known = deviceZones(index, endpoint);
   return masterZones(index).flatMap((zone) =>
     known.every((each) => each === zone) ? [zone.id] : [],
@@ -238,7 +241,7 @@ function vrrpBarriersOf(index: TopologyIndex, units: UnitTable, { id }: VipEndpo
     sideOf: (balancer: LoadBalancer, at: number) => number,
   ): Wall[] => {
     const part = partId(id, name);
-    if (!isStopped(index, part)) return [];
+    if (!isDisabledByFault(index, part)) return [];
     return [
       { unit: units.addWithoutLocation(part), sides: Int32Array.from(index.loadBalancers, sideOf) },
     ];
@@ -314,7 +317,7 @@ function targetZoneUnits(
   targets: readonly LinkedTarget[],
 ): Numbers {
   const places = withoutDuplicates(
-    targets.map(({ component }) => homeDomain(index, component.host)),
+    targets.map(({ component }) => zoneOrRegionId(index, component.host)),
   );
   return Int32Array.from(places, (place) =>
     place === undefined ? neverFails : units.addInDomain(place),

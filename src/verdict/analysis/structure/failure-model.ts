@@ -1,4 +1,4 @@
-import { proxyAsRun } from '../../../design/graph/node-proxy.ts';
+import { effectiveNodeProxy } from '../../../design/graph/node-proxy.ts';
 import {
   controlPlaneBackendsOf,
   quorumSize,
@@ -9,9 +9,9 @@ import {
 } from '../../../design/graph/topology-index.ts';
 import { partId } from '../../../design/model/ids.ts';
 import { hasProxy } from '../../../design/model/load-balancer-settings.ts';
-import { isStopped, stopsOf, type Stop } from '../../conditions/stops.ts';
+import { isDisabledByFault, configFaultsOf, type Stop } from '../../conditions/stops.ts';
 import { hasFault } from '../../../design/model/faults.ts';
-import { asLoadBalancer } from '../../../design/model/node-proxy.ts';
+import { nodeProxyAsBalancer } from '../../../design/model/node-proxy.ts';
 import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type {
   ControlPlane,
@@ -20,7 +20,7 @@ import type {
   LoadBalancer,
   NodeProxy,
 } from '../../../design/model/topology.ts';
-import { planEndpointTargets, staysWithFailedHolder } from './endpoint-targets.ts';
+import { modelEndpoints, vipStaysOnFailedHolder } from './endpoint-targets.ts';
 import {
   neverFails,
   type BalancerPlan,
@@ -30,7 +30,7 @@ import {
   type EtcdRoute,
   type Structure,
 } from './structure.ts';
-import { kubeVipMembers, spaceId, UnitTable } from './units.ts';
+import { kubeVipMembers, etcdNoSpaceId, UnitTable } from './units.ts';
 import { installedEtcdAccess } from '../../../design/graph/embedded-etcd.ts';
 
 /**
@@ -82,7 +82,9 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
   const runKubeVip = new Set(kubeVipMembers(index));
   const outliving = new Set(
     index.topology.endpoints.flatMap((each) =>
-      each.kind === 'kube-vip' && isStopped(index, partId(each.id, 'check')) ? each.members : [],
+      each.kind === 'kube-vip' && isDisabledByFault(index, partId(each.id, 'check'))
+        ? each.members
+        : [],
     ),
   );
   const kubeVips = new Map<string, number>();
@@ -122,7 +124,7 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
     ...proxies.map((proxy) => modelNodeProxy(index, proxy, master, linkUnit)),
   ];
   const balancer = new Map([...balancerList, ...proxies].map(({ id }, at) => [id, at]));
-  const endpointTargets = planEndpointTargets(index, units, {
+  const endpointTargets = modelEndpoints(index, units, {
     master,
     balancer,
     link: linkUnit,
@@ -135,10 +137,10 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
       voters,
       quorum: quorumSize(voters.length),
       inUse: inUse.has(cluster),
-      space: units.addWithoutLocation(spaceId(cluster.id)),
+      space: units.addWithoutLocation(etcdNoSpaceId(cluster.id)),
     };
   });
-  const stops = stopsOf(index).flatMap((stop) => {
+  const stops = configFaultsOf(index).flatMap((stop) => {
     const found = new Set(stop.ids.flatMap((id) => [...units.unitsFailingWith(id)]));
     return found.size === 0 ? [] : [{ stop, units: Int32Array.from(found) }];
   });
@@ -188,7 +190,7 @@ function etcdRoutesOf(
     if (target !== access.cluster) return [];
     const blockedConnection = (member: string): string | undefined => {
       const connection = partId(component.id, member);
-      return isStopped(index, connection) ? connection : undefined;
+      return isDisabledByFault(index, connection) ? connection : undefined;
     };
     const routeTo = (member: string): EtcdRoute[] => {
       const connection = blockedConnection(member);
@@ -220,7 +222,7 @@ function modelLoadBalancer(
   // as from a failed host.
   const stays =
     hasProxy(balancer) &&
-    (index.vipsOf.get(id) ?? []).some((vip) => staysWithFailedHolder(index, vip));
+    (index.vipsOf.get(id) ?? []).some((vip) => vipStaysOnFailedHolder(index, vip));
   const keepalived = units.addOnHost(host, [...(stays ? [] : [id]), partId(id, 'keepalived')]);
   return {
     proxy,
@@ -245,7 +247,7 @@ function modelNodeProxy(
     isOnEachNode: true,
     proxy: neverFails,
     keepalived: neverFails,
-    checks: effectiveHealthCheck(asLoadBalancer(proxyAsRun(index, proxy))),
+    checks: effectiveHealthCheck(nodeProxyAsBalancer(effectiveNodeProxy(index, proxy))),
     reportsBackends: false,
     ...modelBackends(index, proxy.id, master, linkUnit),
   };

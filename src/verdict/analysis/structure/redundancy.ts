@@ -1,4 +1,4 @@
-import { kindHas } from '../../../design/model/schema/endpoint-traits.ts';
+import { endpointKindHas } from '../../../design/model/schema/endpoint-traits.ts';
 import type { StructureFunction } from './structure-function.ts';
 import type { Layer } from '../verdict.ts';
 
@@ -22,7 +22,7 @@ export function redundancyOf(fn: StructureFunction): Redundancy {
 }
 
 /** Returns the layers that have lost their redundancy. */
-export function lostSpares(before: Redundancy, now: Redundancy): Layer[] {
+export function layersThatLostRedundancy(before: Redundancy, now: Redundancy): Layer[] {
   const lost: Layer[] = [];
   if (before.endpoint && !now.endpoint) lost.push('endpoint');
   if (before.controlPlane && !now.controlPlane) lost.push('control-plane');
@@ -46,7 +46,7 @@ function hasRedundantEndpoint(fn: StructureFunction): boolean {
       if (homes.filter((home) => fn.isUp(home)).length >= 2) spare = true;
       return;
     }
-    if (kindHas(kind, 'balances')) spare = true;
+    if (endpointKindHas(kind, 'balances')) spare = true;
     const ready = targets.filter((target) => {
       if (!fn.targetServes(target)) return false;
       const balancer = fn.structure.balancers[target.balancer];

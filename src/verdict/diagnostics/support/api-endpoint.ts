@@ -1,4 +1,4 @@
-import { sharedEndpoint } from '../../../design/site/shared-endpoint.ts';
+import { derivedSharedApiHost } from '../../../design/site/shared-endpoint.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { RuleFix } from '../rule.ts';
 
@@ -6,8 +6,8 @@ import type { RuleFix } from '../rule.ts';
  * Returns the fix that points clients to the design's VIP or load balancer. Undefined if no address
  * is in front of all masters.
  */
-export function drawnEndpointFix(index: TopologyIndex): RuleFix | undefined {
-  const endpoint = sharedEndpoint(index);
+export function pointToSharedEndpointFix(index: TopologyIndex): RuleFix | undefined {
+  const endpoint = derivedSharedApiHost(index);
   if (endpoint === undefined) return undefined;
   // Clear `cluster.endpoint` instead of setting it. Clients then follow the first endpoint's
   // address, even if that changes.

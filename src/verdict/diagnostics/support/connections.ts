@@ -8,7 +8,7 @@ const NGINX_OTHERS = 384;
 /**
  * Returns the number of open files that a load balancer needs: two per connection, plus a reserve.
  */
-export function filesFor(
+export function requiredFileLimit(
   { software }: Pick<LoadBalancer, 'software'>,
   connections: number,
 ): number {

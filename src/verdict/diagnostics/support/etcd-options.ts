@@ -5,7 +5,7 @@ import type { RuleFix } from '../rule.ts';
  * Returns the fix that removes these etcd flags, so that the bundle's own values apply. Undefined
  * if none is set.
  */
-export function dropOptions(
+export function removeEtcdFlagsFix(
   { options }: EtcdCluster,
   names: readonly string[],
 ): RuleFix | undefined {

@@ -2,7 +2,7 @@ import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { RuleFix } from '../rule.ts';
 
 /** Returns a fix that allows `entries`, such as `tcp/6443`, in the firewall of `domain`. */
-export function allowFix(
+export function allowInFirewallFix(
   { topology }: TopologyIndex,
   domain: string,
   entries: readonly string[],

@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { buildSite } from '../../../design/site/site.ts';
 import type { RuleFix } from '../rule.ts';
-import { patchOf } from './target.ts';
+import { patchTargetCommand } from './target.ts';
 
 /**
  * Returns the valid host name that is closest to the written one and differs from those of all
@@ -18,6 +18,6 @@ export function hostNameFix(index: TopologyIndex, hostId: string): RuleFix | und
   return {
     safe: 'Rename the host to {name}',
     data: { name },
-    commands: [patchOf({ kind: 'host', id: hostId }, { name })],
+    commands: [patchTargetCommand({ kind: 'host', id: hostId }, { name })],
   };
 }

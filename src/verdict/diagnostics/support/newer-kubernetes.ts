@@ -8,7 +8,7 @@ import { unsupportedSkews } from './version-skew.ts';
  * The fix that uses the Kubernetes version of new designs. If its kubeadm rejects the external etcd,
  * the fix upgrades etcd too.
  */
-export function useNewKubernetes(index: TopologyIndex): RuleFix {
+export function upgradeKubernetesFix(index: TopologyIndex): RuleFix {
   const wanted = usualKubernetesVersion(index.topology.cluster);
   const refused = index.topology.etcdClusters.filter(
     ({ placement, version }) => placement === 'external' && kubeadmRefusesEtcd(version, wanted),

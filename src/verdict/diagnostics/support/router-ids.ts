@@ -11,7 +11,7 @@ export const routerIdRange = {
 const FIRST_PROPOSED = 51;
 
 /** Gives a VIP the next unused virtual router id, from 51 up and then from 1. */
-export function freeRouterIdFix(_vip: unknown, { index }: RuleContext): RuleFix | undefined {
+export function unusedRouterIdFix(_vip: unknown, { index }: RuleContext): RuleFix | undefined {
   const used = new Set(vipEndpoints(index).map(({ virtualRouterId }) => virtualRouterId));
   for (let step = 0; step < 255; step += 1) {
     const id = ((FIRST_PROPOSED - 1 + step) % 255) + 1;

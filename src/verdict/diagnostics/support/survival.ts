@@ -1,5 +1,5 @@
 import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
-import { mastersLackMembers } from '../../analysis/describe-cause.ts';
+import { mastersReachNoEtcdMember } from '../../analysis/describe-cause.ts';
 import type { ClusterState, UnavailabilityCause } from '../../analysis/verdict.ts';
 import type { RuleContext } from '../rule.ts';
 
@@ -12,7 +12,7 @@ export type LossCause = Exclude<UnavailabilityCause, 'no-space'>;
 /** Why clients lose the API. `partial`: some of their requests keep failing. */
 export type ApiLoss = LossCause | 'partial';
 
-export function lossIn(state: ClusterState): ApiLoss | undefined {
+export function apiLossOf(state: ClusterState): ApiLoss | undefined {
   if (state.api === 'available' || state.api === 'degraded') return undefined;
   return state.api === 'partial' ? 'partial' : (lossCausesOf(state)[0] ?? 'no-endpoint');
 }
@@ -22,7 +22,7 @@ function lossCausesOf({ causes }: ClusterState): LossCause[] {
 }
 
 export function isAvailableWithoutFailures(context: RuleContext): boolean {
-  return lossIn(context.verdict().intact) === undefined;
+  return apiLossOf(context.verdict().intact) === undefined;
 }
 
 export interface FatalFailure {
@@ -36,12 +36,12 @@ export function fatalFailures(context: RuleContext): FatalFailure[] {
   if (!isAvailableWithoutFailures(context)) return [];
   const isKubeVip = endpointTargetOf(context.index)?.kind === 'kube-vip';
   return context.verdict().single.flatMap(({ id, state }): FatalFailure[] => {
-    const loss = lossIn(state);
+    const loss = apiLossOf(state);
     if (loss === undefined) return [];
     const legs = lossCausesOf(state);
     // Drop `no-endpoint` if kube-vip only lost its VIP because it cannot write to etcd. The verdict
     // also names etcd as the cause.
-    const lacksEtcd = legs.includes('no-quorum') || mastersLackMembers(context.index, state);
+    const lacksEtcd = legs.includes('no-quorum') || mastersReachNoEtcdMember(context.index, state);
     const causes = isKubeVip && lacksEtcd ? legs.filter((leg) => leg !== 'no-endpoint') : legs;
     return [{ id, loss: loss === 'partial' ? loss : (causes[0] ?? loss), causes }];
   });

@@ -5,7 +5,7 @@ import type { ElementCollection } from '../../../design/model/topology.ts';
 import type { Target, TargetKind } from '../diagnostic.ts';
 
 /** Returns an element as the target of a problem. */
-export function targetOf(index: TopologyIndex, subject: Subject): Target {
+export function diagnosticTargetOf(index: TopologyIndex, subject: Subject): Target {
   const { id } = subject;
   if (subject === clusterSettings) return clusterSettings;
   if (subject === networkSettings) return networkSettings;
@@ -27,7 +27,10 @@ const collections: Readonly<Record<Exclude<TargetKind, 'cluster' | 'network'>, E
   };
 
 /** Returns the edit that changes properties of an element, or settings. */
-export function patchOf({ kind, id }: Target, patch: Readonly<Record<string, unknown>>): Command {
+export function patchTargetCommand(
+  { kind, id }: Target,
+  patch: Readonly<Record<string, unknown>>,
+): Command {
   return kind === 'cluster' || kind === 'network'
     ? { type: 'update-settings', part: kind, patch }
     : { type: 'update-element', collection: collections[kind], id, patch };

@@ -1,16 +1,19 @@
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
-import { holdersOf, virtualAddress, type VirtualIp } from '../../../design/graph/virtual-ips.ts';
+import { vipHostsOf, virtualAddress, type VirtualIp } from '../../../design/graph/virtual-ips.ts';
 import type { RuleContext, RuleFix } from '../rule.ts';
-import { freeAddressBeside } from '../../../design/commands/parts/proposed-addresses.ts';
+import { freeAddressInSharedSubnet } from '../../../design/commands/parts/proposed-addresses.ts';
 
 /** {@link virtualAddress} with the signature that a rule's `needs` expects. */
-export function vipAddressFact(_: TopologyIndex, endpoint: VirtualIp): string | undefined {
+export function vipAddressForRule(_: TopologyIndex, endpoint: VirtualIp): string | undefined {
   return virtualAddress(endpoint);
 }
 
 /** Suggests an unused address from the common subnet of the VIP's holders. */
-export function freeAddressFix(endpoint: VirtualIp, { index }: RuleContext): RuleFix | undefined {
-  const address = freeAddressBeside(index, holdersOf(index, endpoint));
+export function unusedVipAddressFix(
+  endpoint: VirtualIp,
+  { index }: RuleContext,
+): RuleFix | undefined {
+  const address = freeAddressInSharedSubnet(index, vipHostsOf(index, endpoint));
   if (address === undefined) return undefined;
   return {
     suggestion: 'Use {address}, which is unused in this design',

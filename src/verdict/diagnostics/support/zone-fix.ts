@@ -6,13 +6,13 @@ import { votersOf } from '../../../design/graph/topology-index.ts';
 import type { Component } from '../../../design/model/topology.ts';
 import { evaluateScenario } from '../../analysis/evaluate.ts';
 import type { UnavailabilityCause } from '../../analysis/verdict.ts';
-import { lossIn } from './survival.ts';
+import { apiLossOf } from './survival.ts';
 
 /**
  * Moves or adds etcd members, load balancers and masters so that the API survives the loss of
  * `zone`. Rejects the draft if that is not enough.
  */
-export function surviveLoss(draft: DesignDraft, zone: string): void {
+export function makeZoneLossSurvivable(draft: DesignDraft, zone: string): void {
   const stateWithoutZone = () => evaluateScenario(draft.index, { failed: [zone] })[0];
   const failsWith = (cause: UnavailabilityCause): boolean =>
     stateWithoutZone()?.causes.includes(cause) === true;
@@ -31,5 +31,5 @@ export function surviveLoss(draft: DesignDraft, zone: string): void {
   }
   if (failsWith('no-control-plane')) spread(draft.index.controlPlanes);
   const state = stateWithoutZone();
-  if (state === undefined || lossIn(state) !== undefined) draft.refuse();
+  if (state === undefined || apiLossOf(state) !== undefined) draft.refuse();
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
+import { applyEachOffer, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { moreLoadBalancers } from './add-load-balancer.ts';
+import { extraBalancerOffers } from './add-load-balancer.ts';
 
 describe('adding a load balancer', () => {
   it('tries one zone of each kind and joins the only VIP', () => {
@@ -10,7 +10,7 @@ describe('adding a load balancer', () => {
       .stacked(3)
       .loadBalancers(2, { in: ['zone-a'] })
       .vip('');
-    const made = offersOf(moreLoadBalancers, design.build());
+    const made = applyEachOffer(extraBalancerOffers, design.build());
     expect(made.map(({ label }) => label)).toEqual([
       'Add a load balancer in zone-b',
       'Add a load balancer in zone-a',
@@ -23,7 +23,7 @@ describe('adding a load balancer', () => {
   it('offers each of several VIPs separately', () => {
     const design = topology().stacked(3).loadBalancers(4);
     design.vip('', { members: ['lb1', 'lb2'] }).vip('', { members: ['lb3', 'lb4'] });
-    const made = offersOf(moreLoadBalancers, design.build());
+    const made = applyEachOffer(extraBalancerOffers, design.build());
     expect(made.map(({ label }) => label)).toEqual([
       'Add a load balancer to vip',
       'Add a load balancer to vip-2',
@@ -38,6 +38,6 @@ describe('adding a load balancer', () => {
   });
 
   it('offers nothing for designs without a load balancer', () => {
-    expect(offersOf(moreLoadBalancers, topology().stacked(3).build())).toEqual([]);
+    expect(applyEachOffer(extraBalancerOffers, topology().stacked(3).build())).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { vipMembers, type TopologyIndex } from '../../../graph/topology-index.ts
 import { localizedTexts, message } from '../../../model/message.ts';
 import { growLayer } from '../../layers/grow.ts';
 import type { Offer } from '../offer.ts';
-import { placeName, placesForNew } from '../places-to-try.ts';
+import { placeName, newHostLocationCandidates } from '../places-to-try.ts';
 
 const texts = localizedTexts({
   anywhere: 'Add a load balancer',
@@ -13,11 +13,13 @@ const texts = localizedTexts({
 });
 
 /** Adds a load balancer on its own host, for each VIP or for the existing endpoint. */
-export function* moreLoadBalancers(index: TopologyIndex): Iterable<Offer> {
+export function* extraBalancerOffers(index: TopologyIndex): Iterable<Offer> {
   const vips = vipEndpoints(index);
   for (const vip of vips.length > 1 ? vips : [undefined]) {
     const peers = vip === undefined ? index.loadBalancers : vipMembers(index, vip);
-    for (const place of peers.length === 0 ? [] : placesForNew(index, index.loadBalancers)) {
+    for (const place of peers.length === 0
+      ? []
+      : newHostLocationCandidates(index, index.loadBalancers)) {
       const choice = `add-load-balancer:${vip?.id ?? ''}`;
       const text =
         vip === undefined

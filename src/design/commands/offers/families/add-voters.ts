@@ -4,7 +4,7 @@ import { votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
 import { localizedTexts, message } from '../../../model/message.ts';
 import type { EtcdCluster } from '../../../model/topology.ts';
 import type { Offer } from '../offer.ts';
-import { placeName, placesForNew } from '../places-to-try.ts';
+import { placeName, newHostLocationCandidates } from '../places-to-try.ts';
 
 /**
  * The largest etcd cluster to offer. etcd recommends at most seven members (FAQ, "What is maximum
@@ -33,7 +33,7 @@ const texts = localizedTexts({
  * Adds voters up to the next odd number, because an even number tolerates no more failures than the
  * odd number below it. With stacked etcd, each voter comes with a master.
  */
-export function* moreVoters(index: TopologyIndex): Iterable<Offer> {
+export function* extraVoterOffers(index: TopologyIndex): Iterable<Offer> {
   for (const cluster of index.topology.etcdClusters) {
     const count = votersOf(index, cluster).length;
     const even = count % 2 === 0;
@@ -53,7 +53,7 @@ type Place = string | undefined;
 
 function locationsForNewVoter(index: TopologyIndex, { id }: EtcdCluster): readonly Place[] {
   const cluster = index.clusters.get(id);
-  return cluster === undefined ? [] : placesForNew(index, votersOf(index, cluster));
+  return cluster === undefined ? [] : newHostLocationCandidates(index, votersOf(index, cluster));
 }
 
 function addVotersOffer(
@@ -80,11 +80,11 @@ function addVotersOffer(
 }
 
 /** Adds a master if etcd is external. */
-export function* moreMasters(index: TopologyIndex): Iterable<Offer> {
+export function* extraMasterOffers(index: TopologyIndex): Iterable<Offer> {
   const { etcdClusters } = index.topology;
   const external = etcdClusters.length > 0 && etcdClusters.every(isExternal);
   if (!external || index.controlPlanes.length === 0) return;
-  for (const place of placesForNew(index, index.controlPlanes)) {
+  for (const place of newHostLocationCandidates(index, index.controlPlanes)) {
     const text = place === undefined ? texts.master : texts.masterIn;
     yield {
       id: `add-master:${place ?? ''}`,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf } from '../../../../testing/offered.ts';
+import { applyEachOffer } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import type { Topology } from '../../../model/topology.ts';
 import { allZonesOffers } from './cloud-zones.ts';
@@ -16,12 +16,12 @@ const withZones = (zones: string[]): Topology =>
 
 describe('the zones of a cloud load balancer', () => {
   it('extends it to all zones', () => {
-    const [made] = offersOf(allZonesOffers, withZones(['zone-a']));
+    const [made] = applyEachOffer(allZonesOffers, withZones(['zone-a']));
     expect(made?.label).toBe('Extend cloud to every zone');
     expect(made?.after.topology.endpoints).toMatchObject([{ zones: [] }]);
   });
 
   it('offers nothing if it is already in all zones', () => {
-    expect(offersOf(allZonesOffers, withZones([]))).toEqual([]);
+    expect(applyEachOffer(allZonesOffers, withZones([]))).toEqual([]);
   });
 });

@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
+import { applyEachOffer, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { etcdAccessOf } from '../../../graph/topology-index.ts';
-import { otherPlacement } from './etcd-placement.ts';
+import { etcdPlacementOffers } from './etcd-placement.ts';
 
 describe('separating stacked etcd', () => {
   it('gives each member a host in the same zone, and every master all members', () => {
-    const [made, ...others] = offersOf(otherPlacement, topology().zones(3).stacked(3).build());
+    const [made, ...others] = applyEachOffer(
+      etcdPlacementOffers,
+      topology().zones(3).stacked(3).build(),
+    );
     expect(others).toEqual([]);
     const { after } = made!;
     expect(after.topology.hosts).toHaveLength(6);
@@ -18,7 +21,7 @@ describe('separating stacked etcd', () => {
   });
 
   it('is not offered for external etcd or fewer than three members', () => {
-    expect(offersOf(otherPlacement, topology().externalEtcd(3).build())).toEqual([]);
-    expect(offersOf(otherPlacement, topology().stacked(2).build())).toEqual([]);
+    expect(applyEachOffer(etcdPlacementOffers, topology().externalEtcd(3).build())).toEqual([]);
+    expect(applyEachOffer(etcdPlacementOffers, topology().stacked(2).build())).toEqual([]);
   });
 });

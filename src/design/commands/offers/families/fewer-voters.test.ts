@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf } from '../../../../testing/offered.ts';
+import { applyEachOffer } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { fewerVoters } from './fewer-voters.ts';
+import { voterRemovalOffers } from './fewer-voters.ts';
 
 describe('removing one voter', () => {
   it('is offered for an even number above two, with its master if stacked', () => {
-    const [made, ...others] = offersOf(fewerVoters, topology().zones(2).stacked(4).build());
+    const [made, ...others] = applyEachOffer(
+      voterRemovalOffers,
+      topology().zones(2).stacked(4).build(),
+    );
     expect(others).toEqual([]);
     expect(made?.label).toContain('4 voters tolerate no more failures than 3');
     expect(made?.after.topology.hosts).toHaveLength(3);
@@ -13,6 +16,6 @@ describe('removing one voter', () => {
   });
 
   it.each([2, 3, 5])('is not offered for %i voters', (count) => {
-    expect(offersOf(fewerVoters, topology().externalEtcd(count).build())).toEqual([]);
+    expect(applyEachOffer(voterRemovalOffers, topology().externalEtcd(count).build())).toEqual([]);
   });
 });

@@ -10,7 +10,7 @@ const texts = localizedTexts({
 });
 
 /** Removes a voter if their number is even. */
-export function* fewerVoters(index: TopologyIndex): Iterable<Offer> {
+export function* voterRemovalOffers(index: TopologyIndex): Iterable<Offer> {
   for (const cluster of index.topology.etcdClusters) {
     const voters = votersOf(index, cluster);
     const count = voters.length;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf } from '../../../../testing/offered.ts';
+import { applyEachOffer } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { otherFront, frontWithMasters } from './front.ts';
+import { loadBalancingOffers, threeMasterOffers } from './front.ts';
 
 describe('load balancing for masters without any', () => {
   it('offers a pair, one per master, or kube-vip', () => {
-    const made = offersOf(otherFront, topology().stacked(3).build());
+    const made = applyEachOffer(loadBalancingOffers, topology().stacked(3).build());
     expect(made.map(({ id }) => id)).toEqual([
       'front:pair',
       'front:onMasters',
@@ -23,8 +23,8 @@ describe('load balancing for masters without any', () => {
   });
 
   it("offers the provider's load balancer where VRRP does not work", () => {
-    const made = offersOf(
-      otherFront,
+    const made = applyEachOffer(
+      loadBalancingOffers,
       topology().cluster({ environment: 'gcp' }).stacked(3).build(),
     );
     expect(made.map(({ after }) => after.topology.endpoints[0])).toMatchObject([
@@ -33,7 +33,7 @@ describe('load balancing for masters without any', () => {
   });
 
   it('also adds masters if there is only one', () => {
-    const made = offersOf(frontWithMasters, topology().stacked(1).build());
+    const made = applyEachOffer(threeMasterOffers, topology().stacked(1).build());
     expect(made.map(({ id }) => id)).toEqual([
       'grow-front:pair',
       'grow-front:onMasters',
@@ -44,7 +44,10 @@ describe('load balancing for masters without any', () => {
   });
 
   it('advises no other kind if the masters already have a load balancer', () => {
-    const made = offersOf(otherFront, topology().stacked(3).loadBalancers(1).build());
+    const made = applyEachOffer(
+      loadBalancingOffers,
+      topology().stacked(3).loadBalancers(1).build(),
+    );
     expect(made.map(({ id }) => id)).toEqual(['share-vip']);
   });
 });
@@ -52,20 +55,25 @@ describe('load balancing for masters without any', () => {
 describe('a VIP for load balancers without one', () => {
   it('includes all of them', () => {
     const design = topology().stacked(3).loadBalancers(2).build();
-    const [made] = offersOf(otherFront, design);
+    const [made] = applyEachOffer(loadBalancingOffers, design);
     expect(made?.label).toBe('Share a VIP between lb-1, lb-2');
     expect(made?.after.topology.endpoints).toMatchObject([{ members: ['lb1', 'lb2'] }]);
   });
 
   it('adds a second load balancer if there is only one', () => {
-    const [made] = offersOf(otherFront, topology().stacked(3).loadBalancers(1).build());
+    const [made] = applyEachOffer(
+      loadBalancingOffers,
+      topology().stacked(3).loadBalancers(1).build(),
+    );
     expect(made?.after.loadBalancers).toHaveLength(2);
     expect(made?.after.topology.endpoints).toMatchObject([{ members: ['lb1', 'lb-1'] }]);
   });
 
   it('is not offered if they have a VIP, nor in a public cloud', () => {
     const pair = () => topology().stacked(3).loadBalancers(2);
-    expect(offersOf(otherFront, pair().vip('').build())).toEqual([]);
-    expect(offersOf(otherFront, pair().cluster({ environment: 'aws' }).build())).toEqual([]);
+    expect(applyEachOffer(loadBalancingOffers, pair().vip('').build())).toEqual([]);
+    expect(
+      applyEachOffer(loadBalancingOffers, pair().cluster({ environment: 'aws' }).build()),
+    ).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf } from '../../../../testing/offered.ts';
+import { applyEachOffer } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { readyzCheckOffers } from './health-check.ts';
 
@@ -10,7 +10,7 @@ describe('health checks that include etcd', () => {
       .loadBalancers(1)
       .loadBalancers(1, { software: 'nginx' })
       .loadBalancers(1, { healthCheck: 'tcp' });
-    const [made, ...others] = offersOf(readyzCheckOffers, design.build());
+    const [made, ...others] = applyEachOffer(readyzCheckOffers, design.build());
     expect(others).toEqual([]);
     expect(made?.label).toContain('on lb-2, lb-3');
     const checks = made!.after.loadBalancers.map((each) => [each.software, each.healthCheck]);
@@ -18,6 +18,6 @@ describe('health checks that include etcd', () => {
   });
 
   it('are not offered if all load balancers have them', () => {
-    expect(offersOf(readyzCheckOffers, topology().loadBalancers(2).build())).toEqual([]);
+    expect(applyEachOffer(readyzCheckOffers, topology().loadBalancers(2).build())).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 import { etcdAccessOf, votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
 import { localizedTexts, message } from '../../../model/message.ts';
-import { ensureFront } from '../../layers/front.ts';
+import { ensureLoadBalancing } from '../../layers/front.ts';
 import { growMastersTo, growVotersTo } from '../../layers/grow.ts';
 import type { Offer } from '../offer.ts';
 
@@ -19,7 +19,7 @@ const nextLayerSize = (now: number): number | undefined =>
   now === 0 ? undefined : sizes.find((size) => size > now);
 
 /** Expands the masters, or an external etcd, to the next usual size. */
-export function* largerLayer(index: TopologyIndex): Iterable<Offer> {
+export function* layerGrowthOffers(index: TopologyIndex): Iterable<Offer> {
   const { controlPlanes, topology } = index;
   const masters = nextLayerSize(controlPlanes.length);
   const stacked = topology.etcdClusters.filter(({ placement }) => placement === 'stacked');
@@ -31,7 +31,7 @@ export function* largerLayer(index: TopologyIndex): Iterable<Offer> {
       onRequest: true,
       edit: (draft) => {
         growMastersTo(draft, masters);
-        ensureFront(draft);
+        ensureLoadBalancing(draft);
       },
     };
   }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
+import { applyEachOffer, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { hostMoves } from './move-host.ts';
+import { hostMoveOffers } from './move-host.ts';
 
 const offerIds = (design: ReturnType<typeof topology>): string[] =>
-  offersOf(hostMoves, design.build()).map(({ id }) => id);
+  applyEachOffer(hostMoveOffers, design.build()).map(({ id }) => id);
 
 describe('moving a host', () => {
   it('offers one host per kind and location, and one of several equal zones', () => {
@@ -43,7 +43,7 @@ describe('moving a host', () => {
       .zones(2)
       .loadBalancers(1, { in: ['zone-a'] })
       .loadBalancers(1, { in: ['zone-a'], software: 'nginx' });
-    const made = offersOf(hostMoves, design.build());
+    const made = applyEachOffer(hostMoveOffers, design.build());
     expect(made.map(({ label }) => label)).toEqual([
       'Move host lb-1 to zone-b',
       'Move host lb-2 to zone-b',
@@ -62,7 +62,7 @@ describe('moving a host', () => {
         for (const [at, host] of hosts.entries())
           host.addresses = [`10.40.${at * step}.${11 + at}`];
       });
-    const [first] = offersOf(hostMoves, design.build());
+    const [first] = applyEachOffer(hostMoveOffers, design.build());
     expect(first!.after.hosts.get('host-m1')!.addresses).toEqual(addresses);
   });
 

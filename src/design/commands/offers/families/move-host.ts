@@ -3,13 +3,13 @@ import type { Command } from '../../command.ts';
 import { domainChain, type TopologyIndex } from '../../../graph/topology-index.ts';
 import type { Host } from '../../../model/topology.ts';
 import type { Offer } from '../offer.ts';
-import { equivalenceKey, placesForMove } from '../places-to-try.ts';
+import { equivalenceKey, moveLocationCandidates } from '../places-to-try.ts';
 import { relocateHost } from '../../layers/relocate.ts';
 
 /** Moves a host with a load balancer, master or etcd member to another zone or rack. */
-export function* hostMoves(index: TopologyIndex): Iterable<Offer> {
+export function* hostMoveOffers(index: TopologyIndex): Iterable<Offer> {
   for (const host of representativeHosts(index)) {
-    for (const failureDomain of placesForMove(index, host)) {
+    for (const failureDomain of moveLocationCandidates(index, host)) {
       const command: Command = { type: 'move-host', host: host.id, failureDomain };
       yield {
         id: `move-host:${host.id}:${failureDomain}`,

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf } from '../../../../testing/offered.ts';
+import { applyEachOffer } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { balancerOnMasterOffers } from './on-masters.ts';
 
 describe('load balancers on the masters', () => {
   it('replace those on separate hosts', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.9').build();
-    const [made] = offersOf(balancerOnMasterOffers, design);
+    const [made] = applyEachOffer(balancerOnMasterOffers, design);
     expect(made?.label).toContain('port 8443');
     expect(made?.after.topology.hosts).toHaveLength(3);
     const [vip] = made!.after.topology.endpoints;
@@ -15,9 +15,9 @@ describe('load balancers on the masters', () => {
 
   it('are not offered for shared hosts, other endpoints or a single master', () => {
     const pair = (masters: number) => topology().stacked(masters).loadBalancers(2);
-    expect(offersOf(balancerOnMasterOffers, pair(1).vip('').build())).toEqual([]);
-    expect(offersOf(balancerOnMasterOffers, pair(3).vip('').kubeVip('').build())).toEqual([]);
+    expect(applyEachOffer(balancerOnMasterOffers, pair(1).vip('').build())).toEqual([]);
+    expect(applyEachOffer(balancerOnMasterOffers, pair(3).vip('').kubeVip('').build())).toEqual([]);
     const shared = topology().stacked(3).loadBalancersOnMasters().vip('');
-    expect(offersOf(balancerOnMasterOffers, shared.build())).toEqual([]);
+    expect(applyEachOffer(balancerOnMasterOffers, shared.build())).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 import { installerOf } from '../../../model/installer.ts';
 import { DesignDraft } from '../../draft.ts';
 import { hostsOf } from '../../../graph/domains.ts';
-import { addToHost } from '../../layers/grow.ts';
+import { addComponentToHost } from '../../layers/grow.ts';
 import type { TopologyIndex } from '../../../graph/topology-index.ts';
 import { message, type Localized } from '../../../model/message.ts';
 import { mostTouched, replayDraft, type Offer } from '../offer.ts';
@@ -26,7 +26,8 @@ export function* balancerOnMasterOffers(index: TopologyIndex): Iterable<Offer> {
   if (hosts.length === 0 || !dedicated) return;
   const draft = new DesignDraft(index);
   draft.run({ type: 'remove', ids: hosts.map(({ id }) => id) });
-  for (const { id } of hostsOf(index, index.controlPlanes)) addToHost(draft, id, 'load-balancer');
+  for (const { id } of hostsOf(index, index.controlPlanes))
+    addComponentToHost(draft, id, 'load-balancer');
   const port = draft.index.loadBalancers[0]?.port ?? 0;
   yield { id: 'on-masters', label: message(text, { port }), edit: replayDraft(draft) };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
+import { applyEachOffer, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { evenSpreads } from './spread.ts';
+import { evenSpreadOffers } from './spread.ts';
 
 describe('spreading over the existing domains', () => {
   it('moves one layer, or all of them', () => {
@@ -11,7 +11,7 @@ describe('spreading over the existing domains', () => {
       .externalEtcd(3, { in: ['zone-a'] })
       .loadBalancers(2, { in: ['zone-a'] })
       .vip('');
-    const made = offersOf(evenSpreads, crowded.build());
+    const made = applyEachOffer(evenSpreadOffers, crowded.build());
     expect(made.map(({ id }) => id)).toEqual([
       'spread:zone:voters',
       'spread:zone:masters',
@@ -27,7 +27,7 @@ describe('spreading over the existing domains', () => {
   });
 
   it('is not offered if everything is spread, or for a single domain', () => {
-    expect(offersOf(evenSpreads, topology().zones(3).stacked(3).build())).toEqual([]);
-    expect(offersOf(evenSpreads, topology().zones(1).stacked(3).build())).toEqual([]);
+    expect(applyEachOffer(evenSpreadOffers, topology().zones(3).stacked(3).build())).toEqual([]);
+    expect(applyEachOffer(evenSpreadOffers, topology().zones(1).stacked(3).build())).toEqual([]);
   });
 });

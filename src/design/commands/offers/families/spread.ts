@@ -25,7 +25,7 @@ const texts: Readonly<Record<Group | 'all', Localized>> = {
 const mostNames = 4;
 
 /** Spreads hosts as evenly as possible over the existing domains of a kind. */
-export function* evenSpreads(index: TopologyIndex): Iterable<Offer> {
+export function* evenSpreadOffers(index: TopologyIndex): Iterable<Offer> {
   for (const kind of kinds) {
     const domains = domainsOfKind(index, kind);
     if (domains.length < 2) continue;

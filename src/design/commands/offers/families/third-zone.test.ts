@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { offersOf, countPerDomain } from '../../../../testing/offered.ts';
+import { applyEachOffer, countPerDomain } from '../../../../testing/offered.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { thirdZone } from './third-zone.ts';
+import { thirdZoneOffers } from './third-zone.ts';
 
 const etcdCountByZone = (made: { after: Parameters<typeof countPerDomain>[0] }) =>
   countPerDomain(made.after, 'etcd');
 
 describe('a third zone', () => {
   it('gets one voter of each cluster that is in two zones', () => {
-    const odd = offersOf(thirdZone, topology().zones(2).stacked(3).build());
+    const odd = applyEachOffer(thirdZoneOffers, topology().zones(2).stacked(3).build());
     expect(odd[0]?.label).toBe('Place an etcd member of etcd in a third zone, zone-c');
     expect(Object.values(etcdCountByZone(odd[0]!)).toSorted()).toEqual([1, 1, 1]);
-    const even = offersOf(thirdZone, topology().zones(2).externalEtcd(4).build());
+    const even = applyEachOffer(thirdZoneOffers, topology().zones(2).externalEtcd(4).build());
     expect(Object.values(etcdCountByZone(even[0]!)).toSorted()).toEqual([1, 2, 2]);
   });
 
   it('spreads everything that was in one or two zones', () => {
     const one = topology().zones(1).stacked(3).loadBalancers(2).vip('').build();
-    const made = offersOf(thirdZone, one);
+    const made = applyEachOffer(thirdZoneOffers, one);
     expect(made.map(({ label }) => label)).toEqual([
       'Spread everything across three zones. New: zone-b, zone-c',
     ]);
@@ -31,7 +31,7 @@ describe('a third zone', () => {
       .domain('rack', 'rack-1', 'zone-a')
       .stacked(3, { in: ['rack-1'] })
       .build();
-    const [made] = offersOf(thirdZone, racks);
+    const [made] = applyEachOffer(thirdZoneOffers, racks);
     const kinds = made!.after.topology.hosts.map(
       ({ failureDomain }) => made!.after.domains.get(failureDomain ?? '')?.kind,
     );
@@ -39,7 +39,7 @@ describe('a third zone', () => {
   });
 
   it('is not offered without zones or with three in use', () => {
-    expect(offersOf(thirdZone, topology().stacked(3).build())).toEqual([]);
-    expect(offersOf(thirdZone, topology().zones(3).stacked(3).build())).toEqual([]);
+    expect(applyEachOffer(thirdZoneOffers, topology().stacked(3).build())).toEqual([]);
+    expect(applyEachOffer(thirdZoneOffers, topology().zones(3).stacked(3).build())).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 import { apiComponents, domainsOfKind, groupByDomain } from '../../../graph/domains.ts';
 import { DesignDraft } from '../../draft.ts';
 import { ensureZones, spreadOverThreeZones } from '../../layers/spread.ts';
-import { growIntoZone } from '../../layers/witness.ts';
+import { spreadVotersIntoZone } from '../../layers/witness.ts';
 import { votersOf, type TopologyIndex } from '../../../graph/topology-index.ts';
 import { localizedTexts, message } from '../../../model/message.ts';
 import type { EtcdCluster } from '../../../model/topology.ts';
@@ -16,7 +16,7 @@ const texts = localizedTexts({
  * Adds a third zone, because with only two, the loss of at least one of them takes the API down.
  * Offers this for one voter of each cluster in two zones, and for the whole design.
  */
-export function* thirdZone(index: TopologyIndex): Iterable<Offer> {
+export function* thirdZoneOffers(index: TopologyIndex): Iterable<Offer> {
   for (const cluster of index.topology.etcdClusters) yield* witnessOffers(index, cluster);
   const zones = domainsOfKind(index, 'zone');
   if (zones.length === 0 || zones.length > 2) return;
@@ -37,7 +37,7 @@ function* witnessOffers(index: TopologyIndex, cluster: EtcdCluster): Iterable<Of
   const used = new Set(groups.map(({ domain }) => domain.id));
   const zone = domainsOfKind(draft.index, 'zone').find(({ id }) => !used.has(id));
   if (zone === undefined) return;
-  growIntoZone(draft, cluster, zone.id);
+  spreadVotersIntoZone(draft, cluster, zone.id);
   const label = message(texts.witness, { cluster: cluster.name, zone: zone.name });
   yield { id: `witness:${cluster.id}`, label, edit: replayDraft(draft) };
 }

@@ -1,7 +1,7 @@
 import { domainsOfKind, groupByDomain } from '../../../graph/domains.ts';
 import type { TopologyIndex } from '../../../graph/topology-index.ts';
 import { localizedTexts, message } from '../../../model/message.ts';
-import { addZonesLike, spreadOverZones } from '../../layers/zones.ts';
+import { addZoneCopies, spreadOverZones } from '../../layers/zones.ts';
 import type { Offer } from '../offer.ts';
 
 const texts = localizedTexts({
@@ -12,7 +12,7 @@ const texts = localizedTexts({
 const mostVoters = 5;
 
 /** Copies a zone with everything in it, or spreads all hosts over at least three zones. */
-export function* zoneChanges(index: TopologyIndex): Iterable<Offer> {
+export function* zoneLayoutOffers(index: TopologyIndex): Iterable<Offer> {
   const zones = domainsOfKind(index, 'zone');
   const voters = index.etcdMembers.filter((member) => !index.learners.has(member.id));
   const { groups } = groupByDomain(index, voters, 'zone');
@@ -28,7 +28,7 @@ export function* zoneChanges(index: TopologyIndex): Iterable<Offer> {
       label: message(texts.like, { count, zone: name }),
       layer: { change: 'zone-like', of: [id] },
       onRequest: true,
-      edit: (draft) => addZonesLike(draft, id, count),
+      edit: (draft) => addZoneCopies(draft, id, count),
     };
   }
   if (!canSpread) return;

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { CanvasLink } from '../scene/links.ts';
 import type { CanvasNode } from '../scene/node-types.ts';
-import { createCarrier } from './carrier.ts';
+import { createDragCarrier } from './carrier.ts';
 
 const nodes = [{ id: 'h1' }, { id: 'c1', parentId: 'h1' }, { id: 'h2' }] as CanvasNode[];
 
@@ -22,7 +22,7 @@ const translationsOf = (element: HTMLElement): string[] =>
 
 it('moves shapes with everything in them, and puts them down', () => {
   const element = createCanvas();
-  const carrier = createCarrier(element, nodes, [], new Set(['h1']));
+  const carrier = createDragCarrier(element, nodes, [], new Set(['h1']));
   if (carrier === 'react') throw new Error('no links');
   carrier.carry({ x: 3, y: -4 });
   expect(translationsOf(element)).toEqual(['3px -4px', '3px -4px', '']);
@@ -32,5 +32,5 @@ it('moves shapes with everything in them, and puts them down', () => {
 
 it('leaves shapes with links to React', () => {
   const links = [{ source: 'c1', target: 'h2' }] as CanvasLink[];
-  expect(createCarrier(createCanvas(), nodes, links, new Set(['h1']))).toBe('react');
+  expect(createDragCarrier(createCanvas(), nodes, links, new Set(['h1']))).toBe('react');
 });

@@ -16,7 +16,7 @@ export interface Carrier {
  * Creates a `Carrier` for the dragged shapes and their descendants. Returns `'react'` if any of
  * them has a link, because only React Flow can redraw links.
  */
-export function createCarrier(
+export function createDragCarrier(
   canvas: Element | null,
   nodes: readonly CanvasNode[],
   links: readonly CanvasLink[],

@@ -1,5 +1,5 @@
 import type { Command } from '../../../../design/commands/command.ts';
-import { copyPart, isEmptyPart } from '../../../../design/commands/parts/copy-part.ts';
+import { copySelectedElements, isEmptyCopy } from '../../../../design/commands/parts/copy-part.ts';
 import { withDeviceCopies } from '../../../../design/commands/parts/plan-paste.ts';
 import { withoutDeviceCards } from '../../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
@@ -15,7 +15,7 @@ export function copyCommand(index: TopologyIndex, moved: readonly Moved[]): Comm
     return undefined;
   }
   const stored = withoutDeviceCards(index);
-  const part = copyPart(
+  const part = copySelectedElements(
     stored,
     moved.map(({ id }) => id),
   );
@@ -31,7 +31,7 @@ export function copyCommand(index: TopologyIndex, moved: readonly Moved[]): Comm
   const host = onto === undefined ? {} : { host: onto };
   return withDeviceCopies(
     stored.topology,
-    isEmptyPart(part) ? undefined : { type: 'paste', verb: 'duplicate', part, containers, ...host },
+    isEmptyCopy(part) ? undefined : { type: 'paste', verb: 'duplicate', part, containers, ...host },
     new Map(moved.map(({ id, spot }) => [id, spot.domain])),
   );
 }

@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { type Layout, elementsShownBy } from '../../../../design/layout/layout.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
-import { type Moved, spotForShape, type DropSpot } from './spot.ts';
+import { type Moved, shapeDropSpot, type DropSpot } from './spot.ts';
 
 /**
  * Finds the drop spots of shapes that are dragged together. `held` is the shape under the pointer.
@@ -14,7 +14,7 @@ export function movedShapes(
   corners: ReadonlyMap<string, Position>,
   pointer: Position,
 ): Moved[] {
-  const under = spotForShape(index, layout, held, pointer, new Set(corners.keys()));
+  const under = shapeDropSpot(index, layout, held, pointer, new Set(corners.keys()));
   const follows = index.components.has(held)
     ? under.host !== currentSpotOf(index, held).host
     : under.domain !== layout.shapes.get(held)?.parent;

@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { cardWidthOf } from '../../../../design/layout/card-width.ts';
-import { componentRows, soleComponent } from '../../../../design/layout/layout.ts';
+import { orderedHostComponents, soleComponent } from '../../../../design/layout/layout.ts';
 import { hostHeight, endpointHeight } from '../../../../design/layout/metrics.ts';
 import type { Size } from '../../../../design/layout/rect.ts';
 import type { ElementKind } from '../../../../design/model/kind-names.ts';
@@ -18,12 +18,12 @@ export interface HeldCard extends Size {
  * The card to show under the pointer for the new element `id`. For a component, this is the card of
  * its host in `after`, the design after the drop.
  */
-export function heldCard(after: TopologyIndex, id: string): HeldCard | undefined {
+export function draggedCardOf(after: TopologyIndex, id: string): HeldCard | undefined {
   const width = cardWidthOf(after);
   const host = after.hosts.get(after.components.get(id)?.host ?? id);
   if (host !== undefined) {
     const only = soleComponent(after, host.id);
-    const parts = only === undefined ? componentRows(after, host.id) : [];
+    const parts = only === undefined ? orderedHostComponents(after, host.id) : [];
     const height = hostHeight(Math.max(1, parts.length));
     return { kind: only?.kind ?? 'host', name: host.name, parts, width, height };
   }

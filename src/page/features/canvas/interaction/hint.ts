@@ -22,7 +22,7 @@ export interface Hint {
  * The hint for a palette entry that is dragged over a host. Undefined elsewhere, because the
  * preview already shows where the entry will go.
  */
-export function hintForItem(
+export function paletteDropHint(
   index: TopologyIndex,
   item: PaletteChoice,
   { host }: DropSpot,

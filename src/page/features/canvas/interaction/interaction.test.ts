@@ -10,9 +10,9 @@ import type { Topology } from '../../../../design/model/topology.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { copyCommand } from './copy.ts';
 import { movedShapes } from './dragged.ts';
-import { hintForItem, hintForMove, hintForMoves } from './hint.ts';
+import { paletteDropHint, hintForMove, hintForMoves } from './hint.ts';
 import { moveCommand } from './move.ts';
-import { spotForItem, spotForShape } from './spot.ts';
+import { paletteDropSpot, shapeDropSpot } from './spot.ts';
 
 function indexAndLayout(document: Topology): { index: TopologyIndex; layout: Layout } {
   const index = indexTopology(document);
@@ -40,40 +40,42 @@ const worker = { make: 'component', kind: 'worker' } as const;
 
 describe('dropping from the palette', () => {
   it('finds the host, the domain around it, or the empty canvas', () => {
-    expect(spotForItem(index, layout, worker, middleOf(layout, 'm1'))).toEqual({
+    expect(paletteDropSpot(index, layout, worker, middleOf(layout, 'm1'))).toEqual({
       host: 'host-m1',
       domain: 'zone-a',
     });
-    expect(spotForItem(index, layout, { make: 'host' }, middleOf(layout, 'm1'))).toEqual({
+    expect(paletteDropSpot(index, layout, { make: 'host' }, middleOf(layout, 'm1'))).toEqual({
       host: undefined,
       domain: 'zone-a',
     });
-    expect(spotForItem(index, layout, etcd, emptyCanvas)).toEqual({});
+    expect(paletteDropSpot(index, layout, etcd, emptyCanvas)).toEqual({});
     expect(
-      spotForItem(index, layout, { make: 'endpoint', kind: 'vip' }, middleOf(layout, 'm1')),
+      paletteDropSpot(index, layout, { make: 'endpoint', kind: 'vip' }, middleOf(layout, 'm1')),
     ).toEqual({});
   });
 
   it('creates a new host if the target already has this kind of component', () => {
-    expect(spotForItem(index, layout, etcd, middleOf(layout, 'm1'))).toEqual({ domain: 'zone-a' });
+    expect(paletteDropSpot(index, layout, etcd, middleOf(layout, 'm1'))).toEqual({
+      domain: 'zone-a',
+    });
   });
 
   it('says what sharing a host means', () => {
-    expect(hintForItem(index, etcd, { host: 'host-lb1', domain: 'zone-a' })).toEqual({
+    expect(paletteDropHint(index, etcd, { host: 'host-lb1', domain: 'zone-a' })).toEqual({
       key: 'addOn',
       kind: 'etcd',
       place: 'lb-1',
     });
-    expect(hintForItem(index, etcd, { host: 'host-m1' })).toMatchObject({
+    expect(paletteDropHint(index, etcd, { host: 'host-m1' })).toMatchObject({
       beside: 'stackedMaster',
     });
-    expect(hintForItem(index, etcd, { domain: 'zone-a' })).toBeUndefined();
+    expect(paletteDropHint(index, etcd, { domain: 'zone-a' })).toBeUndefined();
   });
 });
 
 describe('dragging shapes', () => {
   const drag = (id: string, to: Position): Command | undefined => {
-    const spot = spotForShape(index, layout, id, to);
+    const spot = shapeDropSpot(index, layout, id, to);
     return moveCommand(index, layout, [{ id, spot, corner: { x: to.x - 100, y: to.y - 20 } }]);
   };
 
@@ -100,7 +102,7 @@ describe('dragging shapes', () => {
   });
 
   it('never puts a domain into itself', () => {
-    expect(spotForShape(index, layout, 'zone-a', middleOf(layout, 'zone-a'))).toEqual({
+    expect(shapeDropSpot(index, layout, 'zone-a', middleOf(layout, 'zone-a'))).toEqual({
       host: undefined,
       domain: undefined,
     });
@@ -144,7 +146,7 @@ describe('cards and their slots', () => {
   const slotOf = (id: string): Position => indexAndLayout(rows).layout.shapes.get(id)!.rect;
   const drop = (design: Topology, id: string, corner: Position): Topology => {
     const from = indexAndLayout(design);
-    const spot = spotForShape(from.index, from.layout, id, corner);
+    const spot = shapeDropSpot(from.index, from.layout, id, corner);
     return applyOrThrow(design, moveCommand(from.index, from.layout, [{ id, spot, corner }]));
   };
   const away = drop(rows, 'host-m3', { x: 700, y: 500 });

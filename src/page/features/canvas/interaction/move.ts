@@ -1,4 +1,4 @@
-import { moveTo } from '../../../../design/commands/move-into.ts';
+import { planElementMove } from '../../../../design/commands/move-into.ts';
 import type { Command } from '../../../../design/commands/command.ts';
 import { commandLabel } from '../../../../design/commands/describe-command.ts';
 import { storedPlacement } from '../../../../design/commands/edit.ts';
@@ -8,7 +8,7 @@ import type { Layout } from '../../../../design/layout/layout.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
 import type { Placement } from '../../../../design/model/topology.ts';
 import { spotTarget, type Moved } from './spot.ts';
-import { orderCommand, enclosingDomainId, rowAround } from './table-move.ts';
+import { reorderCommand, enclosingDomainId, snapRowBounds } from './table-move.ts';
 
 const texts = localizedTexts({
   several: 'Move {count} shapes',
@@ -37,7 +37,7 @@ export function moveCommand(
     const returns = layout.isColumn !== true && Object.hasOwn(index.topology.layout, id);
     if (placement !== undefined || returns) placements[id] = placement ?? null;
     const order =
-      placement === undefined && moved.length === 1 && orderCommand(index, layout, each);
+      placement === undefined && moved.length === 1 && reorderCommand(index, layout, each);
     if (order) orders.push(order);
   }
   const placed: Command[] =
@@ -59,7 +59,9 @@ function relocateCommand(index: TopologyIndex, { id, spot }: Moved): Command | u
   const host = index.components.get(id)?.host;
   const stays =
     host === undefined ? enclosingDomainId(index, id) === spot.domain : host === spot.host;
-  return stays ? undefined : moveTo(withoutDeviceCards(index), id, spotTarget(spot) ?? null);
+  return stays
+    ? undefined
+    : planElementMove(withoutDeviceCards(index), id, spotTarget(spot) ?? null);
 }
 
 /** The manual position to store for a dropped shape. Undefined if it snaps to its automatic one. */
@@ -72,7 +74,7 @@ function manualPlacement(
   const shape = layout.shapes.get(id);
   if (shape === undefined || layout.isColumn === true || spot.domain !== undefined)
     return undefined;
-  if (rowAround(index, layout, moved) !== undefined) return undefined;
+  if (snapRowBounds(index, layout, moved) !== undefined) return undefined;
   return {
     ...storedPlacement(index.topology, id),
     // Stores the width too. The layout stretches an endpoint over its targets only in its automatic

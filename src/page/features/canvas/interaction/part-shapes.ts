@@ -3,10 +3,10 @@ import type { Command } from '../../../../design/commands/command.ts';
 import { withoutDeviceCards, withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import { indexTopology, type TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
-import { toRelative } from '../../../../design/layout/hit.ts';
+import { toDomainCoordinates } from '../../../../design/layout/hit.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
-import { layoutWithGaps } from '../scene/drop-layout.ts';
+import { layoutWithPlaceholders } from '../scene/drop-layout.ts';
 import type { DraggedPositions } from '../scene/with-dragged.ts';
 
 /**
@@ -23,13 +23,16 @@ export function displacedPositions(
   const result = applyCommand(withoutDeviceCards(index).topology, command);
   if (!result.ok) return places;
   const layOut = layout.isColumn === true ? layoutInColumn : layoutTopology;
-  const next = layoutWithGaps(withDeviceCards(indexTopology(result.topology)), layOut).layout;
+  const next = layoutWithPlaceholders(
+    withDeviceCards(indexTopology(result.topology)),
+    layOut,
+  ).layout;
   for (const { id, parent, rect } of next.shapes.values()) {
     const before = layout.shapes.get(id);
     if (id === command.id || before === undefined) continue;
     const [was, is] = [
-      toRelative(layout, parent, before.rect),
-      toRelative(next, parent, rect),
+      toDomainCoordinates(layout, parent, before.rect),
+      toDomainCoordinates(next, parent, rect),
     ] as const;
     if (was.x !== is.x || was.y !== is.y) places.set(id, is);
   }

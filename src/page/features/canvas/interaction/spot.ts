@@ -1,6 +1,6 @@
 import { nearestAllowedContainer } from '../../../../design/commands/parts/paste.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { hitDomain, hitHost } from '../../../../design/layout/hit.ts';
+import { domainAtPoint, hostAtPoint } from '../../../../design/layout/hit.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
 import { boundsOf, containsPoint, type Position } from '../../../../design/layout/rect.ts';
 import { isDevice } from '../../../../design/model/devices.ts';
@@ -40,7 +40,7 @@ export function spotTarget(spot: DropSpot): string | undefined {
  * @param shown the layout on the screen, if that is a preview. A host counts only where both layouts
  *   have it, so that the target does not change back and forth.
  */
-export function spotForItem(
+export function paletteDropSpot(
   index: TopologyIndex,
   layout: Layout,
   item: PaletteChoice,
@@ -53,23 +53,23 @@ export function spotForItem(
     return index.hosts.has(owner ?? '') ? { host: owner } : { domain: owner };
   }
   const coming = new Set(Array.from(shown.shapes.keys()).filter((id) => !index.elements.has(id)));
-  const domain = hitDomain(shown, point, coming);
+  const domain = domainAtPoint(shown, point, coming);
   if (item.make === 'failure-domain') {
     const cards = [...layout.shapes.values()].flatMap(({ kind, rect }) =>
       kind === 'host' ? [rect] : [],
     );
     if (cards.length === 0 || !containsPoint(boundsOf(cards), point))
       return { domain: nearestAllowedContainer(index, item.kind, domain) };
-    const target = index.hosts.get(hitHost(layout, point) ?? '');
+    const target = index.hosts.get(hostAtPoint(layout, point) ?? '');
     return target === undefined
       ? {
-          domain: nearestAllowedContainer(index, item.kind, hitDomain(layout, point)),
+          domain: nearestAllowedContainer(index, item.kind, domainAtPoint(layout, point)),
           isAmongCards: true,
         }
       : { host: target.id, domain: target.failureDomain, isAmongCards: true };
   }
   const host = hostAt(layout, point);
-  if (item.make !== 'component' || host === undefined || host !== hitHost(shown, point)) {
+  if (item.make !== 'component' || host === undefined || host !== hostAtPoint(shown, point)) {
     return { domain };
   }
   const there = index.componentsOnHost.get(host) ?? [];
@@ -77,7 +77,7 @@ export function spotForItem(
 }
 
 /** Where a dragged shape would go. Shapes in `moving` are dragged too and cannot be the target. */
-export function spotForShape(
+export function shapeDropSpot(
   index: TopologyIndex,
   layout: Layout,
   id: string,
@@ -86,13 +86,13 @@ export function spotForShape(
 ): DropSpot {
   if (index.endpoints.has(id)) return {};
   const host = index.components.has(id) ? hostAt(layout, point, moving) : undefined;
-  const domain = hitDomain(layout, point, moving);
+  const domain = domainAtPoint(layout, point, moving);
   return index.domains.has(id)
     ? { domain: parentAfterDrag(index, layout, id, domain, point) }
     : { host, domain };
 }
 
-export function placeAtSpot({ host, domain }: DropSpot): DropPlace {
+export function toDropPlace({ host, domain }: DropSpot): DropPlace {
   return { host, failureDomain: domain };
 }
 
@@ -101,6 +101,6 @@ export function placeAtSpot({ host, domain }: DropSpot): DropPlace {
  * so no component can be dropped there.
  */
 function hostAt(layout: Layout, point: Position, except?: ReadonlySet<string>): string | undefined {
-  const host = hitHost(layout, point, except);
+  const host = hostAtPoint(layout, point, except);
   return host !== undefined && isDevice(host) ? undefined : host;
 }

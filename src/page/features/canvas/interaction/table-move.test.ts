@@ -9,8 +9,8 @@ import { topology } from '../../../../testing/topology-builder.ts';
 import { copyCommand } from './copy.ts';
 import { moveCommand } from './move.ts';
 import { displacedPositions } from './part-shapes.ts';
-import { spotForShape } from './spot.ts';
-import { stepCommand, rowAround } from './table-move.ts';
+import { shapeDropSpot } from './spot.ts';
+import { keyboardMoveCommand, snapRowBounds } from './table-move.ts';
 
 const design = topology()
   .domain('region', 'east')
@@ -28,7 +28,7 @@ const rectOf = (id: string) => layout.shapes.get(id)!.rect;
 function drag(id: string, by: Position): Command | undefined {
   const { x, y, width } = rectOf(id);
   const pointer = { x: x + width / 2 + by.x, y: y + 10 + by.y };
-  const spot = spotForShape(index, layout, id, pointer);
+  const spot = shapeDropSpot(index, layout, id, pointer);
   return moveCommand(index, layout, [{ id, spot, corner: { x: x + by.x, y: y + by.y } }]);
 }
 
@@ -47,7 +47,7 @@ it('leaves a high card on free space after the same distance as a low one', () =
   const stays = (by: number): boolean[] =>
     ['host-lb2', 'host-m3'].map((id) => {
       const { x, y } = drawn.shapes.get(id)!.rect;
-      return rowAround(sketch, drawn, { id, spot: {}, corner: { x, y: y + by } }) === undefined;
+      return snapRowBounds(sketch, drawn, { id, spot: {}, corner: { x, y: y + by } }) === undefined;
     });
   expect(stays(40)).toEqual([false, false]);
   expect(stays(60)).toEqual([true, true]);
@@ -103,7 +103,7 @@ describe('dragging in a table', () => {
 
 describe('moving by keyboard in a table', () => {
   const step = (id: string, by: 1 | -1): Command | undefined =>
-    stepCommand(index, new Set([id]), id, by);
+    keyboardMoveCommand(index, new Set([id]), id, by);
 
   it('moves a host to the next zone, and a zone past its neighbour', () => {
     const { hosts } = applyOrThrow(step('host-m1', 1));

@@ -1,5 +1,5 @@
 import type { Command } from '../../../../design/commands/command.ts';
-import { moveInto } from '../../../../design/commands/move-into.ts';
+import { planSelectionMove } from '../../../../design/commands/move-into.ts';
 import { withoutDeviceCards } from '../../../../design/graph/device-cards.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { layerOfHost } from '../../../../design/layout/layers.ts';
@@ -12,7 +12,7 @@ import {
   type Rect,
 } from '../../../../design/layout/rect.ts';
 import { isDevice } from '../../../../design/model/devices.ts';
-import { marginOf } from '../../../../picture/drawn/layer-labels.ts';
+import { marginLabelX } from '../../../../picture/drawn/layer-labels.ts';
 import type { Moved } from './spot.ts';
 
 /** The domain that a host or domain is in. */
@@ -28,7 +28,7 @@ function slotRectOf({ shapes }: Layout, id: string): Rect | undefined {
 /**
  * The bounds of a dragged shape's own row outside all domains, if its centre is inside that row.
  */
-export function rowAround(
+export function snapRowBounds(
   index: TopologyIndex,
   layout: Layout,
   { id, corner }: Moved,
@@ -39,7 +39,7 @@ export function rowAround(
     return (Object.hasOwn(index.topology.layout, each) ? shape?.slot : shape?.rect) ?? [];
   });
   if (own === undefined || slots.length === 0) return undefined;
-  const row = bandAround(layout, boundsOf(slots));
+  const row = fullRowBounds(layout, boundsOf(slots));
   const middle = { x: corner.x + own.width / 2, y: corner.y + own.height / 2 };
   // Shrinks the row for a tall card, so that it leaves the row after the same drag distance as a
   // short card.
@@ -54,11 +54,11 @@ const rowPadding = { x: 96, y: 22 };
 /**
  * Widens `slots` to a full row, from the row label in the left margin to the right of the drawing.
  */
-export function bandAround({ bounds, isColumn }: Layout, slots: Rect): Rect {
+export function fullRowBounds({ bounds, isColumn }: Layout, slots: Rect): Rect {
   if (isColumn === true) {
     return { x: bounds.x - 6, y: slots.y - 4, width: bounds.width + 12, height: slots.height + 8 };
   }
-  const x = marginOf(bounds) - 16;
+  const x = marginLabelX(bounds) - 16;
   const right = Math.max(
     bounds.x + bounds.width + rowPadding.y,
     slots.x + slots.width + rowPadding.x,
@@ -75,7 +75,7 @@ export function bandAround({ bounds, isColumn }: Layout, slots: Rect): Rect {
  * Returns the command that reorders a dropped shape among its siblings in the document, which sets
  * the order on the canvas. Undefined if the order stays the same.
  */
-export function orderCommand(
+export function reorderCommand(
   index: TopologyIndex,
   layout: Layout,
   { id, spot, corner }: Moved,
@@ -142,7 +142,7 @@ function rowSiblingIds(
  * Returns the command that moves shapes one place on by keyboard: hosts to the next location, and a
  * location or endpoint past its neighbour. Undefined at the end of the row.
  */
-export function stepCommand(
+export function keyboardMoveCommand(
   index: TopologyIndex,
   ids: ReadonlySet<string>,
   id: string,
@@ -155,7 +155,7 @@ export function stepCommand(
   if (next === undefined) return undefined;
   if (domain !== undefined) {
     const hosts = [...ids].flatMap((each) => index.components.get(each)?.host ?? each);
-    return moveInto(withoutDeviceCards(index), [...new Set(hosts)], next);
+    return planSelectionMove(withoutDeviceCards(index), [...new Set(hosts)], next);
   }
   return index.hosts.has(card)
     ? undefined

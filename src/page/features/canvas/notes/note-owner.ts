@@ -1,4 +1,4 @@
-import { hitDomain, hitHost } from '../../../../design/layout/hit.ts';
+import { domainAtPoint, hostAtPoint } from '../../../../design/layout/hit.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Position } from '../../../../design/layout/rect.ts';
 
@@ -6,9 +6,9 @@ import type { Position } from '../../../../design/layout/rect.ts';
  * The host or failure domain that owns a note dropped at `point`. Undefined means the whole design.
  */
 export function noteOwnerAt(layout: Layout, point: Position): string | undefined {
-  const host = hitHost(layout, point);
+  const host = hostAtPoint(layout, point);
   if (host !== undefined) return host;
-  const domain = hitDomain(layout, point);
+  const domain = domainAtPoint(layout, point);
   return domain !== undefined && enclosesWholeDesign(layout, domain) ? undefined : domain;
 }
 

@@ -12,7 +12,7 @@ const settling = 300;
  *
  * @param place changes when the note moves
  */
-export function useInSight(note: RefObject<HTMLElement | null>, place: string): void {
+export function useKeepNoteVisible(note: RefObject<HTMLElement | null>, place: string): void {
   const flow = useStoreApi();
   useEffect(() => {
     const element = note.current;

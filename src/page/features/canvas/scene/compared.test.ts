@@ -4,7 +4,7 @@ import type { Command } from '../../../../design/commands/command.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { membershipId } from '../../../../design/graph/connections.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { compareScene } from './compared.ts';
+import { buildComparisonScene } from './compared.ts';
 
 const design = topology().zones(2).stacked(2).loadBalancers(2).vip('10.0.0.100').build();
 
@@ -16,7 +16,7 @@ function applyAll(before: Topology, ...commands: Command[]): Topology {
   }, before);
 }
 
-describe('compareScene', () => {
+describe('buildComparisonScene', () => {
   it('marks differences, including deleted shapes and previous positions', () => {
     const after = applyAll(
       design,
@@ -25,7 +25,7 @@ describe('compareScene', () => {
       { type: 'add-failure-domain', kind: 'zone', name: 'zone-c' },
       { type: 'rename', id: 'm2', name: 'queen' },
     );
-    const { marks, moves, layout } = compareScene(design, after);
+    const { marks, moves, layout } = buildComparisonScene(design, after);
     const added = after.failureDomains.at(-1)?.id ?? '';
     expect(marks.get('host-m1')).toBe('moved');
     expect(marks.get('host-lb2')).toBe('removed');
@@ -43,7 +43,7 @@ describe('compareScene', () => {
       { type: 'move-host', host: 'host-m1', failureDomain: 'zone-b' },
       { type: 'update-element', collection: 'hosts', id: 'host-m2', patch: { addresses: ['::1'] } },
     );
-    const { marks, moves, layout, formerly } = compareScene(design, after, true);
+    const { marks, moves, layout, formerly } = buildComparisonScene(design, after, true);
     const from = moves[0]?.from ?? '';
     expect([marks.get(from), layout.shapes.get(from)?.parent]).toEqual(['former', 'zone-a']);
     expect([...formerly]).toEqual([['host-m2', design.hosts[1]?.addresses[0]]]);
@@ -68,7 +68,7 @@ describe('compareScene', () => {
       type: 'set-layout',
       placements: { 'host-lb1': { x: 50, y: 610 } },
     });
-    const { shapes } = compareScene(placed, replaced).layout;
+    const { shapes } = buildComparisonScene(placed, replaced).layout;
     const [ghost, now] = ['host-lb2', 'host-lb1'].map((id) => shapes.get(id));
     expect(now?.parent).toBe(ghost?.parent);
     const apart =

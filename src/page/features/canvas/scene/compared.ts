@@ -1,8 +1,8 @@
 import { diffTopologies, type TopologyDiff } from '../../../../design/diff/diff-topologies.ts';
 import { withLinkIdsOf } from '../../../../design/diff/link-ids.ts';
-import { unionOf } from '../../../../design/diff/union.ts';
+import { withRemovedElements } from '../../../../design/diff/union.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
-import { holderIds } from '../../../../design/model/schema/endpoint-traits.ts';
+import { vipMemberIds } from '../../../../design/model/schema/endpoint-traits.ts';
 import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import {
   indexTopology,
@@ -38,7 +38,7 @@ export interface ComparedScene {
  * @param traces for the list of changes: a moved host is also drawn where it was, and a link is marked
  * only if it is a change in that list
  */
-export function compareScene(from: Topology, to: Topology, traces = false): ComparedScene {
+export function buildComparisonScene(from: Topology, to: Topology, traces = false): ComparedScene {
   const later = withDeviceCards(indexTopology(to));
   const { topology: after } = later;
   const before = withLinkIdsOf(withDeviceCards(indexTopology(from)).topology, after);
@@ -49,7 +49,7 @@ export function compareScene(from: Topology, to: Topology, traces = false): Comp
   );
   const ids = new Set(moved.map(({ id }) => id));
   const { index, layout } = layOutUnion(
-    withFormerCopies(unionOf(before, after, diff), before, ids),
+    withFormerCopies(withRemovedElements(before, after, diff), before, ids),
     after,
   );
   const traced = [...index.hosts.keys(), ...index.components.keys()].filter(isFormerCopy);
@@ -129,7 +129,7 @@ function changeMarksOf({ elements }: TopologyDiff): ReadonlyMap<string, Mark> {
   for (const { id, change, before, after } of elements) {
     // If another kind of element now has the same id, mark the new element.
     if (change !== 'removed' || !marks.has(id)) marks.set(id, change);
-    const [old, now] = [before, after].map((each) => holderIds((each ?? undefined) as Endpoint));
+    const [old, now] = [before, after].map((each) => vipMemberIds((each ?? undefined) as Endpoint));
     for (const member of now ?? []) {
       if (!old?.includes(member)) marks.set(membershipId(id, member), 'added');
     }

@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { holderIds } from '../../../../design/model/schema/endpoint-traits.ts';
+import { vipMemberIds } from '../../../../design/model/schema/endpoint-traits.ts';
 import type { Texts } from '../texts.ts';
 
 /** Maximum number of names to read aloud. The rest is a count. */
@@ -15,7 +15,7 @@ export function describeLinks(index: TopologyIndex, id: string, t: Texts): strin
     forwardsTo: from.flatMap((link) => (link.kind === 'forwards' ? [link.to] : [])),
     storesIn: from.flatMap((link) => (link.kind === 'stores-in' ? [link.to] : [])),
     usedBy: to.flatMap((link) => (link.kind === 'stores-in' ? [link.from] : [])),
-    heldBy: holderIds(endpoint),
+    heldBy: vipMemberIds(endpoint),
     mayHold: (index.vipsOf.get(id) ?? []).map((vip) => vip.id),
   };
   return (Object.keys(ends) as (keyof typeof ends)[]).flatMap((how) => {

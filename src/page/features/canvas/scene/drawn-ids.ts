@@ -5,7 +5,7 @@ import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
 import { parseMembershipId } from '../../../store/membership.ts';
 
 /** The shapes that represent elements: the ends of a link, or the members of a cluster. */
-export function shapesFor(
+export function shapeIdsOfElements(
   index: TopologyIndex,
   shapes: ReadonlyMap<string, Rect>,
   ids: Iterable<string>,
@@ -40,12 +40,14 @@ export function drawnRects(layout: Layout, labels: readonly LayerLabel[]): Map<s
 }
 
 /** Bounding box of elements on the canvas. Undefined if none of them is drawn. */
-export function boundsFor(
+export function boundsOfElements(
   index: TopologyIndex,
   shapes: ReadonlyMap<string, Rect>,
   ids: Iterable<string>,
   stackOf?: Layout['stackOf'],
 ): Rect | undefined {
-  const rects = [...shapesFor(index, shapes, ids, stackOf)].flatMap((id) => shapes.get(id) ?? []);
+  const rects = [...shapeIdsOfElements(index, shapes, ids, stackOf)].flatMap(
+    (id) => shapes.get(id) ?? [],
+  );
   return rects.length === 0 ? undefined : boundsOf(rects);
 }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
-import { hitDomain } from '../../../../design/layout/hit.ts';
+import { domainAtPoint } from '../../../../design/layout/hit.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import { topology, type TopologyBuilder } from '../../../../testing/topology-builder.ts';
-import { additionTo, applyAddition } from '../../../store/plan-addition.ts';
+import { planPaletteDrop, applyAddition } from '../../../store/plan-addition.ts';
 import type { PaletteItem } from '../../../store/session-store.ts';
-import { layoutWithGaps, previewDropLayout } from './drop-layout.ts';
+import { layoutWithPlaceholders, previewDropLayout } from './drop-layout.ts';
 
 const layoutFor = (design: TopologyBuilder) =>
-  layoutWithGaps(indexTopology(design.build()), layoutTopology);
+  layoutWithPlaceholders(indexTopology(design.build()), layoutTopology);
 const emptyLayersOf = (design: TopologyBuilder) =>
   layoutFor(design).emptyRows.map(({ kind }) => kind);
 
@@ -18,7 +18,7 @@ function previewDrop(design: TopologyBuilder, item: PaletteItem) {
   const index = indexTopology({ ...built, hosts });
   const result = applyAddition(
     index.topology,
-    additionTo(index, item, {}, () => true),
+    planPaletteDrop(index, item, {}, () => true),
   );
   if (!result.ok) throw new Error(result.reason.text.en);
   return previewDropLayout(index, layoutFor(design).layout, indexTopology(result.topology));
@@ -36,7 +36,7 @@ describe('empty rows', () => {
     const { layout, emptyRows } = layoutFor(topology().zones(3));
     expect([...layout.shapes.keys()]).toEqual(['zone-a', 'zone-b', 'zone-c']);
     const masters = emptyRows.find(({ kind }) => kind === 'control-plane')?.slots ?? [];
-    expect(masters.map((slot) => hitDomain(layout, slot))).toEqual([...layout.shapes.keys()]);
+    expect(masters.map((slot) => domainAtPoint(layout, slot))).toEqual([...layout.shapes.keys()]);
   });
 });
 

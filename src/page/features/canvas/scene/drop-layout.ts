@@ -3,13 +3,13 @@ import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import type { Layout, Shape } from '../../../../design/layout/layout.ts';
 import type { Position, Rect } from '../../../../design/layout/rect.ts';
-import { membershipId, possibleHolders } from '../../../../design/graph/connections.ts';
+import { membershipId, vipCandidateComponents } from '../../../../design/graph/connections.ts';
 import { movedLane } from '../../../../design/layout/lanes.ts';
-import { marginOf } from '../../../../picture/drawn/layer-labels.ts';
+import { marginLabelX } from '../../../../picture/drawn/layer-labels.ts';
 
 import { layoutWithEmptyRows, type EmptyRow } from './empty-rows.ts';
 import { compareTopologies, type Mark } from './preview.ts';
-import { layoutWithUnsure, type Unsure } from './unsure.ts';
+import { layoutWithUnconfirmed, type Unsure } from './unsure.ts';
 
 /** A layout with placeholders for missing layers and for hosts or zones that are unconfirmed. */
 export interface LayoutWithGaps {
@@ -18,11 +18,11 @@ export interface LayoutWithGaps {
   readonly unsure: readonly Unsure[];
 }
 
-export function layoutWithGaps(
+export function layoutWithPlaceholders(
   index: TopologyIndex,
   layOut: (of: TopologyIndex) => Layout,
 ): LayoutWithGaps {
-  return layoutWithUnsure(index, (more) => layoutWithEmptyRows(more, layOut));
+  return layoutWithUnconfirmed(index, (more) => layoutWithEmptyRows(more, layOut));
 }
 
 /** A design after a drop, drawn over the present one. */
@@ -45,7 +45,7 @@ export function previewDropLayout(
   left = -Infinity,
 ): DropLayout {
   const layOut = shown.isColumn === true ? layoutInColumn : layoutTopology;
-  const { layout, emptyRows } = layoutWithGaps(index, layOut);
+  const { layout, emptyRows } = layoutWithPlaceholders(index, layOut);
   const shift = alignmentOffset(shown, layout, left);
   const shiftRect = (rect: Rect): Rect => ({ ...rect, x: rect.x + shift.x, y: rect.y + shift.y });
   const shapes = new Map(
@@ -65,7 +65,7 @@ export function previewDropLayout(
 }
 
 /** Whether every location is as wide as before, and at the same distance from the left. */
-export function keepsColumns(shown: Layout, next: Layout): boolean {
+export function hasSameDomainColumns(shown: Layout, next: Layout): boolean {
   return [...shown.shapes.values()].every(({ id, kind, rect }) => {
     const then = next.shapes.get(id)?.rect;
     return kind !== 'failure-domain' || (then?.x === rect.x && then.width === rect.width);
@@ -90,7 +90,7 @@ function alignmentOffset(shown: Layout, next: Layout, left: number): Position {
     .toSorted((a, b) => a - b);
   const centreX = ({ bounds }: Layout): number => bounds.x + bounds.width / 2;
   // The smallest x offset that keeps the row labels from sliding under the palette.
-  const least = Math.min(left, marginOf(shown.bounds)) - marginOf(next.bounds);
+  const least = Math.min(left, marginLabelX(shown.bounds)) - marginLabelX(next.bounds);
   const [[was], frames] = [domainShapesOf(shown), domainShapesOf(next)];
   const is = frames.length === domainShapesOf(shown).length ? frames[0] : undefined;
   return {
@@ -113,7 +113,7 @@ function changeMarksOf(before: TopologyIndex, after: TopologyIndex): ReadonlyMap
     }
   }
   for (const endpoint of after.topology.endpoints) {
-    for (const { id } of possibleHolders(after, endpoint)) {
+    for (const { id } of vipCandidateComponents(after, endpoint)) {
       if (marks.has(endpoint.id) || marks.has(id))
         marks.set(membershipId(endpoint.id, id), 'added');
     }

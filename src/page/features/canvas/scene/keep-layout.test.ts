@@ -4,14 +4,14 @@ import type { Command } from '../../../../design/commands/command.ts';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
-import { createLayouter } from './keep-layout.ts';
+import { createCachedLayouter } from './keep-layout.ts';
 
 const design = topology().zones(2).stacked(3).loadBalancers(1).vip('10.0.0.100').build();
 
 function layoutsBeforeAndAfter(command: Command) {
   const result = applyCommand(design, command);
   if (!result.ok) throw new Error('refused');
-  const layouter = createLayouter();
+  const layouter = createCachedLayouter();
   const before = layouter(indexTopology(design));
   const index = indexTopology(result.topology);
   return { before, after: layouter(index), afresh: layoutTopology(index) };

@@ -5,7 +5,7 @@ import type { Layout } from '../../../../design/layout/layout.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 
 /** Creates a layout function that reuses the last layout if nothing relevant changed. */
-export function createLayouter(
+export function createCachedLayouter(
   layOut: (index: TopologyIndex) => Layout = layoutTopology,
 ): (index: TopologyIndex) => Layout {
   let last: { readonly index: TopologyIndex; readonly layout: Layout } | undefined;

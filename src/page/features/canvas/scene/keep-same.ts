@@ -35,7 +35,7 @@ function areEqualObjects(a: unknown, b: unknown): boolean {
  * Replaces each unchanged item with its previous object, so that only changed ones render again.
  * Returns the previous list if nothing changed.
  */
-export function keepSame<T extends { readonly id: string }>(
+export function reuseUnchanged<T extends { readonly id: string }>(
   previous: readonly T[],
   next: readonly T[],
   isKept: (before: T, now: T) => boolean = hasSameContent,
@@ -56,13 +56,13 @@ export function keepSame<T extends { readonly id: string }>(
   return same ? previous : kept;
 }
 
-/** Creates a {@link keepSame} that remembers the previous list. */
-export function createKeeper<T extends { readonly id: string }>(
+/** Creates a {@link reuseUnchanged} that remembers the previous list. */
+export function createListReuser<T extends { readonly id: string }>(
   isKept?: (before: T, now: T) => boolean,
 ): (next: readonly T[]) => readonly T[] {
   let last: readonly T[] = [];
   return (next) => {
-    last = keepSame(last, next, isKept);
+    last = reuseUnchanged(last, next, isKept);
     return last;
   };
 }

@@ -1,14 +1,18 @@
 import { connectionsOf, type Connection } from '../../../../design/graph/connections.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { LinkLane } from '../../../../design/layout/lanes.ts';
-import { type Layout, type Shape, componentRows } from '../../../../design/layout/layout.ts';
-import { detourOf, type Detour } from '../../../../design/layout/link-path.ts';
+import {
+  type Layout,
+  type Shape,
+  orderedHostComponents,
+} from '../../../../design/layout/layout.ts';
+import { linkDetourOf, type Detour } from '../../../../design/layout/link-path.ts';
 import type { Rect } from '../../../../design/layout/rect.ts';
 import type { RouteEnd } from '../../../../design/layout/route-link.ts';
 
-import { flowsOf } from '../../../../picture/drawn/flows.ts';
+import { requestFlowsOf } from '../../../../picture/drawn/flows.ts';
 import { hasFullBalancerMesh } from '../../../../picture/drawn/joined-balancers.ts';
-import { scopeOf } from '../../../../picture/drawn/scope.ts';
+import { pictureScopeOf } from '../../../../picture/drawn/scope.ts';
 
 /** `member` joins the members of an etcd cluster, and `peer` load balancers that all reach all masters. */
 export type LinkKind = Connection['kind'] | 'member' | 'peer';
@@ -119,9 +123,9 @@ function fullMeshBalancerIds(index: TopologyIndex): readonly string[] {
   const hosts = new Set(index.controlPlanes.map(({ host }) => host));
   const balancers = index.loadBalancers.filter(({ host }) => hosts.has(host));
   if (balancers.length < 2) return [];
-  const scope = scopeOf(index, {});
+  const scope = pictureScopeOf(index, {});
   const rows = index.topology.hosts.filter(({ id }) => hosts.has(id));
-  const areJoined = hasFullBalancerMesh(index, scope, flowsOf(index, scope), rows);
+  const areJoined = hasFullBalancerMesh(index, scope, requestFlowsOf(index, scope), rows);
   return areJoined ? balancers.map(({ id }) => id) : [];
 }
 
@@ -130,7 +134,7 @@ export function linkEndOf(index: TopologyIndex, layout: Layout, id: string): Lin
   if (host === undefined || !layout.shapes.has(host)) {
     return { host: undefined, first: true, last: true };
   }
-  const rows = componentRows(index, host);
+  const rows = orderedHostComponents(index, host);
   return { host, first: rows[0]?.id === id, last: rows.at(-1)?.id === id };
 }
 
@@ -160,7 +164,7 @@ function detoursOf(
     const [from, to] = [endAt(line.from), endAt(line.to)];
     if (from === undefined || to === undefined || from.card === to.card) continue;
 
-    const detour = detourOf({ from, to, kind, lane: lanes.get(id) }, cards);
+    const detour = linkDetourOf({ from, to, kind, lane: lanes.get(id) }, cards);
     if (detour !== undefined) detours.set(id, detour);
   }
   return detours;

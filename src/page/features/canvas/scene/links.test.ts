@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
-import { canvasPath, spotsOnPath } from '../../../../design/layout/link-path.ts';
+import { canvasLinkPath, pointsOnSvgPath } from '../../../../design/layout/link-path.ts';
 import { rectsOverlap, type Rect } from '../../../../design/layout/rect.ts';
 import type { RouteEnd } from '../../../../design/layout/route-link.ts';
-import { passesBehind } from '../../../../design/layout/way-around.ts';
+import { lineOverlapsCard } from '../../../../design/layout/way-around.ts';
 import { templateById } from '../../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { membershipId } from '../../../../design/graph/connections.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import type { LinkEnd } from './lines.ts';
-import { elementOfLine, projectLinks, type CanvasLink } from './links.ts';
+import { elementOfLine, buildCanvasLinks, type CanvasLink } from './links.ts';
 
 function linksOf(document: Topology, ...selected: string[]): CanvasLink[] {
   const index = indexTopology(document);
   const layout = layoutTopology(index);
-  return projectLinks({
+  return buildCanvasLinks({
     index,
     layout,
     selection: new Set(selected),
@@ -65,10 +65,10 @@ describe('the lines around a card on free space', () => {
         });
         return linksOf(moved).flatMap(({ source, target, data }) => {
           const [from, to] = [end(source, data!.source), end(target, data!.target)];
-          const [path] = canvasPath(from, to, data!.kind, data!.lane, data!.detour);
+          const [path] = canvasLinkPath(from, to, data!.kind, data!.lane, data!.detour);
           return cards
             .filter((card) => rectOf(card) !== from.card && rectOf(card) !== to.card)
-            .filter((card) => passesBehind(spotsOnPath(path), rectOf(card)))
+            .filter((card) => lineOverlapsCard(pointsOnSvgPath(path), rectOf(card)))
             .map((card) => `${id} at ${x},${y}: ${source} to ${target} behind ${card}`);
         });
       }),
@@ -77,7 +77,7 @@ describe('the lines around a card on free space', () => {
   });
 });
 
-describe('projectLinks', () => {
+describe('buildCanvasLinks', () => {
   it('draws forwarding links and VIP members, but no link inside a host', () => {
     const links = linksOf(
       topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build(),

@@ -56,7 +56,7 @@ export interface LinkInput {
   readonly describe: (from: string, to: string) => string;
 }
 
-export function projectLinks(input: LinkInput): CanvasLink[] {
+export function buildCanvasLinks(input: LinkInput): CanvasLink[] {
   const { lines, lanes, detours } = drawnLines(input.index, input.layout);
   const counts = new Map<LinkKind, number>();
   for (const { id, kind } of lines) {

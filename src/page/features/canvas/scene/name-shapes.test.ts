@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { createNamer } from './name-shapes.ts';
+import { createAriaLabeller } from './name-shapes.ts';
 import type { CanvasNode } from './node-types.ts';
 
 const shape = (id: string): CanvasNode =>
   ({ id, position: { x: 0, y: 0 }, data: {} }) as CanvasNode;
 
 it('names shapes with an element, and keeps their objects if unchanged', () => {
-  const name = createNamer();
+  const name = createAriaLabeller();
   const asked: string[] = [];
   const say = (id: string): string => {
     asked.push(id);

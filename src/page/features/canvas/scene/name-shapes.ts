@@ -1,10 +1,13 @@
 import type { CanvasNode } from './node-types.ts';
-import { rememberByFacts } from './remember-by-facts.ts';
+import { memoizeByDependencies } from './remember-by-facts.ts';
 import type { Say } from './use-shape-descriptions.ts';
 
 /** Adds accessible names to shapes. Unchanged shapes keep their objects. */
-export function createNamer(): (nodes: readonly CanvasNode[], say: Say) => readonly CanvasNode[] {
-  const remembered = rememberByFacts<CanvasNode>();
+export function createAriaLabeller(): (
+  nodes: readonly CanvasNode[],
+  say: Say,
+) => readonly CanvasNode[] {
+  const remembered = memoizeByDependencies<CanvasNode>();
   return (nodes, say) =>
     nodes.map((node) => {
       const ariaLabel = say(node.id);

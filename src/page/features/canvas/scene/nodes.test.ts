@@ -4,10 +4,10 @@ import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { layerLabels } from '../../../../picture/drawn/layer-labels.ts';
-import { keepSame } from './keep-same.ts';
-import { createNodeMaker, projectNodes, type MakeNode, type NodeInput } from './nodes.ts';
+import { reuseUnchanged } from './keep-same.ts';
+import { createCachedNodeMaker, buildCanvasNodes, type MakeNode, type NodeInput } from './nodes.ts';
 import type { CanvasNode } from './node-types.ts';
-import { withDragged } from './with-dragged.ts';
+import { withDraggedPositions } from './with-dragged.ts';
 import { dimmed } from './with-focus.ts';
 
 function nodesFor(
@@ -29,7 +29,7 @@ function nodesFor(
     played: undefined,
     ...patch,
   };
-  return projectNodes(input, make);
+  return buildCanvasNodes(input, make);
 }
 
 const document = topology()
@@ -40,7 +40,7 @@ const document = topology()
   .vip('10.0.0.100')
   .build();
 
-describe('projectNodes', () => {
+describe('buildCanvasNodes', () => {
   it('tells screen readers that a card is selected if its only component is', () => {
     const told = (id: string): string[] =>
       nodesFor(document, { selection: new Set([id]) })
@@ -91,7 +91,7 @@ describe('projectNodes', () => {
   });
 
   it('reuses a node only while it would look the same', () => {
-    const make = createNodeMaker();
+    const make = createCachedNodeMaker();
     const plain = topology().workers(1).build();
     const host = plain.hosts[0]?.id ?? '';
     const wide = { ...plain, layout: { [host]: { x: 0, y: 0, width: 400 } } };
@@ -102,7 +102,7 @@ describe('projectNodes', () => {
   });
 
   it('keeps the data of shapes that a longer name only moves', () => {
-    const make = createNodeMaker();
+    const make = createCachedNodeMaker();
     const other = (design: Topology) =>
       nodesFor(design, {}, make).find(({ id }) => id === 'host-m2');
     const before = other(document);
@@ -126,7 +126,7 @@ describe('projectNodes', () => {
 
   it('moves dragged shapes to the pointer and above the others', () => {
     const nodes = nodesFor(document);
-    const dragged = withDragged(nodes, new Map([['host-m1', { x: 5, y: 7 }]]));
+    const dragged = withDraggedPositions(nodes, new Map([['host-m1', { x: 5, y: 7 }]]));
     const node = dragged.find(({ id }) => id === 'host-m1');
     const other = dragged.find(({ id }) => id === 'host-m2');
     expect(node?.position).toEqual({ x: 5, y: 7 });
@@ -136,7 +136,7 @@ describe('projectNodes', () => {
       'm1',
       'e1',
     ]);
-    expect(withDragged(nodes, new Map())).toBe(nodes);
+    expect(withDraggedPositions(nodes, new Map())).toBe(nodes);
   });
 
   it('draws a cluster in the margin, where it cannot be moved', () => {
@@ -153,7 +153,7 @@ describe('projectNodes', () => {
     const renamed = structuredClone(document);
     const host = renamed.hosts.find(({ id }) => id === 'host-m1');
     if (host !== undefined) host.name = 'other';
-    const after = keepSame(before, nodesFor(renamed));
+    const after = reuseUnchanged(before, nodesFor(renamed));
     expect(after.filter((node, at) => node !== before[at]).map(({ id }) => id)).toEqual([
       'host-m1',
       // The master changes too: it was labelled with its role while it had the name of its host.

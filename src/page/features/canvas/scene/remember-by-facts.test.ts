@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { rememberByFacts } from './remember-by-facts.ts';
+import { memoizeByDependencies } from './remember-by-facts.ts';
 
 it('computes a result again only if one of its facts changed', () => {
-  const remembered = rememberByFacts<object>();
+  const remembered = memoizeByDependencies<object>();
   const host = { name: 'a' };
   const first = remembered('a', [host, 1], () => ({}));
   expect(remembered('a', [host, 1], () => ({}))).toBe(first);

@@ -7,7 +7,7 @@ export type Remembered<T> = (id: string, facts: readonly unknown[], compute: () 
  * Caches a result per id until one of its dependencies (`facts`) changes. After an edit, most of a
  * drawing is unchanged, and comparing is much faster than computing it again.
  */
-export function rememberByFacts<T>(): Remembered<T> {
+export function memoizeByDependencies<T>(): Remembered<T> {
   const known = new Map<string, { readonly facts: readonly unknown[]; readonly result: T }>();
   return (id, facts, compute) => {
     const before = known.get(id);

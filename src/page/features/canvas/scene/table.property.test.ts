@@ -5,10 +5,10 @@ import { indexTopology, type TopologyIndex } from '../../../../design/graph/topo
 import { layerOfHost } from '../../../../design/layout/layers.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import type { Layout, Shape } from '../../../../design/layout/layout.ts';
-import { canvasPath, spotsOnPath } from '../../../../design/layout/link-path.ts';
+import { canvasLinkPath, pointsOnSvgPath } from '../../../../design/layout/link-path.ts';
 import { domainHeaderHeight } from '../../../../design/layout/metrics.ts';
 import { rectsOverlap, type Rect } from '../../../../design/layout/rect.ts';
-import { passesBehind } from '../../../../design/layout/way-around.ts';
+import { lineOverlapsCard } from '../../../../design/layout/way-around.ts';
 import { groupBy } from '../../../../design/model/group-by.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { drawnLines, linkEndOf } from './lines.ts';
@@ -118,9 +118,11 @@ it('leads no line behind a card or through a name', () => {
     const obstacles = [...cardsOf(layout).map(({ rect }) => rect), ...nameRectsOf(layout)];
     const hidden = lines.filter(({ id, kind, quiet, ...line }) => {
       const [from, to] = [endAt(line.from), endAt(line.to)];
-      const spots = spotsOnPath(canvasPath(from, to, kind, lanes.get(id), detours.get(id))[0]);
+      const spots = pointsOnSvgPath(
+        canvasLinkPath(from, to, kind, lanes.get(id), detours.get(id))[0],
+      );
       const others = obstacles.filter((each) => each !== from.card && each !== to.card);
-      return quiet !== true && others.some((each) => passesBehind(spots, each));
+      return quiet !== true && others.some((each) => lineOverlapsCard(spots, each));
     });
     expect(hidden.map(({ id }) => id)).toEqual([]);
   });

@@ -4,14 +4,14 @@ import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import { boundsOf, rectsOverlap } from '../../../../design/layout/rect.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 
-import { layoutWithUnsure } from './unsure.ts';
+import { layoutWithUnconfirmed } from './unsure.ts';
 
 const design = topology().stacked(3).loadBalancers(1).workers(9).build();
 
 function layoutWithUnknown(...facts: readonly string[]) {
   const checks = { ...design.checks, unknown: facts.map((fact) => ({ fact })) };
   const index = indexTopology({ ...design, checks });
-  return layoutWithUnsure(index, (of) => ({ layout: layoutTopology(of) }));
+  return layoutWithUnconfirmed(index, (of) => ({ layout: layoutTopology(of) }));
 }
 
 it('leaves room for hosts that may exist, without making them shapes', () => {

@@ -19,7 +19,7 @@ const around = 8;
 /**
  * Lays out a design with room for one more host in each layer that may have more.
  */
-export function layoutWithUnsure<Laid extends { readonly layout: Layout }>(
+export function layoutWithUnconfirmed<Laid extends { readonly layout: Layout }>(
   index: TopologyIndex,
   layoutOf: (index: TopologyIndex) => Laid,
 ): Laid & { readonly unsure: readonly Unsure[] } {

@@ -2,35 +2,39 @@ import { useCallback, useMemo, useState } from 'react';
 import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import { isUnfinished } from '../../../../design/graph/sketch.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
-import { sceneAtRest } from '../../../../verdict/analysis/scenario/scene-at-rest.ts';
+import { sceneOfConfigFaults } from '../../../../verdict/analysis/scenario/scene-at-rest.ts';
 import type { Diagnostic } from '../../../../verdict/diagnostics/diagnostic.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { relatedTo } from '../../../../design/graph/related.ts';
+import { relatedElementIds } from '../../../../design/graph/related.ts';
 import { layoutInColumn } from '../../../../design/layout/column-layout.ts';
 import { layoutTopology } from '../../../../design/layout/layout-topology.ts';
 import { boundsOf, type Rect } from '../../../../design/layout/rect.ts';
-import { useColumn, useNarrow, useTouch } from '../../../platform/react/narrow.ts';
+import { useSingleColumn, useNarrow, useTouch } from '../../../platform/react/narrow.ts';
 import { useSimulationResult } from '../../../platform/react/simulation.ts';
 import {
   useDocument,
   useSession,
   useText,
-  useCalmIndex,
+  useThrottledIndex,
 } from '../../../platform/react/workspace.tsx';
-import { layerLabels, marginOf, type LayerLabel } from '../../../../picture/drawn/layer-labels.ts';
+import {
+  layerLabels,
+  marginLabelX,
+  type LayerLabel,
+} from '../../../../picture/drawn/layer-labels.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { isChoosingFront } from '../../../store/open-dialog.ts';
 import { scenarioOf } from '../../../store/simulation.ts';
 import { usePlacedNotes, type NotesAt } from '../notes/use-placed-notes.ts';
-import { compareScene, type ComparedMove, type ComparedScene } from './compared.ts';
+import { buildComparisonScene, type ComparedMove, type ComparedScene } from './compared.ts';
 import { describeLink } from './describe.ts';
 import { drawnRects } from './drawn-ids.ts';
 import type { EmptyRow } from './empty-rows.ts';
-import { layoutWithGaps, type DropLayout } from './drop-layout.ts';
-import { createLayouter } from './keep-layout.ts';
-import { createKeeper } from './keep-same.ts';
-import { projectLinks, type CanvasLink } from './links.ts';
-import { createNodeMaker, projectNodes } from './nodes.ts';
+import { layoutWithPlaceholders, type DropLayout } from './drop-layout.ts';
+import { createCachedLayouter } from './keep-layout.ts';
+import { createListReuser } from './keep-same.ts';
+import { buildCanvasLinks, type CanvasLink } from './links.ts';
+import { createCachedNodeMaker, buildCanvasNodes } from './nodes.ts';
 import type { CanvasNode } from './node-types.ts';
 import { previewCommands, withoutMemberCountMarks, type Mark } from './preview.ts';
 import { createDiagnosticMarks } from './severities.ts';
@@ -94,7 +98,7 @@ const noteRoom = 1.3;
  */
 export function useScene(dropLayout?: DropLayout): Scene {
   const t = useTexts(texts);
-  const design = useCalmIndex();
+  const design = useThrottledIndex();
   const now = withDeviceCards(design);
   const compared = useComparedScene();
   const comparing = compared !== null;
@@ -124,9 +128,9 @@ export function useScene(dropLayout?: DropLayout): Scene {
       narrow ? noLabels : layerLabels(from, layout, language, failed, result?.scene()),
     [narrow, language, failed, result],
   );
-  const isColumn = useColumn();
+  const isColumn = useSingleColumn();
   const layouter = useMemo(
-    () => createLayouter(isColumn ? layoutInColumn : layoutTopology),
+    () => createCachedLayouter(isColumn ? layoutInColumn : layoutTopology),
     [isColumn],
   );
   const drawn = useMemo(() => {
@@ -135,7 +139,7 @@ export function useScene(dropLayout?: DropLayout): Scene {
       // The row labels count only the elements of the later state.
       return { ...compared, layout, labels: labelsOf(compared.later, layout) };
     }
-    const drawing = layoutWithGaps(index, layouter);
+    const drawing = layoutWithPlaceholders(index, layouter);
     return { ...drawing, index, labels: labelsOf(index, drawing.layout), marks: nothing };
   }, [index, compared, layouter, isColumn, labelsOf]);
   const preview = useMemo(() => {
@@ -146,9 +150,9 @@ export function useScene(dropLayout?: DropLayout): Scene {
     const { topology, marks } = previewCommands(design.topology, commands);
     // Removed elements stay in the picture, except in the preview of another API endpoint, where
     // old and new lines would overlap.
-    const both = compareScene(design.topology, topology);
+    const both = buildComparisonScene(design.topology, topology);
     const previewed = previewsFront ? both.later : both.index;
-    const drawing = layoutWithGaps(previewed, isColumn ? layoutInColumn : layoutTopology);
+    const drawing = layoutWithPlaceholders(previewed, isColumn ? layoutInColumn : layoutTopology);
     const labels = labelsOf(both.later, drawing.layout);
     const all = isMarked
       ? withoutMemberCountMarks([...both.marks, ...marks], design, both.later)
@@ -163,7 +167,7 @@ export function useScene(dropLayout?: DropLayout): Scene {
   const played = useMemo(() => {
     if (preview !== undefined || comparing) return undefined;
     if (result !== null) return result.scene();
-    return stopped && sceneAtRest(stopped);
+    return stopped && sceneOfConfigFaults(stopped);
   }, [result, preview, comparing, stopped]);
   // Hides the problems during a simulation, a comparison or the preview of another API endpoint,
   // and for an unfinished design.
@@ -184,28 +188,28 @@ export function useScene(dropLayout?: DropLayout): Scene {
 
   const focused = useSession((state) => state.dimsUnrelated);
   const related = useMemo(
-    () => (focused && selection.size > 0 ? relatedTo(drawn.index, selection) : undefined),
+    () => (focused && selection.size > 0 ? relatedElementIds(drawn.index, selection) : undefined),
     [focused, selection, drawn],
   );
 
   const isTouch = useTouch();
   // Comparing by identity is enough, because `makeNode` returns the same object for an unchanged
   // shape.
-  const [keepNodes] = useState(() => createKeeper<CanvasNode>(Object.is));
-  const [makeNode] = useState(createNodeMaker);
+  const [keepNodes] = useState(() => createListReuser<CanvasNode>(Object.is));
+  const [makeNode] = useState(createCachedNodeMaker);
   const nodes = useMemo(() => {
-    const all = projectNodes(
+    const all = buildCanvasNodes(
       { ...shown, language, ...found, selection, related, isTouch, played: played?.shapes },
       makeNode,
     );
     return keepNodes(all);
   }, [shown, language, found, played, selection, related, isTouch, keepNodes, makeNode]);
 
-  const [keepLinks] = useState(() => createKeeper<CanvasLink>());
+  const [keepLinks] = useState(() => createListReuser<CanvasLink>());
   const links = useMemo(() => {
     // In a column, links would cross the cards. The descriptions of the shapes name them.
     if (isColumn) return noLinks;
-    const all = projectLinks({
+    const all = buildCanvasLinks({
       ...shown,
       selection,
       played,
@@ -223,7 +227,7 @@ export function useScene(dropLayout?: DropLayout): Scene {
     for (const { fact, rect } of unsure) all.set(`unsure ${fact}`, rect);
     for (const { kind, slots } of emptyRows) {
       const row = boundsOf(slots);
-      const name = narrow ? row : { ...row, x: marginOf(shown.layout.bounds) };
+      const name = narrow ? row : { ...row, x: marginLabelX(shown.layout.bounds) };
       all.set(`empty ${kind}`, boundsOf([name, row]));
     }
     for (const { id, rect } of notesAt(noteRoom)) all.set(`note ${id}`, rect);
@@ -258,5 +262,8 @@ function useComparedScene(): ComparedScene | null {
   const design = useDocument((state) => comparison && state.topology);
   const before = comparison && (comparison.before.topology ?? design);
   const after = comparison && (comparison.after.topology ?? design);
-  return useMemo(() => before && after && compareScene(before, after, true), [before, after]);
+  return useMemo(
+    () => before && after && buildComparisonScene(before, after, true),
+    [before, after],
+  );
 }

@@ -3,7 +3,12 @@ import { type Layout, soleComponent } from '../../../../design/layout/layout.ts'
 import type { PlayedShape } from '../../../../verdict/analysis/scenario/played-scene.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { useText } from '../../../platform/react/workspace.tsx';
-import { describePlayed, describeShape, describeStack, type ShapeProblems } from './describe.ts';
+import {
+  describeSimulatedShape,
+  describeShape,
+  describeHostStack,
+  type ShapeProblems,
+} from './describe.ts';
 import type { Mark } from './preview.ts';
 import type { Texts } from '../texts.ts';
 
@@ -31,7 +36,7 @@ export function useShapeDescriptions(
     () =>
       memoizeById((id) => {
         const stack = layout.shapes.get(id);
-        if (stack?.kind === 'stack') return describeStack(index, stack, found, played, t, pick);
+        if (stack?.kind === 'stack') return describeHostStack(index, stack, found, played, t, pick);
         const only = index.hosts.has(id) ? soleComponent(index, id)?.id : undefined;
         const mark = compared?.get(id) ?? compared?.get(only ?? '');
         const [own, part] = [played?.get(id), played?.get(only ?? '')];
@@ -39,7 +44,7 @@ export function useShapeDescriptions(
         return [
           describeShape(preview?.elements.has(id) === true ? preview : index, found, id, t, pick),
           mark === undefined ? '' : t(`compared.${mark}`),
-          shape === undefined ? '' : describePlayed(shape, t, say),
+          shape === undefined ? '' : describeSimulatedShape(shape, t, say),
         ]
           .filter((part) => part !== '')
           .join(t('aria.separator'));

@@ -9,7 +9,7 @@ export type DraggedPositions = ReadonlyMap<string, Position>;
  * Moves dragged shapes to the pointer and above the others. All other shapes keep their objects,
  * because this runs on every pointer move.
  */
-export function withDragged(
+export function withDraggedPositions(
   nodes: readonly CanvasNode[],
   dragged: DraggedPositions,
 ): readonly CanvasNode[] {
@@ -32,7 +32,7 @@ export interface Parted {
 }
 
 /** Moves shapes aside. All that are not dragged get a class, so that they glide. */
-export function withParted(
+export function withDisplacedShapes(
   nodes: readonly CanvasNode[],
   parted: Parted | undefined,
 ): readonly CanvasNode[] {

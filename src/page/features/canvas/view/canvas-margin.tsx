@@ -5,7 +5,7 @@ import { deviceIdOf } from '../../../../design/model/devices.ts';
 import {
   labelWidth,
   type LayerLabel,
-  linesOfDetail,
+  detailLineCount,
 } from '../../../../picture/drawn/layer-labels.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import { useWorkspace } from '../../../platform/react/workspace.tsx';
@@ -46,7 +46,7 @@ const [counterHeight, lineHeight] = [2.3, 1.05];
  * the next label.
  */
 function LayerDetail({ text, room }: { text: string; room: number }): ReactElement | null {
-  const fits = (counterHeight + lineHeight * linesOfDetail(text)) * useSmallFontSize() <= room;
+  const fits = (counterHeight + lineHeight * detailLineCount(text)) * useSmallFontSize() <= room;
   return fits ? <span className={styles['detail']}>{text}</span> : null;
 }
 
@@ -74,7 +74,7 @@ export function LayerName({ title, needs, lacks }: LayerNameProps): ReactElement
  * The names of the rows, left of the design. Each selects its row, so that the inspector can change
  * it. Clusters and regions are shapes and draw their own.
  */
-export const CanvasMargin = memo(function CanvasMargin({
+export const CanvasRowLabels = memo(function CanvasRowLabels({
   labels,
   readOnly,
 }: {

@@ -14,7 +14,7 @@ import { iconZoom } from './text-steps.ts';
 const noteSize = { width: 96, height: 44 };
 
 /** The card that is dragged out of the palette, as large as it will be on the canvas. */
-export function CardInHand({ card }: { card: HeldCard | 'note' }): ReactElement {
+export function DraggedPaletteCard({ card }: { card: HeldCard | 'note' }): ReactElement {
   const ui = useCanvasUiStore();
   const zoom = useStore(({ transform }) => Math.max(transform[2], iconZoom));
   const hand = useRef<HTMLDivElement>(null);

@@ -13,7 +13,7 @@ const closest = 5;
  * The dotted background of the canvas. It moves as a painted layer. React Flow's own background is
  * repainted on each movement, which takes as long as the rest of the frame.
  */
-export function Dots(): ReactElement {
+export function DottedBackground(): ReactElement {
   const flow = useStoreApi();
   const ground = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -5,7 +5,7 @@ import { useLayoutEffect } from 'react';
  * Sets `--drawing-top` to the screen y of the drawing, so that CSS can put the “What if” answer
  * right above it.
  */
-export function DrawingTop({ top }: { top: number }): null {
+export function DrawingTopCssVariable({ top }: { top: number }): null {
   const stage = useStore(({ domNode }) => domNode?.closest<HTMLElement>('[data-region]'));
   const onScreen = useStore(({ transform: [, y, zoom] }) => Math.round(top * zoom + y));
   useLayoutEffect(

@@ -2,7 +2,7 @@ import { StickyNote } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import type { Position } from '../../../../design/layout/rect.ts';
 import { kindTitle } from '../../../../design/model/kind-names.ts';
-import { addItem } from '../../../platform/react/addition.ts';
+import { addPaletteItem } from '../../../platform/react/addition.ts';
 import { kindFamilyOf, kindIcons } from '../../../platform/react/kind-icon.tsx';
 import { useSession, useText, useWorkspace } from '../../../platform/react/workspace.tsx';
 import { paletteKind, type PaletteKind } from '../../../store/place-item.ts';
@@ -10,7 +10,7 @@ import { testIds } from '../../../ui/test-ids.ts';
 import styles from './empty-canvas.module.css';
 
 /** Handles a drag from the palette while the code of the canvas is still loading. */
-export function EarlyDrag(): ReactElement {
+export function PaletteDragFallback(): ReactElement {
   const workspace = useWorkspace();
   const ground = useRef<HTMLDivElement>(null);
   const item = useSession((state) => state.draggedItem);
@@ -23,7 +23,7 @@ export function EarlyDrag(): ReactElement {
     const drop = ({ clientX, clientY }: PointerEvent): void => {
       const { draggedItem } = session.getState();
       const isOver = document.elementFromPoint(clientX, clientY) === ground.current;
-      if (draggedItem !== null && isOver) addItem(workspace, draggedItem, {});
+      if (draggedItem !== null && isOver) addPaletteItem(workspace, draggedItem, {});
       end();
     };
     const stop = new AbortController();

@@ -27,7 +27,7 @@ const example = [
  * A text field for the host list of a new design. It passes its text on as a paste event, so it
  * accepts everything that can be pasted on the canvas.
  */
-export function HostList(): ReactElement {
+export function HostListInput(): ReactElement {
   const t = useTexts(texts);
   const { session } = useWorkspace();
   const [typed, setTyped] = useState('');

@@ -10,7 +10,7 @@ import styles from './open-questions.module.css';
 /**
  * Dashed placeholders for unconfirmed hosts and zones. A click opens the panel with the question.
  */
-export function QuestionPlaces({ unsure }: { unsure: readonly Unsure[] }): ReactElement {
+export function UnconfirmedPlaceholders({ unsure }: { unsure: readonly Unsure[] }): ReactElement {
   const t = useTexts(texts);
   const { session } = useWorkspace();
   const openQuestionPanel = (): void => {

@@ -1,6 +1,6 @@
 import { CircleAlert, Scissors, TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { describeCut, describeFate } from '../scene/describe.ts';
+import { describeDisconnection, describeFailureState } from '../scene/describe.ts';
 import type { PlayedShape } from '../../../../verdict/analysis/scenario/played-scene.ts';
 import { useTexts } from '../../../platform/react/use-texts.ts';
 import styles from './played.module.css';
@@ -15,7 +15,7 @@ const fateIcons = {
  * The warning icon of a shape that is unusable or impaired in a simulation. Failed shapes get none,
  * because they are struck through.
  */
-export function PlayedMark(props: {
+export function SimulationWarningIcon(props: {
   played: PlayedShape;
   fate: NonNullable<PlayedShape['fate']>;
 }): ReactElement | null {
@@ -24,7 +24,7 @@ export function PlayedMark(props: {
   if (fate === 'failed' || fate === 'dead') return null;
   const Icon = fateIcons[fate];
   return (
-    <span className={styles['mark']} title={describeFate(props.played, t)}>
+    <span className={styles['mark']} title={describeFailureState(props.played, t)}>
       <Icon size={15} aria-hidden />
     </span>
   );
@@ -34,7 +34,7 @@ export function PlayedMark(props: {
  * Shows the address that a shape took over in a failover, and after how long. A load balancer
  * device holds no address, so it shows only “takes over”.
  */
-export function HeldAddress({ played }: { played: PlayedShape }): ReactElement | null {
+export function TakeoverBadge({ played }: { played: PlayedShape }): ReactElement | null {
   const t = useTexts(texts);
   const { holds, took, takes } = played;
   if (took !== true) return null;
@@ -50,9 +50,9 @@ export function HeldAddress({ played }: { played: PlayedShape }): ReactElement |
 }
 
 /** Marks a location that cannot reach others. */
-export function PlayedCut({ cutFrom }: { cutFrom: string }): ReactElement {
+export function PartitionBadge({ cutFrom }: { cutFrom: string }): ReactElement {
   const t = useTexts(texts);
-  const text = describeCut(cutFrom, t);
+  const text = describeDisconnection(cutFrom, t);
   return (
     <span className={styles['cut']} title={text}>
       <Scissors size={12} aria-hidden />

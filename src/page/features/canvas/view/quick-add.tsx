@@ -6,10 +6,10 @@ import { useTexts } from '../../../platform/react/use-texts.ts';
 import { paletteChoices } from '../../../store/place-item.ts';
 import { MenuAt } from '../../../ui/menu.tsx';
 import { focusShape } from '../focus-shape.ts';
-import { spotForItem, placeAtSpot } from '../interaction/spot.ts';
+import { paletteDropSpot, toDropPlace } from '../interaction/spot.ts';
 import type { Scene } from '../scene/use-scene.ts';
-import { useAdditions } from '../use-additions.ts';
-import { shapeUnder } from '../use-canvas-keys.ts';
+import { useAddMenuItems } from '../use-additions.ts';
+import { focusedShapeId } from '../use-canvas-keys.ts';
 import { texts } from '../texts.ts';
 
 interface QuickAddProps {
@@ -36,7 +36,7 @@ function QuickAddMenu({ scene, toCanvas }: QuickAddProps): ReactElement | null {
   const [client] = useState(
     () => pointer ?? pointBelowShapeName(opener) ?? defaultMenuPoint(flow.getState().domNode),
   );
-  const additions = useAdditions((id) => {
+  const additions = useAddMenuItems((id) => {
     made.current = id;
   });
   const { index, layout } = scene;
@@ -44,7 +44,7 @@ function QuickAddMenu({ scene, toCanvas }: QuickAddProps): ReactElement | null {
   const items = additions(paletteChoices, (item) =>
     pointer === undefined && selection.size > 0
       ? undefined
-      : placeAtSpot(spotForItem(index, layout, item, point)),
+      : toDropPlace(paletteDropSpot(index, layout, item, point)),
   );
   const close = (): void => {
     session.getState().set({ quickAdd: false });
@@ -59,7 +59,7 @@ function QuickAddMenu({ scene, toCanvas }: QuickAddProps): ReactElement | null {
 
 /** Position below the name of the focused shape. Undefined if no shape has the focus. */
 function pointBelowShapeName(focused: Element | null): Position | undefined {
-  if (focused === null || shapeUnder(focused) === undefined) return undefined;
+  if (focused === null || focusedShapeId(focused) === undefined) return undefined;
   const box = focused.getBoundingClientRect();
   return { x: box.x + 24, y: box.y + Math.min(box.height, 32) };
 }

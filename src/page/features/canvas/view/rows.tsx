@@ -1,7 +1,7 @@
 import { ViewportPortal } from '@xyflow/react';
 import type { CSSProperties, ReactElement } from 'react';
 import type { Rect } from '../../../../design/layout/rect.ts';
-import { marginOf, labelWidth } from '../../../../picture/drawn/layer-labels.ts';
+import { marginLabelX, labelWidth } from '../../../../picture/drawn/layer-labels.ts';
 import { layerNames } from '../../../../picture/words.ts';
 import { useNarrow } from '../../../platform/react/narrow.ts';
 import { useText } from '../../../platform/react/workspace.tsx';
@@ -26,7 +26,7 @@ export function EmptyRows({ scene }: { scene: Scene }): ReactElement {
     <ViewportPortal>
       {scene.emptyRows.map(({ kind, slots }) => {
         const name = pick(layerNames[kind]);
-        const x = marginOf(scene.bounds);
+        const x = marginLabelX(scene.bounds);
         return (
           <div key={kind} aria-hidden data-testid={testIds.emptyRow}>
             {hasMargin && slots[0] !== undefined && (
@@ -50,7 +50,7 @@ export function EmptyRows({ scene }: { scene: Scene }): ReactElement {
 }
 
 /** Tints the row in which the dragged card will take its slot. */
-export function TintedRow(): ReactElement | null {
+export function DropRowHighlight(): ReactElement | null {
   const row = useCanvasUi((state) => state.row);
   return row === undefined ? null : (
     <ViewportPortal>

@@ -14,7 +14,7 @@ import type { ExplainedDiagnostic } from '../../../store/assessment.ts';
 import { SeverityIcon } from '../../../ui/severity-icon.tsx';
 import type { CanvasNode, StackData } from '../scene/node-types.ts';
 import type { Mark } from '../scene/preview.ts';
-import { PlayedCut, PlayedMark } from './played-parts.tsx';
+import { PartitionBadge, SimulationWarningIcon } from './played-parts.tsx';
 import styles from './shapes.module.css';
 import { texts } from '../texts.ts';
 
@@ -22,11 +22,11 @@ import { texts } from '../texts.ts';
  * Icons and badges of a shape. Most shapes have none, and there can be hundreds, so each is
  * rendered only if it shows something.
  */
-export function ShapeMarks({ data }: { data: CanvasNode['data'] }): ReactElement {
+export function ShapeBadges({ data }: { data: CanvasNode['data'] }): ReactElement {
   const { mark, severity, diagnosticCount, played } = data;
   return (
     <>
-      {played?.cutFrom !== undefined && <PlayedCut cutFrom={played.cutFrom} />}
+      {played?.cutFrom !== undefined && <PartitionBadge cutFrom={played.cutFrom} />}
       {mark !== undefined && <ChangeBadge mark={mark} data={data} />}
       {severity !== undefined && (
         <SeverityBadge
@@ -36,7 +36,7 @@ export function ShapeMarks({ data }: { data: CanvasNode['data'] }): ReactElement
         />
       )}
       {played?.fate !== undefined && severity === undefined && (
-        <PlayedMark played={played} fate={played.fate} />
+        <SimulationWarningIcon played={played} fate={played.fate} />
       )}
     </>
   );

@@ -3,12 +3,12 @@ import type { ReactElement } from 'react';
 import { isDevice } from '../../../../design/model/devices.ts';
 import { useSession } from '../../../platform/react/workspace.tsx';
 import { useCanvasUi } from '../canvas-ui.ts';
-import { dotPosition, linkDots } from '../scene/flow-node.ts';
+import { linkDotPosition, linkDots } from '../scene/flow-node.ts';
 import type { CanvasNode } from '../scene/node-types.ts';
 import styles from './shapes.module.css';
 
 /** Attributes through which the style sheet shows the state of a shape. */
-export function useShapeState(
+export function useShapeDataAttributes(
   id: string,
   selected: boolean,
   data: Pick<CanvasNode['data'], 'mark' | 'played' | 'inSelection'>,
@@ -29,7 +29,7 @@ export function useShapeState(
 }
 
 /** Handles of a shape: dots that start links, and the whole shape as a target. */
-export function LinkDots({ type }: { type: keyof typeof linkDots | 'host' }): ReactElement {
+export function LinkHandles({ type }: { type: keyof typeof linkDots | 'host' }): ReactElement {
   return (
     <>
       <Handle
@@ -45,7 +45,7 @@ export function LinkDots({ type }: { type: keyof typeof linkDots | 'host' }): Re
             key={side}
             id={side}
             type="source"
-            position={dotPosition(side)}
+            position={linkDotPosition(side)}
             isConnectableEnd={false}
             className={styles['dot'] ?? ''}
           />

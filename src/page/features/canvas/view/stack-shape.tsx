@@ -14,8 +14,8 @@ import { verbatim } from '../../../../design/model/message.ts';
 import { cx } from '../../../ui/cx.ts';
 import type { StackNode } from '../scene/node-types.ts';
 import { texts } from '../texts.ts';
-import { ShapeMarks } from './shape-marks.tsx';
-import { useShapeState } from './shape-parts.tsx';
+import { ShapeBadges } from './shape-marks.tsx';
+import { useShapeDataAttributes } from './shape-parts.tsx';
 import styles from './shapes.module.css';
 
 /**
@@ -28,7 +28,7 @@ const mostAdded = 200;
 export function StackShape({ id, data, selected }: NodeProps<StackNode>): ReactElement {
   const t = useTexts(texts);
   const { kind, hosts, down, locations } = data;
-  const state = useShapeState(id, selected, data);
+  const state = useShapeDataAttributes(id, selected, data);
   const isEditing = useSession(({ mode }) => mode.kind === 'edit');
   const isReadOnly = useDocument(({ readOnly }) => readOnly);
   const canCount = kind === 'worker' && isEditing && !isReadOnly;
@@ -52,7 +52,7 @@ export function StackShape({ id, data, selected }: NodeProps<StackNode>): ReactE
           )}
         </span>
         <span className={styles['notes']}>
-          <ShapeMarks data={data} />
+          <ShapeBadges data={data} />
         </span>
       </div>
     </div>
@@ -71,8 +71,8 @@ function WorkerCounter({ hosts }: { hosts: readonly string[] }): ReactElement {
       session.getState().notify('warning', verbatim(t('stack.tooMany', { most })));
       return;
     }
-    const { withWorkerCount } = await import('../../../../design/commands/layers/count-layer.ts');
-    const command = withWorkerCount(topologyIndex(document.getState().topology), hosts, count);
+    const { planWorkerCount } = await import('../../../../design/commands/layers/count-layer.ts');
+    const command = planWorkerCount(topologyIndex(document.getState().topology), hosts, count);
     if (command !== undefined) edit(command);
   };
   const commit = (): void => {

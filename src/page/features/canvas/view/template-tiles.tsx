@@ -1,5 +1,5 @@
 import { useMemo, type ReactElement } from 'react';
-import { namedAs } from '../../../../design/model/named-as.ts';
+import { withDesignName } from '../../../../design/model/named-as.ts';
 import { templateById, templates } from '../../../../design/model/templates/registry.ts';
 import { useAction } from '../../../platform/react/actions.tsx';
 import { DesignPicture } from '../../../platform/react/design-picture.tsx';
@@ -49,7 +49,7 @@ function TemplateTile({ starter }: { starter: (typeof starters)[number] }): Reac
         className={styles['tile']}
         data-testid={testIds.template(starter)}
         title={pick(template.description)}
-        onClick={() => openDesign(namedAs(topology, title))}
+        onClick={() => openDesign(withDesignName(topology, title))}
       >
         <DesignPicture topology={topology} className={styles['picture']} />
         <span className={styles['words']}>

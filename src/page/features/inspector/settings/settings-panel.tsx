@@ -1,6 +1,11 @@
 import { useState, type ReactElement } from 'react';
 import { sameValue } from '../../../../design/diff/same-value.ts';
-import { propertyOf, properties, inWords, valueText } from '../../../../design/model/properties.ts';
+import {
+  propertyOf,
+  properties,
+  translateLabel,
+  propertyValueLabel,
+} from '../../../../design/model/properties.ts';
 import { emptyTopology } from '../../../../design/model/topology.ts';
 import { findSettings } from '../../../platform/find-settings.ts';
 import { cellOfSetting, showSettings } from '../../../platform/react/show-settings.ts';
@@ -16,11 +21,11 @@ import { SearchField } from '../../../ui/search-field.tsx';
 import { elementDiagnostics } from '../element-diagnostics.ts';
 import { Section } from '../parts.tsx';
 import { PropertyField } from '../property-section.tsx';
-import { shownRows, useSettings, type FormSubject } from '../subject.ts';
-import { useAskedSetting } from '../use-asked-setting.ts';
+import { visibleProperties, useSettingsSubject, type FormSubject } from '../subject.ts';
+import { useFocusRequestedSetting } from '../use-asked-setting.ts';
 import { settingGroups, settingFolds, type SettingKey } from './layout.ts';
 import styles from './settings.module.css';
-import { MustSurvive, SubnetList, CommonRoundTrip } from './short-forms.tsx';
+import { SurvivalGoalSelect, SubnetList, CommonRoundTripField } from './short-forms.tsx';
 import { texts } from './texts.ts';
 
 type Subjects = Readonly<Record<'checks' | 'cluster' | 'network', FormSubject>>;
@@ -34,7 +39,7 @@ export function SettingsPanel(): ReactElement {
   const asked = useSession((state) => state.askedSetting);
   const [query, setQuery] = useState('');
   if (asked !== null && query !== '') setQuery('');
-  useAskedSetting();
+  useFocusRequestedSetting();
   const subjects = useSettingsSubjects();
   const head = (
     <>
@@ -70,12 +75,14 @@ function useSettingsSubjects(): Subjects {
   // Skips `info` problems, which only repeat that a switch is off.
   const counted = diagnostics?.filter(({ severity }) => severity !== 'info') ?? [];
   const parts = ['cluster', 'network'] as const;
-  const names = parts.flatMap((part) => shownRows(part, [topology[part]]).map(([name]) => name));
+  const names = parts.flatMap((part) =>
+    visibleProperties(part, [topology[part]]).map(([name]) => name),
+  );
   const { byField } = elementDiagnostics(counted, parts, names);
   return {
-    checks: useSettings('checks'),
-    cluster: useSettings('cluster', byField),
-    network: useSettings('network', byField),
+    checks: useSettingsSubject('checks'),
+    cluster: useSettingsSubject('cluster', byField),
+    network: useSettingsSubject('network', byField),
   };
 }
 
@@ -83,7 +90,7 @@ function SettingInput({ id, subjects }: { id: SettingKey; subjects: Subjects }):
   const [part, name] = splitSettingKey(id);
   return id === 'checks.profile' ? (
     <div data-property={id}>
-      <MustSurvive />
+      <SurvivalGoalSelect />
     </div>
   ) : (
     <div>
@@ -96,7 +103,7 @@ function AllSettings({ subjects }: { subjects: Subjects }): ReactElement {
   const t = useTexts(texts);
   const isShown = (id: SettingKey): boolean => {
     const [part, name] = splitSettingKey(id);
-    return shownRows(part, subjects[part].elements).some(([each]) => each === name);
+    return visibleProperties(part, subjects[part].elements).some(([each]) => each === name);
   };
   return (
     <>
@@ -112,7 +119,7 @@ function AllSettings({ subjects }: { subjects: Subjects }): ReactElement {
                 <div className={styles['double']}>
                   <SubnetList subject={subjects.network} />
                 </div>
-                <CommonRoundTrip subject={subjects.network} />
+                <CommonRoundTripField subject={subjects.network} />
               </>
             )}
           </div>
@@ -162,9 +169,9 @@ function SettingsFold({
       return [];
     const isText =
       typeof value === 'string' || (Array.isArray(value) && typeof value[0] === 'string');
-    const label = inWords(property.label, language);
+    const label = translateLabel(property.label, language);
     if (typeof value === 'number') return `${label} ${value}`;
-    return isText ? (valueText(property, value, language) ?? []) : label;
+    return isText ? (propertyValueLabel(property, value, language) ?? []) : label;
   });
   const opens = ids
     .map(splitSettingKey)

@@ -3,7 +3,7 @@ import { stackedInThreeZones, scenarioTexts } from '../../../../testing/tell-sce
 import { topology } from '../../../../testing/topology-builder.ts';
 import { indexTopology } from '../../../../design/graph/topology-index.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
-import { explainSteps } from '../explain-scenario.ts';
+import { explainScenarioSteps } from '../explain-scenario.ts';
 
 describe('VIPs', () => {
   it('move after three adverts and the skew of the next holder', () => {
@@ -133,7 +133,7 @@ describe('VIPs', () => {
   });
 });
 
-describe('explainSteps', () => {
+describe('explainScenarioSteps', () => {
   it('remembers where a VIP has moved', () => {
     const index = indexTopology(stackedInThreeZones().build());
     const steps = [
@@ -144,7 +144,7 @@ describe('explainSteps', () => {
       { action: 'restore', targets: ['zone-b'] },
     ] as const;
     const told = [
-      ...explainSteps(
+      ...explainScenarioSteps(
         index,
         steps.map(({ action, targets }) => ({ action, targets: [...targets] })),
       ),

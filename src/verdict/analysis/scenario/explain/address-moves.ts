@@ -1,6 +1,6 @@
 import { partId } from '../../../../design/model/ids.ts';
 import { installerOf } from '../../../../design/model/installer.ts';
-import { isStopped } from '../../../conditions/stops.ts';
+import { isDisabledByFault } from '../../../conditions/stops.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
 import {
   kubeVipLeaseOf,
@@ -9,21 +9,21 @@ import {
   vrrpCheckTimers,
   vrrpTimers,
 } from '../../../../design/model/timers.ts';
-import { haproxyPace, hasProxy } from '../../../../design/model/load-balancer-settings.ts';
+import { haproxyCheckTiming, hasProxy } from '../../../../design/model/load-balancer-settings.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
 import { preemptDelaySeconds, vrrpSettings } from '../../../../design/model/vrrp-settings.ts';
 import {
-  checkTakeover,
-  firstHold,
-  silenceTakeover,
+  takeoverTimeAfterFailedCheck,
+  vipStartupTime,
+  takeoverTimeAfterSilence,
   skewTime,
-  takeBack,
+  vipPreemptionTime,
 } from '../../../../design/model/vrrp-times.ts';
 import type { AddressMove, Duration, Interruption } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
-import { timeToNotice } from './backend-notice.ts';
-import { leaseTakeover } from './lease.ts';
-import { roundForSentence, spokenName } from './names.ts';
+import { failureDetectionTime } from './backend-notice.ts';
+import { leaseTakeoverTime } from './lease.ts';
+import { roundForSentence, nameMessage } from './names.ts';
 import type { Situation, HolderChange } from './situation.ts';
 
 const texts = localizedTexts({
@@ -65,13 +65,14 @@ const texts = localizedTexts({
  * Returns the VIPs that have moved or become unavailable for the clients on `side`, with duration
  * and reason.
  */
-export function addressMoves(before: Situation, now: Situation, side: SideState): AddressMove[] {
-  return now.holderChanges(before, side).flatMap((change): AddressMove[] => {
+export function vipFailovers(before: Situation, now: Situation, side: SideState): AddressMove[] {
+  return now.vipHolderChanges(before, side).flatMap((change): AddressMove[] => {
     const { endpoint, from, stays } = change;
     if (stays || hasUnknownDuration(now, change)) return [];
     // Treat the VIP as lost if its new holder cannot serve it, for example because that host is in
     // another subnet.
-    const isLost = change.to !== null && isStopped(now.index, partId(endpoint.id, change.to));
+    const isLost =
+      change.to !== null && isDisabledByFault(now.index, partId(endpoint.id, change.to));
     const to = isLost ? null : change.to;
     if (to === from) return [];
     const { takes, why } =
@@ -85,13 +86,17 @@ export function addressMoves(before: Situation, now: Situation, side: SideState)
 /**
  * Returns the failovers of an installer's built-in VRRP VIP, as interruptions of unknown duration.
  */
-export function untimedMoves(before: Situation, now: Situation, side: SideState): Interruption[] {
-  return now.holderChanges(before, side).flatMap((change): Interruption[] => {
+export function untimedVipFailovers(
+  before: Situation,
+  now: Situation,
+  side: SideState,
+): Interruption[] {
+  return now.vipHolderChanges(before, side).flatMap((change): Interruption[] => {
     if (!hasUnknownDuration(now, change)) return [];
     const data = {
       installer: installerOf(now.index.topology.cluster).name,
-      endpoint: spokenName(now.index, change.endpoint.id),
-      ...(change.to !== null && { to: spokenName(now.index, change.to) }),
+      endpoint: nameMessage(now.index, change.endpoint.id),
+      ...(change.to !== null && { to: nameMessage(now.index, change.to) }),
     };
     return [
       { what: message(texts.ownVip, data), takes: null, unknown: message(texts.untilMoved, data) },
@@ -105,7 +110,7 @@ function hasUnknownDuration(now: Situation, { endpoint, from, to, stays }: Holde
 }
 
 /** Returns the VIPs that stay where they are, but would have another holder after a fresh start. */
-export function unmovedAddresses(
+export function vipsKeptByHolder(
   now: Situation,
   side: SideState,
 ): readonly { readonly endpoint: string; readonly holder: string }[] {
@@ -137,15 +142,15 @@ function vrrpMoveTiming(
   const { priority } = component;
   const delay = preemptDelaySeconds(settings);
   const names = {
-    to: spokenName(now.index, to),
-    ...(from && { from: spokenName(now.index, from) }),
+    to: nameMessage(now.index, to),
+    ...(from && { from: nameMessage(now.index, from) }),
   };
   const skew = roundForSentence(skewTime(settings, priority));
   const figures = { advert, priority, skew, interval, fall, rise, delay };
   const isChecked = settings.check !== 'none';
   if (from === null) {
     const why = message(isChecked ? texts.first : texts.unchecked, { ...names, ...figures });
-    return { takes: firstHold(settings, priority), why };
+    return { takes: vipStartupTime(settings, priority), why };
   }
   if (now.mayHoldVip(vip, from) && now.canReach(from, to)) {
     if (before.sides.some((state) => before.holderOf(state, vip.id) === to)) {
@@ -155,24 +160,27 @@ function vrrpMoveTiming(
     }
     const text = delay > 0 ? texts.backDelay : texts.back;
     const why = message(isChecked ? text : texts.unchecked, { ...names, ...figures });
-    return { takes: takeBack(settings, priority), why };
+    return { takes: vipPreemptionTime(settings, priority), why };
   }
   if (!now.isRunning(from, 'keepalived') || !now.canReach(from, to)) {
     return {
-      takes: silenceTakeover(settings, priority),
+      takes: takeoverTimeAfterSilence(settings, priority),
       why: message(texts.silent, { ...names, ...figures }),
     };
   }
   const holder = now.index.components.get(from);
   const held = holder?.kind === 'load-balancer' ? holder.priority : priority;
-  const isBlind = isStopped(now.index, partId(vip.id, 'check'));
-  const takes = isBlind ? undefined : checkTakeover(settings, held, priority);
+  const isBlind = isDisabledByFault(now.index, partId(vip.id, 'check'));
+  const takes = isBlind ? undefined : takeoverTimeAfterFailedCheck(settings, held, priority);
   if (takes === undefined) return { takes: null, why: message(texts.stuck, names) };
   if (holder?.kind === 'load-balancer' && hasProxy(holder) && now.isRunning(from, 'proxy')) {
-    const pace = haproxyPace(holder);
+    const pace = haproxyCheckTiming(holder);
     // Time until HAProxy detects the failed masters: shortest if they refuse connections, longest
     // if they do not respond.
-    const [min, max] = [timeToNotice('refused', pace).min, timeToNotice('silent', pace).max];
+    const [min, max] = [
+      failureDetectionTime('refused', pace).min,
+      failureDetectionTime('silent', pace).max,
+    ];
     return {
       takes: { min: min + takes.min, max: max + takes.max },
       why: message(texts.noBackend, { ...names, ...figures, falls: pace.fall }),
@@ -200,7 +208,7 @@ function leaseMoveTiming(now: Situation, from: string | null, to: string | null)
     const max = talosVipSession + 3 * longestElectionTimeout(topology);
     return { takes: { min: 0, max }, why: message(texts.session, { seconds: talosVipSession }) };
   }
-  const takeover = leaseTakeover(lease);
+  const takeover = leaseTakeoverTime(lease);
   if (from === null) {
     return {
       takes: { min: 0, max: takeover.max - duration },
@@ -209,6 +217,6 @@ function leaseMoveTiming(now: Situation, from: string | null, to: string | null)
   }
   return {
     takes: takeover,
-    why: message(texts.lease, { from: spokenName(now.index, from), duration, retry }),
+    why: message(texts.lease, { from: nameMessage(now.index, from), duration, retry }),
   };
 }

@@ -1,10 +1,10 @@
 import { backendsOf } from '../../../../design/graph/topology-index.ts';
 import {
-  isCheckedName,
-  nameAsksReadyz,
+  isHealthCheckedDns,
+  dnsChecksReadyz,
   openConnectionWait,
   timeToLiveOf,
-  waitForNextAddress,
+  dnsFallbackSeconds,
 } from '../../../../design/model/dns-settings.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
 import {
@@ -15,7 +15,7 @@ import {
 import type { DnsEndpoint } from '../../../../design/model/topology.ts';
 import type { SideState } from '../../verdict.ts';
 import type { Interruption } from '../scenario-report.ts';
-import { spokenName, spokenNames } from './names.ts';
+import { nameMessage, nameListMessage } from './names.ts';
 import type { Situation } from './situation.ts';
 import { apiEndpointOf } from '../../../../design/graph/endpoint-target.ts';
 
@@ -60,7 +60,7 @@ function targetsByState(now: Situation, side: SideState, name: DnsEndpoint): Tar
 }
 
 function connectDelayOf({ serving, unready, silent }: Targets): number {
-  return waitForNextAddress(silent.length, silent.length + serving.length + unready.length);
+  return dnsFallbackSeconds(silent.length, silent.length + serving.length + unready.length);
 }
 
 function workingDnsEndpoints({ index }: Situation, side: SideState): DnsEndpoint[] {
@@ -70,25 +70,29 @@ function workingDnsEndpoints({ index }: Situation, side: SideState): DnsEndpoint
 }
 
 /** How long the clients of a DNS name need to get to another of its addresses. */
-export function dnsWaits(before: Situation, now: Situation, side: SideState): Interruption[] {
+export function dnsFailoverDelays(
+  before: Situation,
+  now: Situation,
+  side: SideState,
+): Interruption[] {
   const { index } = now;
   return workingDnsEndpoints(now, side).flatMap((name) => {
     const served = before
-      .statesOf(side)
+      .statesOfHostsOn(side)
       .flatMap((each) => targetsByState(before, each, name).serving);
     const targets = targetsByState(now, side, name);
     const [wait, ttl, open] = [connectDelayOf(targets), timeToLiveOf(name), openConnectionWait];
-    const data = { endpoint: spokenName(index, name.id), wait, ttl, open, checks };
+    const data = { endpoint: nameMessage(index, name.id), wait, ttl, open, checks };
     const interruptionFor = (
       text: keyof typeof texts,
       ids: string[],
       max: number,
     ): Interruption[] => {
       const lost = ids.filter((id) => served.includes(id));
-      const what = message(texts[text], { ...data, names: spokenNames(index, lost) });
+      const what = message(texts[text], { ...data, names: nameListMessage(index, lost) });
       return lost.length === 0 ? [] : [{ what, takes: { min: 0, max } }];
     };
-    const removed = nameAsksReadyz(index.topology.cluster, name) ? targets.unready : [];
+    const removed = dnsChecksReadyz(index.topology.cluster, name) ? targets.unready : [];
     const masters = removed.filter((id) => index.components.get(id)?.kind === 'control-plane');
     const { livenessPeriod, livenessFailures } = kubernetesTimers;
     return [
@@ -105,13 +109,18 @@ export function dnsConsequences(now: Situation, side: SideState): Message[] {
   return workingDnsEndpoints(now, side).flatMap((name) => {
     const targets = targetsByState(now, side, name);
     const seconds = checks + timeToLiveOf(name);
-    const data = { endpoint: spokenName(index, name.id), wait: connectDelayOf(targets), seconds };
+    const data = { endpoint: nameMessage(index, name.id), wait: connectDelayOf(targets), seconds };
     const messageFor = (text: keyof typeof texts, ids: string[]): Message[] =>
-      ids.length === 0 ? [] : [message(texts[text], { ...data, names: spokenNames(index, ids) })];
+      ids.length === 0
+        ? []
+        : [message(texts[text], { ...data, names: nameListMessage(index, ids) })];
     const isForNodes = name.id === apiEndpointOf(index)?.id;
     return [
-      ...messageFor('unready', nameAsksReadyz(index.topology.cluster, name) ? [] : targets.unready),
-      ...messageFor(isCheckedName(name) ? 'leaves' : 'stays', targets.silent),
+      ...messageFor(
+        'unready',
+        dnsChecksReadyz(index.topology.cluster, name) ? [] : targets.unready,
+      ),
+      ...messageFor(isHealthCheckedDns(name) ? 'leaves' : 'stays', targets.silent),
       ...messageFor('notReady', isForNodes ? targets.silent : []),
     ];
   });

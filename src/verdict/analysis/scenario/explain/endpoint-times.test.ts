@@ -4,13 +4,16 @@ import { renderMessage } from '../../../../design/model/message.ts';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { explainScenario } from '../explain-scenario.ts';
-import { tellFailure } from '../tell-failure.ts';
-import { timelineOf } from '../timeline.ts';
+import { failureHeadlineOf } from '../tell-failure.ts';
+import { failureTimelineOf } from '../timeline.ts';
 
 function effectText(design: Topology, ...failed: string[]): string {
   const index = indexTopology(design);
   const scenario = { failed };
-  const { effect } = tellFailure(index, { scenario, report: explainScenario(index, scenario) })!;
+  const { effect } = failureHeadlineOf(index, {
+    scenario,
+    report: explainScenario(index, scenario),
+  })!;
   return renderMessage(effect!, 'en');
 }
 
@@ -37,7 +40,7 @@ it('adds the takeover that the user has entered', () => {
 it('asks for the takeover before the moment at which all requests work', () => {
   const index = indexTopology(withExternalDevices());
   const scenario = { failed: ['zone-a'] };
-  const moments = timelineOf(index, scenario, explainScenario(index, scenario).sides[0]!);
+  const moments = failureTimelineOf(index, scenario, explainScenario(index, scenario).sides[0]!);
   expect(moments.slice(0, 4).map(({ what }) => renderMessage(what, 'en'))).toEqual([
     'Requests hang',
     'etcd has a new leader',

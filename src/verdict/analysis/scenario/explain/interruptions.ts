@@ -1,7 +1,10 @@
 import { controlPlaneBackendsOf, votersOf } from '../../../../design/graph/topology-index.ts';
 import { controllerLeaseOf } from '../../../../design/model/control-plane-timers.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
-import { haproxyPace, type HaproxyPace } from '../../../../design/model/load-balancer-settings.ts';
+import {
+  haproxyCheckTiming,
+  type HaproxyPace,
+} from '../../../../design/model/load-balancer-settings.ts';
 import {
   etcdClientTimers,
   etcdTimersOf,
@@ -13,14 +16,18 @@ import { partId } from '../../../../design/model/ids.ts';
 import type { LoadBalancer } from '../../../../design/model/topology.ts';
 import type { Interruption } from '../scenario-report.ts';
 import type { SideState } from '../../verdict.ts';
-import { checkConnectTimeout, timeToNotice, type FailureDetection } from './backend-notice.ts';
+import {
+  healthCheckConnectTimeout,
+  failureDetectionTime,
+  type FailureDetection,
+} from './backend-notice.ts';
 import { endpointDelays } from './endpoint-times.ts';
-import { leaseTakeover } from './lease.ts';
-import { spokenNames } from './names.ts';
-import { proxyWaits } from './node-proxies.ts';
+import { leaseTakeoverTime } from './lease.ts';
+import { nameListMessage } from './names.ts';
+import { nodeProxyDelays } from './node-proxies.ts';
 import type { Situation } from './situation.ts';
 import { awsZoneInterruptions } from './zone-addresses.ts';
-import { dnsWaits } from './dns-names.ts';
+import { dnsFailoverDelays } from './dns-names.ts';
 import { installedEtcdAccess } from '../../../../design/graph/embedded-etcd.ts';
 
 const texts = localizedTexts({
@@ -54,8 +61,8 @@ export function interruptionsBetween(
     ...etcdElectionDelays(before, now, side),
     ...etcdClientTimeouts(before, now),
     ...backendRemovalDelays(before, now, side),
-    ...proxyWaits(before, now, side),
-    ...dnsWaits(before, now, side),
+    ...nodeProxyDelays(before, now, side),
+    ...dnsFailoverDelays(before, now, side),
     ...endpointDelays(before, now, side),
     ...awsZoneInterruptions(before, now, side),
     ...found,
@@ -72,7 +79,7 @@ function killedKeepalivedDelays(
   side: SideState,
 ): Interruption[] {
   const { restart } = vrrpTimers;
-  return now.holderChanges(before, side).flatMap(({ endpoint, from, to }): Interruption[] => {
+  return now.vipHolderChanges(before, side).flatMap(({ endpoint, from, to }): Interruption[] => {
     const isKilled =
       endpoint.kind === 'vip' &&
       from !== null &&
@@ -81,8 +88,8 @@ function killedKeepalivedDelays(
       now.isRunning(from);
     if (!isKilled) return [];
     const names = {
-      from: spokenNames(now.index, [from]),
-      endpoint: spokenNames(now.index, [endpoint.id]),
+      from: nameListMessage(now.index, [from]),
+      endpoint: nameListMessage(now.index, [endpoint.id]),
     };
     return [
       { what: message(texts.killed, { ...names, restart }), takes: { min: 0, max: restart } },
@@ -115,8 +122,8 @@ function etcdClientTimeouts(before: Situation, now: Situation): Interruption[] {
   const { ping, timeout } = etcdClientTimers;
   return [...groups.values()].map(({ members, masters }) => ({
     what: message(texts.etcdClients, {
-      masters: spokenNames(now.index, masters),
-      members: spokenNames(now.index, members),
+      masters: nameListMessage(now.index, masters),
+      members: nameListMessage(now.index, members),
       timeout,
       idle: ping + timeout,
     }),
@@ -134,7 +141,7 @@ function etcdElectionDelays(before: Situation, now: Situation, side: SideState):
     );
     if (lost.length === 0) return [];
     const { electionTimeout: timeout } = etcdTimersOf(cluster);
-    const members = spokenNames(
+    const members = nameListMessage(
       now.index,
       lost.map((voter) => voter.id),
     );
@@ -150,7 +157,7 @@ function etcdElectionDelays(before: Situation, now: Situation, side: SideState):
 
 function hadQuorum(before: Situation, side: SideState, cluster: string): boolean {
   return before
-    .statesOf(side)
+    .statesOfHostsOn(side)
     .some(({ etcd }) => etcd.some((each) => each.cluster === cluster && each.quorum));
 }
 
@@ -167,7 +174,7 @@ function backendRemovalDelays(before: Situation, now: Situation, side: SideState
   for (const id of side.servingLoadBalancers) {
     const balancer = now.index.components.get(id);
     if (balancer?.kind !== 'load-balancer') continue;
-    const pace = haproxyPace(balancer);
+    const pace = haproxyCheckTiming(balancer);
     const lost = lostBackends(before, now, balancer);
     for (const notice of ['refused', 'silent', 'passive', 'lvs'] as const) {
       const masters = lost.get(notice);
@@ -181,12 +188,12 @@ function backendRemovalDelays(before: Situation, now: Situation, side: SideState
   }
   return [...groups.values()].map(({ notice, pace, masters, balancers }) => {
     const names = {
-      masters: spokenNames(now.index, masters),
-      balancers: spokenNames(now.index, balancers),
+      masters: nameListMessage(now.index, masters),
+      balancers: nameListMessage(now.index, balancers),
     };
     return {
       what: message(texts[notice], { ...names, ...timerValuesOf(notice, pace) }),
-      takes: timeToNotice(notice, pace),
+      takes: failureDetectionTime(notice, pace),
     };
   });
 }
@@ -239,7 +246,7 @@ function timerValuesOf(
     return { connect, fails, pause };
   }
   const { fall, interval, fast } = pace;
-  return { fall, interval, fast, connect: checkConnectTimeout(pace) };
+  return { fall, interval, fast, connect: healthCheckConnectTimeout(pace) };
 }
 
 const controllerProcesses = [
@@ -268,11 +275,11 @@ function controllerTakeovers(before: Situation, now: Situation, side: SideState)
   }
   return [...takeovers.values()].map(({ masters, processes, lease }) => ({
     what: message(texts.controllers, {
-      masters: spokenNames(now.index, masters),
+      masters: nameListMessage(now.index, masters),
       processes,
       duration: lease.duration,
     }),
-    takes: leaseTakeover(lease),
+    takes: leaseTakeoverTime(lease),
     affects: 'controllers',
   }));
 }

@@ -12,6 +12,6 @@ const jitter = 1.2;
  * was up to one retry period before the failure, and candidates check the lease once per retry
  * period plus jitter.
  */
-export function leaseTakeover({ duration, retryPeriod }: LeaseTimers): Duration {
+export function leaseTakeoverTime({ duration, retryPeriod }: LeaseTimers): Duration {
   return { min: duration - retryPeriod, max: duration + retryPeriod * (1 + jitter) };
 }

@@ -1,4 +1,4 @@
-import { outsideEndpointTargets } from '../../../../design/graph/endpoint-target.ts';
+import { externalClientTargets } from '../../../../design/graph/endpoint-target.ts';
 import { runsNodeProxy, builtInProxyOf } from '../../../../design/graph/node-proxy.ts';
 import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
 import { nodeLossTimers } from '../../../../design/model/control-plane-timers.ts';
@@ -6,7 +6,7 @@ import { localizedTexts, message, type Message } from '../../../../design/model/
 import { nodeProxyOf, nodeProxySettings } from '../../../../design/model/node-proxy.ts';
 import type { SideState } from '../../verdict.ts';
 import type { Duration } from '../scenario-report.ts';
-import { spokenNames } from './names.ts';
+import { nameListMessage } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
@@ -36,11 +36,11 @@ function workersWithFailedProxy(now: Situation, side: SideState): string[] {
 }
 
 /** Names the nodes that cannot reach the API, although others can. */
-export function nodesWithoutApi(now: Situation, side: SideState): Message[] {
+export function describeNodesWithoutApi(now: Situation, side: SideState): Message[] {
   const ids = workersWithFailedProxy(now, side);
   return ids.length === 0
     ? []
-    : [message(texts.withoutApi, { workers: spokenNames(now.index, ids) })];
+    : [message(texts.withoutApi, { workers: nameListMessage(now.index, ids) })];
 }
 
 /** Says what happens on nodes whose proxy failed. */
@@ -48,30 +48,30 @@ export function describeFailedProxies(now: Situation, side: SideState): Message[
   const ids = workersWithFailedProxy(now, side);
   if (ids.length === 0) return [];
   const timers = nodeLossTimers(now.index.topology.cluster);
-  const workers = spokenNames(now.index, ids);
+  const workers = nameListMessage(now.index, ids);
   return [message(texts.withoutProxy, { workers, count: ids.length, ...timers })];
 }
 
 /** Says if clients outside the cluster have lost the API, although the nodes have it. */
-export function describeOutsideOutage(now: Situation, side: SideState): Message[] {
+export function describeExternalClientOutage(now: Situation, side: SideState): Message[] {
   const { index } = now;
   const hasProxies = nodeProxyOf(index.topology.endpoints) !== undefined;
   if (!hasProxies || side.api === 'unavailable') return [];
-  const endpointTargets = outsideEndpointTargets(index);
+  const endpointTargets = externalClientTargets(index);
   const works = ({ id }: { readonly id: string }): boolean =>
     index.endpoints.has(id) ? side.servingEndpoints.includes(id) : now.isUsable(id);
   if (endpointTargets.length === 0 || endpointTargets.some(works)) return [];
   const ids = endpointTargets.map(({ id }) => id);
   const isMaster = ids.every((id) => index.components.has(id));
   const text = isMaster ? texts.outsideMaster : texts.outsideEndpoint;
-  return [message(text, { endpointTarget: spokenNames(index, ids) })];
+  return [message(text, { endpointTarget: nameListMessage(index, ids) })];
 }
 
 /**
  * Returns the delay of new connections through node proxies while a master's host does not respond.
  * The proxy tries the next master after its connect timeout.
  */
-export function proxyWaits(
+export function nodeProxyDelays(
   before: Situation,
   now: Situation,
   side: SideState,
@@ -88,7 +88,7 @@ export function proxyWaits(
   const { connectTimeout: connect } = nodeProxySettings(proxy);
   return [
     {
-      what: message(texts.wait, { masters: spokenNames(index, masters), connect }),
+      what: message(texts.wait, { masters: nameListMessage(index, masters), connect }),
       takes: { min: 0, max: connect },
     },
   ];

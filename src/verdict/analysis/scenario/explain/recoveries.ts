@@ -1,10 +1,13 @@
 import { controlPlaneBackendsOf, type Backend } from '../../../../design/graph/topology-index.ts';
 import { localizedTexts, message } from '../../../../design/model/message.ts';
-import { haproxyPace, type HaproxyPace } from '../../../../design/model/load-balancer-settings.ts';
+import {
+  haproxyCheckTiming,
+  type HaproxyPace,
+} from '../../../../design/model/load-balancer-settings.ts';
 import { etcdTimersOf } from '../../../../design/model/timers.ts';
 import type { SideState } from '../../verdict.ts';
 import type { Interruption } from '../scenario-report.ts';
-import { spokenName, spokenNames } from './names.ts';
+import { nameMessage, nameListMessage } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
@@ -17,12 +20,12 @@ const texts = localizedTexts({
  * Returns the delays until the API is back after an outage: etcd elects a leader, and HAProxy adds
  * the masters back.
  */
-export function recoverySteps(
+export function recoveryDelays(
   before: Situation,
   now: Situation,
   side: SideState,
 ): readonly Interruption[] {
-  const hadNone = before.statesOf(side).some(({ api }) => api === 'unavailable');
+  const hadNone = before.statesOfHostsOn(side).some(({ api }) => api === 'unavailable');
   if (!hadNone || side.api === 'unavailable') return [];
   return [...etcdElectionDelays(before, now, side), ...backendRecoveryDelays(before, now, side)];
 }
@@ -31,13 +34,13 @@ function etcdElectionDelays(before: Situation, now: Situation, side: SideState):
   return side.etcd.flatMap(({ cluster: id, quorum }): Interruption[] => {
     const cluster = now.index.clusters.get(id);
     const had = before
-      .statesOf(side)
+      .statesOfHostsOn(side)
       .some(({ etcd }) => etcd.some((each) => each.cluster === id && each.quorum));
     if (cluster === undefined || !quorum || had) return [];
     const { electionTimeout: timeout } = etcdTimersOf(cluster);
     return [
       {
-        what: message(texts.election, { cluster: spokenName(now.index, id), timeout }),
+        what: message(texts.election, { cluster: nameMessage(now.index, id), timeout }),
         takes: { min: timeout / 1000, max: (2 * timeout) / 1000 },
         affects: 'writes',
       },
@@ -63,7 +66,7 @@ function backendRecoveryDelays(before: Situation, now: Situation, side: SideStat
       (backend) => passesCheck(now, backend) && !passesCheck(before, backend),
     );
     if (back.length === 0) continue;
-    const pace = haproxyPace(balancer);
+    const pace = haproxyCheckTiming(balancer);
     const key = JSON.stringify(pace);
     const group = groups.get(key) ?? { pace, balancers: [], masters: new Set() };
     group.balancers.push(id);
@@ -73,8 +76,8 @@ function backendRecoveryDelays(before: Situation, now: Situation, side: SideStat
   return [...groups.values()].map(({ pace, balancers, masters }) => {
     const { rise, whileDown: down, fast } = pace;
     const names = {
-      balancers: spokenNames(now.index, balancers),
-      masters: spokenNames(now.index, [...masters]),
+      balancers: nameListMessage(now.index, balancers),
+      masters: nameListMessage(now.index, [...masters]),
     };
     const atLeast = (rise - 1) * fast;
     return {

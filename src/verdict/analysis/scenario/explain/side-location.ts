@@ -1,7 +1,7 @@
-import { hostsBelow } from '../../../../design/graph/topology-index.ts';
+import { allHostsInDomain } from '../../../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
 import type { SideState } from '../../verdict.ts';
-import { spokenNames } from './names.ts';
+import { nameListMessage } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
@@ -13,7 +13,7 @@ const texts = localizedTexts({
  * Describes the location of clients on a side: the domains or hosts that the cuts name and that are
  * completely on this side, otherwise its hosts. Null if there is only one side.
  */
-export function sideLocation(now: Situation, side: SideState): Message | null {
+export function describePartitionSide(now: Situation, side: SideState): Message | null {
   if (now.sides.length <= 1) return null;
   const hosts = new Set(side.hosts);
   const named = new Set(
@@ -26,16 +26,16 @@ export function sideLocation(now: Situation, side: SideState): Message | null {
   const whole = places.filter((place) => !places.some((other) => isInside(now, place, other)));
   const told = new Set(whole.flatMap((place) => hostsAt(now, place)));
   if (told.size === hosts.size)
-    return message(texts.places, { places: spokenNames(now.index, whole) });
+    return message(texts.places, { places: nameListMessage(now.index, whole) });
   // The last side has the hosts that no cut names. Only that side is called “everywhere else”.
   const isRest = now.sides.at(-1) === side && whole.length === 0;
   return isRest
     ? message(texts.elsewhere)
-    : message(texts.places, { places: spokenNames(now.index, side.hosts) });
+    : message(texts.places, { places: nameListMessage(now.index, side.hosts) });
 }
 
 function hostsAt({ index }: Situation, place: string): string[] {
-  if (index.domains.has(place)) return hostsBelow(index, place).map(({ id }) => id);
+  if (index.domains.has(place)) return allHostsInDomain(index, place).map(({ id }) => id);
   return index.hosts.has(place) ? [place] : [];
 }
 

@@ -1,7 +1,7 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../../../design/model/message.ts';
 import type { ScenarioStep } from '../../../../design/model/topology.ts';
-import { spokenName, spokenNames } from './names.ts';
+import { nameMessage, nameListMessage } from './names.ts';
 
 const texts = localizedTexts({
   fail: '{names} fails',
@@ -16,7 +16,7 @@ const texts = localizedTexts({
 });
 
 /** Describes a step as a clause without a full stop. */
-export function stepClause(
+export function scenarioStepClause(
   index: TopologyIndex,
   { action, targets }: Pick<ScenarioStep, 'action' | 'targets'>,
 ): Message {
@@ -25,10 +25,10 @@ export function stepClause(
   if (a === undefined) return message(texts.nothing);
   if (action === 'fail' || action === 'restore') {
     const many = action === 'fail' ? texts.failMany : texts.restoreMany;
-    return message(ids.length === 1 ? texts[action] : many, { names: spokenNames(index, ids) });
+    return message(ids.length === 1 ? texts[action] : many, { names: nameListMessage(index, ids) });
   }
   const alone = action === 'cut' ? texts.isolate : texts.rejoin;
   return b === undefined
-    ? message(alone, { a: spokenName(index, a) })
-    : message(texts[action], { a: spokenName(index, a), b: spokenName(index, b) });
+    ? message(alone, { a: nameMessage(index, a) })
+    : message(texts[action], { a: nameMessage(index, a), b: nameMessage(index, b) });
 }

@@ -2,10 +2,10 @@ import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.
 import { localizedTexts, message } from '../../../../design/model/message.ts';
 import { awsBalancerTimers } from '../../../../design/model/timers.ts';
 import type { CloudLoadBalancer } from '../../../../design/model/topology.ts';
-import { homeDomain } from '../../structure/units.ts';
+import { zoneOrRegionId } from '../../structure/units.ts';
 import type { SideState } from '../../verdict.ts';
 import type { SideReport } from '../scenario-report.ts';
-import { spokenName, spokenNames } from './names.ts';
+import { nameMessage, nameListMessage } from './names.ts';
 import type { Situation } from './situation.ts';
 
 const texts = localizedTexts({
@@ -35,8 +35,8 @@ export function awsZoneInterruptions(
     const zones = [...zonesWithUsableMaster(before, endpoint)].filter((zone) => !left.has(zone));
     if (zones.length === 0) return [];
     const names = {
-      endpoint: spokenName(now.index, endpoint.id),
-      zones: spokenNames(now.index, zones),
+      endpoint: nameMessage(now.index, endpoint.id),
+      zones: nameListMessage(now.index, zones),
     };
     return [
       {
@@ -56,7 +56,7 @@ function zonesWithUsableMaster(
   return new Set(
     controlPlaneBackendsOf(index, endpoint.id).flatMap(({ component, link }) => {
       const isUsed = situation.isUsable(component.id) && situation.linkUp(link.id);
-      const zone = isUsed ? homeDomain(index, component.host) : undefined;
+      const zone = isUsed ? zoneOrRegionId(index, component.host) : undefined;
       const isServed = endpoint.zones.length === 0 || endpoint.zones.includes(zone ?? '');
       return zone !== undefined && isServed ? [zone] : [];
     }),

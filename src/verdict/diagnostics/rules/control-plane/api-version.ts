@@ -1,6 +1,6 @@
-import { oldConfigApi } from '../../../conditions/kubeadm.ts';
+import { tooOldForV1beta4 } from '../../../conditions/kubeadm.ts';
 import { firstMinorWithV1beta4 } from '../../../../design/model/releases/kubernetes.ts';
-import { useNewKubernetes } from '../../support/newer-kubernetes.ts';
+import { upgradeKubernetesFix } from '../../support/newer-kubernetes.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 const thresholds = {
@@ -24,6 +24,6 @@ export const rule = ruleOnDesign({
     'kubeadm Configuration (v1beta4): https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/',
     'kubernetes/cmd/kubeadm/app/apis/kubeadm/v1beta4/types.go',
   ],
-  wrong: oldConfigApi,
-  fix: useNewKubernetes,
+  wrong: tooOldForV1beta4,
+  fix: upgradeKubernetesFix,
 });

@@ -1,4 +1,4 @@
-import { bindAddress } from '../../../conditions/masters.ts';
+import { bindAddressProblems } from '../../../conditions/masters.ts';
 import { programOfOptions, withoutOption, type OptionList } from '../../support/cluster-options.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -45,7 +45,7 @@ export const rule = ruleOnDesign({
     advertised: 'Clients outside the cluster do not use the advertised address.',
     front: 'Requests that need no kubelet work.',
   },
-  wrong: bindAddress,
+  wrong: bindAddressProblems,
   // The fix removes the flag. To restrict access, the user must use a firewall instead.
   fix: (index, _, { messageId, data }) => {
     if (!['shared', 'advertised', 'front'].includes(messageId)) {

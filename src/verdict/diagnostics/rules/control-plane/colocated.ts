@@ -1,5 +1,5 @@
-import { sharesHost } from '../../../conditions/masters.ts';
-import { addEmptyHost, addToHost } from '../../../../design/commands/layers/grow.ts';
+import { mastersShareHost } from '../../../conditions/masters.ts';
+import { addEmptyHost, addComponentToHost } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnHost } from '../../support/rule-on.ts';
 
@@ -14,7 +14,7 @@ export const rule = ruleOnHost({
   why: 'A Kubernetes node runs only one kube-apiserver. Masters on the same host also fail together.',
   remedy: 'Put each master on its own host.',
   references: [references.kubeadmHa, references.portsProtocols],
-  wrong: sharesHost,
+  wrong: mastersShareHost,
   fix: (host, { index }, { targets: [, , ...surplus] }) => ({
     suggestion: 'Move the other masters to new hosts',
     edit: (draft) => {
@@ -29,7 +29,7 @@ export const rule = ruleOnHost({
           ({ kind }) => kind === 'etcd',
         );
         const spare = members.length > 1 ? members.at(-1) : undefined;
-        if (spare === undefined) addToHost(draft, target.host, 'etcd');
+        if (spare === undefined) addComponentToHost(draft, target.host, 'etcd');
         else draft.run({ type: 'move-component', component: spare.id, target });
       }
     },

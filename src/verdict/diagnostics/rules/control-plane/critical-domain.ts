@@ -1,6 +1,10 @@
 import { type TopologyIndex, votersOf } from '../../../../design/graph/topology-index.ts';
 import type { FailureDomain, FailureDomainKind } from '../../../../design/model/topology.ts';
-import { hostsOf, occupiedDomains, onlyZone } from '../../../../design/graph/domains.ts';
+import {
+  hostsOf,
+  occupiedDomains,
+  soleControlPlaneZone,
+} from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { fatalFailures } from '../../support/survival.ts';
@@ -38,7 +42,10 @@ export const rule = ruleOnDesign({
     return occupiedDomains(index, masters, kinds)
       .filter(({ members }) => members.length === masters.length)
       .filter(({ domain }) => domain.kind !== 'zone' || !reported.includes(domain.id))
-      .filter(({ domain }) => domain !== onlyZone(index) && !holdsAllStackedEtcd(index, domain))
+      .filter(
+        ({ domain }) =>
+          domain !== soleControlPlaneZone(index) && !holdsAllStackedEtcd(index, domain),
+      )
       .map(({ domain }) => ({
         data: { domain: domain.name, count: masters.length },
         on: [domain, ...masters],

@@ -1,5 +1,5 @@
-import { pointsToMaster } from '../../../conditions/api-endpoint.ts';
-import { drawnEndpointFix } from '../../support/api-endpoint.ts';
+import { endpointIsOneMaster } from '../../../conditions/api-endpoint.ts';
+import { pointToSharedEndpointFix } from '../../support/api-endpoint.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -13,6 +13,6 @@ export const rule = ruleOnDesign({
   why: 'Every kubelet and kubeconfig uses the endpoint. If it points to one host, that host is a single point of failure, and replacing it means editing them all.',
   remedy: 'Use a DNS name or VIP that points to all masters.',
   references: [references.kubeadmHa],
-  wrong: pointsToMaster,
-  fix: drawnEndpointFix,
+  wrong: endpointIsOneMaster,
+  fix: pointToSharedEndpointFix,
 });

@@ -1,4 +1,4 @@
-import { unknownGate } from '../../../conditions/kubeadm.ts';
+import { unknownFeatureGate } from '../../../conditions/kubeadm.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 /** Checks only kubeadm’s own feature gates, whose history is known. */
@@ -17,7 +17,7 @@ export const rule = ruleOnDesign({
     'kubernetes/cmd/kubeadm/app/features/features.go, InitFeatureGates',
     'Kubernetes pull requests 129589 and 135773 (EtcdLearnerMode and ControlPlaneKubeletLocalMode removed)',
   ],
-  wrong: unknownGate,
+  wrong: unknownFeatureGate,
   fix: ({ topology }, _, { data }) => {
     const { [String(data['gate'])]: _gate, ...left } = topology.cluster.featureGates ?? {};
     const featureGates = Object.keys(left).length === 0 ? undefined : left;

@@ -1,7 +1,7 @@
 import type { DesignDraft } from '../../../../design/commands/draft.ts';
 import type { ProgramOption } from '../../../../design/model/topology.ts';
 import { controlPlanePrograms } from '../../../../design/site/extra-volumes.ts';
-import { fixedSettings, isTalosFlag } from '../../../conditions/installer-limits.ts';
+import { overridesFixedSetting, isReservedByTalos } from '../../../conditions/installer-limits.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 export const rule = ruleOnDesign({
@@ -19,7 +19,7 @@ export const rule = ruleOnDesign({
     'rancher/rke2, pkg/cli/defaults/defaults.go',
     'siderolabs/talos 1.12, controllers/k8s/control_plane_static_pod.go and system/services/etcd.go',
   ],
-  wrong: fixedSettings,
+  wrong: overridesFixedSetting,
   fix: (_index, _, { messageId, data }) =>
     messageId === 'port'
       ? {
@@ -30,7 +30,7 @@ export const rule = ruleOnDesign({
 });
 
 const withoutTalosFlags = (program: string, options: readonly ProgramOption[]): ProgramOption[] =>
-  options.filter(({ name }) => !isTalosFlag(program, name));
+  options.filter(({ name }) => !isReservedByTalos(program, name));
 
 function removeTalosFlags(draft: DesignDraft): void {
   const { cluster, etcdClusters } = draft.index.topology;

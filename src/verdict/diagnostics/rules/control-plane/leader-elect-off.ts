@@ -1,5 +1,5 @@
 import { optionValue } from '../../../../design/model/control-plane-timers.ts';
-import { flagValue } from '../../../../design/model/flag-value.ts';
+import { parseGoBoolean } from '../../../../design/model/flag-value.ts';
 import { programOfOptions, withoutOption } from '../../support/cluster-options.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';
@@ -29,7 +29,7 @@ export const rule = ruleOnDesign({
     if (masters < 2) return false;
     return (['manager', 'scheduler'] as const).flatMap((says) => {
       const value = optionValue(topology.cluster[lists[says]], OPTION);
-      if (value === undefined || flagValue(value) !== false) return [];
+      if (value === undefined || parseGoBoolean(value) !== false) return [];
       const data = { option: OPTION, value, masters };
       return [{ says, data, on: [clusterSettings, ...controlPlanes] }];
     });

@@ -1,5 +1,5 @@
 import { isPlainKubeadm } from '../../../../design/model/installer.ts';
-import { withoutEndpoint } from '../../../conditions/missing.ts';
+import { missingEndpointProblem } from '../../../conditions/missing.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -17,6 +17,7 @@ export const rule = ruleOnDesign({
   remedy:
     'Give the VIP or load balancer an address, or enter a DNS name that points to it, even with a single master.',
   references: [references.kubeadmCreate, references.kubeadmHa],
-  wrong: (_, { design }) => isPlainKubeadm(design.topology.cluster) && withoutEndpoint(design),
+  wrong: (_, { design }) =>
+    isPlainKubeadm(design.topology.cluster) && missingEndpointProblem(design),
   fix: null,
 });

@@ -1,6 +1,6 @@
 import { firstMinorWithV1beta4, supportEnd } from '../../../../design/model/releases/kubernetes.ts';
 import { knownKubernetesVersion } from '../../support/etcd-versions.ts';
-import { useNewKubernetes } from '../../support/newer-kubernetes.ts';
+import { upgradeKubernetesFix } from '../../support/newer-kubernetes.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 /** Reports nothing without today’s date, so that exported files never depend on it. */
@@ -26,5 +26,5 @@ export const rule = ruleOnDesign({
     const isOld = release.minor < firstMinorWithV1beta4 && checks.runningVersion === version;
     return isOld && { says: 'longAgo', data: { version } };
   },
-  fix: useNewKubernetes,
+  fix: upgradeKubernetesFix,
 });

@@ -3,7 +3,7 @@ import {
   externalEtcd,
   toProgramOptions,
   stackedEtcdDesign,
-  withCluster,
+  withEtcdClusterPatch,
 } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './advertise-loopback.ts';
@@ -31,7 +31,10 @@ ruleTester(rule, {
     },
     {
       name: 'a single stacked member',
-      topology: withCluster(topology().stacked(1), withClientUrl('https://127.0.0.1:2379')),
+      topology: withEtcdClusterPatch(
+        topology().stacked(1),
+        withClientUrl('https://127.0.0.1:2379'),
+      ),
     },
   ],
   invalid: [
@@ -58,7 +61,7 @@ ruleTester(rule, {
     },
     {
       name: 'the peer URL of a single stacked member',
-      topology: withCluster(topology().stacked(1), {
+      topology: withEtcdClusterPatch(topology().stacked(1), {
         options: toProgramOptions({ 'initial-advertise-peer-urls': 'https://127.0.0.1:2380' }),
       }),
       diagnostics: [{ messageId: 'alone', severity: 'warning', targets: ['etcd'] }],

@@ -1,6 +1,9 @@
 import { advertiseOptions, advertisesLoopback } from '../../../conditions/etcd.ts';
-import { dropOptions } from '../../support/etcd-options.ts';
-import { findUrls, isOwnHost } from '../../../../design/model/etcd-options.ts';
+import { removeEtcdFlagsFix } from '../../support/etcd-options.ts';
+import {
+  findEtcdFlagUrls,
+  isLoopbackOrWildcardUrl,
+} from '../../../../design/model/etcd-options.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
@@ -23,8 +26,8 @@ export const rule = ruleOnEtcd({
   ],
   wrong: advertisesLoopback,
   fix: (cluster) => {
-    const wrong = findUrls(cluster, advertiseOptions, isOwnHost);
-    return dropOptions(
+    const wrong = findEtcdFlagUrls(cluster, advertiseOptions, isLoopbackOrWildcardUrl);
+    return removeEtcdFlagsFix(
       cluster,
       wrong.map(({ option }) => option),
     );

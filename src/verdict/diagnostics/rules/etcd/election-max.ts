@@ -1,4 +1,4 @@
-import { electionTooLong } from '../../../conditions/etcd.ts';
+import { electionTimeoutTooLong } from '../../../conditions/etcd.ts';
 import {
   FEWEST_HEARTBEATS,
   MOST_ELECTION_TIMEOUT,
@@ -18,7 +18,7 @@ export const rule = ruleOnEtcd({
   why: 'After its leader fails, the cluster can be without a leader, and the API without writes, for this long. etcd rejects longer timeouts.',
   remedy: 'Set the election timeout to ten round trips between the members, but at most 50000 ms.',
   references: [references.etcdTuning, 'Measured: etcd refuses to start'],
-  wrong: electionTooLong,
+  wrong: electionTimeoutTooLong,
   // No fix if the heartbeat needs a longer timeout. etcd would then refuse to start for another
   // reason.
   fix: ({ heartbeatInterval }) =>

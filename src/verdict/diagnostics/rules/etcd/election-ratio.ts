@@ -1,4 +1,4 @@
-import { electionTooShort } from '../../../conditions/etcd.ts';
+import { electionTimeoutTooShort } from '../../../conditions/etcd.ts';
 import { electionTimeoutFix, longestRoundTrip, timingLimits } from '../../support/etcd-timing.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
@@ -15,7 +15,7 @@ export const rule = ruleOnEtcd({
   why: 'A follower must be able to miss a few heartbeats without starting an election, so etcd rejects election timeouts below five heartbeats.',
   remedy: 'Set the election timeout to ten heartbeat intervals.',
   references: [references.etcdTuning, 'Measured: etcd refuses to start'],
-  wrong: electionTooShort,
+  wrong: electionTimeoutTooShort,
   fix: (cluster, { index }) =>
     cluster.heartbeatInterval > 0 && electionTimeoutFix(cluster, longestRoundTrip(index, cluster)),
 });

@@ -1,6 +1,6 @@
 import { peerOption } from '../../../conditions/etcd.ts';
 import { listOption, wrongInitialCluster } from '../../../conditions/initial-cluster.ts';
-import { dropOptions } from '../../support/etcd-options.ts';
+import { removeEtcdFlagsFix } from '../../support/etcd-options.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
@@ -30,5 +30,5 @@ export const rule = ruleOnEtcd({
   ],
   wrong: wrongInitialCluster,
   fix: (cluster, _, { messageId }) =>
-    dropOptions(cluster, [messageId === 'same' ? peerOption : listOption]),
+    removeEtcdFlagsFix(cluster, [messageId === 'same' ? peerOption : listOption]),
 });

@@ -1,4 +1,7 @@
-import { placementTexts, stackEtcd } from '../../../../design/commands/layers/etcd-placement.ts';
+import {
+  placementTexts,
+  makeEtcdStacked,
+} from '../../../../design/commands/layers/etcd-placement.ts';
 import { unsupportedEtcd } from '../../../conditions/installer-limits.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
@@ -18,5 +21,5 @@ export const rule = ruleOnEtcd({
     'k0s, Architecture: https://docs.k0sproject.io/stable/architecture/',
   ],
   wrong: unsupportedEtcd,
-  fix: { suggestion: placementTexts.stacked, edit: stackEtcd },
+  fix: { suggestion: placementTexts.stacked, edit: makeEtcdStacked },
 });

@@ -1,5 +1,5 @@
-import { listensOnName, urlsToListenOnName } from '../../../conditions/etcd.ts';
-import { dropOptions } from '../../support/etcd-options.ts';
+import { listensOnDnsName, listenUrlsWithDnsName } from '../../../conditions/etcd.ts';
+import { removeEtcdFlagsFix } from '../../support/etcd-options.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
@@ -16,10 +16,10 @@ export const rule = ruleOnEtcd({
     references.etcdOptions,
     'Measured: "expected IP in URL for binding" for a name and for an empty host; localhost starts',
   ],
-  wrong: listensOnName,
+  wrong: listensOnDnsName,
   fix: (cluster) => {
-    const wrong = urlsToListenOnName(cluster);
-    return dropOptions(
+    const wrong = listenUrlsWithDnsName(cluster);
+    return removeEtcdFlagsFix(
       cluster,
       wrong.map(({ option }) => option),
     );

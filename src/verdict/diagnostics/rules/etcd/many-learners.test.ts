@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { toProgramOptions, withCluster } from '../../../../testing/etcd-designs.ts';
+import { toProgramOptions, withEtcdClusterPatch } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './many-learners.ts';
@@ -20,7 +20,7 @@ ruleTester(rule, {
     { name: 'one learner', topology: withLearners(1) },
     {
       name: 'two, and etcd is configured to accept two',
-      topology: withCluster(withLearners(2), {
+      topology: withEtcdClusterPatch(withLearners(2), {
         options: toProgramOptions({ 'max-learners': '2' }),
       }),
     },
@@ -44,7 +44,7 @@ ruleTester(rule, {
     },
     {
       name: 'more than etcd is configured to accept',
-      topology: withCluster(withLearners(3), {
+      topology: withEtcdClusterPatch(withLearners(3), {
         options: toProgramOptions({ 'experimental-max-learners': '2', 'max-request-bytes': '1' }),
       }),
       diagnostics: [{ messageId: 'many', data: { count: 3, most: 2 } }],
@@ -54,7 +54,7 @@ ruleTester(rule, {
     },
     {
       name: 'two, with an invalid number in the flag',
-      topology: withCluster(withLearners(2), {
+      topology: withEtcdClusterPatch(withLearners(2), {
         options: toProgramOptions({ 'max-learners': 'many' }),
       }),
       diagnostics: [{ messageId: 'many', data: { most: 1 } }],

@@ -1,5 +1,5 @@
-import { dropOptions } from '../../support/etcd-options.ts';
-import { isOff } from '../../../../design/model/etcd-options.ts';
+import { removeEtcdFlagsFix } from '../../support/etcd-options.ts';
+import { isEtcdFlagOff } from '../../../../design/model/etcd-options.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
@@ -21,8 +21,8 @@ export const rule = ruleOnEtcd({
   apiWorks: 'Anyone can read etcd, also kube-apiserver.',
   references: [references.etcdSecurity],
   wrong: (cluster) => {
-    const options = guards.filter((name) => isOff(cluster, name));
+    const options = guards.filter((name) => isEtcdFlagOff(cluster, name));
     return options.length > 0 && { data: { options } };
   },
-  fix: (cluster) => dropOptions(cluster, guards),
+  fix: (cluster) => removeEtcdFlagsFix(cluster, guards),
 });

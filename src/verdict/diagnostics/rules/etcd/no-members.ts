@@ -1,9 +1,9 @@
 import { votersOf } from '../../../../design/graph/topology-index.ts';
-import { addToHost } from '../../../../design/commands/layers/grow.ts';
+import { addComponentToHost } from '../../../../design/commands/layers/grow.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { clusterSettings } from '../../../conditions/condition.ts';
-import { sayOtherDatastore } from '../../../../design/graph/sketch.ts';
+import { nonEtcdDatastoreMessage } from '../../../../design/graph/sketch.ts';
 
 /** Applies as soon as the design has a master, or an etcd cluster without voters. */
 export const rule = ruleOnDesign({
@@ -19,7 +19,7 @@ export const rule = ruleOnDesign({
   remedy: 'Put an etcd member on each of three masters, or draw an external cluster of three.',
   references: [references.kubeadmTopology, references.etcdFaqTolerance],
   wrong: (index) => {
-    if (sayOtherDatastore(index) !== undefined) return false;
+    if (nonEtcdDatastoreMessage(index) !== undefined) return false;
     const { etcdClusters } = index.topology;
     const masters = index.controlPlanes;
     if (etcdClusters.length === 0 && masters.length > 0) {
@@ -33,7 +33,7 @@ export const rule = ruleOnDesign({
     messageId === 'noCluster' && {
       suggestion: 'Add a stacked etcd member on every master',
       edit: (draft) => {
-        for (const { host } of controlPlanes) addToHost(draft, host, 'etcd');
+        for (const { host } of controlPlanes) addComponentToHost(draft, host, 'etcd');
       },
     },
 });

@@ -1,4 +1,4 @@
-import { optionOf } from '../../../../design/model/etcd-options.ts';
+import { etcdFlagValueOf } from '../../../../design/model/etcd-options.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
@@ -30,7 +30,9 @@ export const rule = ruleOnEtcd({
   apiWorks: 'The members reach each other without TLS.',
   references: [references.etcdSecurity],
   wrong: (cluster) => {
-    const options = urlOptions.filter((name) => (optionOf(cluster, name) ?? '').search(plain) >= 0);
+    const options = urlOptions.filter(
+      (name) => (etcdFlagValueOf(cluster, name) ?? '').search(plain) >= 0,
+    );
     return options.length > 0 && { data: { options } };
   },
   // Uses `edit` instead of `patch`, so that the fix is dropped if `https` makes a value too long to

@@ -1,5 +1,5 @@
-import { dropOptions } from '../../support/etcd-options.ts';
-import { isOff } from '../../../../design/model/etcd-options.ts';
+import { removeEtcdFlagsFix } from '../../support/etcd-options.ts';
+import { isEtcdFlagOff } from '../../../../design/model/etcd-options.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
@@ -20,6 +20,6 @@ export const rule = ruleOnEtcd({
     references.etcdOptions,
     'Measured: etcd 3.4 starts with pre-vote off; it is on by default from 3.5',
   ],
-  wrong: (cluster) => isOff(cluster, 'pre-vote'),
-  fix: (cluster) => dropOptions(cluster, ['pre-vote']),
+  wrong: (cluster) => isEtcdFlagOff(cluster, 'pre-vote'),
+  fix: (cluster) => removeEtcdFlagsFix(cluster, ['pre-vote']),
 });

@@ -1,5 +1,5 @@
 import { defaultEtcdQuota } from '../../../../design/model/etcd-settings.ts';
-import { fittingQuota, GIBIBYTE } from '../../support/etcd-quota.ts';
+import { largestFittingQuota, GIBIBYTE } from '../../support/etcd-quota.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
 export const rule = ruleOnEtcd({
@@ -17,7 +17,7 @@ export const rule = ruleOnEtcd({
   wrong: ({ quotaBackendBytes }) =>
     quotaBackendBytes === 0 && { data: { size: defaultEtcdQuota / GIBIBYTE } },
   fix: (cluster, { index }) => {
-    const quota = fittingQuota(index, cluster);
+    const quota = largestFittingQuota(index, cluster);
     return (
       quota !== undefined &&
       quota !== defaultEtcdQuota && {

@@ -1,5 +1,5 @@
-import { plannedRelease, removedFlag } from '../../../conditions/etcd.ts';
-import { modernOptions } from '../../../../design/model/releases/etcd-flags.ts';
+import { plannedEtcdRelease, usesRemovedEtcdFlag } from '../../../conditions/etcd.ts';
+import { migrateEtcdFlags } from '../../../../design/model/releases/etcd-flags.ts';
 import { releaseText } from '../../../../design/model/releases/release.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
@@ -27,11 +27,12 @@ export const rule = ruleOnEtcd({
     references.etcdUpgrade37,
     'Measured: etcd exits on an unknown flag and warns "unrecognized environment variable" of a variable',
   ],
-  needs: { release: plannedRelease },
-  wrong: removedFlag,
+  needs: { release: plannedEtcdRelease },
+  wrong: usesRemovedEtcdFlag,
   fix: ({ id, options }, { release }) => ({
     suggestion: 'Update the flags for etcd {version}',
     data: { version: releaseText(release) },
-    edit: (draft) => draft.patch('etcdClusters', id, { options: modernOptions(options, release) }),
+    edit: (draft) =>
+      draft.patch('etcdClusters', id, { options: migrateEtcdFlags(options, release) }),
   }),
 });

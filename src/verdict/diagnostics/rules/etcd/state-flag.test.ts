@@ -4,7 +4,7 @@ import {
   externalEtcd,
   toProgramOptions,
   stackedEtcdDesign,
-  withCluster,
+  withEtcdClusterPatch,
 } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { rule } from './state-flag.ts';
@@ -27,7 +27,7 @@ ruleTester(rule, {
     },
     {
       name: '“new” for a single master',
-      topology: withCluster(topology().stacked(1), withClusterState('new')),
+      topology: withEtcdClusterPatch(topology().stacked(1), withClusterState('new')),
     },
   ],
   invalid: [

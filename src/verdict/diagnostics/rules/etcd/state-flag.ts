@@ -1,5 +1,5 @@
 import { stateOption, wrongInitialClusterState } from '../../../conditions/etcd.ts';
-import { dropOptions } from '../../support/etcd-options.ts';
+import { removeEtcdFlagsFix } from '../../support/etcd-options.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
@@ -20,5 +20,5 @@ export const rule = ruleOnEtcd({
     'Measured: "could not retrieve cluster information from the given URLs" when a first member is told existing',
   ],
   wrong: wrongInitialClusterState,
-  fix: (cluster) => dropOptions(cluster, [stateOption]),
+  fix: (cluster) => removeEtcdFlagsFix(cluster, [stateOption]),
 });

@@ -1,6 +1,6 @@
 import { type Violation, nameList } from '../../../conditions/condition.ts';
-import { dropOptions } from '../../support/etcd-options.ts';
-import { optionOf } from '../../../../design/model/etcd-options.ts';
+import { removeEtcdFlagsFix } from '../../support/etcd-options.ts';
+import { etcdFlagValueOf } from '../../../../design/model/etcd-options.ts';
 import { groupBy } from '../../../../design/model/group-by.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
@@ -30,7 +30,7 @@ export const rule = ruleOnDesign({
     'etcd FAQ, "What does “mismatch cluster ID” mean?": https://etcd.io/docs/v3.6/faq/',
   ],
   wrong: ({ topology }) => {
-    const groups = groupBy(topology.etcdClusters, (cluster) => optionOf(cluster, OPTION));
+    const groups = groupBy(topology.etcdClusters, (cluster) => etcdFlagValueOf(cluster, OPTION));
     return [...groups].flatMap(([token, clusters]): Violation<'default' | 'shared'>[] => {
       const [first, ...others] = clusters;
       if (others.length > 0) {
@@ -42,6 +42,6 @@ export const rule = ruleOnDesign({
   },
   fix: ({ clusters }, _, { targets: [{ id }] }) => {
     const cluster = clusters.get(id);
-    return cluster && dropOptions(cluster, [OPTION]);
+    return cluster && removeEtcdFlagsFix(cluster, [OPTION]);
   },
 });

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { Topology } from '../../../../design/model/topology.ts';
 import { externalEtcd, stackedEtcdDesign } from '../../../../testing/etcd-designs.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
-import { newestEtcd } from '../../../../design/model/releases/etcd.ts';
+import { newestEtcdPatch } from '../../../../design/model/releases/etcd.ts';
 import { rule } from './upgrade-path.ts';
 
 const externalUpgrade = (runningVersion: string, version: string) =>
@@ -12,7 +12,7 @@ const stackedUpgrade = (runningVersion: string, kubernetesVersion: string) =>
 const expectNewestPatch =
   (minor: number) =>
   ({ etcdClusters: [cluster] }: Topology) =>
-    expect(cluster?.version).toBe(newestEtcd(minor));
+    expect(cluster?.version).toBe(newestEtcdPatch(minor));
 
 ruleTester(rule, {
   valid: [

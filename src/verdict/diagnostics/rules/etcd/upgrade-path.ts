@@ -1,5 +1,5 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
-import { leastBeforeUpgrade } from '../../../../design/model/releases/etcd.ts';
+import { minEtcdPatchForUpgrade } from '../../../../design/model/releases/etcd.ts';
 import { newestStackedEtcd } from '../../../../design/model/releases/kubernetes.ts';
 import {
   isOlder,
@@ -7,9 +7,9 @@ import {
   releaseText,
   type Release,
 } from '../../../../design/model/releases/release.ts';
-import { etcdPath } from '../../../../design/model/releases/upgrade-path.ts';
+import { etcdUpgradePath } from '../../../../design/model/releases/upgrade-path.ts';
 import type { EtcdCluster } from '../../../../design/model/topology.ts';
-import { plannedRelease } from '../../../conditions/etcd.ts';
+import { plannedEtcdRelease } from '../../../conditions/etcd.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
 
@@ -45,7 +45,7 @@ export const rule = ruleOnEtcd({
     // For stacked etcd, require only the newest patch release that kubeadm installs of this minor
     // version.
     const newest = placement === 'stacked' ? newestStackedEtcd(running.minor) : undefined;
-    const asked = leastBeforeUpgrade(running);
+    const asked = minEtcdPatchForUpgrade(running);
     const least = newest ?? asked;
     if (least !== undefined && isOlder(running, least)) {
       return { says: 'patch', data: { ...data, least } };
@@ -61,7 +61,7 @@ export const rule = ruleOnEtcd({
   },
   // No fix for stacked etcd, because kubeadm chooses its version.
   fix: ({ placement }, { upgrade: { running, planned } }) => {
-    const [version] = etcdPath(releaseText(running), releaseText(planned));
+    const [version] = etcdUpgradePath(releaseText(running), releaseText(planned));
     return (
       placement === 'external' &&
       parseRelease(version ?? '')?.patch !== undefined && {
@@ -78,7 +78,7 @@ function upgradeOf(
   cluster: EtcdCluster,
 ): { readonly running: Release; readonly planned: Release } | undefined {
   const running = parseRelease(cluster.runningVersion ?? '');
-  const planned = plannedRelease(index, cluster);
+  const planned = plannedEtcdRelease(index, cluster);
   if (running?.major !== 3 || planned?.major !== 3 || planned.minor <= running.minor) {
     return undefined;
   }

@@ -1,4 +1,4 @@
-import { onlyZone } from '../../../../design/graph/domains.ts';
+import { soleControlPlaneZone } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { spreadOverThreeZones } from '../../../../design/commands/layers/spread.ts';
@@ -20,7 +20,7 @@ export const rule = ruleOnDesign({
   why: 'In a single zone, the API can never be more available than the zone, no matter how many hosts there are.',
   remedy: 'Spread masters and etcd across three zones, and the load balancers across two.',
   references: [references.multipleZones, references.model],
-  needs: { zone: onlyZone },
+  needs: { zone: soleControlPlaneZone },
   wrong: ({ controlPlanes }, { zone }) =>
     controlPlanes.length > 0 && { data: { zone: zone.name }, on: [zone] },
   fix: { suggestion: 'Spread the hosts across three zones', edit: spreadOverThreeZones },

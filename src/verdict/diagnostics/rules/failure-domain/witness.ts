@@ -2,7 +2,7 @@ import { failureTolerance, votersOf } from '../../../../design/graph/topology-in
 import { domainsOfKind, groupByDomain } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnEtcd } from '../../support/rule-on.ts';
-import { growIntoZone } from '../../../../design/commands/layers/witness.ts';
+import { spreadVotersIntoZone } from '../../../../design/commands/layers/witness.ts';
 
 /**
  * Reports a third zone without a voter, which could be the tie-breaker for an etcd cluster in two
@@ -36,6 +36,6 @@ export const rule = ruleOnEtcd({
   },
   fix: (cluster, _, { targets: [zone] }) => ({
     suggestion: 'Place a voter there',
-    edit: (draft) => growIntoZone(draft, cluster, zone.id),
+    edit: (draft) => spreadVotersIntoZone(draft, cluster, zone.id),
   }),
 });

@@ -1,8 +1,8 @@
-import { onlyZone } from '../../../../design/graph/domains.ts';
+import { soleControlPlaneZone } from '../../../../design/graph/domains.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 import { fatalFailures, type ApiLoss } from '../../support/survival.ts';
-import { surviveLoss } from '../../support/zone-fix.ts';
+import { makeZoneLossSurvivable } from '../../support/zone-fix.ts';
 import type { Localized } from '../../../../design/model/message.ts';
 
 /**
@@ -35,11 +35,11 @@ export const rule = ruleOnDesign({
   wrong: (index, context) =>
     fatalFailures(context).flatMap(({ id, loss }) => {
       const zone = index.domains.get(id);
-      if (zone?.kind !== 'zone' || zone === onlyZone(index)) return [];
+      if (zone?.kind !== 'zone' || zone === soleControlPlaneZone(index)) return [];
       return [{ says: loss, data: { zone: zone.name }, on: [zone] }];
     }),
   fix: (_index, _context, { targets: [target] }) => ({
     suggestion: 'Move hosts so that the API survives the loss of this zone',
-    edit: (draft) => surviveLoss(draft, target.id),
+    edit: (draft) => makeZoneLossSurvivable(draft, target.id),
   }),
 });

@@ -1,7 +1,7 @@
 import { references } from '../../support/references.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 import { checkLoadBalancer } from '../../support/vrrp.ts';
-import { ifUnknown } from '../../../../design/model/unknown.ts';
+import { findUnknownFact } from '../../../../design/model/unknown.ts';
 
 export const rule = ruleOnVip({
   id: 'lb/check-not-local',
@@ -22,7 +22,9 @@ export const rule = ruleOnVip({
     if (check === 'vip') return { says: 'vip' };
     // Accept a check of the API server if the import only assumed the load balancers. Without them,
     // it is the right check.
-    const isAssumed = endpoint.members.some((id) => ifUnknown(design.topology, 'invented', id));
+    const isAssumed = endpoint.members.some((id) =>
+      findUnknownFact(design.topology, 'invented', id),
+    );
     return check === 'api-server' && !isAssumed && { says: 'apiServer' };
   },
   fix: checkLoadBalancer,

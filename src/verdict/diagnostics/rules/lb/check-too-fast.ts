@@ -1,6 +1,6 @@
 import { hasFault } from '../../../../design/model/faults.ts';
 import {
-  checkWindow,
+  secondsToMarkDown,
   loadBalancerSettings,
 } from '../../../../design/model/load-balancer-settings.ts';
 import { ruleOnFailoverVip } from '../../support/rule-on.ts';
@@ -52,6 +52,6 @@ function haproxyDetectionTime({ members }: ConfiguredVip): number {
     0,
     ...members
       .filter(({ software }) => software === 'haproxy')
-      .map((loadBalancer) => checkWindow(loadBalancerSettings(loadBalancer))),
+      .map((loadBalancer) => secondsToMarkDown(loadBalancerSettings(loadBalancer))),
   );
 }

@@ -1,6 +1,6 @@
 import { fileLimitTooLow, neededOpenFiles } from '../../../conditions/load-balancers.ts';
 import { loadBalancerSettings } from '../../../../design/model/load-balancer-settings.ts';
-import { filesFor } from '../../support/connections.ts';
+import { requiredFileLimit } from '../../support/connections.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
 
 const thresholds = {
@@ -33,7 +33,7 @@ export const rule = ruleOnLoadBalancer({
   wrong: fileLimitTooLow,
   fix: (loadBalancer) => {
     const { maxConnections } = loadBalancerSettings(loadBalancer);
-    const fileLimit = filesFor(loadBalancer, maxConnections);
+    const fileLimit = requiredFileLimit(loadBalancer, maxConnections);
     return {
       safe: 'Raise the open file limit to {fileLimit}',
       data: { fileLimit },

@@ -1,9 +1,12 @@
 import { impliedProxyOf } from '../../../../design/graph/installer-proxy.ts';
 import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
 import { exampleDomain } from '../../../../design/model/examples.ts';
-import { reachesItself, selfAccessProblem } from '../../../../design/model/self-access.ts';
+import {
+  mastersBypassBalancer,
+  hairpinWorkaroundProblem,
+} from '../../../../design/model/self-access.ts';
 import type { CloudLoadBalancer } from '../../../../design/model/topology.ts';
-import { ifUnknown } from '../../../../design/model/unknown.ts';
+import { findUnknownFact } from '../../../../design/model/unknown.ts';
 import { ruleOnCloudBalancer } from '../../support/rule-on.ts';
 
 /**
@@ -30,19 +33,21 @@ export const rule = ruleOnCloudBalancer({
   ],
   wrong: (endpoint, { index }) => {
     const problem = hairpinProblemOf(endpoint);
-    if (problem === undefined || reachesItself(index.topology.cluster, endpoint)) return false;
+    if (problem === undefined || mastersBypassBalancer(index.topology.cluster, endpoint))
+      return false;
     // Skip installers with a built-in node proxy, because programs on their masters never use the
     // endpoint.
     if (impliedProxyOf(index) !== undefined) return false;
     if (controlPlaneBackendsOf(index, endpoint.id).length === 0) return false;
-    const assumes = ifUnknown(index.topology, 'master-access', endpoint.id);
+    const assumes = findUnknownFact(index.topology, 'master-access', endpoint.id);
     return { ...problem, data: { provider: endpoint.provider }, assumes };
   },
   fix: (endpoint, { index }) => {
     const patch = { selfAccess: 'hosts-file' } as const;
     const { cluster } = index.topology;
     const worksWith = (name: string): boolean =>
-      selfAccessProblem({ ...cluster, endpoint: name }, { ...endpoint, ...patch }) === undefined;
+      hairpinWorkaroundProblem({ ...cluster, endpoint: name }, { ...endpoint, ...patch }) ===
+      undefined;
     if (worksWith(cluster.endpoint))
       return { safe: 'Resolve the endpoint’s name to each master’s own address', patch };
     // Use an example name. The Hosts table then asks the user for the real one.

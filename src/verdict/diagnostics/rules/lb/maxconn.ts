@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { loadBalancerSettings, hasProxy } from '../../../../design/model/load-balancer-settings.ts';
-import { filesFor } from '../../support/connections.ts';
+import { requiredFileLimit } from '../../support/connections.ts';
 import { nodeCount } from '../../support/node-count.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
 
@@ -41,7 +41,7 @@ export const rule = ruleOnLoadBalancer({
   },
   fix: (loadBalancer, { index }) => {
     const maxConnections = Math.ceil(neededConnections(index) / ROUND) * ROUND;
-    const files = filesFor(loadBalancer, maxConnections);
+    const files = requiredFileLimit(loadBalancer, maxConnections);
     const isEnough = files <= loadBalancerSettings(loadBalancer).fileLimit;
     return {
       safe: 'Allow {maxConnections} connections',

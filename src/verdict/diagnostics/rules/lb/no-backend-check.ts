@@ -5,7 +5,7 @@ import {
   type TopologyIndex,
 } from '../../../../design/graph/topology-index.ts';
 import {
-  checkWindow,
+  secondsToMarkDown,
   loadBalancerSettings,
 } from '../../../../design/model/load-balancer-settings.ts';
 import type { LoadBalancer } from '../../../../design/model/topology.ts';
@@ -32,7 +32,7 @@ export const rule = ruleOnFailoverVip({
     settings.check === 'load-balancer' &&
     members.every((each) => reachesMastersViaRouter(index, each)) && { on: [endpoint, ...members] },
   fix: ({ settings, members }) => {
-    const windows = members.map((each) => checkWindow(loadBalancerSettings(each)));
+    const windows = members.map((each) => secondsToMarkDown(loadBalancerSettings(each)));
     const enough = Math.floor(Math.max(0, ...windows) / settings.checkInterval) + 1;
     const checkFall = Math.max(settings.checkFall, Math.min(enough, 1_000));
     return {

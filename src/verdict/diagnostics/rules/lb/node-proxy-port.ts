@@ -1,5 +1,5 @@
 import { isPlainKubeadm } from '../../../../design/model/installer.ts';
-import { ifUnknown } from '../../../../design/model/unknown.ts';
+import { findUnknownFact } from '../../../../design/model/unknown.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnNodeProxy } from '../../support/rule-on.ts';
 
@@ -16,7 +16,7 @@ export const rule = ruleOnNodeProxy({
   references: [references.kubeadmHa],
   wrong: ({ id, port }, { index }) => {
     const { apiServerPort } = index.topology.cluster;
-    const assumes = ifUnknown(index.topology, 'master-access', id);
+    const assumes = findUnknownFact(index.topology, 'master-access', id);
     return (
       isPlainKubeadm(index.topology.cluster) &&
       port !== apiServerPort && { data: { port, masters: apiServerPort }, assumes }

@@ -1,5 +1,5 @@
 import { impliedProxyOf } from '../../../../design/graph/installer-proxy.ts';
-import { ensureFront } from '../../../../design/commands/layers/front.ts';
+import { ensureLoadBalancing } from '../../../../design/commands/layers/front.ts';
 import { hasLoadBalancing } from '../../../../design/graph/load-balancing.ts';
 import { installerOf } from '../../../../design/model/installer.ts';
 import { references } from '../../support/references.ts';
@@ -45,6 +45,6 @@ export const rule = ruleOnDesign({
   },
   fix: {
     suggestion: 'Add load balancers in front of the masters',
-    edit: ensureFront,
+    edit: ensureLoadBalancing,
   },
 });

@@ -1,4 +1,4 @@
-import { rejectedChecks } from '../../../conditions/rejected-checks.ts';
+import { rejectedReadyzChecks } from '../../../conditions/rejected-checks.ts';
 import { withoutOption } from '../../support/cluster-options.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -26,7 +26,7 @@ export const rule = ruleOnDesign({
     'Measured with kube-apiserver 1.34: /livez, /readyz and cluster-info answer 401',
     'rancher/rke2 issue 7374: https://github.com/rancher/rke2/issues/7374',
   ],
-  wrong: rejectedChecks,
+  wrong: rejectedReadyzChecks,
   fix: (index, _, { messageId, targets: [{ id }] }) =>
     messageId === 'probes'
       ? {

@@ -1,4 +1,4 @@
-import { userMissing } from '../../../conditions/vips.ts';
+import { scriptUserMissing } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 
@@ -16,7 +16,7 @@ export const rule = ruleOnVip({
     references.keepalivedConf,
     'Measured: keepalived 2.2.7 without the user: status 5 of -t, and the daemon runs without the script',
   ],
-  wrong: userMissing,
+  wrong: scriptUserMissing,
   fix: {
     safe: 'Run the check as root',
     patch: { checkUser: 'root' },

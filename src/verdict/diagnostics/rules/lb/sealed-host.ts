@@ -1,6 +1,6 @@
 import { apiEndpointOf } from '../../../../design/graph/endpoint-target.ts';
-import { switchFront } from '../../../../design/commands/layers/front.ts';
-import { onSealedHost } from '../../../conditions/installer-limits.ts';
+import { switchLoadBalancing } from '../../../../design/commands/layers/front.ts';
+import { balancerOnImmutableNode } from '../../../conditions/installer-limits.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
 
 export const rule = ruleOnLoadBalancer({
@@ -14,10 +14,10 @@ export const rule = ruleOnLoadBalancer({
   why: 'Talos runs only its own services and containers. The files for HAProxy, NGINX and keepalived need systemd.',
   remedy: 'Put the load balancers on their own hosts, or use the VIP that Talos has built in.',
   references: ['Talos, README: https://github.com/siderolabs/talos'],
-  wrong: onSealedHost,
+  wrong: balancerOnImmutableNode,
   fix: (_, { index }) =>
     apiEndpointOf(index)?.kind === 'vip' && {
       suggestion: 'Use the VIP of Talos instead',
-      edit: (draft) => switchFront(draft, 'kubeVip'),
+      edit: (draft) => switchLoadBalancing(draft, 'kubeVip'),
     },
 });

@@ -1,7 +1,10 @@
 import { vrrpCheckTimers, vrrpTimers } from '../../../../design/model/timers.ts';
 import type { VipEndpoint } from '../../../../design/model/topology.ts';
 import { vrrpSettings } from '../../../../design/model/vrrp-settings.ts';
-import { checkTakeover, silenceTakeover } from '../../../../design/model/vrrp-times.ts';
+import {
+  takeoverTimeAfterFailedCheck,
+  takeoverTimeAfterSilence,
+} from '../../../../design/model/vrrp-times.ts';
 import { ruleOnFailoverVip } from '../../support/rule-on.ts';
 import type { ConfiguredVip } from '../../support/vrrp.ts';
 
@@ -68,7 +71,7 @@ function slowestFailover({
   members: [first, second],
 }: ConfiguredVip): { by: 'silence' | 'check'; seconds: number } | undefined {
   if (first === undefined || second === undefined) return undefined;
-  const silence = silenceTakeover(settings, second.priority).max;
-  const check = checkTakeover(settings, first.priority, second.priority)?.max ?? 0;
+  const silence = takeoverTimeAfterSilence(settings, second.priority).max;
+  const check = takeoverTimeAfterFailedCheck(settings, first.priority, second.priority)?.max ?? 0;
   return check > silence ? { by: 'check', seconds: check } : { by: 'silence', seconds: silence };
 }

@@ -1,4 +1,4 @@
-import { bindsToForeignAddress } from '../../../conditions/load-balancers.ts';
+import { lacksNonlocalBind } from '../../../conditions/load-balancers.ts';
 import { ruleOnLoadBalancer } from '../../support/rule-on.ts';
 
 export const rule = ruleOnLoadBalancer({
@@ -14,7 +14,7 @@ export const rule = ruleOnLoadBalancer({
   references: [
     'Measured: HAProxy 2.6 fails at start ("Cannot assign requested address"), not at -c; NGINX 1.22 at -t',
   ],
-  wrong: bindsToForeignAddress,
+  wrong: lacksNonlocalBind,
   fix: {
     safe: 'Allow binding to a VIP held by another host',
     patch: { nonlocalBind: true },

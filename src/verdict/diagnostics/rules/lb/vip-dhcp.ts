@@ -1,6 +1,6 @@
 import { rangeContains } from '../../../../design/model/address-range.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
-import { vipAddressFact, freeAddressFix } from '../../support/virtual-ips.ts';
+import { vipAddressForRule, unusedVipAddressFix } from '../../support/virtual-ips.ts';
 
 export const rule = ruleOnVirtualIp({
   id: 'lb/vip-dhcp',
@@ -13,12 +13,12 @@ export const rule = ruleOnVirtualIp({
   why: 'The DHCP server does not know about the VIP. If it hands the address out, two hosts respond to it.',
   remedy: 'Exclude the address on the DHCP server, or choose one outside the range.',
   references: ['RFC 2131, section 3.1 (a server allocates any address of its pool)'],
-  needs: { address: vipAddressFact },
+  needs: { address: vipAddressForRule },
   wrong: (_, { index, address }) => {
     const range = index.topology.network.dhcpRanges.find((each) => rangeContains(each, address));
     return range !== undefined && { data: { address, range } };
   },
   // The fix moves the VIP, because the range is set on the DHCP server. The runbook says what to
   // exclude there.
-  fix: freeAddressFix,
+  fix: unusedVipAddressFix,
 });

@@ -1,7 +1,7 @@
 import { references } from '../../support/references.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
-import { freeAddressFix } from '../../support/virtual-ips.ts';
-import { sharedAddress } from '../../../conditions/vips.ts';
+import { unusedVipAddressFix } from '../../support/virtual-ips.ts';
+import { duplicateVipAddress } from '../../../conditions/vips.ts';
 
 /**
  * Reports each VIP that has the same address as an earlier one, so that one change fixes each
@@ -17,6 +17,6 @@ export const rule = ruleOnVirtualIp({
   why: 'Each group elects its own holder, so two hosts respond to ARP for the same address.',
   remedy: 'Give each group its own VIP, or merge the groups.',
   references: [references.keepalivedConf, references.vrrp],
-  wrong: sharedAddress,
-  fix: freeAddressFix,
+  wrong: duplicateVipAddress,
+  fix: unusedVipAddressFix,
 });

@@ -1,7 +1,7 @@
-import { isHostAddress } from '../../../conditions/vips.ts';
+import { vipUsesHostAddress } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
-import { vipAddressFact, freeAddressFix } from '../../support/virtual-ips.ts';
+import { vipAddressForRule, unusedVipAddressFix } from '../../support/virtual-ips.ts';
 
 export const rule = ruleOnVirtualIp({
   id: 'lb/vip-is-host-ip',
@@ -13,7 +13,7 @@ export const rule = ruleOnVirtualIp({
   why: 'As soon as another host holds the VIP, two hosts have the same address, and clients reach either one.',
   remedy: 'Choose an address that no host has.',
   references: [references.kubeadmConsiderations, references.keepalivedConf],
-  needs: { address: vipAddressFact },
-  wrong: isHostAddress,
-  fix: freeAddressFix,
+  needs: { address: vipAddressForRule },
+  wrong: vipUsesHostAddress,
+  fix: unusedVipAddressFix,
 });

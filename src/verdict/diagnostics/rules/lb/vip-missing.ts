@@ -2,7 +2,7 @@ import { virtualIps } from '../../../../design/graph/virtual-ips.ts';
 import { lacksVipAddress } from '../../../conditions/missing.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
-import { freeAddressFix } from '../../support/virtual-ips.ts';
+import { unusedVipAddressFix } from '../../support/virtual-ips.ts';
 
 export const rule = ruleOnVirtualIp({
   id: 'lb/vip-missing',
@@ -18,5 +18,5 @@ export const rule = ruleOnVirtualIp({
   references: [references.kubeadmConsiderations],
   wrong: ({ id }, { design }) =>
     virtualIps(design).some((each) => each.id === id && lacksVipAddress(each)),
-  fix: freeAddressFix,
+  fix: unusedVipAddressFix,
 });

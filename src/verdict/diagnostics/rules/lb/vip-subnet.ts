@@ -1,7 +1,7 @@
-import { outsideSubnet } from '../../../conditions/vips.ts';
+import { vipOutsideSubnet } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
-import { freeAddressFix } from '../../support/virtual-ips.ts';
+import { unusedVipAddressFix } from '../../support/virtual-ips.ts';
 
 /**
  * Reports a VIP outside the subnet of a member. Without a declared subnet, it assumes the VIP's
@@ -29,6 +29,6 @@ export const rule = ruleOnVirtualIp({
       'Use an endpoint that needs no common subnet: a DNS name, your own load balancer, or a proxy on each node.',
   },
   references: [references.kubeadmConsiderations, references.vrrp],
-  wrong: outsideSubnet,
-  fix: freeAddressFix,
+  wrong: vipOutsideSubnet,
+  fix: unusedVipAddressFix,
 });

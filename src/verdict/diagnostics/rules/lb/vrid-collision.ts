@@ -1,6 +1,6 @@
 import { sharedRouterId } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
-import { freeRouterIdFix } from '../../support/router-ids.ts';
+import { unusedRouterIdFix } from '../../support/router-ids.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 
 /**
@@ -23,5 +23,5 @@ export const rule = ruleOnVip({
   remedy: 'Give every VRRP group on a segment its own ID.',
   references: [references.keepalivedConf, references.vrrp],
   wrong: sharedRouterId,
-  fix: freeRouterIdFix,
+  fix: unusedRouterIdFix,
 });

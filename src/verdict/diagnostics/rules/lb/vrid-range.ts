@@ -1,6 +1,6 @@
 import { invalidRouterId } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
-import { freeRouterIdFix, routerIdRange } from '../../support/router-ids.ts';
+import { unusedRouterIdFix, routerIdRange } from '../../support/router-ids.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 
 export const rule = ruleOnVip({
@@ -15,5 +15,5 @@ export const rule = ruleOnVip({
   remedy: 'Choose an ID from 1 to 255 that no other VRRP group in the network uses.',
   references: [references.vrrp, 'Measured: keepalived 2.2.7 rejects ID 300'],
   wrong: invalidRouterId,
-  fix: freeRouterIdFix,
+  fix: unusedRouterIdFix,
 });

@@ -1,5 +1,5 @@
 import { vrrpBlocked } from '../../../conditions/vips.ts';
-import { allowFix } from '../../support/firewalls.ts';
+import { allowInFirewallFix } from '../../support/firewalls.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -18,5 +18,5 @@ export const rule = ruleOnDesign({
     'Measured: while VRRP was blocked between two hosts, both held the VIP. Afterwards, one did.',
   ],
   wrong: vrrpBlocked,
-  fix: (index, _, { targets: [target] }) => allowFix(index, target.id, ['vrrp']),
+  fix: (index, _, { targets: [target] }) => allowInFirewallFix(index, target.id, ['vrrp']),
 });

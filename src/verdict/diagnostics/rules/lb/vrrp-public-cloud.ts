@@ -1,4 +1,4 @@
-import { cloudOf, inPublicCloud } from '../../../conditions/vips.ts';
+import { cloudThatBlocksVip, vipInPublicCloud } from '../../../conditions/vips.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
 
 export const rule = ruleOnVirtualIp({
@@ -19,8 +19,8 @@ export const rule = ruleOnVirtualIp({
     'Google Cloud, VPC networks, "Networks and subnets": https://cloud.google.com/vpc/docs/vpc',
     'Alibaba Cloud and Tencent Cloud, HAVIP (high-availability virtual IP)',
   ],
-  needs: { cloud: cloudOf },
-  wrong: inPublicCloud,
+  needs: { cloud: cloudThatBlocksVip },
+  wrong: vipInPublicCloud,
   fix: (endpoint, { cloud: provider }) => ({
     suggestion: 'Replace it with the cloud’s load balancer',
     edit: (draft) => {

@@ -1,4 +1,4 @@
-import { strictMode } from '../../../conditions/vips.ts';
+import { vrrpStrictConflict } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVip } from '../../support/rule-on.ts';
 
@@ -23,6 +23,6 @@ export const rule = ruleOnVip({
     'Measured: keepalived 2.2.7, strict mode without accept adds packet filter rules that drop what goes to the VIP',
     'Measured: keepalived 2.2.7 -t, "the first IPv6 VIP address must be link local"',
   ],
-  wrong: strictMode,
+  wrong: vrrpStrictConflict,
   fix: { safe: 'Turn strict mode off', patch: { strict: false } },
 });

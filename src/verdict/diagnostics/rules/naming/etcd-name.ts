@@ -1,4 +1,4 @@
-import { sameMemberName } from '../../../conditions/etcd.ts';
+import { duplicateMemberName } from '../../../conditions/etcd.ts';
 import { hostnameSlug } from '../../../../format/slug.ts';
 import { proposedHostName } from '../../support/host-names.ts';
 import { references } from '../../support/references.ts';
@@ -20,7 +20,7 @@ export const rule = ruleOnEtcd({
   why: 'A member looks up its own name in initial-cluster. With duplicate names, etcd does not start.',
   remedy: 'Name each member after its host.',
   references: [references.etcdClustering],
-  wrong: sameMemberName,
+  wrong: duplicateMemberName,
   fix: (_, { index }, { targets: [target] }) => {
     const host = index.components.get(target.id)?.host ?? '';
     const name = proposedHostName(index, host);

@@ -1,4 +1,4 @@
-import { nameOfServer, sameServerName } from '../../../conditions/load-balancers.ts';
+import { nameOfServer, duplicateBackendName } from '../../../conditions/load-balancers.ts';
 import { identifierSlug, uniqueNames } from '../../../../format/slug.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -19,7 +19,7 @@ export const rule = ruleOnDesign({
     'HAProxy configuration manual, section 5 (server): https://docs.haproxy.org/2.6/configuration.html',
     'Measured: HAProxy 2.6 ends with a fatal error',
   ],
-  wrong: sameServerName,
+  wrong: duplicateBackendName,
   fix: ({ controlPlanes }, _, { targets: [target] }) => {
     const names = uniqueNames(
       controlPlanes.map(({ name }) => name),

@@ -1,4 +1,4 @@
-import { sameHostName } from '../../../conditions/kubeadm.ts';
+import { duplicateHostName } from '../../../conditions/kubeadm.ts';
 import { hostNameFix } from '../../support/host-names.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
@@ -18,6 +18,6 @@ export const rule = ruleOnDesign({
   why: 'Kubernetes nodes and etcd members are identified by host name. On systems that ignore case, folders in the bundle also collide.',
   remedy: 'Give every host a unique name, ignoring case.',
   references: [references.objectNames, references.etcdReconfiguration, references.kubeadmCreate],
-  wrong: sameHostName,
+  wrong: duplicateHostName,
   fix: (index, _, { targets: [host] }) => hostNameFix(index, host.id),
 });

@@ -1,4 +1,4 @@
-import { pathHazard } from '../../../../design/model/host-name.ts';
+import { folderNameHazard } from '../../../../design/model/host-name.ts';
 import { hostNameFix } from '../../support/host-names.ts';
 import { ruleOnHost } from '../../support/rule-on.ts';
 
@@ -22,7 +22,7 @@ export const rule = ruleOnHost({
     'Microsoft, Naming Files, Paths, and Namespaces: https://learn.microsoft.com/windows/win32/fileio/naming-a-file',
   ],
   wrong: ({ name }) => {
-    const says = pathHazard(name);
+    const says = folderNameHazard(name);
     return says && { says, data: { name }, severity: says === 'device' ? 'warning' : 'error' };
   },
   fix: ({ id }, { index }) => hostNameFix(index, id),

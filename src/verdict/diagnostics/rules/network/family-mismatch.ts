@@ -1,12 +1,12 @@
-import { freeNetwork } from '../../../../design/commands/parts/proposed-addresses.ts';
+import { unusedClusterCidr } from '../../../../design/commands/parts/proposed-addresses.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { virtualIps } from '../../../../design/graph/virtual-ips.ts';
 import { parseCidr } from '../../../../design/model/ip.ts';
-import { familyMismatch, familiesOfMasters } from '../../../conditions/families.ts';
+import { ipFamilyMismatch, ipFamiliesOfAllMasters } from '../../../conditions/families.ts';
 import type { RuleFix } from '../../rule.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
-import { freeAddressFix } from '../../support/virtual-ips.ts';
+import { unusedVipAddressFix } from '../../support/virtual-ips.ts';
 
 export const rule = ruleOnDesign({
   id: 'network/family-mismatch',
@@ -35,11 +35,11 @@ export const rule = ruleOnDesign({
     endpoint: 'Load balancers accept one family and forward to the other.',
   },
   references: [references.dualStack],
-  wrong: familyMismatch,
+  wrong: ipFamilyMismatch,
   fix: (index, context, { messageId, targets: [target] }) => {
     if (messageId === 'networks' || messageId === 'masters') return matchMasterFamiliesFix(index);
     const vip = virtualIps(index).find(({ id }) => id === target.id);
-    return vip && freeAddressFix(vip, context);
+    return vip && unusedVipAddressFix(vip, context);
   },
 });
 
@@ -48,12 +48,12 @@ export const rule = ruleOnDesign({
  * keeps networks that already match.
  */
 function matchMasterFamiliesFix(index: TopologyIndex): RuleFix | undefined {
-  const families = familiesOfMasters(index);
+  const families = ipFamiliesOfAllMasters(index);
   const onePerFamily = (purpose: 'pod' | 'service', now: readonly string[]): string[] =>
     families.flatMap(
       (family) =>
         now.find((cidr) => parseCidr(cidr)?.family === family) ??
-        freeNetwork(index, purpose, family) ??
+        unusedClusterCidr(index, purpose, family) ??
         [],
     );
   const { cluster } = index.topology;

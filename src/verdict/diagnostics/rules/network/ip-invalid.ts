@@ -2,7 +2,7 @@ import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { ipFamily, parseCidr } from '../../../../design/model/ip.ts';
 import { networkSettings, type Violation } from '../../../conditions/condition.ts';
 import { invalidNetworks } from '../../../conditions/kubeadm.ts';
-import { hostsWithoutAddress, invalidAddresses } from '../../../conditions/missing.ts';
+import { missingAddressProblems, invalidAddresses } from '../../../conditions/missing.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -42,7 +42,7 @@ export const rule = ruleOnDesign({
     ...invalidAddresses(index),
     ...invalidNetworks(index),
     ...invalidSubnets(design),
-    ...hostsWithoutAddress(design),
+    ...missingAddressProblems(design),
   ],
   // The fix only strips a prefix length or spaces. It never invents a missing address, because the
   // real host may already have one.

@@ -1,7 +1,7 @@
-import { crossingOf, declaredFirewalls } from '../../../../design/graph/flows.ts';
+import { firstFirewallCrossing, declaredFirewalls } from '../../../../design/graph/flows.ts';
 import { allowsPort } from '../../../../design/model/firewall-entry.ts';
-import { hostsWithPlugin, pluginForFirewalls } from '../../../../design/site/plugin-traffic.ts';
-import { allowFix } from '../../support/firewalls.ts';
+import { hostsRunningCni, pluginForFirewalls } from '../../../../design/site/plugin-traffic.ts';
+import { allowInFirewallFix } from '../../support/firewalls.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
 /**
@@ -22,9 +22,9 @@ export const rule = ruleOnDesign({
   wrong: (index, { design }) => {
     const plugin = pluginForFirewalls(design.topology);
     if (plugin === undefined) return false;
-    const nodes = hostsWithPlugin(index);
+    const nodes = hostsRunningCni(index);
     return declaredFirewalls(index).flatMap((firewall) => {
-      const crossing = crossingOf({ from: nodes, to: nodes }, firewall);
+      const crossing = firstFirewallCrossing({ from: nodes, to: nodes }, firewall);
       const ports = plugin.ports
         .filter(({ protocol, port }) => !allowsPort(firewall.allow, protocol, port))
         .map(({ protocol, port }) => `${protocol}/${port}`);
@@ -38,5 +38,5 @@ export const rule = ruleOnDesign({
     });
   },
   fix: (index, _, { targets: [target], data }) =>
-    allowFix(index, target.id, [data['ports']].flat().map(String)),
+    allowInFirewallFix(index, target.id, [data['ports']].flat().map(String)),
 });

@@ -1,5 +1,5 @@
 import { parseCidr } from '../../../../design/model/ip.ts';
-import { freeNetwork } from '../../../../design/commands/parts/proposed-addresses.ts';
+import { unusedClusterCidr } from '../../../../design/commands/parts/proposed-addresses.ts';
 import { nodeCount } from '../../support/node-count.ts';
 import { replaceNetworkFix } from '../../support/overlaps.ts';
 import { nodeCapacityOf, podNetworks } from '../../../../design/graph/pod-networks.ts';
@@ -30,7 +30,7 @@ export const rule = ruleOnDesign({
   // Offer the fix only if the replacement network has room for all nodes.
   fix: (index, _, { data }) => {
     const cidr = String(data['cidr']);
-    const free = parseCidr(freeNetwork(index, 'pod', parseCidr(cidr)?.family, cidr) ?? '');
+    const free = parseCidr(unusedClusterCidr(index, 'pod', parseCidr(cidr)?.family, cidr) ?? '');
     if (free === undefined) return undefined;
     const parts = 2 ** (Number(data['mask']) - free.prefixLength);
     return parts >= nodeCount(index) && replaceNetworkFix(index, 'pod', cidr);

@@ -1,4 +1,4 @@
-import { nodeOverlaps } from '../../../conditions/overlaps.ts';
+import { overlapsWithHostNetwork } from '../../../conditions/overlaps.ts';
 import { replaceNetworkFix } from '../../support/overlaps.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -16,6 +16,6 @@ export const rule = ruleOnDesign({
   references: [
     'Kubernetes, Cluster Networking: https://kubernetes.io/docs/concepts/cluster-administration/networking/',
   ],
-  wrong: (index) => nodeOverlaps(index, index.topology.cluster.serviceSubnets),
+  wrong: (index) => overlapsWithHostNetwork(index, index.topology.cluster.serviceSubnets),
   fix: (index, _, { data }) => replaceNetworkFix(index, 'service', String(data['cidr'])),
 });

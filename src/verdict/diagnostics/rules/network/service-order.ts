@@ -2,7 +2,7 @@ import {
   nodeFamilyOf,
   firstServiceFamily,
   mastersOfOtherFamily,
-  otherServiceFamily,
+  serviceFamilyMismatch,
 } from '../../../conditions/masters.ts';
 import { ipFamily, parseCidr } from '../../../../design/model/ip.ts';
 import { hostsOf } from '../../../../design/graph/domains.ts';
@@ -28,7 +28,7 @@ export const rule = ruleOnDesign({
     references.dualStack,
     'kubernetes/kubernetes, cmd/kube-apiserver/app/options/validation.go: "service IP family … must match public address family"',
   ],
-  wrong: otherServiceFamily,
+  wrong: serviceFamilyMismatch,
   fix: (index) => {
     const { serviceSubnets } = index.topology.cluster;
     const masters = hostsOf(index, index.controlPlanes);

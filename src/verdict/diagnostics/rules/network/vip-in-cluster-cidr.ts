@@ -1,7 +1,7 @@
-import { inClusterNetwork } from '../../../conditions/vips.ts';
+import { vipInClusterNetwork } from '../../../conditions/vips.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnVirtualIp } from '../../support/rule-on.ts';
-import { vipAddressFact, freeAddressFix } from '../../support/virtual-ips.ts';
+import { vipAddressForRule, unusedVipAddressFix } from '../../support/virtual-ips.ts';
 
 /**
  * Reports nothing if the members' own addresses are also in that network. Then the hosts overlap
@@ -22,7 +22,7 @@ export const rule = ruleOnVirtualIp({
     'Kubernetes, Virtual IPs and Service Proxies: https://kubernetes.io/docs/reference/networking/virtual-ips/',
     references.kubeadmConsiderations,
   ],
-  needs: { address: vipAddressFact },
-  wrong: inClusterNetwork,
-  fix: freeAddressFix,
+  needs: { address: vipAddressForRule },
+  wrong: vipInClusterNetwork,
+  fix: unusedVipAddressFix,
 });

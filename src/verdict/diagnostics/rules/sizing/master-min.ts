@@ -1,4 +1,4 @@
-import { smallMaster } from '../../../conditions/kubeadm.ts';
+import { undersizedMaster } from '../../../conditions/kubeadm.ts';
 import { kubeadmLeast } from '../../../../design/graph/hardware.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -26,7 +26,7 @@ export const rule = ruleOnDesign({
   references: [
     'kubeadm, preflight checks NumCPU and Mem; kubernetes/cmd/kubeadm/app/constants/constants.go, ControlPlaneNumCPU and ControlPlaneMem',
   ],
-  wrong: smallMaster,
+  wrong: undersizedMaster,
   // No fix, because editing the design cannot change the hardware.
   fix: null,
 });
