@@ -13,7 +13,7 @@ import { planAddLoadBalancer } from './steps/add-load-balancer.ts';
 import { planAddMaster } from './steps/add-master.ts';
 import { planAddWorkers } from './steps/add-workers.ts';
 import { installFiles } from './steps/install-files.ts';
-import { switchEtcdServers } from './steps/switch-etcd.ts';
+import { switchEtcdServers } from './steps/switch-etcd-servers.ts';
 import type { PlanDraft } from './draft.ts';
 import {
   withAddedElements,
@@ -21,7 +21,7 @@ import {
   withTargetLinks,
   endpointReplacedBy,
 } from './evolve.ts';
-import { designForConfigFiles } from './files-design.ts';
+import { designForConfigFiles } from './design-for-config-files.ts';
 import { canTakeTargetRoles, removeBlockingWorker, blockingWorkerIds } from './host-roles.ts';
 import { missingComponents } from './hosts.ts';
 import { mainEtcdCluster } from './same-things.ts';

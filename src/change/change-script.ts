@@ -2,7 +2,7 @@ import { completeDesign } from '../bundle/complete-design.ts';
 import type { BundleFile } from '../bundle/exporter.ts';
 import { markerMasterAddresses, markerClusterName } from '../bundle/host-mark.ts';
 import { splitIntoBatches } from '../bundle/runbook/step.ts';
-import { settingsChecksumFile } from '../bundle/runner/settings-record.ts';
+import { settingsChecksumFile } from '../bundle/runner/settings-checksum-file.ts';
 import { stepScriptFiles } from '../bundle/runner/step-script.ts';
 import { waitForNodesReady } from '../bundle/shell/nodes.ts';
 import { failureHint, stepCommands } from '../bundle/shell/step.ts';

@@ -1,7 +1,7 @@
 import { message } from '../design/model/message.ts';
 import { hasAddress, failsOverByItself } from '../design/model/schema/endpoint-traits.ts';
 import { withTargetLinks } from './evolve.ts';
-import { designForConfigFiles } from './files-design.ts';
+import { designForConfigFiles } from './design-for-config-files.ts';
 import { installFiles } from './steps/install-files.ts';
 import { removeEndpoint } from './steps/remove-endpoint.ts';
 import { removeEtcdMember } from './steps/remove-etcd-member.ts';

@@ -11,7 +11,7 @@ import { installFiles } from './steps/install-files.ts';
 import { restartEtcd } from './steps/restart-etcd.ts';
 import { restartKubeVip } from './steps/restart-kube-vip.ts';
 import { restartMasters } from './steps/restart-masters.ts';
-import { switchEtcdServers } from './steps/switch-etcd.ts';
+import { switchEtcdServers } from './steps/switch-etcd-servers.ts';
 import type { PlanDraft } from './draft.ts';
 import { mainEtcdCluster } from './same-things.ts';
 import { withRunningVersions } from './versions.ts';

@@ -12,7 +12,7 @@ import { handOverVip } from './steps/hand-over-vip.ts';
 import { installFiles } from './steps/install-files.ts';
 import { moveClients } from './steps/move-clients.ts';
 import { oldApiNameHostsEntry } from './steps/old-name.ts';
-import { planApiCertRenewal } from './steps/renew-names.ts';
+import { planApiCertRenewal } from './steps/plan-api-cert-renewal.ts';
 import type { PlanDraft } from './draft.ts';
 import { startNodeProxies, stopNodeProxies } from './steps/node-proxies.ts';
 import {
@@ -21,7 +21,7 @@ import {
   endpointReplacedBy,
   withTargetLinks,
 } from './evolve.ts';
-import { designForConfigFiles } from './files-design.ts';
+import { designForConfigFiles } from './design-for-config-files.ts';
 import { withRunningVersions } from './versions.ts';
 
 /**

@@ -2,7 +2,7 @@ import type { Host } from '../design/model/topology.ts';
 import { planNewComponents } from './arrivals.ts';
 import { planComponentRemovals } from './departures.ts';
 import type { PlanDraft } from './draft.ts';
-import { planRoleChanges } from './change-roles.ts';
+import { planRoleChanges } from './plan-role-changes.ts';
 import { withoutElements } from './evolve.ts';
 import { rollingHostBatches } from './hosts.ts';
 import { Clients } from './move-clients-to-endpoint.ts';

@@ -11,7 +11,7 @@ import { message, type Localized } from '../design/model/message.ts';
 import type { Cluster, EtcdCluster, Topology } from '../design/model/topology.ts';
 import type { Obstacle } from './change-plan.ts';
 import { isOlder } from '../design/model/releases/release.ts';
-import { whyUpgradeIsRefused } from './refused-upgrade.ts';
+import { whyUpgradeIsRefused } from './why-upgrade-is-refused.ts';
 import { mainEtcdCluster, nodeName } from './same-things.ts';
 import { hasSettingChanged, settingsTreatedAs, type SettingWith } from './settings.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { templates } from '../design/model/templates/registry.ts';
-import { designSummaryPage } from './design-page.ts';
+import { designSummaryPage } from './design-summary-page.ts';
 import { designPageFile, type PageFormat } from './page-file.ts';
 
 const template = templates.find(({ id }) => id === 'stacked-3-zones')!.build();

@@ -1,6 +1,6 @@
 import { durationText } from '../verdict/analysis/duration-text.ts';
 import { explainScenarioSteps } from '../verdict/analysis/scenario/explain-scenario.ts';
-import { scenarioStepClause } from '../verdict/analysis/scenario/explain/step-clause.ts';
+import { scenarioStepClause } from '../verdict/analysis/scenario/explain/scenario-step-clause.ts';
 import { nameMessage } from '../verdict/analysis/scenario/explain/names.ts';
 import type { AddressMove, SideReport } from '../verdict/analysis/scenario/scenario-report.ts';
 import type { TopologyIndex } from '../design/graph/topology-index.ts';

@@ -8,7 +8,7 @@ import { componentKinds } from '../../src/design/model/schema/components.ts';
 import { endpointKinds } from '../../src/design/model/schema/endpoints.ts';
 import { templates } from '../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../src/design/model/topology.ts';
-import { applyPaletteDrops } from '../../src/page/app/testing/after-drops.ts';
+import { applyPaletteDrops } from '../../src/page/app/testing/apply-palette-drops.ts';
 import type { PaletteItem } from '../../src/page/store/session-store.ts';
 import { importedDesign, hostFilesOf } from '../../src/testing/host-files.ts';
 

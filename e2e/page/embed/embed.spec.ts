@@ -4,7 +4,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import type { Language } from '../../../src/design/model/message.ts';
 import { stackedThreeZones } from '../../../src/design/model/templates/stacked-3-zones.ts';
 import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
-import { decodeShareLink } from '../../../src/design/share/read-link.ts';
+import { decodeShareLink } from '../../../src/design/share/decode-share-link.ts';
 import { printedVerdict } from '../../../src/testing/printed-verdict.ts';
 import { expect, test as base } from '../../support/fixtures.ts';
 import { label } from '../../support/labels.ts';

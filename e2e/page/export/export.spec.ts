@@ -1,4 +1,4 @@
-import { decodeShareLink } from '../../../src/design/share/read-link.ts';
+import { decodeShareLink } from '../../../src/design/share/decode-share-link.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy } from '../../support/labels.ts';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { stackedThreeZones } from '../../../src/design/model/templates/stacked-3-zones.ts';
 import { offeredSlides, type Slide } from '../../../src/picture/slides/slides.ts';
-import { simulateSlide } from '../../../src/picture/slides/tell-slide.ts';
+import { simulateSlide } from '../../../src/picture/slides/simulate-slide.ts';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';

@@ -28,7 +28,7 @@ import { forgetSshHostKey, kubeadmFolder, onHost, retryCommand } from '../shell/
 import { joinNode } from '../shell/join-node.ts';
 import { stepCommands, stepText, type StepItem } from '../shell/step.ts';
 import { etcdRunModeOn } from './cluster-steps.ts';
-import { installPackagesItems } from './program-items.ts';
+import { installPackagesItems } from './install-packages-items.ts';
 import { mainExternalEtcd } from './restore-step.ts';
 import { hasInstallScript, type MakeStep } from './step.ts';
 import { chapters } from './chapters.ts';

@@ -11,7 +11,7 @@ import { kubernetesRelease } from '../kubernetes/versions.ts';
 import { nodeProxyHosts } from '../load-balancer/node-proxy.ts';
 import { vipsWithHolders } from '../procedures/balancers.ts';
 import { rewriteControlPlane } from '../procedures/upgrade.ts';
-import { settingsChecksumFile } from '../runner/settings-record.ts';
+import { settingsChecksumFile } from '../runner/settings-checksum-file.ts';
 import { stepScriptFiles } from '../runner/step-script.ts';
 import { exampleLabelMessages } from './closing-step.ts';
 import { etcdRunModeOn } from './cluster-steps.ts';

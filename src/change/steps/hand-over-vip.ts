@@ -13,7 +13,7 @@ import { buildSite } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import { PlanDraft } from '../draft.ts';
 import type { AddressedEndpoint } from '../evolve.ts';
-import { designForConfigFiles } from '../files-design.ts';
+import { designForConfigFiles } from '../design-for-config-files.ts';
 import { livingMaster } from '../hosts.ts';
 import { apiHostAndPort, waitForApiAt } from './api-responds.ts';
 import { vipHolderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';

@@ -7,7 +7,7 @@ import { onHost } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { command, sh } from '../../format/shell.ts';
 import type { PlanDraft } from '../draft.ts';
-import { designForConfigFiles } from '../files-design.ts';
+import { designForConfigFiles } from '../design-for-config-files.ts';
 import { currentEtcdMembers, workingEtcdMember, etcdHealthWaitLine } from '../members.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, posix, relative, resolve, sep } from 'node:path';
 import type { Topology } from '../../design/model/topology.ts';
-import { expandDesignPaths } from '../check/design-files.ts';
+import { expandDesignPaths } from '../check/expand-design-paths.ts';
 import { designFilePattern, designsBelow, isFolder } from '../input/files-below.ts';
 import { CliError } from '../cli-error.ts';
 import type { Invocation } from '../command.ts';

@@ -6,7 +6,7 @@ import { applyCommand } from '../../design/commands/apply.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { withoutFaults } from '../../design/model/faults.ts';
 import { topologySchema } from '../../design/model/topology.ts';
-import { designAsRunning } from '../../import/open/running-state.ts';
+import { designAsRunning } from '../../import/open/design-as-running.ts';
 import { haproxyFile, keepalivedFile } from '../../testing/imported.ts';
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';

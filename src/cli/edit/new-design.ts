@@ -11,7 +11,7 @@ import { isShareLinkArgument } from '../input/read-bytes.ts';
 import { sharedTexts } from '../shared-texts.ts';
 import type { RequestedChanges } from './changes.ts';
 import { isHostListChoice, applyHostListChoices } from './list-choices.ts';
-import { readDesignWithNotes, type DesignSource } from './read-source.ts';
+import { readDesignWithNotes, type DesignSource } from './read-design-with-notes.ts';
 import { toShortLine, shortMessage, type Voice } from './voice.ts';
 
 const texts = localizedTexts({

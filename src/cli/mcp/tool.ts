@@ -1,6 +1,6 @@
 import type { z } from '../../design/model/schema/z.ts';
 import type { CliEnvironment } from '../command.ts';
-import { readDesignWithNotes, type DesignSource } from '../edit/read-source.ts';
+import { readDesignWithNotes, type DesignSource } from '../edit/read-design-with-notes.ts';
 import type { Voice } from '../edit/voice.ts';
 import { confinedSource } from './own-folder.ts';
 

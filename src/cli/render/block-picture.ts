@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { readPngTextChunk, withPngText } from '../../format/png-text.ts';
 import type { DocFile } from '../../picture/files/doc-format.ts';
-import type { DrawnJob } from '../../picture/files/drawn/drawn-job.ts';
+import type { DrawnJob } from '../../picture/files/drawn/prepare-picture-export.ts';
 import { renderPictureFile } from './canvas-view.ts';
 import { escapeNonAscii, svgMarkup } from '../../format/svg-element.ts';
 

@@ -11,7 +11,7 @@ import {
   preparePictureExport,
   type DrawnJob,
   type DrawnOptions,
-} from '../../picture/files/drawn/drawn-job.ts';
+} from '../../picture/files/drawn/prepare-picture-export.ts';
 import {
   linkingFormats,
   imageEmbedLine,

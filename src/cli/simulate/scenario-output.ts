@@ -1,7 +1,7 @@
 import { numberedGroup, groupBlock, type BlockPart } from '../../report/blocks/block.ts';
 import { printTerminal } from '../../report/blocks/print-terminal.ts';
 import { durationText } from '../../verdict/analysis/duration-text.ts';
-import { scenarioStepClause } from '../../verdict/analysis/scenario/explain/step-clause.ts';
+import { scenarioStepClause } from '../../verdict/analysis/scenario/explain/scenario-step-clause.ts';
 import type {
   AddressMove,
   ScenarioReport,

@@ -17,7 +17,7 @@ import { readDocument } from '../persistence/read-document.ts';
 import { rewriteDocument } from '../persistence/rewrite-document.ts';
 import { writeDocument } from '../persistence/write-document.ts';
 import { serialiseCopiedSelection } from '../persistence/write-part.ts';
-import { decodeShareLink } from '../share/read-link.ts';
+import { decodeShareLink } from '../share/decode-share-link.ts';
 import { shareLink } from '../share/share-link.ts';
 import { mergeDesigns } from '../working-copy/merge-designs.ts';
 import { applyCommand } from './apply.ts';

@@ -1,4 +1,4 @@
-import { adaptToInstaller } from './follow-installer.ts';
+import { adaptToInstaller } from './adapt-to-installer.ts';
 import { message, type Localized } from '../model/message.ts';
 import { partNames, propertyLabels } from '../model/properties.ts';
 import { topologySchema } from '../model/topology.ts';

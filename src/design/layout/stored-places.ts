@@ -1,6 +1,6 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
 import type { Shape } from './layout.ts';
-import { separateOverlappingRects } from './make-room.ts';
+import { separateOverlappingRects } from './separate-overlapping-rects.ts';
 import type { Position, Rect } from './rect.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { etcdOptions } from './etcd-settings.ts';
-import { parseGoBoolean } from './flag-value.ts';
+import { parseGoBoolean } from './parse-go-boolean.ts';
 import { canonicalIp, ipFamily } from './ip.ts';
 import type { EtcdCluster } from './topology.ts';
 

@@ -1,6 +1,6 @@
 import { defaultEtcdTimers, type EtcdTimers } from './timers.ts';
 import { optionValue } from './control-plane-timers.ts';
-import { parseGoBoolean } from './flag-value.ts';
+import { parseGoBoolean } from './parse-go-boolean.ts';
 import type { Localized } from './message.ts';
 import type { Cluster } from './topology.ts';
 

@@ -5,7 +5,7 @@ import { languages } from '../../design/model/message.ts';
 import { svgMarkup } from '../../format/svg-element.ts';
 import { ruleExampleOf, type ProvenRule, type RuleExample } from './example.ts';
 import { drawExample } from './draw-example.ts';
-import { ruleIndexPage } from './index-page.ts';
+import { ruleIndexPage } from './rule-index-page.ts';
 import { ruleIndexPath, rulePagePath, examplePicturePath, rulePage } from './page.ts';
 
 /** The folder of the pages in the built site. */

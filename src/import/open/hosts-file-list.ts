@@ -3,7 +3,7 @@ import { placeFields } from '../../design/commands/table/words.ts';
 import { cellsToTsv } from '../../design/commands/table/write-rows.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import type { Message } from '../../design/model/message.ts';
-import { resolveCrossFileFacts } from '../configs/assemble/settle-facts.ts';
+import { resolveCrossFileFacts } from '../configs/assemble/resolve-cross-file-facts.ts';
 import type { HostFact } from '../configs/facts.ts';
 import { matchingReaderIds, type GivenConfig } from '../configs/read-configs.ts';
 import { mergeEqualNotes } from '../configs/assemble/merged-notes.ts';

@@ -3,7 +3,7 @@ import { proposedHostName } from '../../verdict/diagnostics/support/host-names.t
 import { shouldReplaceHosts, withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
-import { withDesignName } from '../../design/model/named-as.ts';
+import { withDesignName } from '../../design/model/with-design-name.ts';
 import { inLanguage, renderMessage } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';

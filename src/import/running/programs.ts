@@ -3,7 +3,10 @@ import { propertyOf, type PropertyOwner } from '../../design/model/properties.ts
 import type { Fault } from '../../design/model/faults.ts';
 import { joinWithSpaces } from '../../report/blocks/inline.ts';
 import { isNodeLocal } from '../configs/assemble/evidence.ts';
-import { simulateVrrpScripts, type JudgedCommands } from '../configs/checks/judge-facts.ts';
+import {
+  simulateVrrpScripts,
+  type JudgedCommands,
+} from '../configs/checks/simulate-vrrp-scripts.ts';
 import type {
   Fact,
   GivenConfig,

@@ -5,7 +5,7 @@ import { findConfigsInText } from '../configs/pieces.ts';
 import { hostOfPath } from '../configs/text/host-of-path.ts';
 import { readHostRecord, withCollectedHosts, type HostRecord } from '../configs/tools/collected.ts';
 import { hostProgramsIn, type HostProgram, type ReadFile } from './programs.ts';
-import { unsetVariableNotes } from '../configs/text/open-variables.ts';
+import { unsetVariableNotes } from '../configs/text/unset-variable-notes.ts';
 
 /** The files of one host, or one file that names no host. */
 export interface HostFiles {

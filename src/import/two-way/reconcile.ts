@@ -7,7 +7,7 @@ import { extractBalancerAppliances } from '../mermaid/flowchart-devices.ts';
 import { withoutJunctions } from '../mermaid/flowchart-junctions.ts';
 import { extractNoteShapes } from '../mermaid/flowchart-notes.ts';
 import { extractLocationLines } from '../mermaid/flowchart-places.ts';
-import { flattenLayers } from '../mermaid/layers/without-layers.ts';
+import { flattenLayers } from '../mermaid/layers/flatten-layers.ts';
 import { oneLine } from '../mermaid/label-readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
 import { indexFlowchart, compareCharts } from './comparison.ts';

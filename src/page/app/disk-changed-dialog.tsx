@@ -3,7 +3,7 @@ import { useSession, useText } from '../platform/react/workspace.tsx';
 import { useTexts } from '../platform/react/use-texts.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
-import { diskErrorMessage } from '../platform/disk/disk-fault.ts';
+import { diskErrorMessage } from '../platform/disk/disk-error-message.ts';
 import type { Disk } from './disk.ts';
 import { texts } from './texts.ts';
 

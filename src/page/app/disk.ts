@@ -13,7 +13,7 @@ import { writeDocument } from '../../design/persistence/write-document.ts';
 import { parseFileLinkFragment } from '../../design/working-copy/file-protocol.ts';
 import type { DesignStorage } from '../platform/design-storage.ts';
 import { openDiskFileStorage } from '../platform/disk/disk-file-storage.ts';
-import { diskErrorMessage } from '../platform/disk/disk-fault.ts';
+import { diskErrorMessage } from '../platform/disk/disk-error-message.ts';
 import type { DiskEvents, DiskSaves } from '../platform/disk/disk-saves.ts';
 import { canWriteFiles, hasFilePermission, pickFileToSave } from '../platform/disk/file-pickers.ts';
 import { saveFile } from '../platform/files.ts';

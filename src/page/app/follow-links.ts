@@ -37,7 +37,7 @@ async function openSharedDesign(
   word: string,
 ): Promise<void> {
   const [{ decodeShareLink }, { receiveDesign }] = await Promise.all([
-    import('../../design/share/read-link.ts'),
+    import('../../design/share/decode-share-link.ts'),
     import('./receive-design.ts'),
   ]);
   const reading = decodeShareLink(word);

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { ImportPanel } from '../features/import/import-panel.tsx';
-import { NotImportedList } from '../features/problems/left-out-list.tsx';
+import { NotImportedList } from '../features/problems/not-imported-list.tsx';
 import { OpenQuestions } from '../features/problems/questions.tsx';
 import { chooseFiles } from '../platform/files.ts';
 import { useSession, useWorkspace } from '../platform/react/workspace.tsx';

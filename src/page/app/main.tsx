@@ -13,7 +13,7 @@ import { enforceTrustedTypes } from '../platform/trusted-types.ts';
 import { openVersionStorage } from '../platform/version-storage.ts';
 import { createPreferencesStore } from '../store/preferences-store.ts';
 import { App } from './app.tsx';
-import { applyWantedLanguage } from './follow-language.ts';
+import { applyWantedLanguage } from './apply-wanted-language.ts';
 import { loadStartupTranslations } from './languages.ts';
 import { reportLoadErrors } from './report-load-errors.ts';
 import { watchForLostFocus } from './lost-focus.ts';

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { message } from '../../design/model/message.ts';
 import { useEdit } from '../platform/react/edit.ts';
 import { useSession, useText, useWorkspace } from '../platform/react/workspace.tsx';
-import { deletedHostsMessage } from '../store/deleted-hosts.ts';
+import { deletedHostsMessage } from '../store/deleted-hosts-message.ts';
 import { useToasts } from '../ui/toast.tsx';
 
 /**

@@ -182,7 +182,7 @@ async function runningStateOf(
 ) {
   if (configs.length === 0 || cluster?.result.ok !== true) return undefined;
   if (!isClusterOf(design, cluster.result.design.topology)) return undefined;
-  return (await import('../../import/open/running-state.ts')).designAsRunning(design, configs);
+  return (await import('../../import/open/design-as-running.ts')).designAsRunning(design, configs);
 }
 
 /** Reads the designs of files for a comparison, without opening them. */

@@ -7,7 +7,7 @@ import { lazyComponent, type PreloadablePart } from '../ui/lazy-part.tsx';
 import { PanelClose } from '../ui/panel-frame.tsx';
 import { Spinner } from '../ui/spinner.tsx';
 import { useBoundaryLabels } from './boundary-labels.ts';
-import { chooseFilesToCompare } from './choose-compared.ts';
+import { chooseFilesToCompare } from './choose-files-to-compare.ts';
 import type { Services } from './services.ts';
 import { texts } from './texts.ts';
 import styles from './workbench.module.css';

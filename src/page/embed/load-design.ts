@@ -60,5 +60,5 @@ async function readSharedDesign(word: string): Promise<Loaded> {
     word.startsWith(carriedPrefix) && inflateBase64Url(word.slice(carriedPrefix.length), maxBytes);
   const topology = typeof unpacked === 'object' ? parseStoredDesign(unpacked.text) : undefined;
   if (topology !== undefined) return { ok: true, topology };
-  return (await import('../../design/share/read-link.ts')).decodeShareLink(word);
+  return (await import('../../design/share/decode-share-link.ts')).decodeShareLink(word);
 }

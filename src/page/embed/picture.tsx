@@ -21,7 +21,7 @@ import {
 import styles from './embed.module.css';
 import { severityTexts, texts, type Translator } from './texts.ts';
 import { usePan } from './use-pan.ts';
-import { usePanZoomView } from './use-view.ts';
+import { usePanZoomView } from './use-pan-zoom-view.ts';
 
 /**
  * The picture's width on a phone in portrait. A narrow picture is scaled down less, so its text is

@@ -1,5 +1,5 @@
 import { useEffect, useState, type RefObject } from 'react';
-import type { ViewTools } from './use-view.ts';
+import type { ViewTools } from './use-pan-zoom-view.ts';
 
 /** Zoom speed of the wheel: the exponent per pixel. */
 const wheelPower = 0.002;

@@ -2,7 +2,10 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { DocFile } from '../../picture/files/doc-format.ts';
-import { preparePictureExport, type DrawnOptions } from '../../picture/files/drawn/drawn-job.ts';
+import {
+  preparePictureExport,
+  type DrawnOptions,
+} from '../../picture/files/drawn/prepare-picture-export.ts';
 import { exportPictureAs, type DrawnFormat } from '../../picture/files/drawn/write-drawn.ts';
 import { browserPainter } from './browser-painter.ts';
 

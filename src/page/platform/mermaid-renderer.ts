@@ -6,7 +6,7 @@ import {
   mermaidRenderConfig,
   type PaintTheme,
 } from '../../picture/files/mermaid-look.ts';
-import { flattenMermaidSvg } from '../../picture/files/plain-svg.ts';
+import { flattenMermaidSvg } from '../../picture/files/flatten-mermaid-svg.ts';
 import { withMermaid } from './mermaid-library.ts';
 
 export type DiagramTheme = PaintTheme;

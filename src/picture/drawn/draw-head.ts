@@ -1,7 +1,7 @@
 import { roundToTenth } from '../../format/svg-element.ts';
 import { plainText } from '../../format/text.ts';
 import { widthOf, type TextStyle } from '../../design/layout/text-size.ts';
-import { wrapBalanced } from './even-lines.ts';
+import { wrapBalanced } from './wrap-balanced.ts';
 import type { PictureOptions, SurvivalSign } from './options.ts';
 import { edge } from './sizes.ts';
 import type { PictureSheet } from './sheet.ts';

@@ -20,7 +20,7 @@ import { indexTopology, type TopologyIndex } from '../../design/graph/topology-i
 import type { Topology } from '../../design/model/topology.ts';
 import { drawPicture } from './draw-picture.ts';
 import type { PictureOptions } from './options.ts';
-import { scenarioPictureOptions } from './show-scenario.ts';
+import { scenarioPictureOptions } from './scenario-picture-options.ts';
 
 const english: PictureOptions = { language: 'en', theme: 'light' };
 

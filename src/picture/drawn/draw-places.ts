@@ -1,5 +1,5 @@
 import { widthOf, wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
-import { wrapBalanced } from './even-lines.ts';
+import { wrapBalanced } from './wrap-balanced.ts';
 import { pictureName } from './names.ts';
 import type { PictureSheet } from './sheet.ts';
 import type { TableHeights } from './sized-table.ts';

@@ -1,7 +1,7 @@
 import type { Size } from '../../design/layout/rect.ts';
 import { widthOf, wrapToWidth } from '../../design/layout/text-size.ts';
 import { plainText } from '../../format/text.ts';
-import { wrapBalanced } from './even-lines.ts';
+import { wrapBalanced } from './wrap-balanced.ts';
 
 export const noteMetrics = { size: 12, line: 16, side: 10, top: 7, widest: 420 } as const;
 

@@ -12,7 +12,7 @@ import { templateById } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { widthInWidestFont } from './any-font.ts';
 import { drawPicture } from './draw-picture.ts';
-import { wrapBalanced } from './even-lines.ts';
+import { wrapBalanced } from './wrap-balanced.ts';
 import type { PictureOptions } from './options.ts';
 import { withShortNames } from '../../design/layout/short-names.ts';
 

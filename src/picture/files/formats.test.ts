@@ -5,7 +5,7 @@ import { mermaidDb } from '../../testing/mermaid-graph.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
-import { stripDesignComments } from '../../testing/without-design.ts';
+import { stripDesignComments } from '../../testing/strip-design-comments.ts';
 import { readDesignComment } from '../mermaid/design-comment.ts';
 import { formatIds, type DocJob, type FormatId } from './doc-format.ts';
 import { downgradeForOldMermaid } from './page-text.ts';

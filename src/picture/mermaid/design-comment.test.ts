@@ -12,7 +12,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { encodeTopology } from '../../design/persistence/encoded-topology.ts';
-import { stripDesignComments } from '../../testing/without-design.ts';
+import { stripDesignComments } from '../../testing/strip-design-comments.ts';
 import { designCommentLines, readDesignComment, appendDesignComment } from './design-comment.ts';
 
 function drawWithAndWithoutDesign(

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { withDeviceCards } from '../../design/graph/device-cards.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { notesInDesign } from '../../design/model/notes.ts';
-import { notesWithoutSecrets } from '../../design/model/public-notes.ts';
+import { notesWithoutSecrets } from '../../design/model/notes-without-secrets.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { extractNoteShapes } from '../../import/mermaid/flowchart-notes.ts';
 import { readFlowchart } from '../../import/mermaid/read-flowchart.ts';

@@ -9,7 +9,7 @@ import { indexTopology, type TopologyIndex } from '../../design/graph/topology-i
 import { renderMessage } from '../../design/model/message.ts';
 import { slidePicture } from './slide-picture.ts';
 import { offeredSlides } from './slides.ts';
-import { simulateSlide } from './tell-slide.ts';
+import { simulateSlide } from './simulate-slide.ts';
 
 const wordsOf = ({ name, children }: SvgElement): readonly string[] =>
   children.flatMap((child) =>

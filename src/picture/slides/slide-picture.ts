@@ -12,9 +12,9 @@ import {
 } from '../../design/model/message.ts';
 import { hexOfVerdictColour, pictureColours } from '../drawn/colours.ts';
 import { drawPicture, pictureFonts } from '../drawn/draw-picture.ts';
-import { scenarioPictureOptions } from '../drawn/show-scenario.ts';
+import { scenarioPictureOptions } from '../drawn/scenario-picture-options.ts';
 import { wrapToWidth, type TextStyle } from '../../design/layout/text-size.ts';
-import type { ToldSlide } from './tell-slide.ts';
+import type { ToldSlide } from './simulate-slide.ts';
 
 /** The number of a slide, the number of all slides, and the name of the design. */
 export interface SlidePlace {

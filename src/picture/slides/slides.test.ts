@@ -13,7 +13,7 @@ import {
   slidesToShow,
   type Slide,
 } from './slides.ts';
-import { simulateSlide } from './tell-slide.ts';
+import { simulateSlide } from './simulate-slide.ts';
 
 const design = (): Topology =>
   topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();

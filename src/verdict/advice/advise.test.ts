@@ -7,7 +7,7 @@ import { templateById, templates } from '../../design/model/templates/registry.t
 import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import type { Demand } from '../../design/model/demand.ts';
 import { runToEnd } from '../../design/model/run-to-end.ts';
-import { toleranceGapScore } from '../analysis/missing-survival.ts';
+import { toleranceGapScore } from '../analysis/tolerance-gap-score.ts';
 import { withLikelyAnswers } from '../statement/say-verdict.ts';
 import { advise, bestRepair } from './advise.ts';
 import { designAfter } from './next-changes.ts';

@@ -1,7 +1,7 @@
 import { memoizeWeak } from '../../design/model/memoize.ts';
 import { installBlockersOf } from '../conditions/refusals.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import { smallestFatalSet } from './exact/smallest-failure.ts';
+import { smallestFatalSet } from './exact/smallest-fatal-set.ts';
 import { elementsOfKind, elementsAffectingApi, singleFailureCandidates } from './elements.ts';
 import { ScenarioEvaluator } from './evaluate.ts';
 import { criticalHostsAfterZoneLoss } from './needed-hosts.ts';

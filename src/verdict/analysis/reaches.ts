@@ -2,7 +2,7 @@ import type { Verdict } from './verdict.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { hostsLackingLocation } from '../../design/graph/unplaced.ts';
 import type { Demand } from '../../design/model/demand.ts';
-import { toleranceGapScore } from './missing-survival.ts';
+import { toleranceGapScore } from './tolerance-gap-score.ts';
 
 /** Whether a design survives all host and zone failures that the `Demand` asks for. */
 export function meetsToleranceDemand(

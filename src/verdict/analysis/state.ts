@@ -3,7 +3,7 @@ import type { FailureModel } from './structure/failure-model.ts';
 import { layersThatLostRedundancy, redundancyOf, type Redundancy } from './structure/redundancy.ts';
 import type { StructureFunction } from './structure/structure-function.ts';
 import type { ApiState, ClusterState, UnavailabilityCause } from './verdict.ts';
-import { linksWithFailingRequests } from './losing-links.ts';
+import { linksWithFailingRequests } from './links-with-failing-requests.ts';
 
 /**
  * Converts the results of the last run to a state. `intact` is the redundancy of the design without

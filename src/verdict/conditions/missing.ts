@@ -4,7 +4,7 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { virtualIps, type VirtualIp } from '../../design/graph/virtual-ips.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { listedUnknownFacts, isUnknown, findUnknownFact } from '../../design/model/unknown.ts';
-import { derivedSharedApiHost } from '../../design/site/shared-endpoint.ts';
+import { derivedSharedApiHost } from '../../design/site/derived-shared-api-host.ts';
 import { networkSettings, type Violation } from './condition.ts';
 
 // Checks for missing values that clients and config files need. They do not change the verdict.

@@ -32,7 +32,7 @@ import * as masters from './masters.ts';
 import { hostsInPodNetwork } from './overlaps.ts';
 import { overridingFlags } from './overriding-flags.ts';
 import { violationFinder } from './violations.ts';
-import { rejectedReadyzChecks } from './rejected-checks.ts';
+import { rejectedReadyzChecks } from './rejected-readyz-checks.ts';
 import * as vips from './vips.ts';
 
 /**

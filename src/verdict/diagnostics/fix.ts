@@ -4,7 +4,7 @@ import { indexTopology, type TopologyIndex } from '../../design/graph/topology-i
 import type { Topology } from '../../design/model/topology.ts';
 import { resolveRuleNeeds, ruleContext, type DiagnosticOptions } from './context.ts';
 import { diagnosticKey, severities, type Diagnostic, type Fix } from './diagnostic.ts';
-import { buildRuleFix } from './fix-of.ts';
+import { buildRuleFix } from './build-rule-fix.ts';
 import { ruleById } from './registry.ts';
 import { runDiagnostics } from './run.ts';
 import { isAvailableWithoutFailures } from './support/survival.ts';

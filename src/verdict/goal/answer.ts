@@ -3,7 +3,7 @@ import { buildGoalDesign } from './build.ts';
 import { chooseDesigns, type GoalChoice } from './choose.ts';
 import { hostsNeededHeading } from './describe.ts';
 import type { Goal } from './goal.ts';
-import { explainImpossibleGoal, type Impossible } from './why-impossible.ts';
+import { explainImpossibleGoal, type Impossible } from './explain-impossible-goal.ts';
 import type { Message } from '../../design/model/message.ts';
 
 /**

@@ -15,7 +15,7 @@ import {
 import type { Survival } from '../../design/model/demand.ts';
 import { usualGoal, type Goal, type GoalZone } from './goal.ts';
 import { sum, type GoalLayout } from './layout.ts';
-import { explainImpossibleGoal } from './why-impossible.ts';
+import { explainImpossibleGoal } from './explain-impossible-goal.ts';
 
 const inEnglish = (told: Message): string => renderMessage(told, 'en');
 const zonesWithRoom = (name: string, ...room: number[]): readonly GoalZone[] =>

@@ -11,7 +11,7 @@ import { isUnknown } from '../../model/unknown.ts';
 import { refuseCommand } from '../definition.ts';
 import { DesignDraft } from '../draft.ts';
 import { repointClientsIfNoFailover } from '../layers/point-clients-to.ts';
-import { replaceClashingAddresses } from '../layers/settle-addresses.ts';
+import { replaceClashingAddresses } from '../layers/replace-clashing-addresses.ts';
 import { defineEditRequest, applyViaDraft, type RequestEditor } from './request.ts';
 import { ensureEndpointOfKind } from '../layers/front.ts';
 

@@ -1,6 +1,6 @@
 import { simulatedPidOf, processNamedIn, processOfPid, type SimulatedHost } from './host-state.ts';
 import type { Program, ProgramResult } from './program.ts';
-import { fakeNetworkClients } from './request-programs.ts';
+import { fakeNetworkClients } from './fake-network-clients.ts';
 
 const done: ProgramResult = { status: 0 };
 

@@ -10,7 +10,7 @@ import type { Inventory } from '../tools/ansible-inventory.ts';
 import type { PlayedHosts } from './hosts.ts';
 import type { DryRun } from './playbooks.ts';
 import { parentFolderOf, lastPathSegment, type AnsibleProject } from './project.ts';
-import { unexecutedScriptNotes } from './not-run.ts';
+import { unexecutedScriptNotes } from './unexecuted-script-notes.ts';
 
 const texts = localizedTexts({
   unused:

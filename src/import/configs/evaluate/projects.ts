@@ -1,5 +1,5 @@
 import type { GivenConfig } from '../facts.ts';
-import type { FollowedProject } from './follow-playbooks.ts';
+import type { FollowedProject } from './simulate-playbooks.ts';
 import { hasKnownInstaller, looksLikePlaybook } from './playbook-file.ts';
 
 /**
@@ -10,5 +10,5 @@ export async function simulateAnsibleProjects(
   files: readonly GivenConfig[],
 ): Promise<FollowedProject[]> {
   if (!files.some(looksLikePlaybook) || hasKnownInstaller(files)) return [];
-  return (await import('./follow-playbooks.ts')).simulatePlaybooks(files);
+  return (await import('./simulate-playbooks.ts')).simulatePlaybooks(files);
 }

@@ -3,7 +3,7 @@ import { localizedTexts } from '../../../design/model/message.ts';
 import { toHostReference, isLoopback, readAddressPort } from '../text/address-port.ts';
 import type { HostReference } from '../facts.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
-import { passThroughKubeadmFields } from './kept-fields.ts';
+import { passThroughKubeadmFields } from './pass-through-kubeadm-fields.ts';
 import { extraArgs, readPort } from './kubernetes-values.ts';
 import { hostOfPath } from '../text/host-of-path.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';

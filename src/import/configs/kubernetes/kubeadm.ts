@@ -4,7 +4,7 @@ import type { ConfigReader, Fact } from '../facts.ts';
 import { readClusterConfiguration } from './kubeadm-cluster.ts';
 import type { KubeadmContext } from './kubeadm-context.ts';
 import { readClusterStatus, readInitOrJoinConfig } from './kubeadm-node.ts';
-import { passThroughKubeadmFields } from './kept-fields.ts';
+import { passThroughKubeadmFields } from './pass-through-kubeadm-fields.ts';
 import { FileNotes } from '../text/notes.ts';
 import { extractYamlHeredocs } from '../text/shell-text.ts';
 import { unrenderedTemplateError } from '../text/template.ts';

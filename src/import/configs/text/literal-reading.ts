@@ -8,7 +8,7 @@ import {
   isUnrenderedTemplateError,
   unrenderedTemplateError,
 } from './template.ts';
-import { unsetVariableNotes } from './open-variables.ts';
+import { unsetVariableNotes } from './unset-variable-notes.ts';
 
 /**
  * The text that replaces a {@link hole} before a reader parses the file. Readers treat it as a

@@ -13,7 +13,10 @@ import {
 } from 'yaml';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
 import { looksLikeJson, maxYamlLength } from '../../../design/persistence/decode-text.ts';
-import { sourcePositionTree, type SourceNode } from '../../../design/persistence/source-tree.ts';
+import {
+  sourcePositionTree,
+  type SourceNode,
+} from '../../../design/persistence/source-position-tree.ts';
 import { yamlDeeperThan } from '../../../design/persistence/yaml-depth.ts';
 import type { FileNotes } from './notes.ts';
 import { replaceNoBreakSpaces } from './odd-blanks.ts';

@@ -15,7 +15,7 @@ import { saveFile } from '../../platform/files.ts';
 import { runJob } from '../../platform/jobs/client.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import { copyDocument } from '../../platform/react/copy-document.ts';
-import { copyLinkOrEmbedCode } from '../../platform/react/copy-shared.ts';
+import { copyLinkOrEmbedCode } from '../../platform/react/copy-link-or-embed-code.ts';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import type { VersionStorage } from '../../platform/version-storage.ts';
 import { printPage } from '../printing.ts';
@@ -101,7 +101,7 @@ function downloadBundle({ document, session }: Workspace, versions: VersionStora
       set({ panel: 'files' });
       return;
     }
-    await import('../../platform/keep-export.ts')
+    await import('../../platform/save-export-as-version.ts')
       .then(({ saveExportAsVersion }) => saveExportAsVersion(versions, designId, topology))
       .catch(() => notify('warning', message(texts.notKept)));
   });

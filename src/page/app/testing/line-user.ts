@@ -11,7 +11,7 @@ import { addPaletteItem, markHostsAutoPlaced } from '../../platform/react/additi
 import { topologyIndex } from '../../platform/react/workspace.tsx';
 import type { Assessment, ExplainedDiagnostic } from '../../store/assessment.ts';
 import { createDocumentStore } from '../../store/document-store.ts';
-import { verdictLineButtons, type LineButtons } from '../../store/line-buttons.ts';
+import { verdictLineButtons, type LineButtons } from '../../store/verdict-line-buttons.ts';
 import { paletteKind, paletteItems, type DropPlace } from '../../store/place-item.ts';
 import { createSessionStore, type PaletteItem } from '../../store/session-store.ts';
 import { isUnfinished } from '../../../design/graph/sketch.ts';

@@ -23,7 +23,7 @@ import { testIds } from '../../ui/test-ids.ts';
 import styles from './analysis.module.css';
 import { Assumptions } from './assumptions.tsx';
 import { BestChange } from './best-change.tsx';
-import { DowntimeCauseTable } from './causes.tsx';
+import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { texts } from './texts.ts';
 
 /** The downtime of the API by cause, and the assumptions behind it. */

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { NextChange } from '../../../verdict/advice/next-changes.ts';
-import { damagedClusterNotice } from '../../../verdict/advice/repair-first.ts';
+import { damagedClusterNotice } from '../../../verdict/advice/damaged-cluster-notice.ts';
 import { downtimeText } from '../../../verdict/analysis/exact/availability-text.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useJob } from '../../platform/react/use-job.ts';

@@ -11,7 +11,7 @@ import { simulationWithFailure } from '../../store/simulation.ts';
 import type { MenuItem } from '../../ui/menu-items.tsx';
 import { elementOfLine } from './scene/links.ts';
 import type { Scene } from './scene/use-scene.ts';
-import { useAddMenuItems } from './use-additions.ts';
+import { useAddMenuItems } from './use-add-menu-items.ts';
 import { texts } from './texts.ts';
 
 /** The most links in the submenu. More would make it longer than the page. */

@@ -11,7 +11,7 @@ import { addedElementId } from '../../store/place-item.ts';
 import { applyAddition } from '../../store/plan-addition.ts';
 import type { PaletteChoice } from '../../store/session-store.ts';
 import { clearDrag, type CanvasUiStore } from './canvas-ui.ts';
-import { draggedCardOf, type HeldCard } from './interaction/held-card.ts';
+import { draggedCardOf, type HeldCard } from './interaction/dragged-card-of.ts';
 import { paletteDropHint } from './interaction/hint.ts';
 import { paletteDropSpot, spotTarget, toDropPlace, type DropSpot } from './interaction/spot.ts';
 import { fullRowBounds } from './interaction/table-move.ts';

@@ -8,7 +8,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Failure } from '../../ui/failure.tsx';
 import { TextField } from '../../ui/text-field.tsx';
-import { suggestVersionName } from './suggest-name.ts';
+import { suggestVersionName } from './suggest-version-name.ts';
 import { longest, useVersions, type Versions } from './use-versions.ts';
 import styles from './changes.module.css';
 import { texts } from './texts.ts';

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { Topology } from '../../../design/model/topology.ts';
 import { newVersion } from '../../platform/new-version.ts';
-import { useDateTimeFormat } from '../../platform/react/use-time.ts';
+import { useDateTimeFormat } from '../../platform/react/use-date-time-format.ts';
 import { useDocument, useText } from '../../platform/react/workspace.tsx';
 import { storageErrorMessage } from '../../platform/storage-fault.ts';
 import {

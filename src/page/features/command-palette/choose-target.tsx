@@ -15,8 +15,8 @@ import type { IconComponent } from '../../ui/icon.ts';
 import { SearchList, type SearchListItem } from '../../ui/search-list.tsx';
 import styles from './command-palette.module.css';
 import { searchableElements, findElements } from './element-entries.ts';
-import { toSearchListItem } from './found-item.ts';
-import { SearchKeyHints } from './walk-keys.tsx';
+import { toSearchListItem } from './to-search-list-item.ts';
+import { SearchKeyHints } from './search-key-hints.tsx';
 import { texts } from './texts.ts';
 
 /** Maximum number of targets. The user can filter by typing. */

@@ -4,7 +4,7 @@ import { translate } from '../../../locales/text-table.ts';
 import { actionTexts } from '../../platform/react/action-texts.ts';
 import type { ActionId } from '../../platform/react/actions.tsx';
 import { findActions } from './find-actions.ts';
-import { findGlossaryTerms } from './find-terms.ts';
+import { findGlossaryTerms } from './find-glossary-terms.ts';
 import { actionSearchTerms } from './other-words.ts';
 
 const entries = (Object.keys(actionTexts.actions) as ActionId[]).map((id) => {

@@ -2,7 +2,7 @@ import { hasContent } from '../../../design/model/has-content.ts';
 import { message, type Language } from '../../../design/model/message.ts';
 import { heading, type Block } from '../../../report/blocks/block.ts';
 import { renderTextSpans, type Inline } from '../../../report/blocks/inline.ts';
-import { designSummaryPage } from '../../../report/design-page.ts';
+import { designSummaryPage } from '../../../report/design-summary-page.ts';
 import type { SvgElement } from '../../../format/svg-element.ts';
 import { documentFooterOf } from '../../platform/formatted-design.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';

@@ -9,7 +9,7 @@ import { FullWindow } from '../../ui/full-window.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { SuggestedDesignList } from './answer.tsx';
 import styles from './goal.module.css';
-import { ImpossibleGoalNotice } from './no-design.tsx';
+import { ImpossibleGoalNotice } from './impossible-goal-notice.tsx';
 import { GoalQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
 

@@ -10,13 +10,13 @@ import { Chip, Chips, ChoiceChips } from '../../ui/chips.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { NumberField } from '../../ui/number-field.tsx';
 import styles from './goal.module.css';
-import { AdvancedGoalQuestions } from './more-limits.tsx';
+import { AdvancedGoalQuestions } from './advanced-goal-questions.tsx';
 import { NetworkQuestions } from './network-questions.tsx';
-import { ExistingHostsField } from './own-hosts.tsx';
+import { ExistingHostsField } from './existing-hosts-field.tsx';
 import { GoalQuestion, useZoneNouns, type QuestionProps } from './question.tsx';
 import { RegionLatencyFields } from './round-trip.tsx';
 import { texts } from './texts.ts';
-import { ZoneNameFields } from './zone-names.tsx';
+import { ZoneNameFields } from './zone-name-fields.tsx';
 
 /** The form for the goal. Each change recomputes the designs, so there is no submit button. */
 export function GoalQuestions({ goal, onChange }: QuestionProps): ReactElement {

@@ -7,7 +7,7 @@ import { useTexts } from '../../platform/react/use-texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { ReaderDialog } from '../../ui/reader-dialog.tsx';
-import { searchGlossary } from './search-terms.ts';
+import { searchGlossary } from './search-glossary.ts';
 import { TermIcon } from './term-icon.tsx';
 import { TermPage } from './term-page.tsx';
 import { texts } from './texts.ts';

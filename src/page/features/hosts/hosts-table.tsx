@@ -23,7 +23,7 @@ import { Menu, MenuEntries } from '../../ui/menu.tsx';
 import { columnWidths, shownLocationKinds } from './columns.ts';
 import { HostRowView } from './host-row.tsx';
 import styles from './hosts.module.css';
-import { CellErrorRows } from './reasons.tsx';
+import { CellErrorRows } from './cell-error-rows.tsx';
 import type { ClusterRow, HostRow } from './rows.ts';
 import { useHostsTable } from './table-context.ts';
 import { TextCell } from './text-cell.tsx';

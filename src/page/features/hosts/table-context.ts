@@ -1,7 +1,7 @@
 import { createContext, use } from 'react';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
 import type { HostsTableCell } from './rows.ts';
-import type { Caret } from './use-caret.ts';
+import type { Caret } from './use-cell-focus.ts';
 
 /** What all cells share. */
 export interface HostsTableState {

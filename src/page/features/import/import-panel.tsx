@@ -12,7 +12,7 @@ import { Select } from '../../ui/select.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import { Disagreements, useOpenDisagreements } from './disagreements.tsx';
 import styles from './import.module.css';
-import { importedKindLabel } from './reading-name.ts';
+import { importedKindLabel } from './imported-kind-label.ts';
 import { ShapeList } from './shape-list.tsx';
 import { openImportResult } from './show-reading.ts';
 import { texts } from './texts.ts';

@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { SegmentedControl } from '../../ui/segmented-control.tsx';
 import styles from './import.module.css';
-import { importedKindLabel } from './reading-name.ts';
+import { importedKindLabel } from './imported-kind-label.ts';
 import { texts } from './texts.ts';
 
 const pageSize = 150;

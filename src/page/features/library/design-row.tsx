@@ -7,7 +7,7 @@ import { DesignPicture } from '../../platform/react/design-picture.tsx';
 import type { StoredDesign } from '../../platform/stored-design.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useStoredDesign } from '../../platform/react/use-stored-design.ts';
-import { useDateTimeFormat } from '../../platform/react/use-time.ts';
+import { useDateTimeFormat } from '../../platform/react/use-date-time-format.ts';
 import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';

@@ -9,7 +9,7 @@ import { useSession, useText, useWorkspace } from '../../platform/react/workspac
 import { readStoredDesign, type StoredDesign } from '../../platform/stored-design.ts';
 import type { VersionStorage } from '../../platform/version-storage.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { unusedCopyName } from './copy-name.ts';
+import { unusedCopyName } from './unused-copy-name.ts';
 import { texts } from './texts.ts';
 
 const rescuedText: Localized = {
@@ -125,7 +125,8 @@ export function useLibrary(
     },
     rescue(design) {
       runAndReport(async () => {
-        const { recoverDamagedDesign } = await import('../../../design/persistence/rescue-text.ts');
+        const { recoverDamagedDesign } =
+          await import('../../../design/persistence/recover-damaged-design.ts');
         const rescued = recoverDamagedDesign(design.text);
         if (rescued === undefined)
           return { tone: 'error', text: t('notRescued', nameData(design)) };

@@ -15,7 +15,7 @@ import { Tooltip } from '../../ui/tooltip.tsx';
 import { shownPaletteGroups } from './palette-items.ts';
 import styles from './palette.module.css';
 import { texts } from './texts.ts';
-import { usePaletteEntryDrag } from './use-drag-out.ts';
+import { usePaletteEntryDrag } from './use-palette-entry-drag.ts';
 
 /** Everything that can be drawn. Drag an entry to the canvas, or click it to add it immediately. */
 export function Palette(): ReactElement {

@@ -4,7 +4,7 @@ import { svgMarkup } from '../../../format/svg-element.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { renderMessage, type Language, type Message } from '../../../design/model/message.ts';
 import { slidePicture } from '../../../picture/slides/slide-picture.ts';
-import type { ToldSlide } from '../../../picture/slides/tell-slide.ts';
+import type { ToldSlide } from '../../../picture/slides/simulate-slide.ts';
 import { pictureColours } from '../../../picture/drawn/colours.ts';
 import { svgToPng } from '../../platform/svg-to-png.ts';
 

@@ -11,7 +11,7 @@ import {
 import { useEffect, useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { svgMarkup } from '../../../format/svg-element.ts';
 import { drawDesignForSlide } from '../../../picture/slides/slide-picture.ts';
-import type { ToldSlide } from '../../../picture/slides/tell-slide.ts';
+import type { ToldSlide } from '../../../picture/slides/simulate-slide.ts';
 import { pictureColours } from '../../../picture/drawn/colours.ts';
 import { useTheme } from '../../platform/react/theme.ts';
 import {

@@ -5,7 +5,7 @@ import {
   slidesToShow,
   type Slide,
 } from '../../../picture/slides/slides.ts';
-import { simulateSlide, type ToldSlide } from '../../../picture/slides/tell-slide.ts';
+import { simulateSlide, type ToldSlide } from '../../../picture/slides/simulate-slide.ts';
 import { useEdit } from '../../platform/react/edit.ts';
 import { useSession, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { dialogData } from '../../store/open-dialog.ts';

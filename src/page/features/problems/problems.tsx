@@ -14,8 +14,8 @@ import { cx } from '../../ui/cx.ts';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { Spinner } from '../../ui/spinner.tsx';
-import { ProblemFilters } from './filters.tsx';
-import { NotImportedList } from './left-out-list.tsx';
+import { ProblemFilters } from './problem-filters.tsx';
+import { NotImportedList } from './not-imported-list.tsx';
 import {
   groupDiagnostics,
   isShownInSettingsOnly,
@@ -28,7 +28,7 @@ import { ProblemList } from './problem-list.tsx';
 import styles from './problems.module.css';
 import { OpenQuestions } from './questions.tsx';
 import { texts } from './texts.ts';
-import { useRevealRequestedProblem } from './use-asked-problem.ts';
+import { useRevealRequestedProblem } from './use-reveal-requested-problem.ts';
 
 /** The most problems that are listed without group headings. */
 const few = 5;

@@ -8,7 +8,7 @@ import { EarlierTexts } from '../../../design/working-copy/earlier-texts.ts';
 import type { DocumentStore } from '../../store/document-store.ts';
 import type { DiskState } from '../../store/session-store.ts';
 import { compareInWorker, mergedWithFile } from './compare-file.ts';
-import { diskErrorMessage } from './disk-fault.ts';
+import { diskErrorMessage } from './disk-error-message.ts';
 import type { DiskFile, DiskFileStorage } from './disk-file-storage.ts';
 import {
   isDomException,

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { DrawnOptions } from '../../../picture/files/drawn/drawn-job.ts';
+import type { DrawnOptions } from '../../../picture/files/drawn/prepare-picture-export.ts';
 import { runSimulation } from './run-simulation.ts';
 import { useLanguage, usePreferences, useSession, useTopologyIndex } from './workspace.tsx';
 import { simulationIn } from '../../store/mode.ts';

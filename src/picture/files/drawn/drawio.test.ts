@@ -7,7 +7,7 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { writeDrawio } from './drawio.ts';
-import { preparePictureExport } from './drawn-job.ts';
+import { preparePictureExport } from './prepare-picture-export.ts';
 
 function cellsOf(design: Topology) {
   const job = preparePictureExport(

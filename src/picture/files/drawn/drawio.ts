@@ -22,7 +22,7 @@ import {
   type Row,
 } from '../../drawn/table.ts';
 import { lightOrDark } from '../draw-svg.ts';
-import type { DrawnJob } from './drawn-job.ts';
+import type { DrawnJob } from './prepare-picture-export.ts';
 import { characterOfBadgePath } from '../../drawn/draw-head.ts';
 
 const notesLayer: Localized = { en: 'Title and legend' };

@@ -4,7 +4,7 @@ import { asciidocImage } from '../../../format/asciidoc.ts';
 import { hugoFigure } from '../../../format/hugo.ts';
 import { markdownImage } from '../../../format/markdown.ts';
 import type { FormatId } from '../doc-format.ts';
-import type { DrawnJob } from './drawn-job.ts';
+import type { DrawnJob } from './prepare-picture-export.ts';
 
 const texts = localizedTexts({ sentence: '{one}.' });
 

@@ -4,7 +4,7 @@ import { quickPainter } from '../../../testing/doc-job.ts';
 import { pictureBoundingBoxes } from '../../../testing/picture-shapes.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { writeDrawio } from './drawio.ts';
-import { preparePictureExport } from './drawn-job.ts';
+import { preparePictureExport } from './prepare-picture-export.ts';
 
 const pictureJobOf = (builder: TopologyBuilder, addresses = true) =>
   preparePictureExport(

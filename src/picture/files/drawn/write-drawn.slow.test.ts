@@ -8,7 +8,11 @@ import { readPictureFile } from '../../../import/open/picture-file.ts';
 import { parseSvg } from '../../../format/svg-tree.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { readFont } from '../pdf/font-reader.ts';
-import { preparePictureExport, type DrawnJob, type DrawnOptions } from './drawn-job.ts';
+import {
+  preparePictureExport,
+  type DrawnJob,
+  type DrawnOptions,
+} from './prepare-picture-export.ts';
 import { drawnFormats, exportPictureAs } from './write-drawn.ts';
 
 const pictureJobOf = (design: Topology, options: Partial<DrawnOptions> = {}): DrawnJob =>

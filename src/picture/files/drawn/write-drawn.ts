@@ -14,7 +14,7 @@ import { htmlPage } from '../html-page.ts';
 import { writePdf } from '../pdf/write-pdf.ts';
 import { pixelScale } from '../pixel-scale.ts';
 import { writeDrawio } from './drawio.ts';
-import type { DrawnJob } from './drawn-job.ts';
+import type { DrawnJob } from './prepare-picture-export.ts';
 
 /** Formats that contain the picture. */
 export const drawnFormats = ['svg', 'png', 'pdf', 'html', 'drawio'] as const;

@@ -6,7 +6,7 @@ import type { Topology } from '../../../design/model/topology.ts';
 import { analyseExactly } from './analyse.ts';
 import { availabilityOf } from './availability.ts';
 import { downtimeNotes } from './downtime-notes.ts';
-import { importanceWithoutRegion } from './own-importance.ts';
+import { importanceWithoutRegion } from './importance-without-region.ts';
 
 const design = templateById('stacked-3-zones')!.build();
 const withoutRegion: Topology = {

@@ -15,7 +15,7 @@ import { interruptionsBetween } from './explain/interruptions.ts';
 import { nameListMessage } from './explain/names.ts';
 import { describeNodesWithoutApi } from './explain/node-proxies.ts';
 import { recoveryDelays } from './explain/recoveries.ts';
-import { describePartitionSide } from './explain/side-location.ts';
+import { describePartitionSide } from './explain/describe-partition-side.ts';
 import { Situation } from './explain/situation.ts';
 import type { ScenarioReport, ScenarioOutcome, SideOutcome } from './scenario-report.ts';
 import { scenarioAfter } from './scenario-steps.ts';

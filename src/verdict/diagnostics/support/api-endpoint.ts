@@ -1,4 +1,4 @@
-import { derivedSharedApiHost } from '../../../design/site/shared-endpoint.ts';
+import { derivedSharedApiHost } from '../../../design/site/derived-shared-api-host.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import type { RuleFix } from '../rule.ts';
 

@@ -7,7 +7,7 @@ import { isDevice } from '../../../../design/model/devices.ts';
 import type { DropPlace } from '../../../store/place-item.ts';
 import type { PaletteChoice } from '../../../store/session-store.ts';
 import { noteOwnerAt } from '../notes/note-owner.ts';
-import { parentAfterDrag } from './domain-among.ts';
+import { parentAfterDrag } from './parent-after-drag.ts';
 
 /** The host and failure domain at a point, which a shape can be dropped into. */
 export interface DropSpot {

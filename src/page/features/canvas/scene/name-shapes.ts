@@ -1,5 +1,5 @@
 import type { CanvasNode } from './node-types.ts';
-import { memoizeByDependencies } from './remember-by-facts.ts';
+import { memoizeByDependencies } from './memoize-by-dependencies.ts';
 import type { Say } from './use-shape-descriptions.ts';
 
 /** Adds accessible names to shapes. Unchanged shapes keep their objects. */

@@ -2,7 +2,7 @@ import { useCallback, useMemo, useState } from 'react';
 import { withDeviceCards } from '../../../../design/graph/device-cards.ts';
 import { isUnfinished } from '../../../../design/graph/sketch.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
-import { sceneOfConfigFaults } from '../../../../verdict/analysis/scenario/scene-at-rest.ts';
+import { sceneOfConfigFaults } from '../../../../verdict/analysis/scenario/scene-of-config-faults.ts';
 import type { Diagnostic } from '../../../../verdict/diagnostics/diagnostic.ts';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import { relatedElementIds } from '../../../../design/graph/related.ts';

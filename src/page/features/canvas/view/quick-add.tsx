@@ -8,7 +8,7 @@ import { MenuAt } from '../../../ui/menu.tsx';
 import { focusShape } from '../focus-shape.ts';
 import { paletteDropSpot, toDropPlace } from '../interaction/spot.ts';
 import type { Scene } from '../scene/use-scene.ts';
-import { useAddMenuItems } from '../use-additions.ts';
+import { useAddMenuItems } from '../use-add-menu-items.ts';
 import { focusedShapeId } from '../use-canvas-keys.ts';
 import { texts } from '../texts.ts';
 

@@ -14,7 +14,7 @@ import { verbatim } from '../../../../design/model/message.ts';
 import { cx } from '../../../ui/cx.ts';
 import type { StackNode } from '../scene/node-types.ts';
 import { texts } from '../texts.ts';
-import { ShapeBadges } from './shape-marks.tsx';
+import { ShapeBadges } from './shape-badges.tsx';
 import { useShapeDataAttributes } from './shape-parts.tsx';
 import styles from './shapes.module.css';
 

@@ -1,5 +1,5 @@
 import { useMemo, type ReactElement } from 'react';
-import { withDesignName } from '../../../../design/model/named-as.ts';
+import { withDesignName } from '../../../../design/model/with-design-name.ts';
 import { templateById, templates } from '../../../../design/model/templates/registry.ts';
 import { useAction } from '../../../platform/react/actions.tsx';
 import { DesignPicture } from '../../../platform/react/design-picture.tsx';

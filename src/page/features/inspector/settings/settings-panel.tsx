@@ -22,7 +22,7 @@ import { elementDiagnostics } from '../element-diagnostics.ts';
 import { Section } from '../parts.tsx';
 import { PropertyField } from '../property-section.tsx';
 import { visibleProperties, useSettingsSubject, type FormSubject } from '../subject.ts';
-import { useFocusRequestedSetting } from '../use-asked-setting.ts';
+import { useFocusRequestedSetting } from '../use-focus-requested-setting.ts';
 import { settingGroups, settingFolds, type SettingKey } from './layout.ts';
 import styles from './settings.module.css';
 import { SurvivalGoalSelect, SubnetList, CommonRoundTripField } from './short-forms.tsx';

@@ -26,7 +26,7 @@ import { leaseTakeoverTime } from './lease.ts';
 import { nameListMessage } from './names.ts';
 import { nodeProxyDelays } from './node-proxies.ts';
 import type { Situation } from './situation.ts';
-import { awsZoneInterruptions } from './zone-addresses.ts';
+import { awsZoneInterruptions } from './aws-zone-interruptions.ts';
 import { dnsFailoverDelays } from './dns-names.ts';
 import { installedEtcdAccess } from '../../../../design/graph/embedded-etcd.ts';
 

@@ -1,4 +1,4 @@
-import { rejectedReadyzChecks } from '../../../conditions/rejected-checks.ts';
+import { rejectedReadyzChecks } from '../../../conditions/rejected-readyz-checks.ts';
 import { withoutOption } from '../../support/cluster-options.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 

@@ -1,0 +1,41 @@
+import { localizedTexts, message } from '../../../design/model/message.ts';
+import { writeClipboard } from '../clipboard.ts';
+import type { Workspace } from './workspace.tsx';
+
+const texts = localizedTexts({
+  link: 'Link copied. It contains the whole design, and no server stores it.',
+  embed: 'Embed code copied. It does not follow later changes of the design.',
+  long: 'Link copied ({length} characters). Some chat and mail programs cut links after 2,000. Test the link where you paste it, or send the topology file.',
+  linkOnlyHere:
+    'Link copied. It works only on this computer, where Quorate runs. Send others the topology file or a picture.',
+});
+
+/** Copies the link to the design, or the code that embeds it. Call it directly in a handler. */
+export async function copyLinkOrEmbedCode(
+  { document, session }: Workspace,
+  what: 'link' | 'embed',
+): Promise<void> {
+  const { notify, set } = session.getState();
+  const making = import('../share-link-or-embed-code.ts').then(({ shareLinkOrEmbedCode }) =>
+    shareLinkOrEmbedCode(document.getState().topology, what),
+  );
+  const isCopied = await writeClipboard(
+    making.then((made) => (made.ok ? made.text : Promise.reject(new Error(made.reason)))),
+  ).then(
+    () => true,
+    () => false,
+  );
+  const made = await making;
+  if (!made.ok) {
+    notify('error', made.message);
+    if (made.reason === 'secret') set({ dialog: null, panel: 'problems' });
+  } else if (!isCopied) {
+    set({ dialog: { id: 'copy-by-hand', text: made.text } });
+  } else if (made.isOnlyHere) {
+    notify('warning', message(texts.linkOnlyHere));
+  } else if (made.long && what === 'link') {
+    notify('warning', message(texts.long, { length: made.text.length }));
+  } else {
+    notify('ok', message(texts[what]));
+  }
+}

@@ -1,0 +1,18 @@
+import type { Topology } from '../../design/model/topology.ts';
+import { embedIframeHtml } from '../../design/share/embed-iframe-html.ts';
+import { isLocalOnlyUrl } from '../../design/share/own-computer.ts';
+import { shareLink } from '../../design/share/share-link.ts';
+import { folderAddress, pageAddress } from './page-address.ts';
+
+/** The link to a design or the code that embeds it, or why there is none. */
+export function shareLinkOrEmbedCode(topology: Topology, what: 'link' | 'embed') {
+  const link = shareLink(topology, pageAddress());
+  if (!link.ok) return link;
+  const { url } = link;
+  const word = url.slice(url.indexOf('#') + 1);
+  const text =
+    what === 'link'
+      ? url
+      : embedIframeHtml({ base: folderAddress(), word, name: topology.metadata.name });
+  return { ...link, text, isOnlyHere: isLocalOnlyUrl(url) };
+}

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { renderMessage, verbatim } from '../../design/model/message.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { deletedHostsMessage } from './deleted-hosts-message.ts';
+import { createDocumentStore } from './document-store.ts';
+
+it('names the hosts that go with a zone, and says nothing of undo or of another design', () => {
+  const store = createDocumentStore('a', topology().zones(2).stacked(3).build());
+  const said: string[] = [];
+  store.subscribe((now, was) => {
+    const deleted = deletedHostsMessage(was, now);
+    if (deleted !== undefined) said.push(renderMessage(deleted, 'en'));
+  });
+  store.getState().dispatch({ type: 'add-host' });
+  store.getState().undo();
+  store.getState().dispatch({ type: 'remove', ids: ['zone-a'], contents: true });
+  store.getState().open('b', topology().build());
+  expect(said).toEqual(['Deleted hosts master-1 and master-3.']);
+});
+
+it('names many hosts as a range, and the masters that the same edit adds', () => {
+  const store = createDocumentStore('a', topology().stacked(1).workers(5).build());
+  const was = store.getState();
+  was.dispatch({
+    type: 'restore-version',
+    label: verbatim('Edit'),
+    topology: topology().stacked(3).build(),
+  });
+  expect(renderMessage(deletedHostsMessage(was, store.getState())!, 'en')).toBe(
+    'Deleted 5 hosts (worker-1 … worker-5). Added 2 masters on master-2, master-3.',
+  );
+});
