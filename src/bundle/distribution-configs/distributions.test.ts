@@ -32,6 +32,15 @@ it.each([
   ).toBe(servers);
 });
 
+it.each(['k3s', 'rke2'] as const)(
+  'lets a worker of %s join with the token for agents',
+  (installer) => {
+    expect(bundleOf({ installer })(`worker-1/etc/rancher/${installer}/config.yaml`)).toMatch(
+      /^token-file: .*\/agent-token$/m,
+    );
+  },
+);
+
 it('keeps the files of a node out of the script of its load balancer', () => {
   const file = bundleOf({ installer: 'k3s', front: 'on masters' });
   expect(file('install.sh')).toContain('haproxy');
