@@ -62,8 +62,8 @@ try {
   const open = [...pendingTranslationTasks(files, code)];
   await server.ssrLoadModule('/src/testing/load-texts.ts');
   const { rules } = await server.ssrLoadModule('/src/verdict/diagnostics/registry.ts');
-  const { ruleLists } = await server.ssrLoadModule('/src/help/rule-pages/files.ts');
-  for (const [file, text] of ruleLists(rules)) {
+  const { ruleIndexFiles } = await server.ssrLoadModule('/src/help/rule-pages/files.ts');
+  for (const [file, text] of ruleIndexFiles(rules)) {
     const target = path.join(ROOT, file);
     if (existsSync(target) && readFileSync(target, 'utf8') === text) continue;
     if (checks) open.push(`update: ${file}`);

@@ -37,7 +37,7 @@ export function withNodeVersionsOf(components: readonly Component[], other: Topo
 }
 
 /**
- * Returns a note if one design has `1.34` and the other a patch release such as `1.34.2`. Neither
+ * Returns a note if one design has `1.28` and the other a patch release such as `1.28.2`. Neither
  * counts as newer, so the plan has no upgrade.
  */
 export function missingPatchVersionNotes(from: Cluster, to: Cluster): Message[] {

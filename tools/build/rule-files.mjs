@@ -48,14 +48,14 @@ export async function generateFiles() {
       .sort();
     await server.ssrLoadModule('/src/testing/load-texts.ts');
     for (const file of tests) await server.ssrLoadModule(`/${RULES}/${file}`);
-    const { collectedTables } = await server.ssrLoadModule('/src/testing/rule-cases.ts');
+    const { collectedRuleTests } = await server.ssrLoadModule('/src/testing/rule-cases.ts');
     const { rules } = await server.ssrLoadModule('/src/verdict/diagnostics/registry.ts');
-    const { ruleFiles } = await server.ssrLoadModule('/src/help/rule-pages/files.ts');
+    const { ruleHelpFiles } = await server.ssrLoadModule('/src/help/rule-pages/files.ts');
     const { jsonSchemaPath, topologyJsonSchemaText } = await server.ssrLoadModule(
       '/src/design/model/json-schema.ts',
     );
     return {
-      ...ruleFiles(collectedTables(rules)),
+      ...ruleHelpFiles(collectedRuleTests(rules)),
       schema: [jsonSchemaPath, topologyJsonSchemaText()],
     };
   } finally {

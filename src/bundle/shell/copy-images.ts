@@ -3,7 +3,7 @@ import { inlineCode } from '../../report/blocks/inline.ts';
 import { byHand, type StepText } from './step.ts';
 
 /**
- * Formats a version for kubeadm: `1.34.2` becomes `v1.34.2`, and `1.34` becomes `stable-1.34`, the
+ * Formats a version for kubeadm: `1.28.2` becomes `v1.28.2`, and `1.28` becomes `stable-1.28`, the
  * newest patch release.
  */
 function kubeadmVersionArgument(release: string): string {

@@ -89,9 +89,9 @@ export function onEveryWorker(master: SiteHost, remote: string): string {
 
 /** A Kubernetes version as the package repositories name it. */
 export function packageVersionOf(release: string): {
-  /** The minor version for the repository's URL, such as `1.34`. */
+  /** The minor version for the repository's URL, such as `1.28`. */
   readonly minor: string;
-  /** A pattern for the package version, such as `1.34.2-*`. */
+  /** A pattern for the package version, such as `1.28.2-*`. */
   readonly version: string;
 } {
   const [major, middle, patch] = release.split('.');

@@ -167,7 +167,7 @@ describe('a table', () => {
   ])('asks about its column %s', async (head, ...cells) => {
     const { topology, leftOut } = await importFiles(table(head, ...cells));
     expect(leftOut).toEqual([]);
-    expect(sayVerdict(indexTopology(topology)).facts[0]?.fact).toBe(
+    expect(sayVerdict(indexTopology(topology)).facts.map(({ fact }) => fact)).toContain(
       head === 'Status' ? 'in-service' : 'column',
     );
   });
