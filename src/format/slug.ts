@@ -33,7 +33,7 @@ export function hostnameSlug(text: string, fallback: string): string {
  * Prefixes the role if only digits would remain in the host name: a worker `节点1` becomes
  * `worker-1`.
  */
-export function prefixRoleIfNumeric(text: string, role: string): string {
+export function roleNameIfNonLatin(text: string, role: string): string {
   const slug = hostnameSlug(text, role);
   return /\p{L}/u.test(text) && !/[a-z]/.test(slug) ? `${role}-${slug}` : text;
 }

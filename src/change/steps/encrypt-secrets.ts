@@ -43,7 +43,7 @@ export function decryptSecrets(draft: PlanDraft, { from }: KeyChange): void {
     kind: 'decrypt-secrets',
     title: message({ en: 'Store Secrets without encryption' }),
     hosts: masters.map(({ host }) => host.id),
-    away: rollingRestartFailures(masters),
+    away: oneMasterDownScenarios(masters),
     run: [
       stepText({
         en: 'The next steps take the keys away. Secrets that are still encrypted then would be lost. So all of them are written again in plain text first.',
@@ -114,7 +114,7 @@ export function encryptSecrets(draft: PlanDraft, { to }: KeyChange): void {
     kind: 'encrypt-secrets',
     title: message({ en: 'Encrypt all Secrets' }),
     hosts: masters.map(({ host }) => host.id),
-    ...(isOwn && { away: rollingRestartFailures(masters) }),
+    ...(isOwn && { away: oneMasterDownScenarios(masters) }),
     run: [
       stepText({
         en: 'The API servers encrypt only what they write. So every Secret is written again.',
@@ -164,7 +164,7 @@ function secretStorageChecks(draft: PlanDraft, words: string): PlanItem[] {
   ];
 }
 
-function rollingRestartFailures(masters: readonly SiteHost[]): string[][] {
+function oneMasterDownScenarios(masters: readonly SiteHost[]): string[][] {
   return masters.flatMap(({ controlPlane }) =>
     controlPlane === undefined ? [] : [[controlPlane.id]],
   );

@@ -180,7 +180,7 @@ export function scenarioJson(
     ...partitionSideJson(index, worstPartitionSide(report), language),
     heldTwice: report.heldTwice.map((id) => printedName(index, id)),
     condition: conditionJson(index, language),
-    assumes: other === undefined ? null : optimisticResultJson(other, language),
+    assumes: other === undefined ? null : resultUnderAssumptionsJson(other, language),
     ...(report.sides.length > 1 && {
       sides: report.sides.map((side) => ({
         hosts: side.state.hosts.map((id) => printedName(index, id)),
@@ -203,7 +203,7 @@ export function scenarioJson(
   };
 }
 
-function optimisticResultJson({ report, ...dependence }: OtherResult, language: Language) {
+function resultUnderAssumptionsJson({ report, ...dependence }: OtherResult, language: Language) {
   const { state } = worstPartitionSide(report);
   return {
     ...assumedFactsJson(dependence, language),

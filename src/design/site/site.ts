@@ -3,7 +3,7 @@ import {
   hostnameSlug,
   identifierSlug,
   uniqueNames,
-  prefixRoleIfNumeric,
+  roleNameIfNonLatin,
 } from '../../format/slug.ts';
 import { nodeAddress, type TopologyIndex } from '../graph/topology-index.ts';
 import { canonicalIp, ipFamily, type IpFamily } from '../model/ip.ts';
@@ -62,7 +62,7 @@ function rolePrefixOf({ componentsOnHost }: TopologyIndex, host: string): string
 export const buildSite = memoizeWeak((index: TopologyIndex): Site => {
   const drawn = [...index.hosts.values()];
   const names = uniqueNames(
-    drawn.map(({ id, name }) => prefixRoleIfNumeric(name, rolePrefixOf(index, id))),
+    drawn.map(({ id, name }) => roleNameIfNonLatin(name, rolePrefixOf(index, id))),
     safeHostName,
   );
   const access = sshAccessOf(index.topology.cluster);

@@ -82,8 +82,8 @@ describe('collect.sh without a design', () => {
       'cp-b 10.0.0.22',
     ]);
     expect(design.components[0]).toMatchObject({ software: 'nginx', port: 8443 });
-    // keepalived uses eight characters, so these passwords are equal.
     expect(design.endpoints).toMatchObject([{ address: '10.0.0.10', check: 'load-balancer' }]);
+    // keepalived compares only the first eight characters, so the two passwords count as equal.
     expect(notes).not.toMatch(/auth_pass/);
   });
 

@@ -10,7 +10,7 @@ function soundDesign(): Topology {
   return topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
 }
 
-function sentenceOf(design: Topology): string {
+function verdictTextOf(design: Topology): string {
   const index = indexTopology(design);
   return printedVerdict(index);
 }
@@ -66,7 +66,7 @@ describe('the verdict counts what never works', () => {
   it.each(cases)('%s', (_, change, sentence) => {
     const design = soundDesign();
     change(design);
-    expect(sentenceOf(design)).toMatch(sentence);
+    expect(verdictTextOf(design)).toMatch(sentence);
   });
 });
 

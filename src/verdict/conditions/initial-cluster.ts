@@ -1,4 +1,4 @@
-import { hostnameSlug, prefixRoleIfNumeric } from '../../format/slug.ts';
+import { hostnameSlug, roleNameIfNonLatin } from '../../format/slug.ts';
 import { memberHosts } from '../../design/graph/etcd-hosts.ts';
 import { flowPorts } from '../../design/graph/flows.ts';
 import { nodeAddress, type TopologyIndex } from '../../design/graph/topology-index.ts';
@@ -44,7 +44,7 @@ function memberListProblems(index: TopologyIndex, cluster: EtcdCluster): Found[]
   const drawn = memberHosts(index, cluster).map(({ host, member, learner }) => ({
     name:
       cluster.placement === 'stacked'
-        ? hostnameSlug(prefixRoleIfNumeric(host.name, 'master'), 'host')
+        ? hostnameSlug(roleNameIfNonLatin(host.name, 'master'), 'host')
         : hostnameSlug(member.name, 'etcd'),
     learner,
     address: canonicalIp(nodeAddress(host) ?? ''),

@@ -1,4 +1,4 @@
-import { hostnameSlug, prefixRoleIfNumeric } from '../../../format/slug.ts';
+import { hostnameSlug, roleNameIfNonLatin } from '../../../format/slug.ts';
 import { isHostName } from '../../../design/model/host-name.ts';
 import type { KnownHost } from './known-hosts.ts';
 
@@ -26,7 +26,7 @@ export class HostNames {
     const wanted =
       given === undefined || isHostName(given)
         ? given
-        : hostnameSlug(prefixRoleIfNumeric(given, role), role);
+        : hostnameSlug(roleNameIfNonLatin(given, role), role);
     let name = wanted ?? `${role}-1`;
     for (let n = wanted === undefined ? 1 : 2; this.#used.has(name.toLowerCase()); n += 1) {
       name = `${wanted ?? role}-${n}`;

@@ -48,7 +48,7 @@ export function flattenLayers(
   const hosts = new LayerHosts(layers, earlier.nameEndings ?? [], before);
   const shapes = readLayeredShapes(flowchart, layers, hosts);
   const byId = new Map(layers.map((layer) => [layer.frame.id, layer]));
-  const shapesAt = (id: string): FlowchartVertex[] =>
+  const shapesOfEdgeEnd = (id: string): FlowchartVertex[] =>
     byId.get(id)?.shapes.flatMap((each) => shapes.get(each.id) ?? []) ?? [
       shapes.get(id) ?? { id, label: id, shape: 'rect', classes: [] },
     ];
@@ -66,7 +66,7 @@ export function flattenLayers(
       edges.push(
         ...expandLayerArrow(
           edge,
-          [shapesAt(edge.from), shapesAt(edge.to)],
+          [shapesOfEdgeEnd(edge.from), shapesOfEdgeEnd(edge.to)],
           hosts,
           to?.kind === 'etcd',
           onUnknown,
@@ -79,7 +79,9 @@ export function flattenLayers(
   const subgraphs = flowchart.subgraphs.flatMap((frame) => {
     const layer = byId.get(frame.id);
     if (layer === undefined) return frame;
-    return layer.kind === 'etcd' ? etcdClusterSubgraph(flowchart, frame, shapesAt(frame.id)) : [];
+    return layer.kind === 'etcd'
+      ? etcdClusterSubgraph(flowchart, frame, shapesOfEdgeEnd(frame.id))
+      : [];
   });
   const installer = installerInTitle(
     layers.find(({ kind }) => kind === 'control-plane')?.frame.title ?? '',
