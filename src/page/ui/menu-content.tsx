@@ -76,7 +76,8 @@ export function ButtonMenu({
   const onFocus = useFocusFirstItem(byKey);
   return (
     <DropdownMenu.Root modal={false} open={open} onOpenChange={(next) => !next && onClose()}>
-      <DropdownMenu.Trigger asChild>
+      {/* `key` reads `button` again at each opening, because a resize can replace that element. */}
+      <DropdownMenu.Trigger key={String(open)} asChild>
         <VirtualAnchor place={button} />
       </DropdownMenu.Trigger>
       <DropdownMenu.Portal>

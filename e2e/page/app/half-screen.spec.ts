@@ -1,0 +1,29 @@
+import { expect, test } from '../../support/fixtures.ts';
+
+const halfScreen = { width: 830, height: 800 };
+
+test('the menu opens below its button after the window has changed its width', async ({
+  designer,
+}) => {
+  const { page } = designer;
+  const button = page.getByRole('button', { name: 'Menu', exact: true });
+  const menu = page.getByRole('menu');
+  for (const size of [{ width: 1280, height: 720 }, halfScreen]) {
+    await page.setViewportSize(size);
+    await expect(button).toHaveText(size === halfScreen ? '' : 'Menu');
+    await button.press('Enter');
+    const { y, height } = (await button.boundingBox())!;
+    await expect.poll(async () => (await menu.boundingBox())?.y).toBeGreaterThan(y + height);
+    await page.keyboard.press('Escape');
+    await expect(button).toBeFocused();
+  }
+});
+
+test('the templates of the start page end above the next heading', async ({ designer }) => {
+  const { page } = designer;
+  await page.setViewportSize(halfScreen);
+  await designer.reload();
+  const tile = (await page.getByRole('button', { name: /External etcd/ }).boundingBox())!;
+  const heading = (await page.getByRole('heading', { name: /Drop files/ }).boundingBox())!;
+  expect(heading.y).toBeGreaterThan(tile.y + tile.height);
+});
