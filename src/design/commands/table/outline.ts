@@ -9,6 +9,8 @@ export interface OutlineItem {
   readonly headings: readonly string[];
   /** A comment that may or may not be a location. */
   readonly comment?: string;
+  /** Whether the line is neither a host nor a heading. `text` is then only its first word. */
+  readonly isUnread?: true;
 }
 
 /**
@@ -16,10 +18,10 @@ export interface OutlineItem {
  * hosts file with comments. Undefined for any other text.
  */
 export function parseHostOutline(lines: readonly string[]): readonly OutlineItem[] | undefined {
-  return (
-    hostsFileItems(lines) ??
-    hostsUnderHeadings(withIndentedHosts(lines.filter((line) => !/^\s*(?:#|$)/.test(line))))
-  );
+  const indented = hostsUnderHeadings(lines.filter((line) => !/^\s*(?:#|$)/.test(line)));
+  // A single group can be a title, below which lines such as `## Paris` head the real groups.
+  const hasGroups = new Set(indented?.map(({ headings }) => headings.join())).size > 1;
+  return hostsFileItems(lines) ?? (hasGroups ? indented : (itemsInNotes(lines) ?? indented));
 }
 
 const firstWord = (line: string): string => line.trim().split(/[\s,;[]/)[0] ?? '';
@@ -64,16 +66,6 @@ function hostsFileItems(lines: readonly string[]): OutlineItem[] | undefined {
 }
 
 const indentOf = (line = ''): number => line.search(/[^\s*•-]/);
-
-/** Indents the hosts below a heading such as `Paris:`, up to the next line with a colon. */
-function withIndentedHosts(lines: readonly string[]): string[] {
-  let headingDepth: number | undefined;
-  return lines.map((line) => {
-    const isBelow = indentOf(line) === headingDepth && !/:(?:\s|$)|：/.test(line);
-    if (!isBelow) headingDepth = /[:：]$/.test(line.trimEnd()) ? indentOf(line) : undefined;
-    return isBelow ? ` ${line}` : line;
-  });
-}
 
 /** Matches `odin (10.0.0.1)`, which is a host whatever its name is. */
 const nameWithAddress = /^[\s*•-]*[a-z][\w.-]* \([\d./]{7,18}\)/i;
@@ -126,4 +118,36 @@ function hostsUnderHeadings(lines: readonly string[]): OutlineItem[] | undefined
       !(isRoleLabel(second) && (locationKindOfLabel(first) ?? !first.includes(' '))),
   );
   return hasTitle ? items.map((each) => ({ ...each, headings: each.headings.slice(1) })) : items;
+}
+
+/**
+ * Reads free notes in which short lines, such as `## Dell R720`, head groups of lines with a name and
+ * an address. Other lines may stand anywhere. Undefined without two such headings.
+ */
+function itemsInNotes(given: readonly string[]): OutlineItem[] | undefined {
+  const lines = given.flatMap((line) => line.replace(/^[\s*•-]+/, '').trim() || []);
+  const stemOf = (line = ''): string => firstWord(line).replace(/\d+/g, '#');
+  const addressed = lines.filter((line) =>
+    /^[a-z][\w.-]* +\d{1,3}(?:\.\d{1,3}){3}(?: |$)/i.test(line),
+  );
+  const stems = new Set(addressed.map(stemOf));
+  const isHost = (line?: string): boolean => stems.has(stemOf(line));
+  // Leaves tables with a header, and config files, to their own readers.
+  const isStructured = lines.some((line) =>
+    (isHost(line) ? /[={}<>|"]/ : /[{}|\t]| {2}/).test(line),
+  );
+  if (isStructured || addressed.length < 3 || addressed.length * 3 < lines.length) return undefined;
+  const headings: string[] = [];
+  const items = lines.flatMap((text, at): OutlineItem[] => {
+    if (isHost(text)) return [{ text, headings: headings.slice(-1) }];
+    const label = text.replace(/[#*:：]/g, '').trim();
+    const hasAddress = /\d\.\d/.test(text);
+    if (isHost(lines[at + 1]) && !hasAddress && /^\S+(?: \S+){0,3}$/.test(label))
+      headings.push(label);
+    // Reports only the first word, because the rest can be a password.
+    else if (headings.length > 0 || hasAddress)
+      return [{ text: /[\p{L}\d.-]+/u.exec(text)?.[0] ?? text, headings: [], isUnread: true }];
+    return [];
+  });
+  return headings.length > 1 ? items : undefined;
 }

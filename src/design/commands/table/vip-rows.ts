@@ -22,15 +22,18 @@ export function vipInLine(
     /^([\p{L}\d -]{3,40})((?:[:：]|(?<= )=) {0,9}|(?<=\bvip) )([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?(?: \((kube-vip|keepalived)\))?[\s,;]*$/iu.exec(
       line.replace(/[*`]/g, ''),
     ) ?? [];
-  const isVip = knownRolesIn(label).includes('vip') || (program && /\bapi\b/i.test(label ?? ''));
+  const isVip =
+    knownRolesIn(label).some((role) => role.endsWith('vip')) ||
+    (program && /\bapi\b/i.test(label ?? ''));
   if (!isVip || !ipFamily(address)) return undefined;
   // Skips a line like `api vip 10.0.0.10` next to `cp1 master 10.0.0.1`, because it is an ordinary
   // table row.
   const isRow = [lines[at - 1], lines[at + 1]]
     .map(addressWordIndex)
     .includes(addressWordIndex(line));
-  if (gap === ' ' && !program && isRow) return undefined;
-  return [address, knownRolesIn(program).includes('kube-vip') ? 'kube-vip' : 'VIP'];
+  // With only two words, it means the same either way.
+  if (gap === ' ' && !program && isRow && label?.includes(' ')) return undefined;
+  return [address, knownRolesIn(program ?? label).includes('kube-vip') ? 'kube-vip' : 'VIP'];
 }
 
 /**
