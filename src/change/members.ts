@@ -37,7 +37,7 @@ export function runningMember(
     : { at, name: site.memberNames.get(member.id) ?? at.name, runs: 'service' };
 }
 
-/** A line for `withEtcd` that waits until the etcd of a design is healthy. */
+/** A line for `withEtcdctl` that waits until the etcd of a design is healthy. */
 export function etcdHealthWaitLine(draft: PlanDraft, design = draft.now): string {
   const hasLearner = mainEtcdCluster(design)?.members.some(({ learner }) => learner) === true;
   return waitForHealthyEtcd(!hasLearner && !design.hosts.some(({ id }) => draft.isDead(id)));

@@ -4,7 +4,7 @@ import { parseRelease } from '../../../design/model/releases/release.ts';
 
 export interface NodeVersion<T extends ControlPlane | Worker = ControlPlane | Worker> {
   readonly component: T;
-  /** The Kubernetes version without a leading `v`, such as `1.34.2`. */
+  /** The Kubernetes version without a leading `v`, such as `1.28.2`. */
   readonly version: string;
   /** The y of 1.y. Version skew is measured in minor versions. */
   readonly minor: number;
