@@ -98,7 +98,7 @@ export function deepSuite() {
   ];
   const packages = missingPackages();
   const announcement = [
-    'This takes about 35 minutes on two cores, and needs Linux and root for some tests.',
+    'This takes about 40 minutes on two cores, and needs Linux and root for some tests.',
     packages.length === 0
       ? 'All Debian packages that the tests need are installed.'
       : `On Debian and Ubuntu, it first installs these packages, in about 2 minutes: ${packages.join(' ')}.`,

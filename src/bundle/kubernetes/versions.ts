@@ -9,7 +9,7 @@ import type { Cluster } from '../../design/model/topology.ts';
 
 export interface KubernetesRelease {
   readonly minor: number;
-  /** The version as kubeadm expects it, such as `v1.34.0`. */
+  /** The version as kubeadm expects it, such as `v1.28.0`. */
   readonly tag: string;
   readonly notes: readonly Message[];
 }
