@@ -165,7 +165,7 @@ export class PlanDraft {
     const before = this.#assessor;
     const moments = away.map((each) => [...this.dead, ...each]);
     if (after !== undefined) this.#setTopology(after);
-    const standing = this.#assessor.healthWithout(this.dead);
+    const standing = this.#currentHealth();
     // The failures in `moments` are evaluated on the design before the step. If the API is
     // unavailable only after the step, that state counts as the worst.
     const worst = moments.length === 0 ? standing : before.worstHealth(moments);
@@ -202,6 +202,20 @@ export class PlanDraft {
     const folder = `files-${this.files.length + 1}`;
     this.files.push({ folder, topology });
     return `${folder}/`;
+  }
+
+  /**
+   * The health of the current design. The API stays down until a lost only load balancer has its
+   * successor, although the analysis of a design without one sends clients to a master.
+   */
+  #currentHealth(): ClusterHealth {
+    const health = this.#assessor.healthWithout(this.dead);
+    const hasFront = ({ endpoints, components }: Topology): boolean =>
+      endpoints.length > 0 || components.some(({ kind }) => kind === 'load-balancer');
+    const wasLost = this.#dead.size > 0 && this.start.api === 'unavailable';
+    return wasLost && !hasFront(this.now) && hasFront(this.goal)
+      ? { ...health, api: 'unavailable', critical: [] }
+      : health;
   }
 
   #createAssessor(index: TopologyIndex): Assessor {

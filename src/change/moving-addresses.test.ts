@@ -85,3 +85,8 @@ it('warns if a VIP takes the address of a lost host, and asks whether that is fr
   expect(steps('prepare')[0]?.check).toContain('ip neigh show to 10.0.0.11');
   expect(steps('keep-address')).toEqual([]);
 });
+
+it('calls the API unavailable until a lost only load balancer has its successor', () => {
+  const { steps } = planWithTexts(oneBalancer(), balancerPair('10.0.0.11'), ['host-lb1']).plan;
+  expect(steps.find(({ after }) => after.api !== 'unavailable')?.kind).toBe('add-load-balancer');
+});
