@@ -83,6 +83,9 @@ export const preparations: ReadonlySet<FactId> = new Set<FactId>([
  */
 export const cellFacts: readonly FactId[] = ['merged-cells', 'in-service', 'column'];
 
+/** The `column` of an `in-service` fact whose `cell` quotes a line above or below the table. */
+export const noteColumn = '(note)';
+
 export const isHostListCellFact = ({ fact }: { readonly fact: string }): boolean =>
   cellFacts.some((each) => each === fact);
 

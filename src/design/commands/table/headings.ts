@@ -1,5 +1,6 @@
 import { ipFamily } from '../../model/ip.ts';
 import { hasMasterRole, looksLikeHostName, type Table } from './column-fields.ts';
+import { isSentence, plainLine } from './list-notes.ts';
 import { fieldOfHeader, placeFields, readRoles, type TableField } from './words.ts';
 
 /**
@@ -45,7 +46,8 @@ export function copyHeadingsIntoRows(
   // hosts workers.
   const areRoles = all.some((each) => isRoleLabel(each) && hasMasterRole(each));
   const fields = [...table.fields];
-  const unread = new Set(table.unread);
+  // The headings whose column is already filled. They become an unused column.
+  const extra = table.rows.map(() => '');
   const guessed = new Set<string>();
   const fieldOfHeading = (label: string, depth: number): TableField | undefined => {
     const isBesideRoles = areRoles && headings.some((each) => isRoleLabel(each[depth] ?? '0'));
@@ -61,15 +63,18 @@ export function copyHeadingsIntoRows(
       const column = fields.indexOf(field);
       if (!row[column] && field === 'zone' && !locationKindOfLabel(label)) guessed.add(label);
       row[column] ||= field === 'role' ? (roleOfLabel(label) ?? label) : label;
-      if (field !== 'role' && row[column] !== label) unread.add(label);
+      if (field !== 'role' && row[column] !== label) extra[at] = label;
     }
     return row;
   });
+  const extraAt = extra.some(Boolean) ? fields.push(null) - 1 : -1;
   return {
-    rows: rows.map((row) => fields.map((_field, at) => row[at] ?? '')),
-    heads: table.heads && fields.map((field, at) => table.heads?.[at] ?? field ?? ''),
+    ...table,
+    rows: rows.map((row, line) =>
+      fields.map((_field, at) => (at === extraAt ? extra[line] : row[at]) ?? ''),
+    ),
+    heads: table.heads && fields.map((field, at) => table.heads?.[at] ?? field ?? 'heading'),
     fields,
-    ...(unread.size > 0 && { unread: [...unread] }),
     ...(guessed.size > 0 && { guessedZones: [...guessed] }),
   };
 }
@@ -82,7 +87,15 @@ const nameWithoutDigits = (name = ''): string => name.replace(/\d/g, '').toLower
  */
 export function applyHeadingRows(table: Table): Table {
   const { rows, fields, heads } = table;
-  const filled = rows.map((row) => row.filter((cell) => cell !== ''));
+  const filled = rows.map((row) => {
+    const cells = row.filter((cell) => cell !== '');
+    // A sentence with commas has been split into cells.
+    const isSplit =
+      /(?: \S+){3}/.test(cells[0] ?? '') &&
+      isSentence(cells.join(' ')) &&
+      !cells.some((cell) => ipFamily(cell) || isRoleLabel(cell));
+    return isSplit ? [cells.join(', ')] : cells;
+  });
   const full = rows.filter((_row, at) => filled[at]?.length !== 1);
   const stems = new Set(full.map((row) => nameWithoutDigits(row[fields.indexOf('name')])));
   const labels = filled.map(([cell = '', second], at) => {
@@ -91,7 +104,7 @@ export function applyHeadingRows(table: Table): Table {
       stems.has(nameWithoutDigits(cell)) ||
       ipFamily(cell) !== undefined ||
       (looksLikeHostName(cell) && locationKindOfLabel(cell) === undefined);
-    return second === undefined && !isHost ? cell.replace(/^#+ ?|[:：]$/g, '') : undefined;
+    return second === undefined && !isHost ? plainLine(cell).replace(/[:：]$/, '') : undefined;
   });
   const isAlwaysFilled = (field: TableField): boolean =>
     full.length > 1 && full.every((row) => row[fields.indexOf(field)]);
@@ -99,7 +112,8 @@ export function applyHeadingRows(table: Table): Table {
     labels[0] !== undefined &&
     full.length > 1 &&
     (fields.includes('role') || fields.includes('address'));
-  if (!isHeaded && !isAlwaysFilled('address')) return table;
+  if (!isHeaded && !isAlwaysFilled('address'))
+    return { ...table, rows: rows.filter((_row, at) => !isSentence(labels[at] ?? '')) };
   const isTitle = heads === undefined && labels.filter(Boolean).length === 1;
   const unread: string[] = [];
   const headings: string[][] = [];
@@ -108,9 +122,9 @@ export function applyHeadingRows(table: Table): Table {
     if (label === undefined) headings.push(above);
     else if (isHeaded && at + 1 < rows.length && labels[at + 1] === undefined)
       above = isTitle ? [] : [label];
-    // Reports only the first word of an unused row, because the rest can be a password.
-    else if (at > 0) unread.push(label.split(/[\s:：=]/)[0] ?? '');
+    // A single word can be a host. `withUnusedLines` reports longer texts.
+    else if (at > 0 && /^[\p{L}\d._-]+$/u.test(label) && !isSentence(label)) unread.push(label);
   }
   const hosts = rows.filter((_row, at) => labels[at] === undefined);
-  return copyHeadingsIntoRows({ ...table, rows: hosts, unread }, headings);
+  return copyHeadingsIntoRows({ ...table, rows: hosts, ...(unread[0] && { unread }) }, headings);
 }

@@ -16,18 +16,19 @@ function isBorderRow(row: readonly string[]): boolean {
   return row.every((cell) => /^(?:[-+=:|]{2,}|`{3,}\w*)?$/.test(cell));
 }
 
-/** Matches the bullet in `- cp1 10.0.0.1`, but not in YAML such as `- name: cp1`. */
-const bullet = /^ *[-*•] (?=[\w.-]+(?:\s|$))/;
-
 function splitAtBlanks(text: string, separator: Separator): string[][] {
   const gap = separator === 'blanks' ? / {2,}|\t/ : /[ \t]+/;
   const lines = widenColumnGaps(text.replaceAll('\u00A0', ' ').split(/\r?\n/));
+  const isAligned = separator === 'blanks';
+  // In an aligned table, a comment without an address stays as one cell, because it can be a heading.
   const rows = lines.map((line) =>
-    cleanCell(line.replace(/(?:^|\s)#.*$/, '').replace(bullet, ''))
-      .split(gap)
-      .map(cleanCell),
+    isAligned && /^#[^.:]+$/.test(line)
+      ? [cleanCell(line)]
+      : cleanCell(line.replace(/(?:^|\s)#.*$/, ''))
+          .split(gap)
+          .map(cleanCell),
   );
-  return separator === 'blanks' ? restoreEmptyCells(rows, lines) : rows;
+  return isAligned ? restoreEmptyCells(rows, lines) : rows;
 }
 
 /**

@@ -20,7 +20,7 @@ export function vipInLine(
 ): StatedVip | undefined {
   const [, label, gap, address = '', program] =
     /^([\p{L}\d -]{3,40})((?:[:：]|(?<= )=) {0,9}|(?<=\bvip) )([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?(?: \((kube-vip|keepalived)\))?[\s,;]*$/iu.exec(
-      line.replace(/[*`]/g, ''),
+      line.replace(/[*`]|^The |\.\s?$/g, '').replace(' is ', ': '),
     ) ?? [];
   const isVip =
     knownRolesIn(label).some((role) => role.endsWith('vip')) ||

@@ -1,8 +1,5 @@
-import {
-  hasMasterRole,
-  endsWithDigit,
-  usualInterface,
-} from '../../../design/commands/table/column-fields.ts';
+import { hasMasterRole, endsWithDigit } from '../../../design/commands/table/column-fields.ts';
+import { usualInterface } from '../../../design/commands/table/guess-columns.ts';
 import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
 import {
   fieldOfHeader,

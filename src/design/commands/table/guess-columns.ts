@@ -1,0 +1,92 @@
+import { componentKindNames } from '../../model/kind-names.ts';
+import {
+  cellFits,
+  endsWithDigit,
+  mostCellsFitField,
+  type ColumnFields,
+  type Rows,
+} from './column-fields.ts';
+import { fieldOfHeader, placeFields, readRoles, type TableField } from './words.ts';
+
+/** Matches a typical Linux interface name, such as `eth0` or `ens192`, or an empty cell. */
+export const usualInterface = /^(?:(?:eth|en[ops]|em|bond|vlan)\d[a-z\d.]*)?$/;
+
+/**
+ * Whether a column has aliases of the host names, such as `cp1` in `10.0.0.1 cp1.example.com cp1`.
+ */
+function isAliasColumn(rows: Rows, column: number, fields: ColumnFields): boolean {
+  const name = fields.indexOf('name');
+  const isHostsFile = fields[0] === 'address' && !fields.includes('role');
+  const filled = rows.filter((row) => row[column]);
+  // Whether the column's values are unique. Several hosts can share a location, but not an alias.
+  const areOwn = new Set(filled.map((row) => row[column])).size === filled.length;
+  const aliases = filled.filter((row) => {
+    const cell = row[column] ?? '';
+    return (
+      cell.split('.')[0] === row[name]?.split('.')[0] ||
+      (isHostsFile && areOwn && isHostAlias(cell))
+    );
+  });
+  return name >= 0 && aliases.length * 2 > filled.length;
+}
+
+/** Whether `cell` names a host (`a.example.com`, `master1`, `m1`) and not a location (`dc1`). */
+function isHostAlias(cell: string): boolean {
+  const read = readRoles(cell.replace(/(?<!\d)\d+$/, ''));
+  const hasRole = read.ok && read.roles.some((role) => role in componentKindNames);
+  return hasRole || /\.[a-z]|^[mnw]-?\d+$/i.test(cell);
+}
+
+/** Whether a column has a single entry below the first row, phrases, or sizes such as `8 GB`. */
+function hasRemarksOrSizes(rows: Rows, column: number): boolean {
+  const cells = rows.flatMap((row) => row[column] || []);
+  return (
+    (cells.length === 1 && !rows[0]?.[column]) ||
+    cells.some((cell) => /^\d+ ?(?:[GT]i?B?\b|v?cpu|c\d)| \S+ \S+ /i.test(cell))
+  );
+}
+
+/** Guesses the fields: addresses and roles by their form, other columns by the usual order. */
+export function guessColumnFields(rows: Rows): ColumnFields {
+  const width = rows[0]?.length ?? 0;
+  const fields: (TableField | null)[] = Array.from({ length: width }, () => null);
+  const assignFirstFit = (field: TableField): void => {
+    const at = fields.findIndex(
+      (taken, column) =>
+        taken === null &&
+        mostCellsFitField(rows, column, field) &&
+        !isAliasColumn(rows, column, fields) &&
+        ((field !== 'zone' && field !== 'rack') || !hasRemarksOrSizes(rows, column)) &&
+        (field !== 'role' || !rows.some((row) => endsWithDigit(row[column] ?? ''))),
+    );
+    if (at >= 0) fields[at] = field;
+  };
+  assignFirstFit('address');
+  // In `cp1 10.0.0.1 rack A`, a word that the rows repeat is the header of the next column.
+  const labels = new Set<number>();
+  for (let at = 0; at < width && fields.includes('address'); at += 1) {
+    const [word = '', other] = new Set(rows.flatMap((row) => row[at]?.toLowerCase() || []));
+    const field = placeFields.find((each) => each === fieldOfHeader(word));
+    if (!field || other || fields[at + 1] !== null || fields.includes(field)) continue;
+    fields.fill(field, at, at + 2);
+    labels.add(at);
+  }
+  assignFirstFit('role');
+  const device = fields.findIndex(
+    (taken, column) =>
+      taken === null &&
+      mostCellsFitField(rows, column, 'interface') &&
+      rows.every((row) => usualInterface.test(row[column] ?? '')),
+  );
+  if (device >= 0) fields[device] = 'interface';
+  // Prefers a column with unique values for the names, because zones can repeat.
+  const named = fields.findIndex((taken, column) => {
+    const cells = new Set(rows.map((row) => row[column] ?? ''));
+    return taken === null && cells.size === rows.length && [...cells].every(cellFits.name);
+  });
+  if (named >= 0) fields[named] = 'name';
+  for (const field of ['name', 'zone', 'rack'] as const) {
+    if (!fields.includes(field)) assignFirstFit(field);
+  }
+  return fields.map((field, at) => (labels.has(at) ? null : field));
+}

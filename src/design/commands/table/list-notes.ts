@@ -1,0 +1,42 @@
+import type { Table } from './column-fields.ts';
+import { fieldOfHeader, knownRolesIn } from './words.ts';
+
+/** A line without bullets, bold marks, the marks of a heading, and empty cells at its ends. */
+export function plainLine(line: string): string {
+  return line
+    .replace(/\*\*|`/g, '')
+    .replace(/^[\s#>=*•+,;-]*(?:\d\d?[.)] +|\[[ x]\] )?|(?<![\s#=,;-])[\s#=,;-]+$/g, '')
+    .replace(/^"([^"]*)"$/, '$1');
+}
+
+/** Whether a line has several cells. A comma that is followed by a space is only punctuation. */
+export const hasCells = (line: string): boolean => /[\t|]|[,;]\S|[^.:\s] {2,}[^\s(]/.test(line);
+
+/** Whether a text has at least four ordinary words. Names, roles and headers do not count. */
+export function isSentence(text: string): boolean {
+  const words =
+    text.match(/\p{Script=Han}{2}|(?<![\w.-])[^\P{L}\p{Script=Han}]{2,}(?![\w-]|\.\w)/gu) ?? [];
+  const ordinary = words.filter((word) => !fieldOfHeader(word) && knownRolesIn(word).length === 0);
+  return ordinary.length > 3 && !hasCells(text) && text.split(', ').length < ordinary.length;
+}
+
+const wordsIn = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+
+/**
+ * Adds the lines of `text` that are not in `table` as its `notes`. They are found by comparing the
+ * words, so that no step of reading can drop a line unnoticed.
+ */
+export function withUnusedLines(table: Table, text: string): Table {
+  const { rows, heads = [], unread = [] } = table;
+  const used = new Set(wordsIn([...heads, ...unread, ...rows.flat()].join(' ')));
+  const notes = text
+    .split(/\r\n?|\n/)
+    .map(plainLine)
+    .filter((line) => {
+      const unused = wordsIn(line).filter((word) => !used.has(word) && !knownRolesIn(word)[0]);
+      return (
+        !hasCells(line) && !/localhost|ip6-/.test(line) && unused.length * 3 > wordsIn(line).length
+      );
+    });
+  return notes.length > 0 ? { ...table, notes: [...new Set(notes)] } : table;
+}

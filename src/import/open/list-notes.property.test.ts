@@ -1,0 +1,99 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { importPastedHostList } from './pasted-list.ts';
+
+const designFromHostList = async (text: string) => (await importPastedHostList(text, {}))!;
+
+const hostLineForms = fc.constantFrom(
+  'master% 10.0.0.%',
+  '10.0.0.% master%',
+  'master% fd00::%',
+  'master%',
+  'master% (10.0.0.%)',
+  'master%: 10.0.0.%',
+  'master% - 10.0.0.%',
+  'k3s-server-%\t10.0.0.%',
+  'box%, master, 10.0.0.%',
+  'box% 10.0.0.% (master)',
+);
+const bullets = fc.constantFrom('', '- ', '  ', '  * ', '%. ');
+const threeLines = (form: string) => ['1', '2', '3'].map((at) => form.replaceAll('%', at));
+
+it('keeps the headings of notes, whatever else the notes say', async () => {
+  await fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom('%:', '## %', '**%**', '%', '=== % ===', '%\n-----', '% (basement):'),
+      bullets,
+      hostLineForms,
+      fc.constantFrom('', 'Office k3s\n\n', '# Lab\nBuilt in May, see the wiki.\n'),
+      fc.constantFrom('', 'Gateway: 10.0.0.254', 'Ask the network team before any reboot!'),
+      fc.constantFrom(' ', '\u00A0'),
+      async (heading, bullet, form, top, end, space) => {
+        const [one, two, three] = threeLines(bullet + form);
+        const [dell, hp] = ['Dell R720', 'HP DL360'].map((name) => heading.replace('%', name));
+        const text = [top + dell, one, two, '', hp, three, '', end].join('\n');
+        const { hosts, failureDomains, checks } = await designFromHostList(
+          text.replaceAll(' ', space),
+        );
+        // The comments of a hosts file become a question instead of locations.
+        const groups = hosts.map(
+          (host) =>
+            failureDomains.find(({ id }) => id === host.failureDomain)?.name ??
+            checks.unknown?.find(({ element, cell }) => element === host.id && cell)?.cell,
+        );
+        expect(groups).toEqual(['Dell R720', 'Dell R720', 'HP DL360']);
+        expect(checks.leftOut).toBeUndefined();
+      },
+    ),
+    { numRuns: 300 },
+  );
+});
+
+const listForms = fc.oneof(
+  fc.tuple(bullets, hostLineForms).map((parts) => threeLines(parts.join(''))),
+  fc.constantFrom(
+    ['name,ip,role', ...threeLines('master%,10.0.0.%,master')],
+    ['name\tip', ...threeLines('master%\t10.0.0.%')],
+    ['NAME      IP', ...threeLines('master%   10.0.0.%')],
+    ['| name | ip |', '|---|---|', ...threeLines('| master% | 10.0.0.% |')],
+  ),
+);
+
+it('asks about a sentence above or below a list of any form', async () => {
+  await fc.assert(
+    fc.asyncProperty(
+      listForms,
+      fc.constantFrom(
+        'All three are VMs on the old Dell.',
+        'Note: @1 and @2 share one host, for now',
+        '@1 and @2 are in the same rack',
+        '三台都在同一台物理机上',
+      ),
+      fc.constantFrom('', '# ', '> '),
+      fc.boolean(),
+      async (lines, sentence, mark, isAbove) => {
+        const note = mark + sentence.replaceAll('@', /([\w-]*[rx-])3/.exec(lines.join())![1]!);
+        const text = (isAbove ? [note, '', ...lines] : [...lines, '', note]).join('\n');
+        const design = await designFromHostList(text);
+        expect([design.hosts.length, design.checks.leftOut]).toEqual([3, undefined]);
+        const asked = design.checks.unknown?.filter(({ fact }) => fact === 'in-service');
+        expect(asked?.length).toBe(sentence.includes('@') ? 2 : 3);
+      },
+    ),
+    { numRuns: 300 },
+  );
+});
+
+it('neither asks about a title nor stores a password from a note', async () => {
+  await fc.assert(
+    fc.asyncProperty(listForms, async (lines) => {
+      const text = lines.join('\n');
+      expect(await designFromHostList(`Office cluster\n\n${text}`)).toEqual(
+        await designFromHostList(text),
+      );
+      for (const note of ['Log in everywhere as root / hunter2', 'The password of all is hunter'])
+        expect(JSON.stringify(await designFromHostList(`${text}\n\n${note}`))).not.toMatch('hunt');
+    }),
+    { numRuns: 30 },
+  );
+});
