@@ -1,5 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { planTablePaste } from '../../design/commands/table/plan-table.ts';
+import { readTable } from '../../design/commands/table/read-table.ts';
+import { renderMessage } from '../../design/model/message.ts';
+import { parseHostList } from '../configs/tools/read-list.ts';
 import { importPastedHostList } from './pasted-list.ts';
 
 const designFromHostList = async (text: string) => (await importPastedHostList(text, {}))!;
@@ -96,4 +100,30 @@ it('neither asks about a title nor stores a password from a note', async () => {
     }),
     { numRuns: 30 },
   );
+});
+
+it('gives the same design if a list is pasted twice, at once or after Apply', async () => {
+  await fc.assert(
+    fc.asyncProperty(
+      listForms,
+      fc.constantFrom('', '\n', '\nvip 10.0.0.9\n'),
+      async (lines, end) => {
+        const text = lines.join('\n') + end;
+        const design = await designFromHostList(text);
+        expect(await designFromHostList(text + text)).toEqual(design);
+        const reading = readTable(text);
+        const plan =
+          reading.ok && planTablePaste(design, parseHostList(reading.table, {}, design).rows);
+        expect(plan).toMatchObject({ command: undefined });
+      },
+    ),
+  );
+});
+
+it.each([
+  'masters are cp-a 10.0.0.1, cp-b 10.0.0.2 and cp-c 10.0.0.3, all bare metal\nand workers?',
+  '机器如下：\nmaster三台：10.0.0.1、10.0.0.2、10.0.0.3\n都是物理机',
+])('asks for one host in each line instead of %j', (text) => {
+  const reading = readTable(text);
+  expect(!reading.ok && renderMessage(reading.message, 'en')).toContain('one host in each line');
 });

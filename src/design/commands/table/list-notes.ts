@@ -20,6 +20,13 @@ export function isSentence(text: string): boolean {
   return ordinary.length > 3 && !hasCells(text) && text.split(', ').length < ordinary.length;
 }
 
+/** Puts each sentence of a paragraph on its own line, so that “The VIP is 10.0.0.9.” is found. */
+export function splitSentences(text: string): string {
+  return text.replace(/^\p{Lu}\p{Ll}* \p{L}[^"\n]*$/gmu, (line) =>
+    isSentence(line) ? line.replace(/\. (?=\p{Lu})/gu, '.\n') : line,
+  );
+}
+
 const wordsIn = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
 
 /**

@@ -19,7 +19,7 @@ export function vipInLine(
   lines: readonly string[],
 ): StatedVip | undefined {
   const [, label, gap, address = '', program] =
-    /^([\p{L}\d -]{3,40})((?:[:：]|(?<= )=) {0,9}|(?<=\bvip) )([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?(?: \((kube-vip|keepalived)\))?[\s,;]*$/iu.exec(
+    /^([\p{L}\d -]{3,40})((?:[:：]|(?<= )=) {0,9}|(?<=\bvip) )([\da-f.:]{3,45}?)(?:(?<=\.\d{1,3}):6443)?(?: \((kube-vip|keepalived)\)|(?<=^api vip.{1,60}) \([^()]{1,40}\))?[\s,;]*$/iu.exec(
       line.replace(/[*`]|^The |\.\s?$/g, '').replace(' is ', ': '),
     ) ?? [];
   const isVip =

@@ -61,7 +61,11 @@ export function notesOfHosts(notes: readonly string[], rows: readonly ListRow[])
     return [];
   });
   const isOpen = masters.length > 1 && masters.every((row) => locationsInRow(row).length === 0);
-  const cell = general.join(' ').replace(/(?<=^.{90}).+/u, '…');
+  // The longest sentence comes first, because the quote is cut and short ones are often greetings.
+  const cell = general
+    .toSorted((one, other) => other.length - one.length)
+    .join(' ')
+    .replace(/(?<=^.{90}).+/u, '…');
   return [...named, ...(isOpen && cell ? masters.map((row) => ({ row, cell })) : [])];
 }
 
