@@ -127,10 +127,9 @@ function sharedVrrpSettings(files: FileTexts): ReadonlyMap<string, string> {
   const version = /vrrp_version \d/.exec(globals)?.[0];
   return new Map(
     instances.map((text) => {
-      const address = /virtual_ipaddress \{\s*([^\s/]+)/.exec(text)?.[1] ?? '';
-      const terms = withoutComments(text).flatMap(
-        (line) => sharedSettingPattern.exec(line)?.[1] ?? [],
-      );
+      const lines = withoutComments(text);
+      const address = /virtual_ipaddress \{\s*([^\s/]+)/.exec(lines.join('\n'))?.[1] ?? '';
+      const terms = lines.flatMap((line) => sharedSettingPattern.exec(line)?.[1] ?? []);
       return [address, [version, hasVrrpPassword(files), ...terms].join()];
     }),
   );

@@ -111,7 +111,7 @@ it('also moves workers that are not in the design, and continues only when all h
     withApiName('api.example', '10.0.0.101'),
   ).steps('move-clients');
   expect(named?.check).toMatch(
-    /getent -s dns ahosts api\.example.* -e 10\.0\.0\.100[^]*--each "\$workers"/,
+    /resolvectl query .*--synthesize=no.*getent -s dns ahosts api\.example.* -e 10\.0\.0\.100[^]*--each "\$workers"/,
   );
 });
 

@@ -207,12 +207,13 @@ function editConfigMap(master: SiteHost, namespace: string, name: string, swap: 
 }
 
 /**
- * Returns a command that fails while DNS resolves `name` to one of `addresses`. `-s dns` skips the
- * lookup in `/etc/hosts`. An unknown name (status 2) passes.
+ * Returns a command that fails while DNS resolves `name` to one of `addresses`. `-s dns` and
+ * systemd-resolved's `--synthesize=no` skip `/etc/hosts`. An unknown name (status 2) passes.
  */
 function dnsLacksAddressesCheck(name: string, addresses: readonly string[]): string {
   const patterns = addresses.flatMap((address) => ['-e', address]);
-  const found = `found=$(${command('getent', '-s', 'dns', 'ahosts', name)} || [ $? -eq 2 ])`;
+  const resolved = command('resolvectl', 'query', '--synthesize=no', name);
+  const found = `found=$(${resolved} 2>/dev/null || ${command('getent', '-s', 'dns', 'ahosts', name)} || [ $? -eq 2 ])`;
   return `${found} && ! echo "$found" | ${command('grep', '-wF', ...patterns)}`;
 }
 
