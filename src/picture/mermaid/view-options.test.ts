@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import type { SavedViewOptions, Topology } from '../../design/model/topology.ts';
+import type { Topology } from '../../design/model/topology.ts';
 import { drawView } from './registry.ts';
 import type { AskedOptions } from './view-options.ts';
 import type { ViewId } from './view.ts';
@@ -11,7 +11,11 @@ function mermaidLinesOf(design: Topology, view: ViewId, asked: AskedOptions = {}
   return text.split('\n').map((line) => line.trim());
 }
 
-function withSavedOptions(design: Topology, view: ViewId, saved: SavedViewOptions): Topology {
+function withSavedOptions(
+  design: Topology,
+  view: ViewId,
+  saved: NonNullable<Topology['views']>[ViewId] & {},
+): Topology {
   return { ...design, views: { ...design.views, [view]: saved } };
 }
 

@@ -37,12 +37,6 @@ export const computeVerdict = memoizeWeak((index: TopologyIndex): Verdict => {
   };
 });
 
-/** Computes only the tolerances of {@link computeVerdict}. */
-export function computeTolerances(index: TopologyIndex): Verdict['tolerates'] {
-  const plan = failureModelOf(index);
-  return tolerancesOf(new ScenarioEvaluator(plan, elementsAffectingApi(plan)));
-}
-
 function tolerancesOf(judge: ScenarioEvaluator): Verdict['tolerates'] {
   const tolerances = toleranceKinds.map((kind) => [
     kind,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { computeTolerances } from '../analysis/compute-verdict.ts';
+import { computeVerdict } from '../analysis/compute-verdict.ts';
 import { elementsOfKind, elementsAffectingApi } from '../analysis/elements.ts';
 import { ScenarioEvaluator } from '../analysis/evaluate.ts';
 import { failureModelOf } from '../analysis/structure/failure-model.ts';
@@ -51,7 +51,7 @@ const goalWithZones = (zones: number): Goal => ({
  */
 function exactSurvivalOf(layout: GoalLayout): Survival {
   const index = indexTopology(buildGoalDesign(goalWithZones(layout.masters.length), layout));
-  const { host, zone } = computeTolerances(index);
+  const { host, zone } = computeVerdict(index).tolerates;
   const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
   const survives = (failed: readonly string[]): boolean =>
