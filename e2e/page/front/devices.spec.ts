@@ -33,7 +33,8 @@ test('with your own load balancer, the load balancers become devices', async ({ 
   await expect(canvas.shape('host', 'lb-3')).toHaveAccessibleName(placedIn('zone', 'zone-b'));
   await expect(canvas.shape('host', 'lb-3')).toHaveAttribute('aria-selected', 'true');
   await designer.undoButton().click();
-  await device.dragTo(canvas.shape('host', 'lb-1'), { steps: 8 });
+  await expect(canvas.shape('host', 'lb-3')).toHaveCount(0);
+  await canvas.drag(device, await canvas.headOf(canvas.shape('host', 'lb-1')));
   await expect(verdict.sentence).toContainText('zone-a');
   await designer.undoButton().click();
 
