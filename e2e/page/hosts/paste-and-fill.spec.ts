@@ -57,6 +57,22 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
   await expect(names).toHaveCount(1);
 });
 
+test('a hosts file that is pasted twice is listed once', async ({ designer }) => {
+  const { page } = designer;
+  await designer.startFrom('stacked');
+  await page.evaluate(() =>
+    navigator.clipboard.writeText(
+      '127.0.0.1 localhost\n10.0.0.1 cp1.lan cp1\n10.0.0.2 cp2.lan cp2\n',
+    ),
+  );
+  await designer.canvas.root.click({ position: { x: 5, y: 5 } });
+  await page.keyboard.press('Control+v');
+  const field = page.getByRole('dialog').getByRole('textbox', namedBy('hosts:paste.text'));
+  const once = await field.inputValue();
+  await field.press('Control+v');
+  await expect(field).toHaveValue(once);
+});
+
 test('a thousand hosts get their addresses, and only the rows in view are drawn', async ({
   designer,
 }) => {

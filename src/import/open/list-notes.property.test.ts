@@ -69,6 +69,7 @@ it('asks about a sentence above or below a list of any form', async () => {
       listForms,
       fc.constantFrom(
         'All three are VMs on the old Dell.',
+        'all VMs on the Dell',
         'Note: @1 and @2 share one host, for now',
         '@1 and @2 are in the same rack',
         '三台都在同一台物理机上',

@@ -28,6 +28,19 @@ export function isRoleLabel(label: string): boolean {
   );
 }
 
+/**
+ * The word of a phrase that can name a location, so that “runs on esx1” and “also runs on esx1” are
+ * one location. A name such as “Rack 3” is returned whole.
+ */
+export function locationInPhrase(cell: string): string {
+  const names = cell.match(/[a-z][\w-]*(?:\.[\w-]+)*/gi)?.filter(locationKindOfLabel) ?? [];
+  if (names.length === 1 && !/\d/.test(cell.replace(names[0]!, ''))) return names[0]!;
+  const words = cell.split(' ');
+  const ordinary = words.filter((word) => /^\p{Ll}{2,}$/u.test(word) && !fieldOfHeader(word));
+  if (words.length < 3 || ordinary.length < 2) return cell;
+  return words.slice(/^.$|^\d+$/.test(words.at(-1)!) ? -2 : -1).join(' ');
+}
+
 function roleOfLabel(label: string): string | undefined {
   return [label, label.replace(/s$/i, '')].find((each) => readRoles(each).ok);
 }

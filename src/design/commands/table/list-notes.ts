@@ -14,10 +14,13 @@ export const hasCells = (line: string): boolean => /[\t|]|[,;]\S|[^.:\s] {2,}[^\
 
 /** Whether a text has at least four ordinary words. Names, roles and headers do not count. */
 export function isSentence(text: string): boolean {
+  if (hasCells(text)) return false;
   const words =
     text.match(/\p{Script=Han}{2}|(?<![\w.-])[^\P{L}\p{Script=Han}]{2,}(?![\w-]|\.\w)/gu) ?? [];
-  const ordinary = words.filter((word) => !fieldOfHeader(word) && knownRolesIn(word).length === 0);
-  return ordinary.length > 3 && !hasCells(text) && text.split(', ').length < ordinary.length;
+  const ordinary = words
+    .slice(0, 12)
+    .filter((word) => !fieldOfHeader(word) && knownRolesIn(word).length === 0);
+  return ordinary.length > 3 && text.split(', ', 9).length < ordinary.length;
 }
 
 /** Puts each sentence of a paragraph on its own line, so that “The VIP is 10.0.0.9.” is found. */
@@ -40,10 +43,10 @@ export function withUnusedLines(table: Table, text: string): Table {
     .split(/\r\n?|\n/)
     .map(plainLine)
     .filter((line) => {
-      const unused = wordsIn(line).filter((word) => !used.has(word) && !knownRolesIn(word)[0]);
-      return (
-        !hasCells(line) && !/localhost|ip6-/.test(line) && unused.length * 3 > wordsIn(line).length
-      );
+      if (hasCells(line) || /localhost|ip6-/.test(line)) return false;
+      const words = wordsIn(line).slice(0, 20);
+      const unused = words.filter((word) => !used.has(word) && !knownRolesIn(word)[0]);
+      return unused.length * 3 > words.length;
     });
   return notes.length > 0 ? { ...table, notes: [...new Set(notes)] } : table;
 }

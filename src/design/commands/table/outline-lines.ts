@@ -51,11 +51,14 @@ function splitOffComment(line: string): Pick<OutlineLine, 'text' | 'comment'> {
       comments.unshift(...parts.filter((part) => !isCell(part)));
       return ['', ...parts.filter(isCell)].join(' ');
     })
-    .replace(/(?<![,;]) (?:\p{Ll}{1,9} |VM )?(?:on|in|at|@) ([^,;\t]+)$/u, (all, rest: string) => {
-      comments.unshift(rest);
-      return isCell(firstWord(all)) ? ` ${firstWord(all)}` : '';
-    })
-    .replace(/(?<=^[\w.-]+)(?:: |：)|(?<! ) (?:[-–—→]|->)(?: (?! )|$)/g, ' ')
+    .replace(
+      /(?<![,;]) (?:also )?(?:runs |running |VM )?(?:on|in|at|@) ([^,;\t]+)$/,
+      (_, rest: string) => {
+        comments.unshift(rest);
+        return '';
+      },
+    )
+    .replace(/(?<=^[\w.-]{1,253})(?:: |：)|(?<! ) (?:[-–—→]|->)(?: (?! )|$)/g, ' ')
     .replace(/\b(control|load) (plane|balancer)/gi, '$1-$2');
   return { text: text.trim(), comment: comments.map((each) => each.trim()).join(', ') };
 }

@@ -67,7 +67,9 @@ function hostsFileItems(lines: readonly string[]): OutlineItem[] | undefined {
   const items = hostsFileComments(lines).flatMap((comment, at) =>
     hosts[at] ? { text: hosts[at], headings: [], comment } : [],
   );
-  return items.some(({ comment }) => comment) ? items : undefined;
+  // A single sentence groups nothing. It stays a note, unless it follows its host in the line.
+  const [first, second] = new Set(items.flatMap(({ comment }) => comment || []));
+  return first && (second || !isSentence(first)) ? items : undefined;
 }
 
 /** Splits `pve1: a, b` into its label and hosts. Undefined for any other line. */

@@ -1,6 +1,7 @@
 import { ipFamily } from '../../model/ip.ts';
 import { addressesInCell } from './cell-addresses.ts';
 import type { Table } from './column-fields.ts';
+import { hasCells } from './list-notes.ts';
 import { knownRolesIn } from './words.ts';
 
 /** Adds a row for each of `vips`, and for each VIP that is mentioned in a host's cells. */
@@ -25,7 +26,7 @@ export function vipInLine(
   const isVip =
     knownRolesIn(label).some((role) => role.endsWith('vip')) ||
     (program && /\bapi\b/i.test(label ?? ''));
-  if (!isVip || !ipFamily(address)) return undefined;
+  if (!isVip || !ipFamily(address)) return vipInSentence(line, lines);
   // Skips a line like `api vip 10.0.0.10` next to `cp1 master 10.0.0.1`, because it is an ordinary
   // table row.
   const isRow = [lines[at - 1], lines[at + 1]]
@@ -34,6 +35,27 @@ export function vipInLine(
   // With only two words, it means the same either way.
   if (gap === ' ' && !program && isRow && label?.includes(' ')) return undefined;
   return [address, knownRolesIn(program ?? label).includes('kube-vip') ? 'kube-vip' : 'VIP'];
+}
+
+/**
+ * The VIP in a line of any other wording or language, such as “kube-vip on 10.0.0.10”. The line must
+ * also name the API or the program, because a VIP can belong to another service.
+ */
+function vipInSentence(line: string, lines: readonly string[]): StatedVip | undefined {
+  if (!/\bvip\b/i.test(line) || !/\bapi\b|keepalived|kube-vip/i.test(line)) return undefined;
+  const [address = '', second] = line.match(/\d{1,3}(?:\.\d{1,3}){3}/g) ?? [];
+  // A row begins with a name and an address, or has a numbered name such as `lb1`.
+  const isRow =
+    hasCells(line) ||
+    /^\W{0,9}(?:\w\S{0,63} )?\d|^\S+,|[a-z]-?\d+\b/i.test(line.replace(/k\ds/g, ''));
+  const isDoubtful = /^\s*#|[={}]|ingress|\b(?:old|not?)\b/i.test(line);
+  if (second || isRow || isDoubtful || !ipFamily(address)) return undefined;
+  // “kube-vip on 10.0.0.1” can also name the host that runs it.
+  const listed = lines.filter(
+    (each) => each.includes(address) && each.split(/[^\d.]+/).includes(address),
+  );
+  if (listed.some((each) => each !== line)) return undefined;
+  return [address, /kube-vip/i.test(line) ? 'kube-vip' : 'VIP'];
 }
 
 /**
@@ -93,21 +115,25 @@ function withMentionedVipRows(table: Table, vips: readonly StatedVip[]): Table {
   const [name = -1, role = -1, address = -1] = (['name', 'role', 'address'] as const).map((field) =>
     table.fields.indexOf(field),
   );
+  if (address < 0 && vips.length > 0 && name >= 0) {
+    const { rows, heads, fields } = table;
+    const wider = { rows: rows.map((row) => [...row, '']), heads: heads && [...heads, 'address'] };
+    return withMentionedVipRows({ ...table, ...wider, fields: [...fields, 'address'] }, vips);
+  }
   if (address < 0) return table;
   const beside = new Map(vips);
   // Without a role column, synonyms of VIP are renamed to “VIP”, because only that word is
   // recognised in names.
   const isVip = (cell = ''): boolean => !/vip/i.test(cell) && knownRolesIn(cell).includes('vip');
   const rows = table.rows.map((given) => {
-    if (role < 0) return isVip(given[name]) ? given.with(name, 'VIP') : given;
-    const canHold = knownRolesIn(given[role]).some(
+    const canHold = knownRolesIn(given[role] ?? given[name]).some(
       (each) => each === 'load-balancer' || each === 'control-plane',
     );
-    const row = given
-      .map((cell, at) =>
-        canHold && table.fields[at] === null ? takeVipsFromRemark(cell, beside) : cell,
-      )
-      .with(role, correctVipRole(given[name], given[role]));
+    const rest = given.map((cell, at) =>
+      canHold && table.fields[at] === null ? takeVipsFromRemark(cell, beside) : cell,
+    );
+    if (role < 0) return isVip(given[name]) ? rest.with(name, 'VIP') : rest;
+    const row = rest.with(role, correctVipRole(given[name], given[role]));
     const cell = (row[address] ?? '').normalize('NFKC');
     const vip = markedVip.exec(cell)?.[1];
     if (vip === undefined) return row;
