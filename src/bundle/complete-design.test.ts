@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { changeDesign } from '../cli/edit/change-design.ts';
 import { messageRenderer } from '../cli/edit/voice.ts';
+import { DesignDraft } from '../design/commands/draft.ts';
+import { indexTopology } from '../design/graph/topology-index.ts';
 import { renderMessage } from '../design/model/message.ts';
 import { newKubernetesVersion } from '../design/model/releases/newest.ts';
 import { templateById } from '../design/model/templates/registry.ts';
@@ -9,6 +11,8 @@ import { writeDocument } from '../design/persistence/write-document.ts';
 import { importFiles } from '../testing/imported.ts';
 import { printedVerdict } from '../testing/printed-verdict.ts';
 import { topology } from '../testing/topology-builder.ts';
+import { sayVerdict } from '../verdict/statement/say-verdict.ts';
+import { questionOf } from '../verdict/unknown/questions.ts';
 import { completeDesign } from './complete-design.ts';
 import { buildDesignBundle } from './design-bundle.ts';
 
@@ -164,4 +168,24 @@ it('gives examples of the family of the VIP, so that the draft has the files for
     .build();
   const { absent } = buildDesignBundle(design, 'en');
   expect(absent.filter(({ path }) => path.startsWith('hosts/'))).toEqual([]);
+});
+
+it('gives a draft the verdict of its sketch, whatever the user has answered', () => {
+  for (const zones of [2, 3]) {
+    const drawn = topology().zones(zones).loadBalancers(2).stacked(3).vip('').build();
+    const sketch = indexTopology({
+      ...drawn,
+      hosts: drawn.hosts.map((host) => ({ ...host, addresses: [] })),
+      network: { ...drawn.network, hostSubnets: [] },
+    });
+    const fact = { fact: 'subnet', element: drawn.endpoints[0]!.id } as const;
+    const { answers } = questionOf(sketch, fact)!;
+    expect(answers).toHaveLength(2);
+    for (const { commands } of answers) {
+      const draft = new DesignDraft(sketch);
+      for (const command of commands) draft.run(command);
+      const { index } = completeDesign(draft.index.topology);
+      expect(sayVerdict(index).sentence).toEqual(sayVerdict(draft.index).sentence);
+    }
+  }
 });

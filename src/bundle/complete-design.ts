@@ -198,14 +198,16 @@ function ownerOfApiAddress(
 }
 
 /**
- * Removes blank and example subnets that contain no host, so that no firewall rule allows them. A
- * template's subnet is left over when its hosts get real addresses.
+ * Removes example subnets that contain no host, so that no firewall rule allows them. A
+ * template's subnet is left over when its hosts get real addresses. A blank subnet stays, because it
+ * stores the user's answer to whether zones share a subnet.
  */
 function withoutEmptyExampleSubnets(topology: Topology): Topology {
   const { network, hosts } = topology;
   const hostSubnets = network.hostSubnets.filter(
     ({ cidr }) =>
-      (cidr !== '' && !isExample(topology, cidr)) ||
+      cidr === '' ||
+      !isExample(topology, cidr) ||
       hosts.some(({ addresses }) => addresses.some((each) => cidrContains(cidr, each))),
   );
   return hostSubnets.length === network.hostSubnets.length

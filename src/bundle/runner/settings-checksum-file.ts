@@ -59,7 +59,7 @@ export function settingsChecksumFile(
     ...checksumLines('setting', 'cluster', stated),
     `setting endpoint ${shortHash([site.endpoint.host, site.endpoint.port])}`,
     `setting network.hostFirewall ${network.hostFirewall !== false}`,
-    `setting network.hostSubnets ${shortHash(network.hostSubnets.map(({ cidr }) => cidr).toSorted())}`,
+    `setting network.hostSubnets ${shortHash(network.hostSubnets.flatMap(({ cidr }) => cidr || []).toSorted())}`,
     ...endpoints.flatMap((each) => checksumLines('setting', each.kind, settingsNeedingPlan(each))),
     ...etcdClusters.flatMap((each) => checksumLines('etcd', 'etcd', settingsNeedingPlan(each))),
     ...members.map(
