@@ -38,6 +38,18 @@ test('a drag from the palette shows card and slot, and its drop opens nothing', 
   await expect(inspector.root).toBeVisible();
 });
 
+test('the view stays if a card leaves its zone for free space on the right', async ({
+  designer,
+}) => {
+  const { canvas, page } = designer;
+  await designer.startFrom('stacked-3-zones');
+  const [host, other] = [canvas.shape('host', 'master-3'), canvas.shape('host', 'master-1')];
+  const before = await canvas.headOf(other);
+  await canvas.drag(host, { x: page.viewportSize()!.width - 220, y: before.y });
+  await expect(canvas.tidyUp).toBeVisible();
+  expect(await canvas.headOf(other)).toEqual(before);
+});
+
 test('a card stays on free space until it returns to its row or is tidied up', async ({
   designer,
 }) => {

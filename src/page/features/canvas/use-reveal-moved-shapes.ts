@@ -5,7 +5,7 @@ import type { Scene } from './scene/use-scene.ts';
 
 /**
  * Keeps selected shapes in view after a move to another location, because the layout may place them
- * far away.
+ * far away. A shape with a stored position is where the user dropped it.
  */
 export function useRevealMovedShapes({ index }: Scene): void {
   const { session } = useWorkspace();
@@ -16,7 +16,10 @@ export function useRevealMovedShapes({ index }: Scene): void {
     const { selection, requestView } = session.getState();
     if (was === index) return;
     const moved = [...selection].filter(
-      (id) => was.elements.has(id) && parentElementIdOf(was, id) !== parentElementIdOf(index, id),
+      (id) =>
+        was.elements.has(id) &&
+        !Object.hasOwn(index.topology.layout, id) &&
+        parentElementIdOf(was, id) !== parentElementIdOf(index, id),
     );
     if (moved.length > 0) requestView('reveal', moved);
   }, [index, session]);
