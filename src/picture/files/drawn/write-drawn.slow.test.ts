@@ -59,7 +59,9 @@ it('says in a simulation what is left', () => {
   expect(after('host-m1')).toBe(
     'master-1 is lost. Requests hang for up to 10 s. Until master-1 returns, the next failure can stop the API.',
   );
-  expect(after('host-m1', 'host-m2')).toMatch(/are lost\. It is back when one of them returns/);
+  expect(after('host-m1', 'host-m2')).toMatch(
+    /are lost\. The API is back when one of them returns/,
+  );
 });
 
 /** The content of the first page of a PDF, as its operators. */

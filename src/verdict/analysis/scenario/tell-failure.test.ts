@@ -46,7 +46,7 @@ describe('failureHeadlineOf', () => {
       ['master-1', 'master-2'],
       [
         'The API stops',
-        'master-1 and master-2 are lost. It is back when one of them returns. Until then, nothing new starts.',
+        'master-1 and master-2 are lost. The API is back when one of them returns. Until then, nothing new starts.',
       ],
     ],
   ])('says of %j: %j', (names, said) => {
