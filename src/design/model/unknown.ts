@@ -253,9 +253,9 @@ export function withoutAssumedValues(topology: Topology): Topology {
   return stated;
 }
 
-/** A key that identifies a fact together with its element. */
-export function factKey({ fact, element = '' }: UnknownFact): string {
-  return `${fact} ${element}`;
+/** A key that identifies a fact together with its element and the remark that it quotes. */
+export function factKey({ fact, element = '', cell }: UnknownFact): string {
+  return [fact, element, cell ?? []].flat().join(' ');
 }
 
 /** Whether the design describes a running cluster, which the exported files did not set up. */

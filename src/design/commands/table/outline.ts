@@ -79,7 +79,7 @@ function inlineGroup(line: string): { label: string; hosts: string[] } | undefin
   const label = labelOf(head);
   const areHosts =
     hosts.every((each) => /^[a-z][\w.:[\]-]*(?: \(?[\d./]{7,18}\)?)?$/i.test(each)) &&
-    !hosts.every(isRoleLabel) &&
+    !hosts.map(firstWord).every(isRoleLabel) &&
     (hosts.length > 1 ||
       looksLikeHostName(firstWord(rest)) ||
       locationKindOfLabel(label) ||

@@ -8,7 +8,11 @@ import { knownRolesIn } from './words.ts';
 export const withVipRows = (table: Table, vips: readonly StatedVip[]): Table =>
   withKubeVipRow(withMentionedVipRows(table, vips));
 
-export type StatedVip = readonly [address: string, role: 'VIP' | 'kube-vip'];
+export type StatedVip = readonly [
+  address: string,
+  role: 'VIP' | 'kube-vip',
+  dnsName?: string | undefined,
+];
 
 const addressWordIndex = (line = ''): number =>
   line.split(/\s+/).findIndex((word) => ipFamily(word));
@@ -42,7 +46,8 @@ export function vipInLine(
  * also name the API or the program, because a VIP can belong to another service.
  */
 function vipInSentence(line: string, lines: readonly string[]): StatedVip | undefined {
-  if (!/\bvip\b/i.test(line) || !/\bapi\b|keepalived|kube-vip/i.test(line)) return undefined;
+  if (!/\bvip\b|(?:floating|virtu\w+) ip/i.test(line) || !/\bapi\b|keepalived|kube-vip/i.test(line))
+    return undefined;
   const [address = '', second] = line.match(/\d{1,3}(?:\.\d{1,3}){3}/g) ?? [];
   // A row begins with a name and an address, or has a numbered name such as `lb1`.
   const isRow =
@@ -55,7 +60,10 @@ function vipInSentence(line: string, lines: readonly string[]): StatedVip | unde
     (each) => each.includes(address) && each.split(/[^\d.]+/).includes(address),
   );
   if (listed.some((each) => each !== line)) return undefined;
-  return [address, /kube-vip/i.test(line) ? 'kube-vip' : 'VIP'];
+  const dnsName = line
+    .split(/[^\w.-]+/)
+    .find((word) => /^[a-z][\w-]+(?:\.[a-z][\w-]+)+$/.test(word));
+  return [address, /kube-vip/i.test(line) ? 'kube-vip' : 'VIP', dnsName];
 }
 
 /**
@@ -102,7 +110,7 @@ function correctVipRole(name = '', role = ''): string {
 function takeVipsFromRemark(remark: string, vips: Map<string, StatedVip[1]>): string {
   return remark.replace(/[,;]?([^,;]+)/g, (whole, part: string) => {
     const vip = vipInLine(part.trim(), 0, []);
-    if (vip !== undefined && !vips.has(vip[0])) vips.set(...vip);
+    if (vip !== undefined && !vips.has(vip[0])) vips.set(vip[0], vip[1]);
     return vip === undefined ? whole : '';
   });
 }
@@ -115,13 +123,15 @@ function withMentionedVipRows(table: Table, vips: readonly StatedVip[]): Table {
   const [name = -1, role = -1, address = -1] = (['name', 'role', 'address'] as const).map((field) =>
     table.fields.indexOf(field),
   );
-  if (address < 0 && vips.length > 0 && name >= 0) {
+  const dnsNames = new Map(vips.flatMap(([vip, , dnsName]) => (dnsName ? [[vip, dnsName]] : [])));
+  const missing = address < 0 ? 'address' : role < 0 && dnsNames.size > 0 ? 'role' : undefined;
+  if (missing && vips.length > 0 && name >= 0) {
     const { rows, heads, fields } = table;
-    const wider = { rows: rows.map((row) => [...row, '']), heads: heads && [...heads, 'address'] };
-    return withMentionedVipRows({ ...table, ...wider, fields: [...fields, 'address'] }, vips);
+    const wider = { rows: rows.map((row) => [...row, '']), heads: heads && [...heads, missing] };
+    return withMentionedVipRows({ ...table, ...wider, fields: [...fields, missing] }, vips);
   }
   if (address < 0) return table;
-  const beside = new Map(vips);
+  const beside = new Map(vips.map(([vip, word]) => [vip, word]));
   // Without a role column, synonyms of VIP are renamed to “VIP”, because only that word is
   // recognised in names.
   const isVip = (cell = ''): boolean => !/vip/i.test(cell) && knownRolesIn(cell).includes('vip');
@@ -146,7 +156,13 @@ function withMentionedVipRows(table: Table, vips: readonly StatedVip[]): Table {
   for (const row of rows) beside.delete(row[address] ?? '');
   const added = [...beside].map(([vip, word]) =>
     table.fields.map((_field, at) =>
-      at === address ? vip : at === role ? word : at === name ? (role < 0 ? word : 'VIP') : '',
+      at === address
+        ? vip
+        : at === role
+          ? word
+          : at === name
+            ? (dnsNames.get(vip) ?? (role < 0 ? word : 'VIP'))
+            : '',
     ),
   );
   return { ...table, rows: [...rows, ...added] };
