@@ -67,7 +67,7 @@ it('gives load balancers the VIP that the verdict takes as likely, and says both
   const { file, chosen } = bundleOf(listed);
   expect(file('keepalived.conf')).toContain('192.0.2.10');
   expect(chosen).toContain('The load balancers share a VIP.');
-  expect(file('README.md')).toMatch(/^Survives any one host\.$/m);
+  expect(file('README.md')).toMatch(/running: Survives any one host\.$/m);
   expect(file('README.md')).toContain(printedVerdict(listed));
 });
 
@@ -188,4 +188,17 @@ it('gives a draft the verdict of its sketch, whatever the user has answered', ()
       expect(sayVerdict(index).sentence).toEqual(sayVerdict(draft.index).sentence);
     }
   }
+});
+
+it('begins the README with the verdict of the design, if one of its hosts is down', () => {
+  const design = topology().loadBalancers(2).stacked(3).vip('10.0.0.100').build();
+  const down = design.hosts.with(0, {
+    ...design.hosts[0]!,
+    faults: [{ kind: 'host-down', place: 'notes' }],
+  });
+  const readme = bundleOf({ ...design, hosts: down }).file('README.md');
+  expect(readme.match(/Fails if|every host running: Survives|Survives/g)).toEqual([
+    'Fails if',
+    'every host running: Survives',
+  ]);
 });

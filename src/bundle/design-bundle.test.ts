@@ -54,7 +54,12 @@ describe('buildDesignBundle', () => {
     const said = (design: Topology): string[] =>
       buildDesignBundle(design, 'en').files.flatMap(({ path, content }) =>
         /^README|^docs\//.test(path)
-          ? [content.replaceAll(/topology \w+|^This is the verdict of these files.*\n\n/gm, '')]
+          ? [
+              content.replaceAll(
+                /topology \w+|^The design in .*\n\nWith these files .*?running: /gm,
+                '',
+              ),
+            ]
           : [],
       );
     expect(said(imported.build())).toEqual(said(drawn().build()));

@@ -132,7 +132,5 @@ it('gives the verdict of the design too, if that of the files differs', () => {
     .with(({ checks }) => {
       checks.unknown = [{ fact: 'load-balancers' }];
     });
-  expect(bundleFileReader('k3s', open)('README.md')).toContain(
-    'This is the verdict of these files.',
-  );
+  expect(bundleFileReader('k3s', open)('README.md')).toContain('With these files installed');
 });
