@@ -57,7 +57,9 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
   await expect(names).toHaveCount(1);
 });
 
-test('a hosts file that is pasted twice is listed once', async ({ designer }) => {
+test('a hosts file that is pasted twice is listed once, with guessed roles', async ({
+  designer,
+}) => {
   const { page } = designer;
   await designer.startFrom('stacked');
   await page.evaluate(() =>
@@ -71,6 +73,7 @@ test('a hosts file that is pasted twice is listed once', async ({ designer }) =>
   const once = await field.inputValue();
   await field.press('Control+v');
   await expect(field).toHaveValue(once);
+  await expect(page.getByRole('dialog')).toContainText(label('hosts:paste.byName'));
 });
 
 test('a thousand hosts get their addresses, and only the rows in view are drawn', async ({

@@ -69,7 +69,11 @@ export async function openFiles(
     const reading = await readSingleFile(file);
     const rows = files.length === 1 ? hostTableTextOf(file, reading) : undefined;
     if (rows !== undefined && !(await opensAsDesign(workspace, file))) {
-      session.set({ dialog: { id: 'paste-rows', text: rows } });
+      const hasGuessedRoles =
+        reading.ok && 'config' in reading && isConfig(reading.config, 'hosts');
+      session.set({
+        dialog: { id: 'paste-rows', text: rows, ...(hasGuessedRoles && { hasGuessedRoles }) },
+      });
       return;
     }
     if (!reading.ok) refused.push({ file: name, message: reading.message });

@@ -26,7 +26,7 @@ export function isSentence(text: string): boolean {
 /** Puts each sentence of a paragraph on its own line, so that “The VIP is 10.0.0.9.” is found. */
 export function splitSentences(text: string): string {
   return text.replace(/^\p{Lu}\p{Ll}* \p{L}[^"\n]*$/gmu, (line) =>
-    isSentence(line) ? line.replace(/\. (?=\p{Lu})/gu, '.\n') : line,
+    isSentence(line) ? line.replace(/\. (?=\p{Lu}|[a-z][\w-]{0,40}\d)/gu, '.\n') : line,
   );
 }
 

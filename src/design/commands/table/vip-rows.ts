@@ -14,6 +14,8 @@ export type StatedVip = readonly [
   dnsName?: string | undefined,
 ];
 
+const vipWords = /\bvip\b|(?:floating|virtu\w{1,6}) ip\b/i;
+
 const addressWordIndex = (line = ''): number =>
   line.split(/\s+/).findIndex((word) => ipFamily(word));
 
@@ -46,13 +48,12 @@ export function vipInLine(
  * also name the API or the program, because a VIP can belong to another service.
  */
 function vipInSentence(line: string, lines: readonly string[]): StatedVip | undefined {
-  if (!/\bvip\b|(?:floating|virtu\w+) ip/i.test(line) || !/\bapi\b|keepalived|kube-vip/i.test(line))
-    return undefined;
+  if (!vipWords.test(line) || !/\bapi\b|keepalived|kube-vip/i.test(line)) return undefined;
   const [address = '', second] = line.match(/\d{1,3}(?:\.\d{1,3}){3}/g) ?? [];
   // A row begins with a name and an address, or has a numbered name such as `lb1`.
   const isRow =
     hasCells(line) ||
-    /^\W{0,9}(?:\w\S{0,63} )?\d|^\S+,|[a-z]-?\d+\b/i.test(line.replace(/k\ds/g, ''));
+    /^\W{0,9}(?:\w\S{0,63} )?\d{1,3}\.|^\S+,|[a-z]-?\d+\b/i.test(line.replace(/k\ds/g, ''));
   const isDoubtful = /^\s*#|[={}]|ingress|\b(?:old|not?)\b/i.test(line);
   if (second || isRow || isDoubtful || !ipFamily(address)) return undefined;
   // “kube-vip on 10.0.0.1” can also name the host that runs it.
@@ -101,6 +102,7 @@ const markedVip = /(?<![\d.])(\d{1,3}(?:\.\d{1,3}){3}) ?\( ?(?:vip|虚拟 ?ip) ?
  */
 function correctVipRole(name = '', role = ''): string {
   const roles = knownRolesIn(role);
+  if (roles.length === 0 && vipWords.exec(role)?.[0] === role) return 'VIP';
   if (roles.length === 0) return knownRolesIn(name).includes('vip') ? 'VIP' : role;
   const isHolder = roles.includes('vip') && roles.includes('control-plane');
   return isHolder ? roles.filter((each) => each !== 'vip').join(', ') : role;
@@ -136,9 +138,10 @@ function withMentionedVipRows(table: Table, vips: readonly StatedVip[]): Table {
   // recognised in names.
   const isVip = (cell = ''): boolean => !/vip/i.test(cell) && knownRolesIn(cell).includes('vip');
   const rows = table.rows.map((given) => {
-    const canHold = knownRolesIn(given[role] ?? given[name]).some(
-      (each) => each === 'load-balancer' || each === 'control-plane',
-    );
+    const roleWords = role < 0 ? (given[name] ?? '').split(/[._-]/) : [given[role]];
+    const canHold = roleWords
+      .flatMap((word) => knownRolesIn(word))
+      .some((each) => each === 'load-balancer' || each === 'control-plane');
     const rest = given.map((cell, at) =>
       canHold && table.fields[at] === null ? takeVipsFromRemark(cell, beside) : cell,
     );
