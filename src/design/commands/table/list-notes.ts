@@ -33,8 +33,8 @@ export function splitSentences(text: string): string {
 const wordsIn = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
 
 /**
- * Adds the lines of `text` that are not in `table` as its `notes`. They are found by comparing the
- * words, so that no step of reading can drop a line unnoticed.
+ * Adds the lines of `text` that are not in `table` as its `notes`. A line without cells counts if
+ * the table lacks more than a third of its words, whichever step of reading has dropped it.
  */
 export function withUnusedLines(table: Table, text: string): Table {
   const { rows, heads = [], unread = [] } = table;
