@@ -11,10 +11,10 @@ import { writeDocument } from '../design/persistence/write-document.ts';
 import { importFiles } from '../testing/imported.ts';
 import { printedVerdict } from '../testing/printed-verdict.ts';
 import { topology } from '../testing/topology-builder.ts';
-import { sayVerdict } from '../verdict/statement/say-verdict.ts';
 import { questionOf } from '../verdict/unknown/questions.ts';
 import { completeDesign } from './complete-design.ts';
 import { buildDesignBundle } from './design-bundle.ts';
+import { judge } from '../verdict/judge/judge.ts';
 
 function bundleOf(design: Topology) {
   const bundle = buildDesignBundle(design, 'en');
@@ -62,12 +62,12 @@ it('does not write the endpoint that an earlier import assumed', () => {
   expect(chosen).toContain('API endpoint in the kubeconfigs: 10.0.0.100');
 });
 
-it('gives load balancers the VIP that the verdict takes as likely, and says both verdicts', async () => {
+it('gives load balancers the VIP that the verdict takes as likely, but keeps the verdict open', async () => {
   const { topology: listed } = await importFiles({ 'hosts.csv': hosts });
   const { file, chosen } = bundleOf(listed);
   expect(file('keepalived.conf')).toContain('192.0.2.10');
   expect(chosen).toContain('The load balancers share a VIP.');
-  expect(file('README.md')).toMatch(/running: Survives any one host\.$/m);
+  expect(file('README.md')).not.toMatch(/Survives any one host\.$/m);
   expect(file('README.md')).toContain(printedVerdict(listed));
 });
 
@@ -185,7 +185,7 @@ it('gives a draft the verdict of its sketch, whatever the user has answered', ()
       const draft = new DesignDraft(sketch);
       for (const command of commands) draft.run(command);
       const { index } = completeDesign(draft.index.topology);
-      expect(sayVerdict(index).sentence).toEqual(sayVerdict(draft.index).sentence);
+      expect(judge(index).sentence).toEqual(judge(draft.index).sentence);
     }
   }
 });

@@ -53,7 +53,7 @@ describe('buildDesignBundle', () => {
     });
     const said = (design: Topology): string[] =>
       buildDesignBundle(design, 'en').files.flatMap(({ path, content }) =>
-        /^README|^docs\//.test(path)
+        /^README|^docs\/(?!verdict|picture)/.test(path)
           ? [
               content.replaceAll(
                 /topology \w+|^The design in .*\n\nWith these files .*?running: /gm,

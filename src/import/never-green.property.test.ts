@@ -6,7 +6,7 @@ import type { Topology } from '../design/model/topology.ts';
 import { hostFilesOf, importedDesign } from '../testing/host-files.ts';
 import { collectedRuleTests } from '../testing/rule-cases.ts';
 import { rules } from '../verdict/diagnostics/registry.ts';
-import { sayVerdict } from '../verdict/statement/say-verdict.ts';
+import { judge } from '../verdict/judge/judge.ts';
 
 // With this mock, importing the tests of the rules collects their designs and runs nothing.
 vi.mock('../testing/rule-tester.ts', () => import('../testing/rule-cases.ts'));
@@ -14,11 +14,11 @@ vi.mock('../testing/rule-tester.ts', () => import('../testing/rule-cases.ts'));
 import.meta.glob('../verdict/diagnostics/rules/*/*.test.ts', { eager: true });
 
 const hasGreenVerdict = (design: Topology | undefined): boolean =>
-  design !== undefined && sayVerdict(indexTopology(design)).state === 'survives';
+  design !== undefined && judge(indexTopology(design)).state === 'survives';
 
 const rejected = collectedRuleTests(rules).flatMap(({ rule, invalid }) =>
   invalid.flatMap(({ topology }) => {
-    const { state } = sayVerdict(indexTopology(topology));
+    const { state } = judge(indexTopology(topology));
     return state === 'fails' || state === 'down' ? [{ rule: rule.id, topology }] : [];
   }),
 );

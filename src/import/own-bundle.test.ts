@@ -3,7 +3,7 @@ import { indexTopology } from '../design/graph/topology-index.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { hostFilesOf, importedDesign } from '../testing/host-files.ts';
 import { topology } from '../testing/topology-builder.ts';
-import { sayVerdict } from '../verdict/statement/say-verdict.ts';
+import { judge } from '../verdict/judge/judge.ts';
 
 /** Each host with its addresses and roles. */
 function hostsIn(design: Topology | undefined): readonly string[] {
@@ -53,7 +53,7 @@ it('is not green next to kube-vip if load balancers came without their keepalive
   const balancers = topology().stacked(3).loadBalancers(2).vip('10.0.0.100');
   const [own, more] = [sound, balancers].map((each) => hostFilesOf(each.build()));
   const stateOf = async (files: typeof own = []) =>
-    sayVerdict(indexTopology((await importedDesign(files))!)).state;
+    judge(indexTopology((await importedDesign(files))!)).state;
   expect(await stateOf(own)).toBe('survives');
   const haproxy = more?.filter(({ file }) => file.endsWith('haproxy.cfg')) ?? [];
   expect(await stateOf([...(own ?? []), ...haproxy])).not.toBe('survives');

@@ -4,11 +4,11 @@ import type { Topology } from '../design/model/topology.ts';
 import { applyFix } from '../verdict/diagnostics/fix.ts';
 import { checkDesign } from '../verdict/diagnostics/run.ts';
 import { questionOf } from '../verdict/unknown/questions.ts';
-import { sayVerdict } from '../verdict/statement/say-verdict.ts';
+import { judge } from '../verdict/judge/judge.ts';
 
 /** The verdict, if it depends on an open question. */
 export const conditionalVerdictText = (design: Topology): string | undefined => {
-  const { state, sentence: text } = sayVerdict(indexTopology(design));
+  const { state, sentence: text } = judge(indexTopology(design));
   return state === 'depends' ? `${inEnglish(text)}.` : undefined;
 };
 
@@ -18,7 +18,7 @@ export const conditionalVerdictText = (design: Topology): string | undefined => 
  */
 export function answerFirstQuestion(design: Topology, label: string) {
   const index = indexTopology(design);
-  const [fact] = sayVerdict(index).facts;
+  const [fact] = judge(index).facts;
   const answers = fact === undefined ? [] : (questionOf(index, fact)?.answers ?? []);
   const answer = answers.find((each) => inEnglish(each.label) === label);
   const after = answer && applyFix(design, answer);

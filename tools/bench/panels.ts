@@ -55,7 +55,7 @@ async function openTwice(browser: Browser, address: string, panel: Panel): Promi
   });
   await page.goto(address);
   await page.getByTestId(testIds.template('stacked-3-zones')).click();
-  await page.getByTestId(testIds.availabilityChip).waitFor();
+  await page.getByTestId(testIds.verdictSentence).waitFor();
   const longestTask = await page.evaluate(longestTaskWithin, reading);
   const button = page.locator(`[data-action=show-${panel}]`);
   const first = await button.evaluate(clickAndSee, contents[panel]);

@@ -1,15 +1,19 @@
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel } from '../../support/labels.ts';
 import { bytesOf } from '../../support/pages/designer-page.ts';
+import { testIds } from '../../../src/page/ui/test-ids.ts';
 
 test('the downtime opens its causes, which lead to the canvas and to “What if”', async ({
   designer,
 }) => {
-  const { verdict, analysis, canvas, page, simulation } = designer;
+  const { analysis, canvas, page, simulation } = designer;
   await designer.startFrom('stacked-3-zones');
-  await verdict.availability.click();
+  await page.locator('[data-action=toggle-simulation]').click();
+  await expect(page.getByTestId(testIds.answer)).toContainText('While a zone is down');
+  await page.getByTestId(testIds.downtime).click();
+  const downtime = page.getByRole('heading', { name: /down a year/ });
   await expect(analysis.causes.getByRole('row')).toHaveCount(6);
-  const before = await verdict.availability.textContent();
+  const before = await downtime.textContent();
 
   await analysis.unfold();
   const host = analysis.root.getByRole('spinbutton', { name: 'Host' });
@@ -17,10 +21,10 @@ test('the downtime opens its causes, which lead to the canvas and to “What if�
   await expect(host).toHaveAccessibleDescription(/\b100\b/);
   await host.fill('98');
   await host.blur();
-  await expect(verdict.availability).not.toHaveText(before ?? '');
+  await expect(downtime).not.toHaveText(before ?? '');
   await expect(analysis.causes.getByRole('row').nth(1)).toContainText('two masters');
   await designer.undoButton().click();
-  await expect(verdict.availability).toHaveText(before ?? '');
+  await expect(downtime).toHaveText(before ?? '');
 
   const download = page.waitForEvent('download');
   await page.getByRole('button', namedBy('analysis:csv')).click();

@@ -7,13 +7,10 @@ export class VerdictDriver {
   readonly root: Locator;
   readonly sentence: Locator;
   readonly counts: Locator;
-  /** The chip with the availability of the API. */
-  readonly availability: Locator;
 
   constructor(page: Page) {
     this.root = page.getByTestId(testIds.verdict);
     this.sentence = this.root.getByTestId(testIds.verdictSentence);
-    this.availability = this.root.getByTestId(testIds.availabilityChip);
     this.counts = page.locator('[data-action=show-problems]');
   }
 

@@ -7,8 +7,8 @@ import {
   arbitraryDistributionShape,
   distributionDesign,
 } from '../../testing/distribution-designs.ts';
-import { installBlockersOf } from '../../verdict/conditions/refusals.ts';
 import { buildBundle } from '../bundle.ts';
+import { blockerOf } from '../../verdict/judge/judge.ts';
 
 it('asks for the ports of k0s at the endpoint only if its nodes get no proxy', () => {
   const reached = countCases(4);
@@ -46,8 +46,8 @@ it.each(['k3s', 'rke2'] as const)(
         const { files } = buildBundle(design, { language: 'en' });
         const lacksOne = files.some(({ content }) => /^node-ip: [\d.]+$/m.test(content));
         if (lacksOne) reached(design);
-        expect(installBlockersOf(indexTopology(design)).map(({ rule }) => rule)).toEqual(
-          lacksOne ? ['network/family-mismatch'] : [],
+        expect(blockerOf(indexTopology(design))?.rule).toBe(
+          lacksOne ? 'network/family-mismatch' : undefined,
         );
       }),
       { numRuns: 20 },

@@ -4,6 +4,7 @@ import { designWithInstaller, withTcpChecks } from '../../testing/arbitrary-inst
 import { withAddressesByName } from '../../testing/planned.ts';
 import { TopologyBuilder, topology } from '../../testing/topology-builder.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
+import { printedVerdict } from '../../testing/printed-verdict.ts';
 
 function bundleFileReader(
   installer: InstallerId,
@@ -125,12 +126,12 @@ it('sends clients to the VIP if the nodes have the installer’s proxy', () => {
   expect(file('README.md')).toContain('https://10.0.0.100:6443');
 });
 
-it('gives the verdict of the design too, if that of the files differs', () => {
+it('gives the verdict of the design, although the files answer its open question', () => {
   const open = topology()
     .stacked(3)
     .loadBalancers(1)
     .with(({ checks }) => {
       checks.unknown = [{ fact: 'load-balancers' }];
     });
-  expect(bundleFileReader('k3s', open)('README.md')).toContain('With these files installed');
+  expect(bundleFileReader('k3s', open)('README.md')).toContain(printedVerdict(open.build()));
 });

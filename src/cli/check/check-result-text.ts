@@ -31,11 +31,14 @@ import {
 import { briefVerdict } from '../output/brief-verdict.ts';
 import { printedName } from '../names.ts';
 import { countBySeverity, findUnusedWaivers, type Checked } from './checked.ts';
+import { withCauseFirst } from '../../verdict/judge/cause-first.ts';
+import { groupBy } from '../../design/model/group-by.ts';
 
 const texts = localizedTexts({
   error: 'Errors',
   warning: 'Warnings',
   info: 'Notes',
+  folded: 'Folded notes: {count}. --verbose shows them.',
   about: 'In: {names}',
   waived: 'Waived',
   conditional: 'Depending on unknown facts',
@@ -62,9 +65,16 @@ const grades: Readonly<Record<Severity, Localized>> = {
   info: { en: 'note' },
 };
 
-/** The problems as text, worst first, then the waived ones. */
-export function checkResultText(checked: Checked, language: Language): string {
+/**
+ * The problems as text: the cause of the verdict first, the others by severity, then the waived ones.
+ * @param isVerbose whether notes that fold are listed. Otherwise they are counted
+ */
+export function checkResultText(checked: Checked, language: Language, isVerbose = false): string {
   const { index, diagnostics, waived, conditional, unknown } = checked;
+  const folded = isVerbose ? [] : diagnostics.filter(({ fold }) => fold);
+  const listed = withCauseFirst(index, diagnostics).filter(
+    (each) => !each.isGap && !folded.includes(each),
+  );
   const problemBlock = (diagnostic: Diagnostic, why: Localized): Block => {
     const { message: says, remediation } = diagnosticTextsOf(diagnostic);
     const { rule, targets, waiver } = diagnostic;
@@ -96,13 +106,11 @@ export function checkResultText(checked: Checked, language: Language): string {
   const leftOut = skippedInputLines(index.topology.checks.leftOut).map(({ whole }) => whole);
   const report = [
     leftOut.length > 0 && groupBlock(joinWithSpaces(texts.leftOut, `(${leftOut.length})`), leftOut),
-    severities.map((severity) =>
-      problemSection(
-        texts[severity],
-        diagnostics.filter((each) => each.severity === severity && !each.isGap),
-        texts.regraded,
-      ),
+    Array.from(
+      groupBy(listed, ({ severity }) => severity),
+      ([severity, same]) => problemSection(texts[severity], same, texts.regraded),
     ),
+    folded.length > 0 && message(texts.folded, { count: folded.length }),
     conditional.length > 0 &&
       groupBlock(
         joinWithSpaces(texts.conditional, `(${conditional.length})`),

@@ -8,9 +8,9 @@ import { withoutFaults } from '../../design/model/faults.ts';
 import { topologySchema } from '../../design/model/topology.ts';
 import { designAsRunning } from '../../import/open/design-as-running.ts';
 import { haproxyFile, keepalivedFile } from '../../testing/imported.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { questionOf } from '../../verdict/unknown/questions.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 workInEmptyFolder();
 
@@ -142,12 +142,10 @@ it('lets the user say whether a master that is not ready runs', async () => {
   const { design, said } = await runImport(notReady);
   expect(said).toContain('Fails if m1 or m2 is lost, unless “m3” is still running');
   const index = indexTopology(design);
-  const states = questionOf(index, sayVerdict(index).facts[0]!)!.answers.map(
-    ({ label, commands }) => {
-      const result = applyCommand(design, { type: 'batch', label, commands });
-      return result.ok && sayVerdict(indexTopology(result.topology)).state;
-    },
-  );
+  const states = questionOf(index, judge(index).facts[0]!)!.answers.map(({ label, commands }) => {
+    const result = applyCommand(design, { type: 'batch', label, commands });
+    return result.ok && judge(indexTopology(result.topology)).state;
+  });
   expect(states).toEqual(['survives', 'fails']);
   expect(
     (await runImport({ ...sound, ...nodeListFile('NotReady NotReady NotReady') })).said,

@@ -15,11 +15,11 @@ import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { availabilityOf } from '../../verdict/analysis/exact/availability.ts';
 import { toleranceKinds } from '../../verdict/analysis/verdict.ts';
-import { withLikelyAnswers, sayVerdict } from '../../verdict/statement/say-verdict.ts';
-import { verdictColour } from '../../verdict/statement/statement.ts';
 import { changeDesign } from './change-design.ts';
 import { listOffers, remedyId } from './offers.ts';
 import { messageRenderer } from './voice.ts';
+import { withLikelyAnswers } from '../../verdict/statement/likely-answers.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 const voice = messageRenderer('en');
 const locationNumbers = (least: number, most: number) =>
@@ -93,7 +93,7 @@ it('keeps the promise of each change, names its cost, and trades nothing', () =>
       for (const change of runToEnd(recommendedChanges(before))) {
         reached(design);
         const after = indexTopology(runCommands(design, ...change.commands));
-        expect(change.verdict).toEqual(sayVerdict(after));
+        expect(change.verdict).toEqual(judge(after));
         expect(change.unavailability).toBe(availabilityOf(after)?.unavailability);
         const cost = change.cost.map(voice.tell).join();
         for (const { id, name, addresses } of design.hosts) {
@@ -140,8 +140,8 @@ it('makes the same moves to a green verdict in zones, racks and hypervisors', ()
     fc.property(placement, (placed) => {
       const [first, ...others] = kinds.map((kind) => {
         const index = indexTopology(buildPlacedCluster(kind, placed));
-        const { moves = [], verdict = sayVerdict(index) } = bestRepair(index) ?? {};
-        return { moves: moves.map(voice.tell), colour: verdictColour(verdict) };
+        const { moves = [], verdict = judge(index) } = bestRepair(index) ?? {};
+        return { moves: moves.map(voice.tell), colour: verdict.colour };
       });
       expect(others).toEqual([first, first]);
       expect(first?.colour).toBe('green');

@@ -8,12 +8,11 @@ import { isUnknown } from '../../design/model/unknown.ts';
 import { importPastedHostList } from '../../import/open/pasted-list.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { hostsAsLines } from '../../testing/pasted-rows.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
-import { verdictColour } from '../../verdict/statement/statement.ts';
 import type { CliEnvironment } from '../command.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 import { prepareEdit } from './edit-file.ts';
 import { messageRenderer } from './voice.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 workInEmptyFolder();
 
@@ -24,7 +23,7 @@ async function designFromHostList(text: string, ...apply: string[]): Promise<Top
     .topology;
 }
 
-const verdictColourOf = (design: Topology) => verdictColour(sayVerdict(indexTopology(design)));
+const verdictColourOf = (design: Topology) => judge(indexTopology(design)).colour;
 
 /**
  * A CSV host list with kube-vip and an extra column `head`, with one master for each of `cells`.
@@ -148,7 +147,7 @@ it('asks about a column inside one site, although the list does not say where et
     '+etcd',
     '',
   );
-  expect(sayVerdict(indexTopology(await designFromHostList(text))).facts[0]?.column).toBe('Device');
+  expect(judge(indexTopology(await designFromHostList(text))).facts[0]?.column).toBe('Device');
 });
 
 it('takes the answer to each question of the verdict', async () => {

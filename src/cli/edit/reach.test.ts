@@ -15,7 +15,6 @@ import { templates } from '../../design/model/templates/registry.ts';
 import { z } from '../../design/model/schema/z.ts';
 import { checkDesign } from '../../verdict/diagnostics/run.ts';
 import { emptyTopology, type Topology } from '../../design/model/topology.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { changeDesign } from './change-design.ts';
 import {
   changesSchema,
@@ -31,6 +30,7 @@ import { editRequestsByName } from './requests.ts';
 import { commandForSetting, settableParts } from './set-property.ts';
 import { messageRenderer } from './voice.ts';
 import { commandDefinitionOf } from '../../design/commands/registry.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 const voice = messageRenderer('en');
 const buildTemplate = (name: string): Topology => templates.find(({ id }) => id === name)!.build();
@@ -133,7 +133,7 @@ describe.each(endpointKinds)('an endpoint of the kind %s', (kind) => {
     const index = indexTopology(applyRequest({ do: [`endpoint kind=${kind}`] }, design));
     expect(index.topology.endpoints).toEqual([apiEndpointOf(index)]);
     expect(apiEndpointOf(index)?.kind).toBe(kind);
-    expect(sayVerdict(index).likely).not.toBe('down');
+    expect(judge(index).likely).not.toBe('down');
   });
 });
 
@@ -188,7 +188,7 @@ describe('the placement of etcd', () => {
     const back = applyRequest({ hosts: roles('master', 'master', 'etcd'), remove }, apart);
     expect([apart, back].flatMap(placement)).toEqual(['external', 'stacked']);
     for (const design of [apart, back])
-      expect(sayVerdict(indexTopology(design)).likely).toBe('survives');
+      expect(judge(indexTopology(design)).likely).toBe('survives');
   });
 
   it('moves the members when it is set', () => {
@@ -202,7 +202,7 @@ it.each<RequestedChanges>([
   { hosts: [{ name: 'm4', roles: ['master', 'etcd'], zone: 'zone-d' }] },
   { do: ['location kind=zone name=zone-d', 'move name=master-3 to=zone-d'] },
 ])('keeps %j in the only region, which the caller does not see', (changes) => {
-  expect(sayVerdict(indexTopology(applyRequest(changes))).likely).toBe('survives');
+  expect(judge(indexTopology(applyRequest(changes))).likely).toBe('survives');
 });
 
 it('removes a location with its hosts, as the page does', () => {

@@ -5,7 +5,6 @@ import { topology } from '../../testing/topology-builder.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { buildGoalDesign } from '../../verdict/goal/build.ts';
 import { usualGoal } from '../../verdict/goal/goal.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { blankTopology } from '../model/blank-topology.ts';
 import { templateById } from '../model/templates/registry.ts';
@@ -16,6 +15,7 @@ import { DesignDraft } from './draft.ts';
 import { pairLoadBalancers, switchLoadBalancing } from './layers/front.ts';
 import { growLayer } from './layers/grow.ts';
 import { planConfirmValue } from './state-value.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 const template = (): Topology => templateById('stacked-3-zones')!.build();
 const listOpenValues = (design: Topology): string[] =>
@@ -140,7 +140,7 @@ it('still sees that a VIP cannot move between the example subnets of two zones',
     ),
   );
   switchLoadBalancing(draft, 'kubeVip');
-  expect(sayVerdict(draft.index).state).toBe('fails');
+  expect(judge(draft.index).state).toBe('fails');
 });
 
 it('can accept every value that has one to offer', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 const kubeadmFile = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
@@ -18,7 +18,7 @@ it.each([
     'keepalived.conf': keepalivedFile(),
     'kubeadm.yaml': kubeadmFile,
   });
-  const { sentence } = sayVerdict(indexTopology(topology));
+  const { sentence } = judge(indexTopology(topology));
   expect(renderMessage(sentence, 'en')).toBe(`No request reaches a working API: ${reason}`);
 });
 
@@ -55,7 +55,7 @@ describe.each(programs)('%s on a host that can hold the VIP', (program, file, co
     const { topology, workers, alarms } = await importPair(first, second);
     expect(workers).toEqual([]);
     expect(alarms).toContain('not-on-vip');
-    expect(sayVerdict(indexTopology(topology)).state).toBe(state);
+    expect(judge(indexTopology(topology)).state).toBe(state);
   });
 
   it('is a node’s proxy at another port than that of the clients', async () => {

@@ -9,8 +9,8 @@ import type { Topology } from '../../design/model/topology.ts';
 import { importFiles } from '../../testing/imported.ts';
 import { designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { fullVerdictText } from '../../verdict/statement/statement.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 type Line = (n: number) => string;
 
@@ -33,7 +33,7 @@ const unhealthyRow: Line = (n) =>
   `${memberUrl(n)} is unhealthy: failed to commit proposal: timeout`;
 const importWithEtcdctlOutput = (text: string) => importFiles({ ...nodes, 'output.txt': text });
 const verdictOf = (design: Topology): string =>
-  renderMessage(fullVerdictText(sayVerdict(indexTopology(design))), 'en');
+  renderMessage(fullVerdictText(judge(indexTopology(design))), 'en');
 const serverConfigFiles = (more: Line, installer = 'k3s', port = 6443) =>
   Object.fromEntries(
     all.map((n) => [

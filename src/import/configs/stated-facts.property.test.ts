@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { etcdAccessOf, indexTopology } from '../../design/graph/topology-index.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 import { renderMessage } from '../../design/model/message.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { matchingReaderIds } from './read-configs.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 const three = [1, 2, 3];
 const inventory = `[kube_control_plane]\n${three.map((n) => `m${n} ansible_host=10.0.0.1${n}\n`).join('')}`;
@@ -62,7 +62,7 @@ it('blames the only etcd member in use, and not the kube-vip that fails with it'
   ]);
   const list = `name,ip,role\n${three.map((n) => `m${n},10.0.0.1${n},master\n`).join('')}api,10.0.0.9,kube-vip\n`;
   const { topology } = await importFiles({ ...Object.fromEntries(files), 'hosts.csv': list });
-  expect(renderMessage(sayVerdict(indexTopology(topology)).sentence, 'en')).toContain(
+  expect(renderMessage(judge(indexTopology(topology)).sentence, 'en')).toContain(
     'the masters use no other etcd member',
   );
 });

@@ -7,10 +7,10 @@ import { describeCounts } from '../../picture/mermaid/words.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../testing/imported.ts';
 import { recommendedChanges } from '../../verdict/advice/next-changes.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { fullVerdictText } from '../../verdict/statement/statement.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 const vip = '10.0.0.100';
 const balancerPair = (first: string, second = first, endpoint = vip) => ({
@@ -35,7 +35,7 @@ const rke2ClusterFiles = (more: (n: number) => string) => ({
 async function importWithVerdict(files: Record<string, string>) {
   const read = await importFiles(files);
   const index = indexTopology(read.topology);
-  const verdict = sayVerdict(index);
+  const verdict = judge(index);
   const advice = () =>
     runToEnd(recommendedChanges(index)).map(
       ({ moves: [label] }) =>

@@ -12,10 +12,10 @@ import { hostsAsLines, designFromPastedHosts } from '../../testing/pasted-rows.t
 import { topology } from '../../testing/topology-builder.ts';
 import { buildWorkbook } from '../../testing/workbook.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { importConfigs } from '../configs/read-configs.ts';
 import { hostListAsNewDesign } from './list-as-drawing.ts';
 import { readWorkbook } from './workbook.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 const buildTemplate = (id = 'stacked-3-zones'): Topology => templateById(id)!.build();
 const pasteListOver = async (design: Topology, text: string): Promise<Topology> =>
@@ -169,7 +169,7 @@ describe('a list over a template', () => {
       '10.0.0.1 k8s-cp1\n10.0.0.2 k8s-cp2\n10.0.0.3 k8s-cp3',
     );
     expect(after.endpoints).toEqual([]);
-    expect(sayVerdict(indexTopology(after)).state).toBe('depends');
+    expect(judge(indexTopology(after)).state).toBe('depends');
   });
 
   it.each([

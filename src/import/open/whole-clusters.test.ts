@@ -6,8 +6,8 @@ import { renderMessage } from '../../design/model/message.ts';
 import { textsInFolder, importFiles } from '../../testing/imported.ts';
 import { computeVerdict } from '../../verdict/analysis/compute-verdict.ts';
 import { describeState, describeTolerances } from '../../verdict/analysis/describe.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { fullVerdictText } from '../../verdict/statement/statement.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 const folder = path.join(import.meta.dirname, '__fixtures__/clusters');
 const importFixture = (name: string) => importFiles(textsInFolder(path.join(folder, name)));
@@ -126,7 +126,7 @@ const clusters: Record<string, readonly [RegExp | string, readonly string[], obj
 
 it.each(Object.entries(clusters))('judges %s', async (name, [verdict, alarms, facts]) => {
   const design = await importFixture(name);
-  const statement = fullVerdictText(sayVerdict(indexTopology(design.topology)));
+  const statement = fullVerdictText(judge(indexTopology(design.topology)));
   expect.soft(renderMessage(statement, 'en')).toMatch(verdict);
   expect.soft([...new Set(design.alarms)].toSorted()).toEqual(alarms.toSorted());
   expect(design).toMatchObject({ masters: three, leftOut: [], ...facts });

@@ -7,8 +7,9 @@ import { summarizeImport } from '../../testing/imported.ts';
 import { withAddressesByName } from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { explainScenario } from '../../verdict/analysis/scenario/explain-scenario.ts';
-import { withLikelyAnswers, sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import { importConfigs } from '../configs/read-configs.ts';
+import { withLikelyAnswers } from '../../verdict/statement/likely-answers.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 const vip = '10.0.0.100';
 const staticPodCase = (name: string) => [
@@ -69,7 +70,7 @@ it.each([
   const sound = hosts.runAndCollect('tools/collect.sh').files;
   const imported = async (files: typeof sound) => summarizeImport(await importConfigs(files));
   const before = await imported(sound);
-  expect(sayVerdict(indexTopology(before.topology))).toMatchObject({
+  expect(judge(indexTopology(before.topology))).toMatchObject({
     state: 'survives',
     incomplete: undefined,
   });
@@ -108,7 +109,7 @@ it.each([
       const isFatal = index.topology.hosts.some(
         ({ name }) => wanted[`${name} ${name}`] === 'unavailable',
       );
-      expect(sayVerdict(found).state).toBe(isFatal ? 'fails' : 'survives');
+      expect(judge(found).state).toBe(isFatal ? 'fails' : 'survives');
       expect(after.alarms.filter((alarm) => !before.alarms.includes(alarm))).toEqual([
         isRemoved ? 'program-missing' : 'program-stopped',
       ]);

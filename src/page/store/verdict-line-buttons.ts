@@ -1,6 +1,5 @@
-import type { Assessment } from './assessment.ts';
+import type { Assessment, ExplainedDiagnostic } from './assessment.ts';
 import { cellsOfDiagnostic, type HostsCell } from './hosts-cell.ts';
-import { verdictColour } from '../../verdict/statement/statement.ts';
 import type { Repair } from '../../verdict/advice/advise.ts';
 
 /** Which buttons the verdict line shows. */
@@ -12,6 +11,10 @@ export type LineButtons =
   | { readonly are: 'front' }
   /** A button that opens a cell in Hosts, whose value only the user can correct. */
   | { readonly are: 'cell'; readonly cell: HostsCell }
+  /** A button that waives the problem that doubts the verdict. */
+  | { readonly are: 'accept'; readonly doubt: ExplainedDiagnostic }
+  /** A button that opens the search for a design that reaches the goal. */
+  | { readonly are: 'search' }
   | { readonly are: 'problems' }
   | { readonly are: 'none' };
 
@@ -25,9 +28,12 @@ export function verdictLineButtons({
   if (asksFront === true) return { are: 'front' };
   if (remedy !== null) return { are: 'remedy', remedy };
   if (answers.length > 0) return { are: 'answers', answers };
-  if (verdictColour(statement) === 'green' || diagnostics.length === 0) return { are: 'none' };
-  const [cell] = diagnostics
-    .filter(({ rule, severity }) => severity === 'error' && rule === statement.cause?.rule)
-    .flatMap(cellsOfDiagnostic);
-  return cell === undefined ? { are: 'problems' } : { are: 'cell', cell };
+  if (statement.colour === 'green' || diagnostics.length === 0) return { are: 'none' };
+  const cause = diagnostics.find(({ rule }) => rule === statement.cause?.rule);
+  if (cause === undefined) return { are: 'problems' };
+  if (cause.rule === 'failure-domain/goal-missed') return { are: 'search' };
+  const isDoubt = statement.state === 'depends';
+  const [cell] = isDoubt || cause.severity === 'error' ? cellsOfDiagnostic(cause) : [];
+  if (cell !== undefined) return { are: 'cell', cell };
+  return isDoubt ? { are: 'accept', doubt: cause } : { are: 'problems' };
 }

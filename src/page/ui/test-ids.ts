@@ -34,7 +34,7 @@ export const testIds = {
   step: 'step',
   verdictSentence: 'verdict-sentence',
   /** The part of the verdict bar that shows the availability of the API. */
-  availabilityChip: 'verdict-availability',
+  downtime: 'yearly-downtime',
   analysis: 'analysis',
   library: 'library',
   presentation: 'presentation',

@@ -10,11 +10,11 @@ import { scenarioAfter } from '../../verdict/analysis/scenario/scenario-steps.ts
 import type { Scenario } from '../../verdict/analysis/verdict.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
-import { verdictColour, asSentences } from '../../verdict/statement/statement.ts';
+import { asSentences } from '../../verdict/statement/statement.ts';
 import type { Slide } from './slides.ts';
 import { summariseFailure, type SaidFailure } from '../../verdict/statement/say-failure.ts';
 import type { VerdictColour } from '../../verdict/analysis/colour.ts';
+import { judge } from '../../verdict/judge/judge.ts';
 
 /** A slide with its simulation results and texts. */
 export interface ToldSlide {
@@ -73,10 +73,10 @@ function failureSlideTexts({ sentence, result, colour, what, effect, note }: Sai
 }
 
 function verdictSlideTexts(index: TopologyIndex): Words {
-  const { sentence, otherwise, notes } = sayVerdict(index);
+  const { sentence, otherwise, notes } = judge(index);
   const more = otherwise === undefined ? notes : [otherwise, ...notes];
   const note = more.length === 0 ? undefined : asSentences(more);
-  const tone = verdictColour(sayVerdict(index));
+  const tone = judge(index).colour;
   return { title: sentence, result: sentence, tone, lost: undefined, effect: undefined, note };
 }
 

@@ -4,14 +4,14 @@ import { renderMessage } from '../../design/model/message.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
-import { sayVerdict } from '../../verdict/statement/say-verdict.ts';
 import type { Demand } from '../../design/model/demand.ts';
 import { runToEnd } from '../../design/model/run-to-end.ts';
 import { toleranceGapScore } from '../analysis/tolerance-gap-score.ts';
-import { withLikelyAnswers } from '../statement/say-verdict.ts';
 import { advise, bestRepair } from './advise.ts';
 import { designAfter } from './next-changes.ts';
 import { lacksMastersOrEtcd } from '../../design/graph/sketch.ts';
+import { withLikelyAnswers } from '../statement/likely-answers.ts';
+import { judge } from '../judge/judge.ts';
 
 const repairOfTemplate = (id: string) => {
   const index = indexTopology(templateById(id)!.build());
@@ -24,7 +24,7 @@ it.each(['bad-two-zones-2-1', 'bad-load-balancers-one-zone'])('repairs %s', (id)
   const result = applyCommand(index.topology, { type: 'batch', label, commands });
   if (!result.ok) throw new Error('refused');
   const repaired = indexTopology(result.topology);
-  expect(sayVerdict(repaired).state).toBe('survives');
+  expect(judge(repaired).state).toBe('survives');
 });
 
 it('offers nothing for a design that holds', () => {
@@ -53,7 +53,7 @@ it('adds no hosts to outweigh a duplicate address', () => {
     .vip('10.0.0.100')
     .with(({ hosts }) => void (hosts[1]!.addresses = hosts[0]!.addresses));
   const index = indexTopology(design.build());
-  expect(sayVerdict(index).state).not.toBe('survives');
+  expect(judge(index).state).not.toBe('survives');
   expect(bestRepair(index)).toBeUndefined();
 });
 

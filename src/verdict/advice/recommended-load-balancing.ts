@@ -2,9 +2,9 @@ import { type FrontKind, suitableBalancingKinds } from '../../design/commands/la
 import { lacksLoadBalancing } from '../../design/graph/sketch.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { isLikelyInCloud } from '../../design/model/environment.ts';
-import { sayVerdict } from '../statement/say-verdict.ts';
 import { bestRepair } from './advise.ts';
 import { needsOtherLoadBalancing } from './moves.ts';
+import { judge } from '../judge/judge.ts';
 
 /**
  * Returns the kind of load balancing to recommend: that of the best repair, otherwise the first
@@ -26,6 +26,6 @@ export function recommendedLoadBalancing(index: TopologyIndex): FrontKind | unde
 function hasUnconfirmedCloudVip(index: TopologyIndex): boolean {
   return (
     isLikelyInCloud(index.topology) &&
-    sayVerdict(index).facts.some(({ fact }) => fact === 'movable-address' || fact === 'subnet')
+    judge(index).facts.some(({ fact }) => fact === 'movable-address' || fact === 'subnet')
   );
 }

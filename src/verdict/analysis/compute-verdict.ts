@@ -1,5 +1,4 @@
 import { memoizeWeak } from '../../design/model/memoize.ts';
-import { installBlockersOf } from '../conditions/refusals.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { smallestFatalSet } from './exact/smallest-fatal-set.ts';
 import { elementsOfKind, elementsAffectingApi, singleFailureCandidates } from './elements.ts';
@@ -24,12 +23,10 @@ const singleWork = 4_000_000;
 export const computeVerdict = memoizeWeak((index: TopologyIndex): Verdict => {
   const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
-  const [refusal] = installBlockersOf(index);
   const tolerates = tolerancesOf(judge);
   const withoutZone =
     tolerates.zone?.tolerated === 1 ? criticalHostsAfterZoneLoss(judge) : undefined;
   return {
-    ...(refusal && { refusal }),
     ...(withoutZone && { withoutZone }),
     intact: judge.stateAfter([]),
     tolerates,

@@ -3,8 +3,8 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { LoadBalancer } from '../../design/model/topology.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { sayVerdict } from '../statement/say-verdict.ts';
 import { fullVerdictText } from '../statement/statement.ts';
+import { judge } from '../judge/judge.ts';
 
 const mistakes: [string, Partial<LoadBalancer>][] = [
   ['HTTP mode', { mode: 'http' }],
@@ -24,7 +24,7 @@ describe.each(mistakes)('a load balancer with %s', (_name, mistake) => {
         .filter((each) => each.kind === 'load-balancer')
         .toSorted((a, b) => b.priority - a.priority);
       Object.assign(ranked[rank]!, mistake);
-      const verdict = sayVerdict(indexTopology(design));
+      const verdict = judge(indexTopology(design));
       const said = renderMessage(fullVerdictText(verdict), 'en');
       expect(said).not.toContain('cannot take over');
       return verdict.likely;
@@ -41,7 +41,7 @@ it.each(mistakes.slice(0, 2))(
       design.components.find(({ id }) => id === 'lb1')!,
       mistake,
     );
-    const said = renderMessage(fullVerdictText(sayVerdict(indexTopology(design))), 'en');
+    const said = renderMessage(fullVerdictText(judge(indexTopology(design))), 'en');
     expect(said).toBe('33% of API requests fail.');
   },
 );

@@ -69,7 +69,7 @@ export function invalidAddresses(
     if (address.trim() === '') return [];
     const subnet = subnets.find((cidr) => isNetworkOrBroadcast(cidr, address));
     const data = { address, owner: owner.name, subnet: subnet ?? '' };
-    const violation = { data, on: [owner], refused: true } as const;
+    const violation = { data, on: [owner], mistyped: true } as const;
     if (ipFamily(address) === undefined) return [{ says: 'notAnAddress', ...violation }];
     if (!isUnicastHostAddress(address)) return [{ says: 'notUnicast', ...violation }];
     return subnet === undefined ? [] : [{ says: 'networkAddress', ...violation }];

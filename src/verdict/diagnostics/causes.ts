@@ -20,9 +20,9 @@ export function keepRootCauses(
   const explaining = open.filter(({ rule }) => ruleById.get(rule)?.explains !== undefined);
   const now = new Map(all.map((each) => [each, each]));
   for (const loss of open) {
-    // Only a problem about a fatal loss (`namesLoss`) can be dropped. Keep it if it has a fix,
-    // because the placement of hosts is then a cause too.
-    if (ruleById.get(loss.rule)?.namesLoss !== true || loss.fixable) continue;
+    // Only a problem about a fatal loss can be dropped. Keep it if it has a fix, because
+    // the placement of hosts is then a cause too.
+    if (ruleById.get(loss.rule)?.weakPoint !== 'hosts' || loss.fixable) continue;
     const state = verdict().single.find(({ id }) => id === loss.targets[0].id)?.state;
     if (state === undefined) continue;
     for (const cause of explaining) {

@@ -9,7 +9,6 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { diagnosticTextsOf } from '../diagnostics/render.ts';
 import { runDiagnostics } from '../diagnostics/run.ts';
-import { sayVerdict } from '../statement/say-verdict.ts';
 import type { SaidVerdict } from '../statement/statement.ts';
 import { buildGoalDesign } from './build.ts';
 import type { Survival } from '../../design/model/demand.ts';
@@ -17,6 +16,7 @@ import { hasRealHosts, type Goal } from './goal.ts';
 import { hostTotal, sum, type GoalLayout } from './layout.ts';
 import { toleranceOfLayout } from './survival.ts';
 import { hasCloudBalancer, survivingLayouts, type Survivor } from './survivors.ts';
+import { judge } from '../judge/judge.ts';
 
 /** A proposed design that meets the user's goal. */
 export interface GoalChoice {
@@ -101,7 +101,7 @@ function evaluateLayout(goal: Goal, { size, layout }: Survivor): GoalChoice | un
     severity: first.severity,
     text: diagnosticTextsOf(first).message,
   }));
-  const verdict = sayVerdict(index);
+  const verdict = judge(index);
   return {
     layout,
     design,

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { sayVerdict } from './say-verdict.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { answerFirstQuestion, conditionalVerdictText } from '../../testing/open-verdict.ts';
+import { judge } from '../judge/judge.ts';
 
 describe('devices of an external load balancer at unknown locations', () => {
   const design = (...devices: { name: string; failureDomain?: string }[]): Topology =>
@@ -52,10 +52,7 @@ describe('an external load balancer in two sites', () => {
     .externalLoadBalancer(['zone-a', 'zone-b'], { siteFailover: undefined })
     .build();
   const verdictAfter = (answer: string): string =>
-    renderMessage(
-      sayVerdict(indexTopology(answerFirstQuestion(design, answer).after)).sentence,
-      'en',
-    );
+    renderMessage(judge(indexTopology(answerFirstQuestion(design, answer).after)).sentence, 'en');
 
   it('survives a zone only if its address moves', () => {
     expect(conditionalVerdictText(design)).toBe(
@@ -68,7 +65,7 @@ describe('an external load balancer in two sites', () => {
   });
 
   it('names the only device that serves, and promises nothing for hosts', () => {
-    const { notes, signs } = sayVerdict(
+    const { notes, signs } = judge(
       indexTopology(answerFirstQuestion(design, 'It cannot move').after),
     );
     expect(notes.map((note) => renderMessage(note, 'en'))).toEqual([

@@ -4,14 +4,14 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { arbitraryLikelyDesign, withImportedVariants } from '../../testing/arbitrary-installer.ts';
 import { countCases } from '../../testing/count-cases.ts';
-import { sayVerdict } from './say-verdict.ts';
+import { judge } from '../judge/judge.ts';
 
 it('says “Survives” after “Fails” only of another kind of loss', () => {
   const reached = countCases(10);
   fc.assert(
     fc.property(withImportedVariants(arbitraryLikelyDesign), (design) => {
       const index = indexTopology(design);
-      const { sentence, notes, ids } = sayVerdict(index);
+      const { sentence, notes, ids } = judge(index);
       const [first = '', ...more] = [sentence, ...notes].map((each) => renderMessage(each, 'en'));
       const survived = more.find((each) => each.startsWith('Survives'))?.split(', if ')[0] ?? '';
       const fatal = first.startsWith('Fails') && survived !== '' ? ids : [];

@@ -8,7 +8,7 @@ import { explainScenario } from '../analysis/scenario/explain-scenario.ts';
 import { failureTimelineOf } from '../analysis/scenario/timeline.ts';
 import { questionOf } from '../unknown/questions.ts';
 import { simulateWhatIf, summariseFailure } from './say-failure.ts';
-import { sayVerdict } from './say-verdict.ts';
+import { judge } from '../judge/judge.ts';
 
 const en = (text: Message): string => renderMessage(text, 'en');
 
@@ -72,7 +72,7 @@ f5-a,10.1.0.5,fra,lb
 f5-b,10.2.0.5,muc,lb
 vip,${vip},,vip`),
   );
-  const subnet = sayVerdict(index).facts.find(({ fact }) => fact === 'subnet')!;
+  const subnet = judge(index).facts.find(({ fact }) => fact === 'subnet')!;
   return { index, ...questionOf(index, subnet)! };
 }
 

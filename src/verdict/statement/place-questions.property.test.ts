@@ -10,13 +10,13 @@ import {
 import { unplacedHosts } from '../../design/graph/unplaced.ts';
 import { countCases } from '../../testing/count-cases.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { sayVerdict } from './say-verdict.ts';
 import { questionOf } from '../unknown/questions.ts';
 import { explainScenario } from '../analysis/scenario/explain-scenario.ts';
 import { evaluateScenario } from '../analysis/evaluate.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { summariseFailure } from './say-failure.ts';
 import { allGuessedFacts, placementUnknowns } from './place-facts.ts';
+import { judge } from '../judge/judge.ts';
 
 /** One to five sites, with every host in a location. */
 const placed = fc
@@ -88,9 +88,9 @@ it('taking a host out of its location never gives a better verdict without a con
     fc.property(placed, exits, (design, moves) => {
       let index = indexTopology(design);
       for (const move of moves) {
-        const before = sayVerdict(index);
+        const before = judge(index);
         index = withHostMovedOut(index, move);
-        const after = sayVerdict(index);
+        const after = judge(index);
         const isBetter = after.likely === 'survives' && before.state !== 'survives';
         if (isBetter && before.likely !== 'survives') looksBetter(design);
         expect(isBetter && after.condition === undefined).toBe(false);
@@ -167,7 +167,7 @@ it('the good answers give what the verdict promised', () => {
   fc.assert(
     fc.property(placed, exits, (design, moves) => {
       let index = moves.reduce(withHostMovedOut, indexTopology(design));
-      const before = sayVerdict(index);
+      const before = judge(index);
       fc.pre(before.likely === 'survives' && before.facts.length > 0);
       for (
         let [fact] = placementUnknowns(index);
@@ -179,8 +179,8 @@ it('the good answers give what the verdict promised', () => {
       }
       promised(design);
       const counts = ({ signs }: typeof before) => signs.map(({ kind, count }) => [kind, count]);
-      expect(sayVerdict(index).likely).toBe('survives');
-      expect(counts(sayVerdict(index))).toEqual(counts(before));
+      expect(judge(index).likely).toBe('survives');
+      expect(counts(judge(index))).toEqual(counts(before));
     }),
     { numRuns },
   );

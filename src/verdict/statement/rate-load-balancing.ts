@@ -16,7 +16,7 @@ import {
 import { singlePointsOfFailure } from './fatal-losses.ts';
 import { describeFatalLosses } from './headline.ts';
 import { allGuessedFacts } from './place-facts.ts';
-import { sayVerdict } from './say-verdict.ts';
+import type { SaidVerdict } from './statement.ts';
 
 const texts = localizedTexts({
   sound: 'Adds no single point of failure',
@@ -36,8 +36,11 @@ export interface FrontMark {
   readonly sentence: Message;
 }
 
-/** Judges the endpoint and the load balancers. Losses that only etcd or the masters cause do not count. */
-export function rateLoadBalancing(index: TopologyIndex): FrontMark {
+/**
+ * Rates the endpoint and the load balancers. Losses that only etcd or the masters cause do not count.
+ * @param said the verdict of the whole design
+ */
+export function rateLoadBalancing(index: TopologyIndex, said: SaidVerdict): FrontMark {
   const unjudged = { colour: undefined, sentence: message(texts.unjudged) };
   if (apiEndpointOf(index)?.kind === 'direct')
     return { colour: 'red', sentence: message(texts.direct) };
@@ -45,16 +48,15 @@ export function rateLoadBalancing(index: TopologyIndex): FrontMark {
   const open = unknownsThatMayHelp(index);
   const best = withBestAnswers(index, open);
   const verdict = computeVerdict(best);
-  const { intact, refusal } = verdict;
-  if (refusal !== undefined) {
-    const colour = isPartOfBalancing(index, refusal.about) ? 'red' : undefined;
-    return { colour, sentence: sayVerdict(index).sentence };
-  }
+  const { intact } = verdict;
+  const isCause = said.cause !== undefined && isPartOfBalancing(index, said.cause.about);
   if (intact.usableControlPlanes.length === 0) return unjudged;
   if (intact.api === 'unavailable' || intact.api === 'partial') {
     const colour = intact.api === 'partial' ? 'amber' : 'red';
-    return { colour, sentence: sayVerdict(index).sentence };
+    return { colour, sentence: said.sentence };
   }
+  if (said.state === 'down')
+    return { colour: isCause ? 'red' : undefined, sentence: said.sentence };
   const losses = singlePointsOfFailure(best, verdict).filter(
     ({ id, state }) => index.elements.has(id) && isBalancingAtFault(best, state),
   );
@@ -76,7 +78,10 @@ export function rateLoadBalancing(index: TopologyIndex): FrontMark {
       : masterOfOutsideClients(index)
         ? message(texts.forNodes)
         : describeFatalLosses(best, losses).short;
-  return { colour: weakness ? 'amber' : 'green', sentence: weakness ?? message(texts.sound) };
+  if (weakness !== undefined) return { colour: 'amber', sentence: weakness };
+  return isCause && said.likely === 'survives'
+    ? { colour: 'amber', sentence: said.sentence }
+    : { colour: 'green', sentence: message(texts.sound) };
 }
 
 /** Whether an element is an endpoint, a load balancer or the host of one. */

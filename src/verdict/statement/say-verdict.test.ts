@@ -7,8 +7,8 @@ import { printedVerdict } from '../../testing/printed-verdict.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { checkDesign } from '../diagnostics/run.ts';
 import { recommendedChanges } from '../advice/next-changes.ts';
-import { sayVerdict } from './say-verdict.ts';
 import { renderMessage } from '../../design/model/message.ts';
+import { judge } from '../judge/judge.ts';
 
 // Returns a kubeadm config. The clusters in these tests come from public reports.
 
@@ -44,7 +44,7 @@ async function verdictOfFiles(files: Readonly<Record<string, string>>) {
     text: printedVerdict(index),
     alarms,
     conditional: conditional.map(({ rule }) => rule),
-    state: sayVerdict(index).state,
+    state: judge(index).state,
   };
 }
 
@@ -143,7 +143,7 @@ it('counts no etcd member that only the better answer would add', () => {
     .stacked(2)
     .kubeVip('10.0.0.100')
     .with(({ checks }) => void (checks.unknown = [{ fact: 'etcd-placement' }]));
-  expect(renderMessage(sayVerdict(indexTopology(design.build())).sentence, 'en')).toBe(
+  expect(renderMessage(judge(indexTopology(design.build())).sentence, 'en')).toBe(
     'Fails if master-1 or master-2 is lost, unless etcd runs on other hosts',
   );
 });

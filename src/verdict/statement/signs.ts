@@ -2,7 +2,7 @@ import { verdictIfPlacedApart } from './placed-apart.ts';
 import { allGuessedFacts } from './place-facts.ts';
 import { toleranceKinds } from '../analysis/verdict.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
-import type { Sign, SaidVerdict } from './statement.ts';
+import type { Sign, SaidSurvival } from './statement.ts';
 import { colourOfStates } from '../analysis/colour.ts';
 import { onlyServingDevice, singlePointsOfFailure } from './fatal-losses.ts';
 
@@ -13,7 +13,7 @@ import { onlyServingDevice, singlePointsOfFailure } from './fatal-losses.ts';
 export function verdictBadgesOf(
   index: TopologyIndex,
   likely: TopologyIndex,
-  { state, fatal, losesRequests }: Omit<SaidVerdict, 'signs'>,
+  { state, fatal, losesRequests }: Omit<SaidSurvival, 'signs'>,
 ): readonly Sign[] {
   const [sure, hoped] = [
     verdictIfPlacedApart(index).tolerates,

@@ -4,9 +4,8 @@ import { switchLoadBalancing } from '../../design/commands/layers/front.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { sayVerdict } from '../statement/say-verdict.ts';
-import { verdictColour } from '../statement/statement.ts';
 import { questionOf } from './questions.ts';
+import { judge } from '../judge/judge.ts';
 
 const cloudMasters = () => topology().cluster({ environment: 'other' }).stacked(3);
 
@@ -15,9 +14,9 @@ it.each([
   ['keepalived', cloudMasters().loadBalancers(2).vip('10.0.0.100').build()],
 ])('%s in another cloud is amber until the user answers', (_, design) => {
   const index = indexTopology(design);
-  const { answers } = questionOf(index, sayVerdict(index).facts[0]!)!;
+  const { answers } = questionOf(index, judge(index).facts[0]!)!;
   const designs = [design, ...answers.map(({ commands }) => runCommands(design, ...commands))];
-  expect(designs.map((each) => verdictColour(sayVerdict(indexTopology(each))))).toEqual([
+  expect(designs.map((each) => judge(indexTopology(each)).colour)).toEqual([
     'amber',
     'green',
     'red',
@@ -25,9 +24,7 @@ it.each([
 });
 
 it('asks nothing about the provider’s load balancer', () => {
-  expect(
-    sayVerdict(indexTopology(cloudMasters().cloudLoadBalancer('other').build())).facts,
-  ).toEqual([]);
+  expect(judge(indexTopology(cloudMasters().cloudLoadBalancer('other').build())).facts).toEqual([]);
 });
 
 it('asks in which zones the load balancer of another cloud runs', () => {
@@ -36,13 +33,13 @@ it('asks in which zones the load balancer of another cloud runs', () => {
   );
   const draft = new DesignDraft(index);
   switchLoadBalancing(draft, 'cloud');
-  const { answers } = questionOf(draft.index, sayVerdict(draft.index).facts[0]!)!;
+  const { answers } = questionOf(draft.index, judge(draft.index).facts[0]!)!;
   const designs = answers.map(({ commands }) => runCommands(draft.index.topology, ...commands));
-  expect(designs.map((each) => verdictColour(sayVerdict(indexTopology(each))))).toEqual([
+  expect(designs.map((each) => judge(indexTopology(each)).colour)).toEqual([
     'green',
     'red',
     'red',
     'red',
   ]);
-  expect(sayVerdict(indexTopology(designs[1]!)).ids).toEqual(['zone-a']);
+  expect(judge(indexTopology(designs[1]!)).ids).toEqual(['zone-a']);
 });

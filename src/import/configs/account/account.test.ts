@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
-import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 import {
   haproxyFile,
   importFiles,
@@ -8,6 +7,7 @@ import {
   summarizeImport,
 } from '../../../testing/imported.ts';
 import { importClusters } from '../read-configs.ts';
+import { judge } from '../../../verdict/judge/judge.ts';
 
 const mastersInventory = (network = '10.0.0'): string =>
   `[masters]\n${[1, 2, 3].map((n) => `master${n} ansible_host=${network}.1${n}\n`).join('')}`;
@@ -167,7 +167,7 @@ describe('a table', () => {
   ])('asks about its column %s', async (head, ...cells) => {
     const { topology, leftOut } = await importFiles(table(head, ...cells));
     expect(leftOut).toEqual([]);
-    expect(sayVerdict(indexTopology(topology)).facts.map(({ fact }) => fact)).toContain(
+    expect(judge(indexTopology(topology)).facts.map(({ fact }) => fact)).toContain(
       head === 'Status' ? 'in-service' : 'column',
     );
   });

@@ -8,7 +8,7 @@ import type { Topology } from '../../../design/model/topology.ts';
 import { designWithInstaller } from '../../../testing/arbitrary-installer.ts';
 import { haproxyFile, importFiles, keepalivedFile } from '../../../testing/imported.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
-import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
+import { judge } from '../../../verdict/judge/judge.ts';
 
 const three = [1, 2, 3];
 const filePerMaster = (path: string, text: (n: number) => string): Record<string, string> =>
@@ -25,7 +25,7 @@ const keepalivedWithoutCheck = (n: number): string =>
 async function importWithVerdict(files: Readonly<Record<string, string>>) {
   const found = await importFiles(files);
   const index = indexTopology(found.topology);
-  const verdict = renderMessage(sayVerdict(index).sentence, 'en');
+  const verdict = renderMessage(judge(index).sentence, 'en');
   return { ...found, index, verdict, software: index.loadBalancers.map((each) => each.software) };
 }
 
@@ -201,7 +201,7 @@ describe('LVS', () => {
     expect(chosen.map((each) => renderMessage(each, 'en'))).toContain(
       'keepalived runs without a proxy on m1, m2, m3. The files add HAProxy there, on port 8443.',
     );
-    expect(sayVerdict(index).state).toBe('survives');
+    expect(judge(index).state).toBe('survives');
   });
 });
 

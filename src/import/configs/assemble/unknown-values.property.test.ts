@@ -5,7 +5,7 @@ import type { Topology } from '../../../design/model/topology.ts';
 import { hostFilesOf, importedDesign } from '../../../testing/host-files.ts';
 import { topology } from '../../../testing/topology-builder.ts';
 import { runDiagnostics } from '../../../verdict/diagnostics/run.ts';
-import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
+import { judge } from '../../../verdict/judge/judge.ts';
 
 const designs = fc
   .record({
@@ -70,7 +70,7 @@ it('takes a value that a file does not show neither for a fault nor for a sound 
         const found = (await importedDesign(open))!;
         expect(errorsOf(found)).toEqual([]);
         expect(JSON.stringify([found.cluster, found.hosts])).not.toContain('<unknown>');
-        const { state, likely } = sayVerdict(indexTopology(found));
+        const { state, likely } = judge(indexTopology(found));
         expect(likely).toBe('survives');
         expect(decides && state === 'survives').toBe(false);
       },

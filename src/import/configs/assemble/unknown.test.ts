@@ -5,10 +5,10 @@ import { explainScenario } from '../../../verdict/analysis/scenario/explain-scen
 import { applyFix } from '../../../verdict/diagnostics/fix.ts';
 import { renderDiagnostic } from '../../../verdict/diagnostics/render.ts';
 import { checkDesign } from '../../../verdict/diagnostics/run.ts';
-import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 import { questionOf } from '../../../verdict/unknown/questions.ts';
 import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { importConfigs } from '../read-configs.ts';
+import { judge } from '../../../verdict/judge/judge.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -188,13 +188,13 @@ it.each<[string, Files, string]>([
   const {
     sentence,
     facts: [fact],
-  } = sayVerdict(index);
+  } = judge(index);
   expect(inEnglish(sentence)).toMatch(new RegExp(`^Fails if \\S+ is lost, unless ${condition}$`));
   const [yes] = (fact && questionOf(index, fact)?.answers) ?? [];
   const after = yes && applyFix(index.topology, yes);
   const answered = indexTopology(after ?? index.topology);
   expect(computeVerdict(answered).tolerates.host?.tolerated).toBe(1);
-  expect(sayVerdict(answered).likely).toBe('survives');
+  expect(judge(answered).likely).toBe('survives');
 });
 
 describe('a host that is not a node any longer counts as failed', () => {

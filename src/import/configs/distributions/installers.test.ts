@@ -3,10 +3,10 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { importFiles, haproxyFile, keepalivedFile } from '../../../testing/imported.ts';
-import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
+import { judge } from '../../../verdict/judge/judge.ts';
 
 const verdictOf = ({ topology }: { readonly topology: Topology }): string =>
-  renderMessage(sayVerdict(indexTopology(topology)).sentence, 'en');
+  renderMessage(judge(indexTopology(topology)).sentence, 'en');
 const endpointKindsIn = ({ topology }: { readonly topology: Topology }): string[] =>
   topology.endpoints.map(({ kind }) => kind);
 

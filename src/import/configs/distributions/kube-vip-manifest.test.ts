@@ -4,8 +4,8 @@ import { indexTopology } from '../../../design/graph/topology-index.ts';
 import { renderMessage } from '../../../design/model/message.ts';
 import { distributionDesign } from '../../../testing/distribution-designs.ts';
 import { importFiles } from '../../../testing/imported.ts';
-import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 import { fullVerdictText } from '../../../verdict/statement/statement.ts';
+import { judge } from '../../../verdict/judge/judge.ts';
 
 it.each([
   ['127.0.0.1', /^Survives any one host/],
@@ -15,7 +15,5 @@ it.each([
     .files.filter(({ path }) => path.startsWith('hosts/'))
     .map(({ path, content }) => [path, content.replace('127.0.0.1', server)] as const);
   const { topology } = await importFiles(Object.fromEntries(files));
-  expect(renderMessage(fullVerdictText(sayVerdict(indexTopology(topology))), 'en')).toMatch(
-    verdict,
-  );
+  expect(renderMessage(fullVerdictText(judge(indexTopology(topology))), 'en')).toMatch(verdict);
 });

@@ -17,7 +17,6 @@ import { createSessionStore, type PaletteItem } from '../../store/session-store.
 import { isUnfinished } from '../../../design/graph/sketch.ts';
 import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
 import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
-import { verdictColour } from '../../../verdict/statement/statement.ts';
 
 /** A palette entry, and which of the design's hosts and locations it is dropped on. */
 export interface PaletteDrop {
@@ -150,8 +149,7 @@ export class LineUser {
   /** Calls `clickUntilDone` and fails unless the verdict ends green. Returns the verdict's sentence. */
   reachGreen(): string {
     this.clickUntilDone();
-    if (verdictColour(this.assessment.statement) !== 'green')
-      this.fail('The line has no change left');
+    if (this.assessment.statement.colour !== 'green') this.fail('The line has no change left');
     return this.sentence;
   }
 

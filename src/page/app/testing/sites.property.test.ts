@@ -6,7 +6,6 @@ import { renderMessage, type Message } from '../../../design/model/message.ts';
 import { countCases } from '../../../testing/count-cases.ts';
 import { designFromPastedHosts } from '../../../testing/pasted-rows.ts';
 import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
-import { verdictColour } from '../../../verdict/statement/statement.ts';
 import { LineUser } from './line-user.ts';
 import { subnetsByZone } from '../../../design/graph/virtual-ips.ts';
 import { indexWithoutAssumptions } from '../../../design/graph/stated.ts';
@@ -86,7 +85,7 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
         const gone = before.topology.hosts.filter(({ id }) => !user.index.hosts.has(id));
         expect(gone.filter(({ name }) => !english(edit.label).includes(name))).toEqual([]);
       }
-      if (verdictColour(user.assessment.statement) !== 'green') user.fail('The line is not green');
+      if (user.assessment.statement.colour !== 'green') user.fail('The line is not green');
     }),
     { numRuns: 150 },
   );
@@ -162,7 +161,7 @@ it.each([
     user.click(user.edits[answer]!);
     return user;
   };
-  expect(verdictColour((await answered(0)).assessment.statement)).toBe('green');
+  expect((await answered(0)).assessment.statement.colour).toBe('green');
   const denied = await answered(1);
   expect(denied.buttons.are).toBe('front');
   const ruledOut = loadBalancingChoices(denied.index).filter((each) => each.ruledOut);

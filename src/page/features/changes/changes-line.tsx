@@ -14,7 +14,6 @@ import styles from './changes-line.module.css';
 import { acceptOrUndoChanges } from './decide.ts';
 import { texts } from './texts.ts';
 import { useComparedStates, type ComparedStates } from './use-compared.ts';
-import { verdictColour } from '../../../verdict/statement/statement.ts';
 import { severityOfColour } from '../../platform/react/severity-of-colour.ts';
 
 /**
@@ -73,7 +72,7 @@ export function ChangesLine({ versions }: { readonly versions: VersionStorage })
 
 function VerdictLabel({ stance, side }: { stance: Stance; side: 'before' | 'after' }): ReactNode {
   const { say } = useText();
-  const tone = verdictColour(stance);
+  const tone = stance.colour;
   const sentence = say(stance.sentence);
   return (
     <span className={styles[side]} data-tone={tone ?? 'none'} title={sentence}>

@@ -1,29 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import type { ExplainedDiagnostic } from '../../store/assessment.ts';
-import { elementDiagnostics, fieldOfRule } from './element-diagnostics.ts';
-import { verbatim } from '../../../design/model/message.ts';
-
-import { ruleById } from '../../../verdict/diagnostics/registry.ts';
-
-it('has fields only for rules that exist', () => {
-  expect(Object.keys(fieldOfRule).filter((id) => !ruleById.has(id))).toEqual([]);
-});
-
-const none = verbatim('');
-const texts = { title: none, message: none, rationale: none, remediation: none, references: [] };
+import { elementDiagnostics } from './element-diagnostics.ts';
+import { withDiagnosticTexts } from '../../platform/jobs/diagnostic-texts.ts';
 
 const diagnostic = (rule: string, ...ids: [string, ...string[]]): ExplainedDiagnostic => {
   const [first, ...rest] = ids.map((id) => ({ kind: 'host' as const, id }));
   if (first === undefined) throw new Error('a diagnostic has a target');
-  return {
+  return withDiagnosticTexts({
     rule,
     severity: 'error',
     messageId: 'default',
     data: {},
     targets: [first, ...rest],
     fixable: false,
-    texts,
-  };
+  });
 };
 
 describe('elementDiagnostics', () => {

@@ -1,13 +1,14 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Filter, ProblemGrouping } from './problem-groups.ts';
+import { folds } from '../../../verdict/diagnostics/diagnostic.ts';
+import { groupHeadingKey, type Filter, type ProblemGrouping } from './problem-groups.ts';
 
 /** State of the panel, kept while another tab is open and the panel is unmounted. */
 interface PanelMemory extends Filter {
   readonly grouping: ProblemGrouping;
   /** Key of the open problem. */
   readonly open: string | null;
-  /** Closed groups, as `grouping id`. */
+  /** Closed groups, by `groupHeadingKey`. */
   readonly closed: ReadonlySet<string>;
   readonly waivedOpen: boolean;
   set(patch: Partial<Omit<PanelMemory, 'set'>>): void;
@@ -20,7 +21,7 @@ export const panelMemory = createStore<PanelMemory>()((set) => ({
   query: '',
   grouping: 'severity',
   open: null,
-  closed: new Set(),
+  closed: new Set(folds.map((id) => groupHeadingKey({ by: 'fold', id }))),
   waivedOpen: false,
   set: (patch) => set(patch),
 }));

@@ -1,6 +1,7 @@
 import { ChevronRight } from 'lucide-react';
 import { useCallback, useMemo, useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
+import type { NoteFold } from '../../../verdict/diagnostics/diagnostic.ts';
 import { kindIcons, kindOf } from '../../platform/react/kind-icon.tsx';
 import { usePositionFreeIndex } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
@@ -9,12 +10,7 @@ import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { SeverityIcon, type IconSeverity } from '../../ui/severity-icon.tsx';
-import {
-  categories,
-  type ProblemGroup,
-  type ProblemGrouping,
-  type Listed,
-} from './problem-groups.ts';
+import { categories, type ProblemGroup, groupHeadingKey, type Listed } from './problem-groups.ts';
 import { panelMemory, useProblemsPanelState } from './panel-memory.ts';
 import { ProblemRow } from './problem-row.tsx';
 import styles from './problems.module.css';
@@ -35,7 +31,7 @@ export interface ProblemListProps {
   readonly groups: readonly ProblemGroup[];
   readonly waived: readonly Listed[];
   readonly unused: Assessment['unusedWaivers'];
-  /** Whether to hide the group headings, because the list is short. */
+  /** Whether only folded notes have headings, because the list is short. */
   readonly plain: boolean;
 }
 
@@ -43,7 +39,7 @@ export interface ProblemListProps {
 export function ProblemList({ groups, waived, unused, plain }: ProblemListProps): ReactNode {
   const t = useTexts(texts);
   const list = useRef<HTMLElement>(null);
-  const { grouping, open, closed, waivedOpen } = useProblemsPanelState();
+  const { open, closed, waivedOpen } = useProblemsPanelState();
   const [waiving, setWaiving] = useState<ExplainedDiagnostic | null>(null);
   const [current, setCurrent] = useState<string | null>(null);
   const [further, setFurther] = useState<ReadonlyMap<string, number>>(new Map());
@@ -59,26 +55,27 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
             groups.findIndex(({ items }) => items.some(({ key }) => key === open)) + 1,
           ),
         )
-        .map(({ id, items }) => {
-          const head = groupHeadingKey(grouping, id);
+        .map(({ by, id, items }) => {
+          const head = groupHeadingKey({ by, id });
+          const hasHead = !plain || by === 'fold';
           const most = Math.max(
             portion.rows * (1 + (further.get(head) ?? 0)),
             items.findIndex(({ key }) => key === open) + 1,
           );
-          const shut = !plain && closed.has(head);
+          const shut = hasHead && closed.has(head);
           const rows = shut ? [] : items.slice(0, most);
           const left = shut ? 0 : items.length - rows.length;
-          return { id, head, count: items.length, rows, left };
+          return { by, id, head, hasHead, count: items.length, rows, left };
         }),
-    [groups, grouping, further, closed, open, plain],
+    [groups, further, closed, open, plain],
   );
 
   const shown = useMemo(() => {
     const diagnostics = new Map<string, ExplainedDiagnostic>();
     /** Headings and rows in order, each row with its heading. */
     const above = new Map<string, string | undefined>();
-    for (const { head, rows, left } of drawn) {
-      if (!plain) above.set(head, undefined);
+    for (const { head, hasHead, rows, left } of drawn) {
+      if (hasHead) above.set(head, undefined);
       for (const { key, diagnostic } of rows) {
         above.set(key, head);
         diagnostics.set(key, diagnostic);
@@ -92,7 +89,7 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
       for (const each of unused) above.set(unusedWaiverKey(each), waivedHead);
     }
     return { diagnostics, above, keys: [...above.keys()] };
-  }, [groups, drawn, waived, unused, waivedOpen, plain]);
+  }, [groups, drawn, waived, unused, waivedOpen]);
 
   const onOpenChange = useCallback(
     (row: string, opened: boolean) => panelMemory.getState().set({ open: opened ? row : null }),
@@ -168,16 +165,16 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
           if (relatedTarget !== null && !currentTarget.contains(relatedTarget)) kept.onLeave();
         }}
       >
-        {drawn.map(({ id, head, count, rows, left }) => (
+        {drawn.map(({ by, id, head, hasHead, count, rows, left }) => (
           <div key={head} data-group>
-            {!plain && (
+            {hasHead && (
               <GroupHead
                 head={head}
                 open={!closed.has(head)}
                 tabbable={tabbable === head}
                 count={count}
               >
-                <GroupName grouping={grouping} id={id} />
+                <GroupName by={by} id={id} />
               </GroupHead>
             )}
             {rows.length > 0 && (
@@ -224,10 +221,6 @@ export function ProblemList({ groups, waived, unused, plain }: ProblemListProps)
       {waiving !== null && <WaiveDialog diagnostic={waiving} onClose={() => setWaiving(null)} />}
     </>
   );
-}
-
-function groupHeadingKey(grouping: ProblemGrouping, id: string): string {
-  return `group ${grouping} ${id}`;
 }
 
 function moreButtonKey(head: string): string {
@@ -280,11 +273,15 @@ function GroupHead({
   );
 }
 
-function GroupName({ grouping, id }: { grouping: ProblemGrouping; id: string }): ReactNode {
+function GroupName({ by, id }: Pick<ProblemGroup, 'by' | 'id'>): ReactNode {
   const t = useTexts(texts);
   const index = usePositionFreeIndex();
   const nameOf = useElementName();
-  switch (grouping) {
+  switch (by) {
+    case 'cause':
+      return t('cause');
+    case 'fold':
+      return t(`folds.${id as NoteFold}`);
     case 'severity':
       return (
         <>

@@ -18,7 +18,7 @@ import { ProblemFilters } from './problem-filters.tsx';
 import { NotImportedList } from './not-imported-list.tsx';
 import {
   groupDiagnostics,
-  isShownInSettingsOnly,
+  foldedGroups,
   withKeys,
   matchesFilter,
   type Listed,
@@ -61,24 +61,47 @@ function ProblemsPanelContent(): ReactNode {
   const { severity, category, fixableOnly, query, grouping } = useProblemsPanelState();
   const place = useElementOrder();
 
-  const all = useMemo(
-    () => withKeys((assessment?.diagnostics ?? []).filter((each) => !isShownInSettingsOnly(each))),
-    [assessment],
-  );
+  const all = useMemo(() => withKeys(assessment?.diagnostics ?? []), [assessment]);
+  const unfolded = all.filter(({ diagnostic }) => diagnostic.fold === undefined).length;
+  const cause = assessment?.statement.cause?.rule;
+  const isFiltered = severity !== 'all' || category !== 'all' || fixableOnly || query !== '';
   useRevealRequestedProblem(all);
   // Once shown, the filters stay, so that the list does not jump as the user fixes problems.
   const [wasLong, setLong] = useState(false);
-  if (!wasLong && all.length >= many) setLong(true);
+  if (!wasLong && unfolded >= many) setLong(true);
   const waived = useMemo(() => withKeys(assessment?.waived ?? []), [assessment]);
   const unused = assessment?.unusedWaivers ?? [];
   const kept = useMemo(() => {
     const filter = { severity, category, fixableOnly, query };
     const fits = ({ diagnostic }: Listed): boolean => matchesFilter(filter, diagnostic, language);
+    const found = all.filter(fits);
+    // The assessment lists the cause first. A filter shows every match, so nothing folds then.
+    const first = found.filter((each) => each === all[0] && each.diagnostic.rule === cause);
+    const folded = isFiltered ? [] : foldedGroups(found);
+    const others = found.filter(
+      (each) => each !== first[0] && (isFiltered || each.diagnostic.fold === undefined),
+    );
     return {
-      groups: groupDiagnostics(all.filter(fits), grouping, place),
+      groups: [
+        ...first.map((each) => ({ by: 'cause', id: '', items: [each] }) as const),
+        ...groupDiagnostics(others, grouping, place),
+        ...folded,
+      ],
       waived: waived.filter(fits),
     };
-  }, [all, waived, severity, category, fixableOnly, query, grouping, place, language]);
+  }, [
+    all,
+    cause,
+    waived,
+    severity,
+    category,
+    fixableOnly,
+    query,
+    isFiltered,
+    grouping,
+    place,
+    language,
+  ]);
 
   if (error !== null) {
     return (
@@ -118,20 +141,22 @@ function ProblemsPanelContent(): ReactNode {
       </div>
     );
   }
-  const isFiltered = severity !== 'all' || category !== 'all' || fixableOnly || query !== '';
   const isUsual = !isFiltered && grouping === 'severity';
-  const plain = all.length <= few && isUsual;
+  const plain = unfolded <= few && isUsual;
   return (
     <div className={styles['problems']}>
-      {questions}
+      {cause === undefined && questions}
       <ProblemFilters all={all} plain={isUsual && !wasLong} />
-      {all.length === 0 && <NoProblems assessment={assessment} isAsking={false} />}
+      {unfolded === 0 && questions === false && (
+        <NoProblems assessment={assessment} isAsking={false} />
+      )}
       {all.length > 0 && kept.groups.length === 0 && (
         <EmptyState icon={SearchX} title={t('noMatch')} text={t('noMatchText')} />
       )}
       {(kept.groups.length > 0 || kept.waived.length + unused.length > 0) && (
         <ProblemList {...kept} unused={unused} plain={plain} />
       )}
+      {cause !== undefined && questions}
     </div>
   );
 }
@@ -158,7 +183,7 @@ function NoProblems({
   }
   if (isAsking)
     return <EmptyState icon={CircleHelp} title={t('noneKnown')} text={t('noneKnownText')} />;
-  const rest = diagnostics.length > 0 ? 'notesInSettings' : toFill > 0 ? 'toFillText' : 'noneText';
+  const rest = toFill > 0 ? 'toFillText' : diagnostics.length > 0 ? 'onlyNotes' : 'noneText';
   return (
     <EmptyState
       icon={CircleCheck}

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { useSession } from '../../platform/react/workspace.tsx';
-import type { Listed } from './problem-groups.ts';
+import { folds } from '../../../verdict/diagnostics/diagnostic.ts';
+import { groupHeadingKey, type Listed } from './problem-groups.ts';
 import { panelMemory } from './panel-memory.ts';
 
 /** Opens the problem that a click outside the panel has asked for. */
@@ -20,7 +21,11 @@ export function useRevealRequestedProblem(all: readonly Listed[]): void {
       category: 'all',
       fixableOnly: false,
       query: '',
-      closed: new Set(),
+      closed: new Set(
+        folds
+          .filter((id) => id !== found.diagnostic.fold)
+          .map((id) => groupHeadingKey({ by: 'fold', id })),
+      ),
     });
     requestAnimationFrame(() =>
       document

@@ -8,7 +8,6 @@ import type { Fix } from '../../../verdict/diagnostics/diagnostic.ts';
 import { message } from '../../../design/model/message.ts';
 import { templateById } from '../../../design/model/templates/registry.ts';
 import { emptyTopology, type Topology } from '../../../design/model/topology.ts';
-import { sayVerdict } from '../../../verdict/statement/say-verdict.ts';
 import type { SaidVerdict } from '../../../verdict/statement/statement.ts';
 import { assessDesign } from '../../platform/jobs/assess.ts';
 import { ActionsProvider, type Actions } from '../../platform/react/actions.tsx';
@@ -22,6 +21,7 @@ import { testIds } from '../../ui/test-ids.ts';
 import { click, mount, type Mounted } from '../../ui/testing/mount.ts';
 import { TooltipProvider } from '../../ui/tooltip.tsx';
 import { VerdictBar } from './verdict-bar.tsx';
+import { judge } from '../../../verdict/judge/judge.ts';
 
 /** Stub actions that only record their ids in `ran`. */
 const ran: string[] = [];
@@ -49,20 +49,6 @@ function buildTemplate(id: string): Topology {
   return template.build();
 }
 
-const availability = {
-  service: 'api-writable',
-  unavailability: 1.8e-4,
-  minutesPerYear: 94.6,
-  own: {
-    unavailability: 1.8e-4,
-    minutesPerYear: 94.6,
-    region: null,
-    regionMinutesPerYear: 0,
-    isMeasured: true,
-    countsPartial: false,
-  },
-} as const;
-
 /** Renders the verdict bar for `design`. The result can switch to another design. */
 function renderBar(design: Topology) {
   const workspace: Workspace = {
@@ -71,18 +57,17 @@ function renderBar(design: Topology) {
     preferences: createPreferencesStore({ read: () => null, write: () => undefined }),
     openDesign: () => undefined,
   };
-  const judge = (judged: Topology): void =>
+  const assess = (judged: Topology): void =>
     act(() => {
       const verdict = computeVerdict(indexTopology(judged));
       workspace.session.getState().set({
         assessment: {
           revision: 0,
           verdict,
-          availability,
           diagnostics: [],
           waived: [],
           unknown: [],
-          statement: sayVerdict(indexTopology(judged)),
+          statement: judge(indexTopology(judged)),
           answers: [],
           toFill: 0,
           remedy: null,
@@ -99,7 +84,7 @@ function renderBar(design: Topology) {
       </ActionsProvider>
     </WorkspaceProvider>,
   );
-  return { page, judge, session: workspace.session, document: workspace.document };
+  return { page, assess, session: workspace.session, document: workspace.document };
 }
 
 const sentence = `[data-testid="${testIds.verdictSentence}"]`;
@@ -120,11 +105,12 @@ describe('VerdictBar', () => {
 
   it('is not green while the design misses its goal', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('10.0.0.100').build();
-    const { page: bar, judge, session } = renderBar(design);
-    judge(design);
+    const { page: bar, assess } = renderBar(design);
+    assess(design);
     expect(bar.get(sentence).dataset['colour']).toBe('green');
-    const { assessment, set } = session.getState();
-    act(() => set({ assessment: { ...assessment!, missedGoal: assessment!.statement.sentence } }));
+    const goal = { hosts: 2, zones: 0 };
+    assess({ ...design, checks: { ...design.checks, goal } });
+    expect(bar.get(sentence).textContent).toMatch(/^Survives any one host, but misses its goal/);
     expect(bar.get(sentence).dataset['colour']).toBe('amber');
   });
 
@@ -146,9 +132,9 @@ describe('VerdictBar', () => {
 
   it('names the zone that must not fail first, and selects and highlights it', () => {
     const design = buildTemplate('bad-two-zones-2-1');
-    const { page: bar, judge, session } = renderBar(design);
-    judge(design);
-    expect(bar.container.textContent).toMatch(
+    const { page: bar, assess, session } = renderBar(design);
+    assess(design);
+    expect(bar.get(sentence).title).toMatch(
       /Fails if zone-a is lost: only 1 of 3 etcd members is left.*Survives any one host/,
     );
 
@@ -166,8 +152,8 @@ describe('VerdictBar', () => {
   it('says why the cluster cannot be installed, and opens the problem', () => {
     const design = buildTemplate('stacked-3-zones');
     design.cluster.serviceSubnets = ['10.96.0.0/30'];
-    const { page: bar, judge, session } = renderBar(design);
-    judge(design);
+    const { page: bar, assess, session } = renderBar(design);
+    assess(design);
     const cause = bar.get(sentence);
     expect(cause.textContent).toMatch(/^Cannot be installed: the service network .* is too small/);
     click(cause);
@@ -179,8 +165,8 @@ describe('VerdictBar', () => {
 
   it('keeps the previous verdict while the new one is computed', () => {
     const design = buildTemplate('bad-two-zones-2-1');
-    const { page: bar, judge, session } = renderBar(design);
-    judge(design);
+    const { page: bar, assess, session } = renderBar(design);
+    assess(design);
     act(() => session.getState().set({ assessing: true }));
     expect(bar.get(sentence).textContent).toContain('zone-a');
   });
@@ -189,11 +175,11 @@ describe('VerdictBar', () => {
     const said: string[] = [];
     const stop = onAnnounce(({ text, urgent }) => said.push(`${urgent} ${text}`));
     const design = buildTemplate('bad-two-zones-2-1');
-    const { judge } = renderBar(design);
-    judge(design);
+    const { assess } = renderBar(design);
+    assess(design);
     act(() => vi.advanceTimersByTime(5000));
     const before = said.length;
-    judge({ ...design, endpoints: [], links: [] });
+    assess({ ...design, endpoints: [], links: [] });
     act(() => vi.advanceTimersByTime(500));
     expect(said.length).toBe(before);
     act(() => vi.advanceTimersByTime(5000));
@@ -204,8 +190,8 @@ describe('VerdictBar', () => {
 
   it('asks for the fact on which the verdict depends, and writes the answer', () => {
     const design = buildTemplate('stacked-3-zones');
-    const { page: bar, judge, session, document } = renderBar(design);
-    judge(design);
+    const { page: bar, assess, session, document } = renderBar(design);
+    assess(design);
     const answer = (en: string, name: string): Fix => ({
       kind: 'suggestion',
       label: message({ en }),
@@ -232,8 +218,8 @@ describe('VerdictBar', () => {
 
   it('opens the views of the design', () => {
     const design = buildTemplate('bad-two-zones-2-1');
-    const { page: bar, judge } = renderBar(design);
-    judge(design);
+    const { page: bar, assess } = renderBar(design);
+    assess(design);
     ran.length = 0;
     for (const view of bar.all('fieldset button')) click(view);
     expect(ran).toEqual([
@@ -245,22 +231,11 @@ describe('VerdictBar', () => {
     ]);
   });
 
-  it('shows the downtime in round figures, and opens the analysis after a click', () => {
-    const design = buildTemplate('bad-two-zones-2-1');
-    const { page: bar, judge, session } = renderBar(design);
-    judge(design);
-    const figure = bar.get(`[data-testid="${testIds.availabilityChip}"]`);
-    expect(figure.textContent).toBe('About 2 hours down a year (99.982% ≈ 95 min/year)');
-    click(figure);
-    expect(session.getState()).toMatchObject({
-      panel: 'analysis',
-    });
-  });
-
-  it('shows no availability if the API is down without a failure', () => {
-    const design = buildTemplate('bad-two-zones-2-1');
-    const { page: bar, judge } = renderBar(design);
-    judge({ ...design, endpoints: [], links: [] });
-    expect(bar.all(`[data-testid="${testIds.availabilityChip}"]`)).toEqual([]);
+  it('has one sentence, without the downtime and the notes', () => {
+    const design = buildTemplate('stacked-3-zones');
+    const { page: bar, assess } = renderBar(design);
+    assess(design);
+    expect(bar.get(sentence).textContent).toBe('Survives any one host or zone');
+    expect(bar.container.textContent).not.toMatch(/down/);
   });
 });

@@ -5,8 +5,8 @@ import { renderMessage } from '../../../design/model/message.ts';
 import { scenarioTexts } from '../../../testing/tell-scenario.ts';
 import { topology, TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { dnsWaitNotes } from '../../statement/dns-wait.ts';
-import { sayVerdict } from '../../statement/say-verdict.ts';
 import { fullVerdictText } from '../../statement/statement.ts';
+import { judge } from '../../judge/judge.ts';
 
 const designFor = (installer: InstallerId) =>
   topology().cluster({ installer }).stacked(3).workers(2);
@@ -40,7 +40,7 @@ it('loses the VIP of kube-vip with a stopped server of an imported RKE2, but not
 
 it('stops a server of k3s as a whole', () => {
   const verdict = (builder: TopologyBuilder): string =>
-    renderMessage(fullVerdictText(sayVerdict(indexTopology(builder.build()))), 'en');
+    renderMessage(fullVerdictText(judge(indexTopology(builder.build()))), 'en');
   expect(verdict(designFor('k3s').nodeProxy())).not.toContain('etcd');
   expect(verdict(designFor('rke2').nodeProxy())).toContain('Loses requests if etcd on');
   expect(scenarioJson(designFor('k3s').nodeProxy(), 'm1:kube-apiserver')).toContain(

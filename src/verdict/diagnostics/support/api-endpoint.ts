@@ -1,6 +1,9 @@
 import { derivedSharedApiHost } from '../../../design/site/derived-shared-api-host.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import type { LoadBalancer } from '../../../design/model/topology.ts';
 import type { RuleFix } from '../rule.ts';
+import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
+import { isOutsideBalancer } from '../../../design/model/schema/endpoint-traits.ts';
 
 /**
  * Returns the fix that points clients to the design's VIP or load balancer. Undefined if no address
@@ -16,4 +19,14 @@ export function pointToSharedEndpointFix(index: TopologyIndex): RuleFix | undefi
     data: { endpoint },
     cluster: { endpoint: '' },
   };
+}
+
+/**
+ * Whether clients do not use a load balancer, because they use that of a cloud or company, which
+ * does not forward to it.
+ */
+export function isBypassed(index: TopologyIndex, { id }: LoadBalancer): boolean {
+  return (
+    isOutsideBalancer(endpointTargetOf(index)) && index.topology.links.every(({ to }) => to !== id)
+  );
 }

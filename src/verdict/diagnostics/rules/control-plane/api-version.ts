@@ -20,6 +20,8 @@ export const rule = ruleOnDesign({
   },
   why: 'kubeadm init and kubeadm join stop at an unknown config API version. All Kubernetes versions before 1.31 are end of life.',
   remedy: 'Use Kubernetes 1.31 or later, preferably a supported version.',
+  field: 'kubernetesVersion',
+  brief: { en: 'kubeadm {version} is too old for the config files' },
   references: [
     'kubeadm Configuration (v1beta4): https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/',
     'kubernetes/cmd/kubeadm/app/apis/kubeadm/v1beta4/types.go',

@@ -33,6 +33,7 @@ export const rule = ruleOnDesign({
     advertised: 'Remove advertise-address, so that each master advertises its own address.',
     front: 'Remove advertise-address, so that each master advertises its own address.',
   },
+  field: 'apiServerOptions',
   references: [
     'kube-apiserver, --bind-address: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/',
     'kube-vip, static pod manifest (host alias kubernetes for 127.0.0.1)',
@@ -40,11 +41,6 @@ export const rule = ruleOnDesign({
     'kubernetes/pkg/controlplane/reconcilers/lease.go (one lease for each advertised address)',
     'rancher/rke2 issue 9179: https://github.com/rancher/rke2/issues/9179',
   ],
-  apiWorks: {
-    shared: 'One master still has a controller manager and a scheduler.',
-    advertised: 'Clients outside the cluster do not use the advertised address.',
-    front: 'Requests that need no kubelet work.',
-  },
   wrong: bindAddressProblems,
   // The fix removes the flag. To restrict access, the user must use a firewall instead.
   fix: (index, _, { messageId, data }) => {

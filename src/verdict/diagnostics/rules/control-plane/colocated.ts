@@ -13,6 +13,7 @@ export const rule = ruleOnHost({
   },
   why: 'A Kubernetes node runs only one kube-apiserver. Masters on the same host also fail together.',
   remedy: 'Put each master on its own host.',
+  weakPoint: 'setting',
   references: [references.kubeadmHa, references.portsProtocols],
   wrong: mastersShareHost,
   fix: (host, { index }, { targets: [, , ...surplus] }) => ({

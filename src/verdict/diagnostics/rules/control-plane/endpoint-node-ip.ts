@@ -12,6 +12,7 @@ export const rule = ruleOnDesign({
   },
   why: 'Every kubelet and kubeconfig uses the endpoint. If it points to one host, that host is a single point of failure, and replacing it means editing them all.',
   remedy: 'Use a DNS name or VIP that points to all masters.',
+  field: 'endpoint',
   references: [references.kubeadmHa],
   wrong: endpointIsOneMaster,
   fix: pointToSharedEndpointFix,

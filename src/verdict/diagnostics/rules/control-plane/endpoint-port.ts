@@ -19,6 +19,7 @@ export const rule = ruleOnEndpoint({
   },
   why: 'controlPlaneEndpoint has only one port. Through a program on another port, nodes cannot join and clients cannot reach the API.',
   remedy: 'Use the same port for the endpoint and for all programs behind it.',
+  field: 'port',
   references: [references.kubeadmHa, references.kubeadmConsiderations],
   wrong: endpointPortMismatch,
   // The fix picks one port for all load balancers. It skips ports that another program uses, or

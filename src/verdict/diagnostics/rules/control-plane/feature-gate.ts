@@ -13,6 +13,8 @@ export const rule = ruleOnDesign({
   why: 'kubeadm treats an unknown feature gate as an error, even one that an earlier version needed.',
   remedy:
     'Remove the gate from the cluster settings. The bundle sets it for versions that need it.',
+  field: 'featureGates',
+  brief: { en: 'kubeadm {version} does not have the feature gate {gate}' },
   references: [
     'kubernetes/cmd/kubeadm/app/features/features.go, InitFeatureGates',
     'Kubernetes pull requests 129589 and 135773 (EtcdLearnerMode and ControlPlaneKubeletLocalMode removed)',

@@ -21,6 +21,7 @@ export const rule = ruleOnDesign({
   },
   why: 'This flag spreads HTTP/2 connections across several API servers behind a load balancer. Without both, it only causes extra reconnects.',
   remedy: 'Remove the flag. The bundle sets it where it helps.',
+  field: 'apiServerOptions',
   references: [
     'kube-apiserver, --goaway-chance: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/',
   ],

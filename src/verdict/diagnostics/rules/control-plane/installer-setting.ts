@@ -15,6 +15,7 @@ export const rule = ruleOnDesign({
   why: 'RKE2 has no setting for the port of its API servers. Talos reserves the flags for its own certificates, addresses and files.',
   remedy: 'Use the installer’s own value. A load balancer can still offer the API on another port.',
   remedies: { flag: 'Remove the flags that the installer sets itself.' },
+  brief: { en: '{installer} does not allow a setting' },
   references: [
     'rancher/rke2, pkg/cli/defaults/defaults.go',
     'siderolabs/talos 1.12, controllers/k8s/control_plane_static_pod.go and system/services/etcd.go',

@@ -20,7 +20,6 @@ export const rule = ruleOnDesign({
   },
   why: 'Only one instance may be active. Two controller managers create the same objects twice, and two schedulers compete for the same pods.',
   remedy: 'Remove the flag. Leader election is on by default.',
-  apiWorks: 'The API servers do not elect a leader.',
   references: [
     'kubeadm, Implementation details, "Generate static Pod manifests for control plane components": https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/',
   ],

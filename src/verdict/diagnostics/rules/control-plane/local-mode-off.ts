@@ -28,6 +28,7 @@ export const rule = ruleOnDesign({
   },
   why: 'A kubelet must not be newer than its API server. With the gate on, the kubelet on a master uses the API server on the same host, which is always upgraded first.',
   remedy: 'Turn the gate on. It is on by default from 1.33.',
+  field: 'featureGates',
   references: ['Kubernetes issue 127316', 'kube-vip issue 949', 'Kubernetes pull request 129956'],
   needs: { release: knownKubernetesVersion },
   wrong: ({ topology, controlPlanes }, { release: { minor } }) => {

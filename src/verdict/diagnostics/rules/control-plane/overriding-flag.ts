@@ -17,10 +17,6 @@ export const rule = ruleOnDesign({
   why: 'A flag changes only one program. All other files take the value from the design.',
   remedy: 'Remove the flag, and change the setting of the design instead.',
   remedies: { folder: 'Remove the flag. To give etcd its own disk, mount it at /var/lib/etcd.' },
-  apiWorks: {
-    network: 'The API servers start. Services and pods get wrong addresses.',
-    folder: 'etcd starts, and loses its data only with its container or in a restore.',
-  },
   references: [references.kubeadmHa, references.etcdOptions],
   wrong: overridingFlags,
   fix: (index, _, { messageId, data, targets: [{ id }] }) => {

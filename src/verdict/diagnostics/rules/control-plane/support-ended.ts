@@ -14,6 +14,7 @@ export const rule = ruleOnDesign({
   },
   why: 'Bugs and security holes found in an end-of-life version are never fixed.',
   remedy: 'Upgrade to a supported version, one minor version at a time.',
+  field: 'kubernetesVersion',
   references: ['Kubernetes, Patch Releases: https://kubernetes.io/releases/patch-releases/'],
   needs: { release: knownKubernetesVersion },
   wrong: ({ topology: { cluster, checks } }, { release, today }) => {

@@ -14,6 +14,7 @@ export const rule = ruleOnDesign({
   remedy:
     'Add a third master or a small etcd host. With only two hosts, run one master with snapshots, and accept a restore by hand.',
   explains: { losses: ['no-quorum'] },
+  weakPoint: 'hosts',
   references: [references.etcdFaqTolerance, references.kubeadmTopology],
   wrong: ({ topology, controlPlanes: [first, second, third] }) => {
     const isStacked = topology.etcdClusters.some(

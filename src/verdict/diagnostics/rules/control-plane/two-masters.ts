@@ -15,6 +15,7 @@ export const rule = ruleOnDesign({
   },
   why: 'With external etcd, masters need no quorum, so two are enough. But each upgrade takes one of them offline.',
   remedy: 'Add a third master if you need redundancy during upgrades.',
+  folds: 'expected',
   references: [references.kubeadmTopology, references.model],
   wrong: ({ topology, controlPlanes: [first, second, third] }) => {
     const { etcdClusters } = topology;

@@ -21,7 +21,7 @@ export const rule = ruleOnDesign({
   },
   why: 'Kubernetes supports API servers one minor version apart, and kubelets up to three minor versions older but never newer. Otherwise nodes may fail to register or to run their pods.',
   remedy: 'Upgrade all masters first, one minor version at a time, then the workers.',
-  apiWorks: 'Every upgrade passes through such versions.',
+  field: 'version',
   references: [
     'Kubernetes, Version Skew Policy: https://kubernetes.io/releases/version-skew-policy/',
   ],

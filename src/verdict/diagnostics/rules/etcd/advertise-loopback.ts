@@ -19,7 +19,7 @@ export const rule = ruleOnEtcd({
   why: 'Members and clients connect to the advertised URLs. A loopback or unspecified address points each of them to its own host.',
   remedy:
     'Advertise each host’s own address, as the bundle does. A running member also needs “etcdctl member update” with its new peer URL.',
-  apiWorks: { own: 'kube-apiserver does not read the URLs for clients.' },
+  field: 'options',
   references: [
     'etcd FAQ, "What is the difference between listen-<client,peer>-urls, advertise-client-urls or initial-advertise-peer-urls?": https://etcd.io/docs/v3.6/faq/',
     references.etcdClustering,

@@ -17,6 +17,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'After its leader fails, the cluster can be without a leader, and the API without writes, for this long. etcd rejects longer timeouts.',
   remedy: 'Set the election timeout to ten round trips between the members, but at most 50000 ms.',
+  field: 'electionTimeout',
   references: [references.etcdTuning, 'Measured: etcd refuses to start'],
   wrong: electionTimeoutTooLong,
   // No fix if the heartbeat needs a longer timeout. etcd would then refuse to start for another

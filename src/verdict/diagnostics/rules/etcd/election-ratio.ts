@@ -14,6 +14,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'A follower must be able to miss a few heartbeats without starting an election, so etcd rejects election timeouts below five heartbeats.',
   remedy: 'Set the election timeout to ten heartbeat intervals.',
+  field: 'electionTimeout',
   references: [references.etcdTuning, 'Measured: etcd refuses to start'],
   wrong: electionTimeoutTooShort,
   fix: (cluster, { index }) =>

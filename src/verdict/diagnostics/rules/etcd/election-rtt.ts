@@ -20,7 +20,7 @@ export const rule = ruleOnEtcd({
   why: 'If the election timeout is shorter than ten round trips, normal network jitter looks like a failed leader. Needless elections start, and writes stop during each one.',
   remedy:
     'Set the election timeout to ten heartbeats and at least ten times the longest round trip, or move the voters closer together.',
-  apiWorks: 'A needless election interrupts writes for about a second.',
+  field: 'electionTimeout',
   references: [references.etcdTuning],
   needs: { rtt: longestRoundTrip },
   wrong: ({ electionTimeout: election }, { rtt }) => {

@@ -15,6 +15,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'The extra member raises the quorum but not the failure tolerance. If a partition splits the members into equal halves, neither side has a quorum.',
   remedy: 'Add or remove one member to get an odd number.',
+  weakPoint: 'hosts',
   references: [references.etcdFaqOdd, 'Measured: 4 voters, 2 lost, writes stop'],
   wrong: (cluster, { index }) => {
     const count = votersOf(index, cluster).length;

@@ -32,6 +32,7 @@ export const rule = ruleOnEtcd({
   why: 'The heartbeat should match the longest round trip between members. Shorter heartbeats only add network load, and longer ones delay the detection of a failed leader.',
   remedy:
     'Set the heartbeat to the longest round trip, but at least 100 ms, and the election timeout to ten heartbeats.',
+  field: 'heartbeatInterval',
   references: [references.etcdTuning],
   needs: { rtt: longestRoundTrip },
   wrong: ({ heartbeatInterval: heartbeat }, { rtt, index }) =>

@@ -24,6 +24,8 @@ export const rule = ruleOnEtcd({
   why: 'On its first start, a member looks up its own name and peer URL in initial-cluster. All members must have the same list.',
   remedy:
     'List exactly the members of the design in the flag. With the bundle’s files for etcd, remove the flag.',
+  field: 'options',
+  brief: { en: 'initial-cluster does not match the etcd members' },
   references: [
     references.etcdClustering,
     'Measured: "couldn\'t find local name in the initial cluster configuration" and "--initial-cluster has … but missing from --initial-advertise-peer-urls"',

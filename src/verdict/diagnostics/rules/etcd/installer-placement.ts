@@ -16,6 +16,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'Talos and k0s start one etcd member with each master. Talos also refuses the flag that points an API server to another etcd.',
   remedy: 'Put each etcd member on a master, or choose another installer.',
+  brief: { en: '{installer} runs etcd only on its masters' },
   references: [
     'siderolabs/talos 1.12, controllers/k8s/control_plane_static_pod.go (etcd-servers)',
     'k0s, Architecture: https://docs.k0sproject.io/stable/architecture/',

@@ -11,6 +11,8 @@ export const rule = ruleOnEtcd({
   },
   why: 'kubeadm first checks the version of every external etcd endpoint. If one is too old, it stops with the preflight error ExternalEtcdVersion.',
   remedy: 'Use the newest patch release of etcd 3.5 or later.',
+  field: 'version',
+  brief: { en: 'etcd {version} is too old for kubeadm {kubernetes}' },
   references: [
     'kubeadm, preflight check ExternalEtcdVersion; kubernetes/cmd/kubeadm/app/constants/constants.go, MinExternalEtcdVersion',
   ],

@@ -12,6 +12,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'etcd rejects a host name or an empty host with “expected IP in URL for binding”. The only name it accepts is localhost.',
   remedy: 'Use IP addresses in listen URLs. Host names are fine in advertised URLs.',
+  field: 'options',
   references: [
     references.etcdOptions,
     'Measured: "expected IP in URL for binding" for a name and for an empty host; localhost starts',

@@ -18,7 +18,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'TLS alone only encrypts the traffic. Certificates from the etcd CA decide who can read, write or join as a member.',
   remedy: 'Set both flags to true, as the bundle does.',
-  apiWorks: 'Anyone can read etcd, also kube-apiserver.',
+  field: 'options',
   references: [references.etcdSecurity],
   wrong: (cluster) => {
     const options = guards.filter((name) => isEtcdFlagOff(cluster, name));

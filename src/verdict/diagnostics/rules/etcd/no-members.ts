@@ -17,6 +17,7 @@ export const rule = ruleOnDesign({
   },
   why: 'Kubernetes stores all its state in etcd. Without a voter, there is no quorum and no API.',
   remedy: 'Put an etcd member on each of three masters, or draw an external cluster of three.',
+  weakPoint: 'setting',
   references: [references.kubeadmTopology, references.etcdFaqTolerance],
   wrong: (index) => {
     if (nonEtcdDatastoreMessage(index) !== undefined) return false;

@@ -11,6 +11,7 @@ export const rule = ruleOnEtcdHost({
   },
   why: 'Clock drift makes certificates look expired or not yet valid, and logs from several members cannot be put in order.',
   remedy: 'Run an NTP client, such as chrony, on every etcd host.',
+  field: 'timeSync',
   references: ['Certificates and logs use the clock of the host'],
   wrong: ({ host, member }) => host.timeSync === false && { on: [host, member] },
   // No fix, because the exported files do not set up an NTP client.

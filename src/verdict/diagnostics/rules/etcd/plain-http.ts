@@ -27,7 +27,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'etcd stores all Secrets and permissions, and only certificates protect it. Over plain HTTP it does not ask for one, not even on loopback.',
   remedy: 'Use https:// in every client and peer URL.',
-  apiWorks: 'The members reach each other without TLS.',
+  field: 'options',
   references: [references.etcdSecurity],
   wrong: (cluster) => {
     const options = urlOptions.filter(

@@ -16,6 +16,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'A disconnected member keeps raising its term. Without pre-vote, the others must accept that term when it returns, and writes stop for an election.',
   remedy: 'Turn pre-vote on.',
+  field: 'options',
   references: [
     references.etcdOptions,
     'Measured: etcd 3.4 starts with pre-vote off; it is on by default from 3.5',

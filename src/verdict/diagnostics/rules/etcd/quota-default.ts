@@ -13,6 +13,8 @@ export const rule = ruleOnEtcd({
   },
   why: 'When the database reaches the quota, etcd raises the NOSPACE alarm and rejects writes until you free space manually. Busy clusters outgrow the default.',
   remedy: 'Set the quota to 8 GiB, or to what fits in the hosts’ memory.',
+  folds: 'installation',
+  field: 'quotaBackendBytes',
   references: ['etcd, Maintenance, "Space quota": https://etcd.io/docs/v3.6/op-guide/maintenance/'],
   wrong: ({ quotaBackendBytes }) =>
     quotaBackendBytes === 0 && { data: { size: defaultEtcdQuota / GIBIBYTE } },

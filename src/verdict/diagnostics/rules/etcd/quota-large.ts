@@ -20,6 +20,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'The whole database must fit in every member’s memory. etcd recommends at most 8 GiB. Above that it starts, but logs a warning.',
   remedy: 'Set the quota to 8 GiB, and compact and defragment regularly.',
+  field: 'quotaBackendBytes',
   references: [
     'etcd FAQ, "System requirements": https://etcd.io/docs/v3.6/faq/',
     'Measured: etcd starts and warns that the quota exceeds the suggested maximum',

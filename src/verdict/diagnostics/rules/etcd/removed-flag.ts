@@ -22,6 +22,7 @@ export const rule = ruleOnEtcd({
   why: 'etcd 3.6 removed the v2 API and its proxy. 3.7 removed the old discovery service and all “experimental” flags. Settings made with them have no effect.',
   remedy:
     'Use the flag’s new name from etcd 3.6, or its feature gate. Remove flags that have neither.',
+  field: 'options',
   references: [
     references.etcdUpgrade36,
     references.etcdUpgrade37,

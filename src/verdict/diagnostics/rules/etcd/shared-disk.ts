@@ -10,6 +10,8 @@ export const rule = ruleOnEtcdHost({
   },
   why: 'Image pulls and log writes fill the disk queue, and etcd’s writes wait in it. Slow writes can cost the cluster its leader.',
   remedy: 'Put the etcd data on a dedicated disk.',
+  folds: 'installation',
+  field: 'etcdDisk',
   references: [
     'etcd, Hardware recommendations, "Disks": https://etcd.io/docs/v3.6/op-guide/hardware/',
   ],

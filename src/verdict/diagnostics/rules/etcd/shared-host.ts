@@ -20,6 +20,7 @@ export const rule = ruleOnDesign({
   },
   why: 'Members on the same host fail together, so they count as one for failure tolerance.',
   remedy: 'Put each etcd member on its own host.',
+  weakPoint: 'setting',
   references: [references.etcdFaqTolerance, references.kubeadmTopology],
   wrong: (index) =>
     index.topology.etcdClusters.flatMap((cluster) => {

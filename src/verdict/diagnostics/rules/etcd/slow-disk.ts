@@ -20,6 +20,7 @@ export const rule = ruleOnEtcdHost({
   why: 'etcd confirms a write only when a majority has it on disk. A leader with a slow disk misses heartbeats and loses its role, and all requests wait for the next one.',
   remedy:
     'Put the etcd data on an SSD, and measure the disk with fio, using fdatasync after each write.',
+  field: 'disk',
   references: [
     'etcd FAQ, "What does the etcd warning “apply entries took too long” mean?" (wal_fsync p99 below 10 ms): https://etcd.io/docs/v3.6/faq/',
     'etcd, Hardware recommendations, "Disks": https://etcd.io/docs/v3.6/op-guide/hardware/',

@@ -15,6 +15,7 @@ export const rule = ruleOnEtcd({
   why: 'The first members start with “new”, and members that join a running cluster with “existing”. One value for all of them is wrong for some.',
   remedy:
     'Remove the flag. The bundle or the installer sets it for each member. If the cluster already exists, enter its running version.',
+  field: 'options',
   references: [
     references.etcdReconfiguration,
     'Measured: "could not retrieve cluster information from the given URLs" when a first member is told existing',

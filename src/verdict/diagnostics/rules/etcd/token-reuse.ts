@@ -25,6 +25,7 @@ export const rule = ruleOnDesign({
   },
   why: 'etcd derives cluster and member IDs from the token. With the same token and address, an old member is mistaken for one in the new cluster.',
   remedy: 'Remove the token. The bundle generates one from the members of each cluster.',
+  field: 'options',
   references: [
     references.etcdClustering,
     'etcd FAQ, "What does “mismatch cluster ID” mean?": https://etcd.io/docs/v3.6/faq/',

@@ -22,6 +22,7 @@ export const rule = ruleOnEtcd({
     'Add a third member on a small host elsewhere. With only two hosts, run one member with snapshots, and accept a restore by hand.',
   remedies: { learner: 'Promote the learner when it has caught up.' },
   explains: { losses: ['no-quorum'] },
+  weakPoint: 'hosts',
   references: [references.etcdFaqTolerance, references.etcdReconfiguration],
   wrong: (cluster, { index }) => {
     const voters = votersOf(index, cluster);

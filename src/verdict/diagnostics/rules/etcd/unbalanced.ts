@@ -18,6 +18,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'With three or more zones, etcd survives the loss of any zone if no zone holds more voters than it tolerates losing.',
   remedy: 'Move members from the fullest zone to the emptiest.',
+  weakPoint: 'hosts',
   references: [references.etcdFaqTolerance, references.multipleZones],
   wrong: (cluster, { index }) => {
     const voters = votersOf(index, cluster);

@@ -32,7 +32,7 @@ export const rule = ruleOnEtcd({
   why: 'Older 3.5 patch releases store the member list twice. The two copies can differ, and 3.6 reads the other one. Older 3.6 patch releases may not work alongside 3.7.',
   remedy:
     'Upgrade to the latest patch release of each minor version in turn, one member at a time. Wait until all are healthy each time.',
-  apiWorks: 'Only the upgrade fails.',
+  field: 'runningVersion',
   references: [
     references.etcdUpgrade36,
     references.etcdUpgrade37,

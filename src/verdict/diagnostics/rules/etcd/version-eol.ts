@@ -14,6 +14,7 @@ export const rule = ruleOnEtcd({
   },
   why: 'Bugs and security holes found in an end-of-life version are never fixed.',
   remedy: 'Use the newest patch release of etcd 3.5 or later. Upgrade one minor version at a time.',
+  field: 'version',
   references: ['etcd blog, June and July 2026: https://etcd.io/blog/'],
   needs: { release: (_, { version }) => parseRelease(version) },
   wrong: ({ placement, version }, { release }) =>

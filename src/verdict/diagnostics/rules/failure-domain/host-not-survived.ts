@@ -17,7 +17,6 @@ export const rule = ruleOnDesign({
   id: 'failure-domain/host-not-survived',
   severity: 'error',
   since: 'production',
-  namesLoss: true,
   title: 'A host is a single point of failure',
   says: {
     'no-endpoint': {
@@ -39,6 +38,7 @@ export const rule = ruleOnDesign({
     'no-control-plane': 'Connect the API endpoint to a master that works without this host.',
     partial: 'Use a health check that takes a failed target out of the pool.',
   },
+  weakPoint: 'hosts',
   references: [references.kubeadmHa, references.etcdFaqTolerance],
   wrong: (index, context) =>
     fatalFailures(context).flatMap(({ id, loss, causes }) => {

@@ -20,6 +20,8 @@ export const rule = ruleOnEtcd({
   },
   why: 'With two zones, one always holds at least half of the voters. A single vote in a third zone breaks the tie.',
   remedy: 'Put one voter in the third zone, if its latency is low enough.',
+  weakPoint: 'hosts',
+  folds: 'expected',
   references: [references.etcdFaqTolerance, references.model],
   wrong: (cluster, { index }) => {
     const voters = votersOf(index, cluster);

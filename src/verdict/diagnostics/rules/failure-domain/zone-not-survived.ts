@@ -13,7 +13,6 @@ export const rule = ruleOnDesign({
   id: 'failure-domain/zone-not-survived',
   severity: 'warning',
   raised: { by: 'multi-zone', to: 'error' },
-  namesLoss: true,
   title: 'Losing one zone takes the API down',
   says: {
     'no-endpoint': {
@@ -31,6 +30,7 @@ export const rule = ruleOnDesign({
   remedies: {
     partial: 'Use a health check that takes a failed target out of the pool.',
   },
+  weakPoint: 'hosts',
   references: [references.multipleZones, references.etcdFaqTolerance],
   wrong: (index, context) =>
     fatalFailures(context).flatMap(({ id, loss }) => {

@@ -16,6 +16,8 @@ export const rule = ruleOnVip({
   why: 'VRRP detects a failed host or keepalived, but not a failed HAProxy or NGINX. Without a check, a failed load balancer keeps the VIP.',
   remedy:
     'Make keepalived check the load balancer on its own host. Without a load balancer, check kube-apiserver there.',
+  weakPoint: 'setting',
+  field: 'check',
   references: [references.kubeadmConsiderations, references.keepalivedConf],
   // A VIP with one member is reported too if the load balancers are unknown. The import probably
   // missed the second host.

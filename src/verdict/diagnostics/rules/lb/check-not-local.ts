@@ -14,6 +14,8 @@ export const rule = ruleOnVip({
   },
   why: 'The check must show whether this host can forward requests. The load balancer itself decides which masters are healthy.',
   remedy: 'Check the local load balancer (/alive on 127.0.0.1:8404).',
+  weakPoint: 'setting',
+  field: 'check',
   references: [
     references.keepalivedConf,
     'openshift/machine-config-operator, pull requests 1744, 2070 and 3339: https://github.com/openshift/machine-config-operator/pull/2070',

@@ -18,6 +18,7 @@ export const rule = ruleOnFailoverVip({
   why: 'A check that includes the masters must be slower than HAProxy’s own checks. Otherwise every short master failure moves the VIP and breaks all connections.',
   remedy:
     'Allow more failed checks or use a longer check interval, so that HAProxy reacts before the VIP moves.',
+  field: 'checkFall',
   references: [
     'openshift/machine-config-operator, pull request 2091: https://github.com/openshift/machine-config-operator/pull/2091',
   ],

@@ -13,6 +13,7 @@ export const rule = ruleOnCloudBalancer({
   },
   why: 'If the load balancer’s zone fails, the API fails too, whatever the masters in other zones do. Providers also promise less: AWS 99.9% in one zone, 99.99% in several.',
   remedy: 'Extend the load balancer to every zone that has a master.',
+  weakPoint: 'setting',
   references: ['AWS, Elastic Load Balancing Service Level Agreement, 25 July 2022'],
   needs: { zone: onlyZoneOf },
   wrong: (endpoint, { index, zone }) => {

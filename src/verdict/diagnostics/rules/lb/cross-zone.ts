@@ -29,6 +29,8 @@ export const rule = ruleOnCloudBalancer({
   },
   why: 'A Network Load Balancer has one address in each zone. Without cross-zone balancing, each address forwards only to masters there. If none works, its clients lose the API.',
   remedy: 'Turn cross-zone balancing on.',
+  field: 'crossZone',
+  holdsIf: { en: '“{endpoint}” balances across zones' },
   references: [
     'AWS, Network Load Balancers, "Cross-zone load balancing"',
     'Alibaba Cloud, NLB, "Cross-zone load balancing"',

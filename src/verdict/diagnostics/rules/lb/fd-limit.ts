@@ -27,6 +27,7 @@ export const rule = ruleOnLoadBalancer({
   },
   why: 'Each connection needs two file descriptors, one per side. HAProxy raises its limit at startup, and exits if it cannot.',
   remedy: 'Raise the service’s open file limit (LimitNOFILE), or allow fewer connections.',
+  field: 'fileLimit',
   references: [
     'Measured: HAProxy 2.6 with maxconn 20000 and a hard limit of 20000: "Cannot raise FD limit to 40034"',
   ],

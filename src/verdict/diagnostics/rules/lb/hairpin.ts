@@ -25,7 +25,7 @@ export const rule = ruleOnCloudBalancer({
   },
   why: 'On a master, the installer, kube-proxy and kubectl use the endpoint too. Some of their connections are sent back to the same master, and these load balancers cannot handle that.',
   remedy: 'Resolve the endpoint’s name to each master’s own address (/etc/hosts).',
-  apiWorks: 'Programs on a master use the API server on their own host.',
+  field: 'selfAccess',
   references: [
     'kubernetes/kubeadm issue 2271 (Azure): https://github.com/kubernetes/kubeadm/issues/2271',
     'GoogleCloudPlatform/guest-agent issue 555: https://github.com/GoogleCloudPlatform/guest-agent/issues/555',

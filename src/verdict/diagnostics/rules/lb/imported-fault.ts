@@ -2,6 +2,8 @@ import { importedFaults } from '../../../conditions/imported-faults.ts';
 import { faultTexts } from '../../../../design/model/faults.ts';
 import { references } from '../../support/references.ts';
 import { ruleOnFaults } from '../../support/rule-on.ts';
+import { endpointTargetOf } from '../../../../design/graph/endpoint-target.ts';
+import { canonicalIp } from '../../../../design/model/ip.ts';
 
 export const rule = ruleOnFaults({
   id: 'lb/imported-fault',
@@ -11,13 +13,14 @@ export const rule = ruleOnFaults({
   why: 'An import found this in the files of the running cluster. Exported files do not have the problem, but the hosts do until you change them.',
   remedy:
     'Correct the cause on the hosts. Then mark the problem as corrected, or import the files again.',
-  apiWorks: {
-    'instance-twice': 'keepalived runs the first instance.',
-    'nat-between-masters': 'The API server of the VIP holder answers.',
-    'port-not-forwarded': 'Clients of the API endpoint do not use this port.',
-    'started-by-api': 'keepalived keeps running while one master does.',
-  },
   explains: { losses: ['partial'], says: 'masters-unchecked' },
+  holdsIf: ({ messageId, targets: [{ id }] }, index) => {
+    const { endpoint } = index.topology.cluster;
+    const usesName = Boolean(endpoint) && canonicalIp(endpoint) === undefined;
+    return messageId === 'not-in-certificate' && !usesName && endpointTargetOf(index)?.id === id
+      ? { en: 'you add the VIP {about} to the API certificate' }
+      : undefined;
+  },
   references: [
     references.keepalivedConf,
     'HAProxy, Configuration Manual, "check" and "check-ssl"',

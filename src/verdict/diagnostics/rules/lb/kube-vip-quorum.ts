@@ -14,6 +14,7 @@ export const rule = ruleOnEndpoint({
   why: 'kube-vip elects the VIP holder through a Kubernetes Lease, and Talos through etcd. keepalived elects it between the hosts, and keeps the VIP when etcd is down.',
   remedy:
     'This is expected. Keep direct access to one master (its own address and an admin kubeconfig), in case quorum is lost.',
+  folds: 'expected',
   references: [
     'kube-vip issue 1176 (no quorum, no address: expected behaviour): https://github.com/kube-vip/kube-vip/issues/1176',
     'siderolabs/talos, controllers/network/operator/vip.go',

@@ -11,6 +11,7 @@ export const rule = ruleOnLoadBalancer({
   },
   why: 'Kubernetes identifies its clients by their certificates, which only the server that terminates TLS can see. haproxy -c accepts HTTP mode without a warning.',
   remedy: 'Use TCP mode.',
+  field: 'mode',
   references: [references.kubeadmConsiderations, 'Measured: haproxy -c (2.6) accepts “mode http”'],
   wrong: terminatesTls,
   fix: { safe: 'Use TCP mode', patch: { mode: 'tcp' } },

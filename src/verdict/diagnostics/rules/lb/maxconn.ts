@@ -28,6 +28,7 @@ export const rule = ruleOnLoadBalancer({
   },
   why: 'One load balancer carries the connections of all nodes, and twice as many when all reconnect. Connections above the limit wait in a queue, which looks like an outage to the node.',
   remedy: 'Raise the connection limit, and the service’s open file limit with it.',
+  field: 'maxConnections',
   references: [
     'Quorate’s estimate: five connections for each node and 200 for other clients, doubled',
   ],

@@ -24,6 +24,7 @@ export const rule = ruleOnLoadBalancer({
       'Use a TCP check. With HAProxy, a check of /readyz can take every master out of the pool.',
   },
   explains: { losses: ['partial'], ifRunning: true },
+  field: 'software',
   references: [
     'Measured: NGINX 1.22 does not know health_check; a kube-apiserver that answered /readyz with 500 kept a third of the requests',
   ],

@@ -27,6 +27,7 @@ export const rule = ruleOnFailoverVip({
   why: 'With a router in between, a load balancer can lose the masters but still reach the other load balancers. If the check tests only its process, the VIP stays there.',
   remedy:
     'Make the check also test that a master is reachable (/ready on 127.0.0.1:8405), more slowly than HAProxy’s own checks.',
+  field: 'check',
   references: ['Quorate, simulation of a cut between load balancers and masters'],
   wrong: ({ endpoint, settings, members }, { index }) =>
     settings.check === 'load-balancer' &&

@@ -5,6 +5,10 @@ import { rule } from './no-keepalived.ts';
 
 ruleTester(rule, {
   valid: [
+    {
+      name: 'unused load balancers beside that of a cloud',
+      topology: topology().stacked(3).cloudLoadBalancer().loadBalancers(2),
+    },
     { name: 'a VIP', topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100') },
     { name: 'one load balancer (reported by another rule)', topology: topology().loadBalancers(1) },
     {

@@ -25,6 +25,7 @@ export const rule = ruleOnDesign({
   remedy:
     'Use two load balancers with a VIP or a DNS name, kube-vip, or a load balancer that others run.',
   explains: { losses: ['no-control-plane'] },
+  weakPoint: 'setting',
   references: [references.kubeadmHa, references.kubeadmConsiderations],
   wrong: (index) => {
     const masters = index.controlPlanes;

@@ -11,7 +11,7 @@ export const rule = ruleOnVip({
   },
   why: 'keepalived supports nopreempt only in state BACKUP. In state MASTER it logs a warning and ignores it, so every return of the host is another interruption.',
   remedy: 'Start as BACKUP on every host, or let the first host take the VIP back.',
-  apiWorks: 'The VIP only moves once more.',
+  field: 'initialState',
   references: [
     references.keepalivedConf,
     'Measured: keepalived 2.2.7 -t, "nopreempt will not work with initial state MASTER - clearing"',

@@ -12,6 +12,8 @@ export const rule = ruleOnFailoverVip({
   why: 'A backup that does not preempt accepts advertisements with a lower priority. A VIP holder whose priority drops therefore keeps the VIP.',
   remedy:
     'Remove the weight, so that a failed check releases the VIP. Or turn preemption on, with a weight above the priority difference.',
+  weakPoint: 'setting',
+  field: 'checkWeight',
   references: [
     references.keepalivedConf,
     'keepalived, issues 2599 and 2483: https://github.com/acassen/keepalived/issues/2599',

@@ -14,6 +14,7 @@ export const rule = ruleOnVip({
   },
   why: 'preempt_delay works only on a host that starts as BACKUP and preempts.',
   remedy: 'Remove the delay, or make the first host start as BACKUP and preempt.',
+  field: 'preemptDelay',
   references: [
     references.keepalivedConf,
     'Measured: keepalived 2.2.7 -t, "preempt delay will not work with initial state MASTER - clearing"',

@@ -29,6 +29,7 @@ export const rule = ruleOnLoadBalancer({
   },
   why: 'VRRP reserves 255 for a router that owns the address. It never gives the address up, and keepalived ignores nopreempt. Values that do not fit in one byte are rejected.',
   remedy: 'Use priorities from 1 to 250.',
+  field: 'priority',
   references: [references.vrrp, references.keepalivedConf],
   wrong: invalidPriority,
   fix: (loadBalancer, { index }) => {

@@ -18,6 +18,7 @@ export const rule = ruleOnVip({
   },
   why: 'With equal priorities, the highest IP address wins. The VIP holder then changes when hosts are renumbered, and no config shows it.',
   remedy: 'Give each load balancer of a VIP its own priority, such as 110, 100 and 90.',
+  field: 'priority',
   references: [references.keepalivedConf, references.vrrp],
   wrong: ({ endpoint }, { index }) =>
     [...groupBy(vipMembers(index, endpoint), ({ priority }) => priority)]

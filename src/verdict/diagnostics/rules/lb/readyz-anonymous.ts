@@ -20,6 +20,7 @@ export const rule = ruleOnDesign({
   why: 'Health checks send no credentials. An AuthenticationConfiguration can limit anonymous access to certain paths.',
   remedy:
     'With kubeadm, remove the flag, or allow only the health checks and cluster-info. With other installers, use a TCP check.',
+  field: 'apiServerOptions',
   references: [
     'Kubernetes, Authenticating, "Anonymous authenticator configuration": https://kubernetes.io/docs/reference/access-authn-authz/authentication/',
     'kubeadm 1.37, util/staticpod/utils.go (probes without credentials) and discovery/token/token.go (cluster-info)',

@@ -12,6 +12,7 @@ export const rule = ruleOnVip({
   why: 'If keepalived cannot find the user, it drops the script but starts anyway. The VIP then never leaves a failed load balancer.',
   remedy:
     'Run the check as root. It only connects to 127.0.0.1, and only root can change it. If your hosts have the user, waive the problem.',
+  field: 'checkUser',
   references: [
     references.keepalivedConf,
     'Measured: keepalived 2.2.7 without the user: status 5 of -t, and the daemon runs without the script',

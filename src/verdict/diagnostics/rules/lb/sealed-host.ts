@@ -13,6 +13,7 @@ export const rule = ruleOnLoadBalancer({
   },
   why: 'Talos runs only its own services and containers. The files for HAProxy, NGINX and keepalived need systemd.',
   remedy: 'Put the load balancers on their own hosts, or use the VIP that Talos has built in.',
+  brief: { en: 'a node of {installer} cannot run a load balancer' },
   references: ['Talos, README: https://github.com/siderolabs/talos'],
   wrong: balancerOnImmutableNode,
   fix: (_, { index }) =>

@@ -6,6 +6,10 @@ import { rule } from './single-host.ts';
 ruleTester(rule, {
   valid: [
     {
+      name: 'an unused load balancer beside that of a cloud',
+      topology: topology().stacked(3).cloudLoadBalancer().loadBalancers(1),
+    },
+    {
       name: 'two load balancers',
       topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100'),
     },

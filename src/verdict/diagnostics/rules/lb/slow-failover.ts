@@ -32,6 +32,7 @@ export const rule = ruleOnFailoverVip({
   },
   why: 'The API is unreachable until the VIP has moved. A failed host costs three advertisement intervals and the skew time, a failed load balancer several checks and the move itself.',
   remedy: 'Advertise every second, and fail over after three failed checks, two seconds apart.',
+  folds: 'installation',
   references: [
     'RFC 9568, section 6.1 (Active_Down_Interval)',
     'Measured with these settings: 3.4 s after a host failed, 6.2 s after HAProxy failed',

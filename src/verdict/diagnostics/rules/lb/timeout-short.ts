@@ -27,6 +27,7 @@ export const rule = ruleOnForwarder({
   },
   why: 'API connections stay open for hours and are often idle. The 20 or 35 seconds in many guides break them. Each broken watch causes a new list request, which loads all masters.',
   remedy: 'Allow several hours. TCP keepalives detect dead peers much sooner.',
+  field: 'idleTimeout',
   references: [
     references.kubeadmConsiderations,
     'Measured: HAProxy 2.6 with timeout tunnel 8s cut a watch at 8.1 s; NGINX 1.22 exactly at proxy_timeout',

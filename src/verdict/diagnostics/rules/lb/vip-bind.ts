@@ -10,7 +10,7 @@ export const rule = ruleOnLoadBalancer({
   },
   why: 'A program can bind only to addresses of its own host, unless net.ipv4.ip_nonlocal_bind is set. A standby that is not running cannot take over.',
   remedy: 'Allow the host to bind to a VIP held by another host, or listen on all addresses.',
-  apiWorks: { bind: 'The host that holds the VIP has the address.' },
+  field: 'bindTo',
   references: [
     'Measured: HAProxy 2.6 fails at start ("Cannot assign requested address"), not at -c; NGINX 1.22 at -t',
   ],

@@ -12,6 +12,7 @@ export const rule = ruleOnVirtualIp({
   },
   why: 'The DHCP server does not know about the VIP. If it hands the address out, two hosts respond to it.',
   remedy: 'Exclude the address on the DHCP server, or choose one outside the range.',
+  field: 'address',
   references: ['RFC 2131, section 3.1 (a server allocates any address of its pool)'],
   needs: { address: vipAddressForRule },
   wrong: (_, { index, address }) => {

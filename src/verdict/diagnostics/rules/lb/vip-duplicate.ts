@@ -16,6 +16,7 @@ export const rule = ruleOnVirtualIp({
   },
   why: 'Each group elects its own holder, so two hosts respond to ARP for the same address.',
   remedy: 'Give each group its own VIP, or merge the groups.',
+  field: 'address',
   references: [references.keepalivedConf, references.vrrp],
   wrong: duplicateVipAddress,
   fix: unusedVipAddressFix,

@@ -12,6 +12,8 @@ export const rule = ruleOnVirtualIp({
   },
   why: 'As soon as another host holds the VIP, two hosts have the same address, and clients reach either one.',
   remedy: 'Choose an address that no host has.',
+  field: 'address',
+  brief: { en: '{first} and {host} have the same address' },
   references: [references.kubeadmConsiderations, references.keepalivedConf],
   needs: { address: vipAddressForRule },
   wrong: vipUsesHostAddress,

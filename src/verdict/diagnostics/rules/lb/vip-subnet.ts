@@ -28,6 +28,7 @@ export const rule = ruleOnVirtualIp({
     apart:
       'Use an endpoint that needs no common subnet: a DNS name, your own load balancer, or a proxy on each node.',
   },
+  field: 'address',
   references: [references.kubeadmConsiderations, references.vrrp],
   wrong: vipOutsideSubnet,
   fix: unusedVipAddressFix,

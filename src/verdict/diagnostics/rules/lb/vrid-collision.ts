@@ -21,6 +21,7 @@ export const rule = ruleOnVip({
   },
   why: 'The ID identifies a VRRP group on its segment. If two groups share one, the group with the lower priority gives up its VIP.',
   remedy: 'Give every VRRP group on a segment its own ID.',
+  field: 'virtualRouterId',
   references: [references.keepalivedConf, references.vrrp],
   wrong: sharedRouterId,
   fix: unusedRouterIdFix,

@@ -13,6 +13,7 @@ export const rule = ruleOnVip({
   },
   why: 'The ID is one byte in every VRRP advertisement. With another value, keepalived drops the instance, and no host holds the VIP.',
   remedy: 'Choose an ID from 1 to 255 that no other VRRP group in the network uses.',
+  field: 'virtualRouterId',
   references: [references.vrrp, 'Measured: keepalived 2.2.7 rejects ID 300'],
   wrong: invalidRouterId,
   fix: unusedRouterIdFix,

@@ -12,6 +12,7 @@ export const rule = ruleOnVip({
   why: 'VRRP 3 sends no password, so it protects nothing.',
   remedy:
     'Remove the password. Use unicast peers and firewall rules, or sign the advertisements (auth_hmac since keepalived 2.4).',
+  field: 'authentication',
   references: [
     references.vrrp,
     'Measured: keepalived 2.2.7 -t reports that authentication is ignored in version 3',

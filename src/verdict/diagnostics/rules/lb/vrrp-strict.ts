@@ -18,6 +18,7 @@ export const rule = ruleOnVip({
   },
   why: 'Strict mode follows the RFCs to the letter. It allows no unicast. A host that does not own the VIP answers on it only with `accept`, which VRRP 2 does not have.',
   remedy: 'Turn strict mode off.',
+  field: 'strict',
   references: [
     references.keepalivedConf,
     'Measured: keepalived 2.2.7, strict mode without accept adds packet filter rules that drop what goes to the VIP',

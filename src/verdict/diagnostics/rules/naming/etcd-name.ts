@@ -19,6 +19,8 @@ export const rule = ruleOnEtcd({
   },
   why: 'A member looks up its own name in initial-cluster. With duplicate names, etcd does not start.',
   remedy: 'Name each member after its host.',
+  folds: 'installation',
+  field: 'name',
   references: [references.etcdClustering],
   wrong: duplicateMemberName,
   fix: (_, { index }, { targets: [target] }) => {

@@ -15,6 +15,7 @@ export const rule = ruleOnDesign({
   },
   why: 'HAProxy rejects a backend that has two servers with the same name.',
   remedy: 'Give the masters names that differ in letters and digits.',
+  field: 'name',
   references: [
     'HAProxy configuration manual, section 5 (server): https://docs.haproxy.org/2.6/configuration.html',
     'Measured: HAProxy 2.6 ends with a fatal error',

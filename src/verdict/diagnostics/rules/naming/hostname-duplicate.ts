@@ -17,6 +17,8 @@ export const rule = ruleOnDesign({
   },
   why: 'Kubernetes nodes and etcd members are identified by host name. On systems that ignore case, folders in the bundle also collide.',
   remedy: 'Give every host a unique name, ignoring case.',
+  field: 'name',
+  brief: { en: 'two hosts are named {name}' },
   references: [references.objectNames, references.etcdReconfiguration, references.kubeadmCreate],
   wrong: duplicateHostName,
   fix: (index, _, { targets: [host] }) => hostNameFix(index, host.id),

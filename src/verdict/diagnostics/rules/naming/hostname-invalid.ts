@@ -16,6 +16,8 @@ export const rule = ruleOnHost({
   },
   why: 'The host name becomes the node name. With an invalid name, the kubelet cannot register.',
   remedy: 'Rename the host, both here and on the host itself.',
+  field: 'name',
+  brief: { en: '“{name}” is not a valid host name' },
   references: [references.hostNames, references.objectNames],
   wrong: invalidHostName,
   fix: ({ id }, { index }) => hostNameFix(index, id),

@@ -16,7 +16,7 @@ export const rule = ruleOnHost({
   },
   why: 'The bundle has one folder per host. A name with path separators or “..” could overwrite files elsewhere.',
   remedy: 'Use a plain host name.',
-  apiWorks: 'The bundle uses another name for the folder.',
+  field: 'name',
   references: [
     'CWE-22, Path Traversal: https://cwe.mitre.org/data/definitions/22.html',
     'Microsoft, Naming Files, Paths, and Namespaces: https://learn.microsoft.com/windows/win32/fileio/naming-a-file',

@@ -28,6 +28,7 @@ export const rule = ruleOnHost({
   },
   why: 'Such a name resolves to the local host, or not at all, so certificates and peers point to the wrong host.',
   remedy: 'Choose another name, such as master-1.',
+  field: 'name',
   references: [
     references.hostNames,
     'RFC 6761, section 6.3 (localhost)',

@@ -20,6 +20,7 @@ export const rule = ruleOnDesign({
   },
   why: 'router_id identifies the host in logs and notification mails. With duplicates, a failover is hard to trace.',
   remedy: 'Give the hosts names that differ in letters and digits.',
+  folds: 'installation',
   references: [references.keepalivedConf],
   wrong: (index) =>
     vipEndpoints(index).flatMap((endpoint) => {

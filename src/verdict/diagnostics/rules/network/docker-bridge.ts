@@ -17,6 +17,7 @@ export const rule = ruleOnDesign({
   },
   why: 'Hosts that run Docker, such as build servers and workstations, route this network to their own bridge. They cannot reach the cluster’s addresses in it.',
   remedy: 'Choose another network, or change Docker’s bridge network (bip).',
+  folds: 'installation',
   references: ['Docker, dockerd: --bip, default address pools'],
   wrong: ({ topology: { cluster, network } }) => {
     const overlappingBridge = (cidrs: readonly string[]): string[] =>

@@ -30,10 +30,10 @@ export const rule = ruleOnDesign({
   },
   why: 'An address works only on hosts with the same IP family. Kubernetes also rejects service networks in a family that pods or API servers do not have.',
   remedy: 'Use one family throughout, or give networks, masters and endpoints both.',
-  apiWorks: {
-    networks: 'kube-apiserver uses only the first service network.',
-    endpoint: 'Load balancers accept one family and forward to the other.',
-  },
+  brief: ({ messageId }) =>
+    messageId === 'installer'
+      ? { en: '{installer} needs an {family} address on every node' }
+      : { en: '{networks} are all {family}' },
   references: [references.dualStack],
   wrong: ipFamilyMismatch,
   fix: (index, context, { messageId, targets: [target] }) => {

@@ -15,6 +15,8 @@ export const rule = ruleOnDesign({
   },
   why: 'If two hosts have the same address, either one may respond, and the generated files can point to the wrong one.',
   remedy: 'Give each host its own address.',
+  field: 'addresses',
+  brief: { en: '{first} and {host} have the same address' },
   references: ['RFC 5227, IPv4 Address Conflict Detection', references.kubeadmCreate],
   wrong: duplicateAddress,
   fix: null,

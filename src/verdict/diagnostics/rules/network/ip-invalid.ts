@@ -30,8 +30,12 @@ export const rule = ruleOnDesign({
   why: 'Load balancers, etcd and the nodes find their peers by address. A wrong one stops them at startup or sends traffic nowhere.',
   remedy:
     'Enter plain unicast IPv4 or IPv6 addresses without a prefix length, and networks with one.',
-  apiWorks: {
-    notANetwork: 'Only checks use the subnets of hosts.',
+  field: 'addresses',
+  brief: ({ messageId }) => {
+    if (messageId === 'notANetwork') return { en: '{cidr} is not a network' };
+    return messageId === 'notAnAddress'
+      ? { en: 'The address “{address}” of {owner} is not an IP address' }
+      : { en: 'The address {address} of {owner} is reserved for another use' };
   },
   references: [
     'RFC 6890, Special-Purpose IP Address Registries',

@@ -20,6 +20,8 @@ export const rule = ruleOnDesign({
   },
   why: 'kube-controller-manager keeps one bit per node subnet, so kubeadm rejects networks that would need a huge map.',
   remedy: 'Use a smaller pod network, or larger node subnets (node-cidr-mask-size).',
+  field: 'podSubnets',
+  brief: { en: 'the pod network {cidr} is too large' },
   references: ['kubernetes/kubernetes, kubeadm constants: PodSubnetNodeMaskMaxDiff'],
   wrong: largePodNetwork,
   fix: (index, _, { data }) => {

@@ -13,7 +13,7 @@ export const rule = ruleOnDesign({
   why: 'kube-proxy intercepts traffic to service addresses before it is routed, so a pod with such an address cannot be reached.',
   remedy:
     'Choose networks that do not overlap before you create the cluster. Changing them later means rebuilding it.',
-  apiWorks: 'kube-apiserver uses the network of its host, not a pod address.',
+  field: 'podSubnets',
   references: [
     'Kubernetes, Cluster Networking: https://kubernetes.io/docs/concepts/cluster-administration/networking/',
     references.kubeadmCreate,

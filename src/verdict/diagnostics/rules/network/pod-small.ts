@@ -15,7 +15,7 @@ export const rule = ruleOnDesign({
   },
   why: 'kube-controller-manager gives each node a subnet of the pod network. When none is left, new nodes get no pod addresses and cannot run pods.',
   remedy: 'Use a larger pod network, or smaller node subnets (node-cidr-mask-size).',
-  apiWorks: 'Masters use the addresses of their hosts. Only further nodes get no pod addresses.',
+  field: 'podSubnets',
   references: [
     'Kubernetes, kube-controller-manager: --cluster-cidr, --node-cidr-mask-size-ipv4 (24), --node-cidr-mask-size-ipv6 (64)',
   ],

@@ -19,6 +19,8 @@ export const rule = ruleOnDesign({
   },
   why: 'Kubernetes stores in etcd which service addresses are used. kubeadm and kube-apiserver reject networks for which this would be too much.',
   remedy: 'Choose a smaller service network, such as a /16, or a /112 for IPv6.',
+  field: 'serviceSubnets',
+  brief: { en: 'the service network {cidr} is too large' },
   references: ['kubernetes/kubernetes, kubeadm constants: MaximumBitsForServiceSubnet'],
   wrong: largeServiceNetwork,
   fix: (index, _, { data }) => replaceNetworkFix(index, 'service', String(data['cidr'])),

@@ -12,7 +12,7 @@ export const rule = ruleOnDesign({
   },
   why: 'kube-proxy handles the service network on every node, so a host in that range may be unreachable from all of them.',
   remedy: 'Choose a service network that no host, router or other site uses.',
-  apiWorks: 'A host is lost only if a Service gets the same address.',
+  field: 'serviceSubnets',
   references: [
     'Kubernetes, Cluster Networking: https://kubernetes.io/docs/concepts/cluster-administration/networking/',
   ],

@@ -20,6 +20,7 @@ export const rule = ruleOnDesign({
   },
   why: 'The cluster’s DNS service uses the tenth address of the service network, so kubeadm rejects a network without one.',
   remedy: 'Choose a service network with room for every service, such as a /16.',
+  brief: { en: 'the service network {cidr} is too small' },
   references: ['kubernetes/kubernetes, kubeadm constants: MinimumAddressesInServiceSubnet'],
   wrong: smallServiceNetwork,
   fix: (index, _, { data }) => replaceNetworkFix(index, 'service', String(data['cidr'])),

@@ -18,6 +18,7 @@ export const rule = ruleOnVirtualIp({
   },
   why: 'On every node, kube-proxy or the network plugin handles these addresses, so nodes cannot reach the API through the VIP.',
   remedy: 'Choose an address in the hosts’ subnet, outside the pod and service networks.',
+  field: 'address',
   references: [
     'Kubernetes, Virtual IPs and Service Proxies: https://kubernetes.io/docs/reference/networking/virtual-ips/',
     references.kubeadmConsiderations,

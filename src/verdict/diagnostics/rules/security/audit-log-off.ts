@@ -16,6 +16,8 @@ export const rule = ruleOnDesign({
   why: 'kube-apiserver logs requests only with an audit policy. What was not logged cannot be found out later.',
   remedy:
     'Turn on “Audit log” in the settings. It needs up to 1.1 GB on each master. If the company does not need the log, waive this note.',
+  folds: 'installation',
+  field: 'auditLog',
   references: ['Kubernetes, Auditing: https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/'],
   needs: { flags: apiServerFlags },
   wrong: (_, { flags }) => optionValue(flags, 'audit-policy-file') === undefined,

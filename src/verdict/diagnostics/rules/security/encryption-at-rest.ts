@@ -15,6 +15,8 @@ export const rule = ruleOnDesign({
   why: 'Without an encryption key, kube-apiserver stores Secrets in etcd in plain text. They are then in every snapshot too.',
   remedy:
     'Turn on “Encrypt Secrets” in the settings. If disks and backups are encrypted, waive this note.',
+  folds: 'installation',
+  field: 'encryptSecrets',
   references: [
     'Kubernetes, Encrypting Confidential Data at Rest: https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/',
     'etcd, Transport security model, FAQ: https://etcd.io/docs/v3.6/op-guide/security/',

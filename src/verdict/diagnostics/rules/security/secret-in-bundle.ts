@@ -35,7 +35,6 @@ export const rule = ruleOnDesign({
   why: 'Designs are meant to be shared, as files, links, diagrams or bundles in a repository. Everything in them is then public.',
   remedy:
     'Remove it, and replace the secret wherever it is used. The bundle’s scripts create keys, tokens and passwords on your hosts.',
-  apiWorks: 'A published secret does not stop a program.',
   references: [
     'kubeadm init, "Uploading control-plane certificates to the cluster": https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init/',
     'Kubernetes, Authenticating with Bootstrap Tokens: https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/',

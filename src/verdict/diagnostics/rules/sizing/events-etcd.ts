@@ -21,6 +21,7 @@ export const rule = ruleOnDesign({
   why: 'In a large cluster, events are the most frequent and least important writes. In a separate etcd they slow down nothing else.',
   remedy:
     'Run a second etcd for events (kube-apiserver flag etcd-servers-overrides), and set this in the cluster settings.',
+  field: 'eventsEtcd',
   references: [
     'Kubernetes, Considerations for large clusters, "etcd storage": https://kubernetes.io/docs/setup/best-practices/cluster-large/',
     'Kubespray, etcd_events_cluster_setup',

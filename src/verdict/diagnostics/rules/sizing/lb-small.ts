@@ -24,6 +24,7 @@ export const rule = ruleOnDesign({
   },
   why: 'All API clients connect through this host. If it is overloaded, connections fail and keepalived sends advertisements late, so the VIP moves for no reason.',
   remedy: 'Give the host at least one CPU and 1 GiB of memory.',
+  field: 'cpus',
   references: ['Quorate’s estimate. HAProxy, NGINX and keepalived state no minimum.'],
   wrong: (index) =>
     occupiedHosts(index, index.loadBalancers).flatMap(({ host, component }) => {

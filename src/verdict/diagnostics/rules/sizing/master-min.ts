@@ -23,6 +23,8 @@ export const rule = ruleOnDesign({
   },
   why: 'On a master, kubeadm’s preflight checks NumCPU and Mem are errors. init and join stop before they change anything.',
   remedy: 'Give the host at least two CPUs and 2 GiB of memory.',
+  field: 'cpus',
+  brief: { en: '{host} is too small for a master' },
   references: [
     'kubeadm, preflight checks NumCPU and Mem; kubernetes/cmd/kubeadm/app/constants/constants.go, ControlPlaneNumCPU and ControlPlaneMem',
   ],

@@ -17,6 +17,7 @@ export const rule = ruleOnDesign({
   },
   why: 'When a master fails, the others take over all its clients at once. If they are too small, one failure takes them all down.',
   remedy: 'Give the masters more CPUs, or add another master.',
+  field: 'controlPlaneCpus',
   references: [
     'Kubernetes, Considerations for large clusters, "Control plane components": https://kubernetes.io/docs/setup/best-practices/cluster-large/',
     references.kubeadmHa,

@@ -2,9 +2,8 @@ import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { topology } from '../../testing/topology-builder.ts';
-import { sayVerdict } from './say-verdict.ts';
-import { verdictColour } from './statement.ts';
 import { verdictWithDowntime } from './verdict-text.ts';
+import { judge } from './judge.ts';
 
 const withAddresses = (vip: string, ...masters: string[]) =>
   topology()
@@ -38,5 +37,5 @@ it.each([
 ])('the whole verdict is: %s', (sentence, design) => {
   const index = indexTopology(design.build());
   expect(renderMessage(verdictWithDowntime(index), 'en')).toBe(sentence);
-  expect(verdictColour(sayVerdict(index))).toBe('red');
+  expect(judge(index).colour).toBe('red');
 });

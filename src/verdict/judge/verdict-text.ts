@@ -2,9 +2,10 @@ import { availabilityOf } from '../analysis/exact/availability.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { describeOwnDowntime } from '../analysis/exact/downtime-notes.ts';
-import { survivalKey } from './dependence.ts';
-import { withLikelyAnswers, sayVerdict } from './say-verdict.ts';
-import { apiLikelyWorks, asSentences, fullVerdictText } from './statement.ts';
+import { survivalKey } from '../statement/dependence.ts';
+import { apiLikelyWorks, asSentences, fullVerdictText } from '../statement/statement.ts';
+import { withLikelyAnswers } from '../statement/likely-answers.ts';
+import { judge } from './judge.ts';
 
 const texts = localizedTexts({
   sentences: '{one} {next}',
@@ -16,7 +17,7 @@ const texts = localizedTexts({
  * API does not work.
  */
 export function describeLikelyDowntime(index: TopologyIndex): Message | undefined {
-  const said = sayVerdict(index);
+  const said = judge(index);
   // Show no downtime if only assumed elements are fatal, because they would dominate the figure.
   const isGuess = said.state === 'depends' && said.condition === undefined;
   const own =
@@ -26,7 +27,7 @@ export function describeLikelyDowntime(index: TopologyIndex): Message | undefine
 
 /** The whole verdict, and then the downtime. */
 export function verdictWithDowntime(index: TopologyIndex): Message {
-  const [one, downtime] = [fullVerdictText(sayVerdict(index)), describeLikelyDowntime(index)];
+  const [one, downtime] = [fullVerdictText(judge(index)), describeLikelyDowntime(index)];
   return downtime === undefined
     ? one
     : message(texts.sentences, { one, next: asSentences([downtime]) });

@@ -1,0 +1,96 @@
+import { domainChain, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { computeVerdict } from '../analysis/compute-verdict.ts';
+import type { UnavailabilityCause } from '../analysis/verdict.ts';
+import { configFaultsOf } from '../conditions/stops.ts';
+import { withLikelyAnswers } from '../statement/likely-answers.ts';
+import { sayVerdict } from '../statement/say-verdict.ts';
+import { isSound } from '../statement/statement.ts';
+import { causesOfLostRequests } from './causes.ts';
+import type { Diagnostic } from './diagnostic.ts';
+import { ruleById } from './registry.ts';
+
+/** The rules that only repeat the verdict, so that every loss has a problem that names it. */
+const apiDown = 'control-plane/api-down';
+const fatalLoss = 'failure-domain/fatal-loss';
+
+/** The groups of rules that can explain each kind of outage, besides `failure-domain`. */
+const groupsOfOutage: Readonly<Record<UnavailabilityCause, readonly string[]>> = {
+  'no-endpoint': ['lb'],
+  'no-quorum': ['etcd', 'control-plane'],
+  'no-control-plane': ['control-plane', 'lb', 'etcd'],
+  'no-space': ['etcd'],
+};
+
+/** Whether a problem can be the reason why the API stops, with or without a failure. */
+export function canStopApi(index: TopologyIndex, { rule, targets }: Diagnostic): boolean {
+  return (
+    ruleById.get(rule)?.weakPoint !== undefined ||
+    configFaultsOf(index).some((each) => each.rule === rule && each.about === targets[0].id)
+  );
+}
+
+/**
+ * Returns the problem that explains the loss in the sentence of `sayVerdict`. Undefined if the
+ * design survives.
+ * @param problems most severe first
+ */
+export function causeOfLoss(
+  index: TopologyIndex,
+  problems: readonly Diagnostic[],
+): Diagnostic | undefined {
+  const survival = sayVerdict(index);
+  if (isSound(survival) || survival.state === 'sketch') return undefined;
+  const { fault, likely, losesRequests } = survival;
+  const ofFault = problems.filter(({ rule }) => rule === fault?.rule);
+  return (
+    ofFault.find(({ targets }) => targets[0].id === fault?.about) ??
+    ofFault[0] ??
+    (losesRequests ? causesOfLostRequests(index, problems)[0] : undefined) ??
+    (likely === 'down'
+      ? (problems.find(({ rule }) => rule === apiDown) ??
+        problems.find((each) => each.severity === 'error' && canStopApi(index, each)))
+      : causeOfFatalElement(index, problems)) ??
+    problems.find(({ rule }) => rule === fatalLoss)
+  );
+}
+
+/**
+ * Returns the problem that explains why the first element in the verdict's sentence is fatal. It is
+ * about that element or a part of it, and about a layer that fails with it.
+ */
+function causeOfFatalElement(
+  index: TopologyIndex,
+  problems: readonly Diagnostic[],
+): Diagnostic | undefined {
+  const [lost] = sayVerdict(index).ids;
+  const candidates = problems.filter((each) => each.severity !== 'info' && canStopApi(index, each));
+  // A fatal storage is no element, so the sentence has no IDs.
+  if (lost === undefined)
+    return candidates.find(({ rule }) => rule === 'failure-domain/shared-storage');
+  const { single } = computeVerdict(withLikelyAnswers(index));
+  const outages = single.find(({ id }) => id === lost)?.state.causes ?? [];
+  const groups = ['failure-domain', ...outages.flatMap((each) => groupsOfOutage[each])];
+  const isLost = (id: string): boolean => {
+    const cluster = index.clusters.get(id);
+    if (cluster !== undefined) return outages.includes('no-quorum');
+    const host = index.hosts.get(index.components.get(id)?.host ?? id);
+    const places = domainChain(index, host?.failureDomain);
+    return [id, host?.id, ...places.map((each) => each.id)].includes(lost);
+  };
+  const ofLayer = candidates.filter(({ rule }) => groups.some((each) => rule.startsWith(each)));
+  return (
+    ofLayer.find(({ targets }) => targets.some(({ id }) => id === lost)) ??
+    ofLayer.find(({ targets }) => targets.some(({ id }) => isLost(id))) ??
+    ofLayer.find(({ rule }) => !rule.startsWith('failure-domain'))
+  );
+}
+
+/** Drops the note failure-domain/fatal-loss if another problem explains the loss. */
+export function withoutNeedlessLossNote(
+  index: TopologyIndex,
+  problems: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  const others = problems.filter(({ rule }) => rule !== fatalLoss);
+  const isNeeded = others.length < problems.length && causeOfLoss(index, others) === undefined;
+  return isNeeded ? problems : others;
+}

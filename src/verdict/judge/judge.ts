@@ -1,0 +1,148 @@
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { memoizeWeak } from '../../design/model/memoize.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
+import { isImportedDesign } from '../../design/model/unknown.ts';
+import { causeOfLoss } from '../diagnostics/cause-of-loss.ts';
+import type { Diagnostic } from '../diagnostics/diagnostic.ts';
+import { ruleById } from '../diagnostics/registry.ts';
+import { diagnosticTextsOf } from '../diagnostics/render.ts';
+import { problemsOf, undatedCheckOf } from '../diagnostics/run.ts';
+import { sayVerdict } from '../statement/say-verdict.ts';
+import { isSound, type SaidVerdict, type SaidSurvival } from '../statement/statement.ts';
+
+const texts = localizedTexts({
+  refused: 'Cannot be installed: {why}',
+  refusedAgain: 'Cannot be installed again: {why}',
+  error: 'Has an error: {why}',
+  missesGoal: '{verdict}, but misses its goal “{goal}”',
+  apartFromThat: 'Apart from that: {verdict}',
+  qualified: { en: '{what}, {condition}', as: 'verdict' },
+  if: 'if {condition}',
+});
+
+/**
+ * The verdict of a design, which every output prints. It reads the failure analysis and the
+ * problems, so it is green only if the design can be built and survives. The first case that
+ * applies decides:
+ *
+ * 1. An address is mistyped, or the installer refuses a new cluster: red.
+ * 2. An open question decides: amber.
+ * 3. A single loss stops the API: red. If it only fails requests: amber.
+ * 4. There is an error, which need not be registered anywhere: amber.
+ * 5. An error depends on an open question, or a warning doubts the verdict: amber, with “if …”.
+ */
+export const judge = memoizeWeak((index: TopologyIndex): SaidVerdict => {
+  const survival = sayVerdict(index);
+  const { fault: _, ...said } = survival;
+  const plain: SaidVerdict = { ...said, colour: undefined, cause: undefined };
+  if (survival.state === 'sketch') return plain;
+  const blocker = blockerOf(index);
+  if (blocker !== undefined) return blockedVerdict(index, plain, blocker);
+  const problems = problemsOf(index);
+  if (!isSound(survival)) {
+    const isAsked = survival.state === 'depends' && survival.facts.length > 0;
+    const cause = isAsked ? undefined : causeOfLoss(index, problems);
+    return { ...plain, colour: colourOfLoss(survival), cause: cause && asCause(cause) };
+  }
+  const error = problems.find(({ severity }) => severity === 'error');
+  if (error !== undefined) return verdictWithError(index, plain, error);
+  const open = undatedCheckOf(index).conditional.find(
+    ({ severity, isGap }) => severity === 'error' && !isGap,
+  );
+  if (open !== undefined) return { ...doubtedVerdict(plain, open.unless), facts: [open.assumes] };
+  for (const problem of problems) {
+    const holdsIf = conditionOfDoubt(index, problem);
+    if (holdsIf !== undefined)
+      return { ...doubtedVerdict(plain, holdsIf), cause: asCause(problem) };
+  }
+  return { ...plain, colour: 'green' };
+});
+
+/**
+ * Returns the problem that prevents the installation. A mistyped address comes first, because it
+ * causes other problems. A cluster that runs needs no installation, so a refusal does not block it.
+ */
+export function blockerOf(index: TopologyIndex): Diagnostic | undefined {
+  const problems = problemsOf(index);
+  return (
+    problems.find(({ blocker }) => blocker === 'mistyped') ??
+    problems.find(({ blocker }) => blocker === 'refused' && !isImportedDesign(index.topology))
+  );
+}
+
+/** If `problem` doubts the verdict, returns the condition under which the verdict holds. */
+export function conditionOfDoubt(index: TopologyIndex, problem: Diagnostic): Message | undefined {
+  return problem.severity === 'info' ? undefined : clauseOf(index, problem, 'holdsIf');
+}
+
+function clauseOf(
+  index: TopologyIndex,
+  problem: Diagnostic,
+  key: 'holdsIf' | 'brief',
+): Message | undefined {
+  const clause = ruleById.get(problem.rule)?.[key];
+  const text = typeof clause === 'function' ? clause(problem, index) : clause;
+  return text && message(text, problem.data);
+}
+
+function briefOf(index: TopologyIndex, problem: Diagnostic): Message {
+  return (problem.blocker && clauseOf(index, problem, 'brief')) ?? diagnosticTextsOf(problem).title;
+}
+
+function asCause({ rule, targets }: Diagnostic): SaidVerdict['cause'] {
+  return { rule, about: targets[0].id };
+}
+
+function colourOfLoss({ state, losesRequests }: SaidSurvival): SaidVerdict['colour'] {
+  return state === 'depends' || losesRequests ? 'amber' : 'red';
+}
+
+function blockedVerdict(
+  index: TopologyIndex,
+  { incomplete }: SaidVerdict,
+  blocker: Diagnostic,
+): SaidVerdict {
+  const why = briefOf(index, blocker);
+  return {
+    incomplete,
+    state: 'down',
+    likely: 'down',
+    colour: 'red',
+    cause: asCause(blocker),
+    sentence: blocker.blocker === 'mistyped' ? why : message(texts.refused, { why }),
+    losesRequests: false,
+    condition: undefined,
+    otherwise: undefined,
+    notes: [],
+    facts: [],
+    ids: [],
+    fatal: [],
+    signs: [],
+  };
+}
+
+/** The verdict of a design that survives, but has `error`. It has no badges. */
+function verdictWithError(index: TopologyIndex, said: SaidVerdict, error: Diagnostic): SaidVerdict {
+  const amber = { ...said, colour: 'amber', cause: asCause(error), signs: [] } as const;
+  const { sentence: verdict, notes } = said;
+  if (error.rule === 'failure-domain/goal-missed')
+    return { ...amber, sentence: message(texts.missesGoal, { ...error.data, verdict }) };
+  const why = briefOf(index, error);
+  return {
+    ...amber,
+    sentence: message(error.blocker === 'refused' ? texts.refusedAgain : texts.error, { why }),
+    notes: [message(texts.apartFromThat, { verdict }), ...notes],
+  };
+}
+
+function doubtedVerdict(said: SaidVerdict, holdsIf: Message): SaidVerdict {
+  const condition = message(texts.if, { condition: holdsIf });
+  return {
+    ...said,
+    state: 'depends',
+    colour: 'amber',
+    sentence: message(texts.qualified, { what: said.sentence, condition }),
+    condition,
+    signs: said.signs.map((sign) => ({ ...sign, state: 'open' })),
+  };
+}
