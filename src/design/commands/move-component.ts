@@ -11,8 +11,8 @@ const texts = localizedTexts({
 });
 
 /**
- * Moves a component to another host and changes nothing else: an etcd member stays in its cluster,
- * and the old host remains. Rules report anything that no longer fits.
+ * Moves a component to another host. An etcd member stays in its cluster, and the old host
+ * remains. Rules report anything that no longer fits.
  */
 export const moveComponent: CommandDefinition<'move-component'> = {
   apply(topology, { component: id, target }) {

@@ -31,7 +31,7 @@ describe('a component that is moved', () => {
   });
 
   it.each([{ addresses: ['10.0.0.5'] }, { name: 'db-server' }, { cpus: 4 }])(
-    'leaves a machine that is known by %o',
+    'leaves a machine that is known by %o, unless etcd joins a master',
     (patch) => {
       const known = run(dropped, {
         type: 'update-element',
@@ -39,7 +39,8 @@ describe('a component that is moved', () => {
         id: 'host-2',
         patch,
       });
-      expect(hostsAfterEtcdMove(known, { host: 'host-1' })).toHaveLength(2);
+      expect(hostsAfterEtcdMove(known, { failureDomain: 'zone-1' })).toHaveLength(3);
+      expect(hostsAfterEtcdMove(known, { host: 'host-1' })).toHaveLength(1);
     },
   );
 });

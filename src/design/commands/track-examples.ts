@@ -43,6 +43,7 @@ function generatedExampleValues(
   switch (command.type) {
     case 'add-host':
     case 'add-component':
+    case 'move-component':
     case 'copy-host':
       // Only the first host gets the example interface. Later hosts inherit theirs from other
       // hosts.

@@ -1,7 +1,8 @@
-import { etcdAccessOf, backendsOf, type TopologyIndex } from '../../graph/topology-index.ts';
+import { backendsOf, type TopologyIndex } from '../../graph/topology-index.ts';
 import { hasHolders } from '../../model/schema/endpoint-traits.ts';
-import type { ControlPlane, LoadBalancer, Endpoint } from '../../model/topology.ts';
+import type { LoadBalancer, Endpoint } from '../../model/topology.ts';
 import { DesignDraft } from '../draft.ts';
+import { mastersWithoutEtcd } from '../sync-etcd-placement.ts';
 import { addComponentToHost } from './grow.ts';
 
 /** This file adds the missing etcd members and links without which the API cannot work. */
@@ -12,10 +13,6 @@ import { addComponentToHost } from './grow.ts';
 export function masterHostsWithoutEtcd(index: TopologyIndex): readonly string[] {
   const isStacked = index.topology.etcdClusters.every(({ placement }) => placement === 'stacked');
   return isStacked ? [...new Set(mastersWithoutEtcd(index).map(({ host }) => host))] : [];
-}
-
-function mastersWithoutEtcd(index: TopologyIndex): readonly ControlPlane[] {
-  return index.controlPlanes.filter((master) => etcdAccessOf(index, master) === undefined);
 }
 
 /** Gives each master that reaches no etcd a member on its host, or a link to the external cluster. */

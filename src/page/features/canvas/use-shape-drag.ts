@@ -148,9 +148,9 @@ export function useShapeDrag(
       }
 
       const hint = (event.altKey ? hintForCopies : hintForMoves)(index, moved.current);
-      const held = moved.current.find(({ id }) => id === node.id);
+      const held = moved.current.find(({ id }) => id === node.id) ?? moved.current[0];
       const target = hint && spotTarget(held?.spot ?? {});
-      const isLoose = node.type !== 'component' && held?.spot.domain === undefined;
+      const isLoose = node.type !== 'component' && spotTarget(held?.spot ?? {}) === undefined;
       const row = held && isLoose ? snapRowBounds(index, layout, held) : undefined;
       ui.setState({ pointer });
       const key = `${hint?.key} ${target} ${row?.y}`;

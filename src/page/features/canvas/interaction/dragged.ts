@@ -14,6 +14,8 @@ export function movedShapes(
   corners: ReadonlyMap<string, Position>,
   pointer: Position,
 ): Moved[] {
+  const stacking = corners.size === 1 && memberDroppedOnMaster(index, layout, held, pointer);
+  if (stacking) return [{ ...stacking, corner: corners.get(held) ?? pointer }];
   const under = shapeDropSpot(index, layout, held, pointer, new Set(corners.keys()));
   const follows = index.components.has(held)
     ? under.host !== currentSpotOf(index, held).host
@@ -30,6 +32,23 @@ export function movedShapes(
       };
     }),
   );
+}
+
+/**
+ * If `held` is a host with only an etcd member, and is over a master without one, returns that
+ * member and the master's spot. Both share one card, so the member cannot be dragged by itself.
+ */
+function memberDroppedOnMaster(
+  index: TopologyIndex,
+  layout: Layout,
+  held: string,
+  pointer: Position,
+): Pick<Moved, 'id' | 'spot'> | undefined {
+  const [member, other] = index.componentsOnHost.get(held) ?? [];
+  if (member?.kind !== 'etcd' || other !== undefined) return undefined;
+  const spot = shapeDropSpot(index, layout, member.id, pointer, new Set([held]));
+  const there = new Set(index.componentsOnHost.get(spot.host ?? '')?.map(({ kind }) => kind));
+  return there.has('control-plane') && !there.has('etcd') ? { id: member.id, spot } : undefined;
 }
 
 /** The current location of a shape. */
