@@ -6,6 +6,8 @@ import type {
   Topology,
   VipEndpoint,
 } from '../../design/model/topology.ts';
+import { proxyBehindDirect } from '../../design/graph/endpoint-target.ts';
+import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Living } from './living.ts';
 import type { Masters } from './masters.ts';
 import { isImportedDesign } from '../../design/model/unknown.ts';
@@ -50,12 +52,13 @@ export function evaluateApiEndpoints(
   const evaluateBalancer = (
     balancer: Pick<LoadBalancer, 'id' | 'host' | 'software' | 'healthCheck' | 'faults'>,
     onNode = false,
+    linked = backendsOf(balancer.id),
   ) => {
     const kinds = (balancer.faults ?? []).map(({ kind }) => kind);
     const isUnchecked = kinds.includes('masters-unchecked');
     const { software, healthCheck } = balancer;
     const isRejected = rejectsReadyz && software === 'haproxy' && healthCheck === 'readyz';
-    const behind = backendsOf(balancer.id).filter(
+    const behind = linked.filter(
       ({ master }) =>
         !kinds.includes('masters-down') &&
         !isRejected &&
@@ -228,6 +231,28 @@ export function evaluateApiEndpoints(
       return evaluateDns(backendsOf(endpoint.id), endpoint.healthChecks === true && canAsk);
     }
     if (endpoint.kind === 'direct') {
+      // The nodes of an installer with its own proxy find all masters, whatever the link says.
+      if (proxyBehindDirect(indexTopology(topology)) !== undefined) {
+        const proxy = {
+          id: endpoint.id,
+          software: 'haproxy',
+          healthCheck: 'tcp',
+          host: '',
+        } as const;
+        const all = masters.map((master) => ({
+          link: {
+            id: '',
+            kind: 'forwards',
+            from: endpoint.id,
+            to: master.id,
+            mode: 'active',
+          } as const,
+          master,
+          balancer: undefined,
+          uncut: true,
+        }));
+        return { ...nobody, ...evaluateBalancer(proxy, true, all), up: true, spare: true };
+      }
       return { ...evaluateDns(backendsOf(endpoint.id).slice(0, 1)), spare: false };
     }
     if (endpoint.kind === 'node-proxy') {

@@ -42,7 +42,7 @@ export interface FrontMark {
  */
 export function rateLoadBalancing(index: TopologyIndex, said: SaidVerdict): FrontMark {
   const unjudged = { colour: undefined, sentence: message(texts.unjudged) };
-  if (apiEndpointOf(index)?.kind === 'direct')
+  if (apiEndpointOf(index)?.kind === 'direct' && !masterOfOutsideClients(index))
     return { colour: 'red', sentence: message(texts.direct) };
   if (lacksMastersOrEtcd(index)) return unjudged;
   const open = unknownsThatMayHelp(index);

@@ -8,7 +8,7 @@ import { devicesOf } from '../../../design/model/devices.ts';
 import { canExternalLbCheckReadyz } from '../../../design/model/installer.ts';
 import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
 import { clientsPartId } from '../../conditions/api-endpoint.ts';
-import { endpointTargetOf } from '../../../design/graph/endpoint-target.ts';
+import { endpointTargetOf, proxyBehindDirect } from '../../../design/graph/endpoint-target.ts';
 import { partId } from '../../../design/model/ids.ts';
 import {
   deviceZones,
@@ -69,7 +69,9 @@ export function modelEndpoints(
   positions: Positions,
 ): EndpointTargets {
   const { endpoints } = index.topology;
-  const plans = endpoints.map((endpoint) => modelEndpoint(index, units, positions, endpoint));
+  const plans = endpoints.map((endpoint) =>
+    modelEndpoint(index, units, positions, proxyBehindDirect(index) ?? endpoint),
+  );
   const ids = endpoints.map(({ id }) => id);
   const component = directlyAddressedComponent(index);
   if (component === undefined) return { plans, ids };

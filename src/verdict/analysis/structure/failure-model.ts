@@ -1,3 +1,4 @@
+import { proxyBehindDirect } from '../../../design/graph/endpoint-target.ts';
 import { effectiveNodeProxy } from '../../../design/graph/node-proxy.ts';
 import {
   controlPlaneBackendsOf,
@@ -116,7 +117,10 @@ function buildFailureModel(index: TopologyIndex): FailureModel {
   });
 
   const master = new Map(masterList.map(({ id }, at) => [id, at]));
-  const proxies = index.topology.endpoints.filter((each) => each.kind === 'node-proxy');
+  const implied = proxyBehindDirect(index);
+  const proxies = implied
+    ? [implied]
+    : index.topology.endpoints.filter((each) => each.kind === 'node-proxy');
   const balancers = [
     ...balancerList.map((component) =>
       modelLoadBalancer(index, units, component, master, linkUnit),
@@ -249,7 +253,14 @@ function modelNodeProxy(
     keepalived: neverFails,
     checks: effectiveHealthCheck(nodeProxyAsBalancer(effectiveNodeProxy(index, proxy))),
     reportsBackends: false,
-    ...modelBackends(index, proxy.id, master, linkUnit),
+    // The link of a `direct` endpoint is for outside clients. The proxy finds all masters itself.
+    ...(index.endpoints.get(proxy.id)?.kind === 'direct'
+      ? {
+          masters: Int32Array.from(master.values()),
+          links: new Int32Array(master.size).fill(neverFails),
+          actives: master.size,
+        }
+      : modelBackends(index, proxy.id, master, linkUnit)),
   };
 }
 

@@ -1,4 +1,8 @@
-import { externalClientTargets } from '../../../../design/graph/endpoint-target.ts';
+import {
+  externalClientTargets,
+  masterOfOutsideClients,
+  usedNodeProxyOf,
+} from '../../../../design/graph/endpoint-target.ts';
 import { runsNodeProxy, builtInProxyOf } from '../../../../design/graph/node-proxy.ts';
 import { controlPlaneBackendsOf } from '../../../../design/graph/topology-index.ts';
 import { nodeLossTimers } from '../../../../design/model/control-plane-timers.ts';
@@ -55,9 +59,9 @@ export function describeFailedProxies(now: Situation, side: SideState): Message[
 /** Says if clients outside the cluster have lost the API, although the nodes have it. */
 export function describeExternalClientOutage(now: Situation, side: SideState): Message[] {
   const { index } = now;
-  const hasProxies = nodeProxyOf(index.topology.endpoints) !== undefined;
-  if (!hasProxies || side.api === 'unavailable') return [];
-  const endpointTargets = externalClientTargets(index);
+  if (usedNodeProxyOf(index) === undefined || side.api === 'unavailable') return [];
+  const master = masterOfOutsideClients(index);
+  const endpointTargets = master ? [master] : externalClientTargets(index);
   const works = ({ id }: { readonly id: string }): boolean =>
     index.endpoints.has(id) ? side.servingEndpoints.includes(id) : now.isUsable(id);
   if (endpointTargets.length === 0 || endpointTargets.some(works)) return [];

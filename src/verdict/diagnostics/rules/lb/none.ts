@@ -1,3 +1,4 @@
+import { proxyBehindDirect } from '../../../../design/graph/endpoint-target.ts';
 import { impliedProxyOf } from '../../../../design/graph/installer-proxy.ts';
 import { ensureLoadBalancing } from '../../../../design/commands/layers/front.ts';
 import { hasLoadBalancing } from '../../../../design/graph/load-balancing.ts';
@@ -36,6 +37,7 @@ export const rule = ruleOnDesign({
     return (
       masters.length > 1 &&
       !hasName &&
+      proxyBehindDirect(index) === undefined &&
       !hasLoadBalancing(index) && {
         ...(impliedProxyOf(index)
           ? { says: 'builtIn', data: { masters: masters.length, installer } }

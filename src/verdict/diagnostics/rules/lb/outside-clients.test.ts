@@ -25,5 +25,17 @@ ruleTester(rule, {
       ],
       fix: 'suggestion',
     },
+    {
+      name: 'a direct endpoint with k3s',
+      topology: topology()
+        .cluster({ installer: 'k3s' })
+        .stacked(3)
+        .with(({ endpoints, links }) => {
+          endpoints.push({ kind: 'direct', id: 'api', name: 'api' });
+          links.push({ id: 'to-m1', kind: 'forwards', from: 'api', to: 'm1', mode: 'active' });
+        }),
+      diagnostics: [{ messageId: 'direct', severity: 'info', targets: ['api', 'm1'] }],
+      fix: 'suggestion',
+    },
   ],
 });
