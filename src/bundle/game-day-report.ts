@@ -1,3 +1,4 @@
+import { nonEtcdDatastoreMessage } from '../design/graph/sketch.ts';
 import { isPlainKubeadm } from '../design/model/installer.ts';
 import { hasProxy } from '../design/model/load-balancer-settings.ts';
 import { devicesOf } from '../design/model/devices.ts';
@@ -80,10 +81,10 @@ interface Drill {
 /**
  * Returns the failure drills: what to stop and how, the expected result, and how long it takes.
  * They cover the programs on load balancers and masters, hosts and failure domains. Undefined
- * without a master.
+ * without a master, and with a datastore other than etcd, whose failures Quorate cannot predict.
  */
 export function gameDayReport(index: TopologyIndex, language: Language): string | undefined {
-  if (index.controlPlanes.length === 0) return undefined;
+  if (index.controlPlanes.length === 0 || nonEtcdDatastoreMessage(index)) return undefined;
   const heads = [texts.what, texts.run, texts.expected, texts.time, texts.undo];
   const drillSection = (title: Localized, drills: readonly Drill[]): BlockPart => {
     const shown = drills.filter(({ repeats }) => repeats !== true).slice(0, mostDrills);

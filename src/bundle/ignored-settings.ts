@@ -1,16 +1,13 @@
 import { vipHostsOf, virtualIps } from '../design/graph/virtual-ips.ts';
 import { exampleInterface } from '../design/model/examples.ts';
-import {
-  installers,
-  isDistribution,
-  defaultCniName,
-  type InstallerId,
-} from '../design/model/installer.ts';
+import { installers, isDistribution, type InstallerId } from '../design/model/installer.ts';
 import { localizedTexts, message, verbatim, type Message } from '../design/model/message.ts';
 import { propertyLabels } from '../design/model/properties.ts';
-import type { Cluster } from '../design/model/topology.ts';
-import { settingIgnoredBy } from '../design/site/ignored-settings.ts';
-import { namedPluginOf } from '../design/site/network-plugin.ts';
+import {
+  hasSettingValue,
+  ignoredClusterSettings,
+  settingIgnoredBy,
+} from '../design/site/ignored-settings.ts';
 import { usesHttpProxy } from '../design/site/proxy.ts';
 import type { SiteHost } from '../design/site/site.ts';
 import { k0sBastion } from './distribution-configs/k0s.ts';
@@ -59,42 +56,32 @@ export function ignoredSettingNotes(id: InstallerId, context: ExportContext): Me
     ignoredHostSettingNote('interface', hostsWithIgnoredInterface(id, context)),
     ignoredHostSettingNote(
       'kubeadm',
-      withoutKubeadm.filter(({ host }) => isSet(host.kubeadm)),
+      withoutKubeadm.filter(({ host }) => hasSettingValue(host.kubeadm)),
     ),
     fixed !== undefined &&
       message(texts.alwaysOn, { installer, settings: propertyLabels('cluster', fixed) }),
   ].filter((each) => each !== false);
 }
 
-function isSet(value: unknown): boolean {
-  return typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value);
-}
-
 function ignoredClusterKeys(id: InstallerId, { index, site }: ExportContext): string[] {
   const { cluster } = index.topology;
   const inThisDesign: Readonly<Record<string, boolean>> = {
-    podNetwork: ignoresPodNetwork(id, cluster),
     etcdSource: site.externalClusters.length === 0,
     noProxy: !usesHttpProxy(cluster),
     sshJumpHost: id === 'k0s' && k0sBastion(cluster) === undefined,
     apiServerPort: (installers[id].fixedApiPort ?? cluster.apiServerPort) !== cluster.apiServerPort,
   };
-  return Object.entries(settingIgnoredBy)
-    .flatMap(([key, ids]) => (ids.includes(id) || inThisDesign[key] === true ? key : []))
-    .filter((key) => isSet(cluster[key]) && cluster[key] !== 'kubernetes');
-}
-
-function ignoresPodNetwork(id: InstallerId, cluster: Cluster): boolean {
-  const named = namedPluginOf(cluster);
-  if (isDistribution(id)) return named === 'flannel' && defaultCniName(cluster) !== 'Flannel';
-  return id !== 'kubeadm' && named === undefined;
+  const ignored = ignoredClusterSettings(id, cluster);
+  return Object.keys(settingIgnoredBy).filter(
+    (key) => ignored.includes(key) || (inThisDesign[key] === true && hasSettingValue(cluster[key])),
+  );
 }
 
 function ignoredEtcdKeys(id: InstallerId, context: ExportContext): string[] {
   const { cluster: etcd } = clusterEtcd(context);
   if (!isDistribution(id) || etcd === undefined) return [];
   const keys = ['certificateDays', ...(etcd.placement === 'external' ? ['version'] : [])];
-  return keys.filter((key) => isSet(etcd[key]));
+  return keys.filter((key) => hasSettingValue(etcd[key]));
 }
 
 /**

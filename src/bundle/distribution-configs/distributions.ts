@@ -1,3 +1,4 @@
+import { nonEtcdDatastoreMessage } from '../../design/graph/sketch.ts';
 import { installerOf, isDistribution, type DistributionId } from '../../design/model/installer.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import type { SiteHost } from '../../design/site/site.ts';
@@ -18,6 +19,8 @@ const texts = localizedTexts({
   address:
     'The files for {installer} need a valid IP address for “{host}”. Enter its first address.',
   noEtcd: 'The files for {installer} need masters and their etcd. Add them to the design.',
+  datastore:
+    'Quorate writes the files for {installer} only for a cluster with etcd. Set up the datastore and the nodes yourself.',
   outside:
     'This design needs an etcd outside {installer}, for which Quorate writes no files. Use a stacked etcd on the masters, or set up etcd and the nodes yourself.',
 });
@@ -70,6 +73,7 @@ export function clusterNodesOf(context: ExportContext): ClusterNodes | Message {
   const { index, site } = context;
   const { cluster } = index.topology;
   const { name: installer } = installerOf(cluster);
+  if (nonEtcdDatastoreMessage(index)) return message(texts.datastore, { installer });
   const { cluster: etcd } = clusterEtcd(context);
   const members = site.hosts.filter(
     (at) => at.etcd !== undefined && index.clusterOfMember.get(at.etcd.id) === etcd,

@@ -9,6 +9,7 @@ import {
 import type { Cluster, EtcdCluster } from '../../design/model/topology.ts';
 import type { ExportContext, ExportResult, Note, Remarks } from '../exporter.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
+import { ignoredDesignParts } from '../../design/site/ignored-settings.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { describeNode } from '../../design/site/node-description.ts';
 
@@ -165,10 +166,8 @@ export function versionWarningLines(tool: ReleasedInstaller, { index }: ExportCo
 export function sharedInventoryNotes(context: ExportContext, groups: NodeGroups): Remarks {
   const { index, site } = context;
   const { cluster } = index.topology;
-  const options = [
-    groups.cluster?.options ?? [],
-    [...index.controlPlanes, ...index.workers].filter(({ version }) => version !== undefined),
-  ];
+  // The three tools lack the same of these parts.
+  const ignored = ignoredDesignParts('kubespray', index);
   const unaddressed = site.hosts.filter(
     ({ address, controlPlane, worker, etcd }) =>
       address === undefined && (controlPlane ?? worker ?? etcd) !== undefined,
@@ -190,7 +189,9 @@ export function sharedInventoryNotes(context: ExportContext, groups: NodeGroups)
     ...index.topology.etcdClusters
       .filter(({ id }) => groups.cluster !== undefined && id !== groups.cluster.id)
       .map(({ name }) => message(texts.otherCluster, { cluster: name })),
-    ...(options.some((list) => list.length > 0) ? [message(texts.options)] : []),
+    ...(ignored.includes('etcdFlags') || ignored.includes('nodeVersions')
+      ? [message(texts.options)]
+      : []),
   ];
   const before = site.loadBalancers.length > 0 ? [message(texts.loadBalancers)] : [];
   return {

@@ -7,7 +7,7 @@ import { templates } from '../model/templates/registry.ts';
 const customPortDesign = () =>
   topology().cluster({ apiServerPort: 7443 }).stacked(3).loadBalancers(1).build();
 
-it.each(['k3s', 'rke2', 'talos', 'k0s'] as const)(
+it.each(['k3s', 'rke2', 'talos', 'k0s', 'kubespray', 'kubekey', 'kubeasz'] as const)(
   'gives each template a version of %s, and its own values back',
   (installer) => {
     for (const template of templates) {

@@ -1,19 +1,12 @@
-import { isOlder } from '../model/releases/release.ts';
 import { freeName } from '../model/ids.ts';
-import {
-  answersReadyz,
-  installerOf,
-  isDistribution,
-  shownKind,
-  usualEtcdTimers,
-} from '../model/installer.ts';
-import { installerVersionGap, usualKubernetesVersion } from '../model/releases/installers.ts';
+import { answersReadyz, installerOf, shownKind, usualEtcdTimers } from '../model/installer.ts';
+import { installableVersion, usualKubernetesVersion } from '../model/releases/installers.ts';
 import type { Cluster, Component, Endpoint, Topology } from '../model/topology.ts';
-import { isImportedDesign } from '../model/unknown.ts';
+import { isImportedDesign, sqlDatastore } from '../model/unknown.ts';
 
 /**
- * After the installer changed, adapts the Kubernetes version, API port, etcd timers and health
- * checks to it. Imported designs are skipped: they describe a running cluster, so a new value could
+ * After the installer changed, adapts the Kubernetes version, API port, etcd timers, health
+ * checks and datastore to it. Imported designs are skipped: they describe a running cluster, so a new value could
  * hide a problem.
  */
 export function adaptToInstaller(before: Cluster, topology: Topology): Topology {
@@ -24,8 +17,11 @@ export function adaptToInstaller(before: Cluster, topology: Topology): Topology 
     const healthCheck = adaptedHealthCheck(before, cluster, each);
     return healthCheck === undefined ? each : { ...each, healthCheck };
   };
+  const { datastore, ...checks } = topology.checks;
+  const losesSql = datastore === sqlDatastore && installerOf(cluster).canUseSql !== true;
   return {
     ...topology,
+    ...(losesSql && { checks }),
     cluster: {
       ...cluster,
       kubernetesVersion: versionForInstaller(before, cluster),
@@ -43,16 +39,11 @@ export function adaptToInstaller(before: Cluster, topology: Topology): Topology 
 }
 
 function versionForInstaller(before: Cluster, cluster: Cluster): string {
-  const { installer, kubernetesVersion: version } = cluster;
+  const { kubernetesVersion: version } = cluster;
   // Keep a version that was set in the same edit as the installer.
   if (version !== before.kubernetesVersion) return version;
   if (version === usualKubernetesVersion(before)) return usualKubernetesVersion(cluster);
-  const known = isDistribution(installer)
-    ? installerVersionGap(installer, version)?.known
-    : undefined;
-  // Only ever lower the version to one known for the installer. An older version is the user's
-  // deliberate choice.
-  return known !== undefined && isOlder(known, version) ? known : version;
+  return installableVersion(cluster, version);
 }
 
 function adaptedHealthCheck(

@@ -22,7 +22,7 @@ export function withoutAnsweredFacts(
 ): Topology {
   // Skip a restored version, which brings its own `checks.unknown`.
   if (command.type === 'restore-version') return after;
-  const listed = pruneSkippedImports(after);
+  const listed = withoutReplacedDatastore(before, pruneSkippedImports(after));
   if (after.checks.unknown === undefined) return listed;
   return filterUnknownFacts(
     listed,
@@ -32,6 +32,13 @@ export function withoutAnsweredFacts(
       !isDecidedByInstaller(after, each) &&
       !answersUnknownFact(command, after, each),
   );
+}
+
+/** Removes `checks.datastore` if the edit added etcd, which replaces that datastore. */
+function withoutReplacedDatastore(before: Topology, after: Topology): Topology {
+  const { datastore, ...checks } = after.checks;
+  const hasNewEtcd = after.etcdClusters.length > before.etcdClusters.length;
+  return datastore !== undefined && hasNewEtcd ? { ...after, checks } : after;
 }
 
 /**

@@ -100,6 +100,8 @@ export interface Installer {
   };
   /** Whether the installer can set up nodes that run etcd and no API server. */
   readonly hasEtcdServers?: true;
+  /** Whether the cluster can keep its data in an SQL database instead of etcd. */
+  readonly canUseSql?: true;
   /** Whether a node exits unless it has an address in each family of the pod networks. */
   readonly needsEachFamily?: true;
   readonly hasOnlyStackedEtcd?: true;
@@ -192,6 +194,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     },
     hasKubeletTunnel: true,
     hasEtcdServers: true,
+    canUseSql: true,
     needsEachFamily: true,
     isOneProcess: true,
     savesSnapshots: true,
@@ -224,6 +227,7 @@ export const installers: Readonly<Record<InstallerId, Installer>> = {
     fixedApiPort: 6443,
     hasKubeletTunnel: true,
     hasEtcdServers: true,
+    canUseSql: true,
     needsEachFamily: true,
   },
   /**

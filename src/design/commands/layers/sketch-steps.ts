@@ -1,9 +1,12 @@
 import { nonEtcdDatastoreMessage, missingLayer } from '../../graph/sketch.ts';
 import { domainChain, type TopologyIndex } from '../../graph/topology-index.ts';
+import { installerOf } from '../../model/installer.ts';
 import { localizedTexts, message, type Message, type Localized } from '../../model/message.ts';
 import type { EtcdCluster, Host } from '../../model/topology.ts';
+import { sqlDatastore } from '../../model/unknown.ts';
 import type { Command } from '../command.ts';
 import { DesignDraft } from '../draft.ts';
+import { datastoreTexts, replaceEtcdBySql } from './datastore.ts';
 import { addComponentToHost, growMastersTo, growLayer } from './grow.ts';
 import { giveMastersEtcd } from './missing-parts.ts';
 
@@ -36,7 +39,13 @@ export function nextSketchStep(index: TopologyIndex): SketchStep | undefined {
     return command === undefined ? [] : [{ label: message(label), command }];
   };
   const sentence = nonEtcdDatastoreMessage(index);
-  if (sentence !== undefined) return { sentence, choices: [] };
+  const { checks, cluster } = index.topology;
+  if (sentence !== undefined) {
+    // Only the user's own answer can be taken back. Another datastore comes from imported files.
+    const { toEtcd } = datastoreTexts;
+    const isAnswer = checks.datastore === sqlDatastore;
+    return { sentence, choices: isAnswer ? buildChoice(toEtcd, toEtcd, giveMastersEtcd) : [] };
+  }
   switch (missingLayer(index)) {
     case undefined:
       return undefined;
@@ -63,6 +72,9 @@ export function nextSketchStep(index: TopologyIndex): SketchStep | undefined {
             for (let left = 3; left > 0; left -= 1) growLayer(draft, 'etcd');
             giveMastersEtcd(draft);
           }),
+          ...(installerOf(cluster).canUseSql === true
+            ? buildChoice(datastoreTexts.answer, datastoreTexts.toSql, replaceEtcdBySql)
+            : []),
         ],
       };
   }

@@ -1,6 +1,7 @@
 import { extraBalancerOffers } from './families/add-load-balancer.ts';
 import { extraVoterOffers, extraMasterOffers } from './families/add-voters.ts';
 import { allZonesOffers } from './families/cloud-zones.ts';
+import { datastoreOffers } from './families/datastore.ts';
 import { etcdPlacementOffers } from './families/etcd-placement.ts';
 import { voterRemovalOffers } from './families/fewer-voters.ts';
 import { loadBalancingOffers, threeMasterOffers } from './families/front.ts';
@@ -38,5 +39,6 @@ export const offerFamilies: readonly OfferFamily[] = [
   balancerOnMasterOffers,
   readyzCheckOffers,
   allZonesOffers,
+  datastoreOffers,
   ...layerFamilies,
 ];

@@ -1,6 +1,6 @@
-import { isDistribution, type DistributionId } from '../installer.ts';
+import type { DistributionId, InstallerId } from '../installer.ts';
 import type { Cluster } from '../topology.ts';
-import { newKubernetesVersion } from './newest.ts';
+import { newKubernetesVersion, withNewestPatch } from './newest.ts';
 import { isOlder, parseRelease } from './release.ts';
 
 /** A release of an installer, and the Kubernetes versions that it can install. */
@@ -45,6 +45,10 @@ const installers = {
 
 export type ReleasedInstaller = keyof typeof installers;
 
+export function isReleasedInstaller(id: InstallerId | undefined): id is ReleasedInstaller {
+  return id !== undefined && Object.hasOwn(installers, id);
+}
+
 /**
  * For a Kubernetes version that an installer lacks: its newest `release`, and the nearest version
  * that it can install (`known`).
@@ -74,10 +78,21 @@ export function installerVersionGap(
     : undefined;
 }
 
+/**
+ * Lowers `version` to the nearest one that the installer is known to have. An older version stays,
+ * because it is the user's deliberate choice.
+ */
+export function installableVersion(
+  { installer }: Pick<Cluster, 'installer'>,
+  version: string,
+): string {
+  const gap = isReleasedInstaller(installer) ? installerVersionGap(installer, version) : undefined;
+  return gap !== undefined && isOlder(gap.known, version) ? withNewestPatch(gap.known) : version;
+}
+
 /** The Kubernetes version of a new design: the newest one that its installer is known to have. */
-export function usualKubernetesVersion({ installer }: Pick<Cluster, 'installer'>): string {
-  const own = isDistribution(installer) ? installers[installer].newest.at(-1) : undefined;
-  return own ?? newKubernetesVersion;
+export function usualKubernetesVersion(cluster: Pick<Cluster, 'installer'>): string {
+  return installableVersion(cluster, newKubernetesVersion);
 }
 
 const firstBuilds = { k3s: '+k3s1', rke2: '+rke2r1', talos: '', k0s: '+k0s.0' } as const;

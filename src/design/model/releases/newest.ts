@@ -13,6 +13,11 @@ export const supportedKubernetes: readonly string[] = newest.kubernetes;
  */
 export const newKubernetesVersion: string = newest.kubernetes[0] ?? '';
 
+/** Adds the newest known patch number to a minor version such as `1.36`. */
+export function withNewestPatch(version: string): string {
+  return supportedKubernetes.find((each) => each.startsWith(`${version}.`)) ?? version;
+}
+
 /**
  * The etcd version of new external clusters: the same minor version that kubeadm installs for
  * `newKubernetesVersion`.

@@ -5,6 +5,10 @@ import { rule } from './not-exported.ts';
 
 const withEncryption = (installer: InstallerId) =>
   topology().cluster({ installer, encryptSecrets: true }).stacked(3);
+const withApiServerFlag = (installer: InstallerId) =>
+  topology()
+    .cluster({ installer, apiServerOptions: [{ name: 'oidc-client-id', value: 'kubernetes' }] })
+    .stacked(3);
 const withExternalEtcd = (installer: InstallerId) =>
   topology().cluster({ installer }).controlPlanes(3).externalEtcd(3);
 
@@ -13,12 +17,31 @@ ruleTester(rule, {
     { name: 'encrypted Secrets with k3s', topology: withEncryption('k3s') },
     { name: 'servers of RKE2 with only etcd', topology: withExternalEtcd('rke2') },
     { name: 'an etcd that Talos refuses, which is an error', topology: withExternalEtcd('talos') },
+    {
+      name: 'a user for ssh with Talos, which changes nothing in the cluster',
+      topology: topology().cluster({ installer: 'talos', sshUser: 'ops' }).stacked(3),
+    },
+    { name: 'flags of the API server with kubeadm', topology: withApiServerFlag('kubeadm') },
   ],
   invalid: [
     {
       name: 'encrypted Secrets with k0s',
       topology: withEncryption('k0s'),
       diagnostics: [{ messageId: 'settings' }],
+      fix: 'none',
+    },
+    {
+      name: 'flags of the API server with Kubespray',
+      topology: withApiServerFlag('kubespray'),
+      diagnostics: [{ messageId: 'settings' }],
+      fix: 'none',
+    },
+    {
+      name: 'flags of etcd with KubeKey',
+      topology: withExternalEtcd('kubekey').with(({ etcdClusters }) => {
+        etcdClusters[0]!.options = [{ name: 'snapshot-count', value: '5000' }];
+      }),
+      diagnostics: [{ messageId: 'part' }],
       fix: 'none',
     },
     {

@@ -1,3 +1,4 @@
+import { nonEtcdDatastoreMessage } from '../../../../design/graph/sketch.ts';
 import { installerOf } from '../../../../design/model/installer.ts';
 import { ruleOnEndpoint } from '../../support/rule-on.ts';
 
@@ -22,6 +23,7 @@ export const rule = ruleOnEndpoint({
   wrong: (endpoint, { index }) => {
     const { name: installer, vip } = installerOf(index.topology.cluster);
     if (endpoint.kind !== 'kube-vip' || endpoint.members.length < 2) return false;
+    if (nonEtcdDatastoreMessage(index) !== undefined) return false;
     return vip === 'etcd' ? { says: 'election', data: { installer } } : vip === undefined;
   },
   fix: null,

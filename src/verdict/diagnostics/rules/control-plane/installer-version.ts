@@ -1,0 +1,61 @@
+import { installers, isDistribution } from '../../../../design/model/installer.ts';
+import {
+  installerVersionGap,
+  isReleasedInstaller,
+} from '../../../../design/model/releases/installers.ts';
+import { withNewestPatch } from '../../../../design/model/releases/newest.ts';
+import { isOlder, parseRelease } from '../../../../design/model/releases/release.ts';
+import type { Cluster } from '../../../../design/model/topology.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+export const rule = ruleOnDesign({
+  id: 'control-plane/installer-version',
+  severity: 'warning',
+  title: 'The installer lacks this Kubernetes version',
+  says: {
+    lacks:
+      '{installer} {release} cannot install Kubernetes {version}. The nearest version that it can install is {known}.',
+    unknown:
+      'Quorate does not know whether {installer} offers Kubernetes {version}. It knows that {installer} offers {known}.',
+  },
+  why: 'Each release of an installer supports only some Kubernetes versions, and new ones come weeks or months late.',
+  remedy:
+    'Change the Kubernetes version. If you use another release of the installer that has this version, waive this problem.',
+  folds: 'installation',
+  field: 'kubernetesVersion',
+  references: [references.model],
+  wrong: ({ topology: { cluster, checks } }) => {
+    const { installer: id = 'kubeadm', kubernetesVersion: version } = cluster;
+    const gap = versionGapOf(cluster);
+    if (gap === undefined || checks.runningVersion === version) return false;
+    const data = { installer: installers[id].name, version, ...gap };
+    if (!isDistribution(id)) return { says: 'lacks', data };
+    // A distribution keeps a release for each older version, and may have published a newer one.
+    const isOld = isOlder(version, gap.known) && !isSameMinor(version, gap.known);
+    return !isOld && { says: 'unknown', data, severity: 'info' };
+  },
+  fix: ({ topology: { cluster } }) => {
+    const version = versionGapOf(cluster)?.known;
+    return version === undefined
+      ? undefined
+      : {
+          suggestion: 'Use Kubernetes {version}',
+          data: { version },
+          commands: [
+            { type: 'update-settings', part: 'cluster', patch: { kubernetesVersion: version } },
+          ],
+        };
+  },
+});
+
+function versionGapOf({ installer, kubernetesVersion }: Cluster) {
+  const gap = isReleasedInstaller(installer)
+    ? installerVersionGap(installer, kubernetesVersion)
+    : undefined;
+  return gap && { ...gap, known: withNewestPatch(gap.known) };
+}
+
+function isSameMinor(one: string, other: string): boolean {
+  return parseRelease(one)?.minor === parseRelease(other)?.minor;
+}
