@@ -1,3 +1,4 @@
+import { expect } from 'vitest';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
 import { rule } from './stacked-partial.ts';
@@ -27,6 +28,20 @@ ruleTester(rule, {
         }),
       diagnostics: [{ messageId: 'member', severity: 'error', targets: ['e2', 'etcd'] }],
       fix: 'suggestion',
+    },
+    {
+      name: 'a member that has left its master',
+      topology: topology()
+        .stacked(3)
+        .loadBalancers(2)
+        .vip('10.0.0.100')
+        .with(({ hosts, components }) => {
+          hosts.push({ ...hosts[0]!, id: 'spare', name: 'spare', addresses: ['10.0.0.99'] });
+          components.find(({ id }) => id === 'e2')!.host = 'spare';
+        }),
+      diagnostics: [{ messageId: 'master' }, { messageId: 'member' }],
+      fix: 'suggestion',
+      fixed: ({ etcdClusters }) => expect(etcdClusters[0]?.members).toHaveLength(3),
     },
   ],
 });
