@@ -102,17 +102,17 @@ it('does not count keepalived alone as load balancers', async () => {
 it('says in the verdict that certificates lack the VIP, unless clients use a name', async () => {
   expect(
     (await importWithVerdict(rke2ClusterFiles((n) => (n === 1 ? `tls-san: [${vip}]` : '')))).said,
-  ).toContain('x509');
+  ).toContain(`if you add the VIP ${vip} to the API certificate`);
   const named = await importWithVerdict(
     balancerPair(haproxyFile(), haproxyFile(), 'api.example.com'),
   );
-  expect(named.said).not.toContain('x509');
+  expect(named.said).not.toContain('certificate');
 });
 
-it('says in the verdict that all masters advertise the VIP', async () => {
+it('names the error in the verdict if all masters advertise the VIP', async () => {
   const flag = `tls-san: [${vip}]\nkube-apiserver-arg: [advertise-address=${vip}]`;
   expect((await importWithVerdict(rke2ClusterFiles(() => flag))).said).toContain(
-    'logs and exec fail',
+    'Has an error',
   );
 });
 
