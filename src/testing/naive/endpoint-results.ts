@@ -342,9 +342,12 @@ export function evaluateApiEndpoints(
       if (endpoint.devices.length > 0) return evaluateExternalLb(endpoint);
     }
     const zones = endpoint.kind === 'cloud-lb' ? endpoint.zones : [];
+    const isZonal =
+      endpoint.kind === 'cloud-lb' &&
+      (['aws', 'alibaba'].includes(endpoint.provider) || endpoint.crossZone === false);
     const placed = backendsOf(endpoint.id).filter(({ master, balancer }) => {
       const host = (master ?? balancer)?.host ?? '';
-      return zones.length === 0 || zones.some((zone) => within(host, zone));
+      return !isZonal || zones.length === 0 || zones.some((zone) => within(host, zone));
     });
     const zoneOrRegionOf = (hostId: string): string | undefined => {
       for (const kind of ['zone', 'region']) {

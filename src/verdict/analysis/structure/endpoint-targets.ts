@@ -4,6 +4,7 @@ import {
   vipMembers,
   type TopologyIndex,
 } from '../../../design/graph/topology-index.ts';
+import { zonesReachedBy } from '../../../design/model/outside-balancer.ts';
 import { devicesOf } from '../../../design/model/devices.ts';
 import { canExternalLbCheckReadyz } from '../../../design/model/installer.ts';
 import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
@@ -279,15 +280,13 @@ function targetOf(
   return { balancer, master, link, kubeVip: neverFails };
 }
 
-/**
- * Whether `component` is in one of the cloud load balancer's `zones`, the only ones that it sends
- * requests to. True if none are set.
- */
+/** Whether `component` is in a zone that the cloud load balancer sends requests to. */
 function isInZones(
   index: TopologyIndex,
-  { zones }: CloudLoadBalancer,
+  endpoint: CloudLoadBalancer,
   component: Component,
 ): boolean {
+  const zones = zonesReachedBy(endpoint);
   if (zones.length === 0) return true;
   const named = new Set(zones);
   const host = index.hosts.get(component.host);
