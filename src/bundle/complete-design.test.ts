@@ -202,3 +202,14 @@ it('begins the README with the verdict of the design, if one of its hosts is dow
     'every host running: Survives',
   ]);
 });
+
+it('neither answers nor reopens the question about a VIP across zones', () => {
+  const open = topology().zones(3).loadBalancers(2).stacked(3).vip('10.0.0.100').build();
+  const fromTemplate: Topology = {
+    ...open,
+    network: { ...open.network, hostSubnets: [{ cidr: '10.7.0.0/24', stretched: true }] },
+    checks: { ...open.checks, examples: ['10.7.0.0/24'] },
+  };
+  const states = [open, fromTemplate].map((each) => sayVerdict(completeDesign(each).index).state);
+  expect(states).toEqual(['depends', 'survives']);
+});

@@ -199,18 +199,19 @@ function ownerOfApiAddress(
 
 /**
  * Removes example subnets that contain no host, so that no firewall rule allows them. A
- * template's subnet is left over when its hosts get real addresses. A blank subnet stays, because it
- * stores the user's answer to whether zones share a subnet.
+ * template's subnet is left over when its hosts get real addresses. A stretched one stays without
+ * its addresses, because it says that a VIP can move between the zones.
  */
 function withoutEmptyExampleSubnets(topology: Topology): Topology {
   const { network, hosts } = topology;
-  const hostSubnets = network.hostSubnets.filter(
-    ({ cidr }) =>
-      cidr === '' ||
-      !isExample(topology, cidr) ||
-      hosts.some(({ addresses }) => addresses.some((each) => cidrContains(cidr, each))),
-  );
-  return hostSubnets.length === network.hostSubnets.length
-    ? topology
-    : { ...topology, network: { ...network, hostSubnets } };
+  const isLeftOver = ({ cidr }: { readonly cidr: string }): boolean =>
+    cidr !== '' &&
+    isExample(topology, cidr) &&
+    !hosts.some(({ addresses }) => addresses.some((each) => cidrContains(cidr, each)));
+  if (!network.hostSubnets.some(isLeftOver)) return topology;
+  const hostSubnets = network.hostSubnets.flatMap((each) => {
+    if (!isLeftOver(each)) return [each];
+    return each.stretched ? [{ ...each, cidr: '' }] : [];
+  });
+  return { ...topology, network: { ...network, hostSubnets } };
 }

@@ -21,7 +21,13 @@ async function runQuorate(design: Topology, ...args: readonly string[]) {
 const runForJson = async (design: Topology, ...args: readonly string[]): Promise<unknown> =>
   JSON.parse((await runQuorate(design, ...args, '--format', 'json')).out);
 
-const known = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+const known = topology()
+  .zones(3)
+  .stacked(3)
+  .loadBalancers(2)
+  .vip('10.0.0.100')
+  .oneSegment('')
+  .build();
 /** The second load balancer may be in another subnet. */
 const unsure: Topology = {
   ...known,
@@ -38,7 +44,7 @@ it('answers for the worse case, and names the better one with its condition', as
     tolerates: { host: 0, zone: 0 },
     assumes: {
       facts,
-      if: 'zone-a and zone-b share a subnet',
+      if: 'an address can move between zone-a and zone-b by ARP',
       available: true,
       tolerates: { host: 1, zone: 1 },
     },
@@ -48,7 +54,7 @@ it('answers for the worse case, and names the better one with its condition', as
     assumes: { facts, api: 'degraded', reads: 'current', cause: null },
   });
   expect((await runQuorate(unsure, ...lost)).out).toContain(
-    'Better answer if zone-a and zone-b share a subnet: The API serves',
+    'Better answer if an address can move between zone-a and zone-b by ARP: The API serves',
   );
 });
 
@@ -62,7 +68,8 @@ it('compares the worse cases, and names the better one of each design', async ()
       a: { tolerates: { host: 1 }, assumes: null },
       b: { tolerates: { host: 0 }, assumes: { facts, available: true, tolerates: { host: 1 } } },
     });
-    const sentence = 'Survives any one host or zone, if zone-a and zone-b share a subnet.';
+    const sentence =
+      'Survives any one host or zone, if an address can move between zone-a and zone-b by ARP.';
     expect((await runQuorate(unsure, 'compare', file)).out).toContain(sentence);
     expect((await runQuorate(unsure, 'compare', file, '--format', 'markdown')).out).toContain(
       sentence,

@@ -32,7 +32,7 @@ describe('the page', () => {
       'Open problems',
     ]);
     expect(textsOf(page, 'h1 + p')[0]).toMatch(
-      /^Survives any one host or zone\..* down a year\. Assumes that zone-a and zone-b share a subnet\.$/,
+      /^Survives any one host or zone\..* down a year\. Assumes that an address can move between zone-a and zone-b by ARP\.$/,
     );
     expect(page.querySelector('img')?.alt).toContain('Clients and workers reach api-vip');
     expect(page.querySelectorAll('td:not([style]), style, [class]')).toHaveLength(0);
@@ -45,7 +45,7 @@ describe('the page', () => {
     design.hosts.find(({ name }) => name === 'lb-2')!.addresses = ['10.0.7.12'];
     const { textContent } = clipboardHtmlOf(design);
     expect(textContent).toMatch(
-      /if zone-a and zone-b share a subnet\. Otherwise: Fails if lb-1 is lost/,
+      /if an address can move between zone-a and zone-b by ARP\. Otherwise: Fails if lb-1 is lost/,
     );
     expect(textContent).toContain('This table assumes the likely answer');
   });

@@ -4,11 +4,12 @@ import { joinWithAnd } from '../design/model/join-list.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import { pictureName } from '../picture/drawn/names.ts';
 
-const texts = localizedTexts({ subnet: 'Assumes that {zones} share a subnet.' });
+const texts = localizedTexts({
+  subnet: 'Assumes that an address can move between {zones} by ARP.',
+});
 
 /**
- * A note for each VIP whose hosts span zones, saying that these zones are assumed to share a
- * subnet.
+ * A note for each VIP whose hosts span zones, saying that it is assumed to move between them.
  */
 export function sharedSubnetNotes(index: TopologyIndex): readonly Message[] {
   return virtualIps(index).flatMap((vip) => {

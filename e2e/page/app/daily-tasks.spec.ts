@@ -30,8 +30,8 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
   await page.getByRole('button', namedBy('hosts:paste.apply', { count: 10 })).click();
   await expect(verdict.sentence).toContainText('if the load balancers share a VIP');
   await answer(/^They do$/);
-  await expect(verdict.sentence).toContainText('share a subnet');
-  await answer(/^They do$/);
+  await expect(verdict.sentence).toContainText('an address can move');
+  await answer(/^It can$/);
   await expect(verdict.sentence).toHaveText('Survives any one host or zone');
   for (const zone of ['FRA-1', 'WITNESS']) {
     expect(await canvas.shows(canvas.shape('zone', zone)), zone).toBe(true);
@@ -41,7 +41,9 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
   await simulation.fail(canvas.shape('zone', 'FRA-1'));
   const sentence = 'FRA-1 is lost: the API keeps working';
   await expect(simulation.answer).toContainText('FRA-1 is lost. Requests hang for up to 10 s.');
-  await expect(simulation.times).toContainText('Assumes that FRA-1 and MUC-2 share a subnet.');
+  await expect(simulation.times).toContainText(
+    'Assumes that an address can move between FRA-1 and MUC-2 by ARP.',
+  );
   await simulation.answer.getByRole('button', namedBy('simulation:present')).click();
   await expect(page.getByRole('dialog').getByRole('img', { name: sentence })).toBeVisible();
 });

@@ -11,6 +11,7 @@ test('with your own load balancer, the load balancers become devices', async ({ 
   await inspector.changeFront();
   await expect(designer.frontChoice('external')).toContainText('Turns lb-1, lb-2 into devices');
   await designer.chooseBalancerOf('external');
+  await page.getByRole('button', { name: 'In zone-a and zone-b' }).click();
   await page.getByRole('button', { name: 'By BGP' }).click();
   await expect(verdict.survives('zone')).toBeVisible();
   const { hosts, endpoints } = await designer.topology();
@@ -22,9 +23,11 @@ test('with your own load balancer, the load balancers become devices', async ({ 
       .getByRole('button', namedBy(`canvas:count.${how}`, { name: 'Load balancers' }))
       .click();
   await count('oneMore');
-  await expect(canvas.shape('host', 'lb-3')).toHaveAccessibleName(placedIn('zone', 'zone-c'));
+  await expect(canvas.shape('host', 'lb-3')).toBeVisible();
   await count('oneLess');
   await expect(canvas.shape('host', 'lb-3')).toHaveCount(0);
+  // Ends the preview of the counter, which moves the cards.
+  await page.mouse.move(0, 0);
 
   const device = canvas.shape('host', 'lb-2');
   await canvas.select(device);

@@ -56,7 +56,7 @@ test('a list of hosts and one answer give the design behind the company’s load
     .click();
   await expect(dialog.getByRole('listitem')).toHaveCount(1);
   await dialog.getByRole('button', { name: /^Use this design.*load balancer outside/ }).click();
-  await verdict.root.getByRole('button', { name: 'They are', exact: true }).click();
+  await verdict.root.getByRole('button', { name: /^In \S+ and \S+$/ }).click();
   await verdict.root.getByRole('button', { name: 'By BGP' }).click();
   await expect(verdict.sentence).toHaveText('Survives any two hosts or one zone');
   await expect(canvas.root).toContainText('muc-cp01');

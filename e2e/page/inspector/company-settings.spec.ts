@@ -11,7 +11,7 @@ fra2-k8s-cp01\t10.20.2.11\tFRA-2\tmaster
 fra2-k8s-cp02\t10.20.2.12\tFRA-2\tmaster
 muc-k8s-cp01\t10.30.1.11\tMUC\tmaster`;
 
-test('the cluster of a bank takes at most 25 actions to a zip without examples', async ({
+test('the cluster of a bank takes at most 26 actions to a zip without examples', async ({
   designer,
 }) => {
   const { page, canvas, inspector, verdict } = designer;
@@ -28,6 +28,7 @@ test('the cluster of a bank takes at most 25 actions to a zip without examples',
     () => canvas.select(canvas.shape('external-lb', 'api')),
     enter('Name', 'f5'),
     enter('Address', 'k8s-api.bank.example'),
+    click('In FRA-1 and FRA-2'),
     click(/^On the masters$/),
     click('By BGP'),
     () => designer.press('show-hosts'),
@@ -50,7 +51,7 @@ test('the cluster of a bank takes at most 25 actions to a zip without examples',
   await expect(verdict.sentence).toHaveText('Survives any two hosts or one zone');
   await expect(designer.files.state).toHaveText(label('files:state.ready'));
   const download = await designer.files.downloadZip();
-  expect(actions.length + 1).toBeLessThanOrEqual(25);
+  expect(actions.length + 1).toBeLessThanOrEqual(26);
 
   expect(download.suggestedFilename()).toBe('untitled.zip');
   const files = [...readZip(await bytesOf(download))];

@@ -23,7 +23,7 @@ import type { ExportContext, Exporter, Note } from '../exporter.ts';
 import { balancerRequirements, usualTimes } from './requirements.ts';
 import { isHealthCheckedDns } from '../../design/model/dns-settings.ts';
 import { gslbRequestSection } from './checked-name.ts';
-import { unknownFailovers } from '../../verdict/unknown/device-question.ts';
+import { unknownDeviceFacts } from '../../verdict/unknown/device-question.ts';
 import { isExample } from '../../design/model/examples.ts';
 
 export const networkTeamPage = 'network-team.md';
@@ -122,7 +122,9 @@ class Page {
 
   buildSections(): BlockPart {
     const { id, name, devices, siteFailover } = this.#balancer;
-    const isOpen = unknownFailovers(this.#context.index).some(({ element }) => element === id);
+    const isOpen = unknownDeviceFacts(this.#context.index).some(
+      ({ fact, element }) => fact === 'site-failover' && element === id,
+    );
     const failover =
       siteFailover === undefined ? isOpen && texts.openFailover : failovers[siteFailover];
     const { clusterName } = this.#context.index.topology.cluster;

@@ -89,12 +89,12 @@ describe('a device', () => {
     ]);
   });
 
-  it('is counted up into the emptiest zone, and down again', () => {
+  it('is counted up without a location, and down again', () => {
     const members = (design: Topology): string[] =>
       [...devicesIn(design).keys()].map(deviceBalancerId);
     const design = designWithDevices();
     const three = applyAll(design, planGrowLayer(indexTopology(design), members(design)));
-    expect(describeDevices(three).at(-1)).toBe('f5:device-3 f5-3 zone-c');
+    expect(describeDevices(three).at(-1)).toBe('f5:device-3 f5-3 undefined');
     expect(applyAll(three, planShrinkLayer(indexTopology(three), members(three)))).toEqual(design);
   });
 
@@ -133,19 +133,15 @@ describe('the choice of the API address', () => {
   const to = (design: Topology, kind: EndpointKind): Topology =>
     applyAll(design, switchEndpoint(indexTopology(design), design.endpoints[0]?.id ?? '', kind));
 
-  it('turns load balancers into devices and back, with names, zones, notes and the address', () => {
+  it('turns load balancers into devices and back, with names, notes and the address', () => {
     const pair = topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
     const host = indexTopology(pair).loadBalancers[1]?.host ?? '';
     const own = to(applyAll(pair, { type: 'add-note', text: 'On loan', on: host }), 'external-lb');
     expect(own.hosts).toHaveLength(3);
-    expect(own.endpoints).toMatchObject([
-      {
-        address: '10.0.0.100',
-        devices: [
-          { name: 'lb-1', failureDomain: 'zone-a' },
-          { name: 'lb-2', failureDomain: 'zone-b' },
-        ],
-      },
+    expect(own.endpoints).toMatchObject([{ address: '10.0.0.100' }]);
+    expect(describeDevices(own)).toEqual([
+      'external-lb-1:device-1 lb-1 undefined',
+      'external-lb-1:device-2 lb-2 undefined',
     ]);
     const back = to(own, 'vip');
     expect(back.endpoints).toMatchObject([{ address: '10.0.0.100', members: { length: 2 } }]);

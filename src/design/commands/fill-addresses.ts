@@ -1,4 +1,5 @@
-import { mainLocationKind, domainsOfKind } from '../graph/domains.ts';
+import { mainLocationKind, mainLocations, domainsOfKind } from '../graph/domains.ts';
+import { areOnOneSegment } from '../graph/segments.ts';
 import { hasZonalSubnets } from '../model/environment.ts';
 import { hasAddress, hasHolders } from '../model/schema/endpoint-traits.ts';
 import { hostsByLayer, layerRank } from './table/row-order.ts';
@@ -87,6 +88,8 @@ function cidrOfRealAddress(index: TopologyIndex, address: string | undefined): s
 export function hasSeparateSubnets(index: TopologyIndex): boolean {
   const { hosts, network, cluster } = index.topology;
   if (hasZonalSubnets(cluster) && domainsOfKind(index, 'zone').length > 1) return true;
+  const isJoined = areOnOneSegment(index, mainLocations(index));
+  if (isJoined !== undefined) return !isJoined;
   if (network.hostSubnets.some(({ stretched }) => stretched)) return false;
   if (network.hostSubnets.some(({ failureDomain }) => failureDomain !== undefined)) return true;
   const byNetwork = groupBy(

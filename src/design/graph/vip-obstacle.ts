@@ -1,10 +1,12 @@
 import { supportsFloatingVip } from '../model/environment.ts';
+import { areOnOneSegment } from './segments.ts';
 import { indexWithoutAssumptions } from './stated.ts';
 import type { TopologyIndex } from './topology-index.ts';
 import {
   hostOrNeighbourAddress,
   vipHostsOf,
   vipHostsOutsideSubnet,
+  sitesOfVip,
   subnetOf,
   virtualIps,
   type VirtualIp,
@@ -18,6 +20,7 @@ export type VipObstacle = 'cloud' | 'subnets';
  * work.
  */
 export function spansSubnets(index: TopologyIndex, vip: VirtualIp): boolean {
+  if (areOnOneSegment(index, sitesOfVip(index, vip)) === false) return true;
   const anyAddress = { ...vip, address: '' };
   const strays = vipHostsOutsideSubnet(index, anyAddress);
   if (!strays.some(({ subnet }) => subnet.declared)) return false;

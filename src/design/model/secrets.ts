@@ -129,6 +129,7 @@ const nameKeys = new Set([
   'podSubnets',
   'rule',
   'runningVersion',
+  'segment',
   'serviceSubnets',
   'sourceAddresses',
   'storage',

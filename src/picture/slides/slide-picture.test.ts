@@ -30,7 +30,7 @@ function slideOf(index: TopologyIndex, id: string): SvgElement {
 }
 
 const design = (): ReturnType<typeof topology> =>
-  topology('prod').zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100');
+  topology('prod').zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment();
 
 it('contains title, effect and number as real text, and the details as a description', () => {
   const slide = slideOf(indexTopology(design().build()), 'suggested:holder');

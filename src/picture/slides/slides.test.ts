@@ -16,7 +16,7 @@ import {
 import { simulateSlide } from './simulate-slide.ts';
 
 const design = (): Topology =>
-  topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').build();
+  topology().zones(3).stacked(3).loadBalancers(2).vip('10.0.0.100').oneSegment().build();
 const titles = (slides: readonly Slide[], index = indexTopology(design())): string[] =>
   slides.map((slide) => renderMessage(simulateSlide(index, slide).title, 'en'));
 

@@ -200,17 +200,17 @@ const stuck: readonly Case[] = [
   [
     'the standby',
     withBalancerPair().with(toOtherSubnet('10.0.7.1', 'host-lb2')),
-    /share a subnet\. Otherwise: Fails if lb-1 is lost\./,
+    /by ARP\. Otherwise: Fails if lb-1 is lost\./,
   ],
   [
     'the first',
     withBalancerPair().with(toOtherSubnet('10.0.7.1', 'host-lb1')),
-    /share a subnet\. Otherwise: No request reaches/,
+    /by ARP\. Otherwise: No request reaches/,
   ],
   [
     'IPv6',
     withBalancerPair().with(moveToIpv6).with(toOtherSubnet('fd00:7::1', 'host-lb2')),
-    /share a subnet\. Otherwise: Fails if lb-1 is lost\./,
+    /by ARP\. Otherwise: Fails if lb-1 is lost\./,
   ],
   [
     'a master with kube-vip',

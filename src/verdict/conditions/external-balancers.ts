@@ -1,10 +1,17 @@
-import { enclosingSiteOf } from '../../design/graph/device-cards.ts';
-import { hostOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { enclosingSiteOf, movesByStretchedSubnet } from '../../design/graph/device-cards.ts';
+import {
+  domainsOfKind,
+  groupByDomain,
+  hostsOf,
+  outermostFirst,
+} from '../../design/graph/domains.ts';
+import { failureDomainKindNames } from '../../design/model/kind-names.ts';
+import { domainChain, hostOf, type TopologyIndex } from '../../design/graph/topology-index.ts';
 import { partId } from '../../design/model/ids.ts';
 import type { ExternalLoadBalancer, FailureDomain } from '../../design/model/topology.ts';
 import { nameList, type Condition } from './condition.ts';
-import { devicesOf } from '../../design/model/devices.ts';
-import { cidrContains, ipFamily } from '../../design/model/ip.ts';
+import { devicesOf, type BalancerDevice } from '../../design/model/devices.ts';
+import { ipFamily } from '../../design/model/ip.ts';
 
 /**
  * Returns the part ID `<id>:zones`. Listed in `stops`, it makes the analysis assume that all
@@ -38,33 +45,101 @@ export function masterZones(index: TopologyIndex): readonly FailureDomain[] {
   return [...counts].toSorted(([, a], [, b]) => b - a).map(([zone]) => zone);
 }
 
+/** Locations that can fail one at a time, and those among them that have, or may have, all devices. */
+export interface DevicePlaces {
+  /** The locations of one kind, those of the masters first. */
+  readonly places: readonly FailureDomain[];
+  readonly shared: readonly [FailureDomain, ...FailureDomain[]];
+}
+
+interface Located {
+  readonly failureDomain?: string | undefined;
+}
+
+export function isLocatedIn(index: TopologyIndex, device: Located, place: FailureDomain): boolean {
+  return domainChain(index, device.failureDomain).includes(place);
+}
+
+/** Whether a device is in `place`, or its location is not exact enough to rule that out. */
+export function mayDeviceBeIn(
+  index: TopologyIndex,
+  device: Located,
+  place: FailureDomain,
+): boolean {
+  const [own] = domainChain(index, device.failureDomain);
+  return (
+    own === undefined ||
+    isLocatedIn(index, device, place) ||
+    domainChain(index, place.id).includes(own)
+  );
+}
+
+/** The devices of a load balancer, or two without a location if it lists none. */
+export function devicesOrPair(endpoint: ExternalLoadBalancer): readonly BalancerDevice[] {
+  const pair = [1, 2].map((n) => ({ name: `${endpoint.name}-${n}` }));
+  return devicesOf(endpoint.devices.length > 0 ? endpoint : { ...endpoint, devices: pair });
+}
+
+/**
+ * Returns the outermost kind of location over which the masters are spread, but the devices are not,
+ * or may not be. A hypervisor counts only if it has a device, because most appliances are machines.
+ */
+export function sharedDevicePlaces(
+  index: TopologyIndex,
+  endpoint: ExternalLoadBalancer,
+): DevicePlaces | undefined {
+  const devices = devicesOrPair(endpoint);
+  const mayHaveAll = (place: FailureDomain): boolean =>
+    devices.every((each) => mayDeviceBeIn(index, each, place)) &&
+    (place.kind !== 'hypervisor' || devices.some((each) => isLocatedIn(index, each, place)));
+  for (const kind of outermostFirst.filter((each) => each !== 'region')) {
+    const ofMasters =
+      kind === 'zone'
+        ? masterZones(index)
+        : groupByDomain(index, index.controlPlanes, kind).groups.map(({ domain }) => domain);
+    const places = [...new Set([...ofMasters, ...domainsOfKind(index, kind)])];
+    const [first, ...others] = ofMasters.length < 2 ? [] : places.filter(mayHaveAll);
+    if (first !== undefined) return { places, shared: [first, ...others] };
+  }
+  return undefined;
+}
+
 /**
  * Reports an external load balancer with a single device, or whose devices are (or may be) in one
- * zone while the masters span several.
+ * location while the masters span several.
  */
 export const devicesLackRedundancy: Condition<
   ExternalLoadBalancer,
   'single' | 'oneZone' | 'unknown'
 > = (endpoint, { index }) => {
-  const masters = masterZones(index);
-  const places = deviceZones(index, endpoint);
-  const isPlaced = places.length > 0 && places.length === endpoint.devices.length;
-  const stops = isPlaced || masters.length < 2 ? [] : [deviceZonesPartId(endpoint)];
+  const found = sharedDevicePlaces(index, endpoint);
+  const known = deviceZones(index, endpoint);
+  const isPlaced = known.length > 0 && known.length === endpoint.devices.length;
+  const mayShareZone =
+    masterZones(index).length > 1 &&
+    masterZones(index).some((zone) => known.every((each) => each === zone));
+  const stops = !isPlaced && mayShareZone ? [deviceZonesPartId(endpoint)] : [];
   if (endpoint.devices.length === 1 && index.controlPlanes.length > 1) {
     return { says: 'single', stops };
   }
-  if (masters.length < 2) return false;
-  const [zone, ...others] = new Set(places);
-  if (others.length > 0) return false;
-  if (!isPlaced) {
-    const assumes = { fact: 'device-zones', element: endpoint.id } as const;
-    return { says: 'unknown', assumes, stops };
+  if (found === undefined) return false;
+  const [place] = found.shared;
+  if (!devicesOrPair(endpoint).every((each) => isLocatedIn(index, each, place))) {
+    const data = { kind: failureDomainKindNames[place.kind] };
+    return {
+      says: 'unknown',
+      data,
+      stops,
+      assumes: { fact: 'device-zones', element: endpoint.id },
+    };
   }
-  if (zone === undefined) return false;
+  const masters = found.places.filter((each) =>
+    hostsOf(index, index.controlPlanes).some((host) => isLocatedIn(index, host, each)),
+  );
   return {
     says: 'oneZone',
-    data: { zone: zone.name, zones: nameList(masters) },
-    on: [endpoint, zone],
+    data: { zone: place.name, zones: nameList(masters) },
+    on: [endpoint, place],
   };
 };
 
@@ -88,9 +163,7 @@ export const lacksSiteFailover: Condition<ExternalLoadBalancer, 'unknown' | 'sta
   if (siteFailover === 'none') return { says: 'stays', data, stops };
   if (siteFailover === 'dns' && ipFamily(address) !== undefined)
     return { says: 'address', severity: 'error', data, stops };
-  const isStretched = index.topology.network.hostSubnets.some(
-    ({ cidr, stretched }) => stretched && cidrContains(cidr, address),
-  );
   const assumes = { fact: 'site-failover', element: endpoint.id } as const;
-  return siteFailover === undefined && !isStretched && { says: 'unknown', data, assumes };
+  const isOpen = siteFailover === undefined && !movesByStretchedSubnet(index, endpoint);
+  return isOpen && { says: 'unknown', data, assumes };
 };

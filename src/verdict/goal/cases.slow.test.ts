@@ -321,6 +321,6 @@ it.each([
 it('uses the load balancer of the company, and says what it does not know of it', () => {
   const [best] = chooseDesigns({ ...usualGoal, ownBalancer: true });
   expect(inEnglish(best!.verdict.sentence)).toMatch(
-    /, if the devices of “api” are in different zones$/,
+    /, if the devices of “api” do not share a zone$/,
   );
 });

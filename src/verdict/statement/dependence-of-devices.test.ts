@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { topology } from '../../testing/topology-builder.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { bestRepair } from '../advice/advise.ts';
+import { runCommands } from '../../testing/run-commands.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import { answerFirstQuestion, conditionalVerdictText } from '../../testing/open-verdict.ts';
 import { judge } from '../judge/judge.ts';
@@ -9,7 +11,7 @@ import { judge } from '../judge/judge.ts';
 describe('devices of an external load balancer at unknown locations', () => {
   const design = (...devices: { name: string; failureDomain?: string }[]): Topology =>
     topology().zones(3).stacked(3).externalLoadBalancer([], { name: 'F5', devices }).build();
-  const expected = 'Survives any one host or zone, if the devices of “F5” are in different zones.';
+  const expected = 'Survives any one host or zone, if the devices of “F5” do not share a zone.';
   const devicesOf = ({ endpoints: [first] }: Topology) =>
     first?.kind === 'external-lb' && first.devices.map(({ failureDomain }) => failureDomain);
 
@@ -24,13 +26,13 @@ describe('devices of an external load balancer at unknown locations', () => {
     [
       'of which one is placed',
       [{ name: 'a', failureDomain: 'zone-b' }, { name: 'b' }],
-      ['zone-b', 'zone-c'],
+      ['zone-b', 'zone-a'],
       ['zone-b', 'zone-b'],
     ],
   ])('%s', (_, devices, apart, together) => {
     const before = design(...devices);
     expect(conditionalVerdictText(before)).toBe(expected);
-    const yes = answerFirstQuestion(before, 'They are');
+    const yes = answerFirstQuestion(before, `In ${apart.join(' and ')}`);
     expect([devicesOf(yes.after), yes.unknown, yes.sentence]).toEqual([apart, [], undefined]);
     expect(yes.rules).not.toContain('lb/external-devices');
     const no = answerFirstQuestion(before, `All devices are in ${together[0]}`);
@@ -42,6 +44,54 @@ describe('devices of an external load balancer at unknown locations', () => {
     const [a, b] = ['zone-a', 'zone-b'];
     const placed = design({ name: 'a', failureDomain: a }, { name: 'b', failureDomain: b });
     expect(conditionalVerdictText(placed)).toBeUndefined();
+  });
+});
+
+describe('devices among racks or hypervisors', () => {
+  const design = (kind: 'rack' | 'hypervisor', ...places: (string | undefined)[]): Topology =>
+    topology()
+      .zones(3)
+      .stacked(3)
+      .externalLoadBalancer([], {
+        devices: places.map((failureDomain, at) => ({ name: `f5-${at + 1}`, failureDomain })),
+      })
+      .with(({ failureDomains }) => {
+        for (const each of failureDomains) each.kind = kind;
+      })
+      .build();
+  const colourOf = (each: Topology) => judge(indexTopology(each)).colour;
+
+  it.each([
+    ['rack', [undefined, undefined]],
+    ['rack', []],
+    ['hypervisor', ['zone-a', undefined]],
+  ] as const)('may share a %s: %j', (kind, places) => {
+    const before = design(kind, ...places);
+    expect(conditionalVerdictText(before)).toBe(
+      `Survives any one host or ${kind}, if the devices of “f5” do not share a ${kind}.`,
+    );
+    expect(colourOf(answerFirstQuestion(before, 'In zone-a and zone-b').after)).toBe('green');
+    const { after } = answerFirstQuestion(before, 'All devices are in zone-a');
+    expect(colourOf(after)).toBe('red');
+    expect(colourOf(runCommands(after, ...bestRepair(indexTopology(after))!.commands))).toBe(
+      'green',
+    );
+  });
+
+  it('are machines of their own while none is on a hypervisor', () => {
+    expect(colourOf(design('hypervisor', undefined, undefined))).toBe('green');
+  });
+
+  it('promise nothing for hosts with one device, and get no location from the repair', () => {
+    const single = design('hypervisor', 'zone-a');
+    const index = indexTopology(single);
+    expect(judge(index).notes.map((note) => renderMessage(note, 'en'))).toEqual([
+      'The loss of f5-1 is fatal, too',
+    ]);
+    const repaired = runCommands(single, ...bestRepair(index)!.commands);
+    expect(conditionalVerdictText(repaired)).toContain('do not share a hypervisor');
+    const { after } = answerFirstQuestion(repaired, 'f5-2 is on another hypervisor');
+    expect(colourOf(after)).toBe('green');
   });
 });
 

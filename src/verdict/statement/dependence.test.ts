@@ -32,20 +32,17 @@ const vipAcrossZones = (
     });
 
 describe('a VIP whose hosts may be in two subnets', () => {
-  const both = 'Survives any one host or zone, if FRA-1 and MUC-2 share a subnet.';
+  const both =
+    'Survives any one host or zone, if an address can move between FRA-1 and MUC-2 by ARP.';
 
   it.each<[string, TopologyBuilder, string]>([
     ['in two zones', vipAcrossZones(['10.20.1.5', '10.20.2.5'], '10.20.1.100'), both],
-    [
-      'in the other order',
-      vipAcrossZones(['10.20.2.5', '10.20.1.5'], '10.20.1.100'),
-      'Survives any one host or zone, if MUC-2 and FRA-1 share a subnet.',
-    ],
+    ['in the other order', vipAcrossZones(['10.20.2.5', '10.20.1.5'], '10.20.1.100'), both],
     ['with IPv6', vipAcrossZones(['2001:db8:1::5', '2001:db8:2::5'], '2001:db8:1::100'), both],
     [
       'with other names',
       vipAcrossZones(['192.0.2.5', '198.51.100.5'], '192.0.2.100', ['North', '机房二']),
-      'Survives any one host or zone, if North and 机房二 share a subnet.',
+      'Survives any one host or zone, if an address can move between North and 机房二 by ARP.',
     ],
     [
       'without zones',
@@ -68,7 +65,7 @@ describe('a VIP whose hosts may be in two subnets', () => {
           Object.assign(hosts[2] ?? {}, { addresses: ['10.0.3.13'] });
           Object.assign(hosts[1] ?? {}, { addresses: ['10.0.2.12'] });
         }),
-      'Fails if master-1 is lost, unless zone-a, zone-b and zone-c share a subnet.',
+      'Fails if master-1 is lost, unless an address can move between zone-a, zone-b and zone-c by ARP.',
     ],
     [
       'and a VIP outside both',
@@ -85,14 +82,13 @@ describe('a VIP whose hosts may be in two subnets', () => {
 
   it('takes an answer', () => {
     const design = vipAcrossZones(['10.20.1.5', '10.20.2.5'], '10.20.1.100').build();
-    const yes = answerFirstQuestion(design, 'They do');
-    expect(yes.after.network.hostSubnets).toEqual([{ cidr: '10.20.0.0/22', stretched: true }]);
+    const yes = answerFirstQuestion(design, 'It can');
     expect([yes.rules.includes('lb/vip-subnet'), yes.unknown, yes.sentence]).toEqual([
       false,
       [],
       undefined,
     ]);
-    const no = answerFirstQuestion(design, 'They don’t');
+    const no = answerFirstQuestion(design, 'It cannot');
     expect([no.rules.includes('lb/vip-subnet'), no.unknown, no.sentence]).toEqual([
       true,
       [],
@@ -249,26 +245,24 @@ describe('a wide prefix length of a VIP', () => {
     vipAcrossZones(addresses, vip).with(({ endpoints }) => {
       Object.assign(endpoints[0] ?? {}, { prefixLength });
     });
-  const subnets = ({ network }: Topology) => network.hostSubnets.map(({ cidr }) => cidr);
 
   it.each([
-    ['in the first zone', ['10.20.1.5', '10.20.2.5'], '10.20.1.100', 16, '10.20.0.0/16'],
-    ['in the second zone', ['10.20.1.5', '10.20.2.5'], '10.20.2.100', 16, '10.20.0.0/16'],
-    ['beside both', ['10.20.1.5', '10.20.2.5'], '10.20.0.100', 22, '10.20.0.0/22'],
-    ['of one bit less', ['172.16.0.5', '172.16.1.5'], '172.16.0.9', 23, '172.16.0.0/23'],
-    ['with IPv6', ['fd00:0:0:1::5', 'fd00:0:0:2::5'], 'fd00:0:0:1::9', 48, 'fd00::/48'],
-  ] as const)('does not show that zones share a subnet: %s', (_, addresses, vip, prefix, cidr) => {
+    ['in the first zone', ['10.20.1.5', '10.20.2.5'], '10.20.1.100', 16],
+    ['in the second zone', ['10.20.1.5', '10.20.2.5'], '10.20.2.100', 16],
+    ['beside both', ['10.20.1.5', '10.20.2.5'], '10.20.0.100', 22],
+    ['of one bit less', ['172.16.0.5', '172.16.1.5'], '172.16.0.9', 23],
+    ['with IPv6', ['fd00:0:0:1::5', 'fd00:0:0:2::5'], 'fd00:0:0:1::9', 48],
+  ] as const)('does not show that zones share a subnet: %s', (_, addresses, vip, prefix) => {
     const design = wide(addresses, vip, prefix).build();
     expect(conditionalVerdictText(design)).toMatch(
-      /zone, if (FRA-1 and MUC-2|MUC-2 and FRA-1) share a subnet\.$/,
+      /zone, if an address can move between FRA-1 and MUC-2 by ARP\.$/,
     );
 
-    const yes = answerFirstQuestion(design, 'They do');
-    expect(subnets(yes.after)).toEqual([cidr]);
+    const yes = answerFirstQuestion(design, 'It can');
     expect(yes.rules.filter((rule) => rule.startsWith('lb/vip'))).toEqual([]);
     expect(yes.sentence).toBeUndefined();
 
-    const no = answerFirstQuestion(design, 'They don’t');
+    const no = answerFirstQuestion(design, 'It cannot');
     expect(computeVerdict(indexTopology(no.after)).tolerates.zone?.tolerated).toBe(0);
     expect(no.rules).toContain('lb/vip-subnet');
     expect(no.sentence).toBeUndefined();
@@ -280,17 +274,14 @@ describe('a wide prefix length of a VIP', () => {
         for (const domain of failureDomains) domain.kind = 'region';
       })
       .build();
-    expect(conditionalVerdictText(design)).toMatch(/region, if .* share a subnet\.$/);
+    expect(conditionalVerdictText(design)).toMatch(/region, if .* by ARP\.$/);
   });
 
-  it('is enough inside one zone, and for neighbouring addresses', () => {
+  it('is enough inside one zone', () => {
     const together = wide(['10.20.1.5', '10.20.2.5'], '10.20.1.100', 16).with(({ hosts }) => {
       for (const host of hosts) if (host.id.startsWith('host-lb')) host.failureDomain = 'zone-a';
     });
-    const neighbours = wide(['10.20.1.5', '10.20.1.6'], '10.20.0.100', 16);
-    for (const design of [together, neighbours]) {
-      expect(checkDesign(indexTopology(design.build())).unknown).toEqual([]);
-    }
+    expect(checkDesign(indexTopology(together.build())).unknown).toEqual([]);
   });
 });
 

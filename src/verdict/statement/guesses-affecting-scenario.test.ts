@@ -44,7 +44,7 @@ it.each([
   ['are each in a separate zone', 'a', 'master-1', mastersIn('a', 'b', 'c', '?', '?')],
   ['are not the same zone', 'frankfurt', 'muc', misspelt],
   ['are not the same zone', 'frankfrut', 'muc', misspelt],
-  ['share a subnet', 'zone-a', 'zone-c', sketch],
+  ['an address can move', 'zone-a', 'zone-c', sketch],
   [
     'moves between sites',
     'zone-a',
@@ -76,16 +76,22 @@ vip,${vip},,vip`),
   return { index, ...questionOf(index, subnet)! };
 }
 
-it('names the network and every site that a shared subnet takes in', async () => {
-  const { text, answers } = await routedSites();
-  expect(en(text)).toBe('Do fra, muc and ber share the subnet 10.0.0.0/14?');
-  expect(en(answers[0]!.label)).toBe('fra, muc and ber share 10.0.0.0/14');
+it('claims nothing about a site without a holder of the VIP', async () => {
+  const { index, text, answers } = await routedSites();
+  expect(en(text)).toMatch(/^Can an address move between fra and muc by ARP\?/);
+  const draft = new DesignDraft(index);
+  for (const command of answers[0]!.commands) draft.run(command);
+  const { failureDomains, network } = draft.index.topology;
+  expect(failureDomains.flatMap(({ name, segment }) => (segment ? [name] : []))).toEqual([
+    'fra',
+    'muc',
+  ]);
+  expect(network).toEqual(index.topology.network);
 });
 
 it('asks about the address of a VIP that no holder is near, because it may be mistyped', async () => {
-  const { text, answers } = await routedSites('10.11.0.100');
+  const { text } = await routedSites('10.11.0.100');
   expect(en(text)).toBe('Is 10.11.0.100 in the subnet of f5-a and f5-b?');
-  expect(en(answers[0]!.label)).toBe('fra, muc and ber share 10.0.0.0/12');
 });
 
 it.each([[['fra']], [['fra', 'ber']]])('blames no lost holder for the VIP: %s', async (sites) => {

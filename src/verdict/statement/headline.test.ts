@@ -58,6 +58,7 @@ it('names etcd if kube-vip gives up its address only because of that', () => {
     .zones(3)
     .stacked(4)
     .kubeVip('10.0.0.100')
+    .oneSegment()
     .with(({ hosts, failureDomains }) => {
       const zones = failureDomains.filter(({ kind }) => kind === 'zone');
       hosts.forEach((host, at) => (host.failureDomain = zones[at % 3]?.id));
@@ -105,7 +106,7 @@ it.each([
   ],
   [
     'kube-vip without one, and no endpoint',
-    topology().cluster({ endpoint: '' }).zones(3).stacked(3).kubeVip(''),
+    topology().cluster({ endpoint: '' }).zones(3).stacked(3).kubeVip('').oneSegment(),
     'Survives any one host or zone. While a zone is down, the next failure can stop the API.',
   ],
   [
@@ -120,6 +121,7 @@ it.each([
       .stacked(3)
       .loadBalancers(2)
       .vip('10.0.0.100')
+      .oneSegment()
       .with(({ hosts }) => Object.assign(hosts[0] ?? {}, { addresses: [] })),
     'Fails if zone-a is lost: only 1 of 3 etcd members is left. Survives any one host.',
   ],

@@ -1,5 +1,8 @@
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { regionOfAllZones, unplacedHosts } from '../../design/graph/unplaced.ts';
+import { endpointTargetOf } from '../../design/graph/endpoint-target.ts';
+import { hasDevices } from '../../design/model/schema/endpoint-traits.ts';
+import { sharedDevicePlaces } from '../conditions/external-balancers.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import { memoizeWeak } from '../../design/model/memoize.ts';
 import { computeVerdict, toleranceAmong } from '../analysis/compute-verdict.ts';
@@ -9,13 +12,13 @@ import { failureModelOf } from '../analysis/structure/failure-model.ts';
 import type { Verdict } from '../analysis/verdict.ts';
 
 /**
- * Returns the verdict as if each host without a zone or rack had its own. As drawn, such a host
+ * Returns the verdict as if each host or device without a zone or rack had its own. As drawn, it
  * never fails with a zone, which is better than any real placement.
  */
 export const verdictIfPlacedApart = memoizeWeak((index: TopologyIndex): Verdict => {
   const verdict = computeVerdict(index);
   const unplaced = unplacedHosts(index).filter(({ kind }) => kind !== 'hypervisor');
-  if (unplaced.length === 0) return verdict;
+  if (unplaced.length === 0) return withDevicesApart(index, verdict);
   const plan = failureModelOf(index);
   const judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
   const tolerates = { ...verdict.tolerates };
@@ -25,5 +28,16 @@ export const verdictIfPlacedApart = memoizeWeak((index: TopologyIndex): Verdict 
   }
   if (tolerates.region !== null && regionOfAllZones(index) !== undefined)
     tolerates.region = { ...tolerates.region, tolerated: 0 };
-  return { ...verdict, tolerates };
+  return withDevicesApart(index, { ...verdict, tolerates });
 });
+
+/** Limits the verdict by devices whose location is open: two devices do not survive two racks. */
+function withDevicesApart(index: TopologyIndex, verdict: Verdict): Verdict {
+  const target = endpointTargetOf(index);
+  if (!hasDevices(target) || target.devices.length < 2) return verdict;
+  const kind = sharedDevicePlaces(index, target)?.shared[0].kind;
+  const tolerance = kind && verdict.tolerates[kind];
+  if (kind === undefined || !tolerance) return verdict;
+  const tolerated = Math.min(tolerance.tolerated, target.devices.length - 1);
+  return { ...verdict, tolerates: { ...verdict.tolerates, [kind]: { ...tolerance, tolerated } } };
+}

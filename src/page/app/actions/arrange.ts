@@ -80,7 +80,7 @@ async function spreadHosts(workspace: Workspace): Promise<void> {
   const draft = new DesignDraft(index);
   for (let left = second === undefined ? 2 : 0; left > 0; left -= 1)
     draft.run({ type: 'add-failure-domain', kind, ...(parent && { parent }) });
-  const moves = planHostSpread(draft.index, isPart ? selection : index.hosts.keys());
+  const moves = planHostSpread(draft.index, isPart ? selection : draft.index.hosts.keys());
   if (moves !== undefined) draft.run(moves);
   const command = moves?.type === 'batch' ? draft.toBatch(moves.label) : undefined;
   if (command === undefined) {

@@ -68,11 +68,13 @@ it('the main button leads to green with each kind of API address', () => {
   );
 });
 
-it('asks whether the zones of a sketched VIP share a subnet, and believes either answer', () => {
+it('asks whether a sketched VIP can move between its zones, and believes either answer', () => {
   const zone: PaletteDrop = { item: { make: 'failure-domain', kind: 'zone' } };
   const asked = new LineUser().dropFromPalette([...usualCards, zone, zone, zone]);
   asked.edit(nextSketchStep(asked.index)?.choices[0]?.command);
-  expect(asked.sentence).toBe('Survives any one host or zone, if zone-a and zone-b share a subnet');
+  expect(asked.sentence).toBe(
+    'Survives any one host or zone, if an address can move between zone-a and zone-b by ARP',
+  );
   const [yes, no] = asked.assessment.answers.map(({ label, commands }) => {
     const user = new LineUser(asked.index.topology);
     user.edit({ type: 'batch', label, commands });

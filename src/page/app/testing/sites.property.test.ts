@@ -78,8 +78,9 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
           denial(list);
           if (added.some(({ kind }) => kind === 'vip')) user.fail('The denied VIP is back');
         }
-        isVipDenied ||= fact === 'subnet' && english(edit.label) === 'They don’t';
-        const isJoined = user.index.topology.network.hostSubnets.some(({ stretched }) => stretched);
+        isVipDenied ||= fact === 'subnet' && english(edit.label) === 'It cannot';
+        const isJoined =
+          user.index.topology.failureDomains.some(({ segment }) => segment) && !isVipDenied;
         if (!isJoined && hasSubnetPerSite(before) && !hasSubnetPerSite(user.index))
           user.fail('A host takes the address of its site along');
         const gone = before.topology.hosts.filter(({ id }) => !user.index.hosts.has(id));
@@ -125,10 +126,12 @@ it('asks for the front of two sites, although no answer makes them green', async
   expect([user.assessment.statement.state, user.buttons.are]).toEqual(['fails', 'front']);
 });
 
-it('puts new devices into racks, and does not count them among any two hosts', async () => {
+it('asks for the racks of new devices, and does not count them among any two hosts', async () => {
   const rows = [1, 2, 3, 4, 5].map((n) => `m${n},master+etcd,R${n}`);
   const user = await userAfterPasting(['name,role,rack', ...rows].join('\n'));
   user.click(loadBalancingChoices(user.index).find(({ front }) => front === 'external')!);
+  expect(user.sentence).toMatch(/^Survives any two hosts or one rack, if the devices/);
+  user.click(user.edits[0]!);
   expect(user.sentence).toBe('Survives any two hosts or one rack');
   expect(user.assessment.statement.notes.map(english).join()).toContain('one of them must stay up');
 });
@@ -157,7 +160,7 @@ it.each([
   const answered = async (answer: number): Promise<LineUser> => {
     const user = await userAfterPasting(list);
     if (site === 'fra') user.click(user.edits[0]!);
-    expect(user.sentence).toContain('if fra and ams share a subnet');
+    expect(user.sentence).toContain('if an address can move between fra and ams by ARP');
     user.click(user.edits[answer]!);
     return user;
   };

@@ -47,7 +47,7 @@ it('promises nothing that depends on an open question', () => {
   delete design.checks.examples;
   design.hosts.find(({ name }) => name === 'lb-2')!.addresses = ['10.0.7.12'];
   expect(caption(design).verdict).toMatch(
-    /, if zone-a and zone-b share a subnet\. Otherwise: Fails/,
+    /, if an address can move between zone-a and zone-b by ARP\. Otherwise: Fails/,
   );
   expect(badgeTextsOf(design)).toEqual([
     'may survive losing 1 host (open)',

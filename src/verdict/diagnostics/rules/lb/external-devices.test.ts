@@ -30,7 +30,9 @@ ruleTester(rule, {
     },
     {
       name: 'a single device',
-      topology: withDeviceZones('zone-a'),
+      topology: topology()
+        .stacked(3)
+        .externalLoadBalancer([], { devices: [{ name: 'f5-1' }] }),
       diagnostics: [{ messageId: 'single', severity: 'warning', targets: ['f5'] }],
       fix: 'suggestion',
     },

@@ -22,7 +22,6 @@ ruleTester(rule, {
         .vip('10.0.0.100'),
     },
     { name: 'no zones', topology: topology().stacked(3).loadBalancers(2).vip('10.0.0.100') },
-    { name: 'no address', topology: topology().zones(3).stacked(3).loadBalancers(2).vip('') },
     {
       name: 'members in two subnets (reported by another rule)',
       topology: vipAcrossZones().with((design) => {
@@ -53,12 +52,12 @@ ruleTester(rule, {
           messageId: 'apart',
           severity: 'warning',
           targets: ['vip', 'zone-a', 'zone-b'],
-          data: { subnet: '10.0.0.0/24' },
+          data: { zones: 'zone-a, zone-b' },
         },
       ],
       fix: 'suggestion',
-      fixed: ({ network }) =>
-        expect(network.hostSubnets).toEqual([{ cidr: '10.0.0.0/24', stretched: true }]),
+      fixed: ({ failureDomains }) =>
+        expect(failureDomains.map(({ segment }) => segment)).toEqual(['net-1', 'net-1', undefined]),
     },
     {
       name: 'kube-vip in a subnet of one zone',

@@ -1,0 +1,84 @@
+import type { DesignDraft } from '../../design/commands/draft.ts';
+import { segmentAt } from '../../design/graph/segments.ts';
+import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { sitesOfVip, virtualIps } from '../../design/graph/virtual-ips.ts';
+import { supportsFloatingVip } from '../../design/model/environment.ts';
+import { joinWithAnd } from '../../design/model/join-list.ts';
+import { localizedTexts } from '../../design/model/message.ts';
+import type { FailureDomain } from '../../design/model/topology.ts';
+import type { UnknownFact } from '../../design/model/unknown.ts';
+import { isWaived } from '../../design/model/waivers.ts';
+import { vipMayNotCrossSites } from '../conditions/vips.ts';
+import { indexWithoutAssumptions } from '../../design/graph/stated.ts';
+import type { Definition } from './definition.ts';
+
+const texts = localizedTexts({
+  question: 'Can an address move between {names} by ARP? In public clouds it cannot.',
+  inCloud:
+    'Can an address move between {names} by ARP? A floating IP that moves through the provider’s API does not count.',
+  condition: 'an address can move between {names} by ARP',
+  hosts: { en: 'hosts', as: 'between' },
+  yes: 'It can',
+  no: 'It cannot',
+});
+
+/**
+ * The open facts about whether VIPs can move: `subnet` for each VIP across sites, or else
+ * `movable-address` in a cloud that may not support one.
+ */
+export function unknownVipMoves(design: TopologyIndex): readonly UnknownFact[] {
+  const index = indexWithoutAssumptions(design);
+  const { cluster, checks } = index.topology;
+  const across = virtualIps(index)
+    .filter((vip) => vipMayNotCrossSites(vip, { index }))
+    .filter(({ id }) => !isWaived(checks.waivers, 'lb/vip-l2-stretch', id))
+    .map(({ id }): UnknownFact => ({ fact: 'subnet', element: id }));
+  const isOpen = supportsFloatingVip(cluster) === undefined && virtualIps(index).length > 0;
+  return isOpen && across.length === 0 ? [{ fact: 'movable-address' }] : across;
+}
+
+/**
+ * Asks whether an address can move by ARP between the sites of a VIP, by default the first one. In a
+ * cloud that Quorate does not know, the answer also says whether the provider allows it.
+ */
+export function vipMoveQuestion(design: TopologyIndex, { element }: UnknownFact): Definition {
+  const index = indexWithoutAssumptions(design);
+  const vip = virtualIps(index).find(({ id }) => id === (element ?? id));
+  const sites = vip === undefined ? [] : sitesOfVip(index, vip);
+  const asksProvider = supportsFloatingVip(index.topology.cluster) === undefined;
+  const storeAnswer = (movableAddress: boolean) => (draft: DesignDraft) => {
+    if (asksProvider)
+      draft.run({ type: 'update-settings', part: 'cluster', patch: { movableAddress } });
+    if (movableAddress) joinSegments(draft, sites);
+    else if (!asksProvider) separateSegments(draft, sites);
+  };
+  return {
+    question: asksProvider ? texts.inCloud : texts.question,
+    condition: texts.condition,
+    data: { names: sites.length > 1 ? joinWithAnd(sites.map(({ name }) => name)) : texts.hosts },
+    yes: [texts.yes, storeAnswer(true)],
+    no: [texts.no, storeAnswer(false)],
+  };
+}
+
+/** Puts all `sites` on one segment: that of the first site that has one, or else a new one. */
+function joinSegments(draft: DesignDraft, sites: readonly FailureDomain[]): void {
+  const [known] = sites.flatMap(({ id }) => segmentAt(draft.index, id) ?? []);
+  const segment = known ?? unusedSegmentName(draft.index);
+  for (const { id } of sites) draft.patch('failureDomains', id, { segment });
+}
+
+/** Gives each of the `sites` whose segment is unknown a new one. */
+function separateSegments(draft: DesignDraft, sites: readonly FailureDomain[]): void {
+  for (const { id } of sites) {
+    if (segmentAt(draft.index, id) === undefined)
+      draft.patch('failureDomains', id, { segment: unusedSegmentName(draft.index) });
+  }
+}
+
+function unusedSegmentName({ topology }: TopologyIndex): string {
+  const taken = new Set(topology.failureDomains.map(({ segment }) => segment?.trim()));
+  let n = 1;
+  while (taken.has(`net-${n}`)) n += 1;
+  return `net-${n}`;
+}
