@@ -88,7 +88,9 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
       ? noEndpointBar(index, language)
       : undefined;
   const endpoints = (missing === undefined ? bars : [missing]).map((bar) =>
-    small ? { ...bar, name: '', address: '', dnsName: '', kindName: '', note: '' } : bar,
+    small
+      ? { ...bar, name: '', address: '', dnsName: '', kindName: '', note: '', premise: '' }
+      : bar,
   );
   const around = regionsEnclosingColumns(columns);
   const regionSubnets = new Map(

@@ -70,7 +70,7 @@ export function drawClients(sheet: PictureSheet, endpoints: readonly Bar[]): voi
 type Words = readonly [text: string, fill: string, options: LineOptions];
 
 function wrapEndpointTexts({ colours }: PictureSheet, bar: Bar): readonly Words[] {
-  const { name, address, dnsName, kindName, state, box } = bar;
+  const { name, address, dnsName, kindName, premise, state, box } = bar;
   const wrapped = (text: string, fill: string, style = { size: 11 }): Words[] =>
     wrapToWidth(text, box.width - 56, style).map((line) => [line, fill, style]);
   return [
@@ -78,11 +78,12 @@ function wrapEndpointTexts({ colours }: PictureSheet, bar: Bar): readonly Words[
     ...wrapped(kindName, colours.cards[state === 'up' ? 'endpoint' : state].ink),
     ...wrapped(dnsName, colours.muted),
     ...wrapped(address, colours.muted),
+    ...wrapped(premise, colours.muted),
   ];
 }
 
 function drawEndpointBar(sheet: PictureSheet, bar: Bar, lines: readonly Words[]): void {
-  const { id, box, kind, name, address, dnsName, kindName, note, state } = bar;
+  const { id, box, kind, name, address, dnsName, kindName, note, premise, state } = bar;
   const { text, muted, cards } = sheet.colours;
   const { ink, fill, edge: rim } = cards[state === 'up' ? 'endpoint' : state];
   const middle = box.y + box.height / 2;
@@ -101,8 +102,8 @@ function drawEndpointBar(sheet: PictureSheet, bar: Bar, lines: readonly Words[])
   const after = box.x + 52 + widthOf(name, nameStyle);
   sheet.drawText('cards', joinWithDots(dnsName, address), after, middle + 4.5, muted);
   const end = endpointBarWidth(bar, note) <= box.width ? note : kindName;
-  sheet.drawText('cards', end, box.x + box.width - 20, middle + 4, ink, {
-    size: 11,
-    anchor: 'end',
-  });
+  const [right, style] = [box.x + box.width - 20, { size: 11, anchor: 'end' }] as const;
+  const shift = end === '' || premise === '' ? 0 : 7;
+  sheet.drawText('cards', end, right, middle + 4 - shift, ink, style);
+  sheet.drawText('cards', premise, right, middle + 4 + shift, muted, style);
 }

@@ -54,12 +54,13 @@ export function topRowCardGap(cards: number): number {
  * bar without text.
  */
 export function endpointBarWidth(
-  { name, address, dnsName, kindName }: Bar,
+  { name, address, dnsName, kindName, premise }: Bar,
   note = kindName,
 ): number {
   if (name === '') return 0;
   const addresses = widthOf(joinWithDots(dnsName, address), { size: 12 });
-  const end = note === '' ? 0 : 20 + widthOf(note, { size: 11 });
+  const widest = Math.max(widthOf(note, { size: 11 }), widthOf(premise, { size: 11 }));
+  const end = widest === 0 ? 0 : 20 + widest;
   return Math.ceil(40 + widthOf(name, { size: 13, bold: true }) + 12 + addresses + end + 22);
 }
 
