@@ -210,6 +210,6 @@ it('neither answers nor reopens the question about a VIP across zones', () => {
     network: { ...open.network, hostSubnets: [{ cidr: '10.7.0.0/24', stretched: true }] },
     checks: { ...open.checks, examples: ['10.7.0.0/24'] },
   };
-  const states = [open, fromTemplate].map((each) => sayVerdict(completeDesign(each).index).state);
+  const states = [open, fromTemplate].map((each) => judge(completeDesign(each).index).state);
   expect(states).toEqual(['depends', 'survives']);
 });

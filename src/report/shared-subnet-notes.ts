@@ -1,8 +1,9 @@
 import { domainOfKind, type TopologyIndex } from '../design/graph/topology-index.ts';
-import { vipHostsOf, vipHostsOutsideSubnet, virtualIps } from '../design/graph/virtual-ips.ts';
+import { vipHostsOf, virtualIps } from '../design/graph/virtual-ips.ts';
 import { joinWithAnd } from '../design/model/join-list.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import { pictureName } from '../picture/drawn/names.ts';
+import { vipHostsOutsideSubnet } from '../design/graph/vip-subnets.ts';
 
 const texts = localizedTexts({
   subnet: 'Assumes that an address can move between {zones} by ARP.',

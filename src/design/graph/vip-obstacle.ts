@@ -5,12 +5,12 @@ import type { TopologyIndex } from './topology-index.ts';
 import {
   hostOrNeighbourAddress,
   vipHostsOf,
-  vipHostsOutsideSubnet,
   sitesOfVip,
   subnetOf,
   virtualIps,
   type VirtualIp,
 } from './virtual-ips.ts';
+import { vipHostsOutsideSubnet } from './vip-subnets.ts';
 
 /** Why a VIP cannot work: the cloud does not allow it, or its hosts are in different subnets. */
 export type VipObstacle = 'cloud' | 'subnets';

@@ -4,7 +4,6 @@ import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import {
   isVipOnOneNetwork,
   sitesOfVip,
-  vipHostsOutsideSubnet,
   virtualIps,
   type VirtualIp,
 } from '../../design/graph/virtual-ips.ts';
@@ -39,8 +38,7 @@ export function endpointPremise(drawn: TopologyIndex, endpoint: Endpoint): Messa
 }
 
 function vipPremise(index: TopologyIndex, vip: VirtualIp): Message | undefined {
-  const isSplit = vipHostsOutsideSubnet(index, vip).some(({ subnet }) => subnet.declared);
-  const isJoined = !isSplit && isVipOnOneNetwork(index, vip);
+  const isJoined = isVipOnOneNetwork(index, vip);
   const network = isJoined ? oneNetworkIn(sitesOfVip(index, vip)) : undefined;
   if (isCloud(index.topology.cluster.environment)) return network;
   return network ? message(pictureTexts.andNoCloud, { network }) : message(pictureTexts.noCloud);

@@ -27,9 +27,7 @@ it.each([
 });
 
 it('asks nothing about the provider’s load balancer', () => {
-  expect(
-    judge(indexTopology(cloudMasters().cloudLoadBalancer('other').build())).facts,
-  ).toEqual([]);
+  expect(judge(indexTopology(cloudMasters().cloudLoadBalancer('other').build())).facts).toEqual([]);
 });
 
 it('asks in which zones the load balancer of another cloud runs', () => {
@@ -77,9 +75,7 @@ describe('a VIP across zones', () => {
     expect([design, yes, no].map(colourOf)).toEqual(['amber', 'green', 'red']);
     for (const address of ['10.0.0.77', '10.0.7.5']) {
       for (const answered of [yes, no])
-        expect(judge(indexTopology(withAddress(answered, 'host-lb2', address))).facts).toEqual(
-          [],
-        );
+        expect(judge(indexTopology(withAddress(answered, 'host-lb2', address))).facts).toEqual([]);
     }
   });
 

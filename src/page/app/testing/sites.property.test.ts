@@ -7,9 +7,9 @@ import { countCases } from '../../../testing/count-cases.ts';
 import { designFromPastedHosts } from '../../../testing/pasted-rows.ts';
 import { loadBalancingChoices } from '../../../verdict/advice/front-choices.ts';
 import { LineUser } from './line-user.ts';
-import { subnetsByZone } from '../../../design/graph/virtual-ips.ts';
 import { indexWithoutAssumptions } from '../../../design/graph/stated.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { subnetsByZone } from '../../../design/graph/vip-subnets.ts';
 
 const english = (text: Message): string => renderMessage(text, 'en');
 const siteNames = ['FRA', 'MUC', 'BER', 'HAM', 'CGN'];
