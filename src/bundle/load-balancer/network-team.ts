@@ -25,6 +25,7 @@ import { isHealthCheckedDns } from '../../design/model/dns-settings.ts';
 import { gslbRequestSection } from './checked-name.ts';
 import { unknownDeviceFacts } from '../../verdict/unknown/device-question.ts';
 import { isExample } from '../../design/model/examples.ts';
+import { dnsNameOrIp } from '../../design/site/api-endpoint.ts';
 
 export const networkTeamPage = 'network-team.md';
 
@@ -229,7 +230,7 @@ class Page {
   #testSection(): BlockPart {
     const { host } = this.#context.site.endpoint;
     const { address, port } = this.#balancer;
-    const url = `https://${urlHost(host ?? (address.trim() || 'ADDRESS'))}:${port}/readyz`;
+    const url = `https://${urlHost(host ?? dnsNameOrIp(address) ?? 'ADDRESS')}:${port}/readyz`;
     const isOpen = answersReadyz(this.#context.index.topology.cluster) === true;
     const ask = command('curl', isOpen ? '-fsSk' : '-sSk', '-m', 3, url);
     return [

@@ -25,6 +25,7 @@ import { checkDesign, problemsOf } from '../../verdict/diagnostics/run.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 import { fullVerdictText } from '../../verdict/statement/statement.ts';
 import { checkResultJson } from '../../cli/check/check-json.ts';
+import { questionOf } from '../../verdict/unknown/questions.ts';
 
 /** Warnings whose own text says that the API can be lost in a way that a green verdict denies. */
 const doubts = new Set([
@@ -69,15 +70,20 @@ function expectCauseFirst(line: Assessment): void {
 function expectAnswersToLast(topology: Topology, { statement, answers, question }: Assessment) {
   const [fact] = statement.facts;
   if (fact === undefined || question === undefined) return;
-  for (const { commands } of answers) {
+  for (const { commands, label } of answers) {
     const answered = afterCommands(topology, commands)!;
     const later = [
       answered,
       afterCommands(answered, [fillAddressesCommand(indexTopology(answered))]),
       afterCommands(answered, typedAddressCommands(answered)),
     ];
-    const asked = later.flatMap((each) => (each ? judge(indexTopology(each)).facts : []));
-    expect(asked.map(factKey)).not.toContain(factKey(fact));
+    // An answer for one device leaves the question open for the next, so compare the answers.
+    const offeredAgain = later.flatMap((each) => {
+      const index = each && indexTopology(each);
+      const isAsked = index && judge(index).facts.some((open) => factKey(open) === factKey(fact));
+      return (isAsked && questionOf(index, fact)?.answers) || [];
+    });
+    expect(offeredAgain.map((each) => each.label)).not.toContainEqual(label);
   }
 }
 

@@ -46,12 +46,12 @@ function vipPremise(index: TopologyIndex, vip: VirtualIp): Message | undefined {
 
 function cloudBalancerPremise(
   index: TopologyIndex,
-  { id, zones }: CloudLoadBalancer,
+  { id, provider, zones }: CloudLoadBalancer,
 ): Message | undefined {
   const all = domainsOfKind(index, 'zone');
   const isAsked =
     findUnknownFact(index.topology, 'balancer-zones', id) !== undefined ||
-    (index.topology.cluster.environment === 'other' && zones.length === 0);
+    (provider === 'other' && zones.length === 0);
   if (all.length < 2 || isAsked) return undefined;
   const own = all.filter((each) => zones.includes(each.id));
   const isEverywhere = zones.length === 0 || own.length === all.length;

@@ -89,7 +89,7 @@ const withoutEtcd: readonly Case[] = [
     'between masters and members',
     withExternalEtcd().with(firewallAllowing(['vrrp', 'tcp/6443', 'tcp/2380'], ...allZones)),
     // Each master still reaches the members in its zone.
-    /Apart from that: Survives/,
+    /^Survives.* Has an error: Firewall/,
   ],
   [
     'between masters and members in other zones',

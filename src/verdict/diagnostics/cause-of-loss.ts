@@ -77,11 +77,20 @@ function causeOfFatalElement(
     const places = domainChain(index, host?.failureDomain);
     return [id, host?.id, ...places.map((each) => each.id)].includes(lost);
   };
-  const ofLayer = candidates.filter(({ rule }) => groups.some((each) => rule.startsWith(each)));
+  const ofLayer = candidates.filter(({ rule }) => {
+    const { losses = outages } = ruleById.get(rule)?.explains ?? {};
+    const fits = outages.length === 0 || losses.some((each) => outages.some((one) => one === each));
+    return fits && groups.some((each) => rule.startsWith(each));
+  });
+  // failure-domain/host-not-survived only restates the loss, so any error of the layer says more.
+  const telling = ofLayer.filter(({ rule }) => rule !== 'failure-domain/host-not-survived');
+  const isOfOneLayer = ({ rule }: Diagnostic): boolean => !rule.startsWith('failure-domain');
   return (
-    ofLayer.find(({ targets }) => targets.some(({ id }) => id === lost)) ??
-    ofLayer.find(({ targets }) => targets.some(({ id }) => isLost(id))) ??
-    ofLayer.find(({ rule }) => !rule.startsWith('failure-domain'))
+    telling.find(({ targets }) => targets.some(({ id }) => id === lost)) ??
+    telling.find(({ targets }) => targets.some(({ id }) => isLost(id))) ??
+    telling.find((each) => isOfOneLayer(each) && each.severity === 'error') ??
+    ofLayer.find(({ targets }) => targets[0].id === lost) ??
+    telling.find(isOfOneLayer)
   );
 }
 

@@ -94,6 +94,19 @@ it('lists the cause of a fatal zone first, and keeps its severity', () => {
   });
 });
 
+it('names the incomplete etcd, not the last working master, after two members have left', () => {
+  const design = sound()
+    .with(({ hosts, components }) => {
+      for (const n of [1, 2]) {
+        const id = `spare-${n}`;
+        hosts.push({ ...hosts[0]!, id, name: id, addresses: [`10.0.0.9${n}`] });
+        components.find((each) => each.id === `e${n}`)!.host = id;
+      }
+    })
+    .build();
+  expect(judged(design)).toMatchObject({ colour: 'red', cause: 'control-plane/stacked-partial' });
+});
+
 it('adds a note only if no other problem names the loss', () => {
   const design = topology().stacked(3).loadBalancers(1).vip('10.0.0.100').build();
   const note = 'failure-domain/fatal-loss';

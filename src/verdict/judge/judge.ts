@@ -18,7 +18,10 @@ const texts = localizedTexts({
   apartFromThat: 'Apart from that: {verdict}',
   qualified: { en: '{what}, {condition}', as: 'verdict' },
   if: 'if {condition}',
+  onlyIf: 'This holds only if {condition}',
 });
+
+const goalMissed = 'failure-domain/goal-missed';
 
 /**
  * The verdict of a design, which every output prints. It reads the failure analysis and the
@@ -42,7 +45,11 @@ export const judge = memoizeWeak((index: TopologyIndex): SaidVerdict => {
   if (!isSound(survival)) {
     const isAsked = survival.state === 'depends' && survival.facts.length > 0;
     const cause = isAsked ? undefined : causeOfLoss(index, problems);
-    return { ...plain, colour: colourOfLoss(survival), cause: cause && asCause(cause) };
+    const notes = [
+      ...(survival.likely === 'survives' ? whatElseIsWrong(index) : []),
+      ...plain.notes,
+    ];
+    return { ...plain, notes, colour: colourOfLoss(survival), cause: cause && asCause(cause) };
   }
   const error = problems.find(({ severity }) => severity === 'error');
   if (error !== undefined) return verdictWithError(index, plain, error);
@@ -71,8 +78,23 @@ export function blockerOf(index: TopologyIndex): Diagnostic | undefined {
 }
 
 /** If `problem` doubts the verdict, returns the condition under which the verdict holds. */
-export function conditionOfDoubt(index: TopologyIndex, problem: Diagnostic): Message | undefined {
+function conditionOfDoubt(index: TopologyIndex, problem: Diagnostic): Message | undefined {
   return problem.severity === 'info' ? undefined : clauseOf(index, problem, 'holdsIf');
+}
+
+/**
+ * A sentence about the first error or doubt of a design that is amber for another reason. Without
+ * it, “Survives …, if …” would promise green for the right answer.
+ */
+function whatElseIsWrong(index: TopologyIndex): Message[] {
+  const sentences = problemsOf(index).flatMap((problem): Message[] => {
+    // A missed goal often follows from the open question.
+    if (problem.severity === 'error' && problem.rule !== goalMissed)
+      return [message(texts.error, { why: briefOf(index, problem) })];
+    const condition = conditionOfDoubt(index, problem);
+    return condition === undefined ? [] : [message(texts.onlyIf, { condition })];
+  });
+  return sentences.slice(0, 1);
 }
 
 function clauseOf(
@@ -125,7 +147,7 @@ function blockedVerdict(
 function verdictWithError(index: TopologyIndex, said: SaidVerdict, error: Diagnostic): SaidVerdict {
   const amber = { ...said, colour: 'amber', cause: asCause(error), signs: [] } as const;
   const { sentence: verdict, notes } = said;
-  if (error.rule === 'failure-domain/goal-missed')
+  if (error.rule === goalMissed)
     return { ...amber, sentence: message(texts.missesGoal, { ...error.data, verdict }) };
   const why = briefOf(index, error);
   return {

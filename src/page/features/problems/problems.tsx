@@ -1,6 +1,6 @@
 import { CircleCheck, CircleHelp, CircleX, ListChecks, SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
-import { isUnfinished } from '../../../design/graph/sketch.ts';
+import { isUnfinished, nonEtcdDatastoreMessage } from '../../../design/graph/sketch.ts';
 import { fullVerdictText } from '../../../verdict/statement/statement.ts';
 import {
   useDocument,
@@ -175,6 +175,10 @@ function NoProblems({
   const t = useTexts(texts);
   const index = usePositionFreeIndex();
   const { statement, hasHeldBack, toFill, waived, diagnostics } = assessment;
+  const { say } = useText();
+  const datastore = nonEtcdDatastoreMessage(index);
+  if (datastore !== undefined)
+    return <EmptyState icon={CircleHelp} title={t('noneKnown')} text={say(datastore)} />;
   if (statement.state === 'sketch')
     return <EmptyState icon={ListChecks} title={t('empty')} text={t('sketchText')} />;
   if (hasHeldBack === true) {

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { asSentences } from '../../../verdict/statement/statement.ts';
 import { useJob } from '../../platform/react/use-job.ts';
-import { useTexts } from '../../platform/react/use-texts.ts';
 import {
   useDocument,
   useSession,
@@ -10,14 +9,12 @@ import {
 } from '../../platform/react/workspace.tsx';
 import { testIds } from '../../ui/test-ids.ts';
 import styles from './simulation.module.css';
-import { texts } from './texts.ts';
 
 /**
  * Shown until the user chooses a failure: the notes of the verdict, such as “While a zone is down…”,
  * and the yearly downtime. A click on the downtime opens the analysis with its assumptions.
  */
 export function Outlook(): ReactNode {
-  const t = useTexts(texts);
   const { say } = useText();
   const { leave, set } = useSessionCommands();
   const notes = useSession((state) => state.assessment?.statement.notes) ?? [];
@@ -34,7 +31,7 @@ export function Outlook(): ReactNode {
       {notes.length > 0 && say(asSentences(notes))}{' '}
       {result?.downtime && (
         <button type="button" data-testid={testIds.downtime} onClick={openAnalysis}>
-          {t('downtime', { downtime: say(result.downtime) })}
+          {say(result.downtime)}
         </button>
       )}
     </p>

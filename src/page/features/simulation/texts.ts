@@ -3,7 +3,6 @@ import type { TextTable } from '../../../locales/text-table.ts';
 export const texts = {
   title: 'What if this fails?',
   begin: 'Choose a zone or host that fails',
-  downtime: '{downtime}, by assumed figures',
   within: 'If this is lost, all requests work again within',
   otherLocation: 'Other location…',
   addWithShift: 'Press Shift to add it to the other failures',

@@ -20,7 +20,7 @@ ruleTester(rule, {
       name: 'an address on AWS',
       topology: behindCloudBalancer('aws', ''),
       diagnostics: [{ messageId: 'ip' }],
-      fix: 'suggestion',
+      fix: 'none',
     },
   ],
 });

@@ -38,5 +38,11 @@ ruleTester(rule, {
       diagnostics: [{ messageId: 'duplicate', targets: ['host-m3', 'host-m2'] }],
       fix: 'none',
     },
+    {
+      name: 'a master and the load balancer of a cloud',
+      topology: topology().stacked(3).cloudLoadBalancer('gcp', { address: '10.0.0.11' }),
+      diagnostics: [{ messageId: 'balancer', targets: ['cloud', 'host-m1'] }],
+      fix: 'none',
+    },
   ],
 });

@@ -12,6 +12,7 @@ export const rule = ruleOnDesign({
   title: 'Duplicate IP address',
   says: {
     duplicate: 'Hosts “{first}” and “{host}” both have the address {address}.',
+    balancer: 'Load balancer “{first}” and host “{host}” both have the address {address}.',
   },
   why: 'If two hosts have the same address, either one may respond, and the generated files can point to the wrong one.',
   remedy: 'Give each host its own address.',
