@@ -63,7 +63,7 @@ const WALKS = [
     await enter(page, label('DNS name of the API'), 'k8s.corp.example');
     await enter(page, label('Backups go to'), 's3://backup/prod');
     await press(page, 'show-problems');
-    await click(page, /^(?:Mark|声明).*10\.20\.0\.0/);
+    await click(page, /^(?:It can|能)$/);
     await press(page, 'show-files');
     await page.getByText('maxconn').first().waitFor();
     await picture('files');

@@ -6,10 +6,10 @@ import type { CommandDefinition } from './definition.ts';
 import { dropTargetId, hostForDrop } from './drop-target.ts';
 import { appendElement, parseOrRefuse, idSource } from './edit.ts';
 import { newComponentName } from './names.ts';
-import { nameInLabel } from './references.ts';
 import { addControlPlane } from './wiring/add-control-plane.ts';
 import { addEtcdMember } from './wiring/add-etcd-member.ts';
 import { addLoadBalancer, vipToJoin } from './wiring/add-load-balancer.ts';
+import { nameInLabel } from '../model/name-in-label.ts';
 
 const texts = localizedTexts({
   add: 'Add {kind} {name}',

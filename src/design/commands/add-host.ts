@@ -3,7 +3,8 @@ import type { CommandDefinition } from './definition.ts';
 import { appendElement } from './edit.ts';
 import { newHostName } from './names.ts';
 import { newHost } from './new-host.ts';
-import { nameInLabel, requireDomain } from './references.ts';
+import { requireDomain } from './references.ts';
+import { nameInLabel } from '../model/name-in-label.ts';
 
 export const addHost: CommandDefinition<'add-host'> = {
   apply(topology, { failureDomain, name = newHostName(topology), kind, addresses }) {

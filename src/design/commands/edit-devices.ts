@@ -7,7 +7,8 @@ import type { ExternalLoadBalancer, Topology } from '../model/topology.ts';
 import { refuseCommand, type CommandDefinition } from './definition.ts';
 import { parseOrRefuse, applyPatch, replaceElement } from './edit.ts';
 import { createCopyNamer } from './parts/copy-names.ts';
-import { nameInLabel, requireDomain } from './references.ts';
+import { requireDomain } from './references.ts';
+import { nameInLabel } from '../model/name-in-label.ts';
 
 const texts = localizedTexts({
   add: 'Add device {name}',

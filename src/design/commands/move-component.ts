@@ -3,7 +3,8 @@ import { localizedTexts, message } from '../model/message.ts';
 import type { CommandDefinition } from './definition.ts';
 import { dropTargetId, hostForDrop } from './drop-target.ts';
 import { replaceElement } from './edit.ts';
-import { nameInLabel, requireComponent } from './references.ts';
+import { requireComponent } from './references.ts';
+import { nameInLabel } from '../model/name-in-label.ts';
 
 const texts = localizedTexts({
   alone: 'Move {kind} {name} to a new host',

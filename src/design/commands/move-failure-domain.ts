@@ -5,7 +5,8 @@ import { failureDomainSchema } from '../model/topology.ts';
 import { EditRefusal, refuseCommand, type CommandDefinition } from './definition.ts';
 import { parseOrRefuse, applyPatch, replaceElement, withoutStoredPlacement } from './edit.ts';
 import { subtreeNestingProblem } from './nesting.ts';
-import { nameInLabel, requireIndexedDomain } from './references.ts';
+import { requireIndexedDomain } from './references.ts';
+import { nameInLabel } from '../model/name-in-label.ts';
 
 const texts = localizedTexts({
   out: 'Move {kind} {name} to the canvas',

@@ -4,7 +4,8 @@ import { hostSchema } from '../model/topology.ts';
 import type { CommandDefinition } from './definition.ts';
 import { patchDevice } from './edit-devices.ts';
 import { parseOrRefuse, applyPatch, replaceElement, withoutStoredPlacement } from './edit.ts';
-import { nameInLabel, requireDomain, requireHostIn } from './references.ts';
+import { requireDomain, requireHostIn } from './references.ts';
+import { nameInLabel } from '../model/name-in-label.ts';
 
 export const moveHost: CommandDefinition<'move-host'> = {
   apply(topology, { host: id, failureDomain }) {

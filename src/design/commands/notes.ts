@@ -5,7 +5,7 @@ import { noteLimits } from '../model/schema/notes.ts';
 import type { DesignNote, Topology } from '../model/topology.ts';
 import { refuseCommand, type CommandDefinition, type Edit } from './definition.ts';
 import { applyPatch } from './edit.ts';
-import { nameInLabel } from './references.ts';
+import { nameInLabel } from '../model/name-in-label.ts';
 
 const texts = localizedTexts({
   gone: 'This note no longer exists.',

@@ -1,5 +1,4 @@
 import type { TopologyIndex } from '../graph/topology-index.ts';
-import { devicesIn } from '../model/devices.ts';
 import { localizedTexts } from '../model/message.ts';
 import type { Component, FailureDomain, Host, Topology } from '../model/topology.ts';
 import { refuseCommand } from './definition.ts';
@@ -31,20 +30,4 @@ export function requireComponent({ components }: Topology, id: string): Componen
   return (
     components.find((component) => component.id === id) ?? refuseCommand(texts.noComponent, { id })
   );
-}
-
-/** The name of an element in a label, or its id if it has no name. */
-export function nameInLabel(topology: Topology, id: string): string {
-  const named = [
-    topology.hosts,
-    topology.components,
-    topology.failureDomains,
-    topology.endpoints,
-    topology.etcdClusters,
-  ];
-  for (const list of named) {
-    const found = list.find((element) => element.id === id);
-    if (found !== undefined) return found.name === '' ? id : found.name;
-  }
-  return devicesIn(topology).get(id)?.name || id;
 }

@@ -9,8 +9,8 @@ import { refuseCommand, type CommandDefinition } from './definition.ts';
 import { withDevices } from './edit-devices.ts';
 import { applyPatch, storedPlacement } from './edit.ts';
 import { withoutNotesOn } from './notes.ts';
-import { nameInLabel } from './references.ts';
 import { pruneScenarioTargets } from './scenarios.ts';
+import { nameInLabel } from '../model/name-in-label.ts';
 
 const texts = localizedTexts({
   gone: '“{id}” no longer exists.',

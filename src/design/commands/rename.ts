@@ -4,7 +4,7 @@ import { localizedTexts, message } from '../model/message.ts';
 import { elementCollections, type ElementCollection } from '../model/topology.ts';
 import { refuseCommand, type CommandDefinition } from './definition.ts';
 import { patchDevice } from './edit-devices.ts';
-import { nameInLabel } from './references.ts';
+import { nameInLabel } from '../model/name-in-label.ts';
 
 const texts = localizedTexts({
   empty: 'Enter a name.',

@@ -2,7 +2,8 @@ import { idsIn } from '../model/ids.ts';
 import { hasAddress } from '../model/schema/endpoint-traits.ts';
 import { elementCollections, type Topology } from '../model/topology.ts';
 import {
-  isDecidedByInstaller,
+  isImportedDesign,
+  sqlDatastore,
   isAnsweredByEdit,
   listedUnknownFacts,
   propertiesStoringFact,
@@ -10,6 +11,7 @@ import {
   type UnknownFact,
 } from '../model/unknown.ts';
 import type { Command } from './command.ts';
+import { installerOf, isDistribution } from '../model/installer.ts';
 
 /**
  * Removes from `checks.unknown` the facts that this edit has answered, and those about deleted
@@ -86,4 +88,20 @@ function answersUnknownFact(command: Command, topology: Topology, fact: UnknownF
   if (!isThere || (fact.fact !== 'endpoint' && factPropertiesAsJson(topology, fact) === undefined))
     return false;
   return (place?.properties ?? []).some((name) => Object.hasOwn(command.patch, name));
+}
+
+/**
+ * Whether the cluster's settings answer the `etcd-placement` fact: it has another datastore, or its
+ * installer stacks etcd as assumed. For an imported design the installer must support nothing else,
+ * since a running k3s can have another datastore. A host without a role may be that database.
+ */
+function isDecidedByInstaller(topology: Topology, { fact }: UnknownFact): boolean {
+  const { cluster, checks, components, etcdClusters, hosts } = topology;
+  if (fact !== 'etcd-placement') return false;
+  if (etcdClusters[0]?.placement !== 'stacked') return checks.datastore === sqlDatastore;
+  const { hasOnlyStackedEtcd, canUseSql } = installerOf(cluster);
+  if (isImportedDesign(topology)) return hasOnlyStackedEtcd === true;
+  const used = new Set(components.map(({ host }) => host));
+  const mayHaveDatabase = canUseSql === true && hosts.some(({ id }) => !used.has(id));
+  return isDistribution(cluster.installer) && !mayHaveDatabase;
 }

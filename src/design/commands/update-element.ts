@@ -16,7 +16,7 @@ import { EditRefusal, refuseCommand, type CommandDefinition } from './definition
 import { parseOrRefuse, applyPatch, withoutStoredPlacement } from './edit.ts';
 import { refuseBrokenReferences } from './gate.ts';
 import { nestingProblem } from './nesting.ts';
-import { nameInLabel } from './references.ts';
+import { nameInLabel } from '../model/name-in-label.ts';
 
 const schemas = {
   failureDomains: failureDomainSchema,

@@ -1,5 +1,5 @@
 /** This file tells which locations share a layer-2 network, over which an address moves by ARP. */
-import type { FailureDomain, Host } from '../model/topology.ts';
+import type { FailureDomain } from '../model/topology.ts';
 import { domainChain, type TopologyIndex } from './topology-index.ts';
 
 /** The `segment` of a location, or else of the nearest one around it. Undefined if it is unknown. */
@@ -18,10 +18,4 @@ export function areOnOneSegment(
   const isOpen = segments.delete(undefined) || segments.size === 0;
   if (segments.size > 1) return false;
   return isOpen ? undefined : true;
-}
-
-/** Whether two hosts are known to be on different segments. */
-export function areOnDifferentSegments(index: TopologyIndex, one: Host, other: Host): boolean {
-  const [a, b] = [segmentAt(index, one.failureDomain), segmentAt(index, other.failureDomain)];
-  return a !== undefined && b !== undefined && a !== b;
 }

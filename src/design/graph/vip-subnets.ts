@@ -2,12 +2,11 @@ import { cidrContains, ipFamily } from '../model/ip.ts';
 import type { FailureDomain, Host } from '../model/topology.ts';
 import { nodeAddress, domainChain, type TopologyIndex } from './topology-index.ts';
 import { apiComponents, hostsOf } from './domains.ts';
-import { areOnDifferentSegments, areOnOneSegment, segmentAt } from './segments.ts';
+import { areOnOneSegment, segmentAt } from './segments.ts';
 import { groupBy } from '../model/group-by.ts';
 import {
   hostOrNeighbourAddress,
   vipHostsByPriority,
-  isInOtherSite,
   networkSiteOf,
   networkZoneOf,
   sitesOfVip,
@@ -184,4 +183,18 @@ function vipHostsInOtherZones(holders: readonly Holder[], vip: string): readonly
   return holders.filter(
     ({ usual }) => !usual.declared && !near.some((each) => each.usual.cidr === usual.cidr),
   );
+}
+
+/** Whether `host` is in a site that has none of `others`. False if there are no others. */
+export function isInOtherSite(index: TopologyIndex, host: Host, others: readonly Host[]): boolean {
+  const site = networkSiteOf(index, host);
+  const isElsewhere = (other: Host): boolean =>
+    ![site, undefined].includes(networkSiteOf(index, other));
+  return site !== undefined && others.length > 0 && others.every(isElsewhere);
+}
+
+/** Whether two hosts are known to be on different segments. */
+function areOnDifferentSegments(index: TopologyIndex, one: Host, other: Host): boolean {
+  const [a, b] = [segmentAt(index, one.failureDomain), segmentAt(index, other.failureDomain)];
+  return a !== undefined && b !== undefined && a !== b;
 }

@@ -1,6 +1,5 @@
-import { hasAddressPerZone } from './environment.ts';
 import { hasDevices, type EndpointWith } from './schema/endpoint-traits.ts';
-import type { CloudLoadBalancer, Endpoint } from './topology.ts';
+import type { Endpoint } from './topology.ts';
 
 /**
  * A load balancer that runs outside the design's hosts: the cloud provider's, or the company's own.
@@ -31,18 +30,6 @@ export function mapEndpointLocations<T extends Endpoint>(
     return moved === undefined ? device : { ...device, failureDomain: moved };
   });
   return { ...endpoint, devices };
-}
-
-/**
- * The zones to which a cloud's load balancer is limited in sending requests. Empty if it reaches all,
- * wherever it runs. With an address in each zone, it uses only targets in its own zones.
- */
-export function zonesReachedBy({
-  provider,
-  crossZone,
-  zones,
-}: CloudLoadBalancer): readonly string[] {
-  return hasAddressPerZone(provider) || crossZone === false ? zones : [];
 }
 
 /**

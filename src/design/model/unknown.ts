@@ -1,5 +1,4 @@
 import { withoutExampleAddresses } from './examples.ts';
-import { installerOf, isDistribution } from './installer.ts';
 import { localizedTexts } from './message.ts';
 import { memoizeWeak } from './memoize.ts';
 import type { ElementCollection, Topology } from './topology.ts';
@@ -265,19 +264,3 @@ export function isImportedDesign(topology: Topology): boolean {
 
 /** The value of `checks.datastore` for the answer “In an SQL database”. */
 export const sqlDatastore = 'SQL';
-
-/**
- * Whether the cluster's settings answer the `etcd-placement` fact: it has another datastore, or its
- * installer stacks etcd as assumed. For an imported design the installer must support nothing else,
- * since a running k3s can have another datastore. A host without a role may be that database.
- */
-export function isDecidedByInstaller(topology: Topology, { fact }: UnknownFact): boolean {
-  const { cluster, checks, components, etcdClusters, hosts } = topology;
-  if (fact !== 'etcd-placement') return false;
-  if (etcdClusters[0]?.placement !== 'stacked') return checks.datastore === sqlDatastore;
-  const { hasOnlyStackedEtcd, canUseSql } = installerOf(cluster);
-  if (isImportedDesign(topology)) return hasOnlyStackedEtcd === true;
-  const used = new Set(components.map(({ host }) => host));
-  const mayHaveDatabase = canUseSql === true && hosts.some(({ id }) => !used.has(id));
-  return isDistribution(cluster.installer) && !mayHaveDatabase;
-}

@@ -6,8 +6,9 @@ import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
 import { renderMessage } from '../model/message.ts';
 import { templates } from '../model/templates/registry.ts';
 import { readEncodedTopology } from './read-encoded-topology.ts';
-import { carriedPrefix, encodeTopology } from './encoded-topology.ts';
+import { encodeTopology } from './encoded-topology.ts';
 import { writeDocument } from './write-document.ts';
+import { carriedPrefix } from './carried-word.ts';
 
 function errorText(text: string): string {
   const result = readEncodedTopology(text, 'The link');

@@ -1,11 +1,8 @@
 import { base64urlnopad } from '@scure/base';
-import { deflateSync, strFromU8, strToU8 } from 'fflate';
+import { deflateSync, strToU8 } from 'fflate';
 import type { Topology } from '../model/topology.ts';
-import { inflateUpTo } from './inflate-up-to.ts';
 import { writeDocument } from './write-document.ts';
-
-/** Prefix of an encoded design. The number is the version of this encoding, not of the document. */
-export const carriedPrefix = 'quorate1:';
+import { carriedPrefix } from './carried-word.ts';
 
 /**
  * Encodes a whole design as one word: {@link carriedPrefix}, then the canonical document, deflated
@@ -19,22 +16,4 @@ export function encodeTopology(topology: Topology): string {
     carriedPrefix +
     base64urlnopad.encode(deflateSync(strToU8(JSON.stringify(document)), { level: 9 }))
   );
-}
-
-/**
- * Decodes the output of `encodeTopology`, given without its {@link carriedPrefix}. Stops as soon as
- * the text is longer than `most` bytes, so a decompression bomb costs little. Never throws.
- */
-export function inflateBase64Url(
-  word: string,
-  most: number,
-): { readonly text: string } | 'damaged' | 'too-large' {
-  let packed: Uint8Array;
-  try {
-    packed = base64urlnopad.decode(word);
-  } catch {
-    return 'damaged';
-  }
-  const unpacked = inflateUpTo(packed, most);
-  return typeof unpacked === 'string' ? unpacked : { text: strFromU8(unpacked) };
 }

@@ -5,9 +5,9 @@ import {
   type Message,
   type MessageValue,
 } from '../model/message.ts';
-import { carriedPrefix, inflateBase64Url } from './encoded-topology.ts';
 import { maxDocumentLength } from './decode-text.ts';
 import { readDocument, type ReadResult } from './read-document.ts';
+import { carriedPrefix, inflateBase64Url } from './carried-word.ts';
 
 /** The prefix of an encoded design in any version of the encoding. */
 const anyVersion = /^quorate(\d+):/;

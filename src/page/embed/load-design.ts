@@ -1,9 +1,9 @@
 import { message, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { parseStoredDesign } from '../../design/persistence/own-text.ts';
-import { carriedPrefix, inflateBase64Url } from '../../design/persistence/encoded-topology.ts';
 import { encodedDesignInLink } from '../../design/share/design-in-link.ts';
 import { texts } from './texts.ts';
+import { carriedPrefix, inflateBase64Url } from '../../design/persistence/carried-word.ts';
 
 export type Loaded =
   | { readonly ok: true; readonly topology: Topology }

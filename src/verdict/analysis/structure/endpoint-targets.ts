@@ -4,7 +4,6 @@ import {
   vipMembers,
   type TopologyIndex,
 } from '../../../design/graph/topology-index.ts';
-import { zonesReachedBy } from '../../../design/model/outside-balancer.ts';
 import { devicesOf } from '../../../design/model/devices.ts';
 import { canExternalLbCheckReadyz } from '../../../design/model/installer.ts';
 import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
@@ -40,6 +39,7 @@ import {
 } from './structure.ts';
 import { zoneOrRegionId, type UnitTable } from './units.ts';
 import { dnsChecksReadyz } from '../../../design/model/dns-settings.ts';
+import { hasAddressPerZone } from '../../../design/model/environment.ts';
 
 /** Indices of components, proxies on nodes, and links in the plan. */
 export interface Positions {
@@ -327,4 +327,12 @@ function targetZoneUnits(
 
 function withoutDuplicates<T>(items: readonly T[]): T[] {
   return [...new Set(items)];
+}
+
+/**
+ * The zones to which a cloud's load balancer is limited in sending requests. Empty if it reaches all,
+ * wherever it runs. With an address in each zone, it uses only targets in its own zones.
+ */
+function zonesReachedBy({ provider, crossZone, zones }: CloudLoadBalancer): readonly string[] {
+  return hasAddressPerZone(provider) || crossZone === false ? zones : [];
 }
