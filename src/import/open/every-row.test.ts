@@ -110,6 +110,18 @@ it.each([
   }
 });
 
+it.each([
+  ['api,VIP,10.0.0.9', '10.0.0.9', 1],
+  ['API VIP: 10.0.0.9', '10.0.0.9', 1],
+  ['ingress,VIP,10.0.0.9', '10.0.0.7', 0],
+])('reads a single F5 without a location next to %j', async (row, address, devices) => {
+  const list = `name,role,ip\ncp-1,master,10.0.0.1\nf5-a,F5,10.0.0.7\n${row}`;
+  for (const design of await openAndPaste(list)) {
+    expect(design.endpoints[0]).toMatchObject({ kind: 'external-lb', address });
+    expect(devicesIn(design).size).toBe(devices);
+  }
+});
+
 it('does not take the VIP of the ingress for that of the API', async () => {
   const rows = 'lb-1,lb,10.0.0.5,Leeds\ningress-vip,VIP,10.0.0.9,\napi-vip,VIP,10.0.0.10,';
   for (const { endpoints } of await openAndPaste(masters + rows))

@@ -32,12 +32,15 @@ export function externalBalancerInRows(all: readonly Cells[]): ListedBalancer | 
     ? rowsWithRole('vip')
     : [];
   const boxes = own.filter(({ name, role }) => name && !/vip|virtual/i.test(`${name} ${role}`));
+  // If the list has another address for the API, a row's own address is that of a device.
+  const hasOtherVip = ({ address }: Cells): boolean =>
+    vips.some((vip) => vip.address !== address && !/ingress/i.test(`${vip.name} ${vip.role}`));
   const devices = boxes.filter(
     (row) =>
       placeFields.some((field) => locationInCell(field, row[field]) !== '') ||
       // Quorate exports `external-lb` as the role of a whole load balancer, so that row is not a
       // device.
-      (boxes.length > 1 && row.role !== 'external-lb'),
+      ((boxes.length > 1 || hasOtherVip(row)) && row.role !== 'external-lb'),
   );
   const front = [...own, ...vips].find((row) => !devices.includes(row));
   const naming = front === undefined ? devices : [front];
