@@ -54,3 +54,17 @@ it('keeps both fields of a stored design through other edits', () => {
     runCommands(stored, { type: 'rename', id: stored.endpoints[0]!.id, name: 'nlb' }),
   ).toMatchObject({ cluster: { environment: 'on-premises' }, endpoints: [{ provider: 'aws' }] });
 });
+
+it('does not believe that the load balancer of another cloud spans the same zones', () => {
+  const zones = ['zone-a', 'zone-b', 'zone-c'];
+  const aws = topology()
+    .cluster({ environment: 'aws' })
+    .zones(3)
+    .stacked(3)
+    .cloudLoadBalancer('aws', { zones })
+    .build();
+  const onEndpoint = { ...setProvider('other'), id: aws.endpoints[0]!.id };
+  for (const edit of [setEnvironment('other'), onEndpoint])
+    expect(runCommands(aws, edit).endpoints).toMatchObject([{ provider: 'other', zones: [] }]);
+  expect(runCommands(aws, setEnvironment('gcp')).endpoints).toMatchObject([{ zones }]);
+});

@@ -3,6 +3,7 @@ import { hairpinWorkaroundFor } from '../model/outside-balancer.ts';
 import type { CloudLoadBalancer, Topology } from '../model/topology.ts';
 import { isImportedDesign } from '../model/unknown.ts';
 import type { Command } from './command.ts';
+import { replaceElement } from './edit.ts';
 
 /**
  * Copies a changed `cluster.environment` to the `provider` of each cloud load balancer, and a
@@ -13,6 +14,10 @@ export function syncCloudProvider(before: Topology, after: Topology, { type }: C
   // Skip a batch, because this function already ran for each of its commands. A restored version
   // must stay as it was saved.
   if (type === 'batch' || type === 'restore-version') return after;
+  return withoutInheritedZones(before, withOneCloud(before, after));
+}
+
+function withOneCloud(before: Topology, after: Topology): Topology {
   const { environment } = after.cluster;
   const balancers = cloudBalancersOf(after);
   if (balancers.length === 0) return after;
@@ -25,6 +30,19 @@ export function syncCloudProvider(before: Topology, after: Topology, { type }: C
   // Keep the environment unless all cloud load balancers now have the same provider.
   if (stated === undefined || balancers.some(({ provider }) => provider !== stated)) return after;
   return { ...after, cluster: { ...after.cluster, environment: stated } };
+}
+
+/**
+ * Clears the `zones` of a load balancer that moved to “Another cloud”, so that the verdict asks for
+ * them. The load balancers of small clouds often run in one zone.
+ */
+function withoutInheritedZones(before: Topology, after: Topology): Topology {
+  return cloudBalancersOf(before).reduce((design, { id, provider, zones }) => {
+    const now = cloudBalancersOf(design).find((each) => each.id === id);
+    return provider !== 'other' && now?.provider === 'other' && zones.length > 1
+      ? replaceElement(design, 'endpoints', id, () => ({ ...now, zones: [] }))
+      : design;
+  }, after);
 }
 
 function cloudBalancersOf({ endpoints }: Topology): readonly CloudLoadBalancer[] {
