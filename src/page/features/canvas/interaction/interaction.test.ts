@@ -207,3 +207,13 @@ describe('shapes that are dragged together', () => {
     expect(hintForMoves(index, moved)).toBeUndefined();
   });
 });
+
+it('keeps an etcd member in its zone when it is dragged from its master to the open canvas', () => {
+  const { id, host } = index.etcdMembers[0]!;
+  const spot = shapeDropSpot(index, layout, id, emptyCanvas);
+  const command = moveCommand(index, layout, [{ id, spot, corner: emptyCanvas }]);
+  const after = indexTopology(applyOrThrow(document, command));
+  const own = after.hosts.get(after.components.get(id)!.host)!;
+  expect(own.id).not.toBe(host);
+  expect(own.failureDomain).toBe('zone-a');
+});

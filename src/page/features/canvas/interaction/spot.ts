@@ -87,9 +87,14 @@ export function shapeDropSpot(
   if (index.endpoints.has(id)) return {};
   const host = index.components.has(id) ? hostAt(layout, point, moving) : undefined;
   const domain = domainAtPoint(layout, point, moving);
-  return index.domains.has(id)
-    ? { domain: parentAfterDrag(index, layout, id, domain, point) }
-    : { host, domain };
+  if (index.domains.has(id)) return { domain: parentAfterDrag(index, layout, id, domain, point) };
+  // A component that leaves a shared host keeps its location, whose frame has little room for a drop.
+  const from = index.components.get(id)?.host ?? '';
+  const isSplitOff = host === undefined && (index.componentsOnHost.get(from)?.length ?? 0) > 1;
+  return {
+    host,
+    domain: domain ?? (isSplitOff ? index.hosts.get(from)?.failureDomain : undefined),
+  };
 }
 
 export function toDropPlace({ host, domain }: DropSpot): DropPlace {
