@@ -86,7 +86,7 @@ it('brings back reinstalled hosts, and masters only after asking and with a quor
   expect(filesOnAllHosts(hosts)).toEqual(files);
 });
 
-it('leaves an external etcd with data alone, also if no master is left', () => {
+it('leaves an external etcd with data alone, also if no working master is left', () => {
   const hosts = installedHosts(shopDesign(1, 0, true));
   expect(
     expectExitStatus(1, hosts.setup(['--undo', setupStepNumber(hosts, 'External')], named)),

@@ -5,6 +5,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
+import { captionOf } from '../../picture/files/drawn/caption.ts';
 import { withAddressesByName } from '../../testing/planned.ts';
 import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
@@ -53,6 +54,14 @@ describe('an SQL database instead of etcd', () => {
     expect(isUnknown(k3s, 'etcd-placement')).toBe(true);
     expect(isUnknown(edited(k3s, { remove: ['pg'] }), 'etcd-placement')).toBe(false);
     expect(() => edited(listed, { apply: ['etcd-placement:sql'] })).toThrow(/etcd-placement:sql/);
+  });
+
+  it('is an answer before an installer is chosen, and then chooses it', () => {
+    expect(edited(listed, { apply: ['etcd-placement:k3s-sql'] })).toEqual(sql);
+  });
+
+  it('has its sentence in the picture', () => {
+    expect(captionOf(indexTopology(sql), { language: 'en' }).verdict).toMatch(/^No verdict/);
   });
 
   it('gives no verdict, and says nothing about an etcd', () => {

@@ -10,6 +10,7 @@ it.each([
   ['one network in zone-a, zone-b; no cloud', pair().oneSegment()],
   ['no cloud', pair()],
   ['no cloud', pair(1)],
+  ['assumed redundant', masters(1).externalLoadBalancer([])],
   [
     'one network in 5 locations; no cloud',
     topology().zones(5).stacked(5).kubeVip('10.0.0.100').oneSegment(),

@@ -28,6 +28,7 @@ export function endpointPremise(drawn: TopologyIndex, endpoint: Endpoint): Messa
   const index = indexWithoutAssumptions(withoutDeviceCards(drawn));
   if (endpoint.kind === 'cloud-lb') return cloudBalancerPremise(index, endpoint);
   if (hasDevices(endpoint)) {
+    if (endpoint.devices.length === 0) return message(pictureTexts.assumedRedundant);
     const sites = endpoint.devices.flatMap(
       (each) => enclosingSiteOf(index, each.failureDomain) ?? [],
     );

@@ -21,7 +21,8 @@ it('does not blame a front for a lost quorum', () => {
     pair: 'green',
     kubeVip: 'green',
     dns: 'green',
-    cloud: 'green',
+    // The cloud has no name yet, so the zones of its load balancer are an open question.
+    cloud: 'amber',
     nodeProxy: 'amber',
     direct: 'red',
   });

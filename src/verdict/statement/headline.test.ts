@@ -151,7 +151,7 @@ it.each([
   expect(sentenceOf(design.build())).toBe(expected);
 });
 
-it('does not say that no master is left if the endpoint only misses the others', () => {
+it('does not say that no working master is left if the endpoint only misses the others', () => {
   const design = topology()
     .stacked(3)
     .with(({ endpoints, links, cluster }) => {

@@ -60,7 +60,7 @@ export function layoutWithEmptyRows(
 }
 
 function emptyLayers(index: TopologyIndex): readonly EmptyRow['kind'][] {
-  const { hosts, endpoints, failureDomains, layout } = index.topology;
+  const { hosts, endpoints, failureDomains, layout, checks } = index.topology;
   // No placeholder rows if the design is empty or every shape has a manual position.
   const shapes = [...endpoints, ...failureDomains, ...hosts];
   if (shapes.every(({ id }) => Object.hasOwn(layout, id))) return [];
@@ -72,7 +72,7 @@ function emptyLayers(index: TopologyIndex): readonly EmptyRow['kind'][] {
   return [
     ...(lacksFront ? (['load-balancer'] as const) : []),
     ...(index.controlPlanes.length === 0 ? (['control-plane'] as const) : []),
-    ...(index.etcdMembers.length === 0 ? (['etcd'] as const) : []),
+    ...(index.etcdMembers.length === 0 && !checks.datastore ? (['etcd'] as const) : []),
   ];
 }
 

@@ -12,7 +12,8 @@ export const rule = ruleOnCloudBalancer({
     oneZone: '“{endpoint}” has nodes only in {zone}, but the masters are in {zones}.',
   },
   why: 'If the load balancer’s zone fails, the API fails too, whatever the masters in other zones do. Providers also promise less: AWS 99.9% in one zone, 99.99% in several.',
-  remedy: 'Extend the load balancer to every zone that has a master.',
+  remedy:
+    'Extend the load balancer to every zone that has a master. If your provider cannot do that, use a DNS name for the masters instead.',
   weakPoint: 'setting',
   references: ['AWS, Elastic Load Balancing Service Level Agreement, 25 July 2022'],
   needs: { zone: onlyZoneOf },
