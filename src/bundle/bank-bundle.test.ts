@@ -98,7 +98,7 @@ it('has the same runner as any other design', () => {
     const bundle = buildBundle(each, { language: 'en' });
     return bundle.files
       .filter(({ path }) => path.startsWith('runner/'))
-      .map(({ content }) => content.replace(bundle.hash, ''));
+      .map(({ content }) => content);
   });
   expect(own).not.toEqual([]);
   expect(own).toEqual(usual);

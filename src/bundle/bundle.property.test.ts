@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { toolVersion } from '../design/model/version.ts';
 import { parseAllDocuments } from 'yaml';
 import { arbitraryBrokenTopology } from '../testing/arbitrary-broken-topology.ts';
 import { arbitraryTopology } from '../testing/arbitrary-topology.ts';
@@ -195,9 +196,7 @@ describe('a bundle of any topology', () => {
             (syntax === 'json' ||
               path.endsWith('.csv') ||
               head.includes(
-                path.endsWith('/install-functions.sh')
-                  ? 'Made by Quorate'
-                  : `from topology ${bundle.hash}.`,
+                `Made by Quorate ${toolVersion}${path === 'README.md' ? ` from topology ${bundle.hash}` : ''}.`,
               ))
           );
         });

@@ -85,13 +85,13 @@ const documents = /\.md$|^(?:docs|checks)\/|^(?:topology\.json|inventory\.txt|to
 
 /** Returns the files and README commands that install something, and the README's lines on ignored settings. */
 function exportOf(design: Topology) {
-  const { files, hash } = buildBundle(design, { language: 'en', hasExtras: false });
+  const { files } = buildBundle(design, { language: 'en', hasExtras: false });
   const readme = files.find(({ path }) => path === 'README.md')?.content ?? '';
   const installed = files.filter(
     ({ path, content }) => !documents.test(path) && !content.includes('checksums of the design'),
   );
   return {
-    installed: JSON.stringify([installed, readme.match(/```sh[^`]+/g)]).replaceAll(hash, ''),
+    installed: JSON.stringify([installed, readme.match(/```sh[^`]+/g)]),
     ignored: (readme.match(/(?:ignore|always turns on) th.*/g) ?? []).join().toLowerCase(),
   };
 }

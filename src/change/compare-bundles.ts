@@ -20,7 +20,7 @@ export interface FileDiff {
 
 /**
  * Every file that differs between two bundles: the hosts' first, each group by path. The first line
- * of every file has the hash of the design, which changes with every edit and does not count.
+ * of the README has the hash of the design, which changes with every edit and does not count.
  */
 export function diffBundles(before: BundleState, after: BundleState): FileDiff[] {
   const old = new Map(before.files.map((file) => [file.path, file]));

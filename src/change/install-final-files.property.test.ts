@@ -108,19 +108,17 @@ const changes: readonly (readonly [Edit, (design: Topology) => PlanStepKind[]])[
 ];
 
 /**
- * Returns the hosts whose files differ between the two bundles, ignoring the design hash and the
- * cluster marker.
+ * Returns the hosts whose files differ between the two bundles, ignoring the cluster marker.
  */
 function hostsWithChangedFiles(a: Topology, b: Topology): string[] {
   const [old, wanted] = [a, b].map((design) => {
-    const { files, hash } = buildBundle(design, { language: 'en' });
+    const { files } = buildBundle(design, { language: 'en' });
     return design.hosts.map(({ name }) =>
       files
         .filter(({ path }) => path.startsWith(`hosts/${name}/`))
         .map(
           ({ path, content }) =>
-            path +
-            content.replaceAll(hash, '').replace(`\nmark=${design.cluster.clusterName}\n`, ''),
+            path + content.replace(`\nmark=${design.cluster.clusterName}\n`, ''),
         )
         .join(),
     );

@@ -16,8 +16,8 @@ import { passwordFunctions } from './vrrp-password.ts';
 export const installFunctionsName = 'install-functions.sh';
 
 /**
- * The shell functions that every install.sh calls. The header has no design hash, so the file is
- * the same in all bundles and needs only one review.
+ * The shell functions that every install.sh calls. The file is the same in all bundles, so it
+ * needs only one review.
  */
 export const installFunctions = hostScript(
   [
