@@ -63,7 +63,8 @@ function describeLabCoverage(index: TopologyIndex, site: Site) {
     .map(({ name }) => name);
   const releases = [...new Set(current.map(({ release }) => release))];
   return [
-    message(texts.installed, { system: playedSystem, releases }),
+    message(texts.limit, { system: playedSystem }),
+    message(texts.installed, { releases }),
     ...(never.length === 0 ? [] : [message(texts.never, { parts: never })]),
     ...(earlier.length === 0 ? [] : [message(texts.earlier, { parts: earlier })]),
     texts.systems,
@@ -96,12 +97,13 @@ const traitNames: Readonly<Record<InstallationTrait, string | Localized>> = {
 
 const texts = localizedTexts({
   title: 'How this was tested',
-  installed:
-    '`setup.sh` has installed whole clusters in a lab, on {system} with Kubernetes {releases}. The lab builds its own packages and images.',
+  limit:
+    '`setup.sh` has finished only in a lab, on {system} with cgroup v1. On stock Debian 13 with cgroup v2, it has passed steps 0 to 3, in emulation and with longer time limits, but has never finished. No run has used the real packages and images of Kubernetes, so try it on test hosts first.',
+  installed: 'In the lab, it has installed whole clusters with Kubernetes {releases}.',
   never: 'It has never run with these parts of this design: {parts}.',
   earlier: 'Only an earlier version of it has run with these parts: {parts}.',
   systems:
-    'It has never run on Ubuntu, RHEL or another system, with SELinux or cgroup v2, or with real disks and switches. Try it on test hosts first.',
+    'It has never run on Ubuntu, RHEL or another system, with SELinux, or with real disks and switches.',
   programs:
     'Single programs have run with files like these, and their failures were compared with the verdict: {programs}.',
 });
