@@ -28,6 +28,7 @@ for folder in /var/lib/etcd /var/backups /mnt; do mount -t tmpfs tmpfs $folder; 
 program() { printf '#!/bin/sh\\nfor last; do :; done\\n%s\\n' "$2" >/run/bin/$1; chmod +x /run/bin/$1; }
 program ssh 'echo "$*" >>/run/commands; exec sh -c "$last"'
 program uname 'echo master-1'
+program systemctl 'case $1 in is-failed) [ -e /run/failed ] ;; start) rm /run/failed ;; esac'
 program crictl '[ "$1" = ps ] || etcdctl --endpoints http://127.0.0.1:2379 snapshot save "$last" >&2'
 export PATH=/run/bin:$PATH
 soon() { for _ in $(seq 300); do if "$@" >/run/tried 2>&1; then return; fi; sleep 0.5; done; cat /run/tried >&2; return 1; }
@@ -95,7 +96,7 @@ restore /run/nas/${ownFolder}`,
       'changed target: fails',
       'daily: passes',
       'unmounted: fails',
-      '3 local, 2 copied',
+      '3 local, 3 copied',
       'hello',
     ]);
   });
@@ -114,17 +115,22 @@ cat /etc/etcd/backup-*`,
 });
 
 describeWith([...needs, 'rclone', 'sftp'], 'the copy of snapshots over ssh', () => {
-  it('logs in with the key from the input', async () => {
+  it.each([
+    ['ops@127.0.0.1:etcd', 22],
+    ['sftp://ops@127.0.0.1:2222/etcd', 2222],
+  ])('logs in with the key from the input: %s', async (target, port) => {
     const { lines } = await onMaster(
-      'ops@127.0.0.1:etcd',
+      target,
       `
 for key in host right wrong; do ssh-keygen -q -t ed25519 -N '' -f /run/$key; done
 program sftp 'exec ${programPath('sftp')} -F /dev/null -o UserKnownHostsFile=/run/known "$@"'
 mkdir -p /run/nas/etcd
-rclone serve sftp /run/nas --config /dev/null --addr 127.0.0.1:22 --key /run/host --authorized-keys /run/right.pub >&2 &
+rclone serve sftp /run/nas --config /dev/null --addr 127.0.0.1:${port} --key /run/host --authorized-keys /run/right.pub >&2 &
 server=$!
-soon sh -c 'ss -Hltn | grep 127.0.0.1:22'
+soon sh -c 'ss -Hltn | grep 127.0.0.1:${port}'
 for key in wrong right; do cp /run/$key private/credentials; report "$key key" install; done
+cp /run/wrong private/credentials
+report 'wrong second key' install
 report daily backup
 kill -9 $server
 report 'no server' backup
@@ -134,6 +140,7 @@ restore /run/nas/etcd/${ownFolder}`,
     expect(lines).toEqual([
       'wrong key: fails',
       'right key: passes',
+      'wrong second key: fails',
       'daily: passes',
       'no server: fails',
       '3 local, 2 copied',
@@ -150,12 +157,17 @@ describeWith([...needs, 'rclone', 'weed'], 'the copy of snapshots to S3', () => 
       credentials: [{ accessKey: 'tester', secretKey: secret }],
       actions: ['Admin', 'Read', 'List', 'Write'],
     };
+    const writer = {
+      name: 'writer',
+      credentials: [{ accessKey: 'writer', secretKey: secret }],
+      actions: ['Write'],
+    };
     const { lines, stderr } = await onMaster(
       's3://backup/prod',
       `
 export AWS_EC2_METADATA_DISABLED=true
 unset AWS_CA_BUNDLE
-echo '${JSON.stringify({ identities: [user] })}' >/run/users.json
+echo '${JSON.stringify({ identities: [user, writer] })}' >/run/users.json
 mkdir /run/weed
 ${programPath('weed')} -logtostderr server -dir=/run/weed -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=false \\
   -master.volumeSizeLimitMB=8 -volume.max=30 -filer.localSocket=/run/filer.sock -s3.localSocket=/run/s3.sock \\
@@ -166,7 +178,7 @@ s3() {
 }
 soon sh -c 'ss -Hltn | grep 127.0.0.1:8333'
 soon s3 copyto README.md :s3:backup/prod/${ownFolder}/etcd-1999.db
-give() { printf '%s\\r\\n' 'endpoint = http://127.0.0.1:8333' 'access_key_id=tester' "$1" >private/credentials; install; }
+give() { printf '%s\\r\\n' 'endpoint = http://127.0.0.1:8333' "access_key_id=\${2:-tester}" "$1" >private/credentials; install; }
 report 'no key' give ${secret}
 report 'wrong key' give 'secret_access_key = ${secret}x'
 report 'right key' give 'secret_access_key = ${secret}'
@@ -176,6 +188,13 @@ sh tools/collect.sh >&2 || :
 grep -rlF ${secret} /etc/etcd /run/commands running
 sed -i s/tester/revoked/ /etc/etcd/backup-credentials
 report revoked backup
+touch /run/failed
+echo ': edited' >>/etc/etcd/backup-copy
+report 'new key that only writes' give 'secret_access_key = ${secret}' writer
+report 'unit has recovered' test ! -e /run/failed
+report daily backup
+tail -n 1 /etc/etcd/backup-copy
+echo /etc/etcd/backup-*
 s3 copy :s3:backup/prod/${ownFolder} /run/fetched
 count /run/fetched
 restore /run/fetched`,
@@ -188,7 +207,12 @@ restore /run/fetched`,
       'root 600',
       '/etc/etcd/backup-credentials',
       'revoked: fails',
-      '3 local, 3 copied',
+      'new key that only writes: passes',
+      'unit has recovered: passes',
+      'daily: passes',
+      ': edited',
+      '/etc/etcd/backup-copy /etc/etcd/backup-credentials',
+      '4 local, 5 copied',
       'hello',
     ]);
     expect(stderr).not.toContain(secret);

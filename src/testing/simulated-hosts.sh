@@ -179,7 +179,8 @@ case $self in
         ;;
     systemctl)
         case $* in
-            'start etcd-backup.service') { has member || has stacked; } && note backup && { ! has backup || : >"$here/var/backups/etcd/etcd-1.db"; } ;;
+            'show -p Result etcd-backup.service') has backup-fails && echo Result=exit-code || echo Result=success ;;
+            'start etcd-backup.service') ! has backup-fails && { has member || has stacked; } && note backup && { ! has backup || : >"$here/var/backups/etcd/etcd-1.db"; } ;;
             'disable --now keepalived') rm -f "$here/vip" ;;
             'disable --now haproxy' | 'disable --now nginx') rm -f "$here/balancer" "$here/proc/net/tcp" ;;
             'disable --now etcd-backup.timer') rm -f "$here/timer" ;;

@@ -9,7 +9,8 @@ import {
 import { canonicalIp } from '../../design/model/ip.ts';
 import { inLanguage, message, type Localized } from '../../design/model/message.ts';
 import type { EtcdCluster, FailureDomain, VipEndpoint } from '../../design/model/topology.ts';
-import type { ExportContext, Exporter, Note } from '../exporter.ts';
+import { backupHostsByCluster } from '../etcd/backup-copy.ts';
+import type { BundleFile, ExportContext, Exporter, Note } from '../exporter.ts';
 import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import { chapters } from '../runbook/chapters.ts';
 import { clusterEtcd } from '../kubernetes/etcd-access.ts';
@@ -48,6 +49,8 @@ const sources = {
     'VIPs: keepalived_vrrp_state from mehdy/keepalived-exporter (2 is MASTER). Without it, these alerts never fire.',
   'quorate-api':
     'API: probe_success from the blackbox exporter for https://ENDPOINT/readyz. Without it, this alert never fires.',
+  'quorate-backups':
+    'Backups: node_systemd_unit_state from node_exporter with --collector.systemd on each etcd host. Without it, this alert never fires.',
 } as const;
 
 /**
@@ -59,7 +62,7 @@ const sources = {
 export const prometheusExporter: Exporter = {
   id: 'prometheus',
   title: { en: 'Prometheus alert rules' },
-  export: (context) => {
+  export: (context, written) => {
     const { index } = context;
     const alerts: Readonly<Record<keyof typeof sources, readonly Alert[]>> = {
       'quorate-etcd': [...index.clusters.values()].flatMap((each) => etcdAlerts(context, each)),
@@ -70,6 +73,7 @@ export const prometheusExporter: Exporter = {
         each.kind === 'vip' ? vipAlerts(context, each) : [],
       ),
       'quorate-api': apiAlerts(context),
+      'quorate-backups': backupAlerts(context, written),
     };
     const groups = Object.entries(alerts).filter(([, rules]) => rules.length > 0);
     if (groups.length === 0) return { files: [], notes: missingAlertNotes(context) };
@@ -280,6 +284,29 @@ function apiAlerts(context: ExportContext): Alert[] {
       summary: 'The Kubernetes API does not answer at its endpoint',
       description: 'A probe of {{ $labels.instance }} fails.',
       ...runbookLink(context, chapters.apiDown),
+    },
+  ];
+}
+
+function backupAlerts(context: ExportContext, written: readonly BundleFile[]): Alert[] {
+  const members = instanceMatcher(
+    backupHostsByCluster(context, written).flatMap(({ cluster, hosts }) =>
+      voterHosts(context, cluster).length === 0 ? [] : hosts,
+    ),
+  );
+  if (members === undefined) return [];
+  return [
+    {
+      alert: 'QuorateEtcdBackupFailed',
+      // Also matches `activating`, which is the state of a backup that hangs.
+      expr: `max by (instance) (node_systemd_unit_state{name="etcd-backup.service",state=~"failed|activating",${members}}) == 1`,
+      for: '30m',
+      severity: 'warning',
+      labels: {},
+      summary: 'The last etcd backup has failed or hangs',
+      description:
+        '{{ $labels.instance }} has not saved or copied its snapshot. On that host, journalctl -u etcd-backup shows why.',
+      ...runbookLink(context, chapters.backup),
     },
   ];
 }

@@ -8,9 +8,9 @@ import type { BundleFile, ExportContext } from '../exporter.ts';
 const texts = localizedTexts({
   daily: 'Every day, a timer saves a snapshot to `/var/backups/etcd` on each member’s host.',
   install:
-    'Snapshots stay on {hosts} until you install the script that copies them to {target}. Run this in the bundle’s folder, also after you add or reinstall a member: {command}',
+    'Snapshots stay on {hosts} until you install the script that copies them to {target}. Run this in the bundle’s folder, also with new credentials and after you add or reinstall a member: {command}',
   write:
-    'Snapshots stay on {hosts} until you write the executable script `/etc/etcd/backup-copy` there, which gets a snapshot as `$1`. The bundle brings that script if the backup target is a mounted folder, `user@host:path` or `s3://bucket/path`.',
+    'Snapshots stay on {hosts} until you write the executable script `/etc/etcd/backup-copy` there, which gets a snapshot as `$1`. The bundle brings that script if the backup target is a mounted folder, `user@host:path` or `s3://bucket/path`. For an NFS share, mount it and name its folder.',
   target:
     'Backup target of “{cluster}” in the design: {target}. The script must copy the snapshots there.',
   folder: 'First mount that folder on each of these hosts.',

@@ -6,6 +6,7 @@ import { localizedTexts } from '../../design/model/message.ts';
  */
 export const chapters = localizedTexts({
   externalEtcd: 'External etcd',
+  backup: 'Backup',
   restore: 'Rehearse the restore',
   apiDown: 'The API does not respond',
   quorumLost: 'etcd has lost its quorum',

@@ -10,17 +10,21 @@ import {
 } from '../procedures/restart.ts';
 import { waitForAllNodesReady } from '../shell/nodes.ts';
 import { onHost, waitForLocalApi, runOnHosts, onAll } from '../shell/remote.ts';
-import { stepCommands, stepText, stepReminder } from '../shell/step.ts';
+import { failureHint, stepCommands, stepText, stepReminder } from '../shell/step.ts';
 import { backupNotes } from './backup-notes.ts';
+import { chapters } from './chapters.ts';
 import { hasInstallScript, type MakeStep } from './step.ts';
 
 export const backupStep: MakeStep = (context, written) => {
   const hosts = context.site.hosts.filter((at) => hostFilesByPath(at, written).has(timerPath));
   if (hosts.length === 0) return undefined;
   return {
-    title: { en: 'Backup' },
+    title: chapters.backup,
     run: [
       ...backupNotes(context, written).map(({ text, data }) => stepReminder(text, data)),
+      failureHint({
+        en: 'If a backup has failed, `journalctl -u etcd-backup` on its host shows why.',
+      }),
       stepCommands(
         runOnHosts(
           hosts,
@@ -29,9 +33,15 @@ export const backupStep: MakeStep = (context, written) => {
       ),
     ],
     check: [
-      stepText({ en: 'Each host has a snapshot, and its timer runs.' }),
+      stepText({
+        en: 'Each host has a snapshot, its timer runs, and its last backup has not failed.',
+      }),
       stepCommands(
         onAll(hosts, 'ls -l /var/backups/etcd/etcd-*.db && systemctl is-active etcd-backup.timer'),
+        onAll(
+          hosts,
+          'result=$(systemctl show -p Result etcd-backup.service) && echo "etcd-backup.service: $result" && [ "$result" = Result=success ]',
+        ),
       ),
     ],
     undo: [

@@ -38,6 +38,12 @@ it('changes nothing in a second run, keeps secrets from git, and ends with a lin
   expect(String(added).match(/'(?:setup\.sh|kubeconfig|private)/g)).toEqual(["'setup.sh"]);
 });
 
+it('notices a failed backup, although older snapshots exist', () => {
+  const hosts = installedHosts(shopDesign(2, 1));
+  hosts.happen('master-2/backup-fails');
+  expect(expectExitStatus(1, hosts.setup())).toContain('journalctl -u etcd-backup');
+});
+
 it('names a wrong address, and installs a design that was corrected halfway', () => {
   const hosts = hostsWithHarmCheck(shopDesign(1, 0));
   hosts.happen('lb-2/off');
