@@ -30,6 +30,7 @@ function designWithZones(...names: string[]): Topology {
 }
 const named = designWithZones('fra', 'muc', 'ber');
 const unnamed = designWithZones('zone-a', 'zone-b', 'zone-c');
+const chinese = designWithZones('亦庄', '通州', 'ber');
 const inCloud: Topology = { ...named, cluster: { ...named.cluster, environment: 'aws' } };
 
 function runScript(
@@ -102,6 +103,13 @@ describe('label-nodes.sh', () => {
       'master-1,, w,zone-a,zone-a',
       ['master-1 "zone-a"'],
     ],
+    [
+      'neither sets nor removes a label in a zone that has none',
+      chinese,
+      ['--all', 'master-1', 'master-2', 'master-3'],
+      'master-1,zone-2,zone-2 master-2,, master-3,,',
+      ['master-3 "ber"'],
+    ],
     ['sets nothing in a cloud', inCloud, [], 'master-1,,', []],
   ])('%s', (_, design, words, nodes, expected) => {
     const { stdout, status } = runScript(design, labelScript, words, nodes);
@@ -121,6 +129,25 @@ describe('label-nodes.sh', () => {
     );
     expect(runScript(named, labelScript, ['--check'], '').status).not.toBe(0);
   });
+
+  it('reports a label that it once set in a zone that has none', () => {
+    expect(runScript(chinese, labelScript, [], 'master-1,zone-2,zone-2').stdout).toContain(
+      'master-1 keeps the zone label zone-2, because',
+    );
+  });
+
+  it.each(['kubeadm', 'talos', 'kubespray'] as const)(
+    'has a README that names the zones without a label: %s',
+    (installer) => {
+      const { files } = buildDesignBundle(
+        { ...chinese, cluster: { ...chinese.cluster, installer } },
+        'en',
+      );
+      expect(files.find(({ path }) => path === 'README.md')?.content).toContain(
+        'no unique node label for 亦庄, 通州,',
+      );
+    },
+  );
 
   it('gets --all from setup.sh only for confirmed example names', () => {
     const setupOf = (design: Topology) =>

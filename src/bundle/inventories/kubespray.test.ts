@@ -173,18 +173,19 @@ describe('kubespray', () => {
     expect(Object.keys(hosts)).toEqual(['host-all', 'host-etcd', 'host-all-2']);
   });
 
-  it('gives every zone a different label', () => {
+  it('labels only the zones that have their own label', () => {
     const { hosts } = kubesprayExportOf(
       topology()
         .zones(2)
         .stacked(2)
         .with(({ failureDomains }) => {
           failureDomains.forEach((zone) => Object.assign(zone, { name: '机房' }));
+          failureDomains[1]!.nodeLabel = 'yz';
         }),
     );
     expect(Object.values(hosts).map((host) => host['node_labels'])).toEqual([
-      { 'topology.kubernetes.io/zone': 'zone' },
-      { 'topology.kubernetes.io/zone': 'zone-2' },
+      undefined,
+      { 'topology.kubernetes.io/zone': 'yz' },
     ]);
   });
 

@@ -1,9 +1,10 @@
 import { isCloud } from '../../design/model/environment.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
-import { locationLabels, type LocationLabel } from '../../design/site/node-description.ts';
+import { locationLabels, type LocationLabel } from '../../design/site/location-labels.ts';
 import { inlineCode } from '../../report/blocks/inline.ts';
 import { closingExporter, labelScript } from '../closing/closing-files.ts';
 import { postInstallSteps, kubeadmAccess } from '../closing/closing-steps.ts';
+import { missingLabelNotes } from '../closing/missing-labels.ts';
 import type { ExportContext } from '../exporter.ts';
 import { stepReminder, stepText } from '../shell/step.ts';
 import { firstMaster, type MakeStep } from './step.ts';
@@ -41,6 +42,10 @@ export function exampleLabelMessages(context: ExportContext): Message[] {
 
 /** Says which labels `setup.sh` does not set by itself, and how the operator sets them. */
 export function unsetZoneLabelNotes(context: ExportContext): Message[] {
+  return [...missingLabelNotes(context.index), ...labelConsentNotes(context)];
+}
+
+function labelConsentNotes(context: ExportContext): Message[] {
   const names = labelsNeedingConsent(context);
   const [master] = context.site.controlPlanes;
   if (names.length === 0 || master === undefined) return [];

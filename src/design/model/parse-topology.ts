@@ -33,6 +33,9 @@ const forms: Readonly<Record<string, Localized>> = {
   id: {
     en: 'Must start with a letter and contain only letters, digits, “.”, “_” or “-”, with at most 64 characters.',
   },
+  label: {
+    en: 'Must be a label such as site-a: up to 63 Latin letters or digits, with “.”, “_” or “-” between them.',
+  },
   release: { en: 'Must be a Kubernetes version such as 1.34, with or without a patch number.' },
   login: {
     en: 'Must be a user name such as ops, with letters, digits, “.”, “_”, “-”, “@” or “\\”.',

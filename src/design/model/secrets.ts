@@ -124,6 +124,7 @@ const nameKeys = new Set([
   'kubernetesVersion',
   'members',
   'name',
+  'nodeLabel',
   'on',
   'parent',
   'podSubnets',

@@ -1,0 +1,69 @@
+import { identifierSlug } from '../../format/slug.ts';
+import { isNodeHost } from '../graph/node-host.ts';
+import { domainOfKind, type TopologyIndex } from '../graph/topology-index.ts';
+import { isCloud } from '../model/environment.ts';
+import { groupBy } from '../model/group-by.ts';
+import { memoizeWeak } from '../model/memoize.ts';
+import type { FailureDomain, Host } from '../model/topology.ts';
+import { findUnknownFact } from '../model/unknown.ts';
+
+export const labelKinds = ['region', 'zone'] as const;
+
+/** The label `topology.kubernetes.io/KIND` of a node. */
+export interface LocationLabel {
+  readonly kind: (typeof labelKinds)[number];
+  readonly value: string;
+  /**
+   * Whether `setup.sh` sets the label only on request, because volumes and workloads come to depend
+   * on it. True for a generated or possibly misspelt location name, and in a cloud, whose drivers
+   * set their own labels.
+   */
+  readonly needsConsent: boolean;
+}
+
+const regionAndZoneOf = (index: TopologyIndex, host: Host): FailureDomain[] =>
+  labelKinds.flatMap((kind) => domainOfKind(index, host, kind) ?? []);
+
+export function locationLabels(index: TopologyIndex, host: Host): LocationLabel[] {
+  return regionAndZoneOf(index, host).flatMap(({ id }) => labelsByDomain(index).get(id) ?? []);
+}
+
+/** The regions and zones that have a master or worker among `hosts`, but no label. */
+export function unlabelledLocations(
+  index: TopologyIndex,
+  hosts: readonly Host[] = index.topology.hosts,
+): FailureDomain[] {
+  const locations = hosts.flatMap((host) =>
+    isNodeHost(index, host.id) ? regionAndZoneOf(index, host) : [],
+  );
+  return [...new Set(locations)].filter(({ id }) => !labelsByDomain(index).has(id));
+}
+
+/** The names that templates and `newDomainName` give, such as `zone-a` and `region-1`. */
+const generatedName = /^(?:zone-[a-z]|region-(?:[a-z]|\d+))$/;
+
+/** `nodeLabel`, or else the Latin letters and digits of the name. Empty for a name such as `亦庄`. */
+function wantedLabel({ kind, name, nodeLabel }: FailureDomain): string {
+  return nodeLabel ?? (identifierSlug(name, '') === '' ? '' : identifierSlug(name, kind));
+}
+
+/**
+ * Gives a location its `wantedLabel`, unless another one wants the same. A number would tell them
+ * apart, but would pass to another site when the list of locations changes.
+ */
+const labelsByDomain = memoizeWeak(({ topology }: TopologyIndex) => {
+  const labels = new Map<string, LocationLabel>();
+  for (const kind of labelKinds) {
+    const domains = topology.failureDomains.filter((domain) => domain.kind === kind);
+    const byLabel = groupBy(domains, (domain) => wantedLabel(domain).toLowerCase());
+    for (const [label, [domain, rival]] of byLabel) {
+      if (label === '' || domain === undefined || rival !== undefined) continue;
+      const needsConsent =
+        isCloud(topology.cluster.environment) ||
+        (domain.nodeLabel === undefined && generatedName.test(domain.name)) ||
+        findUnknownFact(topology, 'same-location', domain.id) !== undefined;
+      labels.set(domain.id, { kind, value: wantedLabel(domain), needsConsent });
+    }
+  }
+  return labels;
+});
