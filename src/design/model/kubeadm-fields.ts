@@ -64,6 +64,12 @@ const registration = {
 } as const;
 
 /**
+ * The five minutes that `setup.sh` announces. `kubeadm init` waits for the first API server in an
+ * API call (`EnsureAdminClusterRoleBinding`), and gives such a call one minute by default.
+ */
+const kubernetesAPICall = '5m0s';
+
+/**
  * The default values that the bundle writes or kubeadm sets, unless the design preserves another
  * value.
  */
@@ -84,11 +90,11 @@ export const usualFields = {
   },
   InitConfiguration: {
     nodeRegistration: registration,
-    timeouts: { controlPlaneComponentHealthCheck: '4m0s' },
+    timeouts: { controlPlaneComponentHealthCheck: '4m0s', kubernetesAPICall },
   },
   JoinConfiguration: {
     nodeRegistration: registration,
-    timeouts: { discovery: '5m0s' },
+    timeouts: { discovery: '5m0s', kubernetesAPICall },
   },
   KubeletConfiguration: {
     cgroupDriver: 'systemd',
