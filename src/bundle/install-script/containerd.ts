@@ -128,7 +128,7 @@ export const containerdFunctions: readonly string[] = [
     '    mkdir -p /etc/containerd',
     '    if [ -e /etc/containerd/config.toml ]; then',
     '        cp -p /etc/containerd/config.toml "/etc/containerd/config.toml.bak-$stamp"',
-    '        say "replaced the config of containerd: add your own settings again"',
+    '        say "replaced the config of containerd. If you had changed it, your settings are in /etc/containerd/config.toml.bak-$stamp"',
     '    fi',
     '    containerd config default | sed "$@" >/etc/containerd/config.toml',
     '    has_settings || die "could not set $wanted in /etc/containerd/config.toml: edit it, then run this script again"',
