@@ -6,7 +6,7 @@ import { unpackBundle, type Unpacked } from './bundles.ts';
 import { describeWith, inNetns } from './tools.ts';
 import { flannelRelease } from '../../src/design/site/images.ts';
 
-/** Connects to hosts that differ in a few answers. fio prints what matters of its JSON. */
+/** Connects to hosts that differ in a few answers. */
 const operator = `
 mkdir -p /run/bin
 cat >/run/bin/ssh <<'END'
@@ -25,11 +25,9 @@ cat >/run/bin/timedatectl <<'END'
 #!/bin/sh
 [ "$HOST" = 12 ] && echo no || echo yes
 END
-cat >/run/bin/fio <<'END'
+cat >/run/bin/dd <<'END'
 #!/bin/sh
-cat >/dev/null
-[ "$HOST" = 12 ] && time=12779520 || time=3141592
-printf '"write" : {\\n"99.000000" : 47872,\\n"sync" : {\\n"95.000000" : 1,\\n"99.000000" : %s,\\n' "$time"
+[ -z "\${SLOW:-}" ] || exec sleep 600
 END
 cat >/run/bin/sudo <<'END'
 #!/bin/sh
@@ -52,7 +50,7 @@ echo 'MemTotal: 1740800 kB' >/run/meminfo
 mount --bind /run/meminfo /proc/meminfo
 mount -t tmpfs tmpfs /sys/fs/cgroup
 : >/sys/fs/cgroup/cgroup.controllers
-printf '#!/bin/sh\\n' | tee /run/bin/containerd /run/bin/curl /run/bin/apt-get >/run/bin/apt-cache
+printf '#!/bin/sh\\n' | tee /run/bin/modprobe /run/bin/containerd /run/bin/curl /run/bin/apt-get >/run/bin/apt-cache
 chmod +x /run/bin/*
 export PATH=/run/bin:$PATH
 `;
@@ -66,7 +64,7 @@ describeWith(['namespaces', 'etcd', 'openssl', 'curl'], 'scripts for bare hosts'
     unpacked.remove();
   });
 
-  it('print one line for each host, and fail if one is not ready', async () => {
+  it('print one line for each problem, and fail if one is not ready', async () => {
     const { stdout, stderr, status } = await inNetns(`${operator}
 etcd --data-dir /run/etcd --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379 \\
   --listen-peer-urls http://127.0.0.1:12380 2>/dev/null &
@@ -77,10 +75,11 @@ sh ${unpacked.folder}/checks/hosts.sh
       status: 1,
       lines: [
         'master-1: port 2379 is in use',
-        'master-2: the clock is not in sync; port 2379 is in use; the disk is too slow for etcd: 12.8 ms instead of less than 10 ms',
+        expect.stringMatching(/^master-2: warning: the clock is not in sync/),
+        'master-2: port 2379 is in use',
       ],
     });
-    expect(stderr).toContain('master-3: no answer from root@10.0.0.13');
+    expect(stderr).toContain('The login as root fails on master-3.');
   });
 
   it('name a wrong address and cgroup v1, but not the SELinux policy that containerd brings', async () => {
@@ -91,13 +90,15 @@ mount -t tmpfs tmpfs /etc/default
 echo KUBELET_EXTRA_ARGS=--fail-cgroupv1=false >/etc/default/kubelet
 ${ask}`);
     const [unfit, permitted] = stdout.split('---');
-    expect(unfit).toMatch(/^master-1: [^;]*address 10\.0\.0\.11[^;]*; this host uses cgroup v1/);
+    expect(unfit).toMatch(
+      /^master-1: .*address 10\.0\.0\.11.*\nmaster-1: this host uses cgroup v1/,
+    );
     expect(permitted).toContain('master-1: ready');
   });
 
   it.each([
-    [[], /^master-1: this master has 1 CPU[^;]*; this master has 1699 MiB[^;]*$/m],
-    [['NumCPU'], /^master-1: this master has 1699 MiB[^;]*$/m],
+    [[], /^master-1: this master has 1 CPU.*\nmaster-1: this master has 1699 MiB.*\nworker/],
+    [['NumCPU'], /^master-1: this master has 1699 MiB.*\nworker/],
     [['all'], /^master-1: ready/m],
   ])('refuse a master that is too small for kubeadm, which ignores %j', async (ignored, said) => {
     const design = topology().stacked(1).workers(1).build();
@@ -109,7 +110,7 @@ ${ask}`);
 CPUS=1 sh ${small.folder}/checks/hosts.sh`);
     small.remove();
     expect(stdout).toMatch(said);
-    expect(stdout).toMatch(/^worker-1: (?!.*kubeadm)/m);
+    expect(stdout).not.toMatch(/^worker-1: .*kubeadm/m);
   });
 
   it('use sudo if the design has another user than root', async () => {
@@ -117,23 +118,36 @@ CPUS=1 sh ${small.folder}/checks/hosts.sh`);
     const other = unpackBundle(topology().cluster(login).stacked(2).build());
     const { stdout, stderr } = await inNetns(`${operator}sh ${other.folder}/checks/hosts.sh`);
     other.remove();
-    expect(stdout).toBe('master-1: ready, disk 3.1 ms\n');
-    expect(stderr).toContain('master-2: failed');
+    expect(stdout).toBe('master-1: ready\n');
+    expect(stderr).toContain('works on master-2, but sudo fails');
   });
 
-  it('print the speed of the disk if a host is ready', async () => {
-    const { stdout } = await inNetns(`${operator}sh ${unpacked.folder}/checks/hosts.sh`);
-    expect(stdout).toContain('master-1: ready, disk 3.1 ms\n');
-  });
-
-  it('measure the disk without fio, and say how', async () => {
-    const overlay = path.join(unpacked.folder, '../without-fio');
-    for (const top of ['usr', 'var']) mkdirSync(path.join(overlay, top), { recursive: true });
-    const { stdout } = await inNetns(
-      `${operator}rm -f /run/bin/fio /usr/bin/fio; sh ${unpacked.folder}/checks/hosts.sh`,
-      { overlay },
+  it('only warn of a slow disk, and of a clock that is not in sync but right', async () => {
+    const { stdout, status } = await inNetns(
+      `${operator}SLOW=yes ON_ONLY=master-2 sh ${unpacked.folder}/checks/hosts.sh`,
     );
-    expect(stdout).toMatch(/^master-1: ready, disk \d+\.\d ms on average /);
+    expect(stdout).toMatch(
+      /warning: the clock .*\n.*warning: the disk is slow.*\nmaster-2: ready\n$/,
+    );
+    expect(status).toBe(0);
+  });
+
+  it.each([699, 1301])('refuse a clock that shows %i s instead of 1000 s', async (time) => {
+    const { stdout, status } = await inNetns(`${operator}
+echo '[ "$HOST" = 12 ] && echo ${time} || echo 1000' >/run/bin/date; chmod +x /run/bin/date
+ON_ONLY=master-2 sh ${unpacked.folder}/checks/hosts.sh`);
+    expect(stdout).toMatch(/^master-2: the clock is not in sync, and differs from yours by 301 s/);
+    expect(status).toBe(1);
+  });
+
+  it.each([
+    ['8m', /master-1: ready\n$/],
+    ['1m', /^master-1: etcd cannot write to \/var\/lib: .*No space left.*\n$/],
+  ])('write to a disk of %s, and leave no file', async (size, said) => {
+    const { stdout } =
+      await inNetns(`${operator}rm /run/bin/dd; mount -t tmpfs -o size=${size} tmpfs /var/lib
+ON_ONLY=master-1 sh ${unpacked.folder}/checks/hosts.sh; ls /var/lib`);
+    expect(stdout).toMatch(said);
   });
 
   it('say before the installation that a host with a mirror can get no containerd', async () => {

@@ -46,6 +46,37 @@ installed() { echo "installed: $(rpm -q --qf '%{name}-%{version} ' containerd.io
 `;
 
 describeWith(['namespaces', 'dnf', 'rpmbuild', 'createrepo_c', 'gpg'], 'a host with dnf', () => {
+  it.each([
+    ['kubeadm', []],
+    ['k3s', ["run 'dnf install -y kernel-modules-extra-6.12.1-1.1.noarch'"]],
+  ] as const)(
+    'is told before %s how to get the modules of its kernel',
+    async (installer, advice) => {
+      const unpacked = unpackBundle(topology().cluster({ installer }).stacked(1).build());
+      const overlay = path.join(unpacked.folder, '../rocky');
+      for (const top of ['etc', 'usr', 'var', 'root'])
+        mkdirSync(path.join(overlay, top), { recursive: true });
+      const { stdout } = await inNetns(
+        `${sources}
+repository system 6.12.1 kernel-modules-extra
+rm /usr/bin/apt-get
+[ ! -d /sys/module ] || mount -t tmpfs tmpfs /sys/module
+ln -s /bin/false /run/bin/modprobe
+ln -s /bin/true /run/bin/curl
+for kernel in 6.12.0 6.12.1; do
+  echo "echo $kernel-1.1.noarch" >/run/bin/uname; chmod +x /run/bin/uname
+  sh ${unpacked.folder}/checks/hosts.sh || :
+done`,
+        { overlay },
+      );
+      unpacked.remove();
+      expect(stdout.match(/lacks modules.*/g)).toEqual([
+        expect.stringMatching(/not find kernel-modules-extra-6\.12\.0.* reboot$/),
+        ...advice.map((text) => expect.stringContaining(text)),
+      ]);
+    },
+  );
+
   it('installs from the mirror, keeps the version, and upgrades from another mirror', async () => {
     const running = design('1.35.2', 'old');
     const { plan } = planWithTexts(running, design('1.36.2', 'new'));

@@ -141,7 +141,7 @@ it('names the host of a broken connection during kubeadm init, and goes on there
   expect(broken.status).toBe(1);
   expect(broken.said).toMatch(/^ +\d+:\d\d {2}master-1: kubeadm creates the cluster/m);
   expect(broken.said).toMatch(
-    /no answer from root@10\.0\.0\.21\nCheck that master-1 is running.*\nStep \d+ has failed on master-1\./,
+    /connection has failed, but works again\.\nStep \d+ has failed on master-1\.\nThe whole output.*\n.*go on with/,
   );
   const { status, said } = hosts.setup();
   expect({ status, said }).toEqual({ status: 0, said });

@@ -1,5 +1,6 @@
 import { defineFunction, shellComments } from '../../format/shell.ts';
 import { etcdInstallScript } from '../etcd/programs.ts';
+import { modulesPackage, nodeModules } from '../host-needs.ts';
 import { activeNodeProxyManifest, nodeProxyManifest } from '../shell/remote.ts';
 
 /**
@@ -99,9 +100,9 @@ const applyNodeSettings = defineFunction('apply_kernel_settings', [
     'Small images of RHEL 10 lack these modules. Without the version, dnf could take those of another kernel.',
   ),
   'if [ "$manager" = dnf ] && ! modprobe -qn br_netfilter 2>/dev/null; then',
-  '    install_packages "kernel-modules-extra-$(uname -r)"',
+  `    install_packages "${modulesPackage}"`,
   'fi',
-  'run modprobe -a overlay br_netfilter',
+  `run modprobe -a ${nodeModules.join(' ')}`,
   'run sysctl -q -p /etc/sysctl.d/90-k8s.conf',
 ]);
 

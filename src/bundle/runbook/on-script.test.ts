@@ -26,8 +26,9 @@ const programs = {
   ssh: `while case $1 in -*) ;; *) false ;; esac do way="$way $1 $2"; shift 2; done
 printf "%s\\n" "ssh$way $1" >>calls
 case $1 in *.23) exit 255 ;; esac
+[ -z "$FORCED" ] || exit "$FORCED"
 umask 027; https_proxy=proxy exec sh -c "$2"`,
-  sudo: 'echo sudo >>calls; shift; exec "$@"',
+  sudo: 'echo sudo >>calls; [ -z "$ASKS" ] || exit 1; shift; exec "$@"',
   scp: notes,
   'ssh-keygen': notes,
 };
@@ -44,7 +45,7 @@ function siteWithLogin(login: Partial<Cluster>) {
 
 function runShellLine(line: string, login: Partial<Cluster> = {}) {
   const { access, hosts } = siteWithLogin(login);
-  for (const { path: name, content, mode } of sshHelperFiles('test', access, hosts)) {
+  for (const { path: name, content, mode } of sshHelperFiles('test', access, hosts, 'en')) {
     writeFileSync(path.join(folder, name), content, { mode });
   }
   writeFileSync(path.join(folder, 'calls'), '');
@@ -105,11 +106,30 @@ it('stops at the first host that fails, unless it asks each', () => {
   const hosts = `master-1,master-3,master-2 'echo $host'`;
   const stopped = runShellLine(`./on ${hosts}`);
   expect(stopped).toMatchObject({ status: 255, stdout: 'master-1\n' });
-  expect(stopped.stderr).toContain('master-3: no answer from root@10.0.0.23');
+  expect(stopped.stderr).toContain('master-3: ssh to root@10.0.0.23 has failed');
   expect(runShellLine(`./on --each ${hosts}`)).toMatchObject({
     status: 255,
     stdout: 'master-1\nmaster-2\n',
   });
+});
+
+// cloud-init lets root in, and runs a command of its own. That ends with 142, or 0 in old versions.
+it.each([255, 142, 0])('names the setting if the login of root ends with %i', (status) => {
+  expect(runShellLine(`FORCED=${status} ./on lb-1 --login`)).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(/^The login as root fails on lb-1\..*cluster\.sshUser/s),
+  });
+});
+
+it('checks the login and sudo separately', () => {
+  const { status, stderr } = runShellLine(
+    'ASKS=yes ./on --each --together lb-1,master-3,lb-2 --login',
+    bank,
+  );
+  expect(status).toBe(1);
+  expect(stderr).toMatch(/fails on master-3\..*works on lb-1,lb-2, but sudo fails/s);
+  for (const login of [{}, bank])
+    expect(runShellLine('./on lb-1 --login', login)).toMatchObject({ status: 0, stderr: '' });
 });
 
 it('runs hosts at once, and shows those that fail last', () => {

@@ -1,19 +1,36 @@
-import { usualAccess, type Access } from '../../design/site/access.ts';
+import { message, type Language, type Message } from '../../design/model/message.ts';
+import { isRoot, usualAccess, type Access } from '../../design/site/access.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import { assignment, shellComments, script, sh } from '../../format/shell.ts';
 import { joinFileLines } from '../../format/text.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
 import type { BundleFile, Exporter } from '../exporter.ts';
 import { runnerScriptLines } from '../runner/runner-files.ts';
+import { messageShellFunction } from '../runner/texts.ts';
 
 /** Writes `on` and `ssh_config`, the only files with the ssh login for the hosts. */
 export const loginExporter: Exporter = {
   id: 'login',
   title: { en: 'Login' },
-  export: ({ header, site }) => ({
-    files: site.hosts.length === 0 ? [] : sshHelperFiles(header, site.access, site.hosts),
+  export: ({ header, site, language }) => ({
+    files: site.hosts.length === 0 ? [] : sshHelperFiles(header, site.access, site.hosts, language),
     notes: [],
   }),
 };
+
+/** Says as whom `on` logs in, for the README and the runbook. */
+export function describeLogin(access: Access): Message {
+  return isRoot(access)
+    ? message({
+        en: 'Your ssh key must let you log in to every host as root. If the hosts refuse root, as cloud images usually do, set “ssh user” (`cluster.sshUser`) in the design, and export again.',
+      })
+    : message(
+        {
+          en: 'Your ssh key must let you log in to every host as {user}, and sudo must not ask for a password there.',
+        },
+        { user: inlineCode(access.user) },
+      );
+}
 
 /**
  * Maps each host name to the address that the script `on` connects to. If two hosts have the same
@@ -31,6 +48,7 @@ export function sshHelperFiles(
   header: string,
   { user, port, jumpHost }: Access,
   hosts: readonly SiteHost[],
+  language: Language,
 ): BundleFile[] {
   const content = script(
     [header, ...usage],
@@ -49,6 +67,7 @@ export function sshHelperFiles(
       '        *) fail "$1 is not a host of this design" ;;',
       '    esac',
       '}',
+      ...messageShellFunction('on', language),
       ...runnerScriptLines('on'),
     ],
   );
@@ -65,6 +84,7 @@ const usage = [
   "./on HOSTS [name=VALUE...] 'COMMAND': $host is the name of the host. A single host gets your input.",
   './on HOSTS <SCRIPT',
   "./on HOSTS --send PATH: copies PATH to the home folder. PATH may end with '$host'.",
+  './on HOSTS --login: checks the login, and then sudo.',
   './on HOSTS --forget: forgets the ssh key of a host that was installed again.',
   'Before HOSTS: --each goes on after a failure. --together runs eight hosts at a time. ' +
     '--input gives your input, which must be text, to every host.',
@@ -78,7 +98,9 @@ function sshConfig(header: string): string {
   return joinFileLines([
     ...shellComments(
       header,
-      'The script “on” uses this file. Your own settings come first, and win.',
+      'The script “on” uses this file. Your own settings come first, and win over those below. ' +
+        'The address and the user always come from the design, so your User line has no effect on its hosts. ' +
+        'A jump host or a port other than 22 in the design wins, too.',
     ),
     'Include ~/.ssh/config',
     'Include /etc/ssh/ssh_config',

@@ -6,12 +6,14 @@ import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { pluginCharts } from '../pod-network/charts.ts';
 import { cniManifestCommand } from '../pod-network/pod-network.ts';
 import { downloadCommand } from '../shell/downloading.ts';
-import { waitForNodesReady } from '../shell/nodes.ts';
 import { adminKubeconfig, kubectl, onHost, retryCommand, runOnHosts } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { byHand, stepCommands, stepText, type StepItem } from '../shell/step.ts';
 import { firstMaster, splitIntoBatches, type MakeStep } from './step.ts';
 import type { ExportContext } from '../exporter.ts';
+
+/** Leaves out the pods whose containers are all ready, such as `2/2`. A running pod can be unready. */
+const listUnreadyPods = `${kubectl} get pods -A --request-timeout=5s | grep -v " \\([0-9]*\\)/\\1 "`;
 
 export const podNetworkStep: MakeStep = (context, written) => {
   const at = firstMaster(context, written);
@@ -23,12 +25,11 @@ export const podNetworkStep: MakeStep = (context, written) => {
     check: [
       stepText({ en: 'The node is Ready, and CoreDNS runs, which needs the pod network.' }),
       stepCommands(
-        waitForNodesReady(at, [at]),
-        retryCommand(
-          onHost(
-            at,
-            `${kubectl} -n kube-system wait --for=condition=Available --timeout=0 deployment/coredns`,
-          ),
+        ...[
+          `wait --for=condition=Ready --timeout=10s node/${at.name}`,
+          '-n kube-system wait --for=condition=Available --timeout=0 deployment/coredns',
+        ].map((wait) =>
+          retryCommand(onHost(at, `${kubectl} ${wait} || { ${listUnreadyPods}; false; }`)),
         ),
       ),
     ],

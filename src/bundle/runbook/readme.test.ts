@@ -13,3 +13,8 @@ it('speaks only of programs that the design has', () => {
     /VRRP|keepalived|HAProxy/,
   );
 });
+
+it('names the login', () => {
+  expect(readmeOf(topology().stacked(1))).toMatch(/as root\..*cluster\.sshUser/);
+  expect(readmeOf(topology().stacked(1).cluster({ sshUser: 'ops' }))).toContain('as `ops`');
+});

@@ -1,7 +1,6 @@
 import { canonicalIp } from '../../design/model/ip.ts';
 import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
 import { sh } from '../../format/shell.ts';
-import { inlineCode } from '../../report/blocks/inline.ts';
 import { addressedMembers } from '../etcd/etcd.ts';
 import { stepCommands, stepText } from '../shell/step.ts';
 import { unusedAddressCheck } from './free-address.ts';
@@ -12,7 +11,7 @@ import { destroysCreatedKeys, firstMaster, splitIntoBatches, type MakeStep } fro
 import { copyImagesItems } from './copy-images-items.ts';
 import { fileAt } from '../files.ts';
 import { hostChecksPath } from '../host-checks.ts';
-import { isRoot } from '../../design/site/access.ts';
+import { describeLogin } from './on-script.ts';
 
 export const preflightStep: MakeStep = (context) => {
   const { site, index } = context;
@@ -29,14 +28,7 @@ export const preflightStep: MakeStep = (context) => {
       stepText({
         en: 'All commands of this runbook run on your own machine, in the folder of this bundle. `./on HOST COMMAND` runs a command as root on a host.',
       }),
-      isRoot(site.access)
-        ? stepText({ en: 'Your ssh key must let you log in to every host as root.' })
-        : stepText(
-            {
-              en: 'Your ssh key must let you log in to every host as {user}, and sudo must not ask for a password there.',
-            },
-            { user: inlineCode(site.access.user) },
-          ),
+      { text: describeLogin(site.access) },
       ...copyImagesItems(context),
       ...firewallAndDhcpItems(context),
     ],

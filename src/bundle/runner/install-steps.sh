@@ -15,7 +15,13 @@ is_due() {
     due=$(pick "$1") && one=${due%%,*}
     [ -n "$due" ]
 }
-item_is_done() { :; }
+# Shows the warnings of checks/hosts.sh, and keeps them for the end.
+item_is_done() {
+    [ "$number" = 0 ] || return 0
+    warnings=$(grep '^[^ ]*: warning: ' "$log") || return 0
+    say "$warnings" | indent
+    reminders=$([ -z "$reminders" ] || say "$reminders"; say "$warnings" | sed 's/^/  - /')
+}
 procedure() { play "$1" patiently procedures || fail; }
 name_design() { design_name=$1; }
 # Shows the design and the API before the question, because most clusters have the name “kubernetes”.
@@ -80,7 +86,7 @@ prepare() {
     mark_hosts
     record_design
 }
-# give PART: a note on the hosts outlives an interruption, after which the check alone could pass.
+# give PART [GUARD]: a note on the hosts outlives an interruption, after which the check alone could pass.
 give() {
     batch=$(pick due) note=/etc/quorate/unfinished-$gives
     if [ "$gives" = joined ]; then
@@ -88,7 +94,7 @@ give() {
     else
         must "./on --together $batch ': >$note'"
     fi
-    play "$1" || fail
+    play "$1" || fail "${2:-}"
     must "./on --together $batch 'rm -f $note'"
     learn "$batch" -due "$gives"
     [ "$gives" != joined ] || learn "$batch" data node untested
@@ -99,7 +105,12 @@ found_cluster() {
     refuse_foreign
     if cluster_has_data; then stop 1 appeared goOn; fi
     learn "$(pick "$takes")" due
-    give run
+    give run ask_about_init
+}
+# Only the host can tell whether the step needs a rollback, because kubeadm outlives a broken connection.
+ask_about_init() {
+    ask_hosts
+    kubeadm_is_running || refuse_failed_init
 }
 # etcd takes no new member while it misses one, so all lost masters leave before the first joins.
 remove_lost_masters() {

@@ -1,12 +1,13 @@
 #!/bin/sh
 fail() { echo "on: $*" >&2; exit 2; }
+say() { printf '%s\n' "$*"; }
 each=no together=no shared=no input=
 while :; do
     case ${1:-} in
         --each) each=yes ;;
         --together) together=yes ;;
         --input) shared=yes ;;
-        '' | -*) fail "usage: ./on [--each] [--together] [--input] HOST[,HOST...] ['COMMAND' | --send PATH | --forget]" ;;
+        '' | -*) fail "usage: ./on [--each] [--together] [--input] HOST[,HOST...] ['COMMAND' | --send PATH | --login | --forget]" ;;
         *) break ;;
     esac
     shift
@@ -45,12 +46,16 @@ proxies='http_proxy https_proxy ftp_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PR
 programs=/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin
 quoted=$(quote "$variables$command")
 [ "$user" = root ] && sudo= || sudo='sudo -n '
+login_works=80 sudo_fails=81
 
 # Replaces the shell that calls it.
 connect() {
     exec 4>&- 5>&-
     find_address "$host"
+    remote="${sudo}sh -c 'unset $proxies; umask 022; PATH=\$PATH:$programs; export host=$host; $quoted'"
     case $action in
+        # Status 0 would prove nothing: a cloud image can let root in, and run its own command instead.
+        --login) remote="${sudo}sh -c : || exit $sudo_fails; exit $login_works" ;;
         --forget)
             [ -z "$port" ] || address="[$address]:$port"
             ssh-keygen -F "$address" >/dev/null 2>&1 || exit 0
@@ -62,37 +67,72 @@ connect() {
             exec scp -F ssh_config ${port:+-P "$port"} ${jump:+-J "$jump"} -pr "./$path" "$user@$address:"
             ;;
     esac
-    exec ssh -F ssh_config ${port:+-p "$port"} ${jump:+-J "$jump"} "$user@$address" \
-        "${sudo}sh -c 'unset $proxies; umask 022; PATH=\$PATH:$programs; export host=$host; $quoted'"
+    exec ssh -F ssh_config ${port:+-p "$port"} ${jump:+-J "$jump"} "$user@$address" "$remote"
 }
-# A calling script sets ON_REPORTS, and shows these lines as its progress.
-report() { [ -z "${ON_REPORTS:-}" ] || printf '%s\n' "$*" >&4; }
+# A calling script sets ON_REPORTS to its log, and shows these lines as its progress.
+log=${ON_REPORTS:-}
+report() { [ -z "$log" ] || printf '%s\n' "$*" >&4; }
 # In its log, this line says whose output follows.
-heading() { [ -z "${ON_REPORTS:-}" ] || echo "$1:" >&5; }
-failed=0 failed_on=
-finish() { report ended "$failed_on"; exit "$failed"; }
+heading() { [ -z "$log" ] || echo "$1:" >&5; }
+# record STATUS FILE OFFSET: keeps a failed host's last lines for the calling script, until the same
+# command succeeds there. The host's output is in FILE, after OFFSET bytes.
+record() {
+    failures=${log%/*}/failures
+    [ "$1" != 0 ] || [ -d "$failures" ] || return 0
+    kept=$failures/$host,$(printf %s "$quoted" | cksum | cut -d' ' -f1)
+    if [ "$1" = 0 ]; then rm -f "$kept"; return; fi
+    mkdir -p "$failures"
+    lines=$(tail -c "+$(($3 + 1))" "$2" | awk 'NF && !/^[^ ]+:$/' | tail -n 12)
+    printf '%s\n' "${lines:-exit status $1: $command}" | sed "s/^/$host: /" >"$kept"
+}
+failed=0 failed_on='' without_login='' without_sudo=''
+finish() {
+    [ -z "$without_login" ] || { tell noLogin; tell loginRefused; tell hostKey; } >&2
+    [ -z "$without_sudo" ] || tell noSudo >&2
+    [ -z "$log" ] || echo "$failed $(wc -c <"$log")" >"${log%/*}/last-call"
+    report ended "$failed_on"
+    exit "$failed"
+}
+# ended STATUS FILE OFFSET
 ended() {
+    if [ "$action" = --login ]; then
+        case $1 in
+            "$login_works") ;;
+            "$sudo_fails") failed=1 without_sudo=$without_sudo${without_sudo:+,}$host ;;
+            *) failed=1 without_login=$without_login${without_login:+,}$host ;;
+        esac
+        return
+    fi
+    [ -z "$log" ] || record "$@"
+    [ "$1" != 0 ] || return 0
     failed=$1 failed_on=$failed_on${failed_on:+,}$host
     if [ "$1" = 255 ]; then
         find_address "$host"
-        echo "$host: no answer from $user@$address" >&2
+        echo "$host: ssh to $user@$address has failed" >&2
     elif [ "$list" != "$host" ]; then
         echo "$host: failed" >&2
     fi
 }
+begin_alone() {
+    report begins "$host" "$what"
+    status=0 offset=0
+    [ -z "$log" ] || offset=$(wc -c <"$log")
+}
 
 if [ $# = 1 ] && [ "$together" = no ]; then
-    report begins "$host" "$what"
     heading "$host"
-    (connect) || ended $?
+    begin_alone
+    (connect) || status=$?
+    ended "$status" "$log" "$offset"
     finish
 fi
 [ "$shared" = no ] || input=$(cat)
 if [ "$together" = no ]; then
     for host; do
         echo "$host:" >&2
-        report begins "$host" "$what"
-        printf '%s\n' "$input" | (connect) || ended $?
+        begin_alone
+        printf '%s\n' "$input" | (connect) || status=$?
+        ended "$status" "$log" "$offset"
         [ "$failed" = 0 ] || [ "$each" = yes ] || break
     done
     finish
@@ -101,7 +141,7 @@ outputs=$(mktemp -d) running=
 trap 'rm -rf "$outputs"' EXIT
 trap 'for job in $running; do kill "${job%%=*}" 2>/dev/null || :; done; exit 130' HUP INT TERM
 while [ $# -gt 0 ] && { [ "$failed" = 0 ] || [ "$each" = yes ]; }; do
-    running='' broken='' batch=''
+    running='' passed='' broken='' batch=''
     # The sshd of a jump host drops connections when ten log in at once.
     for _ in 1 2 3 4 5 6 7 8; do
         [ $# -gt 0 ] || break
@@ -115,12 +155,12 @@ while [ $# -gt 0 ] && { [ "$failed" = 0 ] || [ "$each" = yes ]; }; do
     # The hosts that failed come last, where a reader looks first.
     for job in $running; do
         host=${job#*=}
-        if wait "${job%%=*}"; then sed "s/^/$host: /" "$outputs/$host"; else broken="$broken $?=$host"; fi
+        if wait "${job%%=*}"; then passed="$passed 0=$host"; else broken="$broken $?=$host"; fi
     done
-    for job in $broken; do
+    for job in $passed $broken; do
         host=${job#*=}
         sed "s/^/$host: /" "$outputs/$host"
-        ended "${job%%=*}"
+        ended "${job%%=*}" "$outputs/$host" 0
     done
 done
 finish

@@ -60,7 +60,7 @@ require_new_hosts_bare() {
 }
 # Sets the step that was $reached, and its $state: a number of finished items, passed, or end.
 find_progress() {
-    read_progress "$all_masters" || { show_hosts "$all_masters" >&2 || :; stop 1 noProgress goOn; }
+    read_progress "$all_masters" || { show_hosts "$all_masters"; stop 1 noProgress goOn; }
     state=$(awk -v plan="$this_plan" 'BEGIN { last = "1 0" } $1 == plan { last = $2 " " $3 } END { print last }' private/progress)
     reached=${state% *} state=${state#* }
     read_record

@@ -105,11 +105,24 @@ it('leaves an external etcd with data alone, also if no working master is left',
   expect(expectExitStatus(1, hosts.setup())).toContain('data on etcd-3');
 });
 
+it('goes on after a warning of step 0, and repeats it at the end', () => {
+  const hosts = hostsWithHarmCheck(shopDesign(1, 0));
+  const said = expectExitStatus(
+    0,
+    hosts.run('echo echo master-1: warning: slow >bundle/checks/hosts.sh; sh bundle/setup.sh'),
+  );
+  expect(said).toMatch(
+    /master-1: warning: slow\n.*Step 1:.*Still to do:.*- master-1: warning: slow\n/s,
+  );
+});
+
 it('finishes after kubeadm has failed halfway, and waits for one that still runs', () => {
   const hosts = hostsWithHarmCheck(shopDesign(2, 1));
   for (const name of ['master-1', 'master-2', 'worker-1']) hosts.happen(`${name}/fails`);
   const first = setupStepNumber(hosts, 'First master');
-  expectExitStatus(1, hosts.setup());
+  expect(expectExitStatus(1, hosts.setup()).split(' with: ').at(-1)).toBe(
+    `sh bundle/setup.sh --undo ${first}\n`,
+  );
   expect(expectExitStatus(1, hosts.setup())).toContain(`--undo ${first}`);
   expectExitStatus(0, hosts.setup(['--undo', first], named));
   expect(expectExitStatus(1, hosts.setup())).toMatch(

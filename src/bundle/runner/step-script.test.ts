@@ -334,7 +334,7 @@ it.each(['setup', 'change'] as const)('has exactly the texts that %s.sh says', (
   const code = runnerParts[kind].flatMap(runnerScriptLines).filter((line) => !/^ *#/.test(line));
   const calls = code
     .join('\n')
-    .matchAll(/\b(?:tell |wrong_usage |say (?=cause)|stop \d |doing=|usage=)([a-z][a-zA-Z ]*)/g);
+    .matchAll(/\b(?:tell |wrong_usage |stop \d |doing=|usage=)([a-z][a-zA-Z ]*)/g);
   const said = new Set(Array.from(calls, ([, names = '']) => names.trim().split(' ')).flat());
   expect(new Set([...Object.keys(runnerTexts[kind]), 'actions'])).toEqual(said);
 });
@@ -387,17 +387,11 @@ it('repeats a line of progress after a silent minute', () => {
 it.each([
   ['kubectl wait --for=condition=Ready --timeout=10s node/b node/c', 'b,c: doesReady'],
   ['{ kubectl drain --ignore-daemonsets --timeout=10m b; }', 'b: doesDrain'],
+  ['kubectl wait --for=condition=Ready node/b || kubectl get pods', 'b: doesReady'],
   ['ls /etc', ''],
 ])('names the nodes and the work of “%s”, or prints no line', (command, line) => {
   const said = callRunner(`echo >said; part=check; echo 'began a ${command}' | follow loud`);
   expect(said.replace(/\d+:\d+/, '').trim()).toBe(line);
-});
-
-it('shows three of many hosts that refuse the login, and a host with another cause', () => {
-  const refusing = ['a', 'b', 'c', 'd', 'e'].map((host) => `${host}: Permission denied (key)\n`);
-  writeFileSync(pathInFolder('log'), `${refusing.join('')}f: No space left on device\n`);
-  const said = callRunner('log=log; show_hosts a,b,c,d,e,f');
-  expect(said.match(/cause\w+/g)).toEqual(['causeLogin', 'causeLogin', 'causeLogin', 'causeDisk']);
 });
 
 it('does not begin while a host that is said to be lost still runs', () => {

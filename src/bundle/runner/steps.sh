@@ -96,7 +96,6 @@ follow() {
     failures=0
     while read -r event hosts what; do
         if [ "$event" = ended ]; then
-            say "$hosts" >"$logs/failed"
             if [ -z "$hosts" ] || [ "$1" = quiet ]; then continue; fi
             # A command can be repeated for a quarter of an hour.
             failures=$((failures + 1)) file=$folder$log
@@ -105,7 +104,7 @@ follow() {
         fi
         [ "$1" != quiet ] || continue
         case "$part $what" in
-            *'condition=Ready '*' node/'*) doing=doesReady; hosts=$(say "${what#* node/}" | sed 's# node/#,#g') ;;
+            *'condition=Ready '*' node/'*) doing=doesReady; hosts=$(say "${what#* node/}" | sed 's# node/#,#g; s/ .*//') ;;
             *'--raw /readyz'*) doing=doesEndpoint ;;
             *--send*) doing=doesSend ;;
             *install.sh\ --check | *install.sh\ --dry-run) doing=doesCompare ;;
@@ -135,59 +134,46 @@ carry_out() {
     log=$logs/$number-$part-$item.log
     printf '%s\n' "$functions" "$2" >"$logs/block"
     : >"$log"
-    : >"$logs/failed"
+    echo 0 0 >"$logs/last-call"
+    [ ! -d "$logs/failures" ] || rm -r "$logs/failures"
     if [ "$1" = asks ]; then sh "$logs/block" <&3; return; fi
     : >"$logs/passed"
-    { ON_REPORTS=yes sh "$logs/block" 4>&1 </dev/null >>"$log" 2>&1 5>&1 && echo yes >"$logs/passed"; } | follow "$1"
+    { ON_REPORTS=$PWD/$log sh "$logs/block" 4>&1 </dev/null >>"$log" 2>&1 5>&1 && echo yes >"$logs/passed"; } | follow "$1"
     [ -s "$logs/passed" ]
 }
-# Hosts that run together have their name before each line. Others have it above their lines.
-lines_of() {
-    awk -v host="$1" -v name="$1:" '
-        $0 == name { count = 0; inside = 1; next }
-        /^[^ ]+,[^ ]+:$/ { inside = 0; if (index("," $0, "," host ",") || index($0, "," name)) count = 0; next }
-        $0 == name " failed" { inside = 0; next }
-        inside || $1 == name { lines[++count] = $0 }
-        END { for (at = count > 12 ? count - 11 : 1; at <= count; at++) print lines[at] }' "$log"
-}
-# Prints the name of the text for a host's lines. Fails unless the cause is the connection or the disk.
-cause_of() {
-    case $1 in
-        *'IDENTIFICATION HAS CHANGED'* | *'Host key verification failed'*) say causeKey ;;
-        *'Permission denied ('*) say causeLogin ;;
-        *'sudo: a password'* | *sudoers* | *'sudo: '*'not found'*) say causeSudo ;;
-        *'no answer from'*) say causeSilent ;;
-        *'No space left on device'*) say causeDisk ;;
-        *) return 1 ;;
-    esac
-}
-# show_hosts HOSTS: their last lines in the log. Fails if the cause of one is not known.
+# check_logins HOSTS: fails, and prints the remedy, if the login or sudo does not work on one of them.
+check_logins() { ./on --each --together "$1" --login >/dev/null; }
+# show_hosts HOSTS: the last lines of each in the log of one “on --together”.
 show_hosts() {
-    unexplained=0 causes='' on=$(quoted "${folder:-./}on")
     for host in $(say "$1" | tr , ' '); do
-        lines=$(lines_of "$host")
-        cause=$(cause_of "$lines") || unexplained=1
-        # A wrong ssh user fails on every host, and three of them show that.
-        case $cause:$causes in :* | causeKey:*) ;; *:*"$cause"*"$cause"*"$cause"*) continue ;; esac
-        causes=$causes$cause
-        [ -z "$lines" ] || say "$lines" | indent
-        [ -z "$cause" ] || tell "$cause"
+        awk -v name="$host:" '$1 == name && NF > 1 && $0 != name " failed"' "$log" | tail -n 12 | indent
     done
-    return "$unexplained"
-}
+    check_logins "$1" || :
+} >&2
+# Shows what “on” has recorded of each failed host, and what this machine has printed since its last call.
 show_failure() {
-    hosts=$(cat "$logs/failed")
+    read -r status offset <"$logs/last-call"
+    own_lines=$(tail -c "+$((offset + 1))" "$log" | tail -n 12) hosts=''
+    for file in "$logs"/failures/*; do
+        [ -e "$file" ] || continue
+        indent <"$file"
+        host=${file##*/} && host=${host%,*}
+        case ,$hosts, in *,"$host",*) ;; *) hosts=$hosts${hosts:+,}$host ;; esac
+    done
+    [ -n "$hosts$own_lines" ] || own_lines=$(tail -n 12 "$log")
+    [ -z "$own_lines" ] || say "$own_lines" | indent
     if [ -z "$hosts" ]; then
-        tail -n 12 "$log" | indent
         tell failed
     else
-        ! show_hosts "$hosts" || hint=
+        # The step's hint is about its commands. ssh itself fails with 255.
+        if ! check_logins "$hosts"; then hint=''; elif [ "$status" = 255 ]; then hint=''; tell connectionBroke; fi
         tell failedOn
     fi
     [ -z "$hint" ] || say "$hint"
     [ ! -s "$log" ] || { file=$folder$log; tell log; }
 } >&2
-fail() { show_failure; stop 1 goOn; }
+# fail [GUARD]: the function GUARD can stop with another way on.
+fail() { show_failure; "${1:-:}"; stop 1 goOn; }
 
 # play PART [MANNER [FUNCTION]]: goes through the items of a part, and fails if one does.
 # MANNER is patiently, once (no second attempt, and no progress) or print.

@@ -51,11 +51,7 @@ const shared = localizedTexts({
   otherName: 'That is not the cluster’s name. Nothing was changed.',
   failed: 'Step {number} has failed.',
   failedOn: 'Step {number} has failed on {hosts}.',
-  causeKey: '{host} has another ssh key. If you reinstalled this host, run: {on} {host} --forget',
-  causeLogin: '{host} refuses the login. Load your key with ssh-add, and check the ssh user.',
-  causeSudo: 'On {host}, the ssh user needs sudo without a password.',
-  causeSilent: 'Check that {host} is running, and that its address in the design is right.',
-  causeDisk: 'A disk of {host} is full.',
+  connectionBroke: 'The ssh connection has failed, but works again.',
   log: 'The whole output is in {file}.',
   goOn: 'Remove the cause. Then go on with: {resume}',
   passes: 'The check passes.',
@@ -73,7 +69,7 @@ const setup = localizedTexts({
     'Usage: sh {self} [--examples-are-right] [--dry-run] [--from STEP] [--to STEP] | --check STEP | --undo STEP | --reset | --adopt',
   unchanged: 'The script stops here, and changes nothing more.',
   busy: 'kubeadm is still running on {hosts}, and must end first.',
-  silent: 'The script goes on only if every host responds. These do not: {silent}',
+  silent: 'The script goes on only if it can run commands on every host. It cannot on: {silent}',
   silentForGood:
     'If they are permanently lost, keep them off. To go on without them, remove them from the design and export it. To replace them, start bare hosts at their addresses. Then make a plan: {plan} --dead {value}',
   misnamed:
@@ -198,13 +194,23 @@ const change = localizedTexts({
   stillPasses: 'The step’s check still passes. Finish its rollback by hand, as in {page}.',
 });
 
-export const runnerTexts = { setup: { ...shared, ...setup }, change: { ...shared, ...change } };
-export type RunnerKind = keyof typeof runnerTexts;
+const on = localizedTexts({
+  noLogin:
+    'The login as {user} fails on {without_login}. If a host does not respond, check that it runs, and that its address in the design is right.',
+  loginRefused:
+    'If it refuses the login, load your key with ssh-add, or set “ssh user” (cluster.sshUser) in the design and export again. Cloud images usually refuse root.',
+  hostKey: 'If its ssh key has changed because you reinstalled it, run: ./on HOST --forget',
+  noSudo:
+    'The login as {user} works on {without_sudo}, but sudo fails. Allow this user sudo without a password there, or change “ssh user” (cluster.sshUser) in the design.',
+});
+
+export const runnerTexts = { setup: { ...shared, ...setup }, change: { ...shared, ...change }, on };
+export type RunnerKind = 'setup' | 'change';
 
 /**
  * Defines the shell function `tell NAME`, which prints a message from `runnerTexts` in `language`.
  */
-export function messageShellFunction(kind: RunnerKind, language: Language): string[] {
+export function messageShellFunction(kind: RunnerKind | 'on', language: Language): string[] {
   const toShellWord = (text: Localized): string => {
     const names = Array.from(text.en.matchAll(/\{(\w+)\}/g), ([, name = '']) => name);
     const data = Object.fromEntries(names.map((name) => [name, `@${name}@`]));
