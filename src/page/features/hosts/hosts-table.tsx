@@ -184,7 +184,7 @@ export function ClusterTable({ rows }: { rows: readonly ClusterRow[] }): ReactNo
   );
 }
 
-function ClusterRowView({ cell, why }: ClusterRow): ReactElement {
+function ClusterRowView({ cell, why, isUnusable = false }: ClusterRow): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const { caret } = useHostsTable();
@@ -197,8 +197,13 @@ function ClusterRowView({ cell, why }: ClusterRow): ReactElement {
         <td className={styles['value']}>
           <TextCell cell={cell} />
         </td>
-        <td className={styles['why']}>{isStuck ? t('exampleName') : say(why)}</td>
+        <td className={styles['why']}>{isStuck ? t('exampleName') : !isUnusable && say(why)}</td>
       </tr>
+      {isUnusable && (
+        <tr className={styles['reason']}>
+          <td colSpan={3}>{say(why)}</td>
+        </tr>
+      )}
       <CellErrorRows cells={[cell]} span={3} />
     </>
   );
