@@ -99,7 +99,7 @@ function hostChecksScript(context: ExportContext): string {
         remoteCheckScript(context),
       ),
       '}',
-      ...shellComments('setup.sh sets ON_REPORTS, and checks the logins itself.'),
+      ...shellComments('A calling script that sets ON_REPORTS checks the logins itself.'),
       'explain() { failed=1; [ -n "${ON_REPORTS:-}" ] || ./on --each --together "$1" --login >/dev/null || :; }',
       command('set', '--', ...batches),
       'for hosts; do check "$hosts" || explain "$hosts"; done',

@@ -387,7 +387,7 @@ it('repeats a line of progress after a silent minute', () => {
 it.each([
   ['kubectl wait --for=condition=Ready --timeout=10s node/b node/c', 'b,c: doesReady'],
   ['{ kubectl drain --ignore-daemonsets --timeout=10m b; }', 'b: doesDrain'],
-  ['kubectl wait --for=condition=Ready node/b || kubectl get pods', 'b: doesReady'],
+  ['kubectl wait --for=condition=Ready --timeout=10s node/b || kubectl get pods', 'b: doesReady'],
   ['ls /etc', ''],
 ])('names the nodes and the work of “%s”, or prints no line', (command, line) => {
   const said = callRunner(`echo >said; part=check; echo 'began a ${command}' | follow loud`);

@@ -173,6 +173,7 @@ show_failure() {
     [ ! -s "$log" ] || { file=$folder$log; tell log; }
 } >&2
 # fail [GUARD]: the function GUARD can stop with another way on.
+# shellcheck disable=SC2120
 fail() { show_failure; "${1:-:}"; stop 1 goOn; }
 
 # play PART [MANNER [FUNCTION]]: goes through the items of a part, and fails if one does.

@@ -233,7 +233,9 @@ skipPhases: [preflight]
 it.each(['controlPlaneComponentHealthCheck: 4m0s', 'kubernetesAPICall: 5m0s'])(
   'keeps the bundle’s own “%s” out of the design, and gives the first master five minutes',
   async (limit) => {
-    const { topology } = await importKubeadmFiles(whole.replace('kubernetesAPICall: 2m0s', limit));
+    const { topology } = await importKubeadmFiles(
+      [master, cluster].join('---').replace('kubernetesAPICall: 2m0s', limit),
+    );
     expect(JSON.stringify(topology)).not.toContain('timeouts');
     expect(exportedDocuments(topology)[0]).toMatchObject({
       timeouts: { kubernetesAPICall: '5m0s' },
