@@ -5,7 +5,6 @@ import type { Language } from '../../../src/design/model/message.ts';
 import { stackedThreeZones } from '../../../src/design/model/templates/stacked-3-zones.ts';
 import { encodeTopology } from '../../../src/design/persistence/encoded-topology.ts';
 import { decodeShareLink } from '../../../src/design/share/decode-share-link.ts';
-import { printedVerdict } from '../../../src/testing/printed-verdict.ts';
 import { expect, test as base } from '../../support/fixtures.ts';
 import { label } from '../../support/labels.ts';
 import { EmbedPage } from '../../support/pages/embed-page.ts';
@@ -18,7 +17,10 @@ const word = encodeTopology(topology);
 
 /** What the design survives. */
 function sentence(language: Language = 'en'): string {
-  return printedVerdict(topology, language);
+  return {
+    en: 'Survives any one host or zone. While a zone is down, the next failure can stop the API.',
+    zh: '能承受任意 1 台主机或 1 个可用区故障。一个可用区故障期间，再有故障就可能使 API 停止服务。',
+  }[language];
 }
 
 function whyNotRead(link: string): string {

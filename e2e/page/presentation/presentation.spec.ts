@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
+import { runnerImport } from 'vite';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
 import { stackedThreeZones } from '../../../src/design/model/templates/stacked-3-zones.ts';
 import { offeredSlides, type Slide } from '../../../src/picture/slides/slides.ts';
-import { simulateSlide } from '../../../src/picture/slides/simulate-slide.ts';
+import type * as Simulation from '../../../src/picture/slides/simulate-slide.ts';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
@@ -11,6 +12,14 @@ import { readZip } from '../../support/zip.ts';
 
 const starter = 'stacked-3-zones';
 const index = indexTopology(stackedThreeZones.build());
+
+let simulateSlide: typeof Simulation.simulateSlide;
+
+// A slide needs the rules, whose list only Vite can load.
+test.beforeAll(async () => {
+  const { module } = await runnerImport<typeof Simulation>('/src/picture/slides/simulate-slide.ts');
+  ({ simulateSlide } = module);
+});
 
 function slideOf(id: string): Slide {
   const slide = offeredSlides(index).find((each) => each.id === id);
