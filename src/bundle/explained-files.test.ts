@@ -4,6 +4,7 @@ import { topology } from '../testing/topology-builder.ts';
 import type { BundleFile } from './exporter.ts';
 import { explainFile, explanations } from './explanations/explain-file.ts';
 import { templates } from '../design/model/templates/registry.ts';
+import { buildBundle } from './bundle.ts';
 import { buildDesignBundle } from './design-bundle.ts';
 import { fileKind, fileKinds } from './file-kinds.ts';
 import { localized } from '../design/model/message.ts';
@@ -38,7 +39,11 @@ const files: readonly BundleFile[] = [
       document.links.push({ id: 'd', kind: 'forwards', from: 'dns', to: 'm1', mode: 'active' });
     })
     .build(),
-].flatMap((design) => buildDesignBundle(design, 'en').files);
+]
+  .flatMap((design) => buildDesignBundle(design, 'en').files)
+  .concat(
+    buildBundle(topology().stacked(3).build(), { language: 'en', download: 'configs' }).files,
+  );
 
 describe('explanations of files', () => {
   it('exist for every file', () => {

@@ -84,6 +84,7 @@ test('a file full of hostile names is drawn, listed and exported as text', async
 
   await designer.openPanel('files');
   await expect(files.tree).toBeVisible();
+  await files.chooseInstaller();
   const zip = readZip(await bytesOf(await files.downloadZip()));
   for (const path of zip.keys()) {
     expect(path).toMatch(/^[\w.@-]+(\/[\w.@-]+)*$/);

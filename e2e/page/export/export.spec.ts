@@ -73,8 +73,12 @@ for (const [kind, address, warning] of [
     const started = page.waitForEvent('download');
     await root.getByRole('button', namedBy('files:downloadDraft')).click();
     const zip = await started;
-    expect(zip.suggestedFilename()).toBe('shop-draft.zip');
+    expect(zip.suggestedFilename()).toBe('shop-configs-draft.zip');
     expect((await bytesOf(zip)).equals(ofFiles)).toBe(true);
+    const second = page.waitForEvent('download');
+    await root.getByRole('button', { name: 'Download Installer' }).click();
+    expect((await second).suggestedFilename()).toBe('shop-draft.zip');
+    expect((await bytesOf(await second)).includes('RUNBOOK.md')).toBe(true);
   });
 }
 

@@ -53,8 +53,9 @@ test('the cluster of a bank takes at most 26 actions to a zip without examples',
   const download = await designer.files.downloadZip();
   expect(actions.length + 1).toBeLessThanOrEqual(26);
 
-  expect(download.suggestedFilename()).toBe('untitled.zip');
-  const files = [...readZip(await bytesOf(download))];
+  expect(download.suggestedFilename()).toBe('untitled-configs.zip');
+  await designer.files.chooseInstaller();
+  const files = [...readZip(await bytesOf(await designer.files.downloadZip()))];
   const examples = files.filter(([, { text }]) => /example\.internal|192\.0\.2\./.test(text));
   expect(examples.map(([path]) => path)).toEqual([]);
   const text = (end: string) => files.find(([path]) => path.endsWith(end))?.[1].text;

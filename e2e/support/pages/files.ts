@@ -37,6 +37,11 @@ export class FilesDriver {
     return this.file(path).getByRole('article');
   }
 
+  /** Switches from the config files to the installer. */
+  async chooseInstaller(): Promise<void> {
+    await this.root.getByRole('radio', namedBy('files:download.installer')).click();
+  }
+
   /** Downloads the zip, also as a draft. */
   async downloadZip(): Promise<Download> {
     const download = this.#page.waitForEvent('download');

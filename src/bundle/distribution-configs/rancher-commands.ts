@@ -3,7 +3,8 @@ import { usesHttpProxy } from '../../design/site/proxy.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { sh } from '../../format/shell.ts';
 import { pipeStdinToHosts, runOnHosts, uploadHostFolders } from '../shell/remote.ts';
-import type { ClusterNodes } from './nodes.ts';
+import { makeSecretsFolder } from './distribution.ts';
+import { apiUrlForClients, type ClusterNodes } from './nodes.ts';
 import {
   rancherFolder,
   rancherSharedFiles,
@@ -14,6 +15,18 @@ import {
 import type { Cluster } from '../../design/model/topology.ts';
 
 export const rancherTokens = { server: ['token', 'agent-token'], agent: ['agent-token'] } as const;
+
+export const makeRancherTokens = [
+  makeSecretsFolder,
+  ...rancherTokens.server.map(
+    (name) => `[ -s private/${name} ] || (umask 077; openssl rand -hex 32 >private/${name})`,
+  ),
+];
+
+/** Returns a command for a master that prints its kubeconfig, with the API endpoint as server. */
+export function printRancherKubeconfig(id: RancherId, nodes: ClusterNodes): string {
+  return `sed "s#server: .*#server: ${apiUrlForClients(nodes)}#" ${rancherFolder(id)}/${id}.yaml`;
+}
 
 /**
  * Returns a command for a node that installs `source` from its uploaded bundle folder `$host` as
@@ -56,13 +69,22 @@ export function copyNodeFiles(
  */
 export function startRancherNode(
   id: RancherId,
-  { cluster }: ClusterNodes,
+  nodes: ClusterNodes,
   mode: RancherMode,
   joinUrl?: string,
 ): string {
+  return rancherStartLines(id, nodes, { mode, joinUrl, folder: '$host' }).join(' && ');
+}
+
+/** The commands of {@link startRancherNode}. They download the project's script to `folder`. */
+export function rancherStartLines(
+  id: RancherId,
+  { cluster }: ClusterNodes,
+  { mode, joinUrl, folder }: { mode: RancherMode; joinUrl: string | undefined; folder: string },
+): string[] {
   const unit = rancherUnit(id, mode);
   const version = sh(distributionTag(id, cluster.kubernetesVersion));
-  const script = `$host/get-${id}.sh`;
+  const script = `${folder}/get-${id}.sh`;
   return [
     `ls ${rancherFolder(id)}/agent-token >/dev/null`,
     // `curl -k`, because the host does not have the cluster's CA yet. The request sends no secret.
@@ -73,9 +95,7 @@ export function startRancherNode(
     id === 'k3s'
       ? `INSTALL_K3S_VERSION=${version} sh ${script} ${mode}`
       : `INSTALL_RKE2_VERSION=${version} INSTALL_RKE2_TYPE=${mode} sh ${script} && systemctl enable --now ${unit}`,
-  ]
-    .filter((each) => each !== false)
-    .join(' && ');
+  ].filter((each) => each !== false);
 }
 
 /**

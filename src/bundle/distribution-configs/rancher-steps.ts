@@ -1,9 +1,9 @@
 import { installers } from '../../design/model/installer.ts';
-import { localizedTexts, message } from '../../design/model/message.ts';
+import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { sh } from '../../format/shell.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
-import { makeSecretsFolder, type DistributionGuide, type ReadmeStep } from './distribution.ts';
-import { apiUrlForClients, orderedNetworks, type ClusterNodes } from './nodes.ts';
+import type { DistributionGuide, ReadmeStep } from './distribution.ts';
+import { orderedNetworks, type ClusterNodes } from './nodes.ts';
 import {
   firstStartFile,
   rancherFolder,
@@ -17,7 +17,8 @@ import {
   copyNodeFiles,
   installUploadedFile,
   exportProxyCommands,
-  rancherTokens,
+  makeRancherTokens,
+  printRancherKubeconfig,
   startRancherNode,
 } from './rancher-commands.ts';
 import { rancherRecoverySteps } from './rancher-quorum.ts';
@@ -52,20 +53,10 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
   const host = inlineCode(founder.name);
   const [master] = masters;
   const rejoinAt = serverJoinUrl(nodes, founder);
-  const networks = [
-    ...orderedNetworks(cluster, 'podSubnets'),
-    ...orderedNetworks(cluster, 'serviceSubnets'),
-  ];
   const [, ...others] = servers;
   const joinAt = others[0] && serverJoinUrl(nodes, others[0]);
   const steps: readonly (ReadmeStep | false)[] = [
-    [
-      texts.tokens,
-      makeSecretsFolder,
-      ...rancherTokens.server.map(
-        (name) => `[ -s private/${name} ] || (umask 077; openssl rand -hex 32 >private/${name})`,
-      ),
-    ],
+    [texts.tokens, ...makeRancherTokens],
     [
       texts.copy,
       ...chainCommands([
@@ -73,7 +64,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
         ...copyNodeFiles(id, nodes, 'agent', workers),
       ]),
     ],
-    [message(texts[id], { networks: networks.map((each) => inlineCode(each)) })],
+    [rancherHostAdvice(id, nodes)],
     [
       message(texts.found, { host }),
       ...chainCommands([
@@ -97,7 +88,7 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
     ],
     [
       texts.kubeconfig,
-      `(umask 077; ${onHost(master, `sed "s#server: .*#server: ${apiUrlForClients(nodes)}#" ${kubeconfig}`)} >private/kubeconfig)`,
+      `(umask 077; ${onHost(master, printRancherKubeconfig(id, nodes))} >private/kubeconfig)`,
     ],
     ...postInstallReadmeSteps(id, nodes, {
       variables,
@@ -125,4 +116,13 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
     quorumSteps: rejoinAt === undefined ? undefined : rancherRecoverySteps(id, nodes),
     facts: [message(texts.snapshots, { folder: inlineCode(`${etcd?.folder}/snapshots`) })],
   };
+}
+
+/** Says which programs of a host disturb the pod network, and what to do. */
+export function rancherHostAdvice(id: RancherId, { cluster }: ClusterNodes): Message {
+  const networks = [
+    ...orderedNetworks(cluster, 'podSubnets'),
+    ...orderedNetworks(cluster, 'serviceSubnets'),
+  ];
+  return message(texts[id], { networks: networks.map((each) => inlineCode(each)) });
 }

@@ -4,7 +4,7 @@ export const nodeExplanations: readonly Explanation[] = [
   {
     path: /\/kubeadm\/init\.yaml$/,
     about:
-      'Describes the whole cluster and this node. Every master has this file, and init.sh creates the cluster with it on one of them.',
+      'Describes the whole cluster and this node. kubeadm init creates the cluster with it, on one master only.',
     lines: [
       {
         line: /^controlPlaneEndpoint:/,
@@ -47,7 +47,7 @@ export const nodeExplanations: readonly Explanation[] = [
   {
     path: /\/kubeadm\/join(?:-worker)?\.yaml$/,
     about:
-      'kubeadm join reads this on the host. join.sh fills in the token and key. The placeholders here grant no access.',
+      'kubeadm join reads this on the host. The token and key are filled in at the join. The placeholders here grant no access.',
     lines: [
       {
         line: /^caCertHashes:/,
@@ -124,8 +124,7 @@ export const nodeExplanations: readonly Explanation[] = [
   },
   {
     path: /\/etc\/kubernetes\/quorate-hosts(?:-joined)?$/,
-    about:
-      'Lines that install.sh writes between two markers in /etc/hosts, so that the host resolves these names without DNS.',
+    about: 'Lines for /etc/hosts, so that the host resolves these names without DNS.',
     lines: [],
   },
   {

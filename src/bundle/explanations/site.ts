@@ -37,7 +37,7 @@ export const siteExplanations: readonly Explanation[] = [
   },
   {
     path: /\/etc\/http-proxy\.env$|\/containerd\.service\.d\/http-proxy\.conf$/,
-    about: 'The HTTP proxy. containerd pulls images through it, and install.sh downloads packages.',
+    about: 'The HTTP proxy. containerd pulls images through it, and the host downloads packages.',
     lines: [
       {
         line: /^no_proxy=/,
@@ -60,6 +60,11 @@ export const siteExplanations: readonly Explanation[] = [
   {
     path: /^topology\.json$/,
     about: 'The design itself. Open it, or the whole zip, in Quorate to continue editing.',
+    lines: [],
+  },
+  {
+    path: /^inventory\.yaml$/,
+    about: 'All hosts for Ansible, with one group for each role.',
     lines: [],
   },
   {

@@ -1,4 +1,4 @@
-import { assignment, defineFunction, shellComments } from '../../format/shell.ts';
+import { assignment, command, defineFunction, shellComments } from '../../format/shell.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { proxyFile } from '../../design/site/proxy.ts';
@@ -80,6 +80,27 @@ export function configureContainerd(
       : [assignment('registry', registry), assignment('release', release)]),
     ...(mirrorsOf(cluster).size === 0 ? [] : ['has_mirrors=yes']),
     'configure_containerd',
+  ];
+}
+
+/** Commands that replace the config of containerd with its default and the wanted settings. */
+export function containerdConfigCommands(cluster: Cluster, release: string): string[] {
+  const registry = imageRegistry(cluster);
+  const edits = [
+    driver,
+    networkPlugins,
+    ...(registry === undefined ? [] : [pauseImage]),
+    ...(mirrorsOf(cluster).size === 0 ? [] : [mirrors]),
+  ].map((each) => each.edits.map((edit) => `-e "${edit}"`).join(' '));
+  const images = ['config', 'images', 'list', '--kubernetes-version', release];
+  return [
+    ...(registry === undefined
+      ? []
+      : [
+          `pause=$(${command('kubeadm', ...images, '--image-repository', registry)} | grep /pause:)`,
+        ]),
+    'mkdir -p /etc/containerd',
+    `${['containerd config default | sed', ...edits].join(' \\\n  ')} >/etc/containerd/config.toml`,
   ];
 }
 

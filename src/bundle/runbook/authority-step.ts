@@ -22,7 +22,7 @@ const authorities = { kubernetes: 'ca', 'front-proxy': 'front-proxy-ca', etcd: '
 /** The file with the company's root CA and the intermediate CAs above the cluster's own. */
 const chain = 'company-chain.crt';
 
-function caFilesToSign(context: ExportContext) {
+export function caFilesToSign(context: ExportContext) {
   return Object.entries(authorities).filter(
     ([name]) => name !== 'etcd' || clusterEtcd(context).placement === 'stacked',
   );

@@ -41,3 +41,12 @@ it.each([
   expect(await written(`all-${installer}`)).toEqual(all);
   expect(await written(`only-${installer}`, ' --no-extras')).toEqual(needed);
 });
+
+it('writes the configs without the installer with --config-files, also over an older export', async () => {
+  await runCli('export stacked-3-zones -o configs --config-files');
+  await runCli('new --template stacked-3-zones --set cluster.clusterName=next -o next.json');
+  expect((await runCli('export next.json -o configs --config-files')).status).toBe(0);
+  const wanted = ['inventory.yaml', 'hosts/lb-1/etc/keepalived/chk_lb.sh', 'tools/spread-dns.sh'];
+  const others = ['setup.sh', 'on', 'hosts/lb-1/install.sh', 'tools/collect.sh'];
+  expect([...wanted, ...others].filter((path) => existsSync(`configs/${path}`))).toEqual(wanted);
+});

@@ -82,19 +82,16 @@ export const outputActions = ({ language, versions }: Services) =>
     export: { icon: ImageDown, needs: [content], run: opensDialog('export') },
   }) satisfies ActionRows;
 
-/**
- * Builds and downloads the zip, with `-draft` in its name if it is a draft. Then saves the exported
- * design as a version.
- */
+/** Builds and downloads the chosen zip. Then saves the exported design as a version. */
 function downloadBundle({ document, session }: Workspace, versions: VersionStorage): Promise<void> {
-  const { language, notify, set, zipHasExtras } = session.getState();
+  const { language, notify, set, zipHasExtras, download } = session.getState();
   const { topology, designId } = document.getState();
-  const input = { topology, language, hasExtras: zipHasExtras };
+  const input = { topology, language, hasExtras: zipHasExtras, download };
   return runTaskWithProgress(session, texts.writing, async (signal, onProgress) => {
     try {
-      const { zip, isDraft } = await runJob('bundleZip', input, { signal, onProgress });
+      const { zip, ending } = await runJob('bundleZip', input, { signal, onProgress });
       const name = fileSlug(topology.metadata.name, 'design');
-      saveFile(`${name}${isDraft ? '-draft' : ''}.zip`, zip, 'application/zip');
+      saveFile(name + ending, zip, 'application/zip');
     } catch (error) {
       if (signal.aborted) return;
       notify('error', message(texts.noBundle, { error: String(error) }));

@@ -10,6 +10,7 @@ import { baseName, fileGroups, hostFolderIn } from './file-groups.ts';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
 import { installers } from '../../../design/model/installer.ts';
+import { DownloadChoice } from './download-choice.tsx';
 import { ExtrasCheckbox } from './extras-checkbox.tsx';
 
 interface FileListProps {
@@ -62,6 +63,7 @@ export function FileList(props: FileListProps): ReactNode {
   const startHints = new Map([
     ['setup.sh', t('list.setup')],
     ['RUNBOOK.md', t('list.runbook')],
+    ['inventory.yaml', 'Ansible'],
     ['tools/README.md', 'tools'],
   ]);
   const sections = {
@@ -87,7 +89,7 @@ export function FileList(props: FileListProps): ReactNode {
         ? []
         : folderTreeItem(
             `${id}/`,
-            t(`list.${id}`),
+            t(bundle.download === 'configs' ? `list.ofConfigs.${id}` : `list.${id}`),
             groups[id].map((path) =>
               fileTreeItem(path, path.split('/').slice(0, -1).slice(0, 2).join('/')),
             ),
@@ -125,6 +127,7 @@ export function FileList(props: FileListProps): ReactNode {
   const shown = (['start', 'hosts', 'rest'] as const).filter((id) => sections[id].length > 0);
   return (
     <nav ref={list} className={styles['list']} aria-label={t('list.title')} hidden={hidden}>
+      {bundle.download !== undefined && <DownloadChoice />}
       <SearchField
         className={styles['search']}
         label={t('list.search')}
@@ -154,7 +157,9 @@ export function FileList(props: FileListProps): ReactNode {
           />
         </div>
       ))}
-      {installers[bundle.installer].isSealed !== true && <ExtrasCheckbox />}
+      {bundle.download !== 'configs' && installers[bundle.installer].isSealed !== true && (
+        <ExtrasCheckbox />
+      )}
     </nav>
   );
 }

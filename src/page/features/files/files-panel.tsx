@@ -35,7 +35,8 @@ export function FilesPanel(): ReactNode {
   const topology = useDocument((state) => state.topology);
   const isEmpty = topology.components.length === 0;
   const hasExtras = useSession((state) => state.zipHasExtras);
-  const input = isEmpty ? null : { topology, language, hasExtras };
+  const download = useSession((state) => state.download);
+  const input = isEmpty ? null : { topology, language, hasExtras, download };
   const { latest, error, progress } = useJob('bundle', input);
   if (!isEmpty && error === null && latest !== null)
     return <BundleBrowser bundle={latest.result} />;

@@ -1,0 +1,119 @@
+import { spawnSync } from 'node:child_process';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { runToEnd } from '../../design/model/run-to-end.ts';
+import type { Language } from '../../design/model/message.ts';
+import { templates } from '../../design/model/templates/registry.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import { arbitrarySoundDesign } from '../../testing/arbitrary-design.ts';
+import { arbitraryTopology } from '../../testing/arbitrary-topology.ts';
+import { bankSettings } from '../../testing/bank-design.ts';
+import { distributionSamples } from '../../testing/distribution-designs.ts';
+import { topology } from '../../testing/topology-builder.ts';
+import { exporterFailed } from '../bundle.ts';
+import { buildDesignBundleInSteps } from '../design-bundle.ts';
+import { explainFile } from '../explanations/explain-file.ts';
+import type { BundleFile } from '../exporter.ts';
+import { hasTwoDownloads, type BundleDownload } from './download.ts';
+
+const build = (design: Topology, download: BundleDownload, language: Language = 'en') =>
+  runToEnd(buildDesignBundleInSteps(design, language, { download, hasExtras: false }));
+
+const nameOf = ({ path }: { path: string }): string => path.slice(path.lastIndexOf('/') + 1);
+
+const withSettings = (design: Topology, settings: Partial<Topology['cluster']>): Topology => ({
+  ...design,
+  cluster: { ...design.cluster, ...settings },
+});
+
+/** Returns what is wrong with the “Config files” of a design. */
+function faultsOfConfigs(design: Topology, language: Language = 'en'): string[] {
+  const whole = build(design, 'installer', language).files;
+  const { files, notes, absent, hosts } = build(design, 'configs', language);
+  const textOf = (path: string): string => files.find((each) => each.path === path)?.content ?? '';
+  // The README also lists the files that an incomplete design lacks, as missing.
+  const known = [...files, ...absent];
+  const names = new Set(known.map(nameOf));
+  const lacking = new Set(
+    whole.map(nameOf).filter((name) => /[._]/.test(name) && !names.has(name)),
+  );
+  const namedButLacking = (text: string): string[] =>
+    (text.match(/[\w./-]*\w/g) ?? []).filter(
+      (word) =>
+        word === './on' ||
+        lacking.has(nameOf({ path: word })) ||
+        (/^(?:hosts|tools|docs|checks|pod-network)\/.*\.(?:sh|yaml|md|mmd|svg|csv)$/.test(word) &&
+          !known.some(({ path }) => path === word)),
+    );
+  const isFromWhole = ({ path, content, mode }: BundleFile): boolean =>
+    whole.some((each) => each.path === path && each.content === content && each.mode === mode);
+  const isUsed = (script: BundleFile): boolean =>
+    files.some((each) => each !== script && each.content.includes(nameOf(script)));
+  const blocks = Array.from(
+    textOf('README.md').matchAll(/```sh\n([^]*?)\n *```/g),
+    ([, text]) => text,
+  );
+  const listed = Object.keys(parse(textOf('inventory.yaml')).all.hosts);
+  const isComplete = absent.length === 0 && textOf('README.md').includes('kubectl wait');
+  return [
+    ...notes.flatMap(({ message }) =>
+      message.text === exporterFailed ? JSON.stringify(message) : [],
+    ),
+    ...files.flatMap((file) =>
+      [
+        ...namedButLacking(`${file.content} ${explainFile(file)?.about.en}`).map(
+          (word) => `names ${word}`,
+        ),
+        ...(explainFile(file) ? [] : ['has no explanation']),
+        ...(isFromWhole(file) || /^(?:README\.md|inventory\.yaml)$/.test(file.path)
+          ? []
+          : ['is not from the bundle']),
+        ...(isComplete && file.path.endsWith('.sh') && !isUsed(file) ? ['is not used'] : []),
+      ].map((fault) => `${file.path} ${fault}`),
+    ),
+    ...hosts.flatMap(({ name }) => (listed.includes(name) ? [] : `inventory.yaml lacks ${name}`)),
+    spawnSync('sh', ['-n'], { input: blocks.join('\n'), encoding: 'utf8' }).stderr,
+  ].filter((fault) => fault !== '');
+}
+
+describe('“Config files” is a selection from the bundle, and names no file that it lacks', () => {
+  const masters = () => topology().zones(3).stacked(3).workers(1);
+  const samples = [
+    ...templates.map((template) => template.build()),
+    ...distributionSamples().map(({ design }) => design),
+    masters().nodeProxy().build(),
+    masters().cluster(bankSettings).externalLoadBalancer().build(),
+    masters().loadBalancers(2).vip('10.0.0.100', { authentication: true, vrrpVersion: 2 }).build(),
+  ].filter(hasTwoDownloads);
+
+  it.each(samples)('for sample %#', (design) => {
+    expect(faultsOfConfigs(design)).toEqual([]);
+  });
+
+  const settings = fc.constantFrom({}, bankSettings, { podNetwork: 'calico' });
+  const designs = fc.oneof(arbitrarySoundDesign, arbitraryTopology());
+  it.each([undefined, 'k3s', 'rke2', 'talos', 'k0s'] as const)(
+    'for generated designs with the installer %s',
+    (installer) => {
+      fc.assert(
+        fc.property(designs, settings, fc.constantFrom('en', 'zh'), (drawn, more, language) => {
+          const design = withSettings(drawn, { ...more, installer });
+          fc.pre(hasTwoDownloads(design));
+          expect(faultsOfConfigs(design, language)).toEqual([]);
+        }),
+        { numRuns: 15, endOnFailure: true },
+      );
+    },
+  );
+});
+
+it.each(['talos', 'kubespray'] as const)(
+  '%s without load balancers has one download',
+  (installer) => {
+    const design = topology().cluster({ installer }).stacked(3).kubeVip('10.0.0.100').build();
+    const configs = build(design, 'configs');
+    expect(configs.download).toBeUndefined();
+    expect(configs.files).toEqual(build(design, 'installer').files);
+  },
+);

@@ -1,0 +1,67 @@
+import { isPlainKubeadm } from '../../design/model/installer.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import { pluginChartVersions } from '../../design/model/releases/installers.ts';
+import type { Cluster } from '../../design/model/topology.ts';
+import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
+import { dnsScript, labelScript } from '../closing/closing-files.ts';
+import { makeSecretsFolder, type ReadmeStep } from '../distribution-configs/distribution.ts';
+import { orderedNetworks } from '../distribution-configs/nodes.ts';
+import type { ExportContext } from '../exporter.ts';
+import { pluginCharts } from '../pod-network/charts.ts';
+import { cniManifestCommand } from '../pod-network/pod-network.ts';
+import { stepOnComputer } from './placed-steps.ts';
+
+const texts = localizedTexts({
+  kubeconfig: 'Get the kubeconfig. This file gives full access to the cluster.',
+  manifest: 'Install the pod network.',
+  helm: 'Check that {plugin} {version} supports your Kubernetes version, and install it with Helm.',
+  own: 'Install your network plugin now, with the pod network {pods}. No node is Ready without a plugin.',
+  spread:
+    'Label the nodes with their zones, and spread CoreDNS. **The verdict relies on this step**, because otherwise one failure can leave pods without name lookups for minutes.',
+});
+
+/**
+ * The steps after all nodes have joined: kubeconfig, pod network, labels and CoreDNS.
+ * @param printKubeconfig a command for the reader's computer
+ */
+export function finishClusterSteps(
+  { index }: ExportContext,
+  printKubeconfig: string,
+): ReadmeStep[] {
+  const { cluster } = index.topology;
+  return [
+    stepOnComputer(
+      texts.kubeconfig,
+      makeSecretsFolder,
+      `(umask 077; ${printKubeconfig} >private/kubeconfig)`,
+      'export KUBECONFIG="$PWD/private/kubeconfig"',
+    ),
+    ...networkPluginSteps(cluster),
+    stepOnComputer(
+      texts.spread,
+      'kubectl wait --for=condition=Ready --timeout=10m nodes --all',
+      `sh ${labelScript}`,
+      `sh ${dnsScript}${isPlainKubeadm(cluster) ? '' : ' --keep-rules'}`,
+    ),
+  ];
+}
+
+function networkPluginSteps(cluster: Cluster): ReadmeStep[] {
+  const { kind } = networkPluginOf(cluster);
+  if (kind === 'built-in') return [];
+  if (kind === 'cilium' || kind === 'calico') {
+    const { install, path, preparation } = pluginCharts[kind];
+    const data = { plugin: networkPlugins[kind].name, version: pluginChartVersions[kind] };
+    const helm = `${install('').replaceAll('  ', ' ').trim()} <${path}`;
+    return [
+      ...(preparation === undefined ? [] : [[preparation] as const]),
+      stepOnComputer(message(texts.helm, data), ...helm.split(' && ')),
+    ];
+  }
+  const manifest = cniManifestCommand(cluster);
+  const pods = orderedNetworks(cluster, 'podSubnets').map(inlineCode);
+  return manifest === undefined
+    ? [[message(texts.own, { pods })]]
+    : [stepOnComputer(texts.manifest, `${manifest} | kubectl apply -f -`)];
+}

@@ -1,0 +1,155 @@
+import { localizedTexts, message } from '../../design/model/message.ts';
+import { nodeProxyAddress } from '../../design/model/node-proxy.ts';
+import { apiAddressesForHostsFile, dnsName } from '../../design/site/api-endpoint.ts';
+import { caChainFile } from '../../design/site/api-server-settings.ts';
+import { folderOf } from '../../design/site/extra-volumes.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { sh } from '../../format/shell.ts';
+import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
+import type { ReadmeStep } from '../distribution-configs/distribution.ts';
+import type { BundleFile, ExportContext } from '../exporter.ts';
+import { hostFilesByPath } from '../files.ts';
+import { containerdConfigCommands } from '../install-script/containerd.ts';
+import { printKubeconfigCommand } from '../kubernetes/company-ca.ts';
+import { startKubeVipForInit } from '../kubernetes/init-script.ts';
+import { filesPassedOnJoin, joinPlaceholders, podsAfterJoin } from '../kubernetes/join-values.ts';
+import { kubeVipFile } from '../kubernetes/kube-vip.ts';
+import { hostsFragment, joinedHostsFragment } from '../kubernetes/node-settings.ts';
+import { nodeVersionTag } from '../kubernetes/versions.ts';
+import { caFilesToSign } from '../runbook/authority-step.ts';
+import { addGcpTargetItems } from '../runbook/endpoint-steps.ts';
+import { firstMaster } from '../runbook/step.ts';
+import { encryptionScript } from '../shell/encryption.ts';
+import { kubeadmFolder, nodeProxyManifest, waitForUrl } from '../shell/remote.ts';
+import { finishClusterSteps } from './finish-steps.ts';
+import { sshToHost, stepOnComputer, stepsOnHosts } from './placed-steps.ts';
+
+const texts = localizedTexts({
+  names:
+    'Add the cluster’s names to `/etc/hosts`, and to the templates from which cloud-init rewrites that file at boot.',
+  apiName: '**The verdict relies on this step**, because the nodes then find {name} without DNS.',
+  prepare:
+    'Load the kernel settings, and replace the config of containerd, so that it uses systemd’s cgroups and finds the network plugins.',
+  companyCa:
+    'Save the intermediate CAs that your company has signed as {files} in `/etc/kubernetes/pki`, each with its `.key`. Put only one certificate into each file, because the API trusts all of them. Save `ca.crt`, followed by the company’s CAs up to the root, as {chain}.',
+  init: 'Create the cluster. kubeadm ends by printing join commands. Do not run them, because they lack the settings of the design.',
+  pass: 'Give the other masters the files that kubeadm does not copy.',
+  values:
+    'Fill in the values that kubeadm printed after `--token`, `--discovery-token-ca-cert-hash` and `--certificate-key`. They are valid for two hours. Workers need no key.',
+  masters: 'Join as a master, one host at a time.',
+  workers: 'Join as a worker.',
+  record: 'Make {name} resolve to {addresses} for your computer and other clients.',
+});
+
+/** Runs `line` for `/etc/hosts` and each of its templates, as `$file`. */
+const forHostsFiles = (line: string): string =>
+  `for file in /etc/hosts /etc/cloud/templates/hosts.*.tmpl; do\n  [ ! -e "$file" ] || ${line}\ndone`;
+
+/** The steps from hosts with packages and files to a cluster. Empty without a first master. */
+export function plainKubeadmSteps(
+  context: ExportContext,
+  written: readonly BundleFile[],
+): ReadmeStep[] {
+  const first = firstMaster(context, written);
+  if (first === undefined) return [];
+  const { site, index } = context;
+  const { cluster } = index.topology;
+  const has = (at: SiteHost, path: string): boolean => hostFilesByPath(at, written).has(path);
+  const masters = site.controlPlanes.filter((at) => at !== first && has(at, joinConfigOf(at)));
+  const workers = site.workers.filter((at) => has(at, joinConfigOf(at)));
+  const startPods = (at: SiteHost): string[] =>
+    podsAfterJoin.flatMap(([file, manifest]) => (has(at, file) ? `cp ${file} ${manifest}` : []));
+  const name = dnsName(site.endpoint.host ?? '');
+  const resolveApiLocally = (at: SiteHost): string | false =>
+    has(at, joinedHostsFragment) &&
+    forHostsFiles(
+      `{ sed -i ${sh(`/ ${name}$/d`)} "$file"; grep ${sh(` ${name}$`)} ${joinedHostsFragment} >>"$file"; }`,
+    );
+  const joinLines = (at: SiteHost) => [
+    ...kubeadmJoinLines(at),
+    ...startPods(at),
+    has(at, nodeProxyManifest) &&
+      waitForUrl(`https://${nodeProxyAddress}:${cluster.apiServerPort}/readyz`),
+    resolveApiLocally(at),
+    // The kubelet has connected to a master before the proxy ran, and would stay with that one.
+    has(at, nodeProxyManifest) && 'systemctl restart kubelet',
+  ];
+  const gcp = addGcpTargetItems(written).flatMap((item) => ('text' in item ? item.text : []));
+  const nodes = [first, ...masters, ...workers];
+  const pinsName = name !== undefined && apiAddressesForHostsFile(site.endpoint).length > 0;
+  return [
+    ...stepsOnHosts(
+      nodes,
+      pinsName
+        ? joinWithSpaces(texts.names, message(texts.apiName, { name: inlineCode(name) }))
+        : texts.names,
+      () => [forHostsFiles(`cat ${hostsFragment} >>"$file"`)],
+    ),
+    ...stepsOnHosts(nodes, texts.prepare, (at) => [
+      'modprobe -a overlay br_netfilter',
+      'sysctl -p /etc/sysctl.d/90-k8s.conf',
+      ...containerdConfigCommands(
+        cluster,
+        nodeVersionTag(cluster, (at.controlPlane ?? at.worker)?.version),
+      ),
+      'systemctl daemon-reload',
+      'systemctl enable containerd kubelet',
+      'systemctl restart containerd',
+    ]),
+    ...stepsOnHosts(
+      cluster.companyCa === true ? [first] : [],
+      message(texts.companyCa, {
+        files: caFilesToSign(context).map(([, file]) => inlineCode(`${file}.crt`)),
+        chain: inlineCode(caChainFile),
+      }),
+    ),
+    ...stepsOnHosts([first], texts.init, (at) => [
+      has(at, encryptionScript) && `${encryptionScript} encrypt`,
+      resolveApiLocally(at),
+      ...(has(at, kubeVipFile) ? startKubeVipForInit : []),
+      `kubeadm init --config ${kubeadmFolder}/init.yaml --upload-certs`,
+      ...startPods(at),
+    ]),
+    ...passFilesSteps(context, first, masters),
+    ...stepsOnHosts([...masters, ...workers], texts.values, () => ["TOKEN='' HASH='' KEY=''"]),
+    ...stepsOnHosts(masters, joinWithSpaces(texts.masters, ...gcp), joinLines),
+    ...stepsOnHosts(workers, texts.workers, joinLines),
+    ...(name === undefined ? [] : clientRecordSteps(context, name)),
+    ...finishClusterSteps(context, sshToHost(first, printKubeconfigCommand(context))),
+  ];
+}
+
+function joinConfigOf({ controlPlane }: SiteHost): string {
+  return `${kubeadmFolder}/${controlPlane === undefined ? 'join-worker' : 'join'}.yaml`;
+}
+
+/** Fills the placeholders of the join file in a copy that only root can read, and joins with it. */
+function kubeadmJoinLines(at: SiteHost): string[] {
+  const edits = [
+    `s/${joinPlaceholders.token}/\${TOKEN:?}/`,
+    's/sha256:0{64}/${HASH:?}/',
+    ...(at.controlPlane === undefined ? [] : ['s/0{64}/${KEY:?}/']),
+  ];
+  return [
+    'config=$(mktemp)',
+    `sed -E "${edits.join('; ')}" \\\n  ${joinConfigOf(at)} >"$config"`,
+    'kubeadm join --config "$config"',
+    'rm "$config"',
+  ];
+}
+
+function passFilesSteps({ index }: ExportContext, first: SiteHost, others: readonly SiteHost[]) {
+  const lines = filesPassedOnJoin(index.topology.cluster).flatMap(([, path]) => {
+    const save = `umask 077 && mkdir -p ${folderOf(path)} && cat >${path} && test -s ${path}`;
+    return others.map((at) => `${sshToHost(first, `cat ${path}`)} |\n  ${sshToHost(at, save)}`);
+  });
+  return lines.length === 0 ? [] : [stepOnComputer(texts.pass, ...lines)];
+}
+
+/** Empty for a DNS endpoint, whose records come before the installation. */
+function clientRecordSteps({ site }: ExportContext, name: string): ReadmeStep[] {
+  const { endpoint, addresses } = site.endpoint;
+  if (endpoint?.kind === 'dns' || addresses.length === 0) return [];
+  const data = { name: inlineCode(name), addresses: addresses.map(inlineCode) };
+  return [[message(texts.record, data)]];
+}

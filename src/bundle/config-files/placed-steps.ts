@@ -1,0 +1,53 @@
+/** Steps of the README that begin with the place where the reader types them. */
+import { groupBy } from '../../design/model/group-by.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import { isRoot, usualAccess, type Access } from '../../design/site/access.ts';
+import type { SiteHost } from '../../design/site/site.ts';
+import { command, sh, type ShellWord } from '../../format/shell.ts';
+import { inlineCode, joinWithSpaces, strongText, type Inline } from '../../report/blocks/inline.ts';
+import type { ReadmeStep } from '../distribution-configs/distribution.ts';
+import { chainCommands } from '../shell/remote.ts';
+
+const texts = localizedTexts({ here: 'On your computer:', onHosts: 'On {hosts}:' });
+
+/** Command lines, of which `false` ones are left out. */
+type Lines = readonly (string | false)[];
+
+const chainPresent = (lines: Lines) => chainCommands(lines.filter((line) => line !== false));
+
+export function stepOnComputer(text: Inline, ...lines: Lines): ReadmeStep {
+  return [joinWithSpaces(strongText(texts.here), text), ...chainPresent(lines)];
+}
+
+/** Returns one step for each group of `hosts` with the same commands, and none without hosts. */
+export function stepsOnHosts(
+  hosts: readonly SiteHost[],
+  text: Inline,
+  linesOf: (at: SiteHost) => Lines = () => [],
+): ReadmeStep[] {
+  const groups = groupBy(hosts, (at) => chainPresent(linesOf(at)).join('\n'));
+  return Array.from(groups, ([block, alike]): ReadmeStep => {
+    const place = message(texts.onHosts, { hosts: alike.map(({ name }) => inlineCode(name)) });
+    return [joinWithSpaces(strongText(place), text), ...(block === '' ? [] : [block])];
+  });
+}
+
+/** Returns the ssh command that runs the shell text `remote` as root at `address`. */
+export function sshAsRoot(access: Access, address: ShellWord, remote: string): string {
+  const { user, port, jumpHost } = access;
+  // Double quotes are easier to read inside single ones, but do not protect these characters.
+  const quoted = /["$`\\]/.test(remote) ? sh(remote) : `"${remote}"`;
+  return command(
+    'ssh',
+    ...(jumpHost === undefined ? [] : ['-J', jumpHost]),
+    ...(port === usualAccess.sshPort ? [] : ['-p', port]),
+    '-l',
+    user,
+    address,
+    isRoot(access) ? remote : `sudo sh -c ${quoted}`,
+  );
+}
+
+export function sshToHost({ access, address, name }: SiteHost, remote: string): string {
+  return sshAsRoot(access, address ?? name, remote);
+}
