@@ -30,6 +30,7 @@ const files: readonly BundleFile[] = [
     .with(({ etcdClusters }) => Object.assign(etcdClusters[0]!, { backupTarget: 's3://backup' }))
     .build(),
   topology().cluster({ podNetwork: 'cilium' }).stacked(3).externalLoadBalancer().build(),
+  topology().stacked(3).workers(1).nodeProxy().build(),
   ...distributionSamples().map(({ design }) => design),
   topology().cluster({ installer: 'rke2' }).stacked(3).externalLoadBalancer().build(),
   topology()

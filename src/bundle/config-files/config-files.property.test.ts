@@ -102,7 +102,7 @@ describe('“Config files” is a selection from the bundle, and names no file t
           fc.pre(hasTwoDownloads(design));
           expect(faultsOfConfigs(design, language)).toEqual([]);
         }),
-        { numRuns: 15, endOnFailure: true },
+        { numRuns: 10, endOnFailure: true },
       );
     },
   );

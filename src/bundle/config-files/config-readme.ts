@@ -1,5 +1,6 @@
 import { installerOf, isDistribution } from '../../design/model/installer.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
+import { playedSystem } from '../../design/model/releases/tried.ts';
 import { secretsOfDesign } from '../../design/model/secrets.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
 import { heading, hiddenComment, listBlock, type BlockPart } from '../../report/blocks/block.ts';
@@ -36,7 +37,9 @@ const texts = localizedTexts({
   before: 'Before you begin',
   steps: 'Steps',
   shells:
-    'On your computer, work in this folder. On each host, keep one root shell open, without proxy variables such as `https_proxy`.',
+    'Keep your shells open between the steps. On your computer, work in this folder. If a step names hosts, run it there as root, without proxy variables such as `https_proxy`.',
+  tried:
+    'Quorate’s lab has run such steps only on {system} with cgroup v1 and its own packages, and not for every kind of design. Try them on test hosts first.',
   record: 'Make {name} resolve to the API endpoint, for the nodes and for your computer.',
   after: 'Afterwards',
   connections: 'Connections',
@@ -80,6 +83,7 @@ function configReadmeBlocks(
     missingFilesSection(notes, written),
     heading(2, texts.before),
     listBlock(tasksBeforeSteps(context, written)),
+    !isDistribution(cluster.installer) && message(texts.tried, { system: playedSystem }),
     heading(2, texts.steps),
     texts.shells,
     numberedReadmeSteps([

@@ -33,9 +33,10 @@ export function finishClusterSteps(
   return [
     stepOnComputer(
       texts.kubeconfig,
+      // This comes first, so that after a failure the next steps cannot reach another cluster.
+      'export KUBECONFIG="$PWD/private/kubeconfig"',
       makeSecretsFolder,
       `(umask 077; ${printKubeconfig} >private/kubeconfig)`,
-      'export KUBECONFIG="$PWD/private/kubeconfig"',
     ),
     ...networkPluginSteps(cluster),
     stepOnComputer(

@@ -2,6 +2,11 @@ import type { Explanation } from './explanation.ts';
 
 export const nodeExplanations: readonly Explanation[] = [
   {
+    path: /\/etc\/kubernetes\/(?:node-proxy\/|kubeadm\/node-proxy\.yaml$)/,
+    about: 'The proxy through which this node reaches the masters.',
+    lines: [],
+  },
+  {
     path: /\/kubeadm\/init\.yaml$/,
     about:
       'Describes the whole cluster and this node. kubeadm init creates the cluster with it, on one master only.',
