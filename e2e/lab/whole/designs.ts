@@ -1,9 +1,11 @@
 /** The designs that prove the bundle. */
+import path from 'node:path';
 import { hasAddress } from '../../../src/design/model/schema/endpoint-traits.ts';
 import { templateById } from '../../../src/design/model/templates/registry.ts';
 import type { Topology } from '../../../src/design/model/topology.ts';
 import { bankSettings } from '../../../src/testing/bank-design.ts';
-import { labReleases } from './cache.ts';
+import { readLabDesign } from '../design.ts';
+import { labReleases, scriptFolder } from './cache.ts';
 import { kubeadmEtcdRelease } from '../../../src/design/model/releases/etcd.ts';
 import { releaseText } from '../../../src/design/model/releases/release.ts';
 
@@ -153,6 +155,8 @@ const nodeProxy = { id: 'proxy', name: 'node-proxy', software: 'haproxy', port: 
 export const wholeDesigns: ReadonlyMap<string, () => Topology> = new Map([
   ['one-master', () => small('single-master')],
   ['default', () => inRelease('stacked-3-zones')],
+  // The design of docs/first-cluster.md, with the lab's release and addresses.
+  ['tutorial', () => readLabDesign(path.join(scriptFolder, 'tutorial.topology.yaml')).topology],
   ['pair', pair],
   ['named-zones', namedZones],
   ['pair-begun', () => without(pair(), /^(?:worker-|(?:master|etcd)-[23])/)],

@@ -69,7 +69,7 @@ async function changeAddress(
   if (action === 'del') await stage.settle();
 }
 
-async function publishName(stage: WholeStage, design: LabDesign): Promise<void> {
+export async function publishName(stage: WholeStage, design: LabDesign): Promise<void> {
   const { host, addresses } = design.site.endpoint;
   stage.say(`  The DNS record of ${host} now points to ${addresses.join(', ')}.`);
   const records = addresses.map((address) => `${address} ${host}\n`).join('');

@@ -6,6 +6,8 @@ export interface WholeRun {
   readonly design: string;
   readonly plans: readonly string[];
   readonly plays: readonly PlayName[];
+  /** Installs with the README of “Config files” instead of `setup.sh`. */
+  readonly readme?: true;
 }
 
 export const everyWholeRun: readonly WholeRun[] = [
@@ -24,6 +26,7 @@ export const everyWholeRun: readonly WholeRun[] = [
     plans: [],
     plays: ['new-bundle', 'zone-cut', 'restore-copy'],
   },
+  { design: 'tutorial', readme: true, plans: [], plays: ['spread', 'zone-cut'] },
   { design: 'dns-name', plans: [], plays: ['client-waits'] },
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
   { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['after-plan'] },

@@ -15,6 +15,7 @@ import type { WholeRun } from './runs.ts';
 import { WholeHosts } from './hosts.ts';
 import { faultsOfWrites, outcomeBlocks, type PlayOutcome } from './outcome.ts';
 import { playsNamed } from './plays.ts';
+import { installFromReadme } from './readme-install.ts';
 import { runStepScript } from './scripts.ts';
 import { WholeStage, type WholePlay } from './stage.ts';
 import { whileWriting } from './writer.ts';
@@ -89,7 +90,7 @@ function claim(hosts: WholeHosts, keep: boolean): void {
 
 async function playAll(
   stage: WholeStage,
-  { first, targets, plays }: WholeRun & { first: LabDesign; targets: readonly LabDesign[] },
+  { first, targets, plays, readme }: WholeRun & { first: LabDesign; targets: readonly LabDesign[] },
   straight: boolean,
 ): Promise<PlayOutcome[]> {
   const outcomes: PlayOutcome[] = [];
@@ -130,7 +131,8 @@ async function playAll(
   for (const [at, design] of [first, ...targets].entries()) {
     writeFiles(operatorFolder(stage.hosts, design.name).outside, design.files);
     if (at > reached) {
-      const play = at === 0 ? install(stage, straight) : change(stage, design, straight);
+      const installation = readme ? installFromReadme(stage) : install(stage, straight);
+      const play = at === 0 ? installation : change(stage, design, straight);
       if (!(await played(play))) return outcomes;
       writeFileSync(mark, String(at));
     }
