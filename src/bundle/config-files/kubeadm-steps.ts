@@ -9,6 +9,7 @@ import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import type { ReadmeStep } from '../distribution-configs/distribution.ts';
 import type { BundleFile, ExportContext } from '../exporter.ts';
 import { hostFilesByPath } from '../files.ts';
+import { nodeModules } from '../host-needs.ts';
 import { containerdConfigCommands } from '../install-script/containerd.ts';
 import { printKubeconfigCommand } from '../kubernetes/company-ca.ts';
 import { startKubeVipForInit } from '../kubernetes/init-script.ts';
@@ -86,7 +87,7 @@ export function plainKubeadmSteps(
       () => [forHostsFiles(`cat ${hostsFragment} >>"$file"`)],
     ),
     ...stepsOnHosts(nodes, texts.prepare, (at) => [
-      'modprobe -a overlay br_netfilter',
+      `modprobe -a ${nodeModules.join(' ')}`,
       'sysctl -p /etc/sysctl.d/90-k8s.conf',
       ...containerdConfigCommands(
         cluster,

@@ -3,7 +3,8 @@ import { isPlainKubeadm } from '../../design/model/installer.ts';
 import { joinWithAnd } from '../../design/model/join-list.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { imageRegistry } from '../../design/site/images.ts';
-import { locationLabels } from '../../design/site/node-description.ts';
+import { locationLabels } from '../../design/site/location-labels.ts';
+import { missingLabelNotes } from '../closing/missing-labels.ts';
 import { inlineCode, joinWithSpaces, type Inline } from '../../report/blocks/inline.ts';
 import { labelScript } from '../closing/closing-files.ts';
 import { oldestContainerd } from '../downloads/containerd-source.ts';
@@ -76,6 +77,7 @@ export function tasksAfterSteps(context: ExportContext, written: readonly Bundle
     locationLabels(index, host).some(({ needsConsent }) => needsConsent),
   );
   return [
+    ...missingLabelNotes(index),
     ...(skipsLabels && fileAt(labelScript, written) ? [texts.labels] : []),
     target === ''
       ? texts.backups

@@ -51,6 +51,7 @@ export const texts = {
     readme: 'Then unpack it and follow README.md.',
     configs: 'These files are for your own automation. “Installer” adds scripts that do the work.',
     neverRun: 'Quorate’s tests have never installed a cluster with this installer.',
+    incomplete: 'These files alone give no cluster.',
     broken: 'Do not install these files.',
   },
   list: {
