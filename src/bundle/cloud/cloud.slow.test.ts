@@ -258,7 +258,7 @@ describe('Azure', () => {
 describe('a master that connects to itself', () => {
   it.each([
     ['azure', {}, 'The design does not handle this'],
-    ['azure', { selfAccess: 'hosts-file' }, '`join.sh` on the others'],
+    ['azure', { selfAccess: 'hosts-file' }, 'the others after they have joined'],
     ['tencent', {}, 'The design does not handle this'],
     ['aws', {}, 'turns `preserve_client_ip` off'],
     ['aws', { targetType: 'instance' }, 'turns `preserve_client_ip` off'],
