@@ -10,7 +10,7 @@ export async function withTestPods(
   const { site, files } = stage.design;
   const runOn = ({ name }: SiteHost, file: string) =>
     stage.hosts.sh(name, 'sh -s', files.get(file)?.text);
-  for (const master of site.controlPlanes.slice(-1)) await runOn(master, testPods.start);
+  for (const master of site.controlPlanes.slice(0, 1)) await runOn(master, testPods.start);
   await stage.kubectl(`-n kube-system rollout status --timeout=110s daemonset/${testPods.name}`);
   await action(() =>
     Promise.all(
