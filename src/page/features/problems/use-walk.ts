@@ -26,7 +26,10 @@ function focusableRows(list: HTMLElement): HTMLElement[] {
  */
 export function handleTreeKeys(event: KeyboardEvent<HTMLElement>, actions: WalkActions): void {
   if (event.altKey || event.ctrlKey || event.metaKey) return;
-  const target = event.target as HTMLElement;
+  const focused = event.target as HTMLElement;
+  // The button that opens a row comes before it, so it can be the first tab stop of the list.
+  const row = focused.nextElementSibling;
+  const target = row instanceof HTMLElement && row.matches('[data-walk]') ? row : focused;
   const key = target.dataset['walk'];
   if (key === undefined) {
     if (event.key !== 'Escape') return;
