@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { shareLink } from '../../design/share/share-link.ts';
 import { severitiesByElement } from '../features/canvas/scene/severities.ts';
 import { createAssessmentClient } from '../platform/assessment-client.ts';
 import { folderAddress } from '../platform/page-address.ts';
@@ -40,7 +41,10 @@ function Design({ topology, theme, speech }: DesignProps): ReactNode {
     () => severitiesByElement(assessment?.diagnostics ?? []),
     [assessment],
   );
-  const openAt = useLinkToDesigner(topology);
+  const openAt = useMemo(() => {
+    const link = shareLink(topology, folderAddress());
+    return link.ok ? link.url : null;
+  }, [topology]);
   const { metadata, failureDomains, hosts, endpoints } = topology;
   const { name } = metadata;
   useEffect(() => {
@@ -58,22 +62,6 @@ function Design({ topology, theme, speech }: DesignProps): ReactNode {
       )}
     </div>
   );
-}
-
-/** The link that opens the design in the designer. Its code loads after the picture is drawn. */
-function useLinkToDesigner(topology: Topology): string | null {
-  const [url, setUrl] = useState<string | null>(null);
-  useEffect(() => {
-    let isWanted = true;
-    const makeLink = async (): Promise<void> => {
-      const { shareLink } = await import('../../design/share/share-link.ts');
-      const link = shareLink(topology, folderAddress());
-      if (isWanted) setUrl(link.ok ? link.url : null);
-    };
-    makeLink().catch(() => setUrl(null));
-    return () => void (isWanted = false);
-  }, [topology]);
-  return url;
 }
 
 /** Verdict and problems, computed in a worker as in the designer. */
