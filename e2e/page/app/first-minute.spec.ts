@@ -36,6 +36,7 @@ test('an empty page offers a file, all templates, and one that is drawn and chec
   expect(await canvas.shows(canvas.shape('region', 'region-1'))).toBe(true);
   await expect(verdict.survives('host')).toBeVisible();
   await designer.openPanel('problems');
+  await problems.list.getByRole('button', { name: /^Before you install/ }).click();
   await expect(problems.list.getByRole('listitem').first()).toBeVisible();
   await expect(verdict.counts).toHaveText(label('app:actions.show-problems'));
   const [open, wanted] = [await designer.topology(), stackedThreeZones.build()];

@@ -176,9 +176,12 @@ test('the list works by keyboard, also for fixes and waivers, and keeps its focu
   await page.keyboard.press('End');
   await expect(problems.list.locator('[data-walk]').last()).toBeFocused();
   await page.keyboard.press('Home');
-  await expect(head).toBeFocused();
-  await page.keyboard.press('ArrowDown');
+  // The cause of the verdict comes before the first heading.
   const first = problems.list.getByRole('listitem').first();
+  await expect(first.locator('[data-walk]')).toBeFocused();
+  await page.keyboard.press('ArrowDown');
+  await expect(head).toBeFocused();
+  await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Enter');
   await expect(first).toContainText(partOfLabel('problems:whatToDo'));
   await page.keyboard.press('Enter');

@@ -10,7 +10,11 @@ test('the verdict names the larger of two zones, and changes after a fix', async
   await designer.startFrom(twoZones);
   await expect(verdict.fails('zone-a')).toBeVisible();
   await verdict.sentence.click();
-  await expect(inspector.title).toHaveText('zone-a');
+  await expect(canvas.shape('zone', 'zone-a')).toHaveAttribute('aria-selected', 'true');
+  const cause = designer.problems.list.getByRole('listitem').first();
+  await expect(cause).toContainText('zone-a');
+  await expect(cause).toContainText(partOfLabel('problems:whatToDo'));
+  await designer.press('show-problems');
 
   await canvas.press('fit-view');
   await canvas.dropInto('zone', 'region', 'region-1');

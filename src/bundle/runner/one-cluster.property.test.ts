@@ -68,7 +68,7 @@ it.each(fc.sample(stories))('ends with one cluster or with the cause: %j', (stor
     const number = /from|to|undo/.test(flag) ? String(step % hosts.steps.length) : '';
     const input = /undo|reset|adopt/.test(flag) ? 'shop\n' : 'yes\nyes\n';
     const { said } = hosts.setup([flag, number].filter(Boolean), { input, calls });
-    if (said.includes('no answer')) reached.interrupted += 1;
+    if (said.includes('The login as root fails')) reached.interrupted += 1;
     for (const each of wiped) hosts.wipe(names[each % names.length] ?? '');
   }
   const obstacle = expectedStopReason(hosts);
