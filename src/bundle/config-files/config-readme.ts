@@ -31,7 +31,8 @@ import { tasksAfterSteps, tasksBeforeSteps } from './readers-tasks.ts';
 
 const texts = localizedTexts({
   intro: 'These are the config files of a new {installer} cluster, for your own automation.',
-  hosts: '`hosts/` has one folder for each host, with the files at their paths.',
+  hosts:
+    'Each folder in `hosts/` has the files of one host, at their paths. A new export overwrites your edits.',
   rest: '`inventory.yaml` lists the hosts for Ansible, and `docs/cluster.mmd` is the diagram for Mermaid. To change the design, open `topology.json` in Quorate.',
   hasSecret: 'The design seems to contain a secret, so do not pass these files on.',
   before: 'Before you begin',

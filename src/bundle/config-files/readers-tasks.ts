@@ -4,6 +4,7 @@ import { joinWithAnd } from '../../design/model/join-list.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { locationLabels } from '../../design/site/location-labels.ts';
+import { describeLogin } from '../runbook/on-script.ts';
 import { missingLabelNotes } from '../closing/missing-labels.ts';
 import { inlineCode, joinWithSpaces, type Inline } from '../../report/blocks/inline.ts';
 import { labelScript } from '../closing/closing-files.ts';
@@ -34,6 +35,10 @@ const texts = localizedTexts({
   target: 'The design names {target}.',
   certificates:
     '**Certificates** expire on the dates that `kubeadm certs check-expiration` shows, so upgrade or renew before then. Keep a copy of `/etc/kubernetes/pki` with your backups.',
+  later:
+    '**To add a worker later**, add it to the design and export again. Send files only to the new host, and do only the steps that name it. On a master, `kubeadm token create --print-join-command` prints a new token and the hash.',
+  etcdCertificates:
+    '**The certificates of etcd** expire too, and kubeadm does not list them. `pki/README.md` says when to renew them.',
   labels:
     '**Zone labels** are not set in a cloud, or for names that look like examples. Unless a cloud’s driver sets them, run `sh tools/label-nodes.sh --all`, and spread CoreDNS again.',
 });
@@ -62,6 +67,8 @@ export function tasksBeforeSteps(context: ExportContext, written: readonly Bundl
       ({ cluster: { version } }) => isKubeadm && message(texts.etcd, { version }),
     ),
     texts.hosts,
+    written.some(({ path }) => path.startsWith('hosts/')) && describeLogin(site.access),
+    ...missingLabelNotes(index),
     texts.firewall,
     ...textsOfItems(firewallAndDhcpItems(context)),
     isKubeadm &&
@@ -77,13 +84,13 @@ export function tasksAfterSteps(context: ExportContext, written: readonly Bundle
     locationLabels(index, host).some(({ needsConsent }) => needsConsent),
   );
   return [
-    ...missingLabelNotes(index),
     ...(skipsLabels && fileAt(labelScript, written) ? [texts.labels] : []),
     target === ''
       ? texts.backups
       : joinWithSpaces(texts.backups, message(texts.target, { target: inlineCode(target) })),
     ...(isPlainKubeadm(index.topology.cluster)
-      ? [texts.certificates, ...textsOfItems(keyBackupReminder(context))]
+      ? [texts.certificates, ...textsOfItems(keyBackupReminder(context)), texts.later]
       : []),
+    ...(fileAt('pki/README.md', written) ? [texts.etcdCertificates] : []),
   ];
 }
