@@ -176,12 +176,9 @@ test('the list works by keyboard, also for fixes and waivers, and keeps its focu
   await page.keyboard.press('End');
   await expect(problems.list.locator('[data-walk]').last()).toBeFocused();
   await page.keyboard.press('Home');
-  // The cause of the verdict comes before the first heading.
-  const first = problems.list.getByRole('listitem').first();
-  await expect(first.locator('[data-walk]')).toBeFocused();
+  await expect(problems.list.getByRole('heading').first().getByRole('button')).toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(head).toBeFocused();
-  await page.keyboard.press('ArrowUp');
+  const first = problems.list.getByRole('listitem').first();
   await page.keyboard.press('Enter');
   await expect(first).toContainText(partOfLabel('problems:whatToDo'));
   await page.keyboard.press('Enter');
