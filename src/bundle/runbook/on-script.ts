@@ -22,7 +22,7 @@ export const loginExporter: Exporter = {
 export function describeLogin(access: Access): Message {
   return isRoot(access)
     ? message({
-        en: 'Your ssh key must let you log in to every host as root. If the hosts refuse root, as cloud images usually do, set “ssh user” (`cluster.sshUser`) in the design, and export again.',
+        en: 'Your ssh key must let you log in to every host as root. If the hosts refuse root, as many system images do, set “ssh user” (`cluster.sshUser`) in the design, and export again.',
       })
     : message(
         {

@@ -54,7 +54,7 @@ connect() {
     find_address "$host"
     remote="${sudo}sh -c 'unset $proxies; umask 022; PATH=\$PATH:$programs; export host=$host; $quoted'"
     case $action in
-        # Status 0 would prove nothing: a cloud image can let root in, and run its own command instead.
+        # Status 0 would prove nothing: a system image can let root in, and run its own command instead.
         --login) remote="${sudo}sh -c : || exit $sudo_fails; exit $login_works" ;;
         --forget)
             [ -z "$port" ] || address="[$address]:$port"

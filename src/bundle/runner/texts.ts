@@ -198,7 +198,7 @@ const on = localizedTexts({
   noLogin:
     'The login as {user} fails on {without_login}. If a host does not respond, check that it runs, and that its address in the design is right.',
   loginRefused:
-    'If it refuses the login, load your key with ssh-add, or set “ssh user” (cluster.sshUser) in the design and export again. Cloud images usually refuse root.',
+    'If it refuses the login, load your key with ssh-add, or set “ssh user” (cluster.sshUser) in the design and export again. Many system images refuse root.',
   hostKey: 'If its ssh key has changed because you reinstalled it, run: ./on HOST --forget',
   noSudo:
     'The login as {user} works on {without_sudo}, but sudo fails. Allow this user sudo without a password there, or change “ssh user” (cluster.sshUser) in the design.',
