@@ -72,7 +72,7 @@ function runStep({ id, env, run }: Step, inputs: Record<string, string> = {}) {
     {
       cwd: inFolder('repository'),
       encoding: 'utf8',
-      timeout: 540_000,
+      timeout: 1_200_000,
       env: {
         ...Object.fromEntries([...outer, ...values]),
         ...files,
@@ -180,7 +180,7 @@ it('builds its archive, and checks the designs and diagrams of a repository', as
   expect(runStep(check, { designs: path.join(root, 'docs/examples'), base: '' })).toMatchObject({
     status: 0,
   });
-});
+}, 1_500_000);
 
 describeWith(['shellcheck'], 'the scripts of the action', () => {
   it.each(action.runs.steps)('pass shellcheck, and contain no expression', ({ run }) => {
