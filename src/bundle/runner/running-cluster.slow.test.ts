@@ -48,7 +48,7 @@ it('names a wrong address, and installs a design that was corrected halfway', ()
   const hosts = hostsWithHarmCheck(shopDesign(1, 0));
   hosts.happen('lb-2/off');
   expect(expectExitStatus(1, hosts.setup())).toContain(
-    'Check that lb-2 is running, and that its address',
+    'fails on lb-2. If a host does not respond, check that it runs, and that its address',
   );
   hosts.forget('lb-2/off');
   expectExitStatus(0, hosts.setup(['--to', setupStepNumber(hosts, 'Load balancers')]));
