@@ -51,7 +51,9 @@ it.each(designs)('alerts of $id name a chapter of the runbook', ({ build }) => {
     const chapters = alerts.map((alert) => /RUNBOOK\.md, “(.*)”/.exec(alert)?.[1]);
     if (build().components.every(({ kind }) => kind !== 'control-plane')) continue;
     expect(chapters.length).toBeGreaterThan(0);
-    for (const chapter of chapters) expect(content('RUNBOOK.md')).toContain(`\n## ${chapter}\n`);
+    // A chapter can be a numbered step, such as “Step 9: Backup”.
+    const runbook = content('RUNBOOK.md').replaceAll(/^## (?:Step \d+: |步骤 \d+：)/gm, '## ');
+    for (const chapter of chapters) expect(runbook).toContain(`\n## ${chapter}\n`);
   }
 });
 
