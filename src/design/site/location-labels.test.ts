@@ -16,7 +16,7 @@ function labelsOfZones(zones: readonly string[]): (string | undefined)[] {
 
 it.each([
   ['Zürich 1,2,可用区A', 'Zurich-1,zone-2,A'],
-  ['亦庄,fra', ',fra'],
+  ['亦庄,廊坊2号,fra', ',,fra'],
   ['北京A,上海a,muc', ',,muc'],
   ['亦庄=yz,fra=1', 'yz,1'],
   ['亦庄=fra,fra', ','],

@@ -42,9 +42,13 @@ export function unlabelledLocations(
 /** The names that templates and `newDomainName` give, such as `zone-a` and `region-1`. */
 const generatedName = /^(?:zone-[a-z]|region-(?:[a-z]|\d+))$/;
 
-/** `nodeLabel`, or else the Latin letters and digits of the name. Empty for a name such as `亦庄`. */
+/**
+ * `nodeLabel`, or else the Latin letters and digits of the name. Empty for `亦庄`, and for `廊坊2号`,
+ * whose digit does not name the site.
+ */
 function wantedLabel({ kind, name, nodeLabel }: FailureDomain): string {
-  return nodeLabel ?? (identifierSlug(name, '') === '' ? '' : identifierSlug(name, kind));
+  const needed = /\p{L}/u.test(name) ? /[a-z]/i : /\d/;
+  return nodeLabel ?? (needed.test(identifierSlug(name, '')) ? identifierSlug(name, kind) : '');
 }
 
 /**
