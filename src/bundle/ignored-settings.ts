@@ -71,7 +71,11 @@ function ignoredClusterKeys(id: InstallerId, { index, site }: ExportContext): st
     sshJumpHost: id === 'k0s' && k0sBastion(cluster) === undefined,
     apiServerPort: (installers[id].fixedApiPort ?? cluster.apiServerPort) !== cluster.apiServerPort,
   };
-  const ignored = ignoredClusterSettings(id, cluster);
+  // Talos has no ssh, but its load balancers do.
+  const usesSsh = id === 'talos' && site.loadBalancers.length > 0;
+  const ignored = ignoredClusterSettings(id, cluster).filter(
+    (key) => !(usesSsh && key.startsWith('ssh')),
+  );
   return Object.keys(settingIgnoredBy).filter(
     (key) => ignored.includes(key) || (inThisDesign[key] === true && hasSettingValue(cluster[key])),
   );

@@ -84,7 +84,7 @@ export function plainKubeadmSteps(
       pinsName
         ? joinWithSpaces(texts.names, message(texts.apiName, { name: inlineCode(name) }))
         : texts.names,
-      () => [forHostsFiles(`cat ${hostsFragment} >>"$file"`)],
+      () => [forHostsFiles(`echo "$(grep -vxFf "$file" ${hostsFragment})" >>"$file"`)],
     ),
     ...stepsOnHosts(nodes, texts.prepare, (at) => [
       `modprobe -a ${nodeModules.join(' ')}`,

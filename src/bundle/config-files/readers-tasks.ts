@@ -28,7 +28,7 @@ const texts = localizedTexts({
   keepalived: 'keepalived 2.2 or later',
   etcd: '**etcd members** need `etcd` and `etcdctl` {version} in `/usr/local/bin`.',
   hosts:
-    '**All hosts** need synchronised clocks. **Your computer** needs kubectl, and must reach the API.',
+    '**All hosts** need synchronised clocks. **Your computer** needs {programs}, and must reach the API.',
   firewall:
     '**Firewalls** must allow the connections at the end of this page. These files have no firewall rules, so block all other access to etcd and VRRP yourself.',
   backups: '**Backups** are left to you. Regularly copy a snapshot of etcd to another location.',
@@ -45,6 +45,24 @@ const texts = localizedTexts({
 
 const textsOfItems = (items: readonly StepItem[]): Inline[] =>
   items.flatMap((item) => ('text' in item ? item.text : []));
+
+/** The programs that read files of the bundle on the reader's computer. */
+const readerOfPath = {
+  openssl: /^(?:pki|tools\/k0s)\/|\/etc\/rancher\//,
+  curl: /^pod-network\/.*\.sh$/,
+  Helm: /^pod-network\/.*\.yaml$/,
+  talosctl: /^tools\/talos\//,
+  k0sctl: /^tools\/k0s\//,
+};
+
+function programsOnComputer(written: readonly BundleFile[]): string[] {
+  return [
+    'kubectl',
+    ...Object.entries(readerOfPath).flatMap(([program, paths]) =>
+      written.some(({ path }) => paths.test(path)) ? program : [],
+    ),
+  ];
+}
 
 export function tasksBeforeSteps(context: ExportContext, written: readonly BundleFile[]): Inline[] {
   const { site, index } = context;
@@ -66,7 +84,7 @@ export function tasksBeforeSteps(context: ExportContext, written: readonly Bundl
     ...site.externalClusters.map(
       ({ cluster: { version } }) => isKubeadm && message(texts.etcd, { version }),
     ),
-    texts.hosts,
+    message(texts.hosts, { programs: joinWithAnd(programsOnComputer(written)) }),
     written.some(({ path }) => path.startsWith('hosts/')) && describeLogin(site.access),
     ...missingLabelNotes(index),
     texts.firewall,

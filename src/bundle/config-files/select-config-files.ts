@@ -32,7 +32,7 @@ export function selectConfigNotes<Given extends Note>(
   notes: readonly Given[],
 ): Given[] {
   return notes.filter(
-    ({ path, text }) =>
-      (path === undefined || isConfigPath(context, path)) && !text.en.includes('install.sh'),
+    ({ path, isOfInstaller }) =>
+      (path === undefined || isConfigPath(context, path)) && isOfInstaller !== true,
   );
 }

@@ -201,7 +201,7 @@ const on = localizedTexts({
     'If it refuses the login, load your key with ssh-add, or set “ssh user” (cluster.sshUser) in the design and export again. Many system images refuse root.',
   hostKey: 'If its ssh key has changed because you reinstalled it, run: ./on HOST --forget',
   noSudo:
-    'The login as {user} works on {without_sudo}, but sudo fails. Allow this user sudo without a password there, or change “ssh user” (cluster.sshUser) in the design.',
+    'The login as {user} works on {without_sudo}, but sudo fails. Install sudo there and let this user run it without a password, or change “ssh user” (cluster.sshUser) in the design.',
 });
 
 export const runnerTexts = { setup: { ...shared, ...setup }, change: { ...shared, ...change }, on };

@@ -21,6 +21,13 @@ it('names the script that would still install with kubeadm', async () => {
   expect((await runCli('export k3s.json -o both')).err).toMatch(/earlier export.*setup\.sh/);
 });
 
+it('names the installer that an export of the config files leaves behind', async () => {
+  await runCli('export single-master -o mixed');
+  const { err } = await runCli('export single-master -o mixed --config-files');
+  expect(err).toMatch(/earlier export.*setup\.sh.*runner.*tools\/packages\.sh.*pki\/out/);
+  expect(err).toContain('hosts/master-1/install.sh');
+});
+
 it.each([
   [
     'kubeadm',
