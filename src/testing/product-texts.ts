@@ -56,7 +56,6 @@ export function productTexts(): readonly ProductText[] {
 /** For each folder, the property names whose plain strings are user-visible texts. */
 const textProperties: Readonly<Record<string, readonly string[]>> = {
   'src/verdict/diagnostics/': ['title', 'says', 'why', 'remedy', 'remedies', 'safe', 'suggestion'],
-  'src/bundle/explanations/': ['about', 'reason'],
   'src/help/glossary/': ['name', 'question', 'what', 'matters', 'lost'],
 };
 

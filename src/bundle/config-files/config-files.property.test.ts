@@ -13,7 +13,6 @@ import { distributionSamples } from '../../testing/distribution-designs.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { exporterFailed } from '../bundle.ts';
 import { buildDesignBundleInSteps } from '../design-bundle.ts';
-import { explainFile } from '../explanations/explain-file.ts';
 import type { BundleFile } from '../exporter.ts';
 import { hasTwoDownloads, type BundleDownload } from './download.ts';
 
@@ -62,10 +61,7 @@ function faultsOfConfigs(design: Topology, language: Language = 'en'): string[] 
     ),
     ...files.flatMap((file) =>
       [
-        ...namedButLacking(`${file.content} ${explainFile(file)?.about.en}`).map(
-          (word) => `names ${word}`,
-        ),
-        ...(explainFile(file) ? [] : ['has no explanation']),
+        ...namedButLacking(file.content).map((word) => `names ${word}`),
         ...(isFromWhole(file) || /^(?:README\.md|inventory\.yaml)$/.test(file.path)
           ? []
           : ['is not from the bundle']),

@@ -37,10 +37,23 @@ export const talosNodeType = ({ controlPlane }: SiteHost): string =>
 
 const apiVersion = 'v1alpha1';
 
+const comments = {
+  kubePrism:
+    'Each node reaches the masters through this proxy, also while the API endpoint is down.',
+  validSubnets:
+    'Chooses the address of the node, but does not assign it. Reserve it in your DHCP server.',
+  auto: 'Talos refuses its automatic host name together with a fixed one.',
+  link: 'The masters elect the holder of the VIP in etcd. So do not use the VIP for talosctl.',
+};
+
 export function talosFiles(nodes: ClusterNodes): BundleFile[] {
   const patchFile = (path: string, about: string, values: readonly YamlValue[]): BundleFile => {
     const heading = [nodes.header, `Talos patch for ${about}. README.md has the commands.`];
-    const documents = values.map((value, at) => ({ value, heading: at === 0 ? heading : [] }));
+    const documents = values.map((value, at) => ({
+      value,
+      comments,
+      heading: at === 0 ? heading : [],
+    }));
     return { path, content: printYaml(documents), mode: 0o644, syntax: 'yaml' };
   };
   return [

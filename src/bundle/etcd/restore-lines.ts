@@ -1,5 +1,7 @@
 import { shellComments } from '../../format/shell.ts';
 
+// Source: etcd.io/docs v3.6, op-guide/recovery.
+
 /**
  * Shell lines that exit unless `$time` is within a day of now. The restored revision and cluster
  * token come from `$time`, so an old value would lower the revision.

@@ -13,7 +13,6 @@ import {
 } from '../../testing/arbitrary-installer.ts';
 import { exporterFailed } from '../bundle.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
-import { explainFile } from '../explanations/explain-file.ts';
 import { installFunctions } from '../install-script/install-functions.ts';
 
 /**
@@ -64,10 +63,7 @@ it('has no command of kubeadm and no script for a node in the bundle of another 
                 files.some(({ path }) => path === `${folder}install.sh`)),
           ),
           failed: notes.filter(({ message }) => message.text === exporterFailed),
-          unexplained: files
-            .filter((file) => explainFile(file) === undefined)
-            .map(({ path }) => path),
-        }).toEqual({ commands: [], nodes: [], failed: [], unexplained: [] });
+        }).toEqual({ commands: [], nodes: [], failed: [] });
         expect(files.find(({ path }) => path === 'README.md')?.content).toContain('Installer: ');
       },
     ),

@@ -24,6 +24,8 @@ import {
   type ToolNode,
 } from './node-groups.ts';
 
+// Source of `etcd_deployment_type`: kubernetes-sigs/kubespray, docs/operations/etcd.md.
+
 const folder = 'tools/kubespray/inventory';
 
 /**

@@ -6,6 +6,9 @@ import { urlHost } from '../../design/site/site.ts';
 import type { ApiServer } from './backends.ts';
 import { formatDuration } from './duration.ts';
 
+// Source: nginx.org, the core and stream modules. Measured with 1.22.1: a master that is not ready
+// keeps its third of the requests, and a killed one causes no error for the client.
+
 /**
  * Loads the `stream` (TCP) module, which Linux distributions package separately. The NGINX from
  * nginx.org has it built in.
@@ -38,6 +41,8 @@ export function nginxStreamDirectives(
   return [
     {
       words: ['upstream', upstream],
+      comment:
+        'NGINX notices only failed connections, so a master that is not ready keeps getting requests.',
       block: [
         { words: ['least_conn'] },
         {

@@ -1,10 +1,9 @@
 /* oxlint-disable react/no-array-index-key -- lines and their parts have no identity but their place */
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import type { ExplainedLine } from '../../../bundle/explanations/explain-file.ts';
 import type { BundleFile } from '../../../bundle/exporter.ts';
 import type { OpenValue } from '../../../design/site/open-values.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useSession, useText } from '../../platform/react/workspace.tsx';
+import { useSession } from '../../platform/react/workspace.tsx';
 import { Button } from '../../ui/button.tsx';
 import type { Token } from '../../ui/code-view/highlight.ts';
 import styles from './file-lines.module.css';
@@ -13,7 +12,6 @@ import { texts } from './texts.ts';
 
 interface FileLinesProps {
   readonly file: BundleFile;
-  readonly explained: readonly ExplainedLine[];
   readonly examples: readonly OpenValue[];
   readonly query: string;
 }
@@ -24,13 +22,9 @@ interface FileLinesProps {
  */
 const mostLines = 2000;
 
-/**
- * Renders the lines of a file, each with its explanation next to it. Example values are
- * highlighted.
- */
-export function FileLines({ file, explained, examples, query }: FileLinesProps): ReactNode {
+/** Renders the lines of a file, and highlights example values. */
+export function FileLines({ file, examples, query }: FileLinesProps): ReactNode {
   const t = useTexts(texts);
-  const { pick } = useText();
   const set = useSession((state) => state.set);
   const all = useMemo(() => file.content.replace(/\n$/, '').split('\n'), [file]);
   const matchesQuery = (line: string): boolean =>
@@ -44,7 +38,6 @@ export function FileLines({ file, explained, examples, query }: FileLinesProps):
     return all.map((line) => findExamples(line, values));
   }, [all, examples]);
   const count = new Set(marks.flat().map(({ text }) => text)).size;
-  const firstExample = marks.findIndex((each) => each.length > 0);
 
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -52,58 +45,24 @@ export function FileLines({ file, explained, examples, query }: FileLinesProps):
       root.current?.querySelector('[data-found]')?.scrollIntoView({ block: 'center' });
   }, [query]);
 
-  // Starts a new block at each line with an explanation. The explanation can use the height of its
-  // block, and stretches it if necessary.
-  const told = new Set([...explained.map(({ line }) => line - 1), firstExample]);
-  const starts = lines.flatMap((_, at) => (at === 0 || told.has(at) ? at : []));
-  const renderLine = (at: number): ReactNode => {
-    const line = lines[at] ?? '';
-    return (
-      <div
-        key={at}
-        className={styles['line']}
-        data-number={at + 1}
-        data-told={told.has(at) || undefined}
-        data-found={matchesQuery(line) || undefined}
-      >
-        <code>{highlightLine(tokens?.[at] ?? [{ text: line }], marks[at] ?? [])}</code>
-      </div>
-    );
-  };
   return (
-    <div
-      ref={root}
-      className={styles['lines']}
-      data-explained={told.size > 1 || count > 0 || undefined}
-    >
-      {starts.map((start, part) => (
-        <div key={start} className={styles['part']}>
-          {renderLine(start)}
-          {told.has(start) && (
-            <div className={styles['told']} role="note">
-              {explained
-                .filter(({ line }) => line === start + 1)
-                .map(({ reason, source }, at) => (
-                  <details key={at}>
-                    <summary>
-                      {pick(reason)} <span>{t('file.source')}</span>
-                    </summary>
-                    {source}
-                  </details>
-                ))}
-              {start === firstExample && (
-                <p>
-                  {t('file.examples', { count })}{' '}
-                  <button type="button" onClick={() => set({ panel: 'hosts' })}>
-                    {t('file.fillIn', { count })}
-                  </button>
-                </p>
-              )}
-            </div>
-          )}
-          <div className={styles['rest']}>
-            {lines.slice(start + 1, starts[part + 1]).map((_, at) => renderLine(start + 1 + at))}
-          </div>
+    <div ref={root} className={styles['lines']}>
+      {count > 0 && (
+        <p className={styles['examples']} role="note">
+          {t('file.examples', { count })}{' '}
+          <button type="button" onClick={() => set({ panel: 'hosts' })}>
+            {t('file.fillIn', { count })}
+          </button>
+        </p>
+      )}
+      {lines.map((line, at) => (
+        <div
+          key={at}
+          className={styles['line']}
+          data-number={at + 1}
+          data-found={matchesQuery(line) || undefined}
+        >
+          <code>{highlightLine(tokens?.[at] ?? [{ text: line }], marks[at] ?? [])}</code>
         </div>
       ))}
       {lines.length < all.length && (

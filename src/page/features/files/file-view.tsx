@@ -1,7 +1,6 @@
 import { ChevronLeft, Copy } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
 import type { DesignBundle } from '../../../bundle/design-bundle.ts';
-import { explainFile } from '../../../bundle/explanations/explain-file.ts';
 import { joinWithAnd } from '../../../design/model/join-list.ts';
 import { message, renderMessage, type Message } from '../../../design/model/message.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
@@ -26,13 +25,12 @@ interface FileViewProps {
 
 const mostNames = 3;
 
-/** One file with its purpose and its limits, or why it cannot be written. */
+/** One file with its limits, or why it cannot be written. */
 export function FileView({ bundle, path, query, onBack }: FileViewProps): ReactNode {
   const t = useTexts(texts);
-  const { pick, language } = useText();
+  const { language } = useText();
   const copy = useCopyText();
   const file = bundle.files.find((each) => each.path === path);
-  const explained = useMemo(() => file && explainFile(file), [file]);
   const host = bundle.hosts.find(({ folder }) => path.startsWith(folder));
   const own = path.slice(host?.folder.length ?? 0);
   const name = baseName(path);
@@ -61,7 +59,6 @@ export function FileView({ bundle, path, query, onBack }: FileViewProps): ReactN
             {name}
           </h3>
           <p>
-            {explained && pick(explained.about)}{' '}
             {twins.length > mostNames
               ? t('file.sameOnMany', { count: twins.length })
               : twins.length > 0 && t('file.same', { names })}
@@ -84,12 +81,7 @@ export function FileView({ bundle, path, query, onBack }: FileViewProps): ReactN
           <>
             <Remarks title={t('file.lacks')} remarks={notes.map((each) => each.message)} />
             <Remarks title={t('file.limits')} remarks={limits.map((each) => each.message)} />
-            <FileLines
-              file={file}
-              explained={explained?.lines ?? []}
-              examples={bundle.examples}
-              query={query}
-            />
+            <FileLines file={file} examples={bundle.examples} query={query} />
           </>
         )}
       </article>
