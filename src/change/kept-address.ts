@@ -15,10 +15,57 @@ export interface KeptAddress {
   readonly after: Host;
 }
 
+interface Candidate extends KeptAddress {
+  readonly from: Topology;
+  readonly to: Topology;
+  readonly dead: readonly string[];
+  /** The load balancer on `before`, and on `after`. */
+  readonly old: LoadBalancer;
+  readonly next: LoadBalancer;
+}
+
+/** The reasons why a plan cannot keep the address. */
+export const keptAddressGuards = {
+  isInCloud: ({ to }) => isCloud(to.cluster.environment),
+  // The record of a DNS or direct endpoint would have to change at the same moment.
+  hasName: ({ to }) => to.endpoints.some(isOnlyAName),
+  isEndpointAlready: ({ from, address }) =>
+    from.endpoints.some((each) => hasAddress(each) && canonicalIp(each.address) === address),
+  isLost: ({ dead, before }) => dead.includes(before.id),
+  // Certificates and etcd hold the address of a node or member.
+  hadOtherRole: ({ from, before }) => componentsOn(from, before).length > 1,
+  getsOtherRole: ({ to, after }) => componentsOn(to, after).length > 1,
+  changesPort: ({ old, next }) => old.port !== next.port,
+  staysOutsideVip: ({ vip, next }) => !vip.members.includes(next.id),
+  hasOtherVip: ({ from, old }) => indexTopology(from).vipsOf.has(old.id),
+  getsNoFreeAddress: ({ from, before, after, address }) => {
+    const others = from.hosts.flatMap((host) => (host === before ? [] : host.addresses));
+    return [undefined, address, ...others.map(canonicalIp)].includes(ipOf(after));
+  },
+} satisfies Record<string, (candidate: Candidate) => boolean>;
+
+/** The VIPs of `to` that have the present address of a load balancer whose host keeps its name. */
+export function keptAddressCandidates(
+  from: Topology,
+  to: Topology,
+  dead: readonly string[],
+): Candidate[] {
+  return to.endpoints
+    .filter((each) => each.kind === 'vip')
+    .flatMap((vip) => {
+      const address = virtualAddress(vip);
+      const before = from.hosts.find((host) => ipOf(host) === address);
+      const after = before && to.hosts.find((host) => nodeName(host) === nodeName(before));
+      if (address === undefined || before === undefined || after === undefined) return [];
+      const [old, next] = [componentsOn(from, before), componentsOn(to, after)].map((all) =>
+        all.find((each) => each.kind === 'load-balancer'),
+      );
+      return old && next ? { from, to, dead, address, vip, before, after, old, next } : [];
+    });
+}
+
 /**
- * Finds a new VIP that has the present address of one of its own load balancers. The host must keep
- * its name and port, and run nothing else: certificates and etcd hold the address of a node or member.
- *
+ * Finds a new VIP that takes over the present address of one of its own load balancers.
  * @param dead ids of lost hosts in `from`
  */
 export function findAddressBecomingVip(
@@ -26,33 +73,15 @@ export function findAddressBecomingVip(
   to: Topology,
   dead: readonly string[] = [],
 ): KeptAddress | undefined {
-  // Finds none in a cloud, or if the target has a DNS or direct endpoint, whose record would have
-  // to change at the same moment.
-  if (isCloud(to.cluster.environment) || to.endpoints.some(isOnlyAName)) return undefined;
-  const running = from.endpoints.filter(hasAddress).map(({ address }) => canonicalIp(address));
-  for (const vip of to.endpoints.filter((each) => each.kind === 'vip')) {
-    const address = virtualAddress(vip);
-    if (address === undefined || running.includes(address)) continue;
-    const before = from.hosts.find((host) => ipOf(host) === address && !dead.includes(host.id));
-    const after = before && to.hosts.find((host) => nodeName(host) === nodeName(before));
-    if (before === undefined || after === undefined) continue;
-    const [old, next] = [loneBalancerOn(from, before), loneBalancerOn(to, after)];
-    if (old === undefined || next === undefined || old.port !== next.port) continue;
-    const getsFirstVip = vip.members.includes(next.id) && !indexTopology(from).vipsOf.has(old.id);
-    const others = from.hosts.flatMap((host) => (host === before ? [] : host.addresses));
-    const isUnused = ![undefined, address, ...others.map(canonicalIp)].includes(ipOf(after));
-    if (getsFirstVip && isUnused) return { address, vip, before, after };
-  }
-  return undefined;
+  return keptAddressCandidates(from, to, dead).find(
+    (each) => !Object.values(keptAddressGuards).some((stops) => stops(each)),
+  );
 }
 
 const ipOf = (host: Host): string | undefined => canonicalIp(nodeAddress(host) ?? '');
 
-/** Returns the load balancer of a host that has no other component. */
-function loneBalancerOn(design: Topology, { id }: Host): LoadBalancer | undefined {
-  const [first, ...others] = indexTopology(design).componentsOnHost.get(id) ?? [];
-  return first?.kind === 'load-balancer' && others.length === 0 ? first : undefined;
-}
+const componentsOn = (design: Topology, { id }: Host) =>
+  indexTopology(design).componentsOnHost.get(id) ?? [];
 
 /** Gives the addresses of `model` to the host that has its name. */
 export function withAddressesOf(design: Topology, model: Host | undefined): Topology {

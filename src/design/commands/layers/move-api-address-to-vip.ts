@@ -23,7 +23,7 @@ export function moveApiAddressToVip(draft: DesignDraft, before: TopologyIndex): 
   const host = vipHostsOf(draft.index, vip).find(({ addresses }) =>
     addresses.some(isClientAddress),
   );
-  if (host === undefined || draft.index.componentsOnHost.get(host.id)?.length !== 1) return;
+  if (host === undefined || hasOtherRole(draft.index, host.id)) return;
   draft.patch('endpoints', vip.id, { address });
   const free = firstFreeAddress(draft.index, subnetOf(before, address)?.cidr ?? '', before) ?? [];
   const patch = {
@@ -31,6 +31,9 @@ export function moveApiAddressToVip(draft: DesignDraft, before: TopologyIndex): 
   };
   draft.run({ type: 'update-element', collection: 'hosts', id: host.id, patch, example: true });
 }
+
+const hasOtherRole = (index: TopologyIndex, host: string): boolean =>
+  index.componentsOnHost.get(host)?.length !== 1;
 
 /** Whether the load balancers may already share a VIP that the imported host list does not show. */
 function mayHaveUnlistedVip(index: TopologyIndex): boolean {
