@@ -41,10 +41,10 @@ export interface Interruption {
     readonly seconds: number | undefined;
   };
   /**
-   * What is interrupted: `writes` during an etcd election, or the `controllers`. If absent, some
-   * API requests hang.
+   * What is interrupted: `writes` during an etcd election, the `controllers`, or only
+   * `open-connections`. If absent, some API requests hang.
    */
-  readonly affects?: 'writes' | 'controllers';
+  readonly affects?: 'writes' | 'controllers' | 'open-connections';
 }
 
 /** Results for one side of a partition, or for all clients if there is no partition. */

@@ -25,7 +25,7 @@ function withExternalDevices(takeover?: number): Topology {
 
 it('does not count the takeover of the company’s load balancer as zero', () => {
   expect(effectText(withExternalDevices(), 'zone-a')).toBe(
-    'Requests hang for at least 6 s, plus the takeover of f5.',
+    'Requests hang for up to 45 s, plus the takeover of f5.',
   );
   expect(effectText(withExternalDevices(), 'f5:device-1')).toBe(
     'Requests hang for an unknown time (the takeover of f5).',
@@ -33,7 +33,7 @@ it('does not count the takeover of the company’s load balancer as zero', () =>
 });
 
 it('adds the takeover that the user has entered', () => {
-  expect(effectText(withExternalDevices(5), 'zone-a')).toBe('Requests hang for up to 11 s.');
+  expect(effectText(withExternalDevices(50), 'zone-a')).toBe('Requests hang for up to 56 s.');
   expect(effectText(withExternalDevices(5), 'f5:device-1')).toBe('Requests hang for up to 5 s.');
 });
 
@@ -41,25 +41,26 @@ it('asks for the takeover before the moment at which all requests work', () => {
   const index = indexTopology(withExternalDevices());
   const scenario = { failed: ['zone-a'] };
   const moments = failureTimelineOf(index, scenario, explainScenario(index, scenario).sides[0]!);
-  expect(moments.slice(0, 4).map(({ what }) => renderMessage(what, 'en'))).toEqual([
+  expect(moments.slice(0, 5).map(({ what }) => renderMessage(what, 'en'))).toEqual([
     'Requests hang',
     'etcd has a new leader',
+    'Controllers and scheduler work',
     'f5-2 takes over',
     'All requests work',
   ]);
-  expect(moments.slice(2, 4)).toMatchObject([
+  expect(moments.slice(3, 5)).toMatchObject([
     { isOpen: true, asks: 'f5' },
-    { isOpen: true, after: 6 },
+    { isOpen: true, after: 45 },
   ]);
 });
 
-it('counts its health check if only a master is lost', () => {
-  expect(effectText(withExternalDevices(), 'zone-c')).toBe('Requests hang for up to 6 s.');
+it('counts its health check if only an API server stops', () => {
+  expect(effectText(withExternalDevices(), 'm3')).toBe('Requests hang for up to 6 s.');
 });
 
 it.each([
   ['aws', /up to 20 s\.$/],
-  ['gcp', /up to 10 s\.$/],
+  ['gcp', /up to 45 s\.$/],
   ['other', /plus the time until cloud notices it\.$/],
 ] as const)('counts the health check of a load balancer of %s', (provider, expected) => {
   expect(effectText(topology().stacked(3).cloudLoadBalancer(provider).build(), 'host-m1')).toMatch(
@@ -83,4 +84,16 @@ it('counts the time to live only if clients cannot skip the address themselves',
     .build();
   expect(effectText(design, 'host-m1')).toBe('Requests hang for up to 55 s.');
   expect(effectText(design, 'e1')).toBe('Requests hang for up to 85 s.');
+});
+
+const threeMasters = () => topology().stacked(3).workers(1);
+
+it.each([
+  ['HAProxy', 10, threeMasters().loadBalancers(2).vip('10.0.0.100')],
+  ['NGINX', 45, threeMasters().loadBalancers(2, { software: 'nginx' }).vip('10.0.0.100')],
+  ['HAProxy on each node', 10, threeMasters().nodeProxy({ software: 'haproxy' })],
+  ['NGINX on each node', 45, threeMasters().nodeProxy({ software: 'nginx' })],
+  ['an appliance', 45, threeMasters().externalLoadBalancer()],
+])('counts open connections through %s for %i s', (_, seconds, design) => {
+  expect(effectText(design.build(), 'host-m2')).toBe(`Requests hang for up to ${seconds} s.`);
 });

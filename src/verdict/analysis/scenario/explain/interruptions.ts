@@ -25,6 +25,7 @@ import { endpointDelays } from './endpoint-times.ts';
 import { leaseTakeoverTime } from './lease.ts';
 import { nameListMessage } from './names.ts';
 import { nodeProxyDelays } from './node-proxies.ts';
+import { openConnectionDelays } from './open-connections.ts';
 import type { Situation } from './situation.ts';
 import { awsZoneInterruptions } from './aws-zone-interruptions.ts';
 import { dnsFailoverDelays } from './dns-names.ts';
@@ -64,6 +65,7 @@ export function interruptionsBetween(
     ...nodeProxyDelays(before, now, side),
     ...dnsFailoverDelays(before, now, side),
     ...endpointDelays(before, now, side),
+    ...openConnectionDelays(before, now, side),
     ...awsZoneInterruptions(before, now, side),
     ...found,
   ];
