@@ -2,6 +2,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { clientAddressOf } from '../../design/graph/endpoint-target.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
+import { survivalGoalOf } from '../../design/model/demand.ts';
+import { meetsToleranceDemand } from '../../verdict/analysis/reaches.ts';
 import { verbatim } from '../../design/model/message.ts';
 import { runToEnd } from '../../design/model/run-to-end.ts';
 import type { FailureDomainKind, Topology } from '../../design/model/topology.ts';
@@ -147,5 +149,22 @@ it('makes the same moves to a green verdict in zones, racks and hypervisors', ()
       expect(first?.colour).toBe('green');
     }),
     fastCheckOptions(40),
+  );
+});
+
+it('adds hosts for a goal only if the result reaches it', () => {
+  const [grown, missed] = [countCases(2), countCases(2)];
+  const inZones = placement.map((each) => buildPlacedCluster('zone', each));
+  fc.assert(
+    fc.property(inZones, fc.constantFrom('zone+host', 'zone'), (design, survive) => {
+      const after = indexTopology(changeDesign(design, { survive, apply: ['goal'] }, voice));
+      const goal = survivalGoalOf(after.topology.checks);
+      const isMet = meetsToleranceDemand(goal, after, computeVerdict(after));
+      const hasGrown = after.hosts.size > design.hosts.length;
+      if (hasGrown) grown(design);
+      if (!isMet) missed(design);
+      expect(hasGrown && !isMet).toBe(false);
+    }),
+    fastCheckOptions(12),
   );
 });

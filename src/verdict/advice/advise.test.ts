@@ -87,3 +87,34 @@ it('has no repair for a demand that three zones cannot meet', () => {
   const demand = { ...anyZone, survive: { ...anyZone.survive, zones: 2 } };
   expect(runToEnd(advise(repairOfTemplate('stacked-3-zones').index, demand))).toEqual([]);
 });
+
+it('offers to make workers masters as the second choice, also with the proxies of k3s', () => {
+  const design = topology()
+    .cluster({ installer: 'k3s', endpoint: '' })
+    .stacked(1)
+    .workers(2)
+    .with(({ endpoints, links }) => {
+      endpoints.push({ id: 'api', kind: 'direct', name: 'api' });
+      links.push({ id: 'to', kind: 'forwards', from: 'api', to: 'm1', mode: 'active' });
+    });
+  const repairs = runToEnd(advise(indexTopology(design.build()))).slice(0, 2);
+  expect(repairs.map(({ moves }) => moves.map((each) => renderMessage(each, 'en')))).toEqual([
+    ['Expand to 3 masters', 'Use a VIP on the masters'],
+    ['Make worker-1 and worker-2 masters', 'Use a VIP on the masters'],
+  ]);
+});
+
+it('proposes addresses from the subnet of each routed rack', () => {
+  const design = topology()
+    .domain('rack', 'a')
+    .domain('rack', 'b')
+    .domain('rack', 'c')
+    .stacked(3, { in: ['a', 'b', 'c'] })
+    .with(({ hosts, network }) => {
+      hosts.forEach((host, at) => void (host.addresses = [`10.5.${at}.11`]));
+      network.hostSubnets = hosts.map((_, at) => ({ cidr: `10.5.${at}.0/24`, stretched: false }));
+    });
+  const index = indexTopology(design.build());
+  const added = designAfter(index, bestRepair(index)!).topology.hosts.slice(3);
+  expect(added.flatMap(({ addresses }) => addresses)).toEqual(['10.5.0.12', '10.5.1.12']);
+});

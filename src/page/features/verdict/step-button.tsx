@@ -89,7 +89,12 @@ export function ApplyCommandButton({
   };
   if (useDocument((state) => state.readOnly)) return null;
   const button = (
-    <VerdictBarButton {...pointing} isMain={isMain} data-testid={testIds.step} onClick={apply}>
+    <VerdictBarButton
+      {...pointing}
+      isMain={isMain}
+      data-testid={repair && !isMain ? undefined : testIds.step}
+      onClick={apply}
+    >
       {say(label)}
     </VerdictBarButton>
   );
