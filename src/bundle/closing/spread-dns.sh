@@ -28,6 +28,7 @@ is_spread() {
     echo "$nodes" | awk -F, -v tolerated=" $tolerated " -v serving=" $serving " '
         {
             serves = index(serving, " " $1 " ") > 0
+            if (serves && $2 == "") unlabelled = 1
             if (serves) list = list " " $1 ($2 == "" ? "" : " (" $2 ")")
             # A node that has just joined loses its "not-ready" taints within seconds.
             for (at = split($4, taints, " "); at > 0; at--)
@@ -39,6 +40,7 @@ is_spread() {
         }
         END {
             print "CoreDNS runs on:" (list == "" ? " no node" : list)
+            if (unlabelled) print "Nodes without a zone label may share a zone. That is not checked."
             for (level = 1; level <= 3; level++) if (list == "" || possible[level] > 1 && used[level] < 2) exit 1
         }'
 }

@@ -16,7 +16,7 @@ export const ansibleInventoryExporter: Exporter = {
   export: ({ site, header }) => {
     const all = {
       hosts: hostMapping(site.hosts, ({ address }) => ({ ansible_host: address })),
-      vars: ansibleSshVariables(site.access),
+      vars: { ...ansibleSshVariables(site.access), ansible_user: site.access.user },
       children: {
         load_balancers: ansibleGroup(site.loadBalancers),
         masters: ansibleGroup(site.controlPlanes),

@@ -23,7 +23,7 @@ import { sshToHost, stepOnComputer, stepsOnHosts } from './placed-steps.ts';
 
 const texts = localizedTexts({
   tokens:
-    'Make two tokens, and give them to the nodes. Keep `private/token` with your backups, because no snapshot can be restored without it.',
+    'Make two tokens, and give them to the nodes. Keep `private/token` with your backups, because no snapshot can be restored without it. The commands stop at a node that has another token: then put your earlier `private/` here.',
   firstStart: 'Give the first server the config that creates a cluster.',
   found: 'Start the new cluster.',
   servers: 'Join as a server, one host at a time.',
@@ -41,7 +41,11 @@ export function plainRancherSteps(id: RancherId, nodes: ClusterNodes): ReadmeSte
     `${sshToHost(at, `umask 077; cat >${target}`)} <${sh(source)}`;
   const sendTokens = (mode: RancherMode, hosts: readonly SiteHost[]): string[] =>
     rancherTokens[mode].flatMap((name) =>
-      hosts.map((at) => sendFile(at, `private/${name}`, `${folder}/${name}`)),
+      hosts.map((at) => {
+        const path = `${folder}/${name}`;
+        const keepOrSave = `if [ -s ${path} ]; then cmp - ${path}; else umask 077; cat >${path}; fi`;
+        return `${sshToHost(at, keepOrSave)} <private/${name}`;
+      }),
     );
   const startLines = (mode: RancherMode, joinUrl?: string) => () =>
     rancherStartLines(id, nodes, { mode, joinUrl, folder: '/root' });

@@ -4,7 +4,7 @@ import { joinWithAnd } from '../../design/model/join-list.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { locationLabels } from '../../design/site/location-labels.ts';
-import { describeLogin } from '../runbook/on-script.ts';
+import { describeLoginFor } from '../distribution-configs/host-check-steps.ts';
 import { missingLabelNotes } from '../closing/missing-labels.ts';
 import { inlineCode, joinWithSpaces, type Inline } from '../../report/blocks/inline.ts';
 import { labelScript } from '../closing/closing-files.ts';
@@ -36,7 +36,7 @@ const texts = localizedTexts({
   certificates:
     '**Certificates** expire on the dates that `kubeadm certs check-expiration` shows, so upgrade or renew before then. Keep a copy of `/etc/kubernetes/pki` with your backups.',
   later:
-    '**To add a worker later**, add it to the design and export again. Send files only to the new host, and do only the steps that name it. On a master, `kubeadm token create --print-join-command` prints a new token and the hash.',
+    '**To add a worker later**, add it to the design and export again. Send files only to the new host, and do only the steps that name it. Then label the nodes again. On a master, `kubeadm token create --print-join-command` prints a new token and the hash.',
   etcdCertificates:
     '**The certificates of etcd** expire too, and kubeadm does not list them. `pki/README.md` says when to renew them.',
   labels:
@@ -85,7 +85,7 @@ export function tasksBeforeSteps(context: ExportContext, written: readonly Bundl
       ({ cluster: { version } }) => isKubeadm && message(texts.etcd, { version }),
     ),
     message(texts.hosts, { programs: joinWithAnd(programsOnComputer(written)) }),
-    written.some(({ path }) => path.startsWith('hosts/')) && describeLogin(site.access),
+    written.some(({ path }) => path.startsWith('hosts/')) && describeLoginFor(context),
     ...missingLabelNotes(index),
     texts.firewall,
     ...textsOfItems(firewallAndDhcpItems(context)),

@@ -40,6 +40,8 @@ const texts = localizedTexts({
   lost: 'Delete the lost node, which also removes its etcd member. Then join the new host like the other servers, with its `config.yaml`. **Never use `first-start.yaml` again**, because it starts a second cluster.',
   direct:
     'If `server` in `config.yaml` or the last command names a host that is down, use the address of a running server.',
+  later:
+    'To add a worker later, export the new design into this folder, which has your `private/`. Run only the commands for workers, and only on the new host. Then label the nodes again.',
   snapshots:
     'Each host with etcd saves a snapshot in {folder} twice a day, and keeps five. Copy them to another location regularly.',
 });
@@ -104,17 +106,21 @@ export function rancherGuide(id: RancherId, nodes: ClusterNodes): DistributionGu
         ? texts.lost
         : joinWithSpaces(message(texts.lost), message(texts.direct)),
       ...chainCommands([
+        forgetSshHostKey(founder),
+        // This comes first, because it refuses a host that is still a node.
+        ...copyNodeFiles(id, nodes, 'server', [founder]),
         onHost(
           masters.find((at) => at !== founder) ?? master,
           `${variables} kubectl delete node --ignore-not-found ${sh(founder.name)}`,
         ),
-        forgetSshHostKey(founder),
-        ...copyNodeFiles(id, nodes, 'server', [founder]),
         onHost(founder, startRancherNode(id, nodes, 'server', rejoinAt)),
       ]),
     ],
     quorumSteps: rejoinAt === undefined ? undefined : rancherRecoverySteps(id, nodes),
-    facts: [message(texts.snapshots, { folder: inlineCode(`${etcd?.folder}/snapshots`) })],
+    facts: [
+      message(texts.snapshots, { folder: inlineCode(`${etcd?.folder}/snapshots`) }),
+      texts.later,
+    ],
   };
 }
 

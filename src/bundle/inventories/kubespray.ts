@@ -110,7 +110,11 @@ function inventoryEntries(
  * Returns the Ansible ssh variables that differ from the defaults. `user` and `jumpHost` cannot
  * inject a Jinja template, because the schema allows no braces in them.
  */
-export function ansibleSshVariables({ user, port, jumpHost }: Access): YamlValue | undefined {
+export function ansibleSshVariables({
+  user,
+  port,
+  jumpHost,
+}: Access): Record<string, YamlValue | undefined> | undefined {
   const variables = {
     ansible_user: user === usualAccess.sshUser ? undefined : user,
     ansible_port: port === usualAccess.sshPort ? undefined : port,

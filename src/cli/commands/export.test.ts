@@ -25,7 +25,7 @@ it('names the installer that an export of the config files leaves behind', async
   await runCli('export single-master -o mixed');
   const { err } = await runCli('export single-master -o mixed --config-files');
   expect(err).toMatch(/earlier export.*setup\.sh.*runner.*tools\/packages\.sh.*pki\/out/);
-  expect(err).toContain('hosts/master-1/install.sh');
+  expect(err).toContain('hosts/master-1/etc/kubernetes/kubeadm/init.sh');
 });
 
 it.each([
