@@ -13,6 +13,7 @@ const standIns = {
   scp: 'mkdir -p "${5%:}" && cp -pr "$4" "${5%:}"',
   'ssh-keygen': ':',
   systemctl: ':',
+  kubectl: 'echo "kubectl $*"',
   curl: `[ -z "$OFFLINE" ] || exit 6
 case $* in *//get.*) echo 'grep -q ^server: etc/rancher/*/config.yaml && echo "joins $host" || echo "founds $host"' ;; esac`,
   k3s: reset,
@@ -76,6 +77,14 @@ describe.each(['k3s', 'rke2'] as const)('the README for %s', (installer) => {
     mkdirSync(onHost(2, `var/lib/rancher/${installer}/agent`), { recursive: true });
     expect(await run('openssl', '--send')).toMatchObject({ status: 1 });
     expect([1, 2].map((n) => readdirSync(onHost(n, '.')))).toEqual([[], ['var']]);
+  });
+
+  it('deletes no node whose host has come back', async () => {
+    const { run, onHost } = operator();
+    await run('openssl');
+    expect((await run('delete node')).stdout).toContain('kubectl delete');
+    mkdirSync(onHost(1, `var/lib/rancher/${installer}/agent`), { recursive: true });
+    expect((await run('delete node')).stdout).not.toContain('kubectl delete');
   });
 
   it('resets etcd on the survivor, and deletes no data', async () => {
