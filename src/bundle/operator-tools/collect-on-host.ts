@@ -185,6 +185,12 @@ rancher() {
         if runs kube-vip; then note "runs kube-vip"; else note "stopped kube-vip"; fi
     done
 }
+# Only the address of the API, because the rest of this kubeconfig can hold a key.
+kubelet_server() {
+    part=/etc/kubernetes/kubelet.conf
+    text=$(sed -nE 's|^[[:space:]]*"?server"?: *.?(https?://)([^ /]*@)?([][:alnum:].:_[-]+).*|server: \1\3|p' "$root$part" 2>/dev/null)
+    if [ -n "$text" ]; then send "$part" "$text"; elif grep -qs server "$root$part"; then note "unread $part"; fi
+}
 haproxy_files() {
     text= last=
     for part in $(for path in $(words "$1"); do existing "$path" "$path/*.cfg"; done); do
@@ -303,6 +309,7 @@ const main = String.raw`main() {
     printf 'name %s\n' "$(cat "$root/proc/sys/kernel/hostname")"
     static_pods
     units
+    kubelet_server
     rancher
     load_balancers
     for program in haproxy nginx keepalived kube-vip k3s etcd kube-apiserver kube-controller-manager kube-scheduler; do

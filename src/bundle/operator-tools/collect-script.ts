@@ -7,7 +7,7 @@ export const hostRecord = { path: 'etc/quorate/collected.txt', title: '# Collect
 
 const promises = [
   'Copies static pods, units, and the configs of HAProxy, NGINX and keepalived with their includes ' +
-    'and check scripts. Asks for the nodes, the ConfigMap of kubeadm and the members of etcd.',
+    'and check scripts, and the “server” line of kubelet.conf. Asks for the nodes, the ConfigMap of kubeadm and the members of etcd.',
   'Changes nothing on the hosts, and copies no key, kubeconfig or notify script. Replaces passwords and ' +
     'tokens at known keys. Check scripts can contain others, so it names them at the end.',
 ];
@@ -20,7 +20,7 @@ export function standaloneCollectScript(): string {
     [
       `Made by Quorate ${toolVersion}.`,
       'sh collect.sh [-p PORT] [-J JUMP_HOST] [-i KEY] FOLDER USER@HOST...',
-      'Name every master, etcd member and load balancer. A user other than root needs sudo without ' +
+      'Name every master, worker, etcd member and load balancer. A user other than root needs sudo without ' +
         'a password. “local” stands for this computer.',
       ...promises,
       'Then drop FOLDER on the page of Quorate, or run: quorate import FOLDER',

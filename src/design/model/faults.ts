@@ -120,6 +120,9 @@ export const faultTexts = {
   'etcd-alarm': {
     en: '{place}: etcd reports the alarm {about}, and rejects all writes. Remove the cause, and then run “etcdctl alarm disarm”.',
   },
+  'dials-one-host': {
+    en: '{place}: “{element}” reaches the API only through {about}, and loses the API with that host. Point this line to the API endpoint, and restart the kubelet.',
+  },
 } satisfies Readonly<Record<FaultKind, Localized>>;
 
 /** Whether an import found a fault of one of these `kinds` in the element's files. */

@@ -22,6 +22,10 @@ const leftOutTexts = localizedTexts({
   port: 'No element has the {count|port|ports} {about}.',
   page: 'Quorate reads only the configs and tables of a page, not its text and commands. Run collect.sh to import the files of the hosts.',
   file: 'The {count|file was|files were} not read.',
+  'second-config':
+    'The file also has a config for {about}, which was not read. Import each config as its own file.',
+  dialed:
+    'A host reaches the API at {about}, which is not the endpoint of the design. The verdict does not consider that.',
   template: 'The variables of {count|this template|these templates} were not filled in.',
   value: 'Quorate did not find the value of {about}.',
   variable:
@@ -172,7 +176,7 @@ export function describeSkippedInput(
   return message(text, { about: truncateList(about), count });
 }
 
-function truncateList(items: readonly string[]): readonly string[] {
+export function truncateList(items: readonly string[]): readonly string[] {
   const rest = items.length - mostNamed;
   return rest > 0 ? [...items.slice(0, mostNamed), `+${rest}`] : items;
 }

@@ -17,6 +17,7 @@ import { kubeManagersReader } from './kubernetes/kube-managers.ts';
 import { kubeVipReader } from './kubernetes/kube-vip.ts';
 import { kubeadmReader } from './kubernetes/kubeadm.ts';
 import { kubectlNodesReader } from './kubernetes/kubectl-nodes.ts';
+import { kubeletReader } from './kubernetes/kubelet.ts';
 import { kubekeyReader } from './tools/kubekey.ts';
 import { nginxReader } from './load-balancer/nginx.ts';
 import { kubeadmCommandReader } from './kubernetes/kubeadm-command.ts';
@@ -28,7 +29,7 @@ export type AnyReader = ConfigReader | ProjectReader;
 
 /** All supported kinds of config files. The first reader that recognises a file reads it. */
 export const configReaders: readonly AnyReader[] = [
-  // First, because its files are by far the largest and should not be searched by the others.
+  // First, because its files are by far the largest and slow to search.
   withInstallerDetection(kubectlNodesReader),
   collectedReader,
   // Before the config readers, because Terraform files can embed any config as a template.
@@ -48,6 +49,7 @@ export const configReaders: readonly AnyReader[] = [
   keepalivedContainerReader,
   kubeApiserverReader,
   kubeManagersReader,
+  kubeletReader,
   containerdReader,
   etcdReader,
   kubekeyReader,

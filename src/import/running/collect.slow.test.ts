@@ -125,6 +125,21 @@ http-check send hdr Authorization "Bearer ${secret}"`,
     expect(textOf(got, 'collected.txt')).toContain('unread /b.sh\n');
   });
 
+  it.each(['api.corp:6443', '[fd00::1]:6443'])(
+    'takes only the server %s of kubelet.conf',
+    (server) => {
+      hosts.addToHost('10.0.0.11', {
+        '/proc/sys/kernel/hostname': 'w1',
+        '/etc/hosts': '10.0.0.21 api.corp\n',
+        '/etc/kubernetes/kubelet.conf': `    server: "https://a:hunter2@${server}" # hunter2\n    client-key-data: hunter2\n`,
+      });
+      const got = hosts.runAndCollect('collect.sh', 'running', pair[0]!);
+      expect(JSON.stringify(got.files)).not.toContain('hunter2');
+      expect(textOf(got, 'kubelet.conf')).toBe(`server: https://${server}\n`);
+      expect(textOf(got, 'etc/hosts').includes('api.corp')).toBe(server.startsWith('api'));
+    },
+  );
+
   it('copies no notify script, and names one that stops the load balancer', async () => {
     writeHandMadeBalancer(1, 'one');
     hosts.addToHost('10.0.0.11', {

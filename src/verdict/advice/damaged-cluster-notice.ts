@@ -1,5 +1,6 @@
 import { nameOf } from '../../design/graph/name-of.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
+import { hasFault } from '../../design/model/faults.ts';
 import { localizedTexts, message, type Message } from '../../design/model/message.ts';
 import { isImportedDesign } from '../../design/model/unknown.ts';
 import { configFaultsOf } from '../conditions/stops.ts';
@@ -19,7 +20,8 @@ export function damagedClusterNotice(index: TopologyIndex): Message | undefined 
   const hosts = topology.hosts
     .filter(
       ({ id, faults = [] }) =>
-        faults.length > 0 && componentsOnHost.get(id)?.some(({ kind }) => kind !== 'worker'),
+        hasFault({ faults }, 'dials-one-host') ||
+        (faults.length > 0 && componentsOnHost.get(id)?.some(({ kind }) => kind !== 'worker')),
     )
     .map(({ name }) => name);
   const fronts = configFaultsOf(index).flatMap(({ rule, about, assumes }) =>

@@ -6,8 +6,10 @@ import { hasAddress } from '../../../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import type { ImportedDesign } from '../../importer.ts';
 import { withLeftOut } from '../../left-out.ts';
-import type { Fact, GivenConfig, HostReference } from '../facts.ts';
+import type { Fact, GivenConfig } from '../facts.ts';
+import { hostsInFact } from '../assemble/clusters-apart.ts';
 import type { ReadSource } from '../read-sources.ts';
+import { shortName } from '../text/address-port.ts';
 import {
   addressesIn,
   isOfOtherProgram,
@@ -19,6 +21,7 @@ import {
 import {
   findCiliumVipBypasses,
   isDocOrExample,
+  partlyReadFiles,
   unreadFiles,
   unreadTutorials,
 } from './unread-files.ts';
@@ -99,7 +102,7 @@ export class Account {
     );
     this.#names = new Set(
       [
-        ...sources.flatMap(({ facts }) => facts.flatMap(hostNamesInFact)),
+        ...sources.flatMap(({ facts }) => facts.flatMap(hostsInFact)).flatMap(({ names }) => names),
         ...designs.flatMap(({ topology }) => topology.hosts.map(({ name }) => name)),
       ].map(shortName),
     );
@@ -112,6 +115,7 @@ export class Account {
     const addresses = this.#missingAddresses(design, sources, own);
     const leftOut = [
       ...unreadFiles(this.#files, this.#sources, sources),
+      ...partlyReadFiles(sources),
       ...this.#files.flatMap(({ file, leftOut: parts = [] }) =>
         isOfOtherDesign(file) ? [] : parts,
       ),
@@ -393,16 +397,5 @@ function networkOf(address: string): string {
     ? (address.split('::')[0] ?? '').split(':').slice(0, 4).join(':')
     : address.slice(0, address.lastIndexOf('.'));
 }
-
-function hostNamesInFact(fact: Fact): readonly string[] {
-  const clues: readonly (HostReference | undefined)[] = [
-    'machine' in fact ? fact.machine : undefined,
-    ...(fact.kind === 'proxy' ? fact.backends.map(({ machine }) => machine) : []),
-    ...(fact.kind === 'etcd' ? fact.members : []),
-  ];
-  return clues.flatMap((clue) => clue?.names ?? []);
-}
-
-const shortName = (name: string): string => name.toLowerCase().split('.')[0] ?? '';
 
 const stemOf = (name: string): string => name.replace(/(?<!\d)\d+$/, '#');

@@ -21,13 +21,29 @@ export interface FoundNodeProxy {
 /**
  * Returns the local API proxy of the nodes. The first config wins, and an inventory is used only if
  * there is no config.
- * @param hasFront whether the masters have a VIP, load balancer or named endpoint. Installers then
- * add no proxy
+ * @param hasFront whether the masters have a load balancer or named endpoint. Installers then add
+ * no proxy
+ * @param hasVip counts like `hasFront`, except for Kubespray's own kube-vip: its nodes use that only
+ * if `loadbalancer_apiserver` names it
  */
-export function nodeProxyIn(evidence: Evidence, hasFront: boolean): FoundNodeProxy | undefined {
+export function nodeProxyIn(
+  evidence: Evidence,
+  hasFront: boolean,
+  hasVip: boolean,
+): FoundNodeProxy | undefined {
   const builtIn = installerOf({ installer: installerIn(evidence) }).proxy;
+  const off = evidence.clusters.find(({ lacksNodeProxy }) => lacksNodeProxy);
+  // Without its proxy and without `loadbalancer_apiserver`, Kubespray's nodes use the first master.
+  if (off && hasVip && !hasFront && evidence.clusters.every(({ endpointPort }) => !endpointPort))
+    evidence.leaveOut(off.at, 'value', 'loadbalancer_apiserver');
+  const isVipOfKubespray = evidence.virtualAddresses.some(
+    ({ at, by }) =>
+      by === 'kube-vip' && evidence.proxies.some((proxy) => proxy.at.file === at.file),
+  );
   const isBehindFront =
-    builtIn === undefined ? hasFront : hasFront && !isEndpointOneMaster(evidence);
+    builtIn === undefined
+      ? hasFront || off !== undefined || (hasVip && !isVipOfKubespray)
+      : (hasFront || hasVip) && !isEndpointOneMaster(evidence);
   const found = [
     ...evidence.proxies,
     ...(builtIn?.isAlways === true && builtIn.canBeOff !== true ? builtInProxies(evidence) : []),

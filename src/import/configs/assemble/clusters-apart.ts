@@ -2,13 +2,15 @@ import { groupBy } from '../../../design/model/group-by.ts';
 import { canonicalIp, cidrContains } from '../../../design/model/ip.ts';
 import { memoizeWeak } from '../../../design/model/memoize.ts';
 import type { Fact, HostReference } from '../facts.ts';
-import { isLoopback } from '../text/address-port.ts';
+import { isLoopback, shortName } from '../text/address-port.ts';
 
 /** The facts that one reader found in one file, or in one code block of a document. */
 export interface FactSource {
   readonly file: string;
   readonly reader: string;
   readonly facts: readonly Fact[];
+  /** The text that the reader got. */
+  readonly text?: string | undefined;
 }
 
 /**
@@ -20,10 +22,7 @@ export interface FactSource {
 export function groupByCluster<Each extends FactSource>(
   sources: readonly Each[],
 ): (readonly Each[])[] {
-  const linked = mergeBySharedKey(
-    sources.map((source) => [source]),
-    clusterAddressesOf,
-  );
+  const linked = groupByAddress(sources);
   const aliases = new Map(
     factsOf(sources).flatMap((fact) =>
       fact.kind === 'machine' && fact.roles.length === 0
@@ -62,6 +61,59 @@ export function groupByCluster<Each extends FactSource>(
 }
 
 type Group = readonly FactSource[];
+
+/**
+ * Returns the inventories without masters that nothing links to a cluster, such as that of a
+ * database, with the etcd configs of their hosts. A link is an address or a full name in a file of
+ * the cluster. A short name counts unless both hosts have addresses: many inventories have a `node1`.
+ * @param named the files that the user chose, which always join
+ */
+export function unrelatedInventories(sources: Group, named: ReadonlySet<string>): string[] {
+  const hostsOf = (group: Group): HostReference[] => factsOf(group).flatMap(hostsInFact);
+  const loose = groupByAddress(sources).filter(
+    (group) =>
+      mastersOf(group).length === 0 &&
+      group.every(({ reader }) => reader === 'ansible' || reader === 'etcd') &&
+      group.some((each) => each.reader === 'ansible' && hostsOf([each]).length > 0),
+  );
+  if (loose.length === 0 || mastersOf(sources).length === 0) return [];
+  const apart = new Set(loose.flat());
+  const others = sources.filter((each) => !apart.has(each) && !isSupplementary(each));
+  const known = hostsOf(others);
+  const isKnown = ({ names, addresses }: HostReference): boolean =>
+    known.some(
+      (other) =>
+        (addresses.length === 0 || other.addresses.length === 0) &&
+        other.names.some((name) => names.map(shortName).includes(shortName(name))),
+    );
+  const words = new Set(
+    others.flatMap(({ text = '' }) => text.replace(/#.*/g, '').split(/[^\w.-]+/)),
+  );
+  return loose.flatMap((group) => {
+    const files = group.map(({ file }) => file);
+    const isLinked =
+      files.some((file) => named.has(file)) ||
+      hostsOf(group).some(isKnown) ||
+      hostsOf(group).some(({ names, addresses }) =>
+        [...addresses, ...names].some((each) => each.includes('.') && words.has(each)),
+      );
+    return isLinked ? [] : files;
+  });
+}
+
+export function hostsInFact(fact: Fact): HostReference[] {
+  return [
+    ...('machine' in fact && fact.machine ? [fact.machine] : []),
+    ...(fact.kind === 'proxy' ? fact.backends.map(({ machine }) => machine) : []),
+    ...(fact.kind === 'etcd' ? fact.members : []),
+  ];
+}
+
+const groupByAddress = <Each extends FactSource>(sources: readonly Each[]): Each[][] =>
+  mergeBySharedKey(
+    sources.map((source) => [source]),
+    clusterAddressesOf,
+  );
 
 /**
  * Merges groups that share a key, transitively. It uses an index instead of comparing pairs,
@@ -182,7 +234,7 @@ function isSameClusterByNames(
         ...each.names,
         ...each.addresses.flatMap((address) => aliases.get(address) ?? []),
       ])
-      .map((name) => name.toLowerCase().split('.')[0] ?? '');
+      .map(shortName);
   const readersOf = (group: Group): string[] =>
     group.flatMap((source) => (masterAddresses([source]).length > 0 ? [source.reader] : []));
   return haveCommonKey(one, other, masterNamesOf) && !haveCommonKey(one, other, readersOf);

@@ -3,12 +3,12 @@ import type { ConfigNote, GivenConfig, ProxyFact, LocatedReading } from '../fact
 import { findConfigsInText } from '../pieces.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { readPossibleTemplate } from '../text/literal-reading.ts';
-import { FileNotes, leftOutNote } from '../text/notes.ts';
+import { FileNotes, leftOutNote, skippedInventoryNotes } from '../text/notes.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
 import type { ConfigRole } from '../text/role-of-name.ts';
 import { hole } from '../text/template.ts';
 import { parseIniValue, type Inventory } from '../tools/ansible-inventory.ts';
-import { inventoryIn, readInventory, roleOfGroup } from '../tools/ansible.ts';
+import { ansibleReader, inventoryIn, readInventory, roleOfGroup } from '../tools/ansible.ts';
 import type { PlayedText } from './host-files.ts';
 import { PlayedHosts } from './hosts.ts';
 import {
@@ -65,10 +65,14 @@ export function simulatePlaybooks(given: readonly GivenConfig[]): FollowedProjec
     );
     const inventory = isOther ? undefined : inventoryIn(text, new FileNotes(file));
     const hosts = inventory?.hosts.filter(({ name }) => !hasPlaceholder(name)) ?? [];
-    return inventory && hosts.length > 0 && !text.includes('{%') ? [{ file, inventory }] : [];
+    return inventory && hosts.length > 0 && !text.includes('{%') ? [{ file, text, inventory }] : [];
   });
   const jinja = new Jinja(work);
-  const all = inventories.map(({ file, inventory }) => {
+  // Inventories with a group of masters come first, so that others cannot use up `work` before them.
+  const sorted = inventories.toSorted(
+    (a, b) => Number(hasMasterGroup(b.inventory)) - Number(hasMasterGroup(a.inventory)),
+  );
+  const results = sorted.map(({ file, inventory }) => {
     // Uses the playbooks of the nearest enclosing folder, because a repository can hold several
     // projects.
     let folder = parentFolderOf(file);
@@ -100,18 +104,29 @@ export function simulatePlaybooks(given: readonly GivenConfig[]): FollowedProjec
       open,
     });
   });
+  const all = inventories.flatMap((each) => results[sorted.indexOf(each)] ?? []);
+  const clusters = all.filter(({ hasMasters }) => hasMasters);
+  const used = clusters.length > 0 ? clusters : all;
+  const skipped = skippedInventoryNotes(
+    inventories.flatMap(({ file, text }) =>
+      used.every(({ title }) => title !== file) && ansibleReader.canRead(text, file) ? file : [],
+    ),
+  );
   // If no playbook gave useful results, returns nothing, so the inventories are read as ordinary
   // files.
-  return all.some((each) => each?.isInformative) ? all.flatMap((each) => each ?? []) : [];
+  return used.some(({ isInformative }) => isInformative)
+    ? used.map((each) => ({ ...each, open: [...each.open, ...skipped] }))
+    : [];
 }
+
+const hasMasterGroup = ({ groups, hostsIn }: Inventory): boolean =>
+  groups.some((group) => roleOfGroup(group) === 'control-plane' && hostsIn(group).length > 0);
 
 function collectPlaybookResults(
   played: PlayedProject,
-): (FollowedProject & { isInformative: boolean }) | undefined {
+): (FollowedProject & { isInformative: boolean; hasMasters: boolean }) | undefined {
   const { file, inventory, run } = played;
-  const namesMasters = inventory.groups.some(
-    (group) => roleOfGroup(group) === 'control-plane' && inventory.hostsIn(group).length > 0,
-  );
+  const namesMasters = hasMasterGroup(inventory);
   const roles = new Map(
     inventory.hosts.map((host) => [
       host.name,
@@ -161,7 +176,8 @@ function collectPlaybookResults(
     [...clues].flatMap(([host, { addresses }]) => (isMaster(host) ? [addresses[0]] : [])),
   );
   const isStopped = played.open.length + tooLong.length > 0;
-  if (!isStopped && (!reading.ok || ![...roles.keys()].some(isMaster))) return undefined;
+  const hasMasters = reading.ok && [...roles.keys()].some(isMaster);
+  if (!isStopped && !hasMasters) return undefined;
   const uncertainTaskNote = (source: string, about: string): ConfigNote =>
     leftOutNote({ file: source, line: 1 }, 'task', about);
   const found = new Set(rendered.flatMap(({ kinds }) => kinds));
@@ -206,6 +222,7 @@ function collectPlaybookResults(
           ]),
     ],
     others,
+    hasMasters,
     isInformative:
       isStopped ||
       installs ||

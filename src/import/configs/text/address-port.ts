@@ -41,3 +41,6 @@ export function toHostReference(host: string, ...names: readonly string[]): Host
     addresses: address === undefined ? [] : [address],
   };
 }
+
+/** A host name in lower case, without its domain. */
+export const shortName = (name: string): string => name.toLowerCase().split('.')[0] ?? '';

@@ -170,6 +170,7 @@ kube_service_addresses: 10.233.0.0/18
         at: { file: 'file', line: 1 },
         settings: { serviceSubnets: ['10.233.0.0/18'], endpoint: '10.0.0.40' },
         endpointPort: 8443,
+        lacksNodeProxy: true,
       },
     ]);
     expect(spray.of('etcd')).toMatchObject([{ placement: 'external', members: [] }]);

@@ -103,11 +103,14 @@ export function kubesprayFacts(variables: Variables, file: string, notes: FileNo
   });
   const hasIpv6 = subnetsIn('kube_pods_subnet_ipv6', 'kube_service_addresses_ipv6') !== undefined;
   const facts: Fact[] = [];
-  if (Object.keys(settings).length > 0 || usesIpv6 === true) {
+  const isLocal = isOn('loadbalancer_apiserver_localhost');
+  const lacksNodeProxy = isLocal === false || balancer !== undefined;
+  if (Object.keys(settings).length > 0 || lacksNodeProxy || usesIpv6 === true) {
     facts.push({
       kind: 'cluster',
       at: fileLineOf('loadbalancer_apiserver', 'kube_version', 'kube_pods_subnet'),
       settings,
+      ...(lacksNodeProxy && { lacksNodeProxy }),
       ...(usesIpv6 === true ? { ipv6: 'on' } : hasIpv6 && { ipv6: 'if-on' }),
       ...omitUndefined({
         endpointPort: readPort(resolveValue(balancer?.at('port')?.text())) ?? url.port,
@@ -115,9 +118,8 @@ export function kubesprayFacts(variables: Variables, file: string, notes: FileNo
       }),
     });
   }
-  const isLocal = variableText('loadbalancer_apiserver_localhost')?.toLowerCase();
   const isKubespray = [...variables.keys()].some((name) => kubesprayVariables.test(name));
-  if (isKubespray && isLocal !== 'false' && balancer === undefined) {
+  if (isKubespray && !lacksNodeProxy) {
     // Without an external load balancer, kubespray runs a local proxy on every node except the
     // masters.
     const software =
@@ -125,7 +127,7 @@ export function kubesprayFacts(variables: Variables, file: string, notes: FileNo
     facts.push({
       kind: 'proxy',
       at: fileLineOf('loadbalancer_apiserver_localhost', 'kube_version', 'kube_network_plugin'),
-      ...(isLocal !== 'true' && { isUsual: true }),
+      ...(!isLocal && { isUsual: true }),
       ...localProxies[software],
       boundTo: ['127.0.0.1'],
       backends: [],

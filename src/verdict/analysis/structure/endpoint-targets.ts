@@ -8,7 +8,11 @@ import { devicesOf } from '../../../design/model/devices.ts';
 import { canExternalLbCheckReadyz } from '../../../design/model/installer.ts';
 import { hasDevices } from '../../../design/model/schema/endpoint-traits.ts';
 import { clientsPartId } from '../../conditions/api-endpoint.ts';
-import { endpointTargetOf, proxyBehindDirect } from '../../../design/graph/endpoint-target.ts';
+import {
+  endpointTargetOf,
+  soleTargetOfWorkers,
+  proxyBehindDirect,
+} from '../../../design/graph/endpoint-target.ts';
 import { partId } from '../../../design/model/ids.ts';
 import {
   deviceZones,
@@ -87,7 +91,7 @@ const none: Numbers = new Int32Array(0);
 /** The load balancer or master that clients connect to instead of an endpoint. */
 function directlyAddressedComponent(index: TopologyIndex): Component | undefined {
   const { endpoints } = index.topology;
-  const endpointTarget = endpointTargetOf(index);
+  const endpointTarget = soleTargetOfWorkers(index) ?? endpointTargetOf(index);
   const component =
     endpointTarget === undefined ? undefined : index.components.get(endpointTarget.id);
   if (endpoints.length === 0) return component ?? index.loadBalancers[0] ?? index.controlPlanes[0];

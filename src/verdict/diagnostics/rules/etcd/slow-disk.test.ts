@@ -1,4 +1,5 @@
-import { expect } from 'vitest';
+import { expect, it } from 'vitest';
+import { printedVerdict } from '../../../../testing/printed-verdict.ts';
 import type { Host } from '../../../../design/model/topology.ts';
 import { ruleTester } from '../../../../testing/rule-tester.ts';
 import { topology } from '../../../../testing/topology-builder.ts';
@@ -45,4 +46,15 @@ ruleTester(rule, {
       fix: 'none',
     },
   ],
+});
+
+it.each([
+  [20, false],
+  [400, true],
+])('doubts the verdict only above the heartbeat: %d ms', (fsyncP99, doubts) => {
+  const design = topology()
+    .stacked(3)
+    .kubeVip('10.0.0.100')
+    .with(({ hosts }) => void Object.assign(hosts[0]!, { fsyncP99 }));
+  expect(printedVerdict(design.build()).includes('despite the slow disk')).toBe(doubts);
 });

@@ -21,6 +21,13 @@ export const rule = ruleOnEtcdHost({
   remedy:
     'Put the etcd data on an SSD, and measure the disk with fio, using fdatasync after each write.',
   field: 'disk',
+  // A write that takes longer than a heartbeat can cost the leader its role without any failure.
+  holdsIf: ({ data, targets: [, member] }, { clusterOfMember }) => {
+    const cluster = clusterOfMember.get(member?.id ?? '');
+    return cluster && Number(data['time']) > cluster.heartbeatInterval
+      ? { en: 'etcd keeps its leader despite the slow disk of “{host}”' }
+      : undefined;
+  },
   references: [
     'etcd FAQ, "What does the etcd warning “apply entries took too long” mean?" (wal_fsync p99 below 10 ms): https://etcd.io/docs/v3.6/faq/',
     'etcd, Hardware recommendations, "Disks": https://etcd.io/docs/v3.6/op-guide/hardware/',

@@ -74,6 +74,17 @@ ruleTester(rule, {
       fix: 'none',
     },
     {
+      name: 'members in two subnets, and the address in a third',
+      topology: withTwoBalancers()
+        .vip('203.0.113.10')
+        .with((design) => {
+          const host = design.hosts.find(({ id }) => id === 'host-lb2');
+          if (host) host.addresses = ['10.0.2.12'];
+        }),
+      diagnostics: [{ messageId: 'outside', data: { subnet: '10.0.0.0/24, 10.0.2.0/24' } }],
+      fix: 'none',
+    },
+    {
       name: 'members in two subnets, before the VIP has an address',
       topology: withTwoBalancers()
         .vip('')
