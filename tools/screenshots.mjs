@@ -50,7 +50,10 @@ async function paste(page, rows) {
  */
 const WALKS = [
   async function firstCluster(page, picture) {
-    await enter(page, label('Design name'), 'prod');
+    await press(page, 'show-library');
+    await click(page, /^Rename|^重命名/);
+    await enter(page, label('Name'), 'prod');
+    await page.keyboard.press('Escape');
     for (const kind of ['Load balancer', 'Load balancer', 'Master', 'Master', 'Master'])
       await click(page, label(kind));
     await click(page, label('On the masters'));
@@ -87,8 +90,7 @@ const WALKS = [
     await picture('endpoint');
   },
   async function findDesign(page, picture) {
-    await press(page, 'menu');
-    await page.getByRole('menuitem', { name: /Find a design|查找设计/ }).click();
+    await click(page, label('Any one zone'));
     await page.getByRole('dialog').getByText('kube-vip').first().waitFor();
     await picture('find-a-design');
   },

@@ -149,7 +149,7 @@ test('a design is created, broken, fixed and exported without a pointer', async 
     const download = page.waitForEvent('download');
     await press('Shift+E');
     const file = await download;
-    expect(file.suggestedFilename()).toMatch(/^untitled.*\.zip$/);
+    expect(file.suggestedFilename()).toMatch(/^Three-masters.*\.zip$/);
     const zip = readZip(await readFile(await file.path()));
     expect(zip.get('hosts/lb-1/etc/haproxy/haproxy.cfg')?.text).toContain('server master-3 ');
     expect(await page.locator('body').getAttribute('data-pointed')).toBeNull();

@@ -58,29 +58,35 @@ const dialogs: Readonly<Record<DialogId, Way>> = {
     await designer.frontChoice('dns').waitFor();
   },
   library: command('show-library'),
-  parted: async ({ page, designName }) => {
+  variants: async ({ page, designName }) => {
+    await designName.click();
+    await page.getByRole('button', namedBy('library:compareNamed')).first().click();
+    await page.getByRole('table').waitFor();
+  },
+  parted: async (designer) => {
+    const { page } = designer;
     // The other tab does not hear of edits here, as if the browser had put it to sleep.
     const other = new DesignerPage(await page.context().newPage());
     await other.page.addInitScript(() => {
       Object.defineProperty(BroadcastChannel.prototype, 'postMessage', { value: () => {} });
     });
     await other.open();
-    await other.designName.fill('theirs');
+    await other.rename('theirs');
     await expect.poll(() => other.page.evaluate(storedNames)).toContain('theirs');
     await other.page.close();
     await page.bringToFront();
-    await designName.fill('mine');
+    await designer.rename('mine');
   },
   'disk-changed': async (designer) => {
     const { page, designName } = designer;
     const file = 'prod.topology.yaml';
     await writeOwnFile(page, file, writeDocument(withSafeFixes));
     await designer.runCommand('open-file');
-    await expect(designName).toHaveValue(withSafeFixes.metadata.name);
-    await designName.fill('saved');
+    await expect(designName).toHaveAttribute('data-stored-name', withSafeFixes.metadata.name);
+    await designer.rename('saved');
     await expect.poll(() => readOwnFile(page, file)).toContain('"saved"');
     await writeOwnFile(page, file, writeDocument(withSafeFixes));
-    await designName.fill('mine');
+    await designer.rename('mine');
   },
   import: command('import-text'),
   'save-version': command('save-version'),
@@ -170,7 +176,7 @@ for (const { name, viewport, by } of sizes) {
       await check('import');
       await designer.openPanel('problems');
       await check('questions and values to fill in');
-      await designer.runCommand('compare-designs');
+      await designer.runCommand('plan-change');
       await designer.changes.choose('before', /two-zones|two zones/i);
       for (const tab of ['changes', 'meaning', 'steps'] as const) {
         await designer.changes.show(tab);

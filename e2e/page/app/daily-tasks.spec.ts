@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy } from '../../support/labels.ts';
-import { LibraryDriver } from '../../support/pages/library.ts';
 
 const hosts = `Host\tIP\tSite\tRole
 fra-lb-01\t10.20.1.5\tFRA-1\tHAProxy
@@ -51,7 +50,7 @@ test('the verdict leads from a list of hosts to a sound design, and to a slide',
 test('a list gives its names and addresses to the hosts of a template', async ({ designer }) => {
   const { page, canvas, verdict } = designer;
   await canvas.root.getByTestId(testIds.template('external-5-5-3-zones')).click();
-  await expect(designer.designName).toHaveValue('External etcd, three zones');
+  await expect(designer.designName).toHaveText('Five masters with external etcd in three zones');
   await pasteHosts(page);
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByRole('radio', namedBy('hosts:listUse.replace'))).toBeChecked();
@@ -108,22 +107,4 @@ test('the pointer on + shows the new host and the new verdict', async ({ designe
   await designer.page.mouse.move(0, 0);
   await expect(verdict.survives('zone')).toBeVisible();
   await expect(canvas.shapes('control-plane')).toHaveCount(6);
-});
-
-test('a variant is compared with its original', async ({ designer }) => {
-  const { canvas, changes } = designer;
-  await designer.startFrom('stacked-3-zones');
-  await designer.saved();
-  const library = new LibraryDriver(designer.page);
-  await library.open();
-  await library
-    .row('stacked-3-zones')
-    .getByRole('button', { name: /^Duplicate/ })
-    .click();
-  await library.row('stacked-3-zones (copy)').getByRole('button').first().click();
-  await expect(designer.designName).not.toHaveValue('stacked-3-zones');
-  await canvas.dragInto(canvas.shape('host', 'master-3'), 'zone', 'zone-b');
-  await designer.chooseFromMenu('compare-designs');
-  await expect(changes.rows).toHaveText([/master-3.*zone-c.*zone-b/]);
-  await expect(changes.line).toContainText(/Survives any one host or zone.*Fails if zone-b/);
 });

@@ -68,7 +68,7 @@ test('a file full of hostile names is drawn, listed and exported as text', async
   const { canvas, mermaid, files, page } = designer;
   await designer.openFiles({ name: 'hostile.topology.json', content: designOf(hostile) });
   await expect(canvas.shapes('host')).toHaveCount(hostile.length);
-  await expect(designer.designName).toHaveValue(hostile[4]);
+  await expect(designer.designName).toHaveText(hostile[4]);
   await designer.judged();
   await designer.openPanel('problems');
   await expect(designer.problems.list.getByRole('listitem').first()).toBeVisible();
@@ -122,7 +122,7 @@ test('the same names typed', async ({ designer }) => {
     await expect(inspector.title).toHaveText(name);
     await expect(canvas.shapes('host').first()).toContainText(name);
   }
-  await designer.designName.fill(hostile[4]);
+  await designer.rename(hostile[4]);
   await canvas.rename(canvas.shapes('control-plane').first(), hostile[5]);
   await expect(canvas.shapes('control-plane').first()).toContainText(hostile[5]);
   await expect(verdict.root).toBeVisible();

@@ -81,7 +81,7 @@ test.describe('in Firefox', () => {
     await designer.startFrom(starter);
     await designer.saved();
     await expect(page.locator('html')).not.toHaveAttribute('data-asked');
-    await designer.chooseFromMenu('show-library');
+    await designer.press('show-library');
     await page.getByRole('button', namedBy('library:askToKeep')).click();
     await expect(page.locator('html')).toHaveAttribute('data-asked');
   });
@@ -190,7 +190,7 @@ test.describe('without a network for a while', () => {
     await expect(designer.files.tree).toBeVisible();
     // With its style sheet, which is asked for but once by itself.
     await expect(designer.files.root).toHaveCSS('display', 'flex');
-    await designer.chooseFromMenu('compare-designs');
+    await designer.chooseFromMenu('plan-change');
     await designer.changes.close();
     await page.keyboard.press('?');
     await expect(page.getByRole('dialog', namedBy('app:shortcuts.title'))).toBeVisible();
@@ -211,13 +211,14 @@ test('over plain HTTP, it can edit, copy, store and save', async ({ browser }) =
   await expect(designer.verdict.survives('zone')).toBeVisible();
   await page.keyboard.press('Shift+C');
   await expect(designer.toast('Mermaid')).toBeVisible();
-  await designer.designName.selectText();
-  await page.keyboard.press('Control+V');
-  await expect(designer.designName).toHaveValue(/flowchart/);
+  await designer.designName.click();
+  await page.getByRole('button', namedBy('library:renameNamed')).click();
+  for (const key of ['Control+V', 'Enter', 'Escape']) await page.keyboard.press(key);
+  await expect(designer.designName).toHaveText(/flowchart/);
   await designer.saved();
   expect((await designer.topology()).hosts).toHaveLength(8);
   await designer.reload();
-  await expect(designer.designName).toHaveValue(/flowchart/);
+  await expect(designer.designName).toHaveText(/flowchart/);
   expect(errors).toEqual([]);
   await context.close();
   server.closeAllConnections();
@@ -239,8 +240,8 @@ test('a browser that may delete designs gives advice from time to time', async (
   await expect(hint).not.toContainText('Safari');
   const download = page.waitForEvent('download');
   await hint.getByRole('button', namedBy('app:backup.save')).click();
-  expect((await download).suggestedFilename()).toBe('stacked-3-zones.topology.json');
-  await designer.designName.fill('edited');
+  expect((await download).suggestedFilename()).toBe('Three-masters-in-three-zones.topology.json');
+  await designer.rename('edited');
   await designer.saved();
   await expect(hint).toHaveCount(0);
 });

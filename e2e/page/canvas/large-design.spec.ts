@@ -16,7 +16,7 @@ const large = topology('large')
 
 test.beforeEach(async ({ designer }) => {
   await designer.openFiles({ name: 'large.topology.json', content: JSON.stringify(large) });
-  await expect(designer.designName).toHaveValue('large');
+  await expect(designer.designName).toHaveText('large');
   await designer.judged();
 });
 

@@ -55,7 +55,7 @@ test('real clusters are drawn without a fault', async ({ designer }) => {
   for (const [name, build] of Object.entries(designs)) {
     const content = JSON.stringify(build(topology(name)).build());
     await designer.openFiles({ name: `${name}.topology.json`, content });
-    await expect(designer.designName).toHaveValue(name);
+    await expect(designer.designName).toHaveAttribute('data-stored-name', name);
     await designer.judged();
     expect.soft(await faultsOf(), name).toEqual([]);
   }

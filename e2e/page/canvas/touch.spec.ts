@@ -169,9 +169,9 @@ test('a link opens read only, answers taps, and is saved only as a copy', async 
   await other.close();
 
   await designer.editCopy.tap();
-  await designer.designName.fill('mine');
+  await designer.rename('mine');
   expect(new URL(page.url()).hash).toBe('');
   await expect(designer.undoButton()).toBeEnabled();
   await designer.reload();
-  await expect(designer.designName).toHaveValue('mine');
+  await expect(designer.designName).toHaveText('mine');
 });

@@ -25,7 +25,7 @@ const colleague = { name: 'colleague.json', content: writeDocument(theirs) };
 
 async function openMine(designer: DesignerPage, design = mine): Promise<void> {
   await designer.dropFiles({ name: 'mine.json', content: writeDocument(design) });
-  await expect(designer.designName).toHaveValue('payments');
+  await expect(designer.designName).toHaveText('payments');
   await designer.saved();
 }
 
@@ -92,7 +92,7 @@ test('a link finds its design, changes nothing unasked, and can be kept apart', 
   await designer.startFrom('single-master');
   await follow();
   await expect(changes.rows).toHaveCount(2);
-  await expect(designer.designName).toHaveValue('payments');
+  await expect(designer.designName).toHaveText('payments');
   await page.keyboard.press('Escape');
   await expect(changes.root).toBeHidden();
   expect((await designer.topology()).hosts).toEqual(mine.hosts);
@@ -112,7 +112,8 @@ test('an edit is compared with the state when opened', async ({ designer }) => {
   await designer.startFrom('bad-load-balancers-one-zone');
   await canvas.select(canvas.shape('host', 'lb-2'));
   await inspector.choose('host.failureDomain', { name: 'zone-c' });
-  await designer.chooseFromMenu('compare-designs');
+  await designer.chooseFromMenu('plan-change');
+  await changes.show('changes');
   await expect(changes.rows).toHaveText([/lb-2.*zone-c.*Survives/]);
   await changes.show('meaning');
   const outcomes = [label('changes:outcomes.stops'), label('changes:outcomes.works')];

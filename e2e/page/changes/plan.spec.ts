@@ -14,7 +14,7 @@ test('a plan from one master to three has steps and the files to install', async
   await designer.saved();
   await designer.startFrom('stacked-3-zones');
   await designer.chooseFromMenu('plan-change');
-  await changes.choose('before', /single-master/);
+  await changes.choose('before', /One master/);
   await expect(changes.root).toContainText(partOfLabel('changes:plan.keepsApi'));
   const second = changes.rows
     .filter({ has: page.locator('summary', { hasText: 'master-2' }) })

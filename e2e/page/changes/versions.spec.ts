@@ -70,7 +70,7 @@ test('two versions are compared, and one is renamed, downloaded, deleted and put
   const download = page.waitForEvent('download');
   await button('download').click();
   const file = await download;
-  expect(file.suggestedFilename()).toBe('stacked-3-zones-Less.topology.json');
+  expect(file.suggestedFilename()).toBe('Three-masters-in-three-zones-Less.topology.json');
   expect(JSON.parse(await readFile(await file.path(), 'utf8'))).toMatchObject({ kind: 'Topology' });
 
   await button('delete').click();

@@ -36,7 +36,7 @@ test('the command palette runs actions by keyboard, in either language', async (
   await page.keyboard.press('Enter');
   await expect(canvas.shapes('zone')).toHaveCount(2);
 
-  // A dialog that a verb opens has the focus, and typing works in the field of the page too.
+  // A dialog that a verb opens has the focus, and gives it back.
   await designer.designName.focus();
   await page.keyboard.press('Control+k');
   await field.fill(label('app:actions.show-shortcuts'));

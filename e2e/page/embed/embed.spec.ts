@@ -141,7 +141,7 @@ test.describe('on a server for others', () => {
       await route.fulfill({ response: await route.fetch({ url }) });
     });
     await designer.page.goto(`${hosted}#${word}`);
-    await designer.designName.fill('"><script>document.title="x"</script>');
+    await designer.rename('"><script>document.title="x"</script>');
     await designer.press('export');
     await share.showMore();
     await share.button('embed').click();

@@ -23,7 +23,7 @@ const headings = (text: string, level: number): string[] =>
 test('downloads the review of the current design', async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
   const before = await download(designer);
-  expect(before.name).toBe('stacked-3-zones-review.md');
+  expect(before.name).toBe('Three-masters-in-three-zones-review.md');
   expect(headings(before.text, 1)).toEqual([expect.stringContaining('stacked-3-zones')]);
   expect(headings(before.text, 2)).toHaveLength(9);
   expect(before.text).toMatch(/\| 1 \| 8 \| /);

@@ -62,7 +62,7 @@ for (const [kind, address, warning] of [
     const content = text.replace('"10.0.0.22"', `"${address}"`).replace('stacked-3-zones', 'shop');
     await designer.press('new-design');
     await designer.openFiles({ name: 'shop.topology.json', content });
-    await expect(designer.designName).toHaveValue('shop');
+    await expect(designer.designName).toHaveText('shop');
     await designer.openPanel('files');
     const state = await files.state.innerText();
     const ofFiles = await bytesOf(await files.downloadZip());
@@ -90,7 +90,7 @@ test('every picture and page opens again as the same design', async ({ designer 
     files.push({ name: download.suggestedFilename(), content: await bytesOf(download) });
   }
   expect(files.map(({ name }) => name)).toEqual(
-    ['svg', 'png', 'pdf', 'drawio', 'html'].map((format) => `stacked-3-zones.${format}`),
+    ['svg', 'png', 'pdf', 'drawio', 'html'].map((format) => `Three-masters-in-three-zones.${format}`),
   );
   await designer.page.keyboard.press('Escape');
   const before = await designer.saveFile();
@@ -109,13 +109,13 @@ test('a document is the page with its picture, and the firewall table is CSV', a
 }) => {
   const dialog = await exported(designer);
   const page = await dialog.download('document');
-  expect(page.suggestedFilename()).toBe('stacked-3-zones.md');
+  expect(page.suggestedFilename()).toBe('Three-masters-in-three-zones.md');
   const text = (await bytesOf(page)).toString();
   expect(text).toContain('| api-vip | 10.0.0.10:6443 |');
   expect(text).toContain('```mermaid\nflowchart TD');
   expect(text).not.toContain('http://');
   const table = await dialog.download('firewall');
-  expect(table.suggestedFilename()).toBe('stacked-3-zones-connections.csv');
+  expect(table.suggestedFilename()).toBe('Three-masters-in-three-zones-connections.csv');
   expect((await bytesOf(table)).toString()).toContain('lb-2,10.0.0.12,master-1,10.0.0.21,6443,TCP');
 });
 

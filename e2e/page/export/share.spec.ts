@@ -27,8 +27,7 @@ test('a link opens the same design in another browser, without any server', asyn
   baseURL,
 }) => {
   await designer.startFrom('stacked-3-zones');
-  await designer.designName.fill('共享 "prod"');
-  await designer.designName.blur();
+  await designer.rename('共享 "prod"');
   const before = await designer.topology();
   const link = await copyLink(designer);
   expect(link.startsWith(`${baseURL}#quorate1:`)).toBe(true);
@@ -40,7 +39,7 @@ test('a link opens the same design in another browser, without any server', asyn
   const other = new DesignerPage(await context.newPage());
   await other.page.goto(link);
   await expect(other.canvas.shapes('control-plane')).toHaveCount(3);
-  await expect(other.designName).toHaveValue('共享 "prod"');
+  await expect(other.designName).toHaveText('共享 "prod"');
   expect(await other.topology()).toEqual(before);
   expect(other.page.url()).toBe(baseURL);
   // Chromium tells the fragment of a page's own address with its request; it is not sent.
@@ -48,10 +47,10 @@ test('a link opens the same design in another browser, without any server', asyn
   expect(sent.filter((address) => address.includes('quorate1'))).toEqual([]);
 
   // The design is that browser's own now: it comes back without the link.
-  await other.designName.fill('mine now');
+  await other.rename('mine now');
   await other.saved();
   await other.reload();
-  await expect(other.designName).toHaveValue('mine now');
+  await expect(other.designName).toHaveText('mine now');
   await context.close();
 });
 
@@ -61,7 +60,7 @@ test('a link does not change the previous design', async ({ designer }) => {
   const link = await copyLink(designer);
   await designer.press('new-design');
   await designer.startFrom('single-master');
-  await designer.designName.fill('my own work');
+  await designer.rename('my own work');
   // At once, before the edit was written; the page is not loaded anew.
   await page.evaluate(
     (address) => {
@@ -85,7 +84,7 @@ test('opening a link twice gives the same copy', async ({ designer }) => {
   await expect(designer.toast(partOfLabel(receivedTexts.here))).toBeVisible();
   await designer.press('new-design');
   await page.goto(link);
-  await expect(designer.designName).toHaveValue('single-master');
+  await expect(designer.designName).toHaveText('One master');
 });
 
 test('a link pasted on the canvas or imported as text opens its design', async ({ designer }) => {
@@ -100,7 +99,7 @@ test('a link pasted on the canvas or imported as text opens its design', async (
 
   await designer.press('new-design');
   await expect(canvas.shapes('control-plane')).toHaveCount(0);
-  await designer.chooseFromMenu('import-text');
+  await designer.press('import-text');
   await page.getByRole('textbox', namedBy('import:sourceText')).fill(link);
   await page.getByRole('button', namedBy('import:read')).click();
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
@@ -145,7 +144,7 @@ test('a secret or a very large design is not shared, and a link can be copied by
     metadata: { name: 'leak', description: '-----BEGIN PRIVATE KEY-----\nMIIE' },
   });
   await designer.openFiles({ name: 'leak.topology.json', content });
-  await expect(designer.designName).toHaveValue('leak');
+  await expect(designer.designName).toHaveText('leak');
   await page.evaluate(() => navigator.clipboard.writeText('untouched'));
   await page.keyboard.press('Shift+L');
   await expect(designer.toast('metadata.description')).toBeVisible();
@@ -160,7 +159,7 @@ test('a secret or a very large design is not shared, and a link can be copied by
   );
   const large = JSON.stringify({ ...topology, metadata: { name: 'large' }, unknownPart: words });
   await designer.openFiles({ name: 'large.topology.json', content: large });
-  await expect(designer.designName).toHaveValue('large');
+  await expect(designer.designName).toHaveText('large');
   await page.keyboard.press('Shift+L');
   await expect(designer.toast(/\b\d{5,6} characters.*Save the design/)).toBeVisible();
 

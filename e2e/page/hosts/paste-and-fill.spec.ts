@@ -90,7 +90,7 @@ test('a thousand hosts get their addresses, and only the rows in view are drawn'
   for (const host of design.hosts) host.addresses = [];
   for (const cluster of design.etcdClusters) cluster.backupTarget = 'backup.shop.internal';
   await designer.dropFiles({ name: 'large.json', content: JSON.stringify(design) });
-  await expect(designer.designName).toHaveValue(design.metadata.name);
+  await expect(designer.designName).toHaveAttribute('data-stored-name', design.metadata.name);
   await designer.openPanel('hosts');
   const hosts = designer.panel('hosts');
   await expect(hosts).toContainText(label('hosts:footer.count', { count: 1001 }));

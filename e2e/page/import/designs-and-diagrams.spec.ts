@@ -18,9 +18,9 @@ test('a saved design opens unchanged', async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
   await canvas.dragInto(canvas.shape('host', 'worker-3'), 'zone', 'zone-a');
   const saved = await designer.saveFile();
-  expect(saved.name).toBe('stacked-3-zones.topology.json');
+  expect(saved.name).toBe('Three-masters-in-three-zones.topology.json');
   // Otherwise this browser has the design, and opens that one.
-  await designer.designName.fill('another');
+  await designer.rename('another');
   await designer.saved();
   await designer.press('new-design');
   await expect(canvas.shapes('host')).toHaveCount(0);
@@ -59,7 +59,7 @@ test('an import leaves the open design alone', async ({ designer }) => {
   const before = await designer.saveFile();
   await designer.openFiles(page);
   await imports.expectDesigns(4);
-  await designer.openStored('single-master');
+  await designer.openStored('One master');
   await expect(imports.root).toBeHidden();
   expect(await designer.saveFile()).toEqual(before);
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
@@ -130,6 +130,6 @@ test('ten files are listed together, with one message for the unreadable ones', 
   await imports.expectDesigns(6);
   await expect(designer.toasts).toHaveCount(1);
   await expect(designer.toast(/^bad-0\.json/)).toContainText('bad-1.json, bad-2.json');
-  await expect(designer.designName).toHaveValue('first');
+  await expect(designer.designName).toHaveText('first');
   await expect(canvas.shape('host', 'h1')).toBeVisible();
 });

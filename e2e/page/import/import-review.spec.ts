@@ -26,7 +26,7 @@ test('a pasted drawing opens with its notes, and its reading is corrected by key
 }) => {
   const { canvas, imports } = designer;
   await designer.startFrom('stacked-3-zones');
-  await designer.chooseFromMenu('import-text');
+  await designer.press('import-text');
   const source = page.getByRole('dialog', namedBy('import:sourceTitle'));
   await source.getByRole('textbox', namedBy('import:sourceText')).fill('flowchart TB\n a[open');
   await source.getByRole('button', namedBy('import:read')).click();
@@ -68,7 +68,7 @@ test('a pasted drawing opens with its notes, and its reading is corrected by key
   expect(metadata.description).toContain('- Users');
 
   // A correction never replaces an edit.
-  await designer.designName.fill('mine');
+  await designer.rename('mine');
   await expect(imports.readAs('Some store')).toBeDisabled();
   await designer.undoButton().click();
   await designer.undoButton().click();

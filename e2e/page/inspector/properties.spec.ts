@@ -120,7 +120,7 @@ test('keepalived and HAProxy settings reach their files, with problems at the fi
 test('properties of the design: name, profile, networks', async ({ designer }) => {
   const { inspector, page, problems } = designer;
   await designer.openPanel('settings');
-  await designer.designName.fill('Prod Berlin');
+  await designer.rename('Prod Berlin');
   await inspector.choose('checks.profile', { value: 'learning' });
   await inspector.choose('cluster.environment', { value: 'aws' });
   const pods = inspector.text('cluster.podSubnets');

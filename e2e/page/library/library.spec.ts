@@ -2,7 +2,7 @@ import { strToU8, zipSync } from 'fflate';
 import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel } from '../../support/labels.ts';
-import { bytesOf, type DesignerPage } from '../../support/pages/designer-page.ts';
+import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
 import { ChangesDriver } from '../../support/pages/changes.ts';
 import { LibraryDriver } from '../../support/pages/library.ts';
 import { readZip } from '../../support/zip.ts';
@@ -11,7 +11,7 @@ const starter = 'stacked-3-zones';
 
 async function draw(designer: DesignerPage, title: string, name: string): Promise<void> {
   await designer.startFrom(title);
-  await designer.designName.fill(name);
+  await designer.rename(name);
   await designer.saved();
 }
 
@@ -23,7 +23,7 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   const copy = label('library:copyOf', { name: 'Munich' });
   const secondCopy = label('library:furtherCopyOf', { name: 'Munich', number: 2 });
   await library.open();
-  await expect(library.root).toContainText(partOfLabel('library:none'));
+  await expect(library.rows).toHaveText([partOfLabel('app:empty')]);
   await expectAccessible(designer, 'no designs', '[role=dialog]');
   await page.keyboard.press('Escape');
 
@@ -33,10 +33,10 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await expect(library.rows).toHaveCount(2);
   await expect(library.row('Hangzhou 杭州')).toContainText(partOfLabel('library:openNow'));
   await expect(library.row('Hangzhou 杭州')).toContainText(
-    partOfLabel('library:hosts', { count: 8 }),
+    'Survives any one host or zone',
   );
   await expect(library.row('Hangzhou 杭州').locator('svg rect').first()).toBeVisible();
-  await expect(library.row('Berlin')).toContainText(partOfLabel('library:hosts', { count: 1 }));
+  await expect(library.row('Berlin')).toContainText('Fails if');
   await expect(library.root).toContainText(partOfLabel('library:use'));
   await expectAccessible(designer, 'designs', '[role=dialog]');
 
@@ -64,7 +64,7 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await library.button('duplicateNamed', { name: 'Munich' }).click();
   await expect(library.row(copy)).toBeVisible();
   await library.button('duplicateNamed', { name: 'Munich' }).click();
-  await expect(library.row(secondCopy)).toContainText(partOfLabel('library:hosts', { count: 1 }));
+  await expect(library.row(secondCopy)).toContainText('Fails if');
 
   await library.button('trashNamed', { name: 'Munich' }).click();
   await expect(library.note).toContainText(partOfLabel('library:trashed', { name: 'Munich' }));
@@ -91,17 +91,17 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await expect(library.rows).toHaveCount(3);
   await library.button('openNamed', { name: 'Munich' }).click();
   await expect(library.root).toBeHidden();
-  await expect(designer.designName).toHaveValue('Munich');
+  await expect(designer.designName).toHaveText('Munich');
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
 });
 
 test('the open design is deleted with its last edit, and can be restored', async ({ designer }) => {
   const library = new LibraryDriver(designer.page);
   await draw(designer, 'single-master', 'mine');
-  await designer.designName.fill('mine, edited');
+  await designer.rename('mine, edited');
   await library.open();
   await library.button('trashNamed', { name: 'mine, edited' }).click();
-  await expect(library.rows).toHaveCount(0);
+  await expect(library.rows).toHaveText([partOfLabel('app:empty')]);
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(0);
   await library.show('trash');
   await library.button('restoreNamed', { name: 'mine, edited' }).click();
@@ -117,8 +117,6 @@ test('all designs are exported to another browser, and overwrite nothing', async
   const { page } = designer;
   const library = new LibraryDriver(page);
   await draw(designer, 'single-master', 'a/b');
-  // A single key is none in a text field.
-  await page.keyboard.press('Escape');
   await designer.changes.saveVersion('as agreed');
   await draw(designer, starter, 'second');
   await library.open();
@@ -175,8 +173,47 @@ test('all designs are exported to another browser, and overwrite nothing', async
   await otherLibrary.importZip('all.zip', zip);
   await expect(otherLibrary.note).toContainText(partOfLabel('library:imported', { count: 2 }));
   await otherLibrary.button('openNamed', { name: 'a/b' }).click();
-  await expect(there.getByRole('textbox', namedBy('app:designName'))).toHaveValue('a/b');
+  await expect(new DesignerPage(there).designName).toHaveText('a/b');
   const changes = new ChangesDriver(there);
   await changes.open();
   await expect(changes.state('before')).toContainText('as agreed');
+});
+
+test('an unnamed variant gets a title, is compared, and is found on the start page', async ({ designer }) => {
+  const { page, canvas } = designer;
+  const library = new LibraryDriver(page);
+  const name = 'Three masters in three zones';
+  const downloadBy = async (button: string) => {
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: button }).click();
+    return download;
+  };
+  await designer.startFrom(starter);
+  await designer.saved();
+  await library.open();
+  await library.button('duplicateNamed', { name }).click();
+  await expect(library.row(name)).toHaveCount(2);
+  await library.rows.last().click();
+  await canvas.dragInto(canvas.shape('host', 'master-3'), 'zone', 'zone-b');
+  await expect(designer.designName).toHaveText('Three masters in two zones');
+  await designer.press('export');
+  const file = await downloadBy('Download Design file');
+  expect(file.suggestedFilename()).toBe('Three-masters-in-two-zones.topology.json');
+  expect(JSON.parse(String(await bytesOf(file))).metadata.name).toBe(starter);
+  await page.keyboard.press('Escape');
+
+  await library.open();
+  await library.button('compareNamed', { name }).click();
+  await expect(page.getByRole('row', { name: /^Verdict/ }).getByRole('cell')).toHaveText([/^Fails if zone-b/, /^Survives any one host or zone/]);
+  await expect(page.getByRole('dialog').locator('img')).toHaveCount(2);
+  await expectAccessible(designer, 'variants', '[role=dialog]');
+  const picture = await bytesOf(await downloadBy(label('library:variants.download')));
+  expect(picture.toString('latin1', 1, 4)).toBe('PNG');
+  await page.keyboard.press('Escape');
+
+  await designer.press('new-design');
+  const recent = page.getByRole('list', namedBy('library:recent')).getByRole('button');
+  await expect(recent).toHaveText([/two zones.*Fails if zone-b/, /three zones.*Survives/]);
+  await recent.last().click();
+  await expect(designer.designName).toHaveText(name);
 });

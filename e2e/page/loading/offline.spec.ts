@@ -154,10 +154,10 @@ test('a new version is offered and loaded without losing the design', async ({
   await expectAccessible(designer, 'offer of a new version');
 
   // Taken at once: the name is not written yet.
-  await designer.designName.fill('edited just now');
+  await designer.rename('edited just now');
   await offer.getByRole('button', namedBy('app:update.reload')).click();
   await expect(page).toHaveTitle('Quorate the next');
-  await expect(designer.designName).toHaveValue('edited just now');
+  await expect(designer.designName).toHaveText('edited just now');
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
   await expect(offer).toBeHidden();
   await expect.poll(() => cacheNames(page)).toHaveLength(1);
@@ -187,10 +187,10 @@ test('a tab with the previous version still works, and offers the new one', asyn
 
   const told = other.toast(partOfLabel('app:update.ready'));
   await expect(told).toHaveCount(1);
-  await other.designName.fill('of the other tab');
+  await other.rename('of the other tab');
   await told.getByRole('button', namedBy('app:update.reload')).click();
   await expect(other.page).toHaveTitle('Quorate the next');
-  await expect(other.designName).toHaveValue('of the other tab');
+  await expect(other.designName).toHaveText('of the other tab');
   await expect.poll(() => cacheNames(other.page)).toHaveLength(1);
 });
 
@@ -212,11 +212,11 @@ test('an update does not reload a design that the browser cannot save', async ({
       },
     });
   });
-  await designer.designName.fill('only here');
+  await designer.rename('only here');
   await offer.getByRole('button', namedBy('app:update.reload')).click();
   await expect(designer.toast(partOfLabel('app:update.notKept'))).toBeVisible();
   await expect(page).toHaveTitle('Quorate');
-  await expect(designer.designName).toHaveValue('only here');
+  await expect(designer.designName).toHaveText('only here');
 });
 
 test('during development, the worker of an earlier build removes itself', async ({
@@ -226,7 +226,7 @@ test('during development, the worker of an earlier build removes itself', async 
 }) => {
   const { page } = designer;
   await kept(page);
-  await designer.designName.fill('kept all the same');
+  await designer.rename('kept all the same');
   await designer.saved();
   writeFileSync(path.join(nextBuild, 'service-worker.js'), leavingWorker);
   server.deploy(nextBuild);
@@ -241,7 +241,7 @@ test('during development, the worker of an earlier build removes itself', async 
     void askAgain();
   });
   await expect(page).toHaveTitle('Quorate the next');
-  await expect(designer.designName).toHaveValue('kept all the same');
+  await expect(designer.designName).toHaveText('kept all the same');
   const left = async () => {
     const registrations = await page.evaluate(async () =>
       (await navigator.serviceWorker.getRegistrations()).map(({ scope }) => scope),

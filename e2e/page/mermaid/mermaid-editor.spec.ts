@@ -122,10 +122,10 @@ test('an exported text that was edited elsewhere shows its changes', async ({ de
   await expect(canvas.shape('control-plane', 'elsewhere')).toBeVisible();
 
   // A browser that does not have the design compares with the one in the text.
-  await designer.designName.fill('another');
+  await designer.rename('another');
   await designer.saved();
   await open(edited);
-  await expect(designer.designName).toHaveValue('stacked-3-zones');
+  await expect(designer.designName).toHaveText('Three masters in three zones');
   await changes.decide('undo', 'elsewhere');
   await expect(canvas.shape('control-plane', 'master-3')).toBeVisible();
 });

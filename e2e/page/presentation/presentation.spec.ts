@@ -106,7 +106,7 @@ test('shows the chosen slides in order, stores them in the design, exports them'
   const download = page.waitForEvent('download');
   await setup.getByRole('button', namedBy('presentation:exportSvg')).click();
   const file = await download;
-  expect(file.suggestedFilename()).toBe('stacked-3-zones-presentation-svg.zip');
+  expect(file.suggestedFilename()).toBe('Three-masters-in-three-zones-presentation-svg.zip');
   const pictures = readZip(await readFile(await file.path()));
   expect([...pictures.keys()]).toEqual([
     expect.stringMatching(/^01-.*\.svg$/),

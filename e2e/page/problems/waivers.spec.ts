@@ -29,7 +29,7 @@ const broken = topology('broken')
 async function open(designer: DesignerPage, design: Topology): Promise<void> {
   const name = `${design.metadata.name}.topology.json`;
   await designer.openFiles({ name, content: JSON.stringify(design) });
-  await expect(designer.designName).toHaveValue(design.metadata.name);
+  await expect(designer.designName).toHaveAttribute('data-stored-name', design.metadata.name);
   await designer.judged();
   await designer.openPanel('problems');
 }

@@ -1,4 +1,3 @@
-import { blankTopology } from '../../../src/design/model/blank-topology.ts';
 import { storageErrorMessage } from '../../../src/page/platform/storage-fault.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { label, partOfLabel, wholeLabel } from '../../support/labels.ts';
@@ -61,20 +60,20 @@ test('undo and redo work after a reload', async ({ designer }) => {
 test('after a crash, the last saved state is restored', async ({ designer, context }) => {
   const { page } = designer;
   await designer.startFrom('single-master');
-  await designer.designName.fill('before the crash');
+  await designer.rename('before the crash');
   await designer.saved();
   const before = await designer.topology();
 
   // The renderer is ended as by a crash: no event tells the page that it goes. A further edit is on
   // its way then, and is there whole or not at all.
-  await designer.designName.fill('in the middle');
+  await designer.rename('in the middle');
   const session = await context.newCDPSession(page);
   const crashed = page.waitForEvent('crash');
   void session.send('Page.crash').catch(() => undefined);
   await crashed;
   const again = new DesignerPage(await context.newPage());
   await again.open();
-  await expect(again.designName).toHaveValue(/^(before the crash|in the middle)$/);
+  await expect(again.designName).toHaveText(/^(before the crash|in the middle)$/);
   const after = await again.topology();
   expect(after).toEqual({ ...before, metadata: after.metadata });
   await expect(again.canvas.shapes('control-plane')).toHaveCount(1);
@@ -83,29 +82,29 @@ test('after a crash, the last saved state is restored', async ({ designer, conte
 test('the previous design is listed as recent', async ({ designer }) => {
   const { canvas } = designer;
   await designer.startFrom('single-master');
-  await designer.designName.fill('mine');
+  await designer.rename('mine');
   await designer.saved();
   const before = await designer.saveFile();
   await designer.startFrom('stacked-3-zones');
-  await expect(designer.toast('stacked-3-zones')).toBeVisible();
+  await expect(designer.toast('previous design')).toBeVisible();
   await designer.saved();
 
   await designer.openStored('mine');
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
   expect(await designer.saveFile()).toEqual(before);
-  await designer.openStored('stacked-3-zones');
+  await designer.openStored('Three masters in three zones');
   await expect(canvas.shapes('control-plane')).toHaveCount(3);
 });
 
 test('an edit is saved even if another design is opened right after it', async ({ designer }) => {
   await designer.startFrom('single-master');
   await designer.saved();
-  await designer.designName.fill('edited and left');
+  await designer.rename('edited and left');
   await designer.press('new-design');
-  await expect(designer.designName).toHaveValue(blankTopology().metadata.name);
+  await expect(designer.designName).toHaveText(label('app:empty'));
   await designer.saved();
   await designer.openStored('edited and left');
-  await expect(designer.designName).toHaveValue('edited and left');
+  await expect(designer.designName).toHaveText('edited and left');
   // Nobody drew anything in the new one.
   const library = new LibraryDriver(designer.page);
   await library.open();
@@ -117,7 +116,7 @@ test('a damaged design is reported, kept, and does not stop the page from openin
   context,
 }) => {
   await before.startFrom('single-master');
-  await before.designName.fill('sound');
+  await before.rename('sound');
   await before.saved();
   await before.page.evaluate(
     () =>
@@ -144,8 +143,8 @@ test('a damaged design is reported, kept, and does not stop the page from openin
   const page = await context.newPage();
   const designer = new DesignerPage(page);
   await designer.open();
-  await expect(designer.toasts).toContainText(partOfLabel('app:actions.show-library'));
-  await expect(designer.designName).toHaveValue('sound');
+  await expect(designer.toasts).toContainText('click the design’s name');
+  await expect(designer.designName).toHaveText('sound');
   await expect(designer.canvas.shapes('control-plane')).toHaveCount(1);
 
   const library = new LibraryDriver(page);
@@ -154,7 +153,7 @@ test('a damaged design is reported, kept, and does not stop the page from openin
   await expect(library.row('half')).toContainText(partOfLabel('library:damaged'));
   await library.button('rescueNamed', { name: 'half' }).click();
   await expect(library.note).toHaveText(partOfLabel('library:notRescued', { name: 'half' }));
-  await expect(library.row(label('library:unnamed')).first()).toContainText(
+  await expect(library.row('(no name)').first()).toContainText(
     partOfLabel('library:damaged'),
   );
   const download = page.waitForEvent('download');
@@ -183,14 +182,14 @@ test('a full storage is reported with advice, and saving resumes once there is s
       IDBObjectStore.prototype.put = put;
     });
   });
-  await designer.designName.fill('no room');
+  await designer.rename('no room');
   await expect(designer.saveState).toHaveText(wholeLabel('app:saveState.failed'));
   await expect(
     designer.toast(partOfLabel(storageErrorMessage(new DOMException('', 'QuotaExceededError')))),
   ).toBeVisible();
   const library = new LibraryDriver(page);
   await library.open();
-  await library.button('duplicateNamed', { name: 'single-master' }).click();
+  await library.button('duplicateNamed', { name: 'no room' }).click();
   await expect(library.note).toContainText(
     partOfLabel(storageErrorMessage(new DOMException('', 'QuotaExceededError'))),
   );
@@ -201,7 +200,7 @@ test('a full storage is reported with advice, and saving resumes once there is s
     timeout: 30_000,
   });
   await designer.reload();
-  await expect(designer.designName).toHaveValue('no room');
+  await expect(designer.designName).toHaveText('no room');
 });
 
 test('a newer version in another tab gets the storage, and this tab says what to do', async ({
@@ -218,7 +217,7 @@ test('a newer version in another tab gets the storage, and this tab says what to
       }),
   );
   expect(version).toBe(2);
-  await designer.designName.fill('by the older one');
+  await designer.rename('by the older one');
   await expect(designer.saveState).toHaveText(wholeLabel('app:saveState.failed'));
   await expect(
     designer.toast(partOfLabel(storageErrorMessage(new DOMException('', 'VersionError')))),

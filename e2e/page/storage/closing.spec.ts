@@ -20,7 +20,7 @@ async function close(page: Page): Promise<boolean> {
 }
 
 test('a page closes without a question, even right after an edit', async ({ designer, page }) => {
-  await designer.designName.fill('edited');
+  await designer.rename('edited');
   expect(await close(page)).toBe(true);
 });
 
@@ -34,9 +34,9 @@ test('without storage, the browser asks until the design is in a file', async ({
   });
   const designer = new DesignerPage(page);
   await designer.open();
-  await designer.designName.fill('edited');
+  await designer.rename('edited');
   expect(await close(page)).toBe(false);
-  await expect(designer.designName).toHaveValue('edited');
+  await expect(designer.designName).toHaveText('edited');
   const download = page.waitForEvent('download');
   await page.keyboard.press('Control+S');
   await download;

@@ -86,8 +86,8 @@ test('the main job, while an agent, an editor, git and a second browser change t
   await rename(second, 'zone-c', 'ber');
   await expect(canvas.shape('zone', 'ber')).toBeVisible();
   await expect(changes.root).toBeHidden();
-  await designer.designName.fill('production');
-  await expect(second.designName).toHaveValue('production');
+  await designer.rename('production');
+  await expect(second.designName).toHaveText('production');
   expect(copy.git('diff', '--numstat')).toBe(`4\t4\t${file}\n`);
   expect(copy.read()).toContain('name: muc # typed in an editor');
   expect(copy.git('status', '--short')).toBe(` M ${file}\n`);
@@ -118,7 +118,7 @@ test('two tabs share one stored design, and neither takes back a change from out
       `name: outside-${round}`,
     );
     for (const { changes } of tabs) await changes.decide('accept', `outside-${round}`);
-    await tab.designName.fill(`inside-${round}`);
+    await tab.rename(`inside-${round}`);
     await expect.poll(copy.read).toContain(`name: inside-${round}`);
     for (const each of tabs) await expect(state(each, 'saved')).toBeVisible();
     expect(copy.read()).toContain(`name: outside-${round}`);
@@ -175,7 +175,7 @@ test('edits that never reached the file are there when it is opened again', asyn
   await first.judged();
   await copy.stop();
   await expect(state(first, 'closed')).toBeVisible();
-  await first.designName.fill('offline');
+  await first.rename('offline');
   await state(first, 'closed').click();
   await expect(page.getByRole('dialog')).toContainText(label('app:diskClosed'));
   await page.close();
@@ -190,20 +190,20 @@ test('edits that never reached the file are there when it is opened again', asyn
   // Both change the same name: the user chooses, and the other state becomes a version.
   await copy.stop();
   await expect(state(designer, 'closed')).toBeVisible();
-  await designer.designName.fill('mine');
+  await designer.rename('mine');
   copy.replace('name: offline', 'name: theirs');
   await copy.start();
   await Promise.all([designer.page.waitForEvent('load'), designer.page.goto(copy.url)]);
   await expect(state(designer, 'changed')).toBeAttached();
   expect(copy.read()).toContain('name: theirs');
   await designer.page.getByRole('button', namedBy('app:diskChanged.theirs')).click();
-  await expect(designer.designName).toHaveValue('theirs');
+  await expect(designer.designName).toHaveText('theirs');
   await expect(designer.changes.rows).toHaveText([/mine.*theirs/]);
 
   // An address from the browser's history does not disconnect the page.
   await Promise.all([designer.page.waitForEvent('load'), designer.page.goto(old)]);
   await expect(state(designer, 'saved')).toBeVisible();
-  await designer.designName.fill('still saved');
+  await designer.rename('still saved');
   await expect.poll(copy.read).toContain('name: still saved');
 });
 
@@ -212,6 +212,6 @@ test('a narrow page says that an edit has not reached the file', async ({ copy, 
   await page.setViewportSize({ width: 500, height: 800 });
   await expect(designer.saveState).toBeHidden();
   rmSync(copy.path);
-  await designer.designName.fill('waiting');
+  await designer.rename('waiting');
   await expect(designer.toast(file)).toContainText('wait in this browser');
 });

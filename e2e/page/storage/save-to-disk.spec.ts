@@ -25,7 +25,7 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
   await designer.open();
   await writeOwnFile(page, 'prod.topology.yaml', yaml);
   await page.keyboard.press('Control+O');
-  await expect(designer.designName).toHaveValue('prod');
+  await expect(designer.designName).toHaveText('prod');
   await expect(inFile).toBeVisible();
 
   await canvas.rename(canvas.shape('host', 'alpha'), 'beta');
@@ -43,7 +43,7 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
 
   // The browser forgets what it allowed; one click allows it again.
   await designer.reload();
-  await designer.designName.fill('production');
+  await designer.rename('production');
   await expect(
     page.getByRole('button', namedBy('app:disk.asks', { file: 'prod.topology.yaml' })),
   ).toBeVisible();
@@ -71,7 +71,7 @@ test('a design is saved to the file from which it was opened', async ({ page }) 
     'prod.topology.yaml',
     mine.replace('beta', 'delta').replace('production #', 'other #'),
   );
-  await designer.designName.fill('mine');
+  await designer.rename('mine');
   const dialog = page.getByRole(
     'dialog',
     namedBy('app:diskChanged.title', { file: 'prod.topology.yaml' }),
@@ -98,7 +98,7 @@ test('a file that is broken for a while is no conflict', async ({ page }) => {
   await designer.open();
   await writeOwnFile(page, file, yaml);
   await page.keyboard.press('Control+O');
-  await expect(designer.designName).toHaveValue('prod');
+  await expect(designer.designName).toHaveText('prod');
 
   await writeOwnFile(page, file, '<<<<<<< HEAD');
   await page.evaluate(() => dispatchEvent(new Event('focus')));

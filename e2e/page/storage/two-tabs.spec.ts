@@ -8,18 +8,18 @@ const starter = 'single-master';
 
 test('two tabs on one design follow each other', async ({ designer, context }) => {
   await designer.startFrom(starter);
-  await designer.designName.fill('shared');
+  await designer.rename('shared');
   await designer.saved();
   const other = new DesignerPage(await context.newPage());
   await other.open();
-  await expect(other.designName).toHaveValue('shared');
+  await expect(other.designName).toHaveText('shared');
 
   await designer.canvas.rename(designer.canvas.shapes('host').first(), 'from-the-first');
   await expect(other.canvas.shape('host', 'from-the-first')).toBeVisible();
   await expect(other.toasts).toHaveCount(1);
   await expect(other.undoButton()).toBeEnabled();
-  await other.designName.fill('from the second');
-  await expect(designer.designName).toHaveValue('from the second');
+  await other.rename('from the second');
+  await expect(designer.designName).toHaveText('from the second');
   expect(await designer.saveFile()).toEqual(await other.saveFile());
 
   // Both have one design, and nothing else has come of it.
@@ -33,7 +33,7 @@ test('two tabs on one design follow each other', async ({ designer, context }) =
   await other.startFrom('stacked-3-zones');
   await other.saved();
   await designer.reload();
-  await expect(designer.designName).toHaveValue('from the second');
+  await expect(designer.designName).toHaveText('from the second');
 });
 
 for (const choice of ['mine', 'theirs'] as const) {
@@ -42,7 +42,7 @@ for (const choice of ['mine', 'theirs'] as const) {
     context,
   }) => {
     await designer.startFrom(starter);
-    await designer.designName.fill('shared');
+    await designer.rename('shared');
     await designer.saved();
     const page = await context.newPage();
     // A tab that hears nothing, as one that the browser has put to sleep.
@@ -51,10 +51,10 @@ for (const choice of ['mine', 'theirs'] as const) {
     });
     const other = new DesignerPage(page);
     await other.open();
-    await expect(other.designName).toHaveValue('shared');
-    await designer.designName.fill('theirs');
+    await expect(other.designName).toHaveText('shared');
+    await designer.rename('theirs');
     await designer.saved();
-    await other.designName.fill('mine');
+    await other.rename('mine');
 
     const dialog = page.getByRole('dialog', namedBy('app:parted.title'));
     await expect(dialog).toContainText(partOfLabel('app:parted.text'));
@@ -64,20 +64,20 @@ for (const choice of ['mine', 'theirs'] as const) {
     const copy = label('app:parted.copyOf', { name: 'mine' });
     if (choice === 'mine') {
       await page.keyboard.press('Enter');
-      await expect(other.designName).toHaveValue(copy);
+      await expect(other.designName).toHaveText(copy);
       await other.saved();
       await library.open();
       await expect(library.row(copy)).toContainText(partOfLabel('library:openNow'));
       await expect(library.row('theirs')).toBeVisible();
     } else {
       await dialog.getByRole('button', namedBy('app:parted.theirs')).click();
-      await expect(other.designName).toHaveValue('theirs');
+      await expect(other.designName).toHaveText('theirs');
       await library.open();
       await expect(library.rows).toHaveCount(1);
       await library.show('trash');
       await expect(library.row('mine')).toBeVisible();
     }
-    await expect(designer.designName).toHaveValue('theirs');
+    await expect(designer.designName).toHaveText('theirs');
   });
 }
 
@@ -87,7 +87,7 @@ for (const pace of ['at once', 'slowly']) {
     context,
   }) => {
     await designer.startFrom(starter);
-    await designer.designName.fill('shared');
+    await designer.rename('shared');
     await designer.saved();
     const page = await context.newPage();
     // Both edit before either edit is written: here, that waits until the tab goes.
@@ -101,10 +101,11 @@ for (const pace of ['at once', 'slowly']) {
     });
     const other = new DesignerPage(page);
     await other.open();
-    await expect(other.designName).toHaveValue('shared');
+    await expect(other.designName).toHaveText('shared');
+    await new LibraryDriver(page).open();
     await page.evaluate(() => Object.assign(window, { isBusy: true }) && undefined);
-    await other.designName.fill('of the closed one');
-    await designer.designName.fill('of the other');
+    await other.rename('of the closed one');
+    await designer.rename('of the other');
     await designer.saved();
     // A tab that closes slowly can still use the storage, but nobody sees its messages.
     await (pace === 'slowly'
@@ -113,7 +114,7 @@ for (const pace of ['at once', 'slowly']) {
     await expect(designer.toast(/of the (closed one|other)/)).toBeVisible();
     await page.close();
 
-    await expect(designer.designName).toHaveValue('of the other');
+    await expect(designer.designName).toHaveText('of the other');
     await designer.openStored('of the closed one');
     await expect(designer.canvas.shapes('control-plane')).toHaveCount(1);
     await designer.openStored('of the other');

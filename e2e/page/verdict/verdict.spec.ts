@@ -114,7 +114,7 @@ test('a design that has all parts but does not work offers the fix', async ({ de
     .vip('10.0.0.100', { virtualRouterId: 0 })
     .build();
   await designer.openFiles({ name: 'a.topology.json', content: JSON.stringify(design) });
-  await expect(designer.designName).toHaveValue('stopped');
+  await expect(designer.designName).toHaveText('stopped');
   await verdict.root
     .getByRole('button', { name: partOfLabel({ en: 'Use virtual router ID {id}' }) })
     .click();

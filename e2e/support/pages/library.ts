@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
-import { namedBy, startingWith, type Data, type KeyIn } from '../labels.ts';
+import { namedBy, type Data, type KeyIn } from '../labels.ts';
 
 /** The dialog with all designs in this browser. */
 export class LibraryDriver {
@@ -19,10 +19,7 @@ export class LibraryDriver {
   }
 
   async open(): Promise<void> {
-    await this.#page.getByRole('button', namedBy('app:menu')).click();
-    await this.#page
-      .getByRole('menuitem', { name: startingWith('app:actions.show-library') })
-      .click();
+    await this.#page.locator('[data-action=show-library]').click();
     await expect(this.search).toBeFocused();
   }
 

@@ -27,6 +27,7 @@ export const dialogs: Readonly<Record<DialogId, () => Promise<ComponentType<Dial
   goal: async () => (await import('../features/goal/goal-dialog.tsx')).GoalDialog,
   front: async () => (await import('../features/front/front-dialog.tsx')).FrontDialog,
   library: async () => (await import('../features/library/library-dialog.tsx')).LibraryDialog,
+  variants: async () => (await import('../features/library/variants-dialog.tsx')).VariantsDialog,
   import: async () => (await import('../features/import/import-text-dialog.tsx')).ImportTextDialog,
   'save-version': async () =>
     (await import('../features/changes/save-version-dialog.tsx')).SaveVersionDialog,

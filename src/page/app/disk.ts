@@ -1,5 +1,4 @@
 import { sameValue } from '../../design/diff/same-value.ts';
-import { fileSlug } from '../../format/slug.ts';
 import {
   localizedTexts,
   message,
@@ -9,14 +8,12 @@ import {
 import type { Topology } from '../../design/model/topology.ts';
 import { holdSameDesign } from '../../design/persistence/canonical-text.ts';
 import { serialiseForStorage } from '../../design/persistence/own-text.ts';
-import { writeDocument } from '../../design/persistence/write-document.ts';
 import { parseFileLinkFragment } from '../../design/working-copy/file-protocol.ts';
 import type { DesignStorage } from '../platform/design-storage.ts';
 import { openDiskFileStorage } from '../platform/disk/disk-file-storage.ts';
 import { diskErrorMessage } from '../platform/disk/disk-error-message.ts';
 import type { DiskEvents, DiskSaves } from '../platform/disk/disk-saves.ts';
 import { canWriteFiles, hasFilePermission, pickFileToSave } from '../platform/disk/file-pickers.ts';
-import { saveFile } from '../platform/files.ts';
 import { newVersion } from '../platform/new-version.ts';
 import { isNarrow } from '../platform/react/narrow.ts';
 import { readStoredDesign } from '../platform/stored-design.ts';
@@ -26,6 +23,8 @@ import type { DocumentStore } from '../store/document-store.ts';
 import { comparisonIn } from '../store/mode.ts';
 import type { DiskState, SessionStore } from '../store/session-store.ts';
 import { showDesign } from './open-design.ts';
+import { downloadDesignFile } from '../platform/download-design.ts';
+import { downloadName } from '../platform/download-name.ts';
 
 const texts = localizedTexts({
   failed: 'Could not save {file}: {error}',
@@ -33,7 +32,7 @@ const texts = localizedTexts({
   waiting:
     'Edits cannot be saved to {file} right now, and wait in this browser. Press Ctrl/Cmd+S to see why.',
   replaced: 'Before {file} changed',
-  known: 'Opened “{name}”, which is saved in {file}.',
+  known: 'Opened the design that is saved in {file}.',
 });
 
 const files = openDiskFileStorage();
@@ -84,15 +83,14 @@ export function startDiskSync(parts: DiskParts): Disk {
 
   const saveAs = async (): Promise<boolean> => {
     const { topology } = document.getState();
-    const name = `${fileSlug(topology.metadata.name, 'design')}.topology.json`;
     // Without the File System Access API, download the design. That browser can write only to files
     // served by `quorate open`.
     if (!canWriteFiles()) {
-      saveFile(name, writeDocument(topology), 'application/json');
-      session.getState().set({ inFile: topology });
+      await downloadDesignFile(topology, session);
       return true;
     }
-    const handle = await pickFileToSave(name);
+    const name = await downloadName(topology, parts.language());
+    const handle = await pickFileToSave(`${name}.topology.json`);
     if (handle !== undefined) await (await loadDiskSaves()).saveTo(handle);
     return handle !== undefined;
   };
@@ -108,8 +106,7 @@ export function startDiskSync(parts: DiskParts): Disk {
   };
   const reopen = async (handle: FileSystemFileHandle): Promise<boolean> => {
     if (!(await showStored(await files.designOf(handle).catch(() => undefined)))) return false;
-    const data = { name: document.getState().topology.metadata.name, file: handle.name };
-    session.getState().notify('info', message(texts.known, data));
+    session.getState().notify('info', message(texts.known, { file: handle.name }));
     return true;
   };
 

@@ -7,6 +7,8 @@ import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { showDesign } from './open-design.ts';
 import { texts } from './texts.ts';
+import { useDesignTitle } from '../platform/react/use-design-title.ts';
+import { isDefaultDesignName } from '../../picture/design-title.ts';
 
 /**
  * Resolves a conflict: two tabs changed the same design, so the user must choose one. Both are
@@ -17,9 +19,10 @@ export function EditConflictDialog({ storage }: { storage: DesignStorage }): Rea
   const { document, session } = useWorkspace();
   const conflictOriginal = useSession((state) => state.conflictOriginal);
   const first = useRef<HTMLButtonElement>(null);
-  const { name } = document.getState().topology.metadata;
+  const name = useDesignTitle();
   const keepMine = (): void => {
     session.getState().set({ dialog: null, conflictOriginal: null });
+    if (isDefaultDesignName(document.getState().topology.metadata.name)) return;
     const patch = { name: t('parted.copyOf', { name: name.slice(0, 480) }) };
     document.getState().dispatch({ type: 'update-settings', part: 'metadata', patch });
   };

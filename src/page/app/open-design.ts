@@ -5,7 +5,7 @@ import type { DocumentStore } from '../store/document-store.ts';
 import type { SessionStore } from '../store/session-store.ts';
 
 const opened: Localized = {
-  en: 'Opened “{name}”. The previous design is under Menu › Designs.',
+  en: 'To return to the previous design, click the name at the top.',
 };
 
 /** Opens a topology as a new design. Stored designs do not change. */
@@ -18,7 +18,7 @@ export function openAsNew(
   const hadWork = hasContent(document.getState().topology);
   showDesign(document, session, designId, topology);
   if (hadWork) {
-    session.getState().notify('info', message(opened, { name: topology.metadata.name }));
+    session.getState().notify('info', message(opened));
   }
 }
 

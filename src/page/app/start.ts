@@ -37,9 +37,9 @@ import { createSessionStore } from '../store/session-store.ts';
 const texts = localizedTexts({
   followed:
     'This design was changed in another tab, and the new version is shown here too. You can undo this.',
-  removed: '“{name}” was deleted in another tab. Edit it here to restore it.',
+  removed: 'This design was deleted in another tab. Edit it here to restore it.',
   parted:
-    '“{name}” was changed in two tabs at the same time. Both versions are saved. The other one is under Menu › Designs.',
+    '“{name}” was changed in two tabs at the same time. Both versions are saved. Click the design’s name to find the other one.',
   saveFailed:
     'Your latest edits could not be saved in this browser ({error}). Save to a file (Ctrl/Cmd+S).',
 });
@@ -151,8 +151,7 @@ function setUpAutosave(
     followed = true;
   };
   const onRemoved = (forGood: boolean): void => {
-    const { name } = document.getState().topology.metadata;
-    session.getState().notify('warning', message(texts.removed, { name }));
+    session.getState().notify('warning', message(texts.removed));
     if (forGood) session.getState().set({ saveState: 'failed' });
   };
   const onParted = ({ id }: StoredDesign): void =>

@@ -2,13 +2,11 @@ import type { TextTable } from '../../locales/text-table.ts';
 
 export const texts = {
   menu: 'Menu',
-  new: 'New',
-  open: 'Open',
   export: 'Export',
   readOnly: 'Read only',
   editCopy: 'Edit a copy',
-  unnamed: '(no name)',
-  designName: 'Design name',
+  empty: 'Empty design',
+  designs: 'Designs',
   close: 'Close',
   loading: 'Loading…',
   dropFiles:
@@ -54,9 +52,9 @@ export const texts = {
     'quorate open has stopped. Your edits stay in this browser. Run it again on the same port to save them to the file.',
   backup: {
     title: 'Your designs exist only in this browser',
-    text: 'The browser may delete them when disk space runs low. Save to a file, or export them all under Menu › Designs.',
+    text: 'The browser may delete them when disk space runs low. Save to a file, or click the design’s name and export them all.',
     inSafari:
-      'Safari deletes them 7 days after your last visit. Save to a file, or export them all under Menu › Designs.',
+      'Safari deletes them 7 days after your last visit. Save to a file, or click the design’s name and export them all.',
     save: 'Save to a file',
   },
   toasts: { label: 'Notifications', dismiss: 'Dismiss' },

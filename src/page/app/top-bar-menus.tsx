@@ -5,8 +5,7 @@ import type { MenuItem } from '../ui/menu-items.tsx';
 import { MenuEntries } from '../ui/menu.tsx';
 
 const groups = [
-  ['new-design', 'open-file', 'show-settings', 'toggle-simulation'],
-  ['show-starters', 'find-design', 'import-text', 'open-folder', 'show-library'],
+  ['show-settings', 'toggle-simulation'],
   ['save-file', 'save-version', 'plan-change'],
   ['tidy-layout', 'spread-over-zones', 'present'],
   ['switch-language', 'switch-theme'],

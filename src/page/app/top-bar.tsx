@@ -19,9 +19,14 @@ import { Logo } from './logo.tsx';
 import { openEditableCopy } from './open-to-read.ts';
 import { texts } from './texts.ts';
 import { MainMenuEntries } from './top-bar-menus.tsx';
+import { hasContent } from '../../design/model/has-content.ts';
 
 const ChangesNote = lazyFeature(
   async () => (await import('../features/changes/changes-line.tsx')).PendingChangesLabel,
+);
+
+const LoadedTitle = lazyFeature(
+  async () => (await import('../platform/react/use-design-title.ts')).useDesignTitle,
 );
 
 export function TopBar(): ReactNode {
@@ -40,12 +45,13 @@ function Brand(): ReactNode {
 function ReadOnlyTopBar(): ReactNode {
   const t = useTexts(texts);
   const workspace = useWorkspace();
-  const name = useDocument((state) => state.topology.metadata.name);
   return (
     <header className={styles['topBar']} data-region data-reader>
       <Brand />
       <p className={styles['read']}>
-        <b>{name || t('unnamed')}</b>
+        <b>
+          <OpenDesignTitle />
+        </b>
         {t('readOnly')}
       </p>
       <Button onClick={() => openEditableCopy(workspace)}>{t('editCopy')}</Button>
@@ -75,40 +81,32 @@ function EditorTopBar(): ReactNode {
       <div className={styles['start']}>
         <Brand />
         {menu}
-        {!narrow && <TextButton id="new-design" label={t('new')} />}
-        {!narrow && <TextButton id="open-file" label={t('open')} />}
       </div>
       <div className={styles['design']}>
         <DesignName />
-        {!narrow && <SaveState />}
         {!narrow && <ImportButton />}
+        {!narrow && <SaveState />}
       </div>
       <Toolbar label={t('regions.toolbar')}>
         <ActionButton id="undo" />
         {!narrow && <ActionButton id="redo" />}
-        {!narrow && <TextButton id="copy-share-link" icon={Link} variant="default" />}
-        <TextButton id="export" label={t('export')} variant="default" />
+        {!narrow && <TextButton id="copy-share-link" icon={Link} />}
+        <TextButton id="export" label={t('export')} />
       </Toolbar>
     </header>
   );
 }
 
-interface TextButtonProps extends Pick<ButtonProps, 'variant' | 'icon'> {
+interface TextButtonProps extends Pick<ButtonProps, 'icon'> {
   readonly id: ActionId;
   readonly label?: string;
 }
 
 /** A button with a short text. It has no tooltip, which would only repeat the text. */
-function TextButton({ id, label, icon, variant = 'ghost' }: TextButtonProps): ReactNode {
+function TextButton({ id, label, icon }: TextButtonProps): ReactNode {
   const action = useAction(id);
   return (
-    <Button
-      variant={variant}
-      icon={icon}
-      data-action={id}
-      disabled={!action.enabled}
-      onClick={action.run}
-    >
+    <Button icon={icon} data-action={id} disabled={!action.enabled} onClick={action.run}>
       {label ?? action.label}
       {id === 'export' && <ChevronDown size={15} aria-hidden />}
     </Button>
@@ -131,34 +129,39 @@ function ActionButton({ id }: { id: ActionId }): ReactNode {
   );
 }
 
-function DesignName(): ReactNode {
+/** The title of the open design. A blank one needs no further code, so the first paint has it. */
+function OpenDesignTitle(): ReactNode {
   const t = useTexts(texts);
+  const isBlank = useDocument(
+    ({ topology }) =>
+      !hasContent(topology) && topology.metadata.name === blankTopology().metadata.name,
+  );
+  return isBlank ? (
+    t('empty')
+  ) : (
+    <PartBoundary fallback={t('designs')}>
+      <LoadedTitle />
+    </PartBoundary>
+  );
+}
+
+/** The design's name, which opens the list of all designs. */
+function DesignName(): ReactNode {
+  const { id, run } = useAction('show-library');
   const name = useDocument((state) => state.topology.metadata.name);
-  const dispatch = useDocument((state) => state.dispatch);
-  // Selects the default name, so that typing replaces it. Also runs on click, because a click can
-  // clear the selection made on focus.
-  const selectDefault = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
-    if (name === blankTopology().metadata.name) currentTarget.select();
-  };
   return (
-    <input
+    <Button
+      opensMenu
       className={styles['name']}
-      aria-label={t('designName')}
-      value={name}
-      maxLength={512}
-      spellCheck={false}
-      onFocus={selectDefault}
-      onClick={selectDefault}
-      onChange={(event) =>
-        dispatch(
-          { type: 'update-settings', part: 'metadata', patch: { name: event.target.value } },
-          { mergeKey: 'design-name' },
-        )
-      }
-      onKeyDown={(event) => {
-        if (event.key === 'Enter' || event.key === 'Escape') event.currentTarget.blur();
-      }}
-    />
+      aria-haspopup="dialog"
+      data-action={id}
+      data-stored-name={name}
+      onClick={run}
+    >
+      <span>
+        <OpenDesignTitle />
+      </span>
+    </Button>
   );
 }
 

@@ -4,7 +4,13 @@ import { Palette } from '../features/palette/palette.tsx';
 import { useNarrow, useLandscape } from '../platform/react/narrow.ts';
 import { usePanelWidth } from '../platform/react/panel-width.ts';
 import { useTexts } from '../platform/react/use-texts.ts';
-import { useSession, useDocument, useSessionCommands } from '../platform/react/workspace.tsx';
+import {
+  useSession,
+  useDocument,
+  usePreferences,
+  useSessionCommands,
+  useWorkspace,
+} from '../platform/react/workspace.tsx';
 import { isSimulating, isReadOnly } from '../store/mode.ts';
 import { isChoosingFront } from '../store/open-dialog.ts';
 import { shownPanel, shownPanelSize } from '../store/open-panel.ts';
@@ -17,8 +23,12 @@ import { lazyFeature } from './lazy-feature.ts';
 import type { Services } from './services.ts';
 import styles from './workbench.module.css';
 import { texts } from './texts.ts';
+import { showDesign } from './open-design.ts';
 
 export const LazyOpenPanel = lazyFeature(async () => (await import('./panels.tsx')).OpenPanel);
+const RecentDesigns = lazyFeature(
+  async () => (await import('../features/library/recent-designs.tsx')).RecentDesigns,
+);
 const Answer = lazyFeature(
   async () => (await import('../features/simulation/answer.tsx')).SimulationResultCard,
 );
@@ -31,6 +41,8 @@ export function Workbench({ services }: { services: Services }): ReactNode {
   const flat = useLandscape();
   const simulating = useSession(isSimulating);
   const readOnly = useDocument((state) => state.readOnly);
+  const { document, session } = useWorkspace();
+  const hasDrawn = usePreferences((state) => state.backupDue !== null);
   const shown = useSession(shownPanel);
   const size = useSession(shownPanelSize);
   const width = usePanelWidth();
@@ -72,7 +84,16 @@ export function Workbench({ services }: { services: Services }): ReactNode {
         )}
         <div className={styles['canvas']}>
           <ErrorBoundary labels={boundary}>
-            <CanvasArea />
+            <CanvasArea
+              recent={
+                hasDrawn && (
+                  <RecentDesigns
+                    storage={services.storage}
+                    onOpen={(id, topology) => showDesign(document, session, id, topology)}
+                  />
+                )
+              }
+            />
           </ErrorBoundary>
           <PartBoundary>{simulating && !narrow && <Answer />}</PartBoundary>
         </div>

@@ -6,7 +6,7 @@ import {
 } from '../../design/model/message.ts';
 
 const texts = localizedTexts({
-  full: 'storage is full: free disk space, or permanently delete designs under Menu › Designs…',
+  full: 'storage is full: free disk space, or click the design’s name and permanently delete designs',
   blocked: 'storage is blocked, e.g. in a private window',
   newer: 'a newer version of Quorate is in use: reload the page to get it',
   silent: 'storage does not respond: close other Quorate tabs and reload the page',

@@ -24,9 +24,11 @@ export interface DialogProps {
    * - `search`: near the top of the page, with a title only for screen readers. Escape closes it.
    * - `popover`: below the end of the top bar, without a title, and the page is not dimmed. On a
    *   small screen, it is a sheet like the others.
+   * - `dropdown`: a wider popover below the design's name.
+   * - `wide`: fills nearly the whole window.
    * - `beside`: replaces a slim panel, and the canvas is not dimmed. Like `plain` on a narrow page.
    */
-  look?: 'plain' | 'search' | 'popover' | 'beside' | undefined;
+  look?: 'plain' | 'search' | 'popover' | 'dropdown' | 'beside' | 'wide' | undefined;
   /** Element to focus first. The default is the first control. */
   initialFocus?: RefObject<HTMLElement | null> | undefined;
   /** Called after the dialog has closed and the focus has returned. */
@@ -79,6 +81,7 @@ export function Dialog({
     }
     onClosed?.();
   };
+  const isPopover = look === 'popover' || look === 'dropdown';
   const search = look === 'search';
   const hasDescription = description !== undefined && description !== null;
   return (
@@ -87,7 +90,7 @@ export function Dialog({
         <div
           className={cx(
             styles['scrim'],
-            look === 'popover' && styles['clear'],
+            isPopover && styles['clear'],
             look === 'beside' && styles['bright'],
           )}
           data-scrim
@@ -97,8 +100,8 @@ export function Dialog({
           className={cx(
             styles['place'],
             search && styles['high'],
-            look === 'popover' && styles['popover'],
-            look === 'beside' && styles['beside'],
+            isPopover && styles['popover'],
+            look !== 'popover' && styles[look],
           )}
         >
           <RadixDialog.Content

@@ -4,25 +4,23 @@ import {
   FilePlus2,
   FolderInput,
   FolderOpen,
-  GitCompareArrows,
   Goal,
   LayoutTemplate,
   Library,
   ListOrdered,
   Save,
 } from 'lucide-react';
-import { fileSlug } from '../../../format/slug.ts';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { message } from '../../../design/model/message.ts';
-import { writeDocument } from '../../../design/persistence/write-document.ts';
 import { pickFiles } from '../../platform/disk/file-pickers.ts';
-import { chooseFiles, chooseFolder, saveFile } from '../../platform/files.ts';
+import { chooseFiles, chooseFolder } from '../../platform/files.ts';
 import type { ActionRows } from '../../platform/react/actions.tsx';
 import type { Workspace } from '../../platform/react/workspace.tsx';
 import { now, type ShownComparison } from '../../store/comparison.ts';
 import { comparisonIn } from '../../store/mode.ts';
 import type { Services } from '../services.ts';
-import { components, opensDialog } from './action-helpers.ts';
+import { opensDialog } from './action-helpers.ts';
+import { downloadDesignFile } from '../../platform/download-design.ts';
 
 const noChooser = {
   en: 'The browser opens its file dialog only after a click or key press. Click anywhere and try again, or drop a file here.',
@@ -56,13 +54,8 @@ export const designActions = ({ disk }: Services) =>
       icon: Save,
       shortcuts: ['Mod+S'],
       worksInText: true,
-      run: async ({ document, session }) => {
-        if (disk !== null) return disk.save();
-        const { topology } = document.getState();
-        const name = fileSlug(topology.metadata.name, 'design');
-        saveFile(`${name}.topology.json`, writeDocument(topology), 'application/json');
-        session.getState().set({ inFile: topology });
-      },
+      run: ({ document, session }) =>
+        disk?.save() ?? downloadDesignFile(document.getState().topology, session),
     },
     'show-starters': { icon: LayoutTemplate, run: opensDialog('starters') },
     'find-design': {
@@ -72,19 +65,28 @@ export const designActions = ({ disk }: Services) =>
     },
     'show-library': {
       icon: Library,
-      searchWords: ['recent', 'duplicate', 'variant', '最近', '副本'],
+      searchWords: ['recent', 'duplicate', 'variant', 'compare', '最近', '副本', '比较'],
       run: opensDialog('library'),
     },
     'compare-designs': {
-      icon: GitCompareArrows,
       shortcuts: ['Shift+D', 'Shift+H'],
-      searchWords: ['compare', 'diff', 'versions', 'restore', 'history', '比较', '版本', '恢复'],
       run: opensChangesTab('changes'),
     },
     'plan-change': {
       icon: ListOrdered,
-      searchWords: ['upgrade', 'migrate', '升级', '迁移'],
-      needs: [components],
+      searchWords: [
+        'upgrade',
+        'migrate',
+        'changes',
+        'diff',
+        'versions',
+        'restore',
+        'history',
+        '升级',
+        '迁移',
+        '版本',
+        '恢复',
+      ],
       run: opensChangesTab('steps'),
     },
     'save-version': {

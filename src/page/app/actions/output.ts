@@ -8,7 +8,6 @@ import {
   Presentation,
   Printer,
 } from 'lucide-react';
-import { fileSlug } from '../../../format/slug.ts';
 import { localizedTexts, message, type Language } from '../../../design/model/message.ts';
 import { writeClipboard } from '../../platform/clipboard.ts';
 import { saveFile } from '../../platform/files.ts';
@@ -22,6 +21,7 @@ import { printPage } from '../printing.ts';
 import type { Services } from '../services.ts';
 import { components, content, opensDialog } from './action-helpers.ts';
 import { runTaskWithProgress } from './long-task.ts';
+import { downloadName } from '../../platform/download-name.ts';
 
 const texts = localizedTexts({
   writing: 'Writing the config files…',
@@ -90,7 +90,7 @@ function downloadBundle({ document, session }: Workspace, versions: VersionStora
   return runTaskWithProgress(session, texts.writing, async (signal, onProgress) => {
     try {
       const { zip, ending } = await runJob('bundleZip', input, { signal, onProgress });
-      const name = fileSlug(topology.metadata.name, 'design');
+      const name = await downloadName(topology, language);
       saveFile(name + ending, zip, 'application/zip');
     } catch (error) {
       if (signal.aborted) return;
@@ -108,7 +108,7 @@ async function downloadReview({ document, session }: Workspace, language: Langua
   const { topology } = document.getState();
   try {
     const review = await runJob('review', { topology, language });
-    const name = fileSlug(topology.metadata.name, 'design');
+    const name = await downloadName(topology, language);
     saveFile(`${name}-review.md`, review, 'text/markdown');
   } catch (error) {
     session.getState().notify('error', message(texts.noReview, { error: String(error) }));

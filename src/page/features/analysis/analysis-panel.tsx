@@ -2,7 +2,6 @@ import { Download } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { verbatim } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { fileSlug } from '../../../format/slug.ts';
 import { failureMatrixCaveat, failureMatrixCsv } from '../../../report/failure-matrix-table.ts';
 import { availabilityText } from '../../../verdict/analysis/exact/availability-text.ts';
 import { describeOwnDowntime } from '../../../verdict/analysis/exact/downtime-notes.ts';
@@ -25,6 +24,7 @@ import { Assumptions } from './assumptions.tsx';
 import { BestChange } from './best-change.tsx';
 import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { texts } from './texts.ts';
+import { downloadName } from '../../platform/download-name.ts';
 
 /** The downtime of the API by cause, and the assumptions behind it. */
 export function AnalysisPanel(): ReactElement {
@@ -83,7 +83,7 @@ function AnalysisFooter({ topology }: { topology: Topology }): ReactElement {
     try {
       const matrix = await runJob('failures', topology);
       const csv = failureMatrixCsv(topologyIndex(topology), matrix, language);
-      saveFile(`${fileSlug(topology.metadata.name, 'design')}-failures.csv`, csv, 'text/csv');
+      saveFile(`${await downloadName(topology, language)}-failures.csv`, csv, 'text/csv');
       const condition = failureMatrixCaveat(topologyIndex(topology));
       if (condition !== undefined) notify('warning', condition);
     } catch (error) {

@@ -1,6 +1,5 @@
 import { Copy, Download } from 'lucide-react';
 import { useMemo, useState, type ReactNode } from 'react';
-import { fileSlug } from '../../../format/slug.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { hostListAsRunningDesign } from '../../../change/likely-running.ts';
 import { planReport } from '../../../change/plan-report.ts';
@@ -17,6 +16,7 @@ import { PlanView } from './plan-view.tsx';
 import { texts } from './texts.ts';
 import type { ComparedStates } from './use-compared.ts';
 import { isHostListVersion } from './use-sources.ts';
+import { downloadName } from '../../platform/download-name.ts';
 
 const fromList: Localized = {
   en: 'A list of hosts has no installer, network plugin, DNS domain or API server port, so the plan takes them from the target design.',
@@ -50,7 +50,7 @@ export function PlanSteps({ compared }: { readonly compared: ComparedStates }): 
     setFailure(null);
     try {
       const zip = await runJob('planZip', { from, to, dead, names, language });
-      saveFile(`quorate-plan-${fileSlug(to.metadata.name, 'design')}.zip`, zip, 'application/zip');
+      saveFile(`quorate-plan-${await downloadName(to, language)}.zip`, zip, 'application/zip');
     } catch (reason) {
       setFailure(t('plan.failed', { error: String(reason) }));
     }

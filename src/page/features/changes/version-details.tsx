@@ -3,7 +3,6 @@ import { useState, type ReactNode } from 'react';
 import { fileSlug } from '../../../format/slug.ts';
 import { saveFile } from '../../platform/files.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useDocument } from '../../platform/react/workspace.tsx';
 import type { StoredVersion } from '../../platform/version-storage.ts';
 import { Button } from '../../ui/button.tsx';
 import { Failure } from '../../ui/failure.tsx';
@@ -11,6 +10,7 @@ import { TextField } from '../../ui/text-field.tsx';
 import styles from './changes.module.css';
 import { texts } from './texts.ts';
 import { longest, type Versions } from './use-versions.ts';
+import { useDesignTitle } from '../../platform/react/use-design-title.ts';
 
 interface VersionDetailsProps {
   /** The version that is compared, if there is one. */
@@ -21,7 +21,7 @@ interface VersionDetailsProps {
 /** Renames, downloads or deletes a version. */
 export function VersionDetails({ version, versions }: VersionDetailsProps): ReactNode {
   const t = useTexts(texts);
-  const design = useDocument((state) => state.topology.metadata.name);
+  const design = useDesignTitle();
   const [removed, setRemoved] = useState<StoredVersion | null>(null);
   const download = ({ name, text }: StoredVersion): void =>
     saveFile(`${fileSlug(`${design}-${name}`, 'version')}.topology.json`, text, 'application/json');

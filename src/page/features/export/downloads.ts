@@ -1,5 +1,4 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
-import { fileSlug } from '../../../format/slug.ts';
 import { designToEmbed } from '../../../picture/files/job.ts';
 import { connectionCsv } from '../../../report/connection-table.ts';
 import { designPageFile, type PageFormat } from '../../../report/page-file.ts';
@@ -7,6 +6,7 @@ import { saveFile } from '../../platform/files.ts';
 import { documentFooterOf } from '../../platform/formatted-design.ts';
 import { runJob } from '../../platform/jobs/client.ts';
 import { topologyIndex, type Workspace } from '../../platform/react/workspace.tsx';
+import { downloadName } from '../../platform/download-name.ts';
 
 const texts = localizedTexts({
   failed: 'The page could not be written: {error}. The design is unchanged.',
@@ -34,15 +34,16 @@ export async function downloadDesignDocument(
     const { carried, notes } = designToEmbed(topology, carry);
     const [extension, type] = fileTypes[format];
     const text = designPageFile(format, page, documentFooterOf(topology, language), carried?.word);
-    saveFile(`${fileSlug(topology.metadata.name, 'design')}.${extension}`, text, type);
+    saveFile(`${await downloadName(topology, language)}.${extension}`, text, type);
     for (const note of notes) notify('warning', note);
   } catch (error) {
     notify('error', message(texts.failed, { error: String(error) }));
   }
 }
 
-export function downloadFirewallTable({ document, session }: Workspace): void {
+export async function downloadFirewallTable({ document, session }: Workspace): Promise<void> {
+  const { language } = session.getState();
   const { topology } = document.getState();
-  const table = connectionCsv(topologyIndex(topology), session.getState().language);
-  saveFile(`${fileSlug(topology.metadata.name, 'design')}-connections.csv`, table, 'text/csv');
+  const table = connectionCsv(topologyIndex(topology), language);
+  saveFile(`${await downloadName(topology, language)}-connections.csv`, table, 'text/csv');
 }

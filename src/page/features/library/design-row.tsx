@@ -1,157 +1,166 @@
-import { CopyPlus, Download, Pencil, RotateCcw, Trash2 } from 'lucide-react';
-import { useEffect, useRef, useState, type ReactElement, type RefObject } from 'react';
+import { Columns2, CopyPlus, Download, Pencil, RotateCcw, Trash2 } from 'lucide-react';
+import { useEffect, useId, useRef, useState, type ReactElement, type RefObject } from 'react';
 import { fileSlug } from '../../../format/slug.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { saveFile } from '../../platform/files.ts';
 import { DesignPicture } from '../../platform/react/design-picture.tsx';
-import type { StoredDesign } from '../../platform/stored-design.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useStoredDesign } from '../../platform/react/use-stored-design.ts';
 import { useDateTimeFormat } from '../../platform/react/use-date-time-format.ts';
-import { Badge } from '../../ui/badge.tsx';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { SeverityIcon } from '../../ui/severity-icon.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './library.module.css';
 import { texts } from './texts.ts';
+import type { ListedDesign } from '../../platform/listed-design.ts';
+import { hasContent } from '../../../design/model/has-content.ts';
+import { DesignVerdict } from './design-verdict.tsx';
 
 interface DesignRowProps {
-  readonly design: StoredDesign;
+  readonly design: ListedDesign;
   /** Whether the design is open on the canvas. */
   readonly current: boolean;
+  /** False for an open design that the storage lacks, such as a blank one. */
+  readonly isStored: boolean;
   readonly onOpen: (topology: Topology) => void;
   /** Opens the readable parts of a damaged design. */
   readonly onRescue: () => void;
   readonly onRename: (name: string) => void;
   readonly onDuplicate: () => void;
+  /** Absent if there is nothing to compare the design with. */
+  readonly onCompare: (() => void) | undefined;
   readonly onTrash: () => void;
   readonly onRestore: () => void;
   readonly onRemove: () => void;
 }
 
-/**
- * A design in the library. It shows only its name until it scrolls into view, because there can be
- * many.
- */
+/** A design in the list. It is drawn and judged once it scrolls into view, as there can be many. */
 export function DesignRow(props: DesignRowProps): ReactElement {
   const t = useTexts(texts);
+  const { design, current, onOpen } = props;
+  const { topology, title: name, subtitle, trashedAt } = design;
   const row = useRef<HTMLLIElement>(null);
   const seen = useHasBeenVisible(row);
-  const name = props.design.name || t('unnamed');
-  return (
-    <li ref={row} className={styles['row']} aria-label={name}>
-      {seen ? (
-        <DesignRowContent {...props} name={name} />
-      ) : (
-        <>
-          <span className={styles['frame']} />
-          <h3 className={styles['name']}>{name}</h3>
-          <div className={styles['tools']} />
-        </>
-      )}
-    </li>
-  );
-}
-
-/** The picture of a design and its buttons. */
-function DesignRowContent(props: DesignRowProps & { readonly name: string }): ReactElement {
-  const t = useTexts(texts);
-  const { design, name, current, onOpen } = props;
-  const { topology, error } = useStoredDesign(design);
+  const about = useId();
   const [renaming, setRenaming] = useState(false);
   const time = useDateTimeFormat();
-  const inTrash = design.trashedAt !== undefined;
+  const isDrawn = seen && topology !== null && hasContent(topology);
   return (
-    <>
+    <li ref={row} className={styles['row']} aria-label={name} aria-current={current}>
       <span className={styles['frame']}>
-        {topology !== null && topology.hosts.length + topology.failureDomains.length > 0 && (
-          <DesignPicture topology={topology} className={styles['picture']} />
-        )}
+        {isDrawn && <DesignPicture topology={topology} className={styles['picture']} />}
       </span>
-      <div className={styles['words']}>
+      <div className={styles['head']}>
         {renaming ? (
           <RenameField
-            name={design.name}
+            name={name}
             onDone={(next) => {
               setRenaming(false);
               if (next !== null) props.onRename(next);
             }}
           />
+        ) : topology === null || trashedAt !== undefined ? (
+          <b className={styles['name']}>{name}</b>
         ) : (
-          <h3 className={styles['name']}>
-            {name} {current && <Badge>{t('openNow')}</Badge>}
-          </h3>
-        )}
-        <p className={styles['facts']}>
-          <span>
-            {design.trashedAt === undefined
-              ? t('changed', { date: time(design.savedAt) })
-              : t('inTrashSince', { date: time(design.trashedAt) })}
-          </span>
-          {topology !== null && <span>{t('hosts', { count: topology.hosts.length })}</span>}
-        </p>
-        {error !== null && (
-          <p className={styles['damaged']}>
-            <SeverityIcon severity="error" /> {t('damaged', { reason: error })}
-          </p>
+          <button
+            type="button"
+            className={styles['name']}
+            aria-label={t('openNamed', { name })}
+            aria-describedby={about}
+            onClick={() => onOpen(topology)}
+          >
+            {name}
+          </button>
         )}
       </div>
-      <div className={styles['tools']}>
-        {inTrash ? (
-          <Button
-            icon={RotateCcw}
-            size="s"
-            aria-label={t('restoreNamed', { name })}
-            onClick={props.onRestore}
-          >
-            {t('restore')}
-          </Button>
-        ) : error !== null ? (
-          <Button size="s" aria-label={t('rescueNamed', { name })} onClick={props.onRescue}>
-            {t('rescue')}
-          </Button>
+      <div id={about} className={styles['words']}>
+        {topology === null ? (
+          <span className={styles['damaged']}>
+            <SeverityIcon severity="error" /> {t('damaged', { reason: subtitle })}
+          </span>
         ) : (
-          <Button
-            size="s"
-            disabled={topology === null}
-            aria-label={t('openNamed', { name })}
-            onClick={() => topology !== null && onOpen(topology)}
-          >
-            {t('open')}
-          </Button>
-        )}
-        {error !== null && (
-          <IconButton
-            icon={Download}
-            label={t('saveText', { name })}
-            onClick={() =>
-              saveFile(`${fileSlug(name, 'design')}.damaged.txt`, design.text, 'text/plain')
-            }
-          />
-        )}
-        {!inTrash && (
           <>
-            <IconButton
-              icon={Pencil}
-              label={t('renameNamed', { name })}
-              disabled={topology === null}
-              onClick={() => setRenaming(true)}
-            />
-            <IconButton
-              icon={CopyPlus}
-              label={t('duplicateNamed', { name })}
-              disabled={topology === null}
-              onClick={props.onDuplicate}
-            />
+            <span className={styles['subtitle']}>{subtitle}</span>
+            {isDrawn ? (
+              <DesignVerdict topology={topology} />
+            ) : (
+              <span className={styles['verdict']} />
+            )}
           </>
         )}
-        <IconButton
-          icon={Trash2}
-          label={t(inTrash ? 'removeNamed' : 'trashNamed', { name })}
-          onClick={inTrash ? props.onRemove : props.onTrash}
-        />
       </div>
+      <span className={styles['date']}>
+        {current ? t('openNow') : time(trashedAt ?? design.savedAt)}
+      </span>
+      <div className={styles['tools']}>
+        {seen && <DesignRowButtons {...props} onStartRename={() => setRenaming(true)} />}
+      </div>
+    </li>
+  );
+}
+
+function DesignRowButtons(props: DesignRowProps & { onStartRename: () => void }): ReactElement {
+  const t = useTexts(texts);
+  const { topology, title: name, text, trashedAt } = props.design;
+  const inTrash = trashedAt !== undefined;
+  return (
+    <>
+      {inTrash ? (
+        <Button
+          icon={RotateCcw}
+          size="s"
+          aria-label={t('restoreNamed', { name })}
+          onClick={props.onRestore}
+        >
+          {t('restore')}
+        </Button>
+      ) : topology === null ? (
+        <Button size="s" aria-label={t('rescueNamed', { name })} onClick={props.onRescue}>
+          {t('rescue')}
+        </Button>
+      ) : (
+        <>
+          {props.onCompare && (
+            <Button
+              size="s"
+              variant="ghost"
+              icon={Columns2}
+              aria-label={t('compareNamed', { name })}
+              onClick={props.onCompare}
+            >
+              {t('compare')}
+            </Button>
+          )}
+          <IconButton
+            size="s"
+            icon={Pencil}
+            label={t('renameNamed', { name })}
+            onClick={props.onStartRename}
+          />
+          <IconButton
+            size="s"
+            icon={CopyPlus}
+            label={t('duplicateNamed', { name })}
+            disabled={!hasContent(topology)}
+            onClick={props.onDuplicate}
+          />
+        </>
+      )}
+      {topology === null && (
+        <IconButton
+          size="s"
+          icon={Download}
+          label={t('saveText', { name })}
+          onClick={() => saveFile(`${fileSlug(name, 'design')}.damaged.txt`, text, 'text/plain')}
+        />
+      )}
+      <IconButton
+        size="s"
+        icon={Trash2}
+        label={t(inTrash ? 'removeNamed' : 'trashNamed', { name })}
+        disabled={!props.isStored}
+        onClick={inTrash ? props.onRemove : props.onTrash}
+      />
     </>
   );
 }

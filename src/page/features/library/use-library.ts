@@ -1,19 +1,21 @@
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { blankTopology } from '../../../design/model/blank-topology.ts';
-import { message, renderMessage, type Localized } from '../../../design/model/message.ts';
+import { message, type Localized } from '../../../design/model/message.ts';
 import { serialiseForStorage } from '../../../design/persistence/own-text.ts';
 import type { DesignStorage } from '../../platform/design-storage.ts';
 import { newId } from '../../platform/new-id.ts';
 import { storageErrorMessage } from '../../platform/storage-fault.ts';
 import { useSession, useText, useWorkspace } from '../../platform/react/workspace.tsx';
-import { readStoredDesign, type StoredDesign } from '../../platform/stored-design.ts';
 import type { VersionStorage } from '../../platform/version-storage.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { unusedCopyName } from './unused-copy-name.ts';
 import { texts } from './texts.ts';
+import { readListedDesigns, type ListedDesign } from '../../platform/listed-design.ts';
+import { isDefaultDesignName } from '../../../picture/design-title.ts';
+import { withDesignName } from '../../../design/model/with-design-name.ts';
 
 const rescuedText: Localized = {
-  en: 'These are the readable parts of “{name}”. {count} damaged {count|part is|parts are} missing. Check the design before you rely on it. The damaged original stays under Menu › Designs….',
+  en: 'These are the readable parts of “{name}”. {count} damaged {count|part is|parts are} missing. Check the design before you rely on it. The damaged original stays in the list of designs.',
 };
 
 /** Result of the last action, shown below the list. `undo` reverts it. */
@@ -25,18 +27,18 @@ export interface LibraryNote {
 
 export interface Library {
   /** Newest first, including the trash. Null while loading. */
-  readonly designs: readonly StoredDesign[] | null;
+  readonly designs: readonly ListedDesign[] | null;
   readonly note: LibraryNote | null;
   readonly tell: (note: LibraryNote | null) => void;
   readonly reload: () => Promise<void>;
-  readonly rename: (design: StoredDesign, name: string) => void;
-  readonly duplicate: (design: StoredDesign) => void;
+  readonly rename: (design: ListedDesign, name: string) => void;
+  readonly duplicate: (design: ListedDesign) => void;
   /** Opens the readable parts of a damaged design as a new one. The damaged one stays. */
-  readonly rescue: (design: StoredDesign) => void;
-  readonly trash: (design: StoredDesign) => void;
-  readonly restore: (design: StoredDesign) => void;
+  readonly rescue: (design: ListedDesign) => void;
+  readonly trash: (design: ListedDesign) => void;
+  readonly restore: (design: ListedDesign) => void;
   /** Deletes designs permanently, with their versions and last exports. */
-  readonly remove: (designs: readonly StoredDesign[]) => void;
+  readonly remove: (designs: readonly ListedDesign[]) => void;
 }
 
 /** All designs in this browser, with the actions for them. */
@@ -48,17 +50,20 @@ export function useLibrary(
   const t = useTexts(texts);
   const { language, say } = useText();
   const { document, session, openDesign } = useWorkspace();
-  const [designs, setDesigns] = useState<readonly StoredDesign[] | null>(null);
+  const [designs, setDesigns] = useState<readonly ListedDesign[] | null>(null);
   const [note, tell] = useState<LibraryNote | null>(null);
   const saveState = useSession((state) => state.saveState);
-  const reload = useCallback(
-    () =>
-      storage.list().then(setDesigns, (error: unknown) => {
-        setDesigns([]);
+  const reading = useRef<Promise<readonly ListedDesign[]>>(Promise.resolve([]));
+  // Each reading waits for the one before it, so that an older list never replaces a newer one.
+  const reload = useCallback(() => {
+    reading.current = reading.current
+      .then(async (earlier) => readListedDesigns(await storage.list(), language, earlier))
+      .catch((error: unknown) => {
         tell({ tone: 'error', text: t('unreadable', { error: say(storageErrorMessage(error)) }) });
-      }),
-    [storage, t, say],
-  );
+        return [];
+      });
+    return reading.current.then(setDesigns);
+  }, [storage, language, t, say]);
   // Reloads when `saveState` changes, because saving the open design changes the list.
   useEffect(() => void reload(), [reload, saveState]);
   useEffect(() => storage.onChange(() => void reload()), [storage, reload]);
@@ -76,14 +81,12 @@ export function useLibrary(
       });
   };
   /** The text of a design with another name. Throws if the design cannot be read. */
-  const renamedText = async (design: StoredDesign, name: string): Promise<string> => {
-    const reading = await readStoredDesign(design);
-    if (!reading.ok) throw new Error(renderMessage(reading.message, language));
-    const { topology } = reading;
-    return serialiseForStorage({ ...topology, metadata: { ...topology.metadata, name } });
+  const renamedText = ({ topology, subtitle }: ListedDesign, name: string): string => {
+    if (topology === null) throw new Error(subtitle);
+    return serialiseForStorage(withDesignName(topology, name));
   };
-  const nameData = ({ name }: StoredDesign) => ({ name: name || t('unnamed') });
-  const restore = (design: StoredDesign): void =>
+  const nameData = ({ title }: ListedDesign) => ({ name: title });
+  const restore = (design: ListedDesign): void =>
     runAndReport(async () => {
       await storage.change(design.id, (now) => ({ ...now, trashedAt: undefined }));
       return { tone: 'ok', text: t('restored', nameData(design)) };
@@ -103,7 +106,7 @@ export function useLibrary(
         return;
       }
       runAndReport(async () => {
-        const text = await renamedText(design, name);
+        const text = renamedText(design, name);
         // If another tab changed the design in the meantime, keep that version and its name.
         await storage.change(design.id, (now) =>
           now.text === design.text ? { ...now, name, text } : now,
@@ -114,13 +117,18 @@ export function useLibrary(
     duplicate(design) {
       runAndReport(async () => {
         const taken = new Set((designs ?? []).map((other) => other.name));
-        const name = unusedCopyName(design.name, taken, (base, number) =>
-          number === 1 ? t('copyOf', { name: base }) : t('furtherCopyOf', { name: base, number }),
-        );
-        const text = await renamedText(design, name);
+        // The copy of an unnamed design stays unnamed, so that its title follows its edits.
+        const name = isDefaultDesignName(design.name)
+          ? design.name
+          : unusedCopyName(design.name, taken, (base, number) =>
+              number === 1
+                ? t('copyOf', { name: base })
+                : t('furtherCopyOf', { name: base, number }),
+            );
+        const text = renamedText(design, name);
         // Keep the original date, so that the open design stays the newest.
         await storage.add([{ id: newId(), name, savedAt: design.savedAt, text }]);
-        return { tone: 'ok', text: t('duplicated', { name }) };
+        return { tone: 'ok', text: t('duplicated', nameData(design)) };
       });
     },
     rescue(design) {

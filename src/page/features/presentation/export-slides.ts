@@ -7,6 +7,7 @@ import { slidePicture } from '../../../picture/slides/slide-picture.ts';
 import type { ToldSlide } from '../../../picture/slides/simulate-slide.ts';
 import { pictureColours } from '../../../picture/drawn/colours.ts';
 import { svgToPng } from '../../platform/svg-to-png.ts';
+import { designTitle } from '../../../picture/design-title.ts';
 
 export interface ExportInput {
   readonly index: TopologyIndex;
@@ -45,7 +46,7 @@ export async function exportSlides(
   onPicture: (number: number) => void,
 ): Promise<SlidesExport> {
   const names = slideFileNames(slides, format, language);
-  const design = index.topology.metadata.name;
+  const design = designTitle(index, language);
   const files: Record<string, Uint8Array> = {};
   for (const [at, told] of slides.entries()) {
     onPicture(at + 1);

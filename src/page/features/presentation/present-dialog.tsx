@@ -1,6 +1,5 @@
 import { ArrowDown, ArrowUp, FileImage, Image, Play } from 'lucide-react';
 import { useRef, useState, type ReactElement } from 'react';
-import { fileSlug } from '../../../format/slug.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import type { Slide } from '../../../picture/slides/slides.ts';
 import { saveFile } from '../../platform/files.ts';
@@ -24,6 +23,7 @@ import { severityOfColour } from '../../platform/react/severity-of-colour.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useSlides, useDescribedSlides, type Slides } from './use-slides.ts';
 import { texts } from './texts.ts';
+import { downloadName } from '../../platform/download-name.ts';
 
 const failed: Localized = {
   en: 'The pictures could not be created: {error}. The design is unchanged. Please report this.',
@@ -183,7 +183,7 @@ function useSlideExport(slides: readonly Slide[]): Exporting {
       const input = { index, slides: told, format, theme, language };
       const result = await exportSlides(input, setPicture);
       if (result.ok) {
-        const name = fileSlug(index.topology.metadata.name, 'design');
+        const name = await downloadName(index.topology, language);
         saveFile(`${name}-presentation-${format}.zip`, result.zip, 'application/zip');
         announce(t('exported', { count: told.length }));
       } else notify('error', result.message);

@@ -14,12 +14,7 @@ import { drawDesignForSlide } from '../../../picture/slides/slide-picture.ts';
 import type { ToldSlide } from '../../../picture/slides/simulate-slide.ts';
 import { pictureColours } from '../../../picture/drawn/colours.ts';
 import { useTheme } from '../../platform/react/theme.ts';
-import {
-  useDocument,
-  useSession,
-  useText,
-  useTopologyIndex,
-} from '../../platform/react/workspace.tsx';
+import { useSession, useText, useTopologyIndex } from '../../platform/react/workspace.tsx';
 import { FullWindow } from '../../ui/full-window.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { testIds } from '../../ui/test-ids.ts';
@@ -28,6 +23,7 @@ import styles from './presentation.module.css';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useSlidesAndStartIndex, useDescribedSlides } from './use-slides.ts';
 import { texts } from './texts.ts';
+import { useDesignTitle } from '../../platform/react/use-design-title.ts';
 
 const signs = { green: CircleCheck, amber: TriangleAlert, red: CircleX };
 
@@ -36,7 +32,7 @@ export function Presentation(): ReactElement {
   const t = useTexts(texts);
   const { say } = useText();
   const set = useSession((state) => state.set);
-  const design = useDocument((state) => state.topology.metadata.name);
+  const design = useDesignTitle();
   const { shown, first } = useSlidesAndStartIndex();
   const theme = useTheme();
   const slides = useDescribedSlides(shown);

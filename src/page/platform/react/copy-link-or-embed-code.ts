@@ -5,9 +5,9 @@ import type { Workspace } from './workspace.tsx';
 const texts = localizedTexts({
   link: 'Link copied. It contains the whole design, and no server stores it.',
   embed: 'Embed code copied. It does not follow later changes of the design.',
-  long: 'Link copied ({length} characters). Some chat and mail programs cut links after 2,000. Test the link where you paste it, or send the topology file.',
+  long: 'Link copied ({length} characters). Some chat and mail programs cut links after 2,000. Test the link where you paste it, or send the design file from Export.',
   linkOnlyHere:
-    'Link copied. It works only on this computer, where Quorate runs. Send others the topology file or a picture.',
+    'Link copied. It works only on this computer, where Quorate runs. Send others the design file or a picture from Export.',
 });
 
 /** Copies the link to the design, or the code that embeds it. Call it directly in a handler. */

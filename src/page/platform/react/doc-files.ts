@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import { fileSlug } from '../../../format/slug.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
 import type { Topology } from '../../../design/model/topology.ts';
 import { PictureError } from '../../../picture/files/painter.ts';
@@ -9,6 +8,7 @@ import { saveFile } from '../files.ts';
 import { copyPng } from '../picture-clipboard.ts';
 import { notifyCopyResult } from './copy-text.ts';
 import { useWorkspace } from './workspace.tsx';
+import { downloadName } from '../download-name.ts';
 
 const texts = localizedTexts({
   copied: 'Copied.',
@@ -40,9 +40,11 @@ export interface DocFiles<Format> {
 
 /**
  * Copies and downloads files for documents. Reports the result as a toast.
+ * @param fileName without extension. By default, files are named after the open design
  */
 export function usePictureExport<Format extends FileFormat>(
   makeFile: MakeFile<Format | 'png'>,
+  fileName?: string,
 ): DocFiles<Format | 'png'> {
   const { document, session, preferences } = useWorkspace();
   const [busy, setBusy] = useState<Format | 'png' | null>(null);
@@ -85,7 +87,8 @@ export function usePictureExport<Format extends FileFormat>(
       const file = await createFile(format);
       if (file === undefined) return;
       const { extension, mediaType } = fileTypeOf(format);
-      const name = fileSlug(document.getState().topology.metadata.name, 'design');
+      const name =
+        fileName ?? (await downloadName(document.getState().topology, session.getState().language));
       saveFile(`${name}.${extension}`, file.content, mediaType);
     },
   };

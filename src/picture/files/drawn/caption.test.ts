@@ -24,6 +24,15 @@ it('keeps a name of the user, and describes a changed template as it is now', ()
   expect(caption(topology('stacked-3-zones').stacked(5).build()).heading).toBe('Five masters');
 });
 
+it.each([
+  ['rack', 'Three masters in three racks'],
+  ['hypervisor', 'Three masters on three hypervisors'],
+] as const)('names the locations of the kind %s in the title', (kind, heading) => {
+  const design = template('stacked-3-zones');
+  const failureDomains = design.failureDomains.map(({ id, name }) => ({ id, name, kind }));
+  expect(caption({ ...design, failureDomains }).heading).toBe(heading);
+});
+
 it('has a sign for hosts and for each kind of location', () => {
   expect(badgeTextsOf(template('stacked-5-2-2-1'))).toEqual([
     'survives losing 2 hosts (good)',
