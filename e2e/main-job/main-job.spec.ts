@@ -55,7 +55,8 @@ async function doMainJob(
   const download = page.waitForEvent('download');
   await press(button(page, 'Download as a draft'));
   const zip = await download;
-  expect(zip.suggestedFilename()).toBe('Three-masters-in-three-zones-configs-draft.zip');
+  const title = etcd === 'On the masters' ? 'Three-masters' : 'Three-masters-with-external-etcd';
+  expect(zip.suggestedFilename()).toBe(`${title}-configs-draft.zip`);
   const files = [...readZip(await bytesOf(zip))];
   const haproxy = files.find(([path]) => path.endsWith('lb-2/etc/haproxy/haproxy.cfg'));
   expect(haproxy?.[1].text).toMatch(/server master-3 192\.0\.2\./);

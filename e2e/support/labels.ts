@@ -34,6 +34,7 @@ import { texts as rules } from '../../src/page/features/rules/texts.ts';
 import { texts as simulation } from '../../src/page/features/simulation/texts.ts';
 import { texts as starters } from '../../src/page/features/templates/texts.ts';
 import { texts as verdict } from '../../src/page/features/verdict/texts.ts';
+import { storageTexts } from '../../src/page/app/storage-texts.ts';
 
 // Texts of the product, so that tests find elements by their labels without quoting them. No other
 // file of the browser tests knows where the texts are.
@@ -43,7 +44,7 @@ addTranslations('zh', JSON.parse(readFileSync(chinese, 'utf8')) as Translations)
 
 /** The text tables by name: that of the feature, or `app`. */
 const tables = {
-  app: { ...app, ...shortcutTexts, ...actionTexts },
+  app: { ...app, ...shortcutTexts, ...storageTexts, ...actionTexts },
   analysis,
   canvas,
   changes,

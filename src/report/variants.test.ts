@@ -9,9 +9,12 @@ import { compareVariants } from './variants.ts';
 
 const options = { language: 'en', theme: 'light' } as const;
 const template = (id = 'stacked-3-zones'): Topology => templateById(id)!.build();
-const beside = (other: Topology) => compareVariants(indexTopology(template()), indexTopology(other), options);
+const beside = (other: Topology) =>
+  compareVariants(indexTopology(template()), indexTopology(other), options);
 const tableOf = (other: Topology) =>
-  Object.fromEntries(beside(other).rows.map(({ name, cells }) => [name, cells.map(({ text }) => text)]));
+  Object.fromEntries(
+    beside(other).rows.map(({ name, cells }) => [name, cells.map(({ text }) => text)]),
+  );
 
 it('says what each design survives, its hosts and its downtime', () => {
   expect(tableOf(template('bad-two-zones-2-1'))).toMatchObject({
@@ -36,7 +39,10 @@ it('tells designs with one title apart', () => {
   other.cluster.environment = 'other';
   expect(beside(other).sides).toMatchObject([
     { title: 'Three masters in three zones (A)' },
-    { title: 'Three masters in three zones (B)', subtitle: expect.stringContaining('another cloud · zone-a, zone-b, zone-c') },
+    {
+      title: 'Three masters in three zones (B)',
+      subtitle: expect.stringContaining('another cloud · zone-a, zone-b, zone-c'),
+    },
   ]);
 });
 

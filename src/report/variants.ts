@@ -78,9 +78,14 @@ export function compareVariants(
       .map(cellOf)
       .map(({ text, colour }) => ({ text: plainText(renderMessage(text, language)), colour })),
   });
+  // Most designs have one region, which says nothing about either.
   const kinds = toleranceKinds.filter(
     (kind) =>
-      kind !== 'component' && both.some((index) => computeVerdict(index).tolerates[kind] !== null),
+      kind !== 'component' &&
+      both.some(
+        (index) =>
+          (computeVerdict(index).tolerates[kind]?.elements ?? 0) > (kind === 'region' ? 1 : 0),
+      ),
   );
   return {
     sides: both.map((index, at) => ({

@@ -90,7 +90,9 @@ test('every picture and page opens again as the same design', async ({ designer 
     files.push({ name: download.suggestedFilename(), content: await bytesOf(download) });
   }
   expect(files.map(({ name }) => name)).toEqual(
-    ['svg', 'png', 'pdf', 'drawio', 'html'].map((format) => `Three-masters-in-three-zones.${format}`),
+    ['svg', 'png', 'pdf', 'drawio', 'html'].map(
+      (format) => `Three-masters-in-three-zones.${format}`,
+    ),
   );
   await designer.page.keyboard.press('Escape');
   const before = await designer.saveFile();

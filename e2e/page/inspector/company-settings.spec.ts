@@ -53,7 +53,7 @@ test('the cluster of a bank takes at most 26 actions to a zip without examples',
   const download = await designer.files.downloadZip();
   expect(actions.length + 1).toBeLessThanOrEqual(26);
 
-  expect(download.suggestedFilename()).toBe('Three-masters-configs.zip');
+  expect(download.suggestedFilename()).toBe('Five-masters-in-three-zones-configs.zip');
   await designer.files.chooseInstaller();
   const files = [...readZip(await bytesOf(await designer.files.downloadZip()))];
   const examples = files.filter(([, { text }]) => /example\.internal|192\.0\.2\./.test(text));

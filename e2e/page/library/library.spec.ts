@@ -32,9 +32,7 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await library.open();
   await expect(library.rows).toHaveCount(2);
   await expect(library.row('Hangzhou 杭州')).toContainText(partOfLabel('library:openNow'));
-  await expect(library.row('Hangzhou 杭州')).toContainText(
-    'Survives any one host or zone',
-  );
+  await expect(library.row('Hangzhou 杭州')).toContainText('Survives any one host or zone');
   await expect(library.row('Hangzhou 杭州').locator('svg rect').first()).toBeVisible();
   await expect(library.row('Berlin')).toContainText('Fails if');
   await expect(library.root).toContainText(partOfLabel('library:use'));
@@ -179,7 +177,9 @@ test('all designs are exported to another browser, and overwrite nothing', async
   await expect(changes.state('before')).toContainText('as agreed');
 });
 
-test('an unnamed variant gets a title, is compared, and is found on the start page', async ({ designer }) => {
+test('an unnamed variant gets a title, is compared, and is found on the start page', async ({
+  designer,
+}) => {
   const { page, canvas } = designer;
   const library = new LibraryDriver(page);
   const name = 'Three masters in three zones';
@@ -204,7 +204,10 @@ test('an unnamed variant gets a title, is compared, and is found on the start pa
 
   await library.open();
   await library.button('compareNamed', { name }).click();
-  await expect(page.getByRole('row', { name: /^Verdict/ }).getByRole('cell')).toHaveText([/^Fails if zone-b/, /^Survives any one host or zone/]);
+  await expect(page.getByRole('row', { name: /^Verdict/ }).getByRole('cell')).toHaveText([
+    /^Fails if zone-b/,
+    /^Survives any one host or zone/,
+  ]);
   await expect(page.getByRole('dialog').locator('img')).toHaveCount(2);
   await expectAccessible(designer, 'variants', '[role=dialog]');
   const picture = await bytesOf(await downloadBy(label('library:variants.download')));

@@ -153,9 +153,7 @@ test('a damaged design is reported, kept, and does not stop the page from openin
   await expect(library.row('half')).toContainText(partOfLabel('library:damaged'));
   await library.button('rescueNamed', { name: 'half' }).click();
   await expect(library.note).toHaveText(partOfLabel('library:notRescued', { name: 'half' }));
-  await expect(library.row('(no name)').first()).toContainText(
-    partOfLabel('library:damaged'),
-  );
+  await expect(library.row('(no name)').first()).toContainText(partOfLabel('library:damaged'));
   const download = page.waitForEvent('download');
   await library.button('saveText', { name: 'half' }).click();
   expect((await bytesOf(await download)).toString()).toBe('{"half": ');

@@ -20,7 +20,7 @@ export class LibraryDriver {
 
   async open(): Promise<void> {
     await this.#page.locator('[data-action=show-library]').click();
-    await expect(this.search).toBeFocused();
+    await expect(this.root.locator(':focus')).toBeVisible();
   }
 
   row(name: string): Locator {

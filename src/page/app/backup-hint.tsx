@@ -7,7 +7,7 @@ import { useSession, useWorkspace, type Workspace } from '../platform/react/work
 import { useTexts } from '../platform/react/use-texts.ts';
 import { backupInterval } from '../store/preferences-store.ts';
 import { useToasts } from '../ui/toast.tsx';
-import { texts } from './texts.ts';
+import { storageTexts } from './storage-texts.ts';
 
 /** Milliseconds of work after which a backup is recommended. */
 const backupDelay = 10 * 60_000;
@@ -22,7 +22,7 @@ const safariBackupDelay = 60_000;
  * storage.
  */
 export function BackupHint(): null {
-  const t = useTexts(texts);
+  const t = useTexts(storageTexts);
   const toasts = useToasts();
   const workspace = useWorkspace();
   const saveFile = useActions()['save-file'];

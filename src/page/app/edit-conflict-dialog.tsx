@@ -6,7 +6,7 @@ import { useTexts } from '../platform/react/use-texts.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { showDesign } from './open-design.ts';
-import { texts } from './texts.ts';
+import { storageTexts } from './storage-texts.ts';
 import { useDesignTitle } from '../platform/react/use-design-title.ts';
 import { isDefaultDesignName } from '../../picture/design-title.ts';
 
@@ -15,7 +15,7 @@ import { isDefaultDesignName } from '../../picture/design-title.ts';
  * already saved, so closing the dialog loses nothing.
  */
 export function EditConflictDialog({ storage }: { storage: DesignStorage }): ReactElement {
-  const t = useTexts(texts);
+  const t = useTexts(storageTexts);
   const { document, session } = useWorkspace();
   const conflictOriginal = useSession((state) => state.conflictOriginal);
   const first = useRef<HTMLButtonElement>(null);

@@ -26,13 +26,6 @@ export const texts = {
     closed: 'Not connected to {file}',
     failed: 'Could not save to {file}',
   },
-  parted: {
-    title: 'This design was edited in two tabs',
-    text: '“{name}” was edited in another tab while you edited it here. Both versions are saved. Which one do you want to keep working on?',
-    theirs: 'Use the other one, move mine to the trash',
-    mine: 'Keep mine as a copy',
-    copyOf: '{name} (copy)',
-  },
   diskChanged: {
     title: '{file} changed on disk',
     text: 'The file changed on disk while you edited the design here. Nothing was overwritten. The one you discard is saved as a version.',
@@ -50,13 +43,6 @@ export const texts = {
   },
   diskClosed:
     'quorate open has stopped. Your edits stay in this browser. Run it again on the same port to save them to the file.',
-  backup: {
-    title: 'Your designs exist only in this browser',
-    text: 'The browser may delete them when disk space runs low. Save to a file, or click the design’s name and export them all.',
-    inSafari:
-      'Safari deletes them 7 days after your last visit. Save to a file, or click the design’s name and export them all.',
-    save: 'Save to a file',
-  },
   toasts: { label: 'Notifications', dismiss: 'Dismiss' },
   update: {
     ready: 'A new version is ready',

@@ -32,21 +32,10 @@ export const designActions = ({ disk }: Services) =>
     'open-file': { icon: FolderOpen, shortcuts: ['Mod+O'], run: openFile },
     'open-folder': {
       icon: FolderInput,
-      searchWords: ['collect', 'ansible'],
       run: openFolder,
     },
     'import-text': {
       icon: FileInput,
-      searchWords: [
-        'existing cluster',
-        'mermaid',
-        'configs',
-        'haproxy',
-        'keepalived',
-        'nginx',
-        'kubeadm',
-        '现有集群',
-      ],
       run: opensDialog('import'),
     },
     // Saves the design to its file. Downloads it if the browser cannot write to files.
@@ -60,12 +49,10 @@ export const designActions = ({ disk }: Services) =>
     'show-starters': { icon: LayoutTemplate, run: opensDialog('starters') },
     'find-design': {
       icon: Goal,
-      searchWords: ['goal', 'survive', 'requirements', '目标', '需求'],
       run: opensDialog('goal'),
     },
     'show-library': {
       icon: Library,
-      searchWords: ['recent', 'duplicate', 'variant', 'compare', '最近', '副本', '比较'],
       run: opensDialog('library'),
     },
     'compare-designs': {
@@ -74,19 +61,6 @@ export const designActions = ({ disk }: Services) =>
     },
     'plan-change': {
       icon: ListOrdered,
-      searchWords: [
-        'upgrade',
-        'migrate',
-        'changes',
-        'diff',
-        'versions',
-        'restore',
-        'history',
-        '升级',
-        '迁移',
-        '版本',
-        '恢复',
-      ],
       run: opensChangesTab('steps'),
     },
     'save-version': {

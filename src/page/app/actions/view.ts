@@ -39,14 +39,12 @@ export const viewActions = ({ language, theme }: Services) =>
     },
     'switch-language': {
       icon: Languages,
-      searchWords: ['language', 'Chinese', 'English', '语言', '中文', '英文'],
       labelData: () => ({ language: language() === 'en' ? '中文' : 'English' }),
       run: ({ preferences }) =>
         preferences.getState().set({ language: language() === 'en' ? 'zh' : 'en' }),
     },
     'switch-theme': {
       icon: theme() === 'light' ? Moon : Sun,
-      searchWords: ['light', 'dark', '浅色', '深色'],
       labelData: () => ({
         theme: theme() === 'light' ? { en: 'Dark theme' } : { en: 'Light theme' },
       }),

@@ -32,6 +32,8 @@ it.each([
   ['地址', 'show-hosts'],
   ['虚拟化宿主机', 'add-hypervisor'],
   ['save topology', 'save-file'],
+  ['compare', 'show-library'],
+  ['restore', 'plan-change'],
   ['cidr', 'show-hosts'],
   ['fix all', 'fix-all-safe'],
 ])('finds actions by words that their labels no longer have: %s', (query, id) => {

@@ -93,7 +93,7 @@ export function DesignRow(props: DesignRowProps): ReactElement {
         {current ? t('openNow') : time(trashedAt ?? design.savedAt)}
       </span>
       <div className={styles['tools']}>
-        {seen && <DesignRowButtons {...props} onStartRename={() => setRenaming(true)} />}
+        <DesignRowButtons {...props} onStartRename={() => setRenaming(true)} />
       </div>
     </li>
   );

@@ -44,9 +44,7 @@ export function RecentDesigns({
       <li key={id}>
         <button type="button" onClick={() => onOpen(id, topology)}>
           <b className={styles['name']}>{title}</b>
-          <span className={styles['subtitle']} title={subtitle}>
-            {subtitle}
-          </span>
+          <span className={styles['subtitle']}>{subtitle}</span>
           <DesignVerdict topology={topology} />
         </button>
       </li>

@@ -34,8 +34,6 @@ export type UnmetNeed = (workspace: Workspace) => Localized | undefined;
 /** An action as the tables in `app/actions` describe it. */
 export interface ActionRow {
   readonly icon?: DrawnIcon;
-  /** Other words to find the action by, in any language. */
-  readonly searchWords?: readonly string[];
   /** For example `Mod+Shift+Z`. `Mod` is Ctrl, or Cmd on a Mac. Each alternative is an entry. */
   readonly shortcuts?: readonly string[];
   /** Whether the shortcut also works while a text field has the focus. */
