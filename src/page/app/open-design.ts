@@ -17,7 +17,8 @@ export function openAsNew(
 ): void {
   const hadWork = hasContent(document.getState().topology);
   showDesign(document, session, designId, topology);
-  if (hadWork) {
+  // An empty design shows the start page, which lists the previous one.
+  if (hadWork && hasContent(topology)) {
     session.getState().notify('info', message(opened));
   }
 }
