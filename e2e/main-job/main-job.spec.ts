@@ -137,7 +137,7 @@ test('zones after hosts take their share, and leave the hosts that the user plac
   await button(page, 'Leave it empty').click();
   await expect(canvas.shape('host', 'master-2')).toHaveAccessibleName(placedIn('zone', 'zone-a'));
   await designer.undoButton().click();
-  await expect(button(page, 'Move master-3 to zone-c')).toBeVisible();
+  await expect(button(page, 'Move master-3 to a new zone')).toBeVisible();
   await dropZone();
   await expect(designer.toast('master-3 moved to zone-c.')).toBeVisible();
   await button(page, 'It can').click();

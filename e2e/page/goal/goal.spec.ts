@@ -66,7 +66,7 @@ test('the button shows its repair, and makes it in one step', async ({ designer 
   const { page, verdict } = designer;
   await designer.startFrom('bad-two-zones-2-1');
   const before = await designer.topology();
-  const repair = verdict.root.getByRole('button', { name: /^Move master-\d to zone-c$/ });
+  const repair = verdict.root.getByRole('button', { name: /^Move master-\d to a new zone$/ });
   await repair.hover();
   await expect(designer.canvas.root).toContainText('zone-c');
   await expect(page.getByRole('tooltip')).toContainText('Then: Survives any one host or zone');

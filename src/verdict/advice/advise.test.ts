@@ -118,3 +118,18 @@ it('proposes addresses from the subnet of each routed rack', () => {
   const added = designAfter(index, bestRepair(index)!).topology.hosts.slice(3);
   expect(added.flatMap(({ addresses }) => addresses)).toEqual(['10.5.0.12', '10.5.1.12']);
 });
+
+it('does not name a zone that the design lacks', () => {
+  const { label } = repairOfTemplate('bad-two-zones-2-1').remedy!;
+  expect(renderMessage(label, 'en')).toMatch(/^Move master-\d to a new zone$/);
+});
+
+it('begins the label with the step that cures the loss in the verdict', () => {
+  const index = indexTopology(
+    topology().zones(2).stacked(3).loadBalancers(1).vip('10.0.0.100').build(),
+  );
+  const { label, moves } = bestRepair(index)!;
+  expect(renderMessage(judge(index).sentence, 'en')).toMatch(/^Fails if lb-1 /);
+  expect(renderMessage(moves[0]!, 'en')).toMatch(/^Move master/);
+  expect(renderMessage(label, 'en')).toMatch(/^[^,]*load balancer/);
+});

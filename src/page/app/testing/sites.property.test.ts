@@ -142,7 +142,7 @@ it('names the real host that the button moves to a third site', async () => {
   );
   const user = await userAfterPasting(['name,ip,site,role', ...rows].join('\n'));
   user.reachGreen();
-  expect(user.story.join()).toContain('Move m2 to zone-a (m2 needs a new address)');
+  expect(user.story.join()).toContain('Move m2 to a new zone (m2 needs a new address)');
 });
 
 const routedMasters = ['fra', 'ams', 'lon'].map(

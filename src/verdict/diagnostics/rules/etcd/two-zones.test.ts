@@ -29,7 +29,7 @@ ruleTester(rule, {
         {
           messageId: 'larger',
           severity: 'warning',
-          targets: ['etcd', 'zone-a', 'zone-b'],
+          targets: ['etcd', 'zone-a'],
           data: { zone: 'zone-a', count: 2, voters: 3 },
         },
       ],
@@ -44,7 +44,9 @@ ruleTester(rule, {
     {
       name: '2+2, which becomes 2+2+1',
       topology: twoZones().controlPlanes(2).externalEtcd(4).loadBalancers(2).vip('10.0.0.100'),
-      diagnostics: [{ messageId: 'equal', data: { count: 2 } }],
+      diagnostics: [
+        { messageId: 'equal', targets: ['etcd', 'zone-a', 'zone-b'], data: { count: 2 } },
+      ],
       fix: 'suggestion',
       fixed: (design) => expect(design.etcdClusters[0]?.members).toHaveLength(5),
     },
