@@ -1,5 +1,4 @@
 import { Grid2x2, Split, Ungroup } from 'lucide-react';
-import { planHostSpread, selectedHosts } from '../../../design/commands/spread-hosts.ts';
 import { DesignDraft } from '../../../design/commands/draft.ts';
 import { mainLocations } from '../../../design/graph/domains.ts';
 import { enclosingSiteOf, withDeviceCards } from '../../../design/graph/device-cards.ts';
@@ -65,6 +64,8 @@ function hasHosts({ document }: Workspace): boolean {
  * selected. If there is only one location, two more are added first.
  */
 async function spreadHosts(workspace: Workspace): Promise<void> {
+  const { planHostSpread, selectedHosts } =
+    await import('../../../design/commands/spread-hosts.ts');
   const { topology, dispatch } = workspace.document.getState();
   const { selection, notify, set } = workspace.session.getState();
   const index = withDeviceCards(topologyIndex(topology));
