@@ -46,6 +46,20 @@ test('writes, moves and deletes notes', async ({ designer, page }) => {
     await designer.reload();
     await expect(note(page, 'Note on master-3: Until May')).toBeVisible();
   });
+
+  await test.step('on free space, it stays where it is dropped', async () => {
+    const free = note(page, 'Note on the design: For the board');
+    const distanceTo = async (spot: { x: number; y: number }): Promise<number> => {
+      const { x, y } = await canvas.headOf(free);
+      return Math.hypot(x - spot.x, y - spot.y);
+    };
+    await canvas.dropFromPalette('note', { x: 1250, y: 650 });
+    await page.keyboard.insertText('For the board');
+    await page.keyboard.press('Enter');
+    expect(await distanceTo({ x: 1250, y: 650 })).toBeLessThan(60);
+    await canvas.drag(free, { x: 1200, y: 300 });
+    await expect.poll(() => distanceTo({ x: 1200, y: 300 })).toBeLessThan(20);
+  });
 });
 
 test('shows the note that is written on a phone', async ({ designer, page }) => {

@@ -184,3 +184,46 @@ describe('changes of notes', () => {
     expect(mergeDesigns(plain, mine, without)).toBeUndefined();
   });
 });
+
+describe('the position of a note', () => {
+  const [at, elsewhere] = [
+    { x: 700, y: 400 },
+    { x: 10, y: 900 },
+  ];
+  const placed = runCommands(plain, { type: 'add-note', text: 'Board', at });
+  const { id } = placed.notes![0]!;
+
+  it('lasts until the note gets an owner or is deleted', () => {
+    expect(runCommands(placed, { type: 'update-note', id, text: 'New' }).layout).toEqual({
+      [id]: at,
+    });
+    expect(runCommands(placed, { type: 'remove-note', id })).toEqual(plain);
+    const owned = runCommands(placed, { type: 'update-note', id, on: 'zone-a' });
+    expect(owned.layout).toEqual({});
+    expect(runCommands(owned, { type: 'update-note', id, on: null, at })).toEqual(placed);
+  });
+
+  it('is stored for the description, too', () => {
+    const moved = runCommands(
+      { ...plain, metadata: { ...plain.metadata, description: 'Lab' } },
+      { type: 'update-note', id: descriptionNoteId, on: null, at },
+    );
+    expect(Object.values(moved.layout)).toEqual([at]);
+    expect(parseTopology(moved).ok).toBe(true);
+  });
+
+  it('is a part of the new note, and later a change of the layout', () => {
+    const moved = runCommands(placed, { type: 'update-note', id, on: null, at: elsewhere });
+    expect(listChanges(plain, placed).map(({ of }) => of)).toEqual(['note']);
+    expect(listChanges(placed, moved).map(({ of }) => of)).toEqual(['layout']);
+  });
+
+  it('stays with each note that two tabs add at once', () => {
+    const theirs = runCommands(plain, { type: 'add-note', text: 'Fibre', at: elsewhere });
+    const { notes = [], layout } = mergeDesigns(plain, placed, theirs)!;
+    expect(Object.fromEntries(notes.map((each) => [each.text, layout[each.id]]))).toEqual({
+      Board: at,
+      Fibre: elsewhere,
+    });
+  });
+});

@@ -1,10 +1,11 @@
+import { noteLayoutKeys } from '../layout/note-placement.ts';
 import { freeId, idsIn } from '../model/ids.ts';
 import { localizedTexts, message } from '../model/message.ts';
 import { canHaveNote, descriptionNoteId, withDesignNotes } from '../model/notes.ts';
 import { noteLimits } from '../model/schema/notes.ts';
-import type { DesignNote, Topology } from '../model/topology.ts';
+import type { DesignNote, Placement, Topology } from '../model/topology.ts';
 import { refuseCommand, type CommandDefinition, type Edit } from './definition.ts';
-import { applyPatch } from './edit.ts';
+import { applyPatch, setPlacements, withoutStoredPlacement } from './edit.ts';
 import { nameInLabel } from '../model/name-in-label.ts';
 
 const texts = localizedTexts({
@@ -16,7 +17,10 @@ const texts = localizedTexts({
 });
 
 export const addNote: CommandDefinition<'add-note'> = {
-  apply: (topology, { text, on }) => withNewNotes(topology, [{ text, on }]),
+  apply(topology, { text, on, at }) {
+    const added = withNewNotes(topology, [{ text, on }]);
+    return withNoteAt(added, added.notes!.at(-1)!.id, at);
+  },
   label: (before, { on }) =>
     on === undefined
       ? message({ en: 'Add a note' })
@@ -24,7 +28,9 @@ export const addNote: CommandDefinition<'add-note'> = {
 };
 
 export const updateNote: CommandDefinition<'update-note'> = {
-  apply(topology, { id, text, on }, edit) {
+  apply(before, { id, text, on, at }, edit) {
+    const topology =
+      on === undefined ? before : withNoteAt(before, id, on === null ? at : undefined);
     if (id === descriptionNoteId) {
       const description = text?.trim() ?? topology.metadata.description;
       // The design's description is shown as a note. If it is moved to a host or domain, it becomes
@@ -40,18 +46,20 @@ export const updateNote: CommandDefinition<'update-note'> = {
       ...(on !== undefined && { on: requireNoteOwner(topology, on ?? undefined) }),
     }) as DesignNote;
     if (changed.text === note.text && changed.on === note.on) return topology;
-    return withDesignNotes(topology, notes.with(notes.indexOf(note), changed));
+    const after = withDesignNotes(topology, notes.with(notes.indexOf(note), changed));
+    return at === undefined ? after : withNoteAt(after, id, at);
   },
   label(before, { on }) {
     if (on === undefined) return message({ en: 'Change a note' });
     return on === null
-      ? message({ en: 'Move a note to the design' })
+      ? message({ en: 'Move a note' })
       : message({ en: 'Move a note to {name}' }, { name: nameInLabel(before, on) });
   },
 };
 
 export const removeNote: CommandDefinition<'remove-note'> = {
-  apply(topology, { id }, edit) {
+  apply(before, { id }, edit) {
+    const topology = withNoteAt(before, id, undefined);
     if (id === descriptionNoteId) return withDescription(topology, '', edit);
     const notes = topology.notes ?? [];
     const left = notes.filter((each) => each.id !== id);
@@ -85,6 +93,13 @@ export function withoutNotesOn(topology: Topology, removed: ReadonlySet<string>)
   const notes = topology.notes ?? [];
   const left = notes.filter(({ on }) => on === undefined || !removed.has(on));
   return left.length === notes.length ? topology : withDesignNotes(topology, left);
+}
+
+/** Stores or clears the position of a note. Ignores a note that has an owner. */
+function withNoteAt(topology: Topology, id: string, at: Placement | undefined): Topology {
+  const key = noteLayoutKeys(topology).get(id);
+  if (key === undefined) return topology;
+  return at ? setPlacements(topology, [[key, at]]) : withoutStoredPlacement(topology, key);
 }
 
 function withDescription(topology: Topology, description: string, edit: Edit): Topology {

@@ -109,7 +109,7 @@ interface SessionData {
   readonly highlighted: ReadonlySet<string>;
   readonly renaming: string | null;
   /** A note that is being written and is not yet in the design. */
-  readonly newNote: { readonly on?: string | undefined } | null;
+  readonly newNote: { readonly on?: string | undefined; readonly at?: Position } | null;
   /** The entry being dragged out of the palette. */
   readonly draggedItem: PaletteChoice | null;
   /** The host and the location under `draggedItem`. */

@@ -21,6 +21,7 @@ import type { Scene } from './scene/use-scene.ts';
 import { fitZoom } from './view-after.ts';
 import { paletteRoom, leastMargin, type CanvasViewport } from './view-fit.ts';
 import { dotGap } from './view/dots.tsx';
+import { heldNoteSize } from './view/dragged-palette-card.tsx';
 
 /** What a drop at one spot does. */
 interface Plan {
@@ -90,6 +91,13 @@ export function usePaletteDrag(
     const drop = (item: PaletteChoice, { spot }: Plan): void => {
       const { topology } = design.getState();
       const shift = ui.getState().dropLayout?.shift;
+      const isFreeSpace = spotTarget(spot) === undefined && latest.current.layout.isColumn !== true;
+      if (item.make === 'note' && isFreeSpace) {
+        const { x, y } = flow.screenToFlowPosition(ui.getState().pointer);
+        const at = { x: x - heldNoteSize.width / 2, y: y - heldNoteSize.height / 2 };
+        session.getState().set({ newNote: { at } });
+        return;
+      }
       addPaletteItem(workspace, item, toDropPlace(spot));
       if (shift === undefined || design.getState().topology === topology) return;
       // Pans by the offset of the preview, so that nothing jumps when the real layout replaces it.

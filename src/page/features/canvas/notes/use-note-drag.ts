@@ -18,8 +18,11 @@ export interface NoteDrag {
 const slack = 5;
 const atRest: Position = { x: 0, y: 0 };
 
-/** Drags a note to another owner with mouse, pen or finger. Escape puts it back. */
-export function useNoteDrag(layout: Layout, onDrop: (owner: string | undefined) => void): NoteDrag {
+/** Drags a note to another owner or place with mouse, pen or finger. Escape puts it back. */
+export function useNoteDrag(
+  layout: Layout,
+  onDrop: (owner: string | undefined, offset: Position) => void,
+): NoteDrag {
   const { screenToFlowPosition, getZoom } = useReactFlow();
   const ui = useCanvasUiStore();
   const [offset, setOffset] = useState(atRest);
@@ -27,6 +30,10 @@ export function useNoteDrag(layout: Layout, onDrop: (owner: string | undefined) 
   const moved = useRef(false);
   const ownerUnder = ({ clientX: x, clientY: y }: PointerEvent): string | undefined =>
     noteOwnerAt(layout, screenToFlowPosition({ x, y }));
+  const offsetFrom = ({ x, y }: Position, event: PointerEvent): Position => ({
+    x: (event.clientX - x) / getZoom(),
+    y: (event.clientY - y) / getZoom(),
+  });
   const stop = (): void => {
     start.current = null;
     setOffset(atRest);
@@ -50,13 +57,13 @@ export function useNoteDrag(layout: Layout, onDrop: (owner: string | undefined) 
         const [x, y] = [event.clientX - start.current.x, event.clientY - start.current.y];
         moved.current ||= Math.hypot(x, y) > slack;
         if (!moved.current) return;
-        setOffset({ x: x / getZoom(), y: y / getZoom() });
+        setOffset(offsetFrom(start.current, event));
         ui.setState({ target: ownerUnder(event) });
       },
       onPointerUp: (event) => {
-        const isDrop = start.current !== null && moved.current;
+        const from = start.current;
         stop();
-        if (isDrop) onDrop(ownerUnder(event));
+        if (from !== null && moved.current) onDrop(ownerUnder(event), offsetFrom(from, event));
       },
       onPointerCancel: stop,
       onKeyDownCapture: (event) => {

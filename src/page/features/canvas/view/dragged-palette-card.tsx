@@ -11,7 +11,7 @@ import type { HeldCard } from '../interaction/dragged-card-of.ts';
 import styles from './shapes.module.css';
 import { iconZoom } from './text-steps.ts';
 
-const noteSize = { width: 96, height: 44 };
+export const heldNoteSize = { width: 96, height: 44 };
 
 /** The card that is dragged out of the palette, as large as it will be on the canvas. */
 export function DraggedPaletteCard({ card }: { card: HeldCard | 'note' }): ReactElement {
@@ -28,7 +28,7 @@ export function DraggedPaletteCard({ card }: { card: HeldCard | 'note' }): React
     follow();
     return ui.subscribe(follow);
   }, [ui, zoom]);
-  const { width, height } = card === 'note' ? noteSize : card;
+  const { width, height } = card === 'note' ? heldNoteSize : card;
   return createPortal(
     <div
       ref={hand}
