@@ -63,9 +63,14 @@ test('a design is drawn, edited and undone by keyboard alone', async ({ designer
   await page.keyboard.press('Enter');
   await expect(canvas.shapes('etcd')).toHaveCount(1);
 
-  // From the last entry of the palette Tab leads into the canvas.
+  // From the last entry of the palette Tab leads through the decisions into the canvas.
+  await expect(canvas.decisions.filter({ hasText: 'etcd' })).toBeVisible();
   await canvas.paletteEntry('vip').focus();
   await page.keyboard.press('Tab');
+  for (const word of await canvas.decisions.all()) {
+    await page.keyboard.press('Tab');
+    await expect(word).toBeFocused();
+  }
   await page.keyboard.press('Tab');
   const host = canvas.shapes('host').first();
   await expect(host).toBeFocused();

@@ -36,12 +36,15 @@ export class CanvasDriver {
   readonly inHand: Locator;
   readonly emptyRows: Locator;
   readonly tidyUp: Locator;
+  /** The words above the drawing. */
+  readonly decisions: Locator;
   readonly #page: Page;
 
   constructor(page: Page) {
     this.#page = page;
     this.root = page.getByTestId(testIds.canvas);
     this.controls = this.root.getByRole('toolbar', namedBy('canvas:controls'));
+    this.decisions = page.locator('[data-decisions] button');
     this.hint = page.getByTestId(testIds.canvasHint);
     this.inHand = page.getByTestId(testIds.cardInHand);
     this.emptyRows = page.getByTestId(testIds.emptyRow);

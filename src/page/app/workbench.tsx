@@ -32,6 +32,9 @@ const RecentDesigns = lazyFeature(
 const Answer = lazyFeature(
   async () => (await import('../features/simulation/answer.tsx')).SimulationResultCard,
 );
+const DecisionWords = lazyFeature(
+  async () => (await import('../features/inspector/decisions/decision-words.tsx')).DecisionWords,
+);
 
 /** The main area: a full-width canvas, overlaid by the palette and at most one panel. */
 export function Workbench({ services }: { services: Services }): ReactNode {
@@ -82,6 +85,9 @@ export function Workbench({ services }: { services: Services }): ReactNode {
             <Palette />
           </aside>
         )}
+        <PartBoundary>
+          <DecisionWords />
+        </PartBoundary>
         <div className={styles['canvas']}>
           <ErrorBoundary labels={boundary}>
             <CanvasArea

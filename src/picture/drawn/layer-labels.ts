@@ -13,10 +13,10 @@ import { rectsOverlap, type Rect } from '../../design/layout/rect.ts';
 import { groupBy } from '../../design/model/group-by.ts';
 import type { Host } from '../../design/model/topology.ts';
 import { inLanguage, type Language } from '../../design/model/message.ts';
-import { rowLabelTexts } from './layers.ts';
+import { rowLabelTexts, severalMastersRunEtcd } from './layers.ts';
 import { pictureName } from './names.ts';
 import { pictureScopeOf } from './scope.ts';
-import { clientsLabelLines, hasUndrawnProxies } from '../words.ts';
+import { clientsLabelLines, hasUndrawnProxies, pictureTexts } from '../words.ts';
 import type { PlayedScene } from '../../verdict/analysis/scenario/played-scene.ts';
 import type { RowColour } from './table.ts';
 
@@ -26,7 +26,7 @@ export interface LayerLabel {
   readonly name: string;
   /** For example `needs 2 of 3`. Can be empty. */
   readonly needs: string;
-  /** For example `HAProxy, keepalived`. It is drawn below `rect`. */
+  /** For example `API servers`. It is drawn below `rect`. */
   readonly detail?: string;
   /** The two numbers in `needs`, for a layer. */
   readonly needed?: number;
@@ -100,7 +100,12 @@ function rowLabels(
       const members = (components.get(key) ?? row.hosts).map(({ id }) => id);
       const cluster = key.startsWith('etcd:') && !label.isRepeated ? key.slice(5) : '';
       const element = index.clusters.has(cluster) ? cluster : undefined;
-      return [{ key, ...rowLabelTexts(index, scope, label, language), element, members, middle }];
+      const words = rowLabelTexts(index, scope, label, language);
+      // Unlike a picture, the canvas names software and cloud above the drawing.
+      const hasUnit = key === 'control-plane' && !label.isRepeated && severalMastersRunEtcd(index);
+      const unit = hasUnit ? inLanguage(pictureTexts.ofApiServers, language) : '';
+      const detail = key === 'worker' ? words.detail : unit;
+      return [{ key, ...words, detail, element, members, middle }];
     }),
   );
 }

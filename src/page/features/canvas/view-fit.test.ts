@@ -10,7 +10,7 @@ import {
 
 const zooms = { least: 0.1, most: 1 };
 const size = { width: 950, height: 540 };
-const frame = { ...size, left: 0, right: 0, isAtTop: false };
+const frame = { ...size, left: 0, right: 0, top: 0, isAtTop: false };
 
 describe('canvasFrameFor', () => {
   it('keeps the space of palette and panel free on a wide page', () => {
@@ -46,13 +46,13 @@ describe('fitViewport', () => {
     expect(view.x + 100).toBe(600);
   });
 
-  it('puts it at the top of a narrow page, where no sheet covers it', () => {
+  it('puts it right below the decisions of a narrow page, where no sheet covers it', () => {
     const view = fitViewport(
       { x: 0, y: 50, width: 200, height: 100 },
-      { ...frame, isAtTop: true },
+      canvasFrameFor(size, true, 0),
       zooms,
     );
-    expect(view.y + 50).toBe(20);
+    expect(view.y + 50).toBe(48);
   });
 
   it('shows the whole drawing if it fits at the minimum zoom', () => {
@@ -79,6 +79,13 @@ describe('panToReveal', () => {
   it('shows the beginning of a zone that is higher than a phone', () => {
     const zone = { x: 20, y: 300, width: 350, height: 900 };
     expect(panToReveal(zone, zone, view, { ...frame, isAtTop: true }).y).toBe(-280);
+  });
+
+  it('moves a shape out from under the decisions', () => {
+    const covered = { ...shape, x: 300, y: 20 };
+    const below = { ...frame, top: 36 };
+    expect(isInView(covered, view, below)).toBe(false);
+    expect(panToReveal(covered, { ...shape, height: 2000 }, view, below).y).toBe(36);
   });
 
   it('moves a large drawing no further than needed', () => {

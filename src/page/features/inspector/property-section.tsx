@@ -1,4 +1,4 @@
-import type { ReactElement, ReactNode } from 'react';
+import { use, type ReactElement, type ReactNode } from 'react';
 import { toPercent } from '../../../verdict/analysis/exact/availability-text.ts';
 import type { Language } from '../../../design/model/message.ts';
 import {
@@ -13,6 +13,7 @@ import {
 import { useSession, useText } from '../../platform/react/workspace.tsx';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { controls } from './controls.tsx';
+import { ShownAsWord } from './fields.tsx';
 import styles from './inspector.module.css';
 import { Section } from './parts.tsx';
 import { gibibyte, specialControls } from './special-controls.tsx';
@@ -40,9 +41,14 @@ export function PropertyField({
     property.control === undefined
       ? controls[propertyValueType(subject.owner, name).type]
       : specialControls[property.control];
-  return Control === undefined ? null : (
+  if (Control === undefined) return null;
+  const control = <Control subject={subject} name={name} property={property} />;
+  // A word has no `data-property`, so that a search for a setting finds the field in its form.
+  return use(ShownAsWord) !== undefined ? (
+    control
+  ) : (
     <div className={styles['property']} data-property={`${subject.owner}.${name}`}>
-      <Control subject={subject} name={name} property={property} />
+      {control}
     </div>
   );
 }

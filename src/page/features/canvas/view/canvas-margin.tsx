@@ -38,7 +38,7 @@ function ClientsArrow({ to }: { to: number }): ReactElement {
   );
 }
 
-/** The heights, in em, of a counter's buttons and of each text line below them. */
+/** The heights, in em, of a counter with the gap to the next label, and of each line of detail. */
 const [counterHeight, lineHeight] = [2.3, 1.05];
 
 /**

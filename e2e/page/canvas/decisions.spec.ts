@@ -1,0 +1,56 @@
+import { expect, test } from '../../support/fixtures.ts';
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+test('each decision changes with two clicks, and no panel opens', async ({ designer, page }) => {
+  const word = (hasText: string | RegExp) => designer.canvas.decisions.filter({ hasText });
+  await designer.startFrom('stacked-3-zones');
+  for (const [from, to] of [
+    ['Stacked', 'External'],
+    ['kubeadm', 'k3s'],
+    ['On premises', 'AWS'],
+    ['HAProxy', 'NGINX'],
+    ['Must survive', 'No failure'],
+  ] as const) {
+    await word(from).click();
+    await page.getByRole('option', { name: to }).click();
+    await expect(word(to)).toBeFocused();
+  }
+  await expect(page.locator('[data-panel]')).toHaveCount(0);
+  await expect(designer.canvas.shape('host', 'etcd-1')).toBeVisible();
+  expect((await designer.topology()).cluster).toMatchObject({
+    installer: 'k3s',
+    environment: 'aws',
+  });
+
+  await word('VIP').click();
+  await expect(designer.frontChoice('outside')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await word(/^1\./).click();
+  await expect(designer.view.getByLabel('Kubernetes version')).toBeFocused();
+});
+
+test('the view returns after a preview, and a toast above the drawing offers names', async ({
+  designer,
+  page,
+}) => {
+  const { canvas, verdict } = designer;
+  await designer.startFrom('bad-two-zones-2-1');
+  const zone = canvas.shape('zone', 'zone-a');
+  await canvas.controls.getByRole('button', { name: 'Zoom in' }).click();
+  const zoom = (await canvas.controls.textContent())!;
+  await verdict.root.getByRole('button', { name: /to a new zone/ }).hover();
+  await expect(canvas.controls).not.toHaveText(zoom);
+  await page.mouse.move(1200, 600);
+  await expect(canvas.controls).toHaveText(zoom);
+
+  await canvas.controls.getByRole('button').last().click();
+  await zone.press('F2');
+  await page.getByRole('textbox', { name: 'New name for zone-a' }).fill('eu-central-1a');
+  await page.keyboard.press('Enter');
+  const toast = designer.toast('Also rename zone-b to eu-central-1b?');
+  const { y, height } = (await toast.boundingBox())!;
+  expect(y + height).toBeLessThan((await canvas.shapes('vip').boundingBox())!.y);
+  await toast.getByRole('button', { name: 'Rename 1 more' }).click();
+  await expect(canvas.shape('zone', 'eu-central-1b')).toBeVisible();
+});

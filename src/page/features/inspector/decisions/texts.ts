@@ -1,0 +1,15 @@
+import type { TextTable } from '../../../../locales/text-table.ts';
+
+export const texts = {
+  title: 'Decisions',
+  assumed: '{place} (assumed)',
+  noVersion: 'Version unknown',
+  goal: 'Must survive: {goal}',
+  software: 'Software of the load balancers',
+  etcd: {
+    label: 'Place of etcd',
+    stacked: 'Stacked {name}',
+    external: 'External {name}',
+    onMasters: 'External {name} on the masters',
+  },
+} satisfies TextTable;
