@@ -15,7 +15,7 @@ test('a zone is copied to another tab and back, in one step', async ({ designer,
   const other = new DesignerPage(await context.newPage());
   await other.open();
   await other.press('new-design');
-  await other.canvas.root.click({ position: { x: 700, y: 20 } });
+  await other.canvas.root.click({ position: { x: 700, y: 5 } });
   await other.page.keyboard.press('Control+v');
   await expect(other.canvas.shape('zone', 'zone-c')).toBeVisible();
   await expect(other.canvas.shapes('control-plane')).toHaveCount(1);

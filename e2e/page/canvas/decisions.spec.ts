@@ -37,17 +37,16 @@ test('the view returns after a preview, and a toast above the drawing offers nam
   const { canvas, verdict } = designer;
   await designer.startFrom('bad-two-zones-2-1');
   const zone = canvas.shape('zone', 'zone-a');
-  await canvas.controls.getByRole('button', { name: 'Zoom in' }).click();
-  const zoom = (await canvas.controls.textContent())!;
+  await canvas.press('zoom-in');
+  const zoom = `${await canvas.zoom()}%`;
   await verdict.root.getByRole('button', { name: /to a new zone/ }).hover();
   await expect(canvas.controls).not.toHaveText(zoom);
   await page.mouse.move(1200, 600);
   await expect(canvas.controls).toHaveText(zoom);
 
-  await canvas.controls.getByRole('button').last().click();
-  await zone.press('F2');
-  await page.getByRole('textbox', { name: 'New name for zone-a' }).fill('eu-central-1a');
-  await page.keyboard.press('Enter');
+  await canvas.press('fit-view');
+  await canvas.zoom();
+  await canvas.rename(zone, 'eu-central-1a');
   const toast = designer.toast('Also rename zone-b to eu-central-1b?');
   const { y, height } = (await toast.boundingBox())!;
   expect(y + height).toBeLessThan((await canvas.shapes('vip').boundingBox())!.y);

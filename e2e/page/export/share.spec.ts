@@ -93,7 +93,7 @@ test('a link pasted on the canvas or imported as text opens its design', async (
   const link = await copyLink(designer);
   await designer.press('new-design');
   await expect(canvas.shapes('control-plane')).toHaveCount(0);
-  await canvas.root.click({ position: { x: 700, y: 20 } });
+  await canvas.root.click({ position: { x: 700, y: 5 } });
   await page.keyboard.press('Control+v');
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
 

@@ -1,5 +1,6 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, type RefObject } from 'react';
+import { decisionsRoom } from '../view-fit.ts';
 
 /** The gap between a note and the edge of the canvas, in CSS pixels. */
 const margin = 16;
@@ -24,7 +25,7 @@ export function useKeepNoteVisible(note: RefObject<HTMLElement | null>, place: s
       if (element.querySelector(':focus-visible') === null) return;
       const [own, room] = [element.getBoundingClientRect(), canvas.getBoundingClientRect()];
       const x = panDistance(own.left - room.left, room.right - own.right);
-      const y = panDistance(own.top - room.top, room.bottom - own.bottom);
+      const y = panDistance(own.top - room.top - decisionsRoom, room.bottom - own.bottom);
       if (x !== 0 || y !== 0) void flow.getState().panBy({ x, y });
     };
     const sizes = new ResizeObserver(panIntoView);

@@ -51,20 +51,23 @@ export function DecisionWords(): ReactNode {
   const [etcd] = index.topology.etcdClusters;
   const [balancer, ...others] = index.loadBalancers;
   return (
-    <fieldset
+    <section
       className={styles['words']}
       style={{ right: panel }}
       aria-label={t('title')}
-      disabled={readOnly}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- to scroll disabled words
+      tabIndex={readOnly ? 0 : undefined}
       inert={isDragging}
       data-decisions
     >
-      <ClusterWords index={index} />
-      {etcd && <EtcdWord index={index} cluster={etcd} />}
-      <EndpointWord index={index} />
-      {balancer && <SoftwareWord index={index} balancers={[balancer, ...others]} />}
-      <SurvivalGoalSelect asWord={(goal) => t('goal', { goal })} />
-    </fieldset>
+      <fieldset disabled={readOnly}>
+        <ClusterWords index={index} />
+        {etcd && <EtcdWord index={index} cluster={etcd} />}
+        <EndpointWord index={index} />
+        {balancer && <SoftwareWord index={index} balancers={[balancer, ...others]} />}
+        <SurvivalGoalSelect asWord={(goal) => t('goal', { goal })} />
+      </fieldset>
+    </section>
   );
 }
 
