@@ -113,10 +113,11 @@ it('“Running clusters” imports all, finds no drift, and plans a change', () 
 });
 
 it('“Diagrams and sharing” keeps a picture in a page', () => {
-  save('architecture.md', blocksOf('diagrams', 'markdown'));
+  mkdirSync(path.join(folder, 'docs'), { recursive: true });
+  save('docs/architecture.md', blocksOf('diagrams', 'markdown'));
   followed('diagrams');
-  const [, picture = ''] = /\]\((.+\.svg)\)/.exec(read('architecture.md')) ?? [];
-  expect(read(picture)).toContain('cp-1');
+  const [, picture = ''] = /\]\((.+\.svg)\)/.exec(read('docs/architecture.md')) ?? [];
+  expect(read(`docs/${picture}`)).toContain('cp-1');
 });
 
 it('the example pages are up to date', async () => {

@@ -1,9 +1,13 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import type mermaid from 'mermaid';
 
 export interface MeasuredDiagram {
   readonly width: number;
+  readonly height: number;
   /** Lines that pass through a shape, a title, or a frame in which they neither begin nor end. */
   readonly crossings: readonly string[];
   /** The centres of shapes and frames, by their ids in the text. */
@@ -12,11 +16,33 @@ export interface MeasuredDiagram {
   readonly contrast: number;
 }
 
-/** Makes an empty page a site that runs Mermaid with its default settings. */
-export async function becomeMermaidSite(page: Page): Promise<void> {
+/**
+ * Returns the script of a version of Mermaid, and downloads it if needed. These versions are no
+ * dependencies, because each brings many packages, and version 12 needs a newer Node.
+ */
+function mermaidScriptOf(version: string): string {
+  const cwd = join(import.meta.dirname, '../../node_modules/.cache', `mermaid-${version}`);
+  const script = 'package/dist/mermaid.min.js';
+  if (!existsSync(join(cwd, script))) {
+    mkdirSync(cwd, { recursive: true });
+    const options = { cwd, timeout: 300_000 };
+    execFileSync('npm', ['pack', '--loglevel=error', `mermaid@${version}`], options);
+    execFileSync('tar', ['-xzf', `mermaid-${version}.tgz`, script], options);
+  }
+  return join(cwd, script);
+}
+
+/**
+ * Makes an empty page a site that runs Mermaid with its default settings.
+ * @param version by default, the one that Quorate uses
+ */
+export async function becomeMermaidSite(page: Page, version?: string): Promise<void> {
   await page.setContent('<main></main>');
   await page.addScriptTag({
-    path: fileURLToPath(import.meta.resolve('mermaid/dist/mermaid.min.js')),
+    path:
+      version === undefined
+        ? fileURLToPath(import.meta.resolve('mermaid/dist/mermaid.min.js'))
+        : mermaidScriptOf(version),
   });
 }
 
@@ -32,7 +58,9 @@ export function measureMermaid(
       library.initialize({ startOnLoad: false, theme: look, flowchart: { useMaxWidth: false } });
       const main = document.querySelector('main')!;
       main.innerHTML = '';
-      main.innerHTML = (await library.render('drawn', source)).svg;
+      // Mermaid 9 returns the SVG itself.
+      const drawn: string | { svg: string } = await library.render('drawn', source);
+      main.innerHTML = typeof drawn === 'string' ? drawn : drawn.svg;
       const all = (selector: string) => [...main.querySelectorAll<SVGGeometryElement>(selector)];
       const idOf = ({ id }: Element) =>
         id.replace(/^drawn-/, '').replace(/^flowchart-(.*)-\d+$/, '$1');
@@ -77,14 +105,17 @@ export function measureMermaid(
           return sum + linear * [0.2126, 0.7152, 0.0722][at]!;
         }, 0.05);
       const contrasts = all('.node, .cluster').map((shape) => {
-        const ink = luminance(getComputedStyle(shape.querySelector('.nodeLabel')!).color);
+        const label = shape.querySelector('text, span.nodeLabel')!;
+        const style = getComputedStyle(label);
+        const ink = luminance(label instanceof SVGElement ? style.fill : style.webkitTextFillColor);
         const { fill } = getComputedStyle(shape.querySelector('rect, path')!);
-        const site = look === 'dark' ? 'rgb(13, 17, 23)' : 'rgb(255, 255, 255)';
-        const ground = luminance(fill === 'none' ? site : fill);
+        // Without a fill, the site's background could have any colour.
+        const ground = fill === 'none' ? ink : luminance(fill);
         return Math.max(ink / ground, ground / ink);
       });
       return {
         width: main.querySelector('svg')!.getBoundingClientRect().width,
+        height: main.querySelector('svg')!.getBoundingClientRect().height,
         crossings,
         centres: Object.fromEntries(
           boxes.map(({ id, box }) => [id, { x: box.x + box.width / 2, y: box.y + box.height / 2 }]),

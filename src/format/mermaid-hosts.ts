@@ -11,7 +11,8 @@ export interface CountedHost {
 }
 
 const start = '%% hosts of ';
-const lineWidth = 80;
+/** The lines are long, so that even full DNS names leave most of the text to the diagram. */
+const lineWidth = 800;
 /** Limits the hosts that are read, so that a huge range cannot exhaust the memory. */
 const mostHosts = 3_000;
 

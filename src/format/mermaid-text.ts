@@ -1,5 +1,11 @@
 import { mermaidClassName, uniqueMermaidIds } from './mermaid-id.ts';
-import { unquotedLabel, mermaidComment, mermaidLabel, quotedLabel } from './mermaid-label.ts';
+import {
+  unquotedLabel,
+  mermaidComment,
+  mermaidLabel,
+  quotedLabel,
+  unquotableText,
+} from './mermaid-label.ts';
 import { joinFileLines, requireMatch, UnprintableError } from './text.ts';
 
 /** Shapes by Mermaid's own names. `cylinder` is `[( )]`, `stadium` is `([ ])`. */
@@ -90,7 +96,7 @@ export interface MermaidClass {
   readonly styles: readonly (readonly [property: string, value: string])[];
 }
 
-/** A title and a sentence for screen readers. They cannot be quoted, so they hold no user text. */
+/** A title and a sentence for screen readers. */
 export interface MermaidSummary {
   readonly title: string;
   readonly text: string;
@@ -101,9 +107,15 @@ export type MermaidSpacing = Readonly<
   Record<'rankSpacing' | 'nodeSpacing' | 'padding' | 'wrappingWidth', number>
 >;
 
+/** What a text states, because the defaults differ between sites and versions of Mermaid. */
+export interface MermaidSettings {
+  readonly spacing: Partial<MermaidSpacing>;
+  readonly lineColour: string;
+}
+
 export interface MermaidFlowchart {
   readonly summary?: MermaidSummary;
-  readonly spacing?: MermaidSpacing | undefined;
+  readonly settings?: MermaidSettings;
   readonly heading?: readonly string[];
   readonly direction: MermaidDirection;
   readonly statements: readonly MermaidStatement[];
@@ -132,8 +144,8 @@ export function printMermaidFlowchart(chart: MermaidFlowchart): string {
   const ids = mermaidIds(chart);
   const lines = (chart.heading ?? []).flatMap((text) => mermaidComment(text, ''));
   lines.push(`flowchart ${chart.direction}`);
-  if (chart.summary) lines.push(`    accTitle: ${chart.summary.title}`);
-  if (chart.summary?.text) lines.push(`    accDescr: ${chart.summary.text}`);
+  if (chart.summary) lines.push(`    accTitle: ${unquotableText(chart.summary.title)}`);
+  if (chart.summary?.text) lines.push(`    accDescr: ${unquotableText(chart.summary.text)}`);
   printStatements(chart.statements, '    ', ids, lines);
   for (const { name, styles } of chart.classes ?? []) {
     const list = styles.map(([property, value]) => styleText(property, value)).join(',');
@@ -149,17 +161,23 @@ export function printMermaidFlowchart(chart: MermaidFlowchart): string {
       .join(',');
     lines.push(`    class ${list} ${mermaidClassName(className)}`);
   }
-  if (chart.spacing) lines.push(`    ${spacingDirective(chart.spacing)}`);
+  if (chart.settings) lines.push(`    ${settingsDirective(chart.settings)}`);
   return joinFileLines(lines);
 }
 
-/**
- * The `%%{init}%%` line that sets the spacing. Front matter would need Mermaid 10.5, and would have
- * to come first.
- */
-function spacingDirective(spacing: MermaidSpacing): string {
+/** The `%%{init}%%` line. Front matter would need Mermaid 10.5, and would have to come first. */
+function settingsDirective({ spacing, lineColour }: MermaidSettings): string {
+  const settings = {
+    // The default layout of Mermaid 12 puts the shapes of a frame into one column.
+    layout: 'dagre',
+    look: 'classic',
+    // A site's own line height for paragraphs would cut off the last line of a label.
+    themeCSS: 'p{line-height:1.5}',
+    themeVariables: { lineColor: lineColour },
+    flowchart: spacing,
+  };
   // The spaces avoid `}}`, which site generators read as template syntax.
-  return `%%{init: {"flowchart": ${JSON.stringify(spacing)} } }%%`;
+  return `%%{init: ${JSON.stringify(settings).slice(0, -1)} } }%%`;
 }
 
 /**

@@ -18,7 +18,7 @@ async function copiedLines({ mermaid }: DesignerPage): Promise<string[]> {
   return (await mermaid.copy())
     .split('\n')
     .map((line) => line.trim())
-    .filter((line) => !line.startsWith('acc'));
+    .filter((line) => !/^(?:acc|quorate-title|class|linkStyle|%%)/.test(line));
 }
 
 /** The names in the order in which the picture shows them, from the left. */
@@ -38,35 +38,32 @@ test('a keepalived pair, and then its masters', async ({ designer }) => {
   await add(designer, 'load-balancer', 2);
   await designer.openPanel('mermaid');
   await mermaid.drawn('load-balancing');
-  await expect(mermaid.tab('traffic')).toBeHidden();
   expect(await copiedLines(designer)).toEqual([
     'flowchart LR',
     ...[1, 2].flatMap((n) => [
       `subgraph lb-${n}`,
-      `k${n}(keepalived)`,
-      `f${n}(haproxy)`,
+      `k${n}(keepalived):::balancer`,
+      `f${n}(haproxy):::balancer`,
       `k${n} --> f${n}`,
       'end',
     ]),
-    'api-vip(api-vip)',
+    'api-vip(api-vip):::endpoint',
     'api-vip --> lb-1',
     'api-vip -.-> lb-2',
     'lb-1 <-->|vrrp| lb-2',
   ]);
 
   await add(designer, 'control-plane', 3);
-  await mermaid.show('traffic');
+  await mermaid.show('load-balancing');
   await expect(mermaid.tab('failure-domains')).toBeHidden();
-  expect(await copiedLines(designer)).toEqual([
-    'flowchart TD',
-    'lb-1',
-    'lb-2',
-    ...[1, 2, 3].map((n) => `master-${n}(master-${n})`),
-    'api-vip(api-vip)',
-    'api-vip --> lb-1',
-    'api-vip -.-> lb-2',
-    'lb-1 & lb-2 --> master-1 & master-2 & master-3',
-  ]);
+  expect(await copiedLines(designer)).toEqual(
+    expect.arrayContaining([
+      ...[1, 2, 3].map((n) => `master-${n}(master-${n}):::master`),
+      'api-vip -->|"VRRP: active"| lb-1',
+      'api-vip -.->|"VRRP: standby"| lb-2',
+      'lb-1 & lb-2 --> layer-masters',
+    ]),
+  );
 });
 
 test('stacked etcd, with master-1 first', async ({ designer }) => {
@@ -97,8 +94,8 @@ test('external etcd', async ({ designer }) => {
       'subgraph etcd-cluster["etcd: needs 2 of 3"]',
       ...[1, 2, 3].map((n) => `etcd-${n}[(etcd-${n})]:::dbclass`),
       'api-vip -->|one is active| layer-balancers',
-      'layer-balancers -->|to each| layer-masters',
-      'layer-masters -->|"external: each to all"| etcd-cluster',
+      'layer-balancers -->|all masters| layer-masters',
+      'layer-masters -->|"external: all members"| etcd-cluster',
     ]),
   );
 });

@@ -11,7 +11,10 @@ import type { DesignerPage } from '../../support/pages/designer-page.ts';
 test.beforeEach(async ({ designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.openPanel('mermaid');
-  await designer.mermaid.show('traffic');
+  await designer.mermaid.show('load-balancing');
+  // From the top, the masters need no frame.
+  await designer.mermaid.option('topDown').click();
+  await expect(designer.mermaid.text).toContainText('flowchart TD');
 });
 
 /** Puts the cursor at the end of the line that holds some text. */
@@ -28,7 +31,7 @@ test('typed edits are drawn, previewed, and applied as one step', async ({ desig
   const { mermaid, canvas, page } = designer;
   const before = await designer.topology();
   await atEndOf(designer, 'master-3(master-3)');
-  await page.keyboard.press('ArrowLeft');
+  for (const _ of '):::master') await page.keyboard.press('ArrowLeft');
   await page.keyboard.type('-new');
   await page.keyboard.press('End');
   await page.keyboard.type('\nm9(master-9)');
@@ -64,7 +67,7 @@ test('an error is located, and what cannot be applied is reported and runs nothi
   const shapes = await canvas.shapes('control-plane').count();
   await atEndOf(designer, 'master-3(master-3)');
   await page.keyboard.type('\nm1 --> [[[');
-  await expect(mermaid.state).toHaveText(/^Line 9: /);
+  await expect(mermaid.state).toHaveText(/^Line 19: /);
   await expect(mermaid.text.locator('.cm-marker')).toBeVisible();
   expect(await canvas.shapes('control-plane').count()).toBe(shapes);
   await expect(mermaid.picture).toBeVisible();

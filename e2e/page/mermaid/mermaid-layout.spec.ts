@@ -1,12 +1,21 @@
 import { expect, test } from '@playwright/test';
 import fc from 'fast-check';
 import { indexTopology } from '../../../src/design/graph/topology-index.ts';
-import { drawViewWithPanelOptions, offeredViews } from '../../../src/picture/mermaid/short-view.ts';
+import { templateById } from '../../../src/design/model/templates/registry.ts';
+import { downgradeForOldMermaid } from '../../../src/picture/files/page-text.ts';
+import { drawView, views } from '../../../src/picture/mermaid/registry.ts';
+import { titleShapeId } from '../../../src/picture/mermaid/words.ts';
+import { drawViewWithPanelOptions } from '../../../src/picture/mermaid/short-view.ts';
 import { ordinaryDesign } from '../../../src/testing/ordinary-design.ts';
 import { becomeMermaidSite, measureMermaid } from '../../support/measure-mermaid.ts';
 
 /** A page of 830 px, as on GitHub, shrinks Mermaid's letters of 16 px to 11 px at this width. */
 const widest = 1_200;
+
+const caption = {
+  heading: 'Payments',
+  verdict: 'Fails if zone-a is lost: only 1 of 3 etcd members is left. Survives any one host.',
+};
 
 test('a site draws the views without lines through boxes, in order and readable', async ({
   page,
@@ -16,10 +25,11 @@ test('a site draws the views without lines through boxes, in order and readable'
     const index = indexTopology(design);
     const options = {
       language: 'en',
+      caption,
       components: false,
       addresses: at % 3 === 0 ? 'all' : 'api',
     } as const;
-    for (const view of offeredViews(index)) {
+    for (const { id: view } of views.filter(({ hasContent }) => hasContent(index))) {
       const { text, shapes } = drawViewWithPanelOptions(index, view, options);
       const drawn = await measureMermaid(page, text, at % 2 === 0 ? 'default' : 'dark');
       expect(drawn.crossings, text).toEqual([]);
@@ -37,6 +47,36 @@ test('a site draws the views without lines through boxes, in order and readable'
     }
   }
 });
+
+for (const version of ['9.1.7', '10.9.8', undefined, '12.4.1', '13.0.0']) {
+  test(`Mermaid ${version ?? 'of Quorate'} draws the title on top, and each layer as a row`, async ({
+    page,
+  }) => {
+    await becomeMermaidSite(page, version);
+    for (const template of ['bad-two-zones-2-1', 'external-5-5-3-zones', 'lb-on-masters']) {
+      const index = indexTopology(templateById(template)!.build());
+      const { text, shapes } = drawView(index, 'cluster', { caption });
+      for (const theme of ['default', 'dark'] as const) {
+        const drawn = await measureMermaid(page, downgradeForOldMermaid(text), theme);
+        expect(drawn.crossings, text).toEqual([]);
+        expect(drawn.contrast, text).toBeGreaterThanOrEqual(4.5);
+        expect(drawn.width, text).toBeLessThanOrEqual(widest);
+        expect(drawn.height, text).toBeLessThanOrEqual(1_000);
+        let above = drawn.centres[titleShapeId]!.y;
+        expect(above).toBeLessThan(drawn.centres['clients']!.y);
+        for (const layer of [index.loadBalancers, index.controlPlanes, index.etcdMembers]) {
+          const heights = [...shapes]
+            .filter(([, { elements }]) => layer.some(({ id }) => elements.includes(id)))
+            .map(([shape]) => drawn.centres[shape]!.y);
+          expect(heights).toHaveLength(layer.length);
+          expect(Math.max(...heights) - Math.min(...heights), text).toBeLessThan(5);
+          expect(heights[0], text).toBeGreaterThan(above);
+          above = heights[0]!;
+        }
+      }
+    }
+  });
+}
 
 test('the measure finds a line through a box', async ({ page }) => {
   await becomeMermaidSite(page);

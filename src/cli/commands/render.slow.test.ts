@@ -37,6 +37,8 @@ describe('quorate render', () => {
         /^(?![^]*10\.0\.0\.)[^]*master-1/,
       );
     }
+    expect(await drawn()).toContain('quorate-title[');
+    expect(await drawn('--no-title')).not.toMatch(/quorate-title|Survives|Fails/);
     expect(await drawn('--no-colours')).not.toContain('#f96');
     expect(await drawn('--format', 'hugo')).toMatch(/^```mermaid\n[^`]*```\n$/);
   });
@@ -130,7 +132,7 @@ describe('quorate render --view canvas', () => {
     [['--format', 'svg', '--scale', '2'], 'works only with png and pdf'],
     [['--detail', 'roles'], '--detail does not work with --view canvas'],
     [['--format', 'markdown', '-o', 'x.svg'], 'Choose another name for the page'],
-    [['--view', 'etcd', '--no-title'], '--no-title works only with --view canvas'],
+    [['--view', 'etcd', '--no-legend'], '--no-legend works only with --view canvas'],
   ])('refuses %j and says what to do', async (args, expected) => {
     const { status, err } = await render(...args);
     expect(status).toBe(2);

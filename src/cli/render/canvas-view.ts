@@ -48,7 +48,6 @@ const texts = localizedTexts({
 export const canvasArguments = {
   ...scenarioOptions,
   only: { type: 'string', multiple: true },
-  'no-title': { type: 'boolean' },
   'no-legend': { type: 'boolean' },
   'no-workers': { type: 'boolean' },
   'no-notes': { type: 'boolean' },

@@ -78,13 +78,13 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
     'lb-2<br/>in Paris',
     /"lb-2<.*in Paris[^]*in zone-b/,
   ],
-  ['a renamed location', design, /zone-b/g, 'Paris', '3 workers<br/>in Paris'],
+  ['a renamed location', design, /zone-b/g, 'Paris', '<br/>3 in Paris'],
   [
     'a new master',
     design,
     /:::master\n/,
     `$&${fourth}\n`,
-    /10.0.0.44<br\/>in zone-c[^]*needs 3 of 4[^]*\|to each/,
+    /10.0.0.44<br\/>in zone-c[^]*needs 3 of 4[^]*\|all masters/,
   ],
   [
     'a new master and its member',
@@ -102,20 +102,21 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
   ],
   ['a deleted master', design, /.*\("master-3.*/, '', 'etcd: needs 2 of 2'],
   ['a deleted holder', design, /.*\["lb-1.*/, '', 'keepalived: needs 1 of 1'],
+  ['more workers', design, '("9 workers', '("12 workers', '12 workers<br/>4 in zone-a'],
   [
-    'more workers',
+    'more workers in one site',
     design,
-    '3 workers<br/>in zone-b',
-    '5 workers<br/>in zone-b',
-    '5 workers<br/>in zone-b',
+    /:::worker\n/,
+    '$&more("2 workers<br/>in zone-b")\n',
+    '5 in zone-b',
   ],
   ['other software', design, 'HAProxy', 'NGINX', 'NGINX, keepalived'],
   ['an address and a port', design, '10.0.0.100:6443', '10.0.0.99:8443', '10.0.0.99:8443'],
   [
     'fewer targets',
     design,
-    '|to each|',
-    '|"lb-1 to each<br/>lb-2 to master-2"|',
+    '|all masters|',
+    '|"lb-1 to all masters<br/>lb-2 to master-2"|',
     'lb-2 to master-2"',
   ],
   [
@@ -133,7 +134,7 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
     bank,
     /:::dbclass\n/,
     '$&kv[("kv<br/>in zone-a")]\n',
-    /needs 3 of 4[^]*external: each to all/,
+    /needs 3 of 4[^]*external: all members/,
   ],
   ['a moved appliance', bank, 'f5-2<br/>in zone-b', 'f5-2<br/>in zone-c', 'f5-2<br/>in zone-c'],
   [
@@ -152,8 +153,8 @@ it.each<[string, Topology, string | RegExp, string, string | RegExp]>([
 it.each([
   ['needs 2 of 3', 'needs 1 of 3', 'changes nothing'],
   ['on master-2<br/>in zone-b', 'on master-2<br/>in zone-c', 'changes nothing'],
-  ['stacked: each to its own', 'external: each to all', 'cannot switch'],
-  ['3 workers<br/>in zone-a', '3 workers<br/>in zone-b', 'changes nothing'],
+  ['stacked: local member', 'external: all members', 'cannot switch'],
+  ['3 in zone-a', '5 in zone-a', 'changes nothing'],
   ['lb-2<br/>in zone-b', 'lb-2<br/>zone-c', 'is unclear'],
   ['lb-2<br/>in zone-b', 'lb-2 in zone-c', 'is unclear'],
   ['10.0.0.100', '10.0.0.300', 'not an IP address'],
@@ -166,7 +167,7 @@ it.each([
 });
 
 it('names a host on an arrow that the text does not have', async () => {
-  const { notes } = await editClusterText(design, '|to each|', '|"to master-1, mastr-2"|');
+  const { notes } = await editClusterText(design, '|all masters|', '|"to master-1, mastr-2"|');
   expect(notes).toEqual([expect.stringContaining('“mastr-2”')]);
 });
 

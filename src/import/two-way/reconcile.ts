@@ -8,6 +8,7 @@ import { withoutJunctions } from '../mermaid/flowchart-junctions.ts';
 import { extractNoteShapes } from '../mermaid/flowchart-notes.ts';
 import { extractLocationLines } from '../mermaid/flowchart-places.ts';
 import { flattenLayers } from '../mermaid/layers/flatten-layers.ts';
+import { layerPatterns } from '../mermaid/layers/words.ts';
 import { oneLine } from '../mermaid/label-readings.ts';
 import { firstLine } from '../mermaid/roles.ts';
 import { indexFlowchart, compareCharts } from './comparison.ts';
@@ -128,8 +129,11 @@ export function reconcileTextEdits(
   if (isListEdited && plan.commands.length === 0)
     plan.addNote({ en: 'Comments do not change the design. Edit these workers in “Hosts”.' }, {});
   const drawnLabels = new Set(labelsIn(known.flowchart).map(String));
-  const [, typed] = labelsIn(text).find((each) => !drawnLabels.has(String(each))) ?? [];
-  const isLayered = oldPlain !== known.flowchart;
+  const [, typed] =
+    labelsIn(text).find(
+      (each) => !drawnLabels.has(String(each)) && !layerPatterns.reworded.test(each[1]),
+    ) ?? [];
+  const isLayered = oldPlain.vertices.some(({ stated }) => stated !== undefined);
   if (isLayered && typed !== undefined && plan.notes.length === 0)
     plan.noteIfUnchanged(followsDesign, { label: oneLine(typed) });
   const notes = [

@@ -118,8 +118,7 @@ function expectOneVerdict(topology: Topology, line: Assessment): void {
     );
     return;
   }
-  const signs = caption.signs ?? [];
-  expect(signs.length > 0 && signs.every(({ state }) => state === 'good')).toBe(false);
+  expect(caption.verdictColour).toBe(colour);
   expectCauseFirst(line);
   expectAnswersToLast(topology, line);
   expectRepairToBeWhole(topology, line);

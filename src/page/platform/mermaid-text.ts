@@ -1,6 +1,7 @@
 import { createStore } from 'zustand';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
 import { viewIds } from '../../design/model/schema/views.ts';
+import { captionOf } from '../../picture/files/drawn/caption.ts';
 import { mermaidBlock } from '../../picture/files/formats/markdown.ts';
 import { downgradeForOldMermaid } from '../../picture/files/page-text.ts';
 import {
@@ -57,13 +58,20 @@ export function trimmedDiagramText({ text }: Diagram): string {
 /** Returns the text of the Mermaid panel as its button “Copy” gives it, even if the panel is closed. */
 export function mermaidToCopy({ document, session, preferences }: Workspace): string {
   const { designId, topology } = document.getState();
-  const { mermaidComponents, mermaidAddresses, mermaidDirections, mermaidAsMarkdown } =
-    preferences.getState();
+  const {
+    mermaidComponents,
+    mermaidAddresses,
+    mermaidDirections,
+    mermaidTitle,
+    mermaidAsMarkdown,
+  } = preferences.getState();
   const index = topologyIndex(topology);
   const work = mermaidWork.getState()[designId];
   const view = shownMermaidView(index, work);
+  const { language } = session.getState();
   const options = {
-    language: session.getState().language,
+    language,
+    caption: mermaidTitle ? captionOf(index, { language }) : undefined,
     components: mermaidComponents,
     addresses: mermaidAddresses,
     direction: mermaidDirections[view],

@@ -56,6 +56,7 @@ const preferencesSchema = z.object({
     value === true ? 'all' : 'api',
   ),
   mermaidDirections: z.catch(z.partialRecord(z.enum(viewIds), z.enum(['LR', 'TD'])), {}),
+  mermaidTitle: z.catch(z.boolean(), true),
   mermaidAsMarkdown: z.catch(z.boolean(), false),
 });
 

@@ -40,3 +40,10 @@ it('says once what etcd needs if its members are in two rows', async () => {
   const design = await designFromPastedHosts('name,role\na,master+etcd\nb,master+etcd\nc,etcd');
   expect(textsOf(design).filter((each) => each === 'needs 2 of 3')).toHaveLength(1);
 });
+
+it('names the software of load balancers on the masters in their cards, not in the margin', () => {
+  const design = topology().stacked(3).loadBalancersOnMasters().vip('10.0.0.100').build();
+  expect(textsOf(design).filter((each) => each.includes('HAProxy'))).toEqual(
+    [1, 2, 3].map((n) => `lb-${n} · HAProxy`),
+  );
+});

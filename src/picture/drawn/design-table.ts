@@ -49,9 +49,12 @@ export function designTable(index: TopologyIndex, options: ContentOptions): Desi
   const rows = layerRows.map(({ layer: key, hosts, labels }): Row => {
     const marginTextsOf = (layer: LayerKey): LayerWords => {
       const label = labels.find((each) => each.layer === layer);
-      return small || label === undefined
-        ? noLayerWords
-        : rowLabelTexts(index, scope, label, language);
+      if (small || label === undefined) return noLayerWords;
+      const words = rowLabelTexts(index, scope, label, language);
+      // Load balancers on the masters name their software in the cards.
+      return key === 'control-plane' && layer === 'load-balancer'
+        ? { ...words, detail: '' }
+        : words;
     };
     const over = above && key === 'load-balancer';
     const inside = hosts.some((host) => scope.componentsOn(host).length > 1);

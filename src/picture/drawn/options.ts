@@ -1,7 +1,6 @@
 import type { PlayedScene } from '../../verdict/analysis/scenario/played-scene.ts';
 import type { Language } from '../../design/model/message.ts';
 import type { VerdictColour } from '../../verdict/analysis/colour.ts';
-import type { Sign } from '../../verdict/statement/statement.ts';
 
 /** What a picture shows. */
 export interface ContentOptions {
@@ -31,12 +30,6 @@ export interface Marks {
   readonly tone?: 'bad' | 'good';
 }
 
-/** A badge next to the title, such as `survives losing 2 hosts`. */
-export interface SurvivalSign {
-  readonly text: string;
-  readonly state: Sign['state'];
-}
-
 export interface PictureOptions extends Omit<ContentOptions, 'small' | 'regionFrame'> {
   /** `auto` follows the reader's setting. */
   readonly theme: 'light' | 'dark' | 'auto';
@@ -53,7 +46,7 @@ export interface PictureOptions extends Omit<ContentOptions, 'small' | 'regionFr
   readonly notes?: boolean | 'owned';
   /** The colour of the heading, if it states the result of a simulated failure. */
   readonly tone?: VerdictColour | undefined;
-  readonly signs?: readonly SurvivalSign[] | undefined;
+  readonly verdictColour?: VerdictColour | undefined;
   /** The verdict text below the title. The caller must compute it. */
   readonly verdict?: string;
   /** Whether to draw the legend. True by default. */

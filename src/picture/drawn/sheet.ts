@@ -10,7 +10,6 @@ import type { PictureBox } from './table.ts';
 /** The layers of the drawing, from bottom to top. */
 export const sheetLayers = [
   'titles',
-  'signs',
   'places',
   'links',
   'labels',
@@ -67,7 +66,6 @@ export class PictureSheet {
   readonly #marked: Marks | undefined;
   readonly layers: Readonly<Record<SheetLayer, SvgElement[]>> = {
     titles: [],
-    signs: [],
     places: [],
     links: [],
     labels: [],

@@ -58,7 +58,7 @@ describe('a plain picture', () => {
     const d = `M${points.join(' L')}`;
     const pill = `<g class="node"><g class="basic"><path d="${d}" stroke="none" fill="#eee"></path><path d="${d}" stroke="#000" fill="none"></path></g></g>`;
     expect(plainLines(pill)).toEqual([
-      '<rect x="-30" y="-10" width="60" height="20" rx="10" fill="#eef2ff" stroke="#6574c4"/>',
+      '<rect x="-30" y="-10" width="60" height="20" rx="10" fill="#fffffe" stroke="#b0b9c5"/>',
     ]);
   });
 

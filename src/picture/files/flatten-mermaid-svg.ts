@@ -1,7 +1,8 @@
 import { roundToTenth, singleLineSvgTag, type SvgAttributes } from '../../format/svg-element.ts';
 import { parseSvg, svgTextOf, type ParsedSvgElement } from '../../format/svg-tree.ts';
 import { unmaskEntityCodes } from './label-codes.ts';
-import { mermaidColours, type PaintTheme } from './mermaid-look.ts';
+import { pictureColours, type PictureColours } from '../drawn/colours.ts';
+import { grounds, type PaintTheme } from './mermaid-look.ts';
 import { arrowHeadFromMarker, boundsOfPillShape, pointsOf } from './mermaid-shapes.ts';
 
 /** The font size of Mermaid's themes, in pixels. */
@@ -43,19 +44,19 @@ export function flattenMermaidSvg(drawn: string, theme: PaintTheme, fontFamily: 
     'font-family': fontFamily.replaceAll('"', ''),
     'font-size': fontSize,
     'text-anchor': 'middle',
-    fill: mermaidColours[theme].text,
+    fill: pictureColours[theme].text,
   }).replace(/\/>$/, '>');
   return `${[head, ...lines, '</svg>'].join('\n')}\n`;
 }
 
 class PlainPicture {
   readonly #tree: ParsedSvgElement;
-  readonly #colours: (typeof mermaidColours)[PaintTheme];
+  readonly #colours: PictureColours;
   readonly #markers = new Map<string, ParsedSvgElement>();
 
   constructor(tree: ParsedSvgElement, theme: PaintTheme) {
     this.#tree = tree;
-    this.#colours = mermaidColours[theme];
+    this.#colours = { ...pictureColours[theme], ground: grounds[theme] };
     this.#collectMarkers(tree);
   }
 
@@ -138,7 +139,7 @@ class PlainPicture {
       const attributes = {
         x: x === 0 ? undefined : x,
         y: place.y + toPixels(y) + toPixels(dy),
-        fill: fill === this.#colours.text ? undefined : fill,
+        fill: fill === pictureColours.light.text ? undefined : fill,
         ...style,
         ...fontAttributes(row),
       };
@@ -246,9 +247,11 @@ class PlainPicture {
 
   #paintOf(element: ParsedSvgElement, part: Part): SvgAttributes {
     const own = styleOf(element, ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'opacity']);
-    if (part === 'words') return { fill: this.#colours.labelGround };
-    const { fill, stroke } = part === 'box' ? this.#colours.box : this.#colours.node;
-    return { fill, stroke, ...own };
+    if (part === 'words') return { fill: this.#colours.ground };
+    const { zone, frame, cards } = this.#colours;
+    if (part !== 'box') return { fill: cards.host.fill, stroke: cards.host.edge, ...own };
+    // The text gives frames light colours, because it does not know the site. Here the theme is known.
+    return { fill: zone, stroke: frame, ...(own['fill'] !== pictureColours.light.zone && own) };
   }
 }
 

@@ -1,5 +1,6 @@
 import { drawView, viewOf } from '../mermaid/registry.ts';
-import { describeCounts } from '../mermaid/words.ts';
+import { describeDiagram } from '../mermaid/drawing.ts';
+import { captionOf } from './drawn/caption.ts';
 import { viewOptions, type AskedOptions } from '../mermaid/view-options.ts';
 import type { ViewId } from '../mermaid/view.ts';
 import type { TopologyIndex } from '../../design/graph/topology-index.ts';
@@ -12,6 +13,8 @@ import type { CarriedDesign, DocJob, PictureTheme } from './doc-format.ts';
 import type { Painter } from './painter.ts';
 
 export interface JobOptions extends AskedOptions {
+  /** Leaves out the shape with the heading and the verdict. */
+  readonly noTitle?: boolean;
   readonly theme?: PictureTheme;
   readonly scale?: number | undefined;
   /** Whether the file can be opened as a design again. */
@@ -31,20 +34,18 @@ const texts = localizedTexts({
 export function prepareMermaidExport(
   index: TopologyIndex,
   view: ViewId,
-  { theme, scale, carry, noComment, readerTheme = 'light', ...asked }: JobOptions,
+  { theme, scale, carry, noComment, noTitle, readerTheme = 'light', ...asked }: JobOptions,
   painter: Painter,
 ): DocJob {
   const { topology } = index;
   const options = viewOptions(index, viewOf(view), asked);
   const { language } = options;
+  const titled = { ...options, caption: noTitle ? undefined : captionOf(index, { language }) };
   const { carried, notes } = designToEmbed(topology, carry);
   return {
     title: `${topology.metadata.name} · ${inLanguage(viewOf(view).title, language)}`,
-    summary: {
-      title: inLanguage(viewOf(view).title, language),
-      text: describeCounts(index, language),
-    },
-    diagram: drawView(index, view, asked),
+    summary: describeDiagram(index, viewOf(view).title, titled),
+    diagram: drawView(index, view, titled),
     language,
     theme: theme ?? topology.views[view]?.theme ?? readerTheme,
     scale,

@@ -7,33 +7,6 @@ export const grounds: Readonly<Record<PaintTheme, string>> = {
   dark: '#14171f',
 };
 
-/** Colours of one theme. The diagram itself sets the colours of classes (`dbclass`). */
-interface PictureColours {
-  readonly text: string;
-  readonly line: string;
-  readonly node: { readonly fill: string; readonly stroke: string };
-  readonly box: { readonly fill: string; readonly stroke: string };
-  /** The background of an edge label. */
-  readonly labelGround: string;
-}
-
-export const mermaidColours: Readonly<Record<PaintTheme, PictureColours>> = {
-  light: {
-    text: '#1b2140',
-    line: '#4d5670',
-    node: { fill: '#eef2ff', stroke: '#6574c4' },
-    box: { fill: '#f7f8fb', stroke: '#b9c0d4' },
-    labelGround: '#ffffff',
-  },
-  dark: {
-    text: '#e8ebf7',
-    line: '#a4adc6',
-    node: { fill: '#2a3354', stroke: '#8495e6' },
-    box: { fill: '#1c2130', stroke: '#4b5674' },
-    labelGround: '#14171f',
-  },
-};
-
 /**
  * Mermaid's settings for a picture: labels as `<text>`, which every viewer shows. The colours come
  * from `flattenMermaidSvg`.

@@ -11,15 +11,17 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { downgradeForOldMermaid } from './page-text.ts';
 
 it('tells screen readers what the diagram shows', () => {
-  const design = topology().loadBalancers(2).stacked(1).build();
+  const design = topology('Shop').loadBalancers(2).stacked(1).build();
   const text = stubRenderJob(design).diagram.text;
   expect(text).toMatch(
-    /^flowchart TD\n {4}accTitle: Cluster\n {4}accDescr: 2 load balancers, 1 master, 1 etcd member\n/,
+    /^flowchart TD\n {4}accTitle: Shop · Cluster\n {4}accDescr: Shop: Fails if .*\. 2 load balancers, 1 master, 1 etcd member\n/,
   );
-  expect(stubRenderJob(design, { language: 'zh' }).diagram.text).toContain(
+  expect(stubRenderJob(design, { language: 'zh', noTitle: true }).diagram.text).toContain(
     'accDescr: 2 台负载均衡器、1 个 master、1 个 etcd 成员\n',
   );
-  expect(stubRenderJob(topology().build()).diagram.text).not.toContain('accDescr');
+  expect(stubRenderJob(topology().build(), { noTitle: true }).diagram.text).not.toContain(
+    'accDescr',
+  );
 });
 
 it('keeps shapes in order with links that every Mermaid knows and does not draw', async () => {

@@ -153,7 +153,8 @@ it('Mermaid reads the diagram of any design correctly', async () => {
           vertices: [...db.getVertices().keys()].filter((id) => !boxes.has(id)).length,
           edges: db.getEdges().length,
         }).toEqual(countDeclared(text));
-        const spacing = /^ {4}%%\{init: \{"flowchart": \{(?:"\w+":\d+,?){4}\} \} \}%%$/m;
+        const spacing =
+          /^ {4}%%\{init: \{"layout":"dagre",\S+,"flowchart":\{(?:"\w+":\d+,?){1,4}\} \} \}%%$/m;
         expect(text.replace(spacing, '')).not.toMatch(/^\s*(?:click|linkStyle|style|%%\{)/m);
         expect(text).not.toMatch(/<(?!br\/>|-)/);
       },

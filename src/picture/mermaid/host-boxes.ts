@@ -122,7 +122,7 @@ export class HostBoxes {
     const components = this.#componentsDrawnOn(host);
     const only = components.length === 1 ? components[0] : undefined;
     const id = drawing.hostId(host, meaningOfHostBox(host, components, only));
-    const title = drawing.titleWithAddress(drawing.nameOf(host), host);
+    const title = drawing.titleWithAddress(drawing.hostNameOf(host), host);
     if (only === undefined) {
       return mermaidBox(
         id,

@@ -37,7 +37,7 @@ it('gives a host one id, and its name as label, in all views', () => {
             if (host === undefined) continue;
             expect(id).toBe(ids.get(host.id) ?? id);
             ids.set(host.id, id);
-            const label = new RegExp(`^ *(?:subgraph )?${id}(?:[[("]+([\\w.-]+)|$)`, 'm').exec(
+            const label = new RegExp(`^ *(?:subgraph )?${id}(?:[[("]+([\\w.-]+)|:::|$)`, 'm').exec(
               text,
             );
             expect([host.name, shortHostName(index, host.name)]).toContain(label?.[1] ?? id);

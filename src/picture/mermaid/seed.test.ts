@@ -26,13 +26,14 @@ function normaliseLabel(label: string): string {
 }
 
 /**
- * Parses our Mermaid text without the parts that the seed document lacks: stroke and text colours,
- * and the VIP's shape.
+ * Parses our Mermaid text without the parts that the seed document lacks: all colours but the fill
+ * of etcd, and the VIP's shape.
  */
 function parseComparableGraph(text: string): ReturnType<typeof mermaidGraph> {
   return mermaidGraph(
     text
       .replace(',stroke:#d9692e,color:#333,-webkit-text-fill-color:#333;', ';')
+      .replaceAll(/:::(?!dbclass)\w+|^ {4}class(?!Def dbclass).*/gm, '')
       .replaceAll(/^ {4}(?:api-vip|vip-1)\b.*\n/gm, ''),
     normaliseLabel,
   );
@@ -90,19 +91,19 @@ describe('reference diagrams', () => {
       detail: 'components',
     });
     expect(notes).toEqual([]);
-    expect(text).toBe(
+    expect(text.split('    classDef')[0]).toBe(
       [
         'flowchart LR',
         '    accTitle: Cluster',
         '    accDescr: 1 load balancer, 3 masters, 3 etcd members',
-        '    lb',
+        '    lb:::balancer',
         ...[3, 2, 1].flatMap((n) => [
           `    subgraph node${n}`,
           `        subgraph master${n}`,
           '            direction LR',
-          `            a${n}([api server])`,
-          `            c${n}(controller-manager)`,
-          `            s${n}(scheduler)`,
+          `            a${n}([api server]):::master`,
+          `            c${n}(controller-manager):::master`,
+          `            s${n}(scheduler):::master`,
           '        end',
           `        subgraph etcd-node${n}`,
           `            d${n}[(etcd)]:::dbclass`,
@@ -113,7 +114,6 @@ describe('reference diagrams', () => {
         '    master1 --- etcd-node1',
         '    master2 --- etcd-node2',
         '    master3 --- etcd-node3',
-        '    classDef dbclass fill:#f96,stroke:#d9692e,color:#333,-webkit-text-fill-color:#333;',
         '',
       ].join('\n'),
     );

@@ -79,8 +79,8 @@ it('offers only the views that have something to show', () => {
   expect(designs.map((design) => offeredViews(indexTopology(design)))).toEqual([
     ['cluster'],
     ['cluster', 'load-balancing'],
-    ['cluster', 'load-balancing', 'traffic', 'etcd'],
-    viewIds,
+    ['cluster', 'load-balancing', 'etcd'],
+    ['cluster', 'load-balancing', 'failure-domains', 'etcd'],
   ]);
 });
 
@@ -97,6 +97,7 @@ it.each(viewIds)('shows no address and no DNS name in the view %s if they are of
       language: 'en',
       components,
       addresses: 'none',
+      caption: { heading: 'Shop', verdict: '“10.0.0.300” is not the address of k8s.shop.de.' },
     });
     expect(text).not.toMatch(/10\.0\.|shop\.de/);
   }
@@ -132,6 +133,37 @@ it('draws devices between their address and the masters, without programs', () =
   const text = textOf(bank, 'load-balancing');
   expect(text).toContain('f5-2["f5-2<br/>appliance"]');
   expect(text).not.toMatch(/haproxy|keepalived/);
+});
+
+it('gives a title that an import does not see, whatever it says', async () => {
+  const words = fc.oneof(
+    awkwardText(),
+    fc.constantFrom('etcd on master-1', 'a direction LR', '%%{init: {}}%%'),
+  );
+  await fc.assert(
+    fc.asyncProperty(
+      fc.record({ heading: words, verdict: words }),
+      fc.constantFrom(...viewIds),
+      async (caption, view) => {
+        const { text } = drawViewWithPanelOptions(indexTopology(stacked), view, {
+          language: 'en',
+          components: false,
+          caption,
+        });
+        expect(text).toContain('quorate-title[');
+        expect(text.match(/%%\{|<(?!br\/>|-)/g)).toEqual(['%%{']);
+        const [titled, plain] = [
+          await flowchartOf(downgradeForOldMermaid(text)),
+          await flowchartOf(textOf(stacked, view)),
+        ];
+        expect({ ...titled, vertices: new Set(titled.vertices) }).toEqual({
+          ...plain,
+          vertices: new Set(plain.vertices),
+        });
+      },
+    ),
+    { numRuns: 20 },
+  );
 });
 
 describe('notes', () => {

@@ -1,4 +1,21 @@
 import type { MermaidStatement } from '../../format/mermaid-text.ts';
+import { diagramClasses } from './classes.ts';
+
+/** Gives each frame the class of frames, and each shape without a class that of its kind. */
+export function withClasses(
+  statements: readonly MermaidStatement[],
+  kindOf: (shape: string) => keyof typeof diagramClasses,
+): MermaidStatement[] {
+  return statements.map((each) => {
+    if (each.kind === 'vertex') return { className: diagramClasses[kindOf(each.id)].name, ...each };
+    if (each.kind !== 'subgraph') return each;
+    return {
+      ...each,
+      className: diagramClasses.layer.name,
+      children: withClasses(each.children, kindOf),
+    };
+  });
+}
 
 export function withoutClasses(statements: readonly MermaidStatement[]): MermaidStatement[] {
   return statements.map((statement) => {

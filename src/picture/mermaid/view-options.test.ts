@@ -68,7 +68,7 @@ describe('view options', () => {
       `master-1("master-1<br/>api server<br/>controller-manager<br/>scheduler<br/>${address}<br/>in zone-a"):::master`,
     );
     expect(mermaidLinesOf(external, 'traffic', { detail: 'addresses' })).toContain(
-      `master-1("master-1<br/>${address}")`,
+      `master-1("master-1<br/>${address}"):::master`,
     );
     for (const view of ['load-balancing', 'failure-domains', 'etcd'] as const) {
       const text = mermaidLinesOf(external, view, { detail: 'addresses' }).join('\n');

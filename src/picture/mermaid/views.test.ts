@@ -10,8 +10,8 @@ function mermaidLinesOf(design: Topology, view: ViewId, language: 'en' | 'zh' = 
   const { text } = drawView(indexTopology(design), view, { language, detail: 'components' });
   return text
     .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => !line.startsWith('acc'));
+    .map((line) => line.trim().replace(/:::(?!dbclass)\w+$/, ''))
+    .filter((line) => !/^(?:acc|%%\{|class(?!Def dbclass))/.test(line));
 }
 
 function diagramNotesOf(design: Topology, view: ViewId): string[] {
@@ -35,8 +35,23 @@ it('uses the requested direction, or its own', () => {
 
 it('draws a design without etcd as an empty diagram with a note', () => {
   const diagram = drawView(indexTopology(topology().build()), 'etcd', { language: 'en' });
-  expect(diagram.text).toBe('flowchart LR\n    accTitle: etcd\n');
+  expect(diagram.text).toMatch(/^flowchart LR\n {4}accTitle: etcd\n {4}%%.*\n$/);
   expect(diagram.notes).toHaveLength(1);
+});
+
+it.each(viewIds)('gives the shapes and frames of %s the colours of the canvas', (view) => {
+  const design = topology()
+    .zones(3)
+    .loadBalancers(2)
+    .controlPlanes(5)
+    .externalEtcd(3)
+    .vip('10.0.0.100');
+  const { text } = drawView(indexTopology(design.build()), view, {});
+  expect(text).toMatch(/^ +master-1\(.*:::master$/m);
+  expect(text).not.toMatch(/^ +[\w-]+[[(].*[\])]$/m);
+  expect(/class (\S+) layer/.exec(text)?.[1]?.split(',')).toEqual(
+    text.match(/(?<=subgraph )[\w-]+/g),
+  );
 });
 
 describe('cluster with the boxes of hosts', () => {
@@ -145,7 +160,11 @@ describe('load-balancing', () => {
     ]);
     const served = topology().loadBalancers(2).stacked(1).vip('10.0.0.100').build();
     expect(mermaidLinesOf(served, 'load-balancing')).toEqual(
-      expect.arrayContaining(['vip --> lb-1', 'vip -.-> lb-2', 'lb-1 & lb-2 --> master-1']),
+      expect.arrayContaining([
+        'vip -->|"VRRP: active"| lb-1',
+        'vip -.->|"VRRP: standby"| lb-2',
+        'lb-1 & lb-2 --> master-1',
+      ]),
     );
   });
 
@@ -254,6 +273,12 @@ describe('failure-domains', () => {
 });
 
 describe('etcd', () => {
+  it('names the site of each member', () => {
+    expect(mermaidLinesOf(topology().zones(2).externalEtcd(3).build(), 'etcd')).toContain(
+      'etcd-2[("etcd-2<br/>in zone-b")]:::dbclass',
+    );
+  });
+
   it('shows members, peers, quorum, learners and the masters that use them', () => {
     const design = topology()
       .stacked(3)

@@ -12,7 +12,7 @@ function hostNameOf({ label, stated }: FlowchartVertex): string {
 }
 
 /**
- * Expands an arrow from or to a subgraph into the edges that its label describes, such as `to each`
+ * Expands an arrow from or to a subgraph into the edges that its label describes, such as `all masters`
  * or `lb-2 to cp-2, cp-3 (standby)`. Without such words, each source reaches each target.
  * @param isToCluster whether the arrow ends at the etcd subgraph, which is kept and represents all
  * members
@@ -49,7 +49,8 @@ export function expandLayerArrow(
       .replace(standby, '')
       .split(to)
       .map((part) => part.trim());
-    const [from = '', reached = ''] = parts.length === 2 ? parts : [];
+    const [from = '', reached = ''] =
+      parts.length === 2 ? parts : ['', parts.find((part) => own.test(part))];
     // A master needs no link to the stacked member on its host.
     if (isToCluster && own.test(reached)) continue;
     const all = own.test(reached) ? targets : shapesNamedIn(targets, reached);

@@ -18,6 +18,7 @@ import {
   parseLocationOrZone,
   readLayerEndpoint,
   readLayerShape,
+  withFullHostNames,
 } from './shapes.ts';
 import { installerInTitle, layerPatterns } from './words.ts';
 
@@ -29,8 +30,8 @@ const texts = localizedTexts({
 
 /**
  * Converts Quorate's layered diagram to a plain flowchart: labels become `stated` facts, each
- * connection gets its own edge, and only etcd keeps its subgraph. Any other flowchart is returned
- * unchanged.
+ * connection gets its own edge, and only etcd keeps its subgraph. Any other flowchart only gets
+ * its full host names.
  * @param earlier the same diagram before an edit
  */
 export function flattenLayers(
@@ -42,10 +43,11 @@ export function flattenLayers(
 } {
   const before = layersIn(earlier);
   const layers = withRestoredLabels(layersIn(flowchart), before);
-  if (layers.length === 0) return { rest: flowchart, remarks: [] };
   // Uses the DNS suffixes from before the edit, so that deleting their Mermaid comment renames no
   // host.
-  const hosts = new LayerHosts(layers, earlier.nameEndings ?? [], before);
+  const endings = earlier.nameEndings ?? [];
+  if (layers.length === 0) return { rest: withFullHostNames(flowchart, endings), remarks: [] };
+  const hosts = new LayerHosts(layers, endings, before);
   const shapes = readLayeredShapes(flowchart, layers, hosts);
   const byId = new Map(layers.map((layer) => [layer.frame.id, layer]));
   const shapesOfEdgeEnd = (id: string): FlowchartVertex[] =>
@@ -95,7 +97,7 @@ export function flattenLayers(
   const vertices = [...shapes.values()].toSorted((a, b) => isWorker(a) - isWorker(b));
   return {
     rest: withoutVertices(
-      { ...flowchart, vertices, edges, subgraphs, installer },
+      withFullHostNames({ ...flowchart, vertices, edges, subgraphs, installer }, endings),
       new Set([...clients, ...leftOver]),
     ),
     remarks: remarks.slice(0, 10),

@@ -5,6 +5,7 @@ import type { ComponentKind } from '../../../design/model/topology.ts';
 import { mermaidId } from '../../../format/mermaid-id.ts';
 import { processNames } from '../../../picture/mermaid/words.ts';
 import type {
+  Flowchart,
   FlowchartSubgraph,
   FlowchartVertex,
   NamedPlace,
@@ -72,21 +73,35 @@ export class LayerHosts {
     return shape && this.nameOf(shape);
   }
 
-  /**
-   * Returns the label's name with the DNS suffix found in the shape's ID: `cp-1.corp` for
-   * `cp-1-corp[cp-1]`.
-   */
   nameOf({ id, label }: FlowchartVertex): string {
-    const name = firstLine(label);
-    if (name.includes('.')) return name;
-    const matchesId = (ending: string): boolean =>
-      id.endsWith(mermaidId(`a${ending}`).slice(1)) ||
-      // A long ID is truncated, so a prefix also matches.
-      (id.length > mermaidId(name).length && mermaidId(name + ending).startsWith(id));
-    return (
-      name + (this.#endings.filter(matchesId).toSorted((a, b) => b.length - a.length)[0] ?? '')
-    );
+    return withSuffixOfId(firstLine(label), id, this.#endings);
   }
+}
+
+/** Returns `name` with the DNS suffix found in its shape's ID: `cp-1.corp` for `cp-1-corp[cp-1]`. */
+function withSuffixOfId(name: string, id: string, endings: readonly string[]): string {
+  if (name.includes('.')) return name;
+  const matchesId = (ending: string): boolean =>
+    id.endsWith(mermaidId(`a${ending}`).slice(1)) ||
+    // A long ID is truncated, so a prefix also matches.
+    (id.length > mermaidId(name).length && mermaidId(name + ending).startsWith(id));
+  return name + (endings.filter(matchesId).toSorted((a, b) => b.length - a.length)[0] ?? '');
+}
+
+/** Restores the DNS suffixes of hosts that are in no layer, as in the views other than `cluster`. */
+export function withFullHostNames(flowchart: Flowchart, endings: readonly string[]): Flowchart {
+  const restore = (id: string, label: string): string =>
+    label === id
+      ? label
+      : label.replace(/^[\w-]+(?=$|\n| \()/, (name) => withSuffixOfId(name, id, endings));
+  return {
+    ...flowchart,
+    vertices: flowchart.vertices.map((each) => ({ ...each, label: restore(each.id, each.label) })),
+    subgraphs: flowchart.subgraphs.map((each) => ({
+      ...each,
+      title: restore(each.id, each.title),
+    })),
+  };
 }
 
 const layerPriorityOf = ({ kind }: TextLayer): number =>

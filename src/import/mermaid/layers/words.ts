@@ -20,8 +20,10 @@ export const layerPatterns = {
   standby: / \(standby\)$|（备用）$/,
   oneActive: /^(?:one is active|同一时间仅一个生效)$/,
   to: /(?:^| )to |连接/,
-  each: /^(?:each|all|各自|全部)?$/,
-  own: /^(?:its own|本机)$/,
+  each: /^(?:each|all(?: masters| members| load balancers)?|各自|全部(?: master|成员|负载均衡器)?)?$/,
+  own: /^(?:its own|local member|local master|本机(?:成员| master)?)$/,
+  /** The labels of version 0.5 that have other words today. They are no edits. */
+  reworded: /to (?:each|its own)|each to all|连接(?:全部|本机)|\d API servers$|：kube-apiserver /,
 };
 
 type StatedEndpoint = readonly [

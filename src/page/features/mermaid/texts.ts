@@ -4,6 +4,7 @@ export const texts = {
   title: 'Mermaid',
   views: 'Views',
   zones: 'Zones',
+  titleShape: 'Title and verdict',
   components: 'Components',
   addresses: 'Addresses',
   noneShown: 'No addresses',

@@ -7,8 +7,6 @@ import { captionOf } from './caption.ts';
 
 const template = (id: string): Topology => templateById(id)!.build();
 const caption = (design: Topology) => captionOf(indexTopology(design), { language: 'en' });
-const badgeTextsOf = (design: Topology) =>
-  caption(design).signs?.map(({ text, state }) => `${text} (${state})`);
 
 it.each([
   ['stacked-3-zones', 'Three masters in three zones'],
@@ -33,21 +31,15 @@ it.each([
   expect(caption({ ...design, failureDomains }).heading).toBe(heading);
 });
 
-it('has a sign for hosts and for each kind of location', () => {
-  expect(badgeTextsOf(template('stacked-5-2-2-1'))).toEqual([
-    'survives losing 2 hosts (good)',
-    'survives losing 1 zone (good)',
-  ]);
-  expect(badgeTextsOf(template('bad-two-zones-2-1'))).toEqual([
-    'survives losing 1 host (good)',
-    'can fail if 1 zone is lost (bad)',
-  ]);
+it('gives the verdict the colour of the judge', () => {
+  expect(caption(template('stacked-5-2-2-1')).verdictColour).toBe('green');
+  expect(caption(template('bad-two-zones-2-1')).verdictColour).toBe('red');
 });
 
-it('names the one master that outside clients know, and has no green sign then', () => {
+it('names the one master that outside clients know', () => {
   const design = topology().stacked(3).workers(1).nodeProxy().build();
   expect(caption(design).subtitle).toContain('outside clients use master-1');
-  expect(badgeTextsOf(design)).toEqual([]);
+  expect(caption(design).verdict).toContain('for the nodes');
 });
 
 it('promises nothing that depends on an open question', () => {
@@ -58,10 +50,7 @@ it('promises nothing that depends on an open question', () => {
   expect(caption(design).verdict).toMatch(
     /, if an address can move between zone-a and zone-b by ARP\. Otherwise: Fails/,
   );
-  expect(badgeTextsOf(design)).toEqual([
-    'may survive losing 1 host (open)',
-    'may survive losing 1 zone (open)',
-  ]);
+  expect(caption(design).verdictColour).toBe('amber');
 });
 
 it('draws a part of a cluster without a verdict', () => {
@@ -74,7 +63,6 @@ it('says why no request works, and marks what is unusable', () => {
   const design = { ...template('external-5-5-3-zones'), links: [] };
   const { verdict, scene } = caption(design);
   expect(verdict).toContain('No request reaches');
-  expect(badgeTextsOf(design)).toEqual([]);
   const master = design.components.find(({ kind }) => kind === 'control-plane');
   expect(scene?.shapes.get(master?.id ?? '')?.fate).toBe('unusable');
 });

@@ -23,7 +23,6 @@ import {
 } from '../../drawn/table.ts';
 import { lightOrDark } from '../draw-svg.ts';
 import type { DrawnJob } from './prepare-picture-export.ts';
-import { characterOfBadgePath } from '../../drawn/draw-head.ts';
 
 const notesLayer: Localized = { en: 'Title and legend' };
 
@@ -296,7 +295,7 @@ class Converter {
     }
   }
 
-  /** Copies the title, badges, margin labels and legend from the SVG picture. */
+  /** Copies the title, margin labels and legend from the SVG picture. */
   #addTitleAndLegend(): void {
     const { picture, table } = this.#drawn;
     const margin = elementsInSvgLayer(picture, 'labels').filter(
@@ -306,22 +305,6 @@ class Converter {
     for (const each of [...elementsInSvgLayer(picture, 'titles'), ...margin, ...legend]) {
       if (each.name === 'text') this.#addText(each);
     }
-    const signs = elementsInSvgLayer(picture, 'signs');
-    signs.forEach((each, at) => {
-      if (each.name !== 'rect') return;
-      const colour = each.attributes['stroke'];
-      const mark = characterOfBadgePath(String(signs[at + 1]?.attributes['d']));
-      const text = `${mark} ${signs[at + 2]?.children.join('') ?? ''}`;
-      const style = {
-        ...roundedStyle(12),
-        whiteSpace: undefined,
-        fillColor: 'none',
-        strokeColor: colour,
-        fontColor: colour,
-        fontSize: 12,
-      };
-      this.#page.addShape(boxOf(each), [{ text, bold: true }], style);
-    });
     for (const { attributes } of legend) {
       const [, x, y, length] =
         /^M([\d.]+) ([\d.]+)h(\d+)/.exec(String(attributes['d']))?.map(Number) ?? [];

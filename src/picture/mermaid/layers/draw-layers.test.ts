@@ -29,7 +29,7 @@ it('draws one frame for each layer, and one arrow between neighbours', () => {
     'subgraph layer-balancers["HAProxy, keepalived: needs 1 of 2"]',
     'lb-1["lb-1<br/>in zone-a"]:::balancer',
     'lb-2["lb-2<br/>in zone-b"]:::balancer',
-    'subgraph layer-masters["Masters (kubeadm): needs 1 of 3 API servers"]',
+    'subgraph layer-masters["Masters (kubeadm)"]',
     ...[1, 2, 3].map((n) => `master-${n}("master-${n}<br/>in zone-${'abc'[n - 1]}"):::master`),
     'subgraph etcd["etcd: needs 2 of 3"]',
     ...[1, 2, 3].map(
@@ -37,8 +37,8 @@ it('draws one frame for each layer, and one arrow between neighbours', () => {
     ),
     'layer-workers --> api',
     'api -->|one is active| layer-balancers',
-    'layer-balancers -->|to each| layer-masters',
-    'layer-masters -->|"stacked: each to its own"| etcd',
+    'layer-balancers -->|all masters| layer-masters',
+    'layer-masters -->|"stacked: local member"| etcd',
   ]);
 });
 
@@ -71,7 +71,7 @@ it('names the masters of a load balancer that reaches only some', () => {
   const design = withBalancerPair().build();
   design.links = design.links.filter(({ from, to }) => from !== 'lb2' || to === 'm2');
   expect(linesOf(design)).toContain(
-    'layer-balancers -->|"• lb-1 to each<br/>• lb-2 to master-2"| layer-masters',
+    'layer-balancers -->|"• lb-1 to all masters<br/>• lb-2 to master-2"| layer-masters',
   );
 });
 
@@ -79,6 +79,19 @@ it('neither counts nor reaches an appliance that cannot take over', () => {
   const design = topology().zones(2).stacked(3).externalLoadBalancer(['zone-a', 'zone-b']).build();
   Object.assign(design.endpoints[0]!, { siteFailover: 'none' });
   expect(textOf(design)).toMatch(/Appliances: needs 1 of 1[^]*\|to f5-1\|/);
+});
+
+it('draws more than three workers as one shape, with a line for each site', () => {
+  expect(textOf(withBalancerPair().workers(3).build())).toContain('worker-3("worker-3');
+  expect(linesOf(withBalancerPair().workers(4).build())).toContain(
+    'workers("4 workers<br/>2 in zone-a<br/>1 in zone-b<br/>1 in zone-c"):::worker',
+  );
+});
+
+it('lists 200 workers with long names in few comments', () => {
+  const design = withBalancerPair().workers(200).build();
+  for (const host of design.hosts) host.name += '.infra.corp.example';
+  expect(textOf(design).match(/%% hosts of/g)).toHaveLength(9);
 });
 
 it('counts the workers of many racks in one shape', async () => {

@@ -1,0 +1,50 @@
+import type { MermaidStatement } from '../../format/mermaid-text.ts';
+import { wrapBalanced } from '../drawn/wrap-balanced.ts';
+import { diagramClasses } from './classes.ts';
+import { truncateLabel } from './notes.ts';
+import type { ViewOptions } from './view.ts';
+import { titleShapeId } from './words.ts';
+
+/** The width in pixels at which Mermaid wraps a label. Its default would break host names. */
+export const wrappingWidth = 400;
+/** In an `LR` diagram, the title adds to the width, so it is narrower. */
+const titleWidths = { TD: wrappingWidth, LR: 200 };
+
+/**
+ * Puts a shape with the heading and the verdict before `statements`. Invisible links give it its own
+ * row or column, where no line crosses it. They are the first links, so that their numbers in
+ * `linkStyle` stay right when a user adds or deletes other lines.
+ */
+export function withTitleShape(
+  statements: readonly MermaidStatement[],
+  { caption, direction }: ViewOptions,
+): readonly MermaidStatement[] {
+  if (caption === undefined || statements.length === 0) return statements;
+  const { heading, verdict } = caption;
+  // Mermaid before 11 does not wrap labels. The size is above its 16 px, because sites have wider fonts.
+  const lines = (verdict === '' ? [heading] : [`${heading}:`, verdict]).flatMap((text) =>
+    wrapBalanced(text, titleWidths[direction], { size: 18 }),
+  );
+  const label = truncateLabel(lines.join('\n'));
+  return [
+    { kind: 'vertex', id: titleShapeId, label, className: diagramClasses.host.name },
+    ...topShapesOf(statements).map(
+      (id) => ({ kind: 'sequence', ids: [titleShapeId, id] }) as const,
+    ),
+    ...statements,
+  ];
+}
+
+/** The shape at which the arrows begin or, in a diagram without arrows, the shapes of the first row. */
+function topShapesOf(statements: readonly MermaidStatement[]): string[] {
+  const lower = new Set(
+    statements.flatMap((each) =>
+      each.kind === 'edge' ? each.to : each.kind === 'sequence' ? each.ids.slice(1) : [],
+    ),
+  );
+  const start = statements
+    .flatMap((each) => (each.kind === 'edge' ? each.from : []))
+    .find((id) => !lower.has(id));
+  if (start !== undefined) return [start];
+  return statements.flatMap((each) => ('id' in each && !lower.has(each.id) ? each.id : []));
+}
