@@ -174,7 +174,8 @@ function settingsDirective({ spacing, lineColour }: MermaidSettings): string {
     // A site's own line height for paragraphs would cut off the last line of a label.
     themeCSS: 'p{line-height:1.5}',
     themeVariables: { lineColor: lineColour },
-    flowchart: spacing,
+    // Mermaid 12 and 13 would widen each shape to 120 px, and so shrink a long row.
+    flowchart: { ...spacing, minNodeWidth: 0 },
   };
   // The spaces avoid `}}`, which site generators read as template syntax.
   return `%%{init: ${JSON.stringify(settings).slice(0, -1)} } }%%`;

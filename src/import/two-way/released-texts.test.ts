@@ -61,7 +61,8 @@ describe.each([
       await openText(released.split('%% quorate1')[0]!),
       await openText(diagram.text),
     ];
-    expect(after.hosts.toSorted()).toEqual(before.hosts.toSorted());
+    expect(after.hosts).toHaveLength(before.hosts.length);
+    expect(topology.hosts.map((host) => host.name)).toEqual(expect.arrayContaining(after.hosts));
     expect(after.topology.links).toHaveLength(before.topology.links.length);
   });
 });

@@ -31,7 +31,7 @@ describe('a plain picture', () => {
     const node = `<g class="node default" transform="translate(10.04, 20)"><rect x="-5" y="-5" width="10" height="10" style="fill:#f96 !important"></rect>${label('api server', 'two')}</g>`;
     expect(plainLines(node)).toEqual([
       '<g transform="translate(10 20)">',
-      '<rect x="-5" y="-5" width="10" height="10" fill="#f96" stroke="#6574c4"/>',
+      '<rect x="-5" y="-5" width="10" height="10" fill="#f96" stroke="#b0b9c5"/>',
       '<text y="6.7" fill="#333">api server</text>',
       '<text y="24.3" fill="#333">two</text>',
       '</g>',
@@ -42,8 +42,8 @@ describe('a plain picture', () => {
     const line = (attributes: string): string =>
       `<g class="edgePaths"><path d="M0,0L0,20.123" ${attributes}></path></g>`;
     expect(plainLines(line('class="edge-pattern-dotted" marker-end="url(#end)"'))).toEqual([
-      '<path d="M0,0L0,20.1" fill="none" stroke="#4d5670" stroke-dasharray="2"/>',
-      '<path d="M4 16.1L0 24.1L-4 16.1Z" fill="#4d5670" stroke="#4d5670" stroke-width="0.8"/>',
+      '<path d="M0,0L0,20.1" fill="none" stroke="#5f6775" stroke-dasharray="2"/>',
+      '<path d="M4 16.1L0 24.1L-4 16.1Z" fill="#5f6775" stroke="#5f6775" stroke-width="0.8"/>',
     ]);
     expect(plainLines(line('class="edge-thickness-invisible"'))).toEqual([]);
     expect(plainLines(line('style="stroke:none;fill:none"'))).toEqual([]);

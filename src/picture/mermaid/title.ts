@@ -5,10 +5,8 @@ import { truncateLabel } from './notes.ts';
 import type { ViewOptions } from './view.ts';
 import { titleShapeId } from './words.ts';
 
-/** The width in pixels at which Mermaid wraps a label. Its default would break host names. */
-export const wrappingWidth = 400;
-/** In an `LR` diagram, the title adds to the width, so it is narrower. */
-const titleWidths = { TD: wrappingWidth, LR: 200 };
+/** The title's width in pixels. In an `LR` diagram, it adds to the width, so it is narrower. */
+const titleWidths = { TD: 400, LR: 200 };
 
 /**
  * Puts a shape with the heading and the verdict before `statements`. Invisible links give it its own

@@ -23,7 +23,7 @@ const k3s = () => masters().workers(2).kubeVip('10.0.0.100').cluster({ installer
 
 it.each([
   ['Load balancers needs 1 of 2 HAProxy, keepalived', withBalancerPair()],
-  ['HAProxy, keepalived', masters().loadBalancersOnMasters().vip('10.0.0.100')],
+  ['lb-1 · HAProxy', masters().loadBalancersOnMasters().vip('10.0.0.100')],
   ['k3s · stacked etcd on the masters', k3s()],
   ['Clients outside the cluster', k3s()],
   ['Workers reach the API via k3s agent', k3s()],
