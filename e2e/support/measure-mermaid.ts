@@ -62,8 +62,8 @@ export function measureMermaid(
       const drawn: string | { svg: string } = await library.render('drawn', source);
       main.innerHTML = typeof drawn === 'string' ? drawn : drawn.svg;
       const all = (selector: string) => [...main.querySelectorAll<SVGGeometryElement>(selector)];
-      const idOf = ({ id }: Element) =>
-        id.replace(/^drawn-/, '').replace(/^flowchart-(.*)-\d+$/, '$1');
+      const idOf = ({ id, dataset }: SVGElement) =>
+        id.replace(/^drawn-/, '').replace(/^flowchart-(.*)-\d+$/, '$1') || (dataset['id'] ?? '');
       const outlineOf = (shape: Element) => shape.firstElementChild!.getBoundingClientRect();
       const boxes = [
         ...all('.node').map((node) => ({ id: idOf(node), box: node.getBoundingClientRect() })),
@@ -77,7 +77,7 @@ export function measureMermaid(
       ];
       const isIn = ({ x, y }: DOMPoint, { left, right, top, bottom }: DOMRect, margin: number) =>
         x > left - margin && x < right + margin && y > top - margin && y < bottom + margin;
-      const crossings = all('path.flowchart-link, .edgePaths > path')
+      const crossings = all('path.flowchart-link, .edgePaths > path, g.flowchart-link > path')
         .filter(
           (line) =>
             !line.classList.contains('edge-thickness-invisible') &&
