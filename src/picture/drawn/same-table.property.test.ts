@@ -30,7 +30,13 @@ function rowsOnCanvas(design: Topology) {
       cards: cards
         .filter(({ rect }) => areLevel(rect, first.rect))
         .map(({ id, hosts = [id] }) => hosts),
-      labels: labels.filter(({ rect }) => areLevel(rect, first.rect)).map(wordsOf),
+      labels: labels
+        .filter(({ rect }) => areLevel(rect, first.rect))
+        .map((label, _, [main]) => {
+          // The picture has the software of load balancers on the masters in their cards.
+          const isInCards = main?.key === 'control-plane' && label.key === 'load-balancer';
+          return wordsOf(isInCards ? { ...label, detail: '' } : label);
+        }),
     }));
 }
 
