@@ -1,4 +1,4 @@
-import { useStoreApi } from '@xyflow/react';
+import { useReactFlowStoreApi } from '@xyflow/react';
 import { useLayoutEffect, useRef } from 'react';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
 import { focusShape } from './focus-shape.ts';
@@ -14,7 +14,7 @@ import { findShapeContainer } from './use-shape-tree.ts';
  * - After copying, the copy gets it.
  */
 export function useCanvasFocus({ nodes }: Scene): void {
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().optionsStore;
   const { session } = useWorkspace();
   const before = useRef(nodes);
   useLayoutEffect(() => {

@@ -1,4 +1,4 @@
-import { useStoreApi, type EdgeChange, type NodeChange } from '@xyflow/react';
+import { useReactFlowStoreApi, type EdgeChange, type NodeChange } from '@xyflow/react';
 import { useCallback } from 'react';
 import { type Layout, elementsShownBy } from '../../../design/layout/layout.ts';
 import { useWorkspace } from '../../platform/react/workspace.tsx';
@@ -11,12 +11,14 @@ type SelectChange = Extract<NodeChange | EdgeChange, { type: 'select' }>;
 /** Stores React Flow's selection changes in the session store, the only place for the selection. */
 export function useSelectionChanges(
   layout: Layout,
-): (changes: readonly (NodeChange | EdgeChange)[]) => void {
+): (changes: Iterable<NodeChange | EdgeChange>) => void {
   const { document, session } = useWorkspace();
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().optionsStore;
   return useCallback(
     (changes) => {
-      const selects = changes.filter((change): change is SelectChange => change.type === 'select');
+      const selects = [...changes].filter(
+        (change): change is SelectChange => change.type === 'select',
+      );
       if (selects.length === 0) return;
       // In a simulation, a plain click fails the element. Select only with a modifier or a marquee.
       const { multiSelectionActive, userSelectionActive } = flow.getState();

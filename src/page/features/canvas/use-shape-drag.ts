@@ -1,4 +1,4 @@
-import { useStoreApi, type OnNodeDrag, type Transform } from '@xyflow/react';
+import { useReactFlowStoreApi, type OnNodeDrag, type Transform } from '@xyflow/react';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { applyCommand } from '../../../design/commands/apply.ts';
 import { pastedTopLevelIds } from '../../../design/commands/parts/plan-paste.ts';
@@ -59,7 +59,7 @@ export function useShapeDrag(
   const [dragged, setDragged] = useState<DraggedPositions>(still);
   const [parted, setParted] = useState<Parted | undefined>(undefined);
   const order = useRef('');
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi();
   const edit = useEdit();
   const { session } = useWorkspace();
   const moved = useRef<readonly Moved[]>([]);
@@ -76,7 +76,8 @@ export function useShapeDrag(
   /** Shows the dragged shapes at their new positions. */
   const show = useCallback(
     (held: Position, places: DraggedPositions): void => {
-      const { domNode, transform } = flow.getState();
+      const { domNode } = flow.optionsStore.getState();
+      const { transform } = flow.viewportStore.getState();
       const { nodes, links } = latest.current;
       const last = lifted.current;
       // After the view has moved, React must place the shapes again.

@@ -1,10 +1,10 @@
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { useLayoutEffect, type RefObject } from 'react';
 import { zoomStepOf, textSizes } from './view/text-steps.ts';
 
 /** Keeps text readable at every zoom. Sets styles directly, so that no shape renders again. */
 export function useTextSizes(frame: RefObject<HTMLElement | null>): void {
-  const step = useStore((state) => zoomStepOf(state.transform[2]));
+  const step = useViewportStore((state) => zoomStepOf(state.transform[2]));
   useLayoutEffect(() => {
     const element = frame.current;
     if (element === null) return;

@@ -1,4 +1,4 @@
-import { useStore, ViewportPortal } from '@xyflow/react';
+import { useViewportStore, ViewportPortal } from '@xyflow/react';
 import { useMemo, type ReactElement } from 'react';
 import type { TopologyIndex } from '../../../../design/graph/topology-index.ts';
 import type { Layout } from '../../../../design/layout/layout.ts';
@@ -20,7 +20,7 @@ interface CanvasNotesProps {
 /** The notes, and the dotted lines to their owners. */
 export function CanvasNotes({ scene, readOnly }: CanvasNotesProps): ReactElement {
   const { index, layout, notesAt } = scene;
-  const scale = useStore(({ transform }) => textScale(noteMetrics.size, transform[2]));
+  const scale = useViewportStore(({ transform }) => textScale(noteMetrics.size, transform[2]));
   const notes = useMemo(() => notesAt(scale), [notesAt, scale]);
   return (
     <ViewportPortal>

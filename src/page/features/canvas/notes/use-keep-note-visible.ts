@@ -1,4 +1,4 @@
-import { useStoreApi } from '@xyflow/react';
+import { useReactFlowStoreApi } from '@xyflow/react';
 import { useEffect, type RefObject } from 'react';
 import { decisionsRoom } from '../view-fit.ts';
 
@@ -14,7 +14,7 @@ const settling = 300;
  * @param place changes when the note moves
  */
 export function useKeepNoteVisible(note: RefObject<HTMLElement | null>, place: string): void {
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().optionsStore;
   useEffect(() => {
     const element = note.current;
     const canvas = flow.getState().domNode;

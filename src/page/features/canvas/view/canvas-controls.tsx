@@ -1,6 +1,6 @@
 import { Grid2x2 } from 'lucide-react';
 import { Button } from '../../../ui/button.tsx';
-import { Panel, useStore } from '@xyflow/react';
+import { Panel, useViewportStore } from '@xyflow/react';
 import { memo, type ReactElement } from 'react';
 import type { Rect } from '../../../../design/layout/rect.ts';
 import { useAction, type ActionId } from '../../../platform/react/actions.tsx';
@@ -21,8 +21,8 @@ export const CanvasControls = memo(function CanvasControls({
   column: Rect | undefined;
 }): ReactElement | null {
   const t = useTexts(texts);
-  const zoom = useStore((state) => Math.round(state.transform[2] * 100));
-  const isInPlace = useStore(({ width, height, transform: [x, y, scale] }) => {
+  const zoom = useViewportStore((state) => Math.round(state.transform[2] * 100));
+  const isInPlace = useViewportStore(({ width, height, transform: [x, y, scale] }) => {
     if (column === undefined) return false;
     const [left, top] = [column.x * scale + x, column.y * scale + y];
     const fills = left >= 0 && left + column.width * scale <= width && scale > 0.8;

@@ -1,4 +1,4 @@
-import { useStore, ViewportPortal } from '@xyflow/react';
+import { useViewportStore, ViewportPortal } from '@xyflow/react';
 import { memo, type ReactElement } from 'react';
 import { widthOf } from '../../../../design/layout/text-size.ts';
 import { deviceIdOf } from '../../../../design/model/devices.ts';
@@ -20,7 +20,7 @@ const clientsWidth = 6.5;
 
 /** The size of the second line of a label, in canvas units. */
 function useSmallFontSize(): number {
-  return useStore(({ transform }) => textSize(12, zoomStepOf(transform[2])));
+  return useViewportStore(({ transform }) => textSize(12, zoomStepOf(transform[2])));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { useStoreApi, type ReactFlowState } from '@xyflow/react';
+import { useReactFlowStoreApi, type Transform } from '@xyflow/react';
 import { useLayoutEffect, useRef, type CSSProperties, type ReactElement } from 'react';
 import styles from './dots.module.css';
 
@@ -14,11 +14,11 @@ const closest = 5;
  * repainted on each movement, which takes as long as the rest of the frame.
  */
 export function DottedBackground(): ReactElement {
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().viewportStore;
   const ground = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     let shown = 0;
-    const followViewport = ({ transform: [x, y, zoom] }: ReactFlowState): void => {
+    const followViewport = ({ transform: [x, y, zoom] }: { transform: Transform }): void => {
       const { style } = ground.current ?? {};
       if (style === undefined) return;
       const step = dotGap * zoom;

@@ -1,5 +1,5 @@
 import { StickyNote } from 'lucide-react';
-import { useStore } from '@xyflow/react';
+import { useViewportStore } from '@xyflow/react';
 import { useLayoutEffect, useRef, type ReactElement } from 'react';
 import { createPortal } from 'react-dom';
 import { roleNames } from '../../../../picture/words.ts';
@@ -16,7 +16,7 @@ export const heldNoteSize = { width: 96, height: 44 };
 /** The card that is dragged out of the palette, as large as it will be on the canvas. */
 export function DraggedPaletteCard({ card }: { card: HeldCard | 'note' }): ReactElement {
   const ui = useCanvasUiStore();
-  const zoom = useStore(({ transform }) => Math.max(transform[2], iconZoom));
+  const zoom = useViewportStore(({ transform }) => Math.max(transform[2], iconZoom));
   const hand = useRef<HTMLDivElement>(null);
   // Set the position directly: rendering on each pointer move would be slow.
   useLayoutEffect(() => {

@@ -1,4 +1,4 @@
-import { useStore } from '@xyflow/react';
+import { useOptionsStore, useViewportStore } from '@xyflow/react';
 import { useLayoutEffect } from 'react';
 
 /**
@@ -6,8 +6,8 @@ import { useLayoutEffect } from 'react';
  * right above it.
  */
 export function DrawingTopCssVariable({ top }: { top: number }): null {
-  const stage = useStore(({ domNode }) => domNode?.closest<HTMLElement>('[data-region]'));
-  const onScreen = useStore(({ transform: [, y, zoom] }) => Math.round(top * zoom + y));
+  const stage = useOptionsStore(({ domNode }) => domNode?.closest<HTMLElement>('[data-region]'));
+  const onScreen = useViewportStore(({ transform: [, y, zoom] }) => Math.round(top * zoom + y));
   useLayoutEffect(
     () => stage?.style.setProperty('--drawing-top', `${onScreen}px`),
     [stage, onScreen],

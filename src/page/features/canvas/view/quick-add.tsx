@@ -1,4 +1,4 @@
-import { useStoreApi } from '@xyflow/react';
+import { useReactFlowStoreApi } from '@xyflow/react';
 import { useRef, useState, type ReactElement } from 'react';
 import type { Position } from '../../../../design/layout/rect.ts';
 import { useSession, useWorkspace } from '../../../platform/react/workspace.tsx';
@@ -26,7 +26,7 @@ export function QuickAdd(props: QuickAddProps): ReactElement | null {
 function QuickAddMenu({ scene, toCanvas }: QuickAddProps): ReactElement | null {
   const t = useTexts(texts);
   const { session } = useWorkspace();
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().optionsStore;
   const [opener] = useState(() => document.activeElement);
   const made = useRef<string | undefined>(undefined);
   const [{ pointer, selection }] = useState(() => {
