@@ -108,6 +108,15 @@ function oneBalancer(): Topology {
   return { ...topology, hosts, endpoints: [] };
 }
 
+const withoutWorkers = (): Topology => without(smallestPair(), /^worker-/);
+
+/** The target of the play `handwritten`. With two members, a wrong rollback loses the quorum. */
+export function withSecondMaster(): Topology {
+  const topology = without(pair(), /^(?:worker-|(?:master|etcd)-3)/);
+  const waivers = [{ rule: 'control-plane/two-masters-stacked', reason: 'The smallest growth.' }];
+  return { ...topology, checks: { ...topology.checks, waivers } };
+}
+
 function bank(): Topology {
   const topology = behind(
     {
@@ -159,7 +168,8 @@ export const wholeDesigns: ReadonlyMap<string, () => Topology> = new Map([
   ['tutorial', () => readLabDesign(path.join(scriptFolder, 'tutorial.topology.yaml')).topology],
   ['pair', pair],
   ['named-zones', namedZones],
-  ['pair-begun', () => without(pair(), /^(?:worker-|(?:master|etcd)-[23])/)],
+  ['pair-begun', withoutWorkers],
+  ['handwritten', withoutWorkers],
   ['dns-name', () => behind({ kind: 'dns', id: 'name', name: 'api-name', port: 6443 }, /^lb-/)],
   ['pair-moved', pairMoved],
   ['one-balancer', oneBalancer],

@@ -31,6 +31,8 @@ export async function actAsPerson(
     /(Add|Remove) (\S+) \w+ the network settings of ([\w-]+)/.exec(request) ?? [];
   if (verb !== undefined)
     return changeAddress(stage, host, verb === 'Add' ? 'add' : 'del', address);
+  const [, balancer] = /config on ([\w-]+)/.exec(request) ?? [];
+  if (balancer !== undefined) return editServerLines(stage, balancer, request);
   const { outside: folder, inside } = operatorFolder(stage.hosts, name);
   const page = /[\w./-]*network-team\.md/.exec(request)?.[0];
   if (page !== undefined && design.site.endpoint.endpoint?.kind !== 'dns') {
@@ -52,6 +54,15 @@ export async function actAsPerson(
     const [copy = ''] = shellBlocks(design.files.get('what-to-mirror.md')?.text ?? '');
     const words = ['sh', '-c', `cd "$0" && ${copy}`, inside];
     await stage.follow(stage.hosts.start(operatorComputer.name, words));
+  }
+}
+
+/** Adds and removes the printed servers, in an HAProxy config that ends with those of the API. */
+async function editServerLines(stage: WholeStage, host: string, request: string): Promise<void> {
+  const file = '/etc/haproxy/haproxy.cfg';
+  for (const [, sign, server] of request.matchAll(/^ *([+-]) +(server \S+ \S+)$/gm)) {
+    const add = sign === '+' ? `echo '  ${server} check' >>${file}` : '';
+    await stage.hosts.sh(host, `sed -i '/${server}/d' ${file}; ${add}`);
   }
 }
 

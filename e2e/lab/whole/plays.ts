@@ -1,4 +1,5 @@
 /** Failures on a running cluster, and their repair with the chapters of the runbook. */
+import { handwrittenPlays } from './handwritten-plays.ts';
 import { zonePlays } from './zone-plays.ts';
 import { withTestPods } from './test-pods.ts';
 import { typeChapter } from './chapters.ts';
@@ -15,6 +16,7 @@ import { setupPlays } from './setup-plays.ts';
 
 const plays = {
   collect: collectPlays,
+  handwritten: handwrittenPlays,
   ...setupPlays,
   ...zonePlays,
   'power-cut': powerCuts,

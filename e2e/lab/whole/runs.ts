@@ -27,6 +27,7 @@ export const everyWholeRun: readonly WholeRun[] = [
     plays: ['new-bundle', 'zone-cut', 'restore-copy'],
   },
   { design: 'tutorial', readme: true, plans: [], plays: ['spread', 'zone-cut'] },
+  { design: 'handwritten', plans: [], plays: ['handwritten'] },
   { design: 'dns-name', plans: [], plays: ['client-waits'] },
   { design: 'pair', plans: ['external-etcd'], plays: ['power-cut', 'replace-load-balancer'] },
   { design: 'one-master', plans: ['pair', 'pair-moved'], plays: ['after-plan'] },

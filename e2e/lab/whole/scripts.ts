@@ -1,7 +1,9 @@
 /** Runs `setup.sh` and `change.sh` as an operator does, and tests their checks. */
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { LabDesign } from '../design.ts';
+import { checkedPlan } from '../../../src/change/checked-plan.ts';
+import { planBundle } from '../../../src/change/plan-bundle.ts';
+import { writeFiles, type LabDesign } from '../design.ts';
 import { operatorComputer, operatorFolder } from './company.ts';
 import { actAsPerson } from './people.ts';
 import { lastLines, PlayFailure, type Ended, type WholeStage } from './stage.ts';
@@ -14,6 +16,8 @@ export interface ScriptRun {
   readonly target: LabDesign;
   /** Whether the script runs in one go, without the tests of its checks. */
   readonly straight: boolean;
+  /** A command that prints what the operator types. By default, “yes” to every question. */
+  readonly answers?: string;
 }
 
 export interface ScriptStep {
@@ -51,21 +55,43 @@ export async function runStepScript(stage: WholeStage, run: ScriptRun): Promise<
   copyFileSync(written, path.join(stage.hosts.folder, 'kubeconfig'));
 }
 
+/** Gives the operator the plan from the running design to `target`. Returns its folder. */
+export function exportPlan({ design, hosts }: WholeStage, target: LabDesign): string {
+  const plan = checkedPlan(design.topology, target.topology);
+  const folder = `${design.name}-to-${target.name}`;
+  const files = planBundle(plan, { from: design.name, to: target.name }, 'en');
+  writeFiles(
+    operatorFolder(hosts, folder).outside,
+    files.map(({ path: file, content, mode }) => [file, { text: content, mode }]),
+  );
+  return folder;
+}
+
+function startScript(stage: WholeStage, run: ScriptRun, options: string): Promise<Ended> {
+  const { folder, script, answers = 'yes yes' } = run;
+  return typeInFolder(stage, folder, `${answers} | sh ${script} --examples-are-right ${options}`);
+}
+
+/**
+ * Starts a script until it no longer waits for a person.
+ * @param first further options for the first start
+ */
+export async function finishScript(stage: WholeStage, run: ScriptRun, options: string, first = ''): Promise<void> {
+  let ended = await startScript(stage, run, `${first} ${options}`);
+  for (let stops = 0; ended.status === waitsForPerson && stops < mostStops; stops += 1) {
+    const request = ended.output.slice(Math.max(0, ended.output.lastIndexOf('Your turn')));
+    stage.say(`  ${request.split('\n', 2).join('').replaceAll(/ +/g, ' ').slice(0, 100)}`);
+    await actAsPerson(stage, request, run.folder, run.target);
+    ended = await startScript(stage, run, options);
+  }
+  if (ended.status === 0) return;
+  throw new PlayFailure(`${run.script} ended with ${ended.status}.\n${lastLines(ended.output)}`);
+}
+
 async function runSteps(stage: WholeStage, run: ScriptRun): Promise<void> {
   const { outside } = operatorFolder(stage.hosts, run.folder);
-  const start = (options: string): Promise<Ended> =>
-    typeInFolder(stage, run.folder, `yes yes | sh ${run.script} --examples-are-right ${options}`);
-  const finish = async (options: string, first = ''): Promise<void> => {
-    let ended = await start(`${first} ${options}`);
-    for (let stops = 0; ended.status === waitsForPerson && stops < mostStops; stops += 1) {
-      const request = ended.output.slice(Math.max(0, ended.output.lastIndexOf('Your turn')));
-      stage.say(`  ${request.split('\n', 2).join('').replaceAll(/ +/g, ' ').slice(0, 100)}`);
-      await actAsPerson(stage, request, run.folder, run.target);
-      ended = await start(options);
-    }
-    if (ended.status === 0) return;
-    throw new PlayFailure(`${run.script} ended with ${ended.status}.\n${lastLines(ended.output)}`);
-  };
+  const start = (options: string) => startScript(stage, run, options);
+  const finish = (options: string, first = '') => finishScript(stage, run, options, first);
   if (run.straight) return finish('');
 
   // On kept hosts, a corrected script goes on at the step that has failed.

@@ -1,8 +1,6 @@
 /** `npm run lab -- --whole`: installs, changes and breaks whole clusters with the exported scripts. */
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { checkedPlan } from '../../../src/change/checked-plan.ts';
-import { planBundle } from '../../../src/change/plan-bundle.ts';
 import { printMarkdown } from '../../../src/report/blocks/print-markdown.ts';
 import { printTerminal } from '../../../src/report/blocks/print-terminal.ts';
 import type { WholeArguments } from '../arguments.ts';
@@ -16,7 +14,7 @@ import { WholeHosts } from './hosts.ts';
 import { faultsOfWrites, outcomeBlocks, type PlayOutcome } from './outcome.ts';
 import { playsNamed } from './plays.ts';
 import { installFromReadme } from './readme-install.ts';
-import { runStepScript } from './scripts.ts';
+import { exportPlan, runStepScript } from './scripts.ts';
 import { WholeStage, type WholePlay } from './stage.ts';
 import { whileWriting } from './writer.ts';
 
@@ -167,13 +165,7 @@ function handOverKeys(hosts: WholeHosts, from: string, to: string): void {
 function change(stage: WholeStage, target: LabDesign, straight: boolean): WholePlay {
   const { design, hosts } = stage;
   const run = async (): Promise<void> => {
-    const plan = checkedPlan(design.topology, target.topology);
-    const folder = `${design.name}-to-${target.name}`;
-    const files = planBundle(plan, { from: design.name, to: target.name }, 'en');
-    writeFiles(
-      operatorFolder(hosts, folder).outside,
-      files.map(({ path: file, content, mode }) => [file, { text: content, mode }]),
-    );
+    const folder = exportPlan(stage, target);
     handOverKeys(hosts, design.name, folder);
     await bootMissing(hosts, target);
     await runStepScript(stage, { folder, script: 'change.sh', target, straight });
