@@ -11,7 +11,8 @@ import { livingMaster } from './hosts.ts';
 import { workingEtcdMember } from './members.ts';
 import { apiHostAndPort } from './steps/api-responds.ts';
 import { etcdCertificateItems } from './steps/certificates.ts';
-import { kubeadmSettings, compareHostFiles } from './steps/install-files.ts';
+import { installScriptCall } from './host-changes/install-items.ts';
+import { kubeadmSettings } from './steps/kubeadm-upload.ts';
 
 /**
  * Extends the first step with commands that show where the real hosts differ from the design, which
@@ -37,6 +38,12 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
     return touched.has(host.id) && today !== undefined && today.address === address;
   });
   if (hosts.length === 0) return;
+  const dryRuns = hosts.flatMap((at) => {
+    const own = draft.files.find((each) => each.hosts.has(at.host.id));
+    // Only the first folder has etcd's certificates by now.
+    const needsCertificates = own?.hosts.get(at.host.id)?.parts.some(({ part, isWhole }) => isWhole && part.startsWith('etcd'));
+    return own === undefined || (own !== files && needsCertificates) ? [] : installScriptCall(at, `${own.folder}/`, '--dry-run');
+  });
   const { kubernetesVersion, podSubnets, serviceSubnets, dnsDomain } = first.topology.cluster;
   const { kubeadm, imageRegistry: imageRepository } = files.topology.cluster;
   const ClusterConfiguration = {
@@ -82,7 +89,7 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
       ...first.run,
       stepText(
         {
-          en: 'This shows kubeadm’s settings. A plan that installs files on a master replaces them with those in the design. Extra settings of the running design: {settings}. If one is missing there, import this output and plan again.',
+          en: 'This shows kubeadm’s settings. A step that updates kubeadm’s configuration replaces them with those in the design. Extra settings of the running design: {settings}. If one is missing there, import this output and plan again.',
         },
         { settings: settings.length === 0 ? message({ en: 'none' }) : settings },
       ),
@@ -92,10 +99,10 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
       ...(workingEtcdMember(start)?.runs === 'service'
         ? etcdCertificateItems(start, site, folder)
         : []),
-      stepText({
-        en: 'install.sh replaces whole files. This command shows the differences and changes nothing. If the hosts have settings that you still need, such as other services behind the same load balancer, first add them to the files in every `files-…` folder.',
+      ...(dryRuns.length === 0 ? [] : [stepText({
+        en: 'This command shows the first change of each host, and changes nothing. If a file that would be replaced has settings that you still need, first add them to it in every `files-…` folder.',
       }),
-      commandsWithOutput(...hosts.flatMap((at) => compareHostFiles(at, folder, '--dry-run'))),
+      commandsWithOutput(...dryRuns)]),
     ],
   };
 }

@@ -2,6 +2,7 @@ import type { ApiState, EtcdState } from '../verdict/analysis/verdict.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import type { StepCommands, Step, StepText } from '../bundle/shell/step.ts';
+import type { HostChange } from './host-changes/part-change.ts';
 
 /** A paragraph in which text between backquotes is code, or shell commands. */
 export type PlanItem = StepText | StepCommands;
@@ -50,11 +51,24 @@ export type PlanStepKind =
   | 'remove-workers'
   | 'remove-endpoint';
 
+/** Files and services that a step can change on a host. A path that ends with `/` is a folder. */
+export interface NamedChange {
+  /** The host's name. */
+  readonly host: string;
+  readonly files: readonly string[];
+  readonly services: readonly string[];
+  /** Set if the step changes them only where Quorate has set them up. */
+  readonly isOptional?: boolean;
+}
+
 export interface ChangeStep extends Step {
   readonly kind: PlanStepKind;
   readonly title: Message;
   /** Ids of the hosts that it changes. */
   readonly hosts: readonly string[];
+  readonly changes: readonly NamedChange[];
+  /** Set if the script asks before the step, although the API stays available. */
+  readonly asksFirst?: boolean;
   /** Instructions, in order. `run`, `check` and `undo` are never empty. */
   readonly run: readonly PlanItem[];
   readonly check: readonly PlanItem[];
@@ -77,6 +91,8 @@ export interface PlanFiles {
   /** The folder's name in the plan's commands, such as `files-1`. */
   readonly folder: string;
   readonly topology: Topology;
+  /** What install.sh does, by the id of each host that gets these files. */
+  readonly hosts: Map<string, HostChange>;
 }
 
 /** A part of the target design that the plan cannot reach, with the reason and an alternative. */

@@ -15,6 +15,7 @@ import { writeDocument } from '../design/persistence/write-document.ts';
 import { buildSite, type SiteHost } from '../design/site/site.ts';
 import { joinWithSpaces } from '../report/blocks/inline.ts';
 import type { CheckedPlan, ChangeStep } from './change-plan.ts';
+import { describeNamedChanges } from './named-changes.ts';
 import { problemText, planTexts } from './plan-report.ts';
 
 /**
@@ -79,6 +80,7 @@ export function changeScriptFiles(
       steps: steps.map((step, at) => ({
         number: at + 1,
         step,
+        changes: describeNamedChanges(step),
         confirm: confirmationText(step),
         settings: { keepers: addressList(keepers[at] ?? []) },
       })),
@@ -95,8 +97,8 @@ export function changeScriptFiles(
   ];
 }
 
-function confirmationText({ kind, losesApi, noReturn, warnings }: ChangeStep): Message | undefined {
-  if (!losesApi && !noReturn && kind !== 'carry-host') return undefined;
+function confirmationText({ kind, losesApi, noReturn, asksFirst, warnings }: ChangeStep): Message | undefined {
+  if (!losesApi && !noReturn && !asksFirst && kind !== 'carry-host') return undefined;
   // The text is never empty, because a step that takes the API down or turns a host off always has
   // a warning.
   return joinWithSpaces(...warnings, ...(noReturn ? [planTexts.noReturn] : []));

@@ -7,6 +7,7 @@ import { removeEndpoint } from './steps/remove-endpoint.ts';
 import { removeEtcdMember } from './steps/remove-etcd-member.ts';
 import { removeLoadBalancer } from './steps/remove-load-balancer.ts';
 import { removeMaster } from './steps/remove-master.ts';
+import { planVipRelease } from './steps/remove-vip.ts';
 import { removeWorkers } from './steps/remove-workers.ts';
 import type { PlanDraft } from './draft.ts';
 import { surplusComponents } from './hosts.ts';
@@ -34,6 +35,7 @@ export function planComponentRemovals(draft: PlanDraft, isMeant: (host: string) 
 export function removeOldEndpoints(draft: PlanDraft): void {
   const wanted = new Set(draft.goal.endpoints.map(({ id }) => id));
   for (const endpoint of draft.now.endpoints) {
+    if (endpoint.kind === 'vip') planVipRelease(draft, endpoint);
     if (wanted.has(endpoint.id)) continue;
     if (hasAddress(endpoint) && failsOverByItself(endpoint)) {
       removeEndpoint(draft, endpoint);

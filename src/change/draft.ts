@@ -6,11 +6,13 @@ import type { Host, Topology } from '../design/model/topology.ts';
 import { isUnknown } from '../design/model/unknown.ts';
 import { buildSite, type Site, type SiteHost } from '../design/site/site.ts';
 import { withoutConfigFaults, configFaultsOf, type Stop } from '../verdict/conditions/stops.ts';
-import type { ChangeStep, PlanFiles, ClusterHealth, PlanStepKind } from './change-plan.ts';
 import { withoutUnusedDomains } from './evolve.ts';
 import { Assessor } from './cluster-health.ts';
 import { fillBlanksFromTarget } from './descriptive-changes.ts';
 import { InstalledFiles } from './installed-files.ts';
+import { changedByStepKind, changesOnHosts } from './named-changes.ts';
+import type { ChangeStep, PlanFiles, ClusterHealth, PlanStepKind, NamedChange } from './change-plan.ts';
+import { memoizeWeak } from '../design/model/memoize.ts';
 import { withAddressLogins } from './logins.ts';
 import { causesApiOutage, stepRiskWarnings } from './warnings.ts';
 import { hostFaultNotes, hostsWithFaults, withImportedHostFaults } from './failed-parts.ts';
@@ -25,6 +27,10 @@ export interface StepDraft extends Pick<
   /** For each critical moment of the step, the ids of everything that is down. */
   readonly away?: readonly (readonly string[])[];
   readonly warnings?: readonly Message[];
+  /** What the step changes besides `changedByStepKind`. */
+  readonly changes?: readonly NamedChange[];
+  /** A warning that the operator must confirm. */
+  readonly question?: Message;
   readonly noReturn?: boolean;
   /** Set if clients lose the API during the step although the analysis finds it available. */
   readonly losesApi?: boolean;
@@ -145,9 +151,7 @@ export class PlanDraft {
   }
 
   /** The hosts of another design of this plan, in the form that commands need. */
-  siteOf(design: Topology): Site {
-    return withAddressLogins(buildSite(indexTopology(design)), this.#goalHosts);
-  }
+  readonly siteOf = memoizeWeak((design: Topology): Site => withAddressLogins(buildSite(indexTopology(design)), this.#goalHosts));
 
   get site(): Site {
     return this.#site;
@@ -160,9 +164,12 @@ export class PlanDraft {
     noReturn = false,
     losesApi = false,
     outage,
+    changes = [],
+    question,
     ...step
   }: StepDraft): void {
     const before = this.#assessor;
+    const { hostById } = this.#site;
     const moments = away.map((each) => [...this.dead, ...each]);
     if (after !== undefined) this.#setTopology(after);
     const standing = this.#currentHealth();
@@ -175,14 +182,17 @@ export class PlanDraft {
       master && interruptsMaster.has(step.kind) && standing.api !== 'unavailable';
     const inTurns = moments.length > 1;
     const states = { during, after: standing, start: this.start, end: this.#end, inTurns };
+    const hosts = step.hosts.flatMap((id) => this.siteHostOf(id) ?? hostById.get(id) ?? []);
     this.steps.push({
       ...step,
+      changes: [...changesOnHosts(hosts, changedByStepKind[step.kind]), ...changes],
+      ...(question && { asksFirst: true }),
       check: asksEndpoint ? [...step.check, stepCommands(waitForApiEndpoint(master))] : step.check,
       during,
       after: standing,
       losesApi: losesApi || causesApiOutage(this.start, during),
       noReturn,
-      warnings: [...(outage ? [outage] : stepRiskWarnings(this.#index, states)), ...warnings],
+      warnings: [...(outage ? [outage] : stepRiskWarnings(this.#index, states)), ...warnings, ...(question ? [question] : [])],
       topology: this.now,
     });
   }
@@ -197,11 +207,19 @@ export class PlanDraft {
    * it is new.
    */
   folderOf(topology: Topology): string {
+    return `${this.#filesOf(topology).folder}/`;
+  }
+
+  hostChangesOf(topology: Topology): PlanFiles['hosts'] {
+    return this.#filesOf(topology).hosts;
+  }
+
+  #filesOf(topology: Topology): PlanFiles {
     const known = this.files.find((files) => files.topology === topology);
-    if (known !== undefined) return `${known.folder}/`;
-    const folder = `files-${this.files.length + 1}`;
-    this.files.push({ folder, topology });
-    return `${folder}/`;
+    if (known !== undefined) return known;
+    const files = { folder: `files-${this.files.length + 1}`, topology, hosts: new Map() };
+    this.files.push(files);
+    return files;
   }
 
   /**

@@ -15,7 +15,7 @@ export type RestartedProgram = 'control-plane' | 'etcd' | 'kube-vip';
  */
 export class InstalledFiles {
   readonly running: Topology;
-  readonly #installed = new Map<string, Topology>();
+  readonly #installed = new Map<string, readonly Topology[]>();
   readonly #started = new Map<`${RestartedProgram} ${string}`, Topology>();
 
   constructor(running: Topology) {
@@ -24,7 +24,7 @@ export class InstalledFiles {
 
   /** The design whose files a host has. */
   designOn(host: string): Topology {
-    return this.#installed.get(host) ?? this.running;
+    return this.#installed.get(host)?.at(-1) ?? this.running;
   }
 
   differFrom(design: Topology, host: string): boolean {
@@ -41,6 +41,13 @@ export class InstalledFiles {
 
   filesOn(host: string): FileTexts {
     return filesOfHost(this.designOn(host), host);
+  }
+
+  /** The newest files of a host that had `path`. The host keeps it if later files lack it. */
+  lastFilesWith(path: string, host: string): FileTexts | undefined {
+    return [this.running, ...(this.#installed.get(host) ?? [])]
+      .map((design) => filesOfHost(design, host))
+      .findLast((files) => path in files);
   }
 
   /** The files that a program read when it started. */
@@ -60,7 +67,7 @@ export class InstalledFiles {
   }
 
   recordInstall(design: Topology, hosts: readonly string[]): void {
-    for (const host of hosts) this.#installed.set(host, design);
+    for (const host of hosts) this.#installed.set(host, [...(this.#installed.get(host) ?? []), design]);
   }
 
   recordStart(program: RestartedProgram, hosts: readonly string[]): void {

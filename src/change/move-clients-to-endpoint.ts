@@ -113,7 +113,7 @@ function planClientMigration(draft: PlanDraft, today: ApiEndpoint, front: ApiEnd
     message({ en: 'Point the cluster’s hosts to the new endpoint' }),
     designForConfigFiles(draft, after),
     after,
-    { first: oldName.add },
+    { oldName },
   );
   if (proxy !== undefined && old === undefined) startNodeProxies(draft);
   moveClients(draft, today, front, oldName);

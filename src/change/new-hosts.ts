@@ -1,3 +1,4 @@
+import { localizedTexts, message, type Message } from '../design/model/message.ts';
 import type { Host } from '../design/model/topology.ts';
 import { planNewComponents } from './arrivals.ts';
 import { planComponentRemovals } from './departures.ts';
@@ -7,6 +8,11 @@ import { withoutElements } from './evolve.ts';
 import { rollingHostBatches } from './hosts.ts';
 import { Clients } from './move-clients-to-endpoint.ts';
 import { nodeName } from './same-things.ts';
+
+const texts = localizedTexts({
+  firewall: 'The plan does not change a firewall that you set up yourself. If you have one, on the hosts or between them, first give these hosts the access that their roles need: {hosts}.',
+  sameName: 'The target design gives {names} another address, but keeps the name. So the plan must remove the old host before it adds the new one. With a new name, it adds first, which is safer.',
+});
 
 /**
  * Adds new hosts before old ones are removed. A cluster cannot have two nodes with the same name,
@@ -22,6 +28,7 @@ export function addNewHosts(draft: PlanDraft, clients: Clients): void {
     const old = leaving.get(nodeName(host));
     return old === undefined || draft.index.hosts.has(host.id) ? [] : [{ old, id: host.id }];
   });
+  draft.notes.push(...arrivalNotes(draft, pairs));
   const later = new Set(pairs.map(({ id }) => id));
   planNewComponents(draft, (host) => !later.has(host));
   for (const group of rollingHostBatches(draft, pairs)) {
@@ -38,6 +45,21 @@ export function addNewHosts(draft: PlanDraft, clients: Clients): void {
     kind === 'etcd' ? !draft.pods.has(id) : kind === 'load-balancer',
   );
   planNewComponents(draft, () => true);
+}
+
+function arrivalNotes(draft: PlanDraft, pairs: readonly Pair[]): Message[] {
+  const site = draft.siteOf(draft.goal);
+  const arriving = new Set(draft.goal.components.flatMap(({ id, host }) => (draft.index.components.has(id) ? [] : host)));
+  const hosts = site.hosts
+    .filter(({ host }) => arriving.has(host.id))
+    .map(({ name, address }) => (address === undefined ? name : `${name} (${address})`));
+  const names = pairs
+    .flatMap(({ old }) => draft.siteHostOf(old) ?? [])
+    .flatMap(({ name, controlPlane, etcd }) => ((controlPlane ?? etcd) ? name : []));
+  return [
+    ...(names.length === 0 ? [] : [message(texts.sameName, { names })]),
+    ...(hosts.length === 0 ? [] : [message(texts.firewall, { hosts })]),
+  ];
 }
 
 interface Pair {

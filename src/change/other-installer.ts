@@ -8,6 +8,7 @@ import type { Topology } from '../design/model/topology.ts';
 import { buildSite } from '../design/site/site.ts';
 import { inlineCode } from '../report/blocks/inline.ts';
 import type { ChangePlan, ChangeStep, PlanItem, PlanStepKind } from './change-plan.ts';
+import { namedChangesOf } from './host-changes/install-items.ts';
 
 const texts = localizedTexts({
   note: 'Installer: {installer}. Quorate has commands only for kubeadm, so this plan gives the order of the steps. Take the commands from the installer’s documentation.',
@@ -20,7 +21,8 @@ const texts = localizedTexts({
     'Copy these folders to their hosts, and run `sh install.sh` there as root, one host at a time: {folders}.',
   settings:
     'If the design changes settings of {hosts}, apply them with the installer, one host at a time.',
-  stop: 'Stop keepalived and the load balancer on {hosts}, and disable both.',
+  stop: 'Stop keepalived and the load balancer on {hosts}, and disable both. If they also serve other things, remove only this cluster’s VIP and port from their configs.',
+  releaseVip: 'On {hosts}, remove the `vrrp_instance` of this VIP, and reload keepalived. If it has no other instance, stop and disable it.',
   carry:
     'Drain {hosts} if pods run there, and move one host at a time. A node keeps its old zone label, so then run `kubectl label --overwrite node NAME topology.kubernetes.io/zone=ZONE` and `kubectl uncordon NAME`.',
   handOver: 'Stop the old endpoint. Then start the new one, which takes the address.',
@@ -29,6 +31,7 @@ const texts = localizedTexts({
   check:
     'Every etcd member that stays is healthy, every node that stays is Ready, and kubectl works through the API endpoint.',
   undo: 'Revert the change in the same way.',
+  undoBalancers: 'On the load balancers, `sh install.sh --undo` in the same folders does that.',
   restore: 'Restore the snapshot, as the installer’s documentation describes.',
   nothing: 'This step changes nothing.',
 });
@@ -58,8 +61,10 @@ export function toManualPlan(plan: ChangePlan, from: Topology): ChangePlan {
       ...step,
       title: manualStepTitle(step, from, plan.goal),
       run: manualInstructions(step, before, folders),
+      // Quorate does not know the installer's files.
+      changes: plan.files.flatMap(({ folder, hosts }) => [...hosts.values()].filter((change) => folders.includes(`${folder}/${change.at.folder}`)).flatMap(namedChangesOf)),
       check: [stepText(texts.check)],
-      undo: [stepText(undo)],
+      undo: [stepText(undo), ...(folders.length === 0 ? [] : [stepText(texts.undoBalancers)])],
     };
   });
   const installer = installerOf(plan.goal.cluster).name;
@@ -141,6 +146,8 @@ function manualInstructions(
       const reminders = said.filter(({ shown }) => shown === 'at-end');
       return [...said.filter(({ byHand }) => byHand), ...balancers, ...reminders];
     }
+    case 'remove-endpoint':
+      return step.changes.some(({ services }) => services.includes('keepalived')) ? [stepText(texts.releaseVip, { hosts })] : [usual];
     case 'remove-load-balancer':
       return [stepText(texts.stop, { hosts })];
     case 'remove-dead-host':

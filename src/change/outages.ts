@@ -34,6 +34,7 @@ function mergeSteps(earlier: readonly ChangeStep[], last: ChangeStep): ChangeSte
     ...rest,
     title: message({ en: 'Without a pause: {steps}' }, { steps: all.map(({ title }) => title) }),
     hosts: [...new Set(all.flatMap(({ hosts }) => hosts))],
+    changes: all.flatMap(({ changes }) => changes),
     run: [...earlier.flatMap(({ run, check }) => [...run, ...check]), ...last.run],
     undo: all.toReversed().flatMap(({ undo }) => undo),
     during: first.during,

@@ -15,6 +15,8 @@ import { printMarkdown } from '../report/blocks/print-markdown.ts';
 import { printTerminal } from '../report/blocks/print-terminal.ts';
 import type { ChangeStep, CheckedPlan, PlanProblem } from './change-plan.ts';
 import { describeClusterHealth, isWorseDuringStep } from './describe-health.ts';
+import { rollbackFolder } from './host-changes/host-change.ts';
+import { describeNamedChanges } from './named-changes.ts';
 
 export const planTexts = {
   title: { en: 'From {from} to {to}' },
@@ -24,7 +26,10 @@ export const planTexts = {
     en: 'Run the commands in the folder that contains {folders}. These hold the files for each host.',
   },
   script: {
-    en: '`sh change.sh`, which comes with the files of this plan, runs these steps. It asks before each one that stops the API, turns a host off or cannot be rolled back. With `--to 1`, it only saves a snapshot and shows what would change.',
+    en: '`sh change.sh`, which comes with the files of this plan, runs these steps. It asks before each one that stops the API, gives up a VIP, turns a host off or cannot be rolled back. With `--to 1`, it only saves a snapshot and shows what would change.',
+  },
+  leftovers: {
+    en: 'Each host keeps the files that install.sh replaces in `{folder}`. A rollback leaves these copies, the plan’s journal and the uploaded folders. It also leaves installed packages with their system settings, ports opened in firewalld or ufw, and the spread of CoreDNS.',
   },
   obstacles: { en: 'Cannot be changed in place' },
   problems: { en: 'Errors to correct first' },
@@ -72,7 +77,7 @@ export function planBlocks(plan: CheckedPlan, names: PlanNames): BlockPart {
       howToFollowSteps,
       folders.length > 0 &&
         isPlainKubeadm(plan.goal.cluster) &&
-        message(planTexts.files, { folders }),
+        [message(planTexts.files, { folders }), message(planTexts.leftovers, { folder: rollbackFolder })],
     ],
     describeInitialHealth(plan),
     steps.map((step, at) => [
@@ -113,6 +118,7 @@ function describeStepImpact(step: ChangeStep): BlockPart {
         ? [withLabel(planTexts.during, describeClusterHealth(during))]
         : []),
       withLabel(planTexts.after, describeClusterHealth(after)),
+      ...describeNamedChanges(step),
     ]),
   ];
 }

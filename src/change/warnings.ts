@@ -7,7 +7,7 @@ const texts = {
     en: 'The API is unavailable during this step. Choose a time when nobody needs it. Workloads keep running.',
   },
   allMembers: {
-    en: 'etcd now has {voters} members and needs both. Finish the next step in the same maintenance window.',
+    en: 'etcd now has {voters} members and needs both. Go on in the same maintenance window, until it has another number of members.',
   },
   noMember: { en: 'During this step, no etcd member may fail. Start only when all are healthy.' },
   fewer: {

@@ -88,7 +88,11 @@ case $self in
     install.sh)
         read -r folder <"$here/folder" || exit
         [ ! -d "$folder/etc/kubernetes/kubeadm" ] || has packages || no 'kubeadm is missing'
-        [ "${1:-}" != --dry-run ] || exit 0
+        case ${1:-} in
+            --dry-run | --edits | --undo-edits) exit 0 ;;
+            --undo) exec rm -f "$here/etc/kubernetes/files" ;;
+            '') mkdir -p "$here$(sed -n 's/^saved=//p' "$folder/install.sh")" ;;
+        esac
         files=$(find "$folder/etc" -type f | sort | xargs grep -hv '^ *[#!]' | cksum)
         if [ "${1:-}" = --check ]; then has etc/kubernetes/files && read -r old <"$here/etc/kubernetes/files" && [ "$old" = "$files" ]; exit; fi
         cp -R "$folder/etc" "$here/" && put etc/kubernetes/files "$files" && : >"$here/timer"

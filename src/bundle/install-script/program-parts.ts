@@ -25,27 +25,21 @@ const etcdUser = defineFunction('add_etcd_user', [
   '        --shell /usr/sbin/nologin etcd',
 ]);
 
+export const etcdMemberCertificates = [
+  ...['server', 'peer', 'healthcheck-client'].flatMap((name) => [`${name}.crt`, `${name}.key`]),
+  'ca.crt',
+].map((name) => `/etc/etcd/pki/${name}`);
+
 const stageEtcdPki = defineFunction('stage_etcd_certificates', [
-  ...stageCertificates(
-    [
-      ...['server', 'peer', 'healthcheck-client'].flatMap((name) => [`${name}.crt`, `${name}.key`]),
-      'ca.crt',
-    ].map((name) => `/etc/etcd/pki/${name}`),
-    'etcd',
-    '0640',
-  ),
+  ...stageCertificates(etcdMemberCertificates, 'etcd', '0640'),
   'run install -d -m 0750 -o root -g etcd /etc/etcd/pki',
 ]);
 
+export const etcdClientCertificates = ['etcd/ca.crt', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key'].map((name) => `/etc/kubernetes/pki/${name}`);
+
 const stageEtcdClient = defineFunction(
   'stage_etcd_client_certificates',
-  stageCertificates(
-    ['etcd/ca.crt', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key'].map(
-      (name) => `/etc/kubernetes/pki/${name}`,
-    ),
-    'root',
-    '0600',
-  ),
+  stageCertificates(etcdClientCertificates, 'root', '0600'),
 );
 
 /**

@@ -90,7 +90,7 @@ export function copyVrrpPassword(
   }
   return [
     stepText({ en: 'It needs the same VRRP password as the others:' }),
-    sendVrrpPassword(partner, at),
+    sendVrrpPassword(partner, at, printPasswordInUse),
   ];
 }
 
@@ -99,9 +99,12 @@ const writePassword = `${inPrivate} && cat >${vrrpPasswordFile} && [ -s ${vrrpPa
 const random = 'head -c 48 /dev/urandom | base64 | tr -d +/ | cut -c 1-8';
 const makePassword = `${inPrivate} && { [ -s ${vrrpPasswordFile} ] || ${random} >${vrrpPasswordFile}; }`;
 
-export function sendVrrpPassword(partner: SiteHost, at: SiteHost): StepCommands {
+/** A host that Quorate did not install has the password only in its config. It must be the only one. */
+const printPasswordInUse = `cat ${vrrpPasswordFile} || { found=$(sed -n "s/^[[:blank:]]*auth_pass[[:blank:]]*//p" /etc/keepalived/keepalived.conf | cut -c 1-8 | sort -u) && [ "$(echo "$found" | wc -w)" = 1 ] && echo "$found"; }`;
+
+export function sendVrrpPassword(partner: SiteHost, at: SiteHost, print = `cat ${vrrpPasswordFile}`): StepCommands {
   return stepCommands(
-    `${onHost(partner, `cat ${vrrpPasswordFile}`)} | ${onHost(at, writePassword)}`,
+    `${onHost(partner, print)} | ${onHost(at, writePassword)}`,
   );
 }
 

@@ -84,6 +84,7 @@ check_again() {
 }
 take_step() {
     tell step
+    play changes print
     play ask
     note_progress "$number" "$finished_items"
     if ! play run || ! play check; then
@@ -148,7 +149,10 @@ do_undo() {
     ask_name
     # First, so that an interrupted roll back does not count as a finished step.
     note_progress "$number" 0
+    # A rollback that waits for a person must not offer to skip the step.
+    next=''
     play undo || fail
+    end_step
     if [ -z "$looks" ] && play check once && [ "$played" != 0 ]; then stop 3 stillPasses; fi
     # Without its second step, the plan has changed nothing, and setup.sh may run again.
     [ "$number" != 2 ] || note_progress 2 end

@@ -24,6 +24,8 @@ export interface Numbered {
   readonly step: Step;
   /** Why the script asks for a “yes” before the step. */
   readonly confirm?: Message | undefined;
+  /** What the step changes. The script prints it first. */
+  readonly changes?: readonly Message[];
   /** Shell variables for the step, explained in `install-steps.sh` and `plan-steps.sh`. */
   readonly settings?: Variables;
   /** Parts for the script only. They add to or replace the step's `run`, `check` and `undo`. */
@@ -68,7 +70,7 @@ export function stepScriptFiles(given: StepScript): BundleFile[] {
       return [
         ...hereDocCall(`done_if ${part}`, functions.takeFrom(item.byHand.isDone ?? [])),
         ...only,
-        ...hereDocMessageCall(`by_hand ${part}`, [item.text]),
+        ...hereDocCall(`by_hand ${part}`, [renderText(item.text), ...(item.diff ?? [])]),
       ];
     }
     if (part === 'undo' || part === 'leave') {
@@ -90,11 +92,12 @@ export function stepScriptFiles(given: StepScript): BundleFile[] {
       ...items.flatMap((item) => stepItemToShell(item, part)),
     ]);
   const listed = [
-    ...steps.flatMap(({ number, step, confirm, settings = {}, parts }) => [
+    ...steps.flatMap(({ number, step, confirm, changes = [], settings = {}, parts }) => [
       '',
       command('step', number, renderText(verbatim(step.title)), ...(step.looks ? ['looks'] : [])),
       ...shellFunction(`step_${number}`, [
         ...hereDocMessageCall('confirm ask', confirm === undefined ? [] : [confirm]),
+        ...hereDocMessageCall('explain changes', changes),
         ...assignmentLines(settings),
         ...stepPartsToShell({
           run: step.run,

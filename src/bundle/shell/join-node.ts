@@ -1,9 +1,5 @@
-import {
-  withEtcdctl,
-  waitForMemberStart,
-  removeMember,
-  type RunningMember,
-} from './etcd-members.ts';
+import { apiServerHasEnded, stopApiServer, stoppedManifests } from '../procedures/restart.ts';
+import { removeRunningMember, withEtcdctl, waitForMemberStart, type RunningMember } from './etcd-members.ts';
 import { resetNode, waitForNodesReady, deleteNode } from './nodes.ts';
 import { learnerWarnings } from './programs.ts';
 import {
@@ -59,8 +55,17 @@ export function joinNode({
         : []),
     ],
     undo: [
+      // The member leaves while it still votes. After a reset, the other of two members would have
+      // no quorum to remove it. Its API server stops first, because it would fail all requests.
+      ...(etcd === 'pod'
+        ? [
+            stepCommands(
+              onHost(at, `[ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || { ${stopApiServer(at)} && ${apiServerHasEnded} && rm -r ${stoppedManifests}; }`),
+            ),
+            ...removeRunningMember(stackedMember(at), stackedMember(through)).filter((item) => 'commands' in item),
+          ]
+        : []),
       stepCommands(resetNode(at, etcd === 'service'), retryCommand(deleteNode(through, at))),
-      ...(etcd === 'pod' ? [removeMember(stackedMember(through), stackedMember(at))] : []),
     ],
   };
 }

@@ -37,6 +37,8 @@ export interface StepText extends Conditional {
    * stops once.
    */
   readonly byHand?: { readonly isDone?: readonly string[] };
+  /** Lines to add (`+`) and to remove (`-`) in a file, which are shown below a manual task. */
+  readonly diff?: readonly string[];
   /** When a script prints this text: after a failure, or as a reminder at the end. */
   readonly shown?: 'on-failure' | 'at-end';
 }

@@ -12,8 +12,7 @@ import { missingComponents } from '../hosts.ts';
 import { workingEtcdMember, runningMember, etcdHealthWaitLine } from '../members.ts';
 import { runningVrrpPeer } from './add-load-balancer.ts';
 import { allowEtcdAccess, hasHostFirewall } from './firewall-rules.ts';
-import { forgetSshKeyItems } from './forget-key.ts';
-import { withExistingHostSetup } from './install-files.ts';
+import { withHostSetup } from './install-files.ts';
 
 /**
  * Adds an etcd member on its own host. It first joins as a learner and copies the data, so the
@@ -49,24 +48,20 @@ export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: T
     folder: draft.folderOf(files),
     whenInstalled: [...allowMemberOnMasters(draft, at), ...allowMastersOnMember(draft, at)],
   });
-  draft.installed.recordInstall(files, [member.host]);
+  const setup = withHostSetup(draft, at, files, [...copyVrrpPassword(vips, at, runningVrrpPeer(draft, vips)), ...run]);
   draft.installed.recordStart('etcd', [member.host]);
   draft.add({
     kind: 'add-etcd-member',
     title: message({ en: 'Add etcd member {name}' }, { name }),
     hosts: [member.host],
     after,
-    run: [
-      ...forgetSshKeyItems(draft, at),
-      ...copyVrrpPassword(vips, at, runningVrrpPeer(draft, vips)),
-      ...withExistingHostSetup(draft, at, files, run),
-    ],
+    ...setup,
     check: [
       stepText({ en: 'The new member has started, and etcd is healthy.' }),
       ...check,
       withEtcdctl(through, etcdHealthWaitLine(draft, after)),
     ],
-    undo,
+    undo: [...undo, ...setup.undo],
   });
 }
 

@@ -5,8 +5,7 @@ import type { LoadBalancer, Topology, VipEndpoint } from '../../design/model/top
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
 import { withAddedElements } from '../evolve.ts';
-import { forgetSshKeyItems } from './forget-key.ts';
-import { withExistingHostSetup } from './install-files.ts';
+import { withHostSetup } from './install-files.ts';
 
 /**
  * Plans the step that adds a load balancer. An earlier step has added it to the configs of its
@@ -26,7 +25,7 @@ export function planAddLoadBalancer(
     return;
   }
   const vips = index.vipsOf.get(balancer.id) ?? [];
-  const { run, check, undo } = installBalancerSteps({
+  const { run, check } = installBalancerSteps({
     at,
     balancer,
     vips,
@@ -34,15 +33,13 @@ export function planAddLoadBalancer(
     partner: runningVrrpPeer(draft, vips),
     folder: draft.folderOf(files),
   });
-  draft.installed.recordInstall(files, [balancer.host]);
   draft.add({
     kind: 'add-load-balancer',
     title: balancerStepTitle({ en: 'Add' }, balancer, at),
     hosts: [balancer.host],
     after,
-    run: [...forgetSshKeyItems(draft, at), ...withExistingHostSetup(draft, at, files, run)],
+    ...withHostSetup(draft, at, files, run),
     check,
-    undo,
   });
 }
 

@@ -6,6 +6,7 @@ import { waitForNodesReady } from '../../bundle/shell/nodes.ts';
 import { joinNode } from '../../bundle/shell/join-node.ts';
 import { installNodePackages } from '../../bundle/shell/programs.ts';
 import type { PlanDraft } from '../draft.ts';
+import { planHostChanges } from '../host-changes/install-items.ts';
 import { withAddedElements } from '../evolve.ts';
 import { hasEtcdService, livingMaster } from '../hosts.ts';
 import { forgetSshKeyItems } from './forget-key.ts';
@@ -33,20 +34,19 @@ export function planAddWorkers(
   const joins = hosts.map((at) =>
     joinNode({ at, through, etcd: hasEtcdService(draft, at) ? 'service' : 'none', folder }),
   );
-  draft.installed.recordInstall(
-    files,
-    hosts.map(({ host }) => host.id),
-  );
+  const own = planHostChanges(draft, files, hosts);
   const closing = postInstallSteps(kubeadmAccess(through), { nodes: hosts });
   draft.add({
     kind: 'add-workers',
     title: message({ en: 'Add {count} {count|worker|workers}' }, { count: hosts.length }),
     hosts: hosts.map(({ host }) => host.id),
     after,
+    changes: own.changes,
     run: [
       ...hosts.flatMap((at) => forgetSshKeyItems(draft, at)),
       { text: programs.text },
       stepCommands(programs.command),
+      ...own.edits,
       ...joins.flatMap(({ run }) => run),
       ...closing.run,
     ],
@@ -55,6 +55,6 @@ export function planAddWorkers(
       stepCommands(waitForNodesReady(through, hosts)),
       ...closing.check,
     ],
-    undo: joins.flatMap(({ undo }) => undo),
+    undo: [...own.undoEdits, ...joins.flatMap(({ undo }) => undo), ...own.undo],
   });
 }

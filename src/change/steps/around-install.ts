@@ -3,28 +3,24 @@
  * detects the restarts that clients notice.
  */
 
-import { haproxyConfPath } from '../../bundle/load-balancer/haproxy.ts';
 import { keepalivedConfPath } from '../../bundle/load-balancer/keepalived.ts';
-import { nginxConfPath } from '../../bundle/load-balancer/nginx.ts';
 import { dropInPath } from '../../bundle/load-balancer/service-overrides.ts';
 import { proxyDropIn } from '../../bundle/proxy.ts';
-import {
-  vrrpPasswordFile,
-  installOnHostCommands,
-  onAll,
-  onHost,
-} from '../../bundle/shell/remote.ts';
+import { vrrpPasswordFile, installOnHostCommands, onAll } from '../../bundle/shell/remote.ts';
 import { byHand, stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
-import { groupBy } from '../../design/model/group-by.ts';
-import type { Cluster } from '../../design/model/topology.ts';
+import type { Cluster, Topology } from '../../design/model/topology.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { proxyFile } from '../../design/site/proxy.ts';
 import { mirrorsFolder, mirrorsOf } from '../../design/site/registry-mirrors.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { sh } from '../../format/shell.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
+import { rollbackFolderOf } from '../host-changes/host-change.ts';
+import { balancerSoftwareIn, type BalancerProgram } from '../host-changes/host-parts.ts';
+import { planHostChanges, type InstallItems } from '../host-changes/install-items.ts';
+import { changesOnHosts } from '../named-changes.ts';
+import { planBalancerStop } from './stop-balancer.ts';
 import { fileDiffers, withoutComments, type FileTexts } from '../host-files.ts';
 import { createVrrpPassword, sendVrrpPassword } from '../../bundle/procedures/balancers.ts';
 
@@ -35,50 +31,60 @@ export interface HostUpdate {
   readonly wanted: FileTexts;
 }
 
-const proxyConfigs = { haproxy: haproxyConfPath, nginx: nginxConfPath } as const;
-type ProxyProgram = keyof typeof proxyConfigs;
-
-function balancerSoftwareIn(files: FileTexts): ProxyProgram | undefined {
-  return (['haproxy', 'nginx'] as const).find((program) => proxyConfigs[program] in files);
-}
-
 /**
  * Returns the old program if a load balancer switches between HAProxy and NGINX. It must be stopped
  * first, because it holds the ports.
  */
-function replacedSoftwareOf({ at, old, wanted }: HostUpdate): ProxyProgram | undefined {
+function replacedSoftwareOf({ at, old, wanted }: HostUpdate): BalancerProgram | undefined {
   const former = balancerSoftwareIn(old);
   return at.loadBalancer && former !== balancerSoftwareIn(wanted) ? former : undefined;
 }
 
-/** The commands that install the files of hosts, one host at a time. */
-export function installCommands(updates: readonly HostUpdate[], folder: string): string[] {
+/** Installs `files` one host at a time, and rolls them back in the same order. */
+export function installOneByOne(
+  draft: PlanDraft,
+  files: Topology,
+  updates: readonly HostUpdate[],
+  letsNodesJoin: boolean,
+): Pick<InstallItems, 'changes' | 'edits' | 'undo'> & { readonly run: readonly PlanItem[] } {
+  const folder = draft.folderOf(files);
   const [first, ...others] = hostsWithVrrpChange(updates);
-  return updates.flatMap((update) => {
+  // The record lists the config only if Quorate wrote it, and only until the rollback.
+  const stopRouter = `! grep -qs ${keepalivedConfPath} ${rollbackFolderOf(files)}/paths || systemctl stop keepalived`;
+  const all = updates.map((update) => {
     const { at } = update;
     const former = replacedSoftwareOf(update);
-    return [
-      ...installOnHostCommands(at, folder, former && `systemctl disable --now ${former}`),
-      // Stops keepalived on the other hosts only once the first has its files, so that they keep
-      // serving if that fails. Their install.sh starts it again.
-      ...(at === first && others.length > 0 ? [onAll(others, 'systemctl stop keepalived')] : []),
-    ];
+    const replaced = former && planBalancerStop(draft, draft.installed.designOn(at.host.id), at, former);
+    const own = planHostChanges(draft, files, [at], letsNodesJoin);
+    // Stops keepalived on the other hosts only once the first has its files, so that they keep
+    // serving if that fails. Their install.sh starts it again.
+    const stopOthers = at === first && others.length > 0 ? [stepCommands(onAll(others, stopRouter))] : [];
+    return {
+      ...own,
+      changes: [...own.changes, ...changesOnHosts([at], former ? [former] : [])],
+      run: [...(replaced ? [replaced.task] : []), stepCommands(...installOnHostCommands(at, folder, replaced?.stop)), ...stopOthers],
+      undo: [...own.undo, ...(replaced?.undo ?? []), ...stopOthers],
+    };
   });
+  return {
+    changes: all.flatMap(({ changes }) => changes),
+    edits: all.flatMap(({ edits }) => edits),
+    run: joinCommandBlocks(all.flatMap(({ run }) => run)),
+    undo: joinCommandBlocks([...all.flatMap(({ undoEdits }) => undoEdits), ...all.flatMap(({ undo }) => undo)]),
+  };
 }
 
-/** Starts again what {@link installCommands} stopped. */
-export function restartStoppedServices(updates: readonly HostUpdate[]): PlanItem[] {
-  const routers = hostsWithVrrpChange(updates).slice(1);
-  const commands = [
-    ...updates.flatMap((update) => {
-      const [former, next] = [replacedSoftwareOf(update), balancerSoftwareIn(update.wanted)];
-      if (former === undefined) return [];
-      const stop = next === undefined ? '' : `systemctl disable --now ${next}; `;
-      return onHost(update.at, `${stop}systemctl enable --now ${former}`);
-    }),
-    ...(routers.length === 0 ? [] : [onAll(routers, 'systemctl start keepalived')]),
-  ];
-  return commands.length === 0 ? [] : [stepCommands(...commands)];
+/** Joins neighbouring blocks, so that a reader pastes one, which stops at the first failure. */
+function joinCommandBlocks(items: readonly PlanItem[]): PlanItem[] {
+  const joined: PlanItem[] = [];
+  for (const item of items) {
+    const last = joined.at(-1);
+    if (last !== undefined && 'commands' in last && 'commands' in item) {
+      const commands = [...last.commands.slice(0, -1), `${last.commands.at(-1)} &&`, ...item.commands];
+      joined[joined.length - 1] = { commands };
+    } else joined.push(item);
+  }
+  return joined;
 }
 
 /**
@@ -147,52 +153,6 @@ export function hostsWithVrrpChange(updates: readonly HostUpdate[]): SiteHost[] 
     );
   });
   return changed.map(({ at }) => at);
-}
-
-/**
- * Whether a leftover file would stay in effect, and so must be removed: the settings for the HTTP
- * proxy and registry mirrors.
- */
-function isProxyOrMirrorFile(path: string): boolean {
-  return path === proxyFile || path === proxyDropIn || path.startsWith(`${mirrorsFolder}/`);
-}
-
-export function retireObsoleteFiles(updates: readonly HostUpdate[]): PlanItem[] {
-  // Renames the file to `NAME.bak-TIME`, like the backups of install.sh, so that the same rollback
-  // works for both.
-  const putAside = '[ ! -e "$file" ] || mv "$file" "$file.bak-$(date +%Y%m%d%H%M%S)" || exit';
-  return removeFiles(updates, (paths) => `for file in ${paths}; do ${putAside}; done`);
-}
-
-/**
- * Returns rollback commands that delete the proxy and mirror files that the step added. These have
- * no backup to restore.
- */
-export function rollBackAddedFiles(updates: readonly HostUpdate[]): PlanItem[] {
-  const back = updates.map(({ at, old, wanted }) => ({ at, old: wanted, wanted: old }));
-  return removeFiles(back, (paths) => `rm -f ${paths}`);
-}
-
-function removeFiles(
-  updates: readonly HostUpdate[],
-  remove: (paths: string) => string,
-): PlanItem[] {
-  const removalCommandOf = ({ old, wanted }: HostUpdate): string => {
-    const gone = Object.keys(old).filter((path) => isProxyOrMirrorFile(path) && !(path in wanted));
-    const restart = gone.includes(proxyDropIn)
-      ? ' && systemctl daemon-reload && systemctl try-restart containerd'
-      : '';
-    return gone.length === 0 ? '' : remove(gone.map(sh).join(' ')) + restart;
-  };
-  const lines = [...groupBy(updates, removalCommandOf)].flatMap(([remote, own]) =>
-    remote === ''
-      ? []
-      : onAll(
-          own.map(({ at }) => at),
-          remote,
-        ),
-  );
-  return lines.length === 0 ? [] : [stepCommands(...lines)];
 }
 
 export function restartsContainerd({ old, wanted }: HostUpdate): boolean {

@@ -5,8 +5,10 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { virtualIps, vipHostsOf } from '../../design/graph/virtual-ips.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
-import type { PlanItem } from '../change-plan.ts';
+import type { NamedChange, PlanItem } from '../change-plan.ts';
 import { PlanDraft } from '../draft.ts';
+import { changesOnHosts } from '../named-changes.ts';
+import { balancerStopItems, planBalancerStop } from './stop-balancer.ts';
 import type { AddressedEndpoint } from '../evolve.ts';
 
 /** Returns the hosts that may hold the VIP of an endpoint in a design. */
@@ -76,7 +78,7 @@ export function stopEndpoint(
   );
   switch (endpoint.kind) {
     case 'vip':
-      return runOnVipHolders(holders, 'systemctl disable --now keepalived');
+      return holders.flatMap((at) => balancerStopItems(at, planBalancerStop(draft, design, at, 'keepalived', [endpoint])));
     case 'kube-vip':
       return runOnVipHolders(holders, `rm -f ${kubeVipManifest}`);
     case 'external-lb':
@@ -90,6 +92,11 @@ export function stopEndpoint(
             }),
       ];
   }
+}
+
+/** What starting or stopping an endpoint changes on its holders. */
+export function endpointChanges(holders: readonly SiteHost[], { kind }: AddressedEndpoint): NamedChange[] {
+  return changesOnHosts(holders, kind === 'vip' ? ['keepalived'] : [kubeVipManifest, 'kube-vip']);
 }
 
 function runOnVipHolders(holders: readonly SiteHost[], remote: string): PlanItem[] {

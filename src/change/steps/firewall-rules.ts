@@ -24,7 +24,7 @@ export function hasHostFirewall({ goal }: PlanDraft): boolean {
 
 /**
  * Returns a command that adds `others` to an nftables set on `at`, so that they reach its etcd. It
- * lasts until the rules are reloaded.
+ * lasts until the rules are reloaded. A host without these rules needs nothing.
  */
 export function allowEtcdAccess(
   at: SiteHost,
@@ -36,7 +36,7 @@ export function allowEtcdAccess(
   const addresses = others.flatMap(({ address }) => address ?? []).join(', ');
   return onHost(
     at,
-    `nft add element inet ${nftTableName(role)} ${set}${family} "{ ${addresses} }"`,
+    `! nft list table inet ${nftTableName(role)} >/dev/null 2>&1 || nft add element inet ${nftTableName(role)} ${set}${family} "{ ${addresses} }"`,
   );
 }
 
@@ -48,7 +48,7 @@ export function allowEtcdAccess(
 export function removeRoleFirewall(draft: PlanDraft, at: SiteHost, role: GuardedRole): string[] {
   const stays = draft.goal.components.some(({ host }) => host === at.host.id);
   if (!stays || !hasHostFirewall(draft)) return [];
-  return [onHost(at, `nft "${deleteNftTable(role)}"; systemctl disable ${unit}`)];
+  return [onHost(at, `if [ -e /etc/systemd/system/${unit} ]; then nft "${deleteNftTable(role)}"; systemctl disable ${unit}; fi`)];
 }
 
 /**

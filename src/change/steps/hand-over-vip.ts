@@ -1,22 +1,19 @@
-import { kubeVipFile } from '../../bundle/kubernetes/kube-vip.ts';
 import { waitForVipHolders } from '../../bundle/procedures/balancers.ts';
-import { onAll } from '../../bundle/shell/remote.ts';
 import { stepText, stepCommands } from '../../bundle/shell/step.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { canonicalIp } from '../../design/model/ip.ts';
 import { message } from '../../design/model/message.ts';
-import { isOutsideBalancer } from '../../design/model/schema/endpoint-traits.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import type { ApiEndpoint } from '../../design/site/api-endpoint.ts';
-import type { SiteHost } from '../../design/site/site-host.ts';
 import { buildSite } from '../../design/site/site.ts';
-import type { PlanItem } from '../change-plan.ts';
 import { PlanDraft } from '../draft.ts';
+import { changedByStepKind, changesOnHosts } from '../named-changes.ts';
+import { planBalancerStop } from './stop-balancer.ts';
 import type { AddressedEndpoint } from '../evolve.ts';
 import { designForConfigFiles } from '../design-for-config-files.ts';
 import { livingMaster } from '../hosts.ts';
 import { apiHostAndPort, waitForApiAt } from './api-responds.ts';
-import { vipHolderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
+import { endpointChanges, vipHolderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
 import { hostsToInstall, planInstallation } from './install-files.ts';
 import { clientMigrationItems, undoClientMigration } from './move-clients.ts';
 
@@ -70,6 +67,12 @@ export function handOverVip(
         : message({ en: 'Change the VIP from {old} to {address}' }, { old: oldAddress, address }),
     hosts: [...new Set([...before, ...installation.hosts].map(({ host }) => host.id))],
     after,
+    changes: [
+      ...installation.changes,
+      ...endpointChanges(before, old),
+      ...endpointChanges(holders, next),
+      ...changesOnHosts(clients?.hosts.flatMap((id) => draft.siteHostOf(id) ?? []) ?? [], changedByStepKind['move-clients']),
+    ],
     losesApi: true,
     warnings: [
       message(
@@ -106,22 +109,15 @@ export function handOverVip(
     ],
     undo: [
       stepText({
-        en: 'Stop the new endpoint, and start the old one. If both use the same hosts, or clients have another port now, also put the files back in between: install.sh keeps them as `NAME.bak-TIME`. If the address changed, do the same with `/etc/hosts` on the nodes, and change DNS back.',
+        en: 'The next commands stop the new endpoint, restore the files, and start the old endpoint. If the address changed, change DNS back.',
       }),
-      ...installation.remove,
-      ...stopEndpoint(draft, after, next),
-      ...(old.kind === 'kube-vip' && next.kind === 'kube-vip' ? restoreOldManifest(before) : []),
-      ...(isOutsideBalancer(old) ? [] : startEndpoint(draft, now, old, '')),
+      // The rollback of the files also stops a new keepalived.
+      ...(next.kind === 'vip' ? [] : stopEndpoint(draft, after, next)),
+      ...installation.undo,
+      ...(old.kind === 'vip' ? before.flatMap((at) => planBalancerStop(draft, now, at, 'keepalived', [old]).undo) : []),
+      ...(old.kind === 'kube-vip' ? startEndpoint(draft, now, old, '') : []),
       ...undoClientMigration(draft, from, to),
+      ...installation.undoRecord,
     ],
   });
-}
-
-/**
- * Returns rollback commands that restore `kubeVipFile` from its newest backup, because the step has
- * written the new address into it.
- */
-function restoreOldManifest(masters: readonly SiteHost[]): PlanItem[] {
-  const restore = `for file in ${kubeVipFile}.bak-*; do last=$file; done; cp "$last" ${kubeVipFile}`;
-  return masters.length === 0 ? [] : [stepCommands(onAll(masters, restore))];
 }

@@ -1,9 +1,4 @@
-import {
-  vipsWithHolders,
-  waitForVipHolders,
-  balancersAliveCheck,
-} from '../../bundle/procedures/balancers.ts';
-import { uploadSettings } from '../../bundle/procedures/upgrade.ts';
+import { vipsWithHolders, waitForVipHolders } from '../../bundle/procedures/balancers.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 
 import { sameValue } from '../../design/diff/same-value.ts';
@@ -12,22 +7,15 @@ import { message, type Localized, type Message } from '../../design/model/messag
 import { nodeProxyOf } from '../../design/model/node-proxy.ts';
 import type { Topology } from '../../design/model/topology.ts';
 
-import { kubectl, onHost, uploadToHost, retryCommand } from '../../bundle/shell/remote.ts';
 import { buildSite, type Site, type SiteHost } from '../../design/site/site.ts';
-import type { PlanItem } from '../change-plan.ts';
+import type { NamedChange, PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { filesOfHost } from '../host-files.ts';
-import {
-  provideVrrpPassword,
-  rollBackAddedFiles,
-  restartsContainerd,
-  containerdAdvice,
-  retireObsoleteFiles,
-  restartsLoadBalancer,
-  hostsWithVrrpChange,
-  installCommands,
-  restartStoppedServices,
-} from './around-install.ts';
+import { provideVrrpPassword, restartsContainerd, containerdAdvice, restartsLoadBalancer, hostsWithVrrpChange, installOneByOne } from './around-install.ts';
+import { installScriptCall, planHostChanges } from '../host-changes/install-items.ts';
+import { forgetSshKeyItems } from './forget-key.ts';
+import { planKubeadmUpload } from './kubeadm-upload.ts';
+import type { OldNameLine } from './old-name.ts';
 import { etcdCertificateItems } from './certificates.ts';
 import { isHealthCheckedDns } from '../../design/model/dns-settings.ts';
 import { dnsName } from '../../design/site/api-endpoint.ts';
@@ -47,17 +35,18 @@ export function installFiles(
   title: Message,
   files: Topology,
   after: Topology,
-  { first = [], ...selection }: InstallOptions = {},
+  { oldName, ...selection }: InstallOptions = {},
 ): void {
   const targets = hostsToInstall(draft, files, selection);
   if (targets.length === 0) {
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const { hosts, run, record, check, remove, undo, restarted, warnings } = planInstallation(
+  const { hosts, run, record, check, changes, undo, undoRecord, restarted, warnings } = planInstallation(
     draft,
     files,
     targets,
+    selection.beforeJoins,
   );
   const index = indexTopology(after);
   const held = vipsWithHolders(index, draft.siteOf(after)).filter(({ holders }) =>
@@ -73,7 +62,8 @@ export function installFiles(
     after,
     away: restarted.flatMap(({ loadBalancer }) => (loadBalancer ? [[loadBalancer.id]] : [])),
     warnings,
-    run: [...first, ...run, ...(hasApi ? record : [])],
+    changes: [...changes, ...(oldName?.changes ?? [])],
+    run: [...(oldName?.add ?? []), ...run, ...(hasApi ? record : [])],
     check:
       held.length > 0 && hasApi
         ? [
@@ -82,19 +72,7 @@ export function installFiles(
             stepCommands(...held.map((each) => waitForVipHolders(1, each))),
           ]
         : [stepText({ en: 'Every host has its files.' }), ...check],
-    undo: [
-      ...remove,
-      stepText({
-        en: 'If this step replaced or removed a file, the old one is in the same folder as `NAME.bak-TIME`. Put it back and reload the program.',
-      }),
-      stepText(
-        {
-          en: 'Do that on each of these hosts: {hosts}. The bundle of the running design restores its files with `./on HOST --send hosts/HOST` and `./on HOST ./HOST/install.sh`. If this step updated kubeadm’s configuration, then run `{upload}` on a master.',
-        },
-        { hosts: hosts.map(({ name }) => name), upload: uploadSettings },
-      ),
-      ...undo,
-    ],
+    undo: [...undo, ...(oldName?.remove ?? []), ...(hasApi ? undoRecord : [])],
   });
 }
 
@@ -105,15 +83,14 @@ interface HostSelection {
    */
   readonly isMeant?: (at: SiteHost) => boolean;
   /**
-   * Whether nodes join next. All masters are then installed, because those set up by hand lack the
-   * join scripts.
+   * Whether nodes join next. All masters then get join-values.sh, which those set up by hand lack.
    */
   readonly beforeJoins?: boolean;
 }
 
 interface InstallOptions extends HostSelection {
-  /** Items to run in the same step, before the files are installed. */
-  readonly first?: readonly PlanItem[];
+  /** Keeps the API's old name in `/etc/hosts`, before the files are installed. */
+  readonly oldName?: OldNameLine;
 }
 
 interface Installation {
@@ -122,9 +99,10 @@ interface Installation {
   /** Follow-up commands that need the API, such as uploading kubeadm's settings. */
   readonly record: readonly PlanItem[];
   readonly check: readonly PlanItem[];
-  /** The first part of the rollback: deletes new files, before the old ones are restored. */
-  readonly remove: readonly PlanItem[];
+  readonly changes: readonly NamedChange[];
   readonly undo: readonly PlanItem[];
+  /** The rollback of `record`. It needs the API, too. */
+  readonly undoRecord: readonly PlanItem[];
   /** The load balancers that are down for a moment. */
   readonly restarted: readonly SiteHost[];
   readonly warnings: readonly Message[];
@@ -160,6 +138,7 @@ export function planInstallation(
   draft: PlanDraft,
   files: Topology,
   hosts: readonly SiteHost[],
+  letsNodesJoin = false,
 ): Installation {
   const folder = draft.folderOf(files);
   const site = draft.siteOf(files);
@@ -174,13 +153,7 @@ export function planInstallation(
   const advice = node
     ? containerdAdvice(draft.installed.designOn(node.host.id).cluster, files.cluster)
     : [];
-  // Uploads kubeadm's settings only if ClusterConfiguration changes, because the upload overwrites
-  // flags that were set by hand.
-  const master = hosts.find(
-    ({ host }) =>
-      draft.siteHostOf(host.id)?.controlPlane !== undefined &&
-      draft.installed.changesClusterConfiguration(files, host.id),
-  );
+  const upload = planKubeadmUpload(draft, files, hosts);
   // `unpinned` are the nodes that switch to a DNS name with health checks. They lose the API's line
   // in /etc/hosts, so the name must be in DNS first.
   const name = healthCheckedApiName(site);
@@ -192,11 +165,8 @@ export function planInstallation(
   );
   const living = unpinned.length === 0 ? undefined : livingMaster(draft);
   const password = provideVrrpPassword(draft, updates);
-  draft.installed.recordInstall(
-    files,
-    hosts.map(({ host }) => host.id),
-  );
-  const balancers = hosts.filter(({ loadBalancer }) => loadBalancer !== undefined);
+  const { changes, edits, run, undo } = installOneByOne(draft, files, updates, letsNodesJoin);
+  const restartProxy = living === undefined ? [] : restartKubeProxyItems(living);
   return {
     hosts,
     run: [
@@ -206,6 +176,7 @@ export function planInstallation(
             requestGslbName(site.endpoint, `${folder}${networkTeamPage}`),
             gslbLookupCheck(site.endpoint, unpinned),
           ]),
+      ...edits,
       ...password,
       stepText({
         en: 'Install one host at a time. Files that are already correct are not changed.',
@@ -220,12 +191,12 @@ export function planInstallation(
       ...(hosts.some((at) => (at.controlPlane ?? at.etcd) !== undefined)
         ? etcdCertificateItems(draft, site, folder)
         : []),
-      stepCommands(...installCommands(updates, folder)),
-      ...retireObsoleteFiles(updates),
+      ...run,
       ...advice,
     ],
-    remove: rollBackAddedFiles(updates),
-    undo: restartStoppedServices(updates),
+    changes,
+    undo,
+    undoRecord: [...upload.undo, ...restartProxy],
     restarted,
     warnings: [
       ...warningForHosts(restarted, {
@@ -235,16 +206,8 @@ export function planInstallation(
         en: 'With old and new VRRP settings, two hosts would hold the VIP. So keepalived stops on {hosts} as soon as the first load balancer has its files, and starts with the new ones. Clients can lose the API for a few seconds.',
       }),
     ],
-    record: [
-      ...(master === undefined ? [] : kubeadmUploadItems(master, folder)),
-      ...(living === undefined ? [] : restartKubeProxyItems(living)),
-    ],
-    check: [
-      stepCommands(
-        ...hosts.flatMap((at) => compareHostFiles(at, folder, '--check')),
-        ...(balancers.length === 0 ? [] : [balancersAliveCheck(balancers)]),
-      ),
-    ],
+    record: [...upload.run, ...restartProxy],
+    check: [stepCommands(...hosts.flatMap((at) => installScriptCall(at, folder, '--check')))],
   };
 }
 
@@ -270,57 +233,30 @@ function wouldStartNewService(
 }
 
 /**
- * If the host already exists, wraps `run` in what {@link installFiles} would have done for it: etcd
- * certificates before, and kubeadm's settings afterwards.
+ * Completes a step that installs a new service on a host. If the host already exists, that includes
+ * what {@link installFiles} would have done for it: etcd certificates before, and kubeadm's settings
+ * afterwards.
  */
-export function withExistingHostSetup(
+export function withHostSetup(
   draft: PlanDraft,
-  { host }: SiteHost,
+  at: SiteHost,
   files: Topology,
   run: readonly PlanItem[],
-): readonly PlanItem[] {
-  const existing = draft.siteHostOf(host.id);
-  if (existing === undefined) return run;
-  const folder = draft.folderOf(files);
-  return [
-    ...etcdCertificateItems(draft, draft.siteOf(files), folder),
-    ...run,
-    ...(existing.controlPlane && draft.wouldServeApi(draft.now)
-      ? kubeadmUploadItems(existing, folder)
-      : []),
-  ];
-}
-
-function kubeadmUploadItems(master: SiteHost, folder: string): PlanItem[] {
-  const before = `/root/kubeadm-config.before-${folder.slice(0, -1)}`;
-  return [
-    stepText(
-      {
-        en: 'Then update kubeadm’s configuration, for joining masters and upgrades. Flags that were set manually and are not in the design are lost. `{before}` keeps a copy.',
-      },
-      { before },
-    ),
-    stepCommands(
-      // Appends, because on a second attempt only the earlier copy has the old settings.
-      retryCommand(onHost(master, `old=$(${kubeadmSettings}) && echo "$old" >>${before}`)),
-      onHost(master, uploadSettings),
-    ),
-  ];
-}
-
-/** Prints the settings that kubeadm keeps in the cluster. */
-export const kubeadmSettings = `${kubectl} -n kube-system get configmap kubeadm-config -o jsonpath={.data.ClusterConfiguration}`;
-
-/**
- * Returns commands that upload a host's folder and run install.sh with `flag`, which only compares
- * the files.
- */
-export function compareHostFiles(
-  at: SiteHost,
-  folder: string,
-  flag: '--check' | '--dry-run',
-): string[] {
-  return [uploadToHost(at, `${folder}${at.folder}`), onHost(at, `./${at.name}/install.sh ${flag}`)];
+): Pick<Installation, 'changes' | 'run' | 'undo'> {
+  const exists = draft.siteHostOf(at.host.id) !== undefined;
+  const upload = planKubeadmUpload(draft, files, exists && draft.wouldServeApi(draft.now) ? [at] : []);
+  const { changes, edits, undoEdits, undo } = planHostChanges(draft, files, [at]);
+  return {
+    changes,
+    run: [
+      ...forgetSshKeyItems(draft, at),
+      ...edits,
+      ...(exists ? etcdCertificateItems(draft, draft.siteOf(files), draft.folderOf(files)) : []),
+      ...run,
+      ...upload.run,
+    ],
+    undo: [...undoEdits, ...undo, ...upload.undo],
+  };
 }
 
 /**

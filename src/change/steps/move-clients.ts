@@ -94,6 +94,7 @@ export function moveClients(
       { old: apiHostAndPort(from), wanted: apiHostAndPort(to) },
     ),
     hosts,
+    changes: oldName.changes,
     losesApi: portChanges,
     warnings: portChanges ? [message(texts.port)] : [],
     run: [...(portChanges ? changeBalancerPortTask(to) : []), ...run, ...oldName.remove, ...others],

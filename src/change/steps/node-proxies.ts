@@ -13,6 +13,7 @@ import {
 } from '../../bundle/shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanDraft } from '../draft.ts';
+import { changesOnHosts } from '../named-changes.ts';
 import { apiHostAndPort } from './api-responds.ts';
 
 /**
@@ -31,6 +32,7 @@ export function startNodeProxies(draft: PlanDraft): void {
     kind: 'add-endpoint',
     title: message({ en: 'Start a proxy on each node' }),
     hosts: workers.map(({ host }) => host.id),
+    changes: changesOnHosts(workers, [activeNodeProxyManifest, '/etc/hosts', 'kubelet']),
     run: [
       stepText({
         en: 'The kubelet starts each proxy. Once it responds, install.sh makes the node resolve the API endpoint to it.',
@@ -66,6 +68,7 @@ export function stopNodeProxies(draft: PlanDraft, { name }: NodeProxy): void {
     kind: 'remove-endpoint',
     title: message({ en: 'Remove the old endpoint, {name}' }, { name }),
     hosts: workers.map(({ host }) => host.id),
+    changes: changesOnHosts(workers, [activeNodeProxyManifest]),
     run: [
       stepCommands(...workers.map((at) => onHost(at, `rm -f ${activeNodeProxyManifest}`))),
       stepText({

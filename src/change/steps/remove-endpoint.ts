@@ -7,11 +7,11 @@ import type { KubeVipEndpoint } from '../../design/model/topology.ts';
 import { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
 import { apiRespondsCheck } from './api-responds.ts';
-import { vipHolderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
+import { endpointChanges, vipHolderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
 
 /**
- * Plans the step that removes an unused kube-vip, cloud or external endpoint. A keepalived VIP
- * needs no step, because the next keepalived.conf drops it.
+ * Plans the step that removes an unused kube-vip, cloud or external endpoint. For a keepalived
+ * VIP, see `planVipRelease`.
  */
 export function removeEndpoint(
   draft: PlanDraft,
@@ -31,6 +31,7 @@ export function removeEndpoint(
     title: message({ en: 'Remove the old endpoint, {name}' }, { name: endpoint.name }),
     hosts: holders.map(({ host }) => host.id),
     after,
+    changes: endpointChanges(holders, endpoint),
     ...(isOutside && { looks: true }),
     run: [
       ...(isOutside

@@ -1,12 +1,11 @@
-import {
-  balancerUnits,
-  stopUnits,
-  balancersStoppedCheck,
-} from '../../bundle/procedures/balancers.ts';
+import { balancerUnits } from '../../bundle/procedures/balancers.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import type { LoadBalancer } from '../../design/model/topology.ts';
 import { onHost } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
+import { isBalancerProgram } from '../host-changes/host-parts.ts';
+import { changesOnHosts } from '../named-changes.ts';
+import { askBeforeVipGoes, balancerStopItems, planBalancerStop } from './stop-balancer.ts';
 import { withoutElements } from '../evolve.ts';
 import { balancerStepTitle } from './add-load-balancer.ts';
 import { apiRespondsCheck } from './api-responds.ts';
@@ -20,7 +19,8 @@ export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): vo
   }
   const vips = draft.index.vipsOf.get(balancer.id) ?? [];
   const hasVip = vips.length > 0;
-  const units = balancerUnits(balancer, hasVip);
+  const units = balancerUnits(balancer, hasVip).filter(isBalancerProgram);
+  const stops = units.map((unit) => planBalancerStop(draft, draft.now, at, unit, vips));
   // Whether clients still use this load balancer: only if one of its VIPs stays. Clients of removed
   // endpoints have already moved.
   const isUsed = vips.some(({ id }) => draft.goal.endpoints.some((each) => each.id === id));
@@ -30,6 +30,8 @@ export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): vo
     hosts: [balancer.host],
     after,
     away: isUsed ? [[balancer.id]] : [],
+    changes: changesOnHosts([at], units),
+    ...(hasVip && !isUsed && { question: askBeforeVipGoes(vips) }),
     run: [
       ...(hasVip
         ? [
@@ -38,13 +40,13 @@ export function removeLoadBalancer(draft: PlanDraft, balancer: LoadBalancer): vo
             }),
           ]
         : []),
-      stepCommands(stopUnits(at, units)),
+      ...stops.flatMap((stop) => balancerStopItems(at, stop)),
     ],
     check: [
-      stepText({ en: 'The load balancer has stopped.' }),
-      stepCommands(balancersStoppedCheck(at, units)),
+      stepText({ en: 'The load balancer no longer serves the API.' }),
+      stepCommands(...stops.map(({ isOut }) => onHost(at, isOut))),
       ...(draft.wouldServeApi(after) ? apiRespondsCheck(draft) : []),
     ],
-    undo: [stepCommands(onHost(at, `systemctl enable --now ${units.toReversed().join(' ')}`))],
+    undo: stops.toReversed().flatMap(({ undo }) => undo),
   });
 }

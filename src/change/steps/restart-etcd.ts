@@ -3,6 +3,7 @@ import { stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import { onHost, onAll } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
+import { rollbackFolderOf } from '../host-changes/host-change.ts';
 import { currentEtcdMembers, workingEtcdMember, etcdHealthWaitLine } from '../members.ts';
 import { externalEtcdSettings } from '../program-settings.ts';
 
@@ -43,8 +44,8 @@ export function restartEtcd(draft: PlanDraft): void {
     ],
     undo: [
       stepText({
-        en: 'Put `/etc/etcd/etcd.env.bak-TIME` back and restart the members in the same way.',
-      }),
+        en: 'Put `/etc/etcd/etcd.env` back from `{folder}`, and restart the members in the same way.',
+      }, { folder: rollbackFolderOf(draft.installed.designOn(hosts[0]?.host.id ?? '')) }),
     ],
   });
 }

@@ -5,6 +5,7 @@ import { planTexts } from '../../../change/plan-report.ts';
 import { colon, message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { ChangeStep, PlanItem } from '../../../change/change-plan.ts';
 import { describeClusterHealth, isWorseDuringStep } from '../../../change/describe-health.ts';
+import { describeNamedChanges } from '../../../change/named-changes.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { InlineText } from '../../platform/react/inline-text.tsx';
 import { useText } from '../../platform/react/workspace.tsx';
@@ -52,6 +53,7 @@ export function PlanStep({ step, number }: { step: ChangeStep; number: number })
           </span>
         </summary>
         <div className={styles['body']}>
+          {describeNamedChanges(step).map((text) => <Paragraph key={say(text)} text={text} />)}
           <StepSection title={stepParts.run} items={run} />
           <StepSection title={stepParts.check} items={check} />
           <StepSection title={stepParts.undo} items={undo} />
@@ -85,7 +87,7 @@ const copied: Localized = { en: 'The commands were copied.' };
 function PlanTextOrCommands({ item }: { item: PlanItem }): ReactNode {
   const t = useTexts(texts);
   const copy = useCopyText();
-  if ('text' in item) return <Paragraph text={item.text} />;
+  if ('text' in item) return (<><Paragraph text={item.text} />{item.diff && <div className={styles['commands']}><pre><code>{item.diff.join('\n')}</code></pre></div>}</>);
   const commands = item.commands.join('\n');
   return (
     <div className={styles['commands']}>

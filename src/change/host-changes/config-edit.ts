@@ -1,0 +1,85 @@
+import { canonicalIp } from '../../design/model/ip.ts';
+import { withoutComments, type FileTexts } from '../host-files.ts';
+import { diffHunks } from '../line-diff.ts';
+import { balancerConfigPaths, type BalancerProgram } from './host-parts.ts';
+
+/** What an operator must change in a load balancer's config that Quorate did not write. */
+export interface ConfigEdit {
+  /** Lines with `+` or `-`, each below its section. Empty if the whole config is new. */
+  readonly lines: readonly string[];
+  /** The addresses that come and go. Both are empty if they do not prove the whole edit. */
+  readonly added: readonly string[];
+  readonly removed: readonly string[];
+}
+
+/** The lines through which a config can serve something. The last kind is a VIP or a peer. */
+const entries = '(bind|listen|use_backend|include|vrrp_instance|virtual_server|[0-9a-f]+[.:])';
+
+/**
+ * Returns a command that succeeds if Quorate wrote a program's config, and nobody has made it serve
+ * more than it does in any of `known`.
+ */
+export function ownConfigTest(program: BalancerProgram, ...known: readonly FileTexts[]): string {
+  const path = balancerConfigPaths[program];
+  const counts = known.map((files) => files[path]?.match(new RegExp(`^ *${entries}`, 'gm'))?.length ?? 0);
+  const found = `"$(grep -cE "^[[:blank:]]*${entries}" ${path})"`;
+  return `grep -qs "^. Made by Quorate" ${path} && [ ${found} -le ${Math.max(...counts)} ]`;
+}
+
+/** The words of a text that are an IP address, with their port if they have one. */
+function addressesIn(text: string): string[] {
+  const withoutPort = (word: string): string => word.replace(/:\d+$/, '').replaceAll(/[[\]]/g, '');
+  return text.split(/[\s;/]/).filter((word) => canonicalIp(word) ?? canonicalIp(withoutPort(word)));
+}
+
+/** The changed lines between two texts, each after the lines that open its sections. */
+function signedLines(old: string, wanted: string): string[] {
+  const lines = diffHunks(old, wanted, Infinity)[0]?.lines ?? [];
+  const depths = lines.map(({ text }) => text.search(/\S/));
+  const opensChange = (at: number): boolean => {
+    const end = depths.findIndex((depth, other) => other > at && depth <= (depths[at] ?? 0));
+    return lines.slice(at, end === -1 ? undefined : end).some(({ kind }) => kind !== 'same');
+  };
+  const signs = { same: ' ', added: '+', removed: '-' };
+  return lines.flatMap(({ kind, text }, at) => (opensChange(at) ? `${signs[kind]} ${text}` : []));
+}
+
+const settingsText = (text?: string): string => withoutComments(text).join('\n');
+
+/**
+ * Describes the change of a program's files at `paths`.
+ * @param polled addresses at which a new keepalived asks this program. A handwritten config lacks
+ * their sections, and the VIP would never come up
+ */
+export function configEditOf(
+  program: BalancerProgram,
+  paths: readonly string[],
+  { old, wanted }: { readonly old: FileTexts; readonly wanted: FileTexts },
+  polled: readonly string[],
+): ConfigEdit {
+  const config = balancerConfigPaths[program];
+  const lines = paths.flatMap((path) => {
+    const found = signedLines(settingsText(old[path]), settingsText(wanted[path]));
+    return path === config || found.length === 0 ? found : [`  # ${path}`, ...found];
+  });
+  const [was = [], becomes = []] = [old, wanted].map((files) => addressesIn(settingsText(files[config])));
+  const added = becomes.filter((each) => !was.includes(each));
+  const removed = was.filter((each) => !becomes.includes(each));
+  const isProven = lines.every(
+    (line) => line.startsWith(' ') || addressesIn(line).some((each) => [...added, ...removed].includes(each)),
+  );
+  const health = settingsText(wanted[config])
+    .split(/\n(?=\w)/)
+    .filter((section) => polled.some((address) => section.includes(address)))
+    .flatMap((section) => signedLines('', section));
+  return {
+    lines: [...lines, ...health],
+    added: isProven ? [...added, ...polled] : [],
+    removed: isProven ? removed : [],
+  };
+}
+
+/** The lines of the opposite edit. */
+export function reversedEditLines({ lines }: ConfigEdit): string[] {
+  return lines.map((line) => line.replace(/^[+-]/, (sign) => (sign === '+' ? '-' : '+')));
+}

@@ -1,0 +1,87 @@
+import { onHost, uploadToHost } from '../../bundle/shell/remote.ts';
+import { stepCommands } from '../../bundle/shell/step.ts';
+import { localizedTexts, message } from '../../design/model/message.ts';
+import type { Topology } from '../../design/model/topology.ts';
+import type { SiteHost } from '../../design/site/site-host.ts';
+import { joinWithSpaces } from '../../report/blocks/inline.ts';
+import type { NamedChange, PlanItem } from '../change-plan.ts';
+import type { PlanDraft } from '../draft.ts';
+import { reversedEditLines } from './config-edit.ts';
+import { hostChangeOf } from './host-change.ts';
+import type { HostChange } from './part-change.ts';
+import { balancerConfigPaths, isBalancerProgram } from './host-parts.ts';
+
+const texts = localizedTexts({
+  edit: 'If you wrote or extended the load balancer’s config on {host}, edit it yourself: add the lines with `+`, and remove those with `-`. Your sections may have other names. Give a new server the options of the others, such as `check`. install.sh then checks the config and reloads the program.',
+  merge: 'If {host} has a config for {programs} that you wrote or extended, install.sh does not replace it. Bring it in line with the files in `{folder}` yourself.',
+  unmerge: 'If you edited the config for {programs} on {host} in this step, take your edit back.',
+});
+
+/** Returns commands that upload a host's folder, and run its install.sh with `flag`. */
+export function installScriptCall(
+  at: SiteHost,
+  folder: string,
+  flag: '--check' | '--dry-run' | '--edits' | '--undo-edits' | '--undo',
+): string[] {
+  return [uploadToHost(at, `${folder}${at.folder}`), onHost(at, `./${at.name}/install.sh ${flag}`)];
+}
+
+export interface InstallItems {
+  readonly changes: readonly NamedChange[];
+  /** The operator's edits, which come before any install.sh, and before any rollback. */
+  readonly edits: readonly PlanItem[];
+  readonly undoEdits: readonly PlanItem[];
+  readonly undo: readonly PlanItem[];
+}
+
+/**
+ * Records that `hosts` get the files of `design`, which limits their install.sh to what changes.
+ * If an earlier step has given a host these files, that step also rolls them back.
+ */
+export function planHostChanges(
+  draft: PlanDraft,
+  design: Topology,
+  hosts: readonly SiteHost[],
+  letsNodesJoin = false,
+): InstallItems {
+  const folder = draft.folderOf(design);
+  const known = draft.hostChangesOf(design);
+  const { hostById } = draft.siteOf(design);
+  const added = hosts
+    .filter(({ host }) => !known.has(host.id))
+    .map((at) => hostChangeOf(draft, design, hostById.get(at.host.id) ?? at, letsNodesJoin));
+  for (const change of added) known.set(change.at.host.id, change);
+  draft.installed.recordInstall(design, hosts.map(({ host }) => host.id));
+  return {
+    changes: hosts.flatMap(({ host }) => known.get(host.id) ?? []).flatMap(namedChangesOf),
+    edits: added.flatMap((change) => editTasks(change, folder, false)),
+    undoEdits: added.flatMap((change) => editTasks(change, folder, true)),
+    undo: added.map(({ at }) => stepCommands(...installScriptCall(at, folder, '--undo'))),
+  };
+}
+
+export function namedChangesOf({ at, parts }: HostChange): NamedChange[] {
+  return parts.map(({ part, files, services, onlyWith }) => ({
+    host: at.name,
+    files,
+    services: part === 'ports' ? ['firewalld', 'ufw'] : services,
+    ...(onlyWith !== undefined && { isOptional: true }),
+  }));
+}
+
+/** One task for all configs of a host, because install.sh checks them together. */
+function editTasks({ at, parts }: HostChange, folder: string, isUndo: boolean): PlanItem[] {
+  const edits = parts.flatMap(({ part, byHand: edit }) => (edit && isBalancerProgram(part) ? { ...edit, part } : []));
+  if (edits.length === 0) return [];
+  const programs = edits.flatMap(({ part, lines }) => (lines.length === 0 ? part : []));
+  const diff = edits.flatMap((edit) =>
+    edit.lines.length === 0 ? [] : [`  # ${balancerConfigPaths[edit.part]}`, ...(isUndo ? reversedEditLines(edit) : edit.lines)],
+  );
+  const data = { host: at.name, programs, folder: `${folder}${at.folder}` };
+  const text = joinWithSpaces(
+    ...(programs.length === 0 ? [] : [message(isUndo ? texts.unmerge : texts.merge, data)]),
+    ...(diff.length === 0 ? [] : [message(texts.edit, data)]),
+  );
+  const { commands: isDone } = stepCommands(...installScriptCall(at, folder, isUndo ? '--undo-edits' : '--edits'));
+  return [{ text, byHand: { isDone }, ...(diff.length > 0 && { diff }) }];
+}

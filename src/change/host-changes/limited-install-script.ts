@@ -1,0 +1,132 @@
+import type { BundleFile } from '../../bundle/exporter.ts';
+import { markFile } from '../../bundle/host-mark.ts';
+import { proxyDropIn } from '../../bundle/proxy.ts';
+import { linesAfterShebang } from '../../bundle/runner/runner-files.ts';
+import { assignment, command, hereDocument, script } from '../../format/shell.ts';
+import { withoutComments, type FileTexts } from '../host-files.ts';
+import type { HostChange, PartChange } from './part-change.ts';
+import { balancerConfigPaths, hostPartOf, isBalancerProgram, type HostPart } from './host-parts.ts';
+
+const functionsName = 'plan-functions.sh';
+const sources = import.meta.glob<string>('./*.sh', { query: '?raw', import: 'default', eager: true });
+
+/** The programs that only one part needs. */
+const partOfProgram: Readonly<Record<string, HostPart>> = {
+  nft: 'firewall',
+  haproxy: 'haproxy',
+  nginx: 'nginx',
+  'nginx-stream': 'nginx',
+  keepalived: 'keepalived',
+};
+
+/**
+ * Cuts a host's install.sh down to `change`, and gives it a rollback. Returns it with the file of
+ * its further functions.
+ * @param files the host's files in the same bundle
+ * @param saved the folder on the host for what the rollback needs
+ */
+export function limitedInstallScript(
+  full: BundleFile,
+  files: FileTexts,
+  change: HostChange,
+  saved: string,
+): BundleFile[] {
+  const header = /^# (.*)/m.exec(full.content)?.[1] ?? '';
+  const { parts, isNewHost } = change;
+  const changeOf = (part?: HostPart) => parts.find((each) => each.part === part);
+  const limitLine = (line: string): readonly string[] => {
+    const [name, ...words] = line.split(' ');
+    const path = name === 'stage' ? Object.keys(files).find((each) => line.startsWith(`${command('stage', each)} `)) : undefined;
+    const part = hostPartOf(path ?? line, files);
+    if (part !== undefined) {
+      const own = changeOf(part);
+      if (own === undefined || (path !== undefined && !own.installed.includes(path))) return [];
+      return path === undefined ? linesOfPart(own, line) : [guardedLine(own, line)];
+    }
+    switch (name ?? '') {
+      case 'set':
+        return [];
+      case 'read_options':
+        return [`. ./${functionsName}`, assignment('saved', saved), 'read_plan_options "$@"'];
+      case 'check_host':
+        return [line, '', ...recordLines(change), ''];
+      case 'install_missing': {
+        const programs = words.filter((each) => !(each in partOfProgram) || changeOf(partOfProgram[each])?.isWhole);
+        return parts.some(({ isWhole }) => isWhole) ? [command('install_missing', ...programs)] : [];
+      }
+      case 'mark_host':
+        return isNewHost ? [line] : [];
+      case 'replace_staged_files':
+        return [line, ...parts.flatMap(({ removed }) => removed.map((each) => command('run', 'rm', '-f', each)))];
+      case 'run':
+        return [
+          line,
+          ...(changeOf('containerd')?.removed.includes(proxyDropIn) ? ['run systemctl try-restart containerd'] : []),
+        ];
+      case 'finish':
+        return ['close_record', line];
+      default:
+        return [line];
+    }
+  };
+  const content = script(
+    [
+      header,
+      'Installs only the files that one step of a plan changes on this host. Run it there as root. ' +
+        '--dry-run lists what it would do, --check fails until it is done, and --undo rolls it back.',
+      '--edits and --undo-edits fail while a config that Quorate did not write needs an edit.',
+      'shellcheck disable=SC1003,SC1091,SC1112,SC2016,SC2034',
+    ],
+    withoutComments(full.content).flatMap(limitLine),
+  );
+  const functions = script([header, 'shellcheck disable=SC2034,SC2154'], linesAfterShebang(sources[`./${functionsName}`]));
+  return [
+    { ...full, content },
+    { ...full, path: `${change.at.folder}/${functionsName}`, content: functions },
+  ];
+}
+
+const guardedLine = ({ part, onlyWith, byHand }: PartChange, line: string): string =>
+  (onlyWith ?? byHand) === undefined ? line : `is_kept ${part} || ${line}`;
+
+/** What becomes of a line of install.sh that checks or starts a changed part. */
+function linesOfPart(change: PartChange, line: string): string[] {
+  const { part, isWhole } = change;
+  if (isBalancerProgram(part) && line.startsWith('start_')) {
+    return [`if is_kept ${part}; then apply_edit ${part} ${isWhole ? 'new' : 'running'}; else ${line}; fi`];
+  }
+  if (isWhole) return [guardedLine(change, line)];
+  if (part === 'backup' || part === 'etcd') return [];
+  // Rules that the operator has turned off stay off.
+  const loadsRules = part === 'firewall' && line.startsWith('run ');
+  return [guardedLine(change, loadsRules ? `! is_running ${change.services.join(' ')} || ${line}` : line)];
+}
+
+/** The lines that find the parts to leave alone, and save all others for the rollback. */
+function recordLines({ parts, isNewHost }: HostChange): string[] {
+  return [
+    'open_record',
+    ...parts.flatMap((change) => {
+      const { part, onlyWith, files, services } = change;
+      return [
+        ...(onlyWith === undefined ? [] : [command('keep_unless_exported', part, onlyWith)]),
+        ...editLines(change),
+        ...files.map((path) => guardedLine(change, command('save_files', path.endsWith('*.tmpl') ? { code: path } : path))),
+        // The rollback also reloads a program whose config the operator edits.
+        ...services.map((unit) => change.byHand ? `save_service ${unit}` : guardedLine(change, `save_service ${unit}`)),
+      ];
+    }),
+    ...(isNewHost ? [command('save_files', markFile)] : []),
+    'exit_unless_installing',
+  ];
+}
+
+function editLines({ part, isWhole, byHand }: PartChange): string[] {
+  if (byHand === undefined || !isBalancerProgram(part)) return [];
+  const { unless, added, removed, lines } = byHand;
+  const call = command('keep_handwritten', part, balancerConfigPaths[part], isWhole ? 'new' : 'running', added.join(' '), removed.join(' '));
+  return [
+    `if ${unless}; then is_own=yes; else is_own=no; fi`,
+    hereDocument(call, lines.map((line) => `${line}\n`).join('')),
+  ];
+}

@@ -1,0 +1,214 @@
+#!/bin/sh
+# What the install.sh of a plan needs besides install-functions.sh. The folder $saved is its record: the
+# files and the states of the services before the step. The parts in $kept are not Quorate's to change.
+kept='' waits=no
+read_plan_options() {
+    mode=${1:---install} order=${saved%/*}/order
+    case $mode in --edits | --undo-edits | --undo) ;; *) read_options "$@" ;; esac
+}
+is_kept() { case " $kept " in *" $1 "*) ;; *) return 1 ;; esac; }
+is_running() { systemctl is-active --quiet "$1" 2>/dev/null; }
+is_enabled() { systemctl is-enabled --quiet "$1" 2>/dev/null; }
+is_recording() { [ "$mode" = --install ] || [ "$mode" = --edits ]; }
+is_newest() { [ "$(tail -n 1 "$order" 2>/dev/null)" = "$saved" ]; }
+# new PATH: as in install-functions.sh, but a file that this step does not install is checked in place.
+new() {
+    if [ "$dry_run" = yes ]; then given "$1"; return; fi
+    case " $staged " in *" $1 "*) echo "$1.new" ;; *) echo "$1" ;; esac
+}
+
+# A second attempt keeps the record of the first one.
+open_record() {
+    if is_newest; then return; fi
+    case $mode in
+        --undo*)
+            ! grep -qsxF "$saved" "$order" || die "a later step has changed this host: roll that back first"
+            say "this step has not changed this host"
+            exit 0
+            ;;
+        --dry-run | --check) return 0 ;;
+    esac
+    rm -rf "$saved"
+    mkdir -p "$saved"
+    chmod 700 "${saved%/*}"
+    touch "$saved/paths" "$saved/services" "$saved/backups"
+    leave_order
+    echo "$saved" >>"$order"
+}
+leave_order() {
+    grep -svxF "$saved" "$order" >"$order.new" || :
+    mv "$order.new" "$order"
+}
+save_files() {
+    is_recording || return 0
+    for path; do
+        if grep -qxF "$path" "$saved/paths"; then continue; fi
+        if [ -e "$path" ]; then
+            mkdir -p "$saved${path%/*}"
+            cp -p "$path" "$saved$path"
+        fi
+        printf '%s\n' "$path".bak-* >>"$saved/backups"
+        echo "$path" >>"$saved/paths"
+    done
+}
+save_service() {
+    if ! is_recording || grep -q "^$1 " "$saved/services"; then return 0; fi
+    echo "$1 $(is_running "$1" && echo running || echo stopped) $(is_enabled "$1" && echo enabled || echo disabled)" >>"$saved/services"
+}
+# The record has the old files, so the copies that install.sh has made next to them go.
+drop_backups() {
+    while read -r path; do
+        for copy in "$path".bak-??????????????; do
+            [ ! -e "$copy" ] || grep -qxF "$copy" "$saved/backups" || rm "$copy"
+        done
+    done <"$saved/paths"
+}
+close_record() { if [ "$dry_run" = no ]; then drop_backups; : >"$saved/done"; fi; }
+
+# keep_unless_exported PART FILE
+keep_unless_exported() {
+    if grep -qs '^# Made by Quorate' "$2"; then return; fi
+    kept="$kept $1"
+    say "left alone, because Quorate has not set it up here: $1"
+}
+
+# config_of PROGRAM: its settings, with those in the usual further files.
+config_of() {
+    case $1 in
+        haproxy) cat /etc/haproxy/haproxy.cfg /etc/haproxy/conf.d/*.cfg ;;
+        nginx) nginx -T ;;
+        keepalived) cat /etc/keepalived/keepalived.conf /etc/keepalived/*/*.conf ;;
+    esac 2>/dev/null | sed 's/[#!].*//'
+}
+accepts_config() {
+    case $1 in
+        haproxy)
+            set --
+            [ ! -d /etc/haproxy/conf.d ] || set -- -f /etc/haproxy/conf.d
+            haproxy -c -f /etc/haproxy/haproxy.cfg "$@"
+            ;;
+        nginx) nginx -t ;;
+        keepalived) test_keepalived /etc/keepalived/keepalived.conf ;;
+    esac
+}
+# has_edit PROGRAM ADDED REMOVED: fails, and says why, unless the config has only the first addresses.
+has_edit() (
+    set -f
+    [ -n "$2$3" ] || die "this script cannot check this edit"
+    is_running "$1" || die "$1 does not run as a service here, so reload it yourself"
+    accepts_config "$1" || die "$1 does not accept its config"
+    text=$(config_of "$1")
+    for word in $2; do
+        line=$(echo "$text" | grep -wF -e "$word") || die "the config of $1 lacks $word"
+        # Without a check, HAProxy would send clients to a master that does not run yet.
+        if echo "$text" | grep -q "^[[:blank:]]*server .*:${word##*:}[[:blank:]].*check"; then
+            case $line in *server*check*) ;; *server*) die "$word lacks the option check, which the other servers have" ;; esac
+        fi
+    done
+    for word in $3; do
+        ! echo "$text" | grep -qwF -e "$word" || die "the config of $1 still has $word"
+    done
+)
+# keep_handwritten PROGRAM CONFIG new|running ADDED REMOVED: reads the lines of the edit. $is_own says
+# whether the config is still Quorate's.
+keep_handwritten() {
+    lines=$(cat)
+    if is_newest || [ "$mode" = --check ]; then
+        # The first attempt decides, because the step or the operator has changed the file since.
+        if grep -qsxF "$2" "$saved/paths"; then return; fi
+        [ ! -e "$saved/$1.by-hand" ] || is_own=no
+    fi
+    if [ "$3" = new ]; then
+        # The config in Debian's package of HAProxy serves nothing.
+        if [ ! -e "$2" ] || { [ "$1" = haproxy ] && ! config_of "$1" | grep -qw bind; }; then is_own=yes; fi
+    fi
+    if [ "$is_own" = yes ]; then
+        if is_recording; then rm -f "$saved/$1.by-hand"; fi
+        return
+    fi
+    kept="$kept $1"
+    if is_recording && [ ! -e "$saved/$1.by-hand" ]; then config_of "$1" | cksum >"$saved/$1.by-hand"; fi
+    case $mode in
+        --undo*)
+            note=$saved/$1.undone
+            lines=$(echo "$lines" | sed -e 's/^+/-/' -e t -e 's/^-/+/')
+            if [ ! -e "$saved/$1.confirmed" ] && [ -z "$4$5" ] && config_of "$1" | cksum | cmp -s - "$saved/$1.by-hand"; then return; fi
+            # A confirmed edit may not show in the addresses.
+            if [ -e "$saved/$1.confirmed" ]; then set -- "$1" "$2" "$3" '' ''; else set -- "$1" "$2" "$3" "$5" "$4"; fi
+            ;;
+        *) note=$saved/$1.confirmed ;;
+    esac
+    if [ -e "$note" ] || reason=$(has_edit "$1" "$4" "$5" 2>&1); then return; fi
+    waits=yes
+    say "$2 is not as Quorate writes it, so edit it yourself. Add the lines with +, and remove those with -:"
+    echo "${lines:-see $PWD$2}"
+    echo "$reason"
+    [ "$3" != new ] || say "if nothing uses $2, move it away instead"
+    [ "$dry_run" = yes ] || say "if you have checked the edit yourself, run this on $host: touch $note"
+}
+# apply_edit PROGRAM new|running
+apply_edit() {
+    if is_running "$1"; then
+        run systemctl reload "$1"
+    elif [ "$2" = new ]; then
+        run systemctl enable --now "$1"
+    fi
+    [ "$dry_run" = no ] && [ "$1" != keepalived ] || return 0
+    # keepalived holds no VIP while its checks fail.
+    for path in $staged; do
+        case $path in /etc/keepalived/*.sh) grep -q ':8404/alive' "$path" || continue ;; *) continue ;; esac
+        tries=0
+        until "$path"; do
+            tries=$((tries + 1))
+            [ "$tries" -lt 15 ] || die "$1 does not pass the check of keepalived, $path"
+            sleep 1
+        done
+    done
+}
+
+restore_file() {
+    if [ -e "$saved$1" ]; then
+        mkdir -p "${1%/*}"
+        cp -p "$saved$1" "$1"
+    elif [ -e "$1" ]; then
+        case $1 in *.nft) grep '^delete table' "$1" | nft -f - 2>/dev/null || : ;; esac
+        rm "$1"
+    fi
+}
+roll_back() {
+    rm -f "$saved/done"
+    # keepalived stops before its load balancer, so that the VIP moves first.
+    tac "$saved/services" | while read -r unit ran started; do
+        if [ "$ran" = stopped ] && is_running "$unit"; then systemctl stop "$unit"; fi
+        if [ "$started" = disabled ] && is_enabled "$unit"; then systemctl disable "$unit"; fi
+    done
+    drop_backups
+    while read -r path; do restore_file "$path"; done <"$saved/paths"
+    systemctl daemon-reload
+    while read -r unit ran started; do
+        # Members of etcd restart in their own step, one at a time.
+        if [ "$ran" = stopped ] || [ "$unit" = etcd ]; then continue; fi
+        if grep -q "/$unit.service.d/" "$saved/paths"; then systemctl restart "$unit"; else systemctl reload-or-restart "$unit"; fi
+    done <"$saved/services"
+    leave_order
+    rm -f "$pending" "$saved/paths" "$saved"/*.confirmed
+    say "rolled back"
+}
+exit_unless_installing() {
+    [ "$mode" = --dry-run ] || [ "$waits" = no ] || exit 1
+    case $mode in
+        --edits | --undo-edits) exit 0 ;;
+        --undo) roll_back; exit 0 ;;
+        --check)
+            [ -e "$saved/done" ] || die "this step has not finished on this host"
+            while read -r unit ran started; do
+                case $unit in haproxy | nginx) ;; *) continue ;; esac
+                if is_kept "$unit"; then
+                    [ "$ran" = stopped ] || is_running "$unit" || die "$unit does not run"
+                else
+                    curl -fsS -m 5 http://127.0.0.1:8404/alive || die "$unit does not respond"
+                fi
+            done <"$saved/services"
+            ;;
+    esac
+}

@@ -1,0 +1,89 @@
+import { firewallUnit } from '../bundle/firewall.ts';
+import { initPath } from '../bundle/kubernetes/kubeadm.ts';
+import { sourceFiles } from '../bundle/shell/package-source.ts';
+import { kubeVipManifest } from '../bundle/shell/remote.ts';
+import { groupBy } from '../design/model/group-by.ts';
+import { localizedTexts, message, type Message } from '../design/model/message.ts';
+import { encryptionFile } from '../design/site/api-server-settings.ts';
+import { inlineCode, joinWithSpaces } from '../report/blocks/inline.ts';
+import type { ChangeStep, NamedChange, PlanStepKind } from './change-plan.ts';
+
+const texts = localizedTexts({
+  always: 'This step changes {hosts}.',
+  optional: 'On {hosts}, it updates the following only if Quorate has set it up there.',
+  files: 'Files: {names}.',
+  services: 'Services: {names}.',
+});
+
+const manifests = '/etc/kubernetes/manifests/';
+const node = ['/etc/kubernetes/', '/var/lib/kubelet/', 'kubelet'];
+const newNode = [...node, '/etc/apt/', '/etc/yum.repos.d/', '/etc/fstab', 'containerd', 'swap.target'];
+const member = ['/var/lib/etcd/', 'etcd'];
+const leavingMember = [...member, 'etcd-backup.timer', firewallUnit];
+
+/**
+ * The paths and services that each kind of step changes on all its hosts, besides those that the step
+ * names itself.
+ */
+export const changedByStepKind: Readonly<Record<PlanStepKind, readonly string[]>> = {
+  prepare: [],
+  'remove-dead-host': [],
+  'change-package-source': Object.values(sourceFiles),
+  'remove-firewall': [firewallUnit],
+  'install-files': [],
+  'renew-names': ['/etc/kubernetes/pki/apiserver.*', '/root/pki.before/', 'kube-apiserver'],
+  'add-endpoint': [],
+  'add-load-balancer': [],
+  'add-etcd-member': member,
+  'add-master': [...newNode, '/var/lib/etcd/'],
+  'switch-etcd': [`${manifests}kube-apiserver.yaml`, 'kube-apiserver'],
+  'move-clients': ['/etc/kubernetes/*.conf', 'kubelet', 'kube-proxy'],
+  'hand-over-vip': [],
+  'add-address': [],
+  'keep-address': [],
+  'carry-host': ['/root/boot-before-move'],
+  'add-workers': newNode,
+  'upgrade-etcd': ['/usr/local/bin/etcd*', 'etcd'],
+  'upgrade-kubernetes': [...node, '/usr/bin/kube*', ...Object.values(sourceFiles)],
+  'restart-etcd': ['etcd'],
+  'restart-masters': [manifests, '/etc/kubernetes/tmp/', `${initPath}.applied`],
+  'restart-kube-vip': [kubeVipManifest, 'kube-vip'],
+  'prepare-keys': [encryptionFile],
+  'encrypt-secrets': [encryptionFile, 'kube-apiserver'],
+  'decrypt-secrets': [encryptionFile, 'kube-apiserver'],
+  'remove-master': [...node, ...leavingMember],
+  'remove-etcd-member': [`${manifests}etcd.yaml`, ...leavingMember],
+  'remove-load-balancer': [],
+  'remove-workers': node,
+  'remove-endpoint': [],
+};
+
+/** Names the same paths and services for several hosts. */
+export function changesOnHosts(hosts: readonly { readonly name: string }[], names: readonly string[]): NamedChange[] {
+  const files = names.filter((name) => name.startsWith('/'));
+  const services = names.filter((name) => !files.includes(name));
+  return names.length === 0 ? [] : hosts.map(({ name: host }) => ({ host, files, services }));
+}
+
+/** One line for each group of hosts on which a step changes the same files and services. */
+export function describeNamedChanges({ changes }: ChangeStep): Message[] {
+  return [false, true].flatMap((optional) => {
+    const chosen = changes.filter(({ isOptional = false }) => isOptional === optional);
+    const merged = Array.from(groupBy(chosen, ({ host }) => host), ([host, own]) => {
+      const files = [...new Set(own.flatMap((each) => each.files))];
+      const isInNamedFolder = (path: string): boolean =>
+        files.some((folder) => folder.endsWith('/') && folder !== path && path.startsWith(folder));
+      const services = [...new Set(own.flatMap((each) => each.services))];
+      return { host, files: files.filter((path) => !isInNamedFolder(path)), services };
+    });
+    return Array.from(groupBy(merged, ({ files, services }) => [files, services].join()).values(), (alike) =>
+      joinWithSpaces(
+        message(optional ? texts.optional : texts.always, { hosts: alike.map(({ host }) => host) }),
+        ...(['files', 'services'] as const).flatMap((kind) => {
+          const names = alike[0]?.[kind].map((name) => inlineCode(name)) ?? [];
+          return names.length === 0 ? [] : message(texts[kind], { names });
+        }),
+      ),
+    );
+  });
+}
