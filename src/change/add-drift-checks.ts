@@ -41,8 +41,12 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
   const dryRuns = hosts.flatMap((at) => {
     const own = draft.files.find((each) => each.hosts.has(at.host.id));
     // Only the first folder has etcd's certificates by now.
-    const needsCertificates = own?.hosts.get(at.host.id)?.parts.some(({ part, isWhole }) => isWhole && part.startsWith('etcd'));
-    return own === undefined || (own !== files && needsCertificates) ? [] : installScriptCall(at, `${own.folder}/`, '--dry-run');
+    const needsCertificates = own?.hosts
+      .get(at.host.id)
+      ?.parts.some(({ part, isWhole }) => isWhole && part.startsWith('etcd'));
+    return own === undefined || (own !== files && needsCertificates)
+      ? []
+      : installScriptCall(at, `${own.folder}/`, '--dry-run');
   });
   const { kubernetesVersion, podSubnets, serviceSubnets, dnsDomain } = first.topology.cluster;
   const { kubeadm, imageRegistry: imageRepository } = files.topology.cluster;
@@ -99,10 +103,14 @@ export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
       ...(workingEtcdMember(start)?.runs === 'service'
         ? etcdCertificateItems(start, site, folder)
         : []),
-      ...(dryRuns.length === 0 ? [] : [stepText({
-        en: 'This command shows the first change of each host, and changes nothing. If a file that would be replaced has settings that you still need, first add them to it in every `files-…` folder.',
-      }),
-      commandsWithOutput(...dryRuns)]),
+      ...(dryRuns.length === 0
+        ? []
+        : [
+            stepText({
+              en: 'This command shows the first change of each host, and changes nothing. If a file that would be replaced has settings that you still need, first add them to it in every `files-…` folder.',
+            }),
+            commandsWithOutput(...dryRuns),
+          ]),
     ],
   };
 }

@@ -86,11 +86,15 @@ export interface ChangeStep extends Step {
   readonly topology: Topology;
 }
 
+export const rollbackFolder = '/etc/quorate/before';
+
 /** Files that steps install: the bundle of a design, in its own folder. */
 export interface PlanFiles {
   /** The folder's name in the plan's commands, such as `files-1`. */
   readonly folder: string;
   readonly topology: Topology;
+  /** The folder in `rollbackFolder` where a host keeps what it had before it got these files. */
+  readonly saved: string;
   /** What install.sh does, by the id of each host that gets these files. */
   readonly hosts: Map<string, HostChange>;
 }

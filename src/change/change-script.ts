@@ -97,7 +97,13 @@ export function changeScriptFiles(
   ];
 }
 
-function confirmationText({ kind, losesApi, noReturn, asksFirst, warnings }: ChangeStep): Message | undefined {
+function confirmationText({
+  kind,
+  losesApi,
+  noReturn,
+  asksFirst,
+  warnings,
+}: ChangeStep): Message | undefined {
   if (!losesApi && !noReturn && !asksFirst && kind !== 'carry-host') return undefined;
   // The text is never empty, because a step that takes the API down or turns a host off always has
   // a warning.

@@ -4,6 +4,7 @@ import { indexTopology, type TopologyIndex } from '../design/graph/topology-inde
 import type { Message } from '../design/model/message.ts';
 import type { Host, Topology } from '../design/model/topology.ts';
 import { isUnknown } from '../design/model/unknown.ts';
+import { shortTopologyHash } from '../design/persistence/topology-hash.ts';
 import { buildSite, type Site, type SiteHost } from '../design/site/site.ts';
 import { withoutConfigFaults, configFaultsOf, type Stop } from '../verdict/conditions/stops.ts';
 import { withoutUnusedDomains } from './evolve.ts';
@@ -11,7 +12,14 @@ import { Assessor } from './cluster-health.ts';
 import { fillBlanksFromTarget } from './descriptive-changes.ts';
 import { InstalledFiles } from './installed-files.ts';
 import { changedByStepKind, changesOnHosts } from './named-changes.ts';
-import type { ChangeStep, PlanFiles, ClusterHealth, PlanStepKind, NamedChange } from './change-plan.ts';
+import {
+  rollbackFolder,
+  type ChangeStep,
+  type PlanFiles,
+  type ClusterHealth,
+  type PlanStepKind,
+  type NamedChange,
+} from './change-plan.ts';
 import { memoizeWeak } from '../design/model/memoize.ts';
 import { withAddressLogins } from './logins.ts';
 import { causesApiOutage, stepRiskWarnings } from './warnings.ts';
@@ -151,7 +159,9 @@ export class PlanDraft {
   }
 
   /** The hosts of another design of this plan, in the form that commands need. */
-  readonly siteOf = memoizeWeak((design: Topology): Site => withAddressLogins(buildSite(indexTopology(design)), this.#goalHosts));
+  readonly siteOf = memoizeWeak((design: Topology): Site =>
+    withAddressLogins(buildSite(indexTopology(design)), this.#goalHosts),
+  );
 
   get site(): Site {
     return this.#site;
@@ -192,7 +202,11 @@ export class PlanDraft {
       after: standing,
       losesApi: losesApi || causesApiOutage(this.start, during),
       noReturn,
-      warnings: [...(outage ? [outage] : stepRiskWarnings(this.#index, states)), ...warnings, ...(question ? [question] : [])],
+      warnings: [
+        ...(outage ? [outage] : stepRiskWarnings(this.#index, states)),
+        ...warnings,
+        ...(question ? [question] : []),
+      ],
       topology: this.now,
     });
   }
@@ -207,17 +221,22 @@ export class PlanDraft {
    * it is new.
    */
   folderOf(topology: Topology): string {
-    return `${this.#filesOf(topology).folder}/`;
+    return `${this.filesOf(topology).folder}/`;
   }
 
-  hostChangesOf(topology: Topology): PlanFiles['hosts'] {
-    return this.#filesOf(topology).hosts;
-  }
-
-  #filesOf(topology: Topology): PlanFiles {
+  filesOf(topology: Topology): PlanFiles {
     const known = this.files.find((files) => files.topology === topology);
     if (known !== undefined) return known;
-    const files = { folder: `files-${this.files.length + 1}`, topology, hosts: new Map() };
+    const folder = `files-${this.files.length + 1}`;
+    const plan = [this.installed.running, this.goal]
+      .map((design) => shortTopologyHash(design).slice(0, 6))
+      .join('');
+    const files = {
+      folder,
+      saved: `${rollbackFolder}/${plan}-${this.files.length + 1}`,
+      topology,
+      hosts: new Map(),
+    };
     this.files.push(files);
     return files;
   }

@@ -170,11 +170,6 @@ const beyondInstall: readonly (readonly [Edit, RegExp, RegExp?])[] = [
   [editVip({ virtualRouterId: 77 }), /systemctl stop keepalived/],
   [editVip({ unicast: false }), /systemctl stop keepalived/],
   [editCluster({ imageRegistry: 'registry.example.com' }), /pause image/],
-  [
-    editCluster({ httpProxy: 'http://proxy.example.com:3128' }),
-    /install.sh/,
-    /for file in [^;]*http-proxy.conf[^]* mv [^]* && systemctl try-restart containerd/,
-  ],
 ];
 
 it.for(beyondInstall)('does what install.sh leaves undone: %#', ([edit, there, back = there]) => {
@@ -223,7 +218,7 @@ it('stops the other routers only when the first one has its new software and fil
         'lb-1/install.sh --dry-run',
         'disable --now haproxy',
         'stop keepalived',
-        'lb-2/install.sh',
+        'lb-2/install.sh --dry-run',
       ];
       const places = order.map((text) => run.indexOf(text));
       expect(places).not.toContain(-1);

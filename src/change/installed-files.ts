@@ -67,7 +67,8 @@ export class InstalledFiles {
   }
 
   recordInstall(design: Topology, hosts: readonly string[]): void {
-    for (const host of hosts) this.#installed.set(host, [...(this.#installed.get(host) ?? []), design]);
+    for (const host of hosts)
+      this.#installed.set(host, [...(this.#installed.get(host) ?? []), design]);
   }
 
   recordStart(program: RestartedProgram, hosts: readonly string[]): void {

@@ -17,7 +17,14 @@ const texts = localizedTexts({
 
 const manifests = '/etc/kubernetes/manifests/';
 const node = ['/etc/kubernetes/', '/var/lib/kubelet/', 'kubelet'];
-const newNode = [...node, '/etc/apt/', '/etc/yum.repos.d/', '/etc/fstab', 'containerd', 'swap.target'];
+const newNode = [
+  ...node,
+  '/etc/apt/',
+  '/etc/yum.repos.d/',
+  '/etc/fstab',
+  'containerd',
+  'swap.target',
+];
 const member = ['/var/lib/etcd/', 'etcd'];
 const leavingMember = [...member, 'etcd-backup.timer', firewallUnit];
 
@@ -59,7 +66,10 @@ export const changedByStepKind: Readonly<Record<PlanStepKind, readonly string[]>
 };
 
 /** Names the same paths and services for several hosts. */
-export function changesOnHosts(hosts: readonly { readonly name: string }[], names: readonly string[]): NamedChange[] {
+export function changesOnHosts(
+  hosts: readonly { readonly name: string }[],
+  names: readonly string[],
+): NamedChange[] {
   const files = names.filter((name) => name.startsWith('/'));
   const services = names.filter((name) => !files.includes(name));
   return names.length === 0 ? [] : hosts.map(({ name: host }) => ({ host, files, services }));
@@ -68,22 +78,34 @@ export function changesOnHosts(hosts: readonly { readonly name: string }[], name
 /** One line for each group of hosts on which a step changes the same files and services. */
 export function describeNamedChanges({ changes }: ChangeStep): Message[] {
   return [false, true].flatMap((optional) => {
-    const chosen = changes.filter(({ isOptional = false }) => isOptional === optional);
-    const merged = Array.from(groupBy(chosen, ({ host }) => host), ([host, own]) => {
-      const files = [...new Set(own.flatMap((each) => each.files))];
-      const isInNamedFolder = (path: string): boolean =>
-        files.some((folder) => folder.endsWith('/') && folder !== path && path.startsWith(folder));
-      const services = [...new Set(own.flatMap((each) => each.services))];
-      return { host, files: files.filter((path) => !isInNamedFolder(path)), services };
-    });
-    return Array.from(groupBy(merged, ({ files, services }) => [files, services].join()).values(), (alike) =>
-      joinWithSpaces(
-        message(optional ? texts.optional : texts.always, { hosts: alike.map(({ host }) => host) }),
-        ...(['files', 'services'] as const).flatMap((kind) => {
-          const names = alike[0]?.[kind].map((name) => inlineCode(name)) ?? [];
-          return names.length === 0 ? [] : message(texts[kind], { names });
-        }),
-      ),
+    const chosen = changes.filter(
+      ({ files, services, isOptional = false }) =>
+        isOptional === optional && files.length + services.length > 0,
+    );
+    const merged = Array.from(
+      groupBy(chosen, ({ host }) => host),
+      ([host, own]) => {
+        const files = [...new Set(own.flatMap((each) => each.files))];
+        const isInNamedFolder = (path: string): boolean =>
+          files.some(
+            (folder) => folder.endsWith('/') && folder !== path && path.startsWith(folder),
+          );
+        const services = [...new Set(own.flatMap((each) => each.services))];
+        return { host, files: files.filter((path) => !isInNamedFolder(path)), services };
+      },
+    );
+    return Array.from(
+      groupBy(merged, ({ files, services }) => [files, services].join()).values(),
+      (alike) =>
+        joinWithSpaces(
+          message(optional ? texts.optional : texts.always, {
+            hosts: alike.map(({ host }) => host),
+          }),
+          ...(['files', 'services'] as const).flatMap((kind) => {
+            const names = alike[0]?.[kind].map((name) => inlineCode(name)) ?? [];
+            return names.length === 0 ? [] : message(texts[kind], { names });
+          }),
+        ),
     );
   });
 }

@@ -10,8 +10,10 @@ import { Clients } from './move-clients-to-endpoint.ts';
 import { nodeName } from './same-things.ts';
 
 const texts = localizedTexts({
-  firewall: 'The plan does not change a firewall that you set up yourself. If you have one, on the hosts or between them, first give these hosts the access that their roles need: {hosts}.',
-  sameName: 'The target design gives {names} another address, but keeps the name. So the plan must remove the old host before it adds the new one. With a new name, it adds first, which is safer.',
+  firewall:
+    'The plan does not change a firewall that you set up yourself. If you have one, on the hosts or between them, first give these hosts the access that their roles need: {hosts}.',
+  sameName:
+    'The target design gives {names} another address, but keeps the name. So the plan must remove the old host before it adds the new one. With a new name, it adds first, which is safer.',
 });
 
 /**
@@ -49,7 +51,9 @@ export function addNewHosts(draft: PlanDraft, clients: Clients): void {
 
 function arrivalNotes(draft: PlanDraft, pairs: readonly Pair[]): Message[] {
   const site = draft.siteOf(draft.goal);
-  const arriving = new Set(draft.goal.components.flatMap(({ id, host }) => (draft.index.components.has(id) ? [] : host)));
+  const arriving = new Set(
+    draft.goal.components.flatMap(({ id, host }) => (draft.index.components.has(id) ? [] : host)),
+  );
   const hosts = site.hosts
     .filter(({ host }) => arriving.has(host.id))
     .map(({ name, address }) => (address === undefined ? name : `${name} (${address})`));

@@ -22,7 +22,8 @@ const texts = localizedTexts({
   settings:
     'If the design changes settings of {hosts}, apply them with the installer, one host at a time.',
   stop: 'Stop keepalived and the load balancer on {hosts}, and disable both. If they also serve other things, remove only this cluster’s VIP and port from their configs.',
-  releaseVip: 'On {hosts}, remove the `vrrp_instance` of this VIP, and reload keepalived. If it has no other instance, stop and disable it.',
+  releaseVip:
+    'On {hosts}, remove the `vrrp_instance` of this VIP, and reload keepalived. If it has no other instance, stop and disable it.',
   carry:
     'Drain {hosts} if pods run there, and move one host at a time. A node keeps its old zone label, so then run `kubectl label --overwrite node NAME topology.kubernetes.io/zone=ZONE` and `kubectl uncordon NAME`.',
   handOver: 'Stop the old endpoint. Then start the new one, which takes the address.',
@@ -62,7 +63,11 @@ export function toManualPlan(plan: ChangePlan, from: Topology): ChangePlan {
       title: manualStepTitle(step, from, plan.goal),
       run: manualInstructions(step, before, folders),
       // Quorate does not know the installer's files.
-      changes: plan.files.flatMap(({ folder, hosts }) => [...hosts.values()].filter((change) => folders.includes(`${folder}/${change.at.folder}`)).flatMap(namedChangesOf)),
+      changes: plan.files.flatMap(({ folder, hosts }) =>
+        [...hosts.values()]
+          .filter((change) => folders.includes(`${folder}/${change.at.folder}`))
+          .flatMap(namedChangesOf),
+      ),
       check: [stepText(texts.check)],
       undo: [stepText(undo), ...(folders.length === 0 ? [] : [stepText(texts.undoBalancers)])],
     };
@@ -147,7 +152,9 @@ function manualInstructions(
       return [...said.filter(({ byHand }) => byHand), ...balancers, ...reminders];
     }
     case 'remove-endpoint':
-      return step.changes.some(({ services }) => services.includes('keepalived')) ? [stepText(texts.releaseVip, { hosts })] : [usual];
+      return step.changes.some(({ services }) => services.includes('keepalived'))
+        ? [stepText(texts.releaseVip, { hosts })]
+        : [usual];
     case 'remove-load-balancer':
       return [stepText(texts.stop, { hosts })];
     case 'remove-dead-host':

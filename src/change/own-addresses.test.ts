@@ -32,6 +32,7 @@ it('does not give the first master’s address to the others', () => {
   }
   expect(plan.notes.map((note) => renderMessage(note, 'en'))).toEqual([
     expect.stringContaining('kube-scheduler bind-address=10.0.0.21'),
+    expect.stringContaining('firewall'),
   ]);
 });
 

@@ -17,6 +17,15 @@ it.each(['aws', 'other'] as const)('names only files that it contains (%s)', (pr
   expect(named.some((path) => path.endsWith('/cloud/'))).toBe(provider === 'aws');
 });
 
+it('has only the designs, and the files that its steps use', () => {
+  const plan = checkedPlan(stackedDesign(3, 1), stackedDesign(3));
+  const paths = planBundle(plan, { from: 'a', to: 'b' }, 'en').map(({ path }) => path);
+  expect(paths.filter((path) => /^files-1\/(?!hosts)/.test(path)).toSorted()).toEqual([
+    'files-1/README.md',
+    'files-1/topology.json',
+  ]);
+});
+
 it('shows the image registry as code, not with backquotes', () => {
   const [from, to] = [stackedDesign(3), stackedDesign(3)];
   to.cluster.imageRegistry = 'registry.example.com/k8s';

@@ -13,9 +13,13 @@ import {
 import { joinWithSpaces, withLabel } from '../report/blocks/inline.ts';
 import { printMarkdown } from '../report/blocks/print-markdown.ts';
 import { printTerminal } from '../report/blocks/print-terminal.ts';
-import type { ChangeStep, CheckedPlan, PlanProblem } from './change-plan.ts';
 import { describeClusterHealth, isWorseDuringStep } from './describe-health.ts';
-import { rollbackFolder } from './host-changes/host-change.ts';
+import {
+  type ChangeStep,
+  type CheckedPlan,
+  type PlanProblem,
+  rollbackFolder,
+} from './change-plan.ts';
 import { describeNamedChanges } from './named-changes.ts';
 
 export const planTexts = {
@@ -76,8 +80,10 @@ export function planBlocks(plan: CheckedPlan, names: PlanNames): BlockPart {
       isPlainKubeadm(plan.goal.cluster) && planTexts.script,
       howToFollowSteps,
       folders.length > 0 &&
-        isPlainKubeadm(plan.goal.cluster) &&
-        [message(planTexts.files, { folders }), message(planTexts.leftovers, { folder: rollbackFolder })],
+        isPlainKubeadm(plan.goal.cluster) && [
+          message(planTexts.files, { folders }),
+          message(planTexts.leftovers, { folder: rollbackFolder }),
+        ],
     ],
     describeInitialHealth(plan),
     steps.map((step, at) => [

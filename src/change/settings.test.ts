@@ -83,11 +83,14 @@ it('gives workers their mirrors, and removes old ones', () => {
       .stacked(1)
       .workers(1)
       .build();
-  const [step] = planWithTexts(withMirror('docker.io'), withMirror('quay.io')).steps(
-    'install-files',
-  );
-  expect(step?.run).toContain('./worker-1/install.sh');
-  expect(step?.run).toContain('for file in /etc/containerd/certs.d/docker.io/hosts.toml;');
+  const { plan, steps } = planWithTexts(withMirror('docker.io'), withMirror('quay.io'));
+  expect(steps('install-files')[0]?.run).toContain('./worker-1/install.sh');
+  expect(plan.files[0]?.hosts.get('host-w1')?.parts).toMatchObject([
+    {
+      installed: ['/etc/containerd/certs.d/quay.io/hosts.toml'],
+      removed: ['/etc/containerd/certs.d/docker.io/hosts.toml'],
+    },
+  ]);
 });
 
 it('loads and unloads firewall rules, and installs those of other subnets', () => {

@@ -70,10 +70,10 @@ it('asks for the key of the etcd CA only if members or masters change', () => {
   expect(asks(externalDesign(3), ['host-m1'])).toBe(true);
 });
 
-it('says that a new proxy restarts containerd, and removes its files to roll back', () => {
+it('says that a new proxy restarts containerd, and has a rollback', () => {
   const [step] = planWithTexts(stackedDesign(3), withCluster({ httpProxy })).steps('install-files');
   expect(step?.run).toContain('containerd restarts');
-  expect(step?.undo).toMatch(/rm -f .*http-proxy.conf.*try-restart containerd/);
+  expect(step?.undo).toContain('./master-1/install.sh --undo');
 });
 
 it.each([

@@ -113,7 +113,13 @@ const withoutWorkers = (): Topology => without(smallestPair(), /^worker-/);
 /** The target of the play `handwritten`. With two members, a wrong rollback loses the quorum. */
 export function withSecondMaster(): Topology {
   const topology = without(pair(), /^(?:worker-|(?:master|etcd)-3)/);
-  const waivers = [{ rule: 'control-plane/two-masters-stacked', severity: 'off' as const, reason: 'The smallest growth.' }];
+  const waivers = [
+    {
+      rule: 'control-plane/two-masters-stacked',
+      severity: 'off' as const,
+      reason: 'The smallest growth.',
+    },
+  ];
   return { ...topology, checks: { ...topology.checks, waivers } };
 }
 

@@ -76,7 +76,12 @@ function startScript(stage: WholeStage, run: ScriptRun, options: string): Promis
  * Starts a script until it no longer waits for a person.
  * @param first further options for the first start
  */
-export async function finishScript(stage: WholeStage, run: ScriptRun, options: string, first = ''): Promise<void> {
+export async function finishScript(
+  stage: WholeStage,
+  run: ScriptRun,
+  options: string,
+  first = '',
+): Promise<void> {
   let ended = await startScript(stage, run, `${first} ${options}`);
   for (let stops = 0; ended.status === waitsForPerson && stops < mostStops; stops += 1) {
     const request = ended.output.slice(Math.max(0, ended.output.lastIndexOf('Your turn')));

@@ -35,7 +35,11 @@ const stageEtcdPki = defineFunction('stage_etcd_certificates', [
   'run install -d -m 0750 -o root -g etcd /etc/etcd/pki',
 ]);
 
-export const etcdClientCertificates = ['etcd/ca.crt', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key'].map((name) => `/etc/kubernetes/pki/${name}`);
+export const etcdClientCertificates = [
+  'etcd/ca.crt',
+  'apiserver-etcd-client.crt',
+  'apiserver-etcd-client.key',
+].map((name) => `/etc/kubernetes/pki/${name}`);
 
 const stageEtcdClient = defineFunction(
   'stage_etcd_client_certificates',

@@ -102,10 +102,12 @@ const makePassword = `${inPrivate} && { [ -s ${vrrpPasswordFile} ] || ${random} 
 /** A host that Quorate did not install has the password only in its config. It must be the only one. */
 const printPasswordInUse = `cat ${vrrpPasswordFile} || { found=$(sed -n "s/^[[:blank:]]*auth_pass[[:blank:]]*//p" /etc/keepalived/keepalived.conf | cut -c 1-8 | sort -u) && [ "$(echo "$found" | wc -w)" = 1 ] && echo "$found"; }`;
 
-export function sendVrrpPassword(partner: SiteHost, at: SiteHost, print = `cat ${vrrpPasswordFile}`): StepCommands {
-  return stepCommands(
-    `${onHost(partner, print)} | ${onHost(at, writePassword)}`,
-  );
+export function sendVrrpPassword(
+  partner: SiteHost,
+  at: SiteHost,
+  print = `cat ${vrrpPasswordFile}`,
+): StepCommands {
+  return stepCommands(`${onHost(partner, print)} | ${onHost(at, writePassword)}`);
 }
 
 /**

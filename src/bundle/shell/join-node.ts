@@ -1,5 +1,10 @@
 import { apiServerHasEnded, stopApiServer, stoppedManifests } from '../procedures/restart.ts';
-import { removeRunningMember, withEtcdctl, waitForMemberStart, type RunningMember } from './etcd-members.ts';
+import {
+  removeRunningMember,
+  withEtcdctl,
+  waitForMemberStart,
+  type RunningMember,
+} from './etcd-members.ts';
 import { resetNode, waitForNodesReady, deleteNode } from './nodes.ts';
 import { learnerWarnings } from './programs.ts';
 import {
@@ -60,12 +65,23 @@ export function joinNode({
       ...(etcd === 'pod'
         ? [
             stepCommands(
-              onHost(at, `[ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || { ${stopApiServer(at)} && ${apiServerHasEnded} && rm -r ${stoppedManifests}; }`),
+              onHost(
+                at,
+                `[ ! -e /etc/kubernetes/manifests/kube-apiserver.yaml ] || { ${stopApiServer(at)} && ${apiServerHasEnded} && rm -r ${stoppedManifests}; }`,
+              ),
             ),
-            ...removeRunningMember(stackedMember(at), stackedMember(through)).filter((item) => 'commands' in item),
+            ...removeRunningMember(stackedMember(at), stackedMember(through)).filter(
+              (item) => 'commands' in item,
+            ),
+            // With this file, `kubeadm reset` would wait for the API server that has just stopped.
+            stepCommands(onHost(at, 'rm -f /etc/kubernetes/admin.conf')),
           ]
         : []),
-      stepCommands(resetNode(at, etcd === 'service'), retryCommand(deleteNode(through, at))),
+      stepCommands(
+        resetNode(at, etcd !== 'none'),
+        ...(etcd === 'pod' ? [onHost(at, 'rm -rf /var/lib/etcd/member')] : []),
+        retryCommand(deleteNode(through, at)),
+      ),
     ],
   };
 }

@@ -24,7 +24,15 @@ export function stepBlocks(
   linked: (text: Message) => Message = (text) => text,
 ): BlockPart {
   const stepItemBlock = (item: StepItem): BlockPart => {
-    if ('text' in item) return [linked(item.text), item.diff !== undefined && { kind: 'code', syntax: 'diff', text: `${item.diff.join('\n')}\n` }];
+    if ('text' in item)
+      return [
+        linked(item.text),
+        item.diff !== undefined && {
+          kind: 'code',
+          syntax: 'diff',
+          text: `${item.diff.join('\n')}\n`,
+        },
+      ];
     return 'list' in item ? listBlock(item.list.map(linked)) : shellBlock(item.commands);
   };
   return (['run', 'check', 'undo'] as const).map((key) =>

@@ -21,7 +21,9 @@ const entries = '(bind|listen|use_backend|include|vrrp_instance|virtual_server|[
  */
 export function ownConfigTest(program: BalancerProgram, ...known: readonly FileTexts[]): string {
   const path = balancerConfigPaths[program];
-  const counts = known.map((files) => files[path]?.match(new RegExp(`^ *${entries}`, 'gm'))?.length ?? 0);
+  const counts = known.map(
+    (files) => files[path]?.match(new RegExp(`^ *${entries}`, 'gm'))?.length ?? 0,
+  );
   const found = `"$(grep -cE "^[[:blank:]]*${entries}" ${path})"`;
   return `grep -qs "^. Made by Quorate" ${path} && [ ${found} -le ${Math.max(...counts)} ]`;
 }
@@ -62,11 +64,15 @@ export function configEditOf(
     const found = signedLines(settingsText(old[path]), settingsText(wanted[path]));
     return path === config || found.length === 0 ? found : [`  # ${path}`, ...found];
   });
-  const [was = [], becomes = []] = [old, wanted].map((files) => addressesIn(settingsText(files[config])));
+  const [was = [], becomes = []] = [old, wanted].map((files) =>
+    addressesIn(settingsText(files[config])),
+  );
   const added = becomes.filter((each) => !was.includes(each));
   const removed = was.filter((each) => !becomes.includes(each));
   const isProven = lines.every(
-    (line) => line.startsWith(' ') || addressesIn(line).some((each) => [...added, ...removed].includes(each)),
+    (line) =>
+      line.startsWith(' ') ||
+      addressesIn(line).some((each) => [...added, ...removed].includes(each)),
   );
   const health = settingsText(wanted[config])
     .split(/\n(?=\w)/)

@@ -1,32 +1,45 @@
 import { backupCopyPath, timerPath } from '../../bundle/etcd/backup.ts';
 import { certificateNames } from '../../bundle/etcd/etcd.ts';
 import { firewallUnit } from '../../bundle/firewall.ts';
-import { etcdClientCertificates, etcdMemberCertificates } from '../../bundle/install-script/program-parts.ts';
+import {
+  etcdClientCertificates,
+  etcdMemberCertificates,
+} from '../../bundle/install-script/program-parts.ts';
+import { markFile } from '../../bundle/host-mark.ts';
 import { kubeVipFile } from '../../bundle/kubernetes/kube-vip.ts';
 import { initPath } from '../../bundle/kubernetes/kubeadm.ts';
 import { hostsFragment, joinedHostsFragment } from '../../bundle/kubernetes/node-settings.ts';
 import { proxyDropIn } from '../../bundle/proxy.ts';
-import { activeNodeProxyManifest, kubeadmFolder, vrrpPasswordFile } from '../../bundle/shell/remote.ts';
+import {
+  activeNodeProxyManifest,
+  kubeadmFolder,
+  vrrpPasswordFile,
+} from '../../bundle/shell/remote.ts';
 import { sameValue } from '../../design/diff/same-value.ts';
 import type { Topology } from '../../design/model/topology.ts';
-import { shortTopologyHash } from '../../design/persistence/topology-hash.ts';
 import { memoizeWeak } from '../../design/model/memoize.ts';
 import { caChainFile } from '../../design/site/api-server-settings.ts';
 import { proxyFile } from '../../design/site/proxy.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import type { PlanDraft } from '../draft.ts';
-import { fileDiffers, importedFaults, installerFilesOfHost, withoutComments, type FileTexts } from '../host-files.ts';
+import {
+  fileDiffers,
+  importedFaults,
+  installerFilesOfHost,
+  withoutComments,
+  type FileTexts,
+} from '../host-files.ts';
 import { controlPlaneSettings, externalEtcdSettings } from '../program-settings.ts';
 import { configEditOf, ownConfigTest } from './config-edit.ts';
-import { balancerConfigPaths, firewallUnitPath, hostPartOf, isBalancerProgram, optionalPartFiles, type HostPart } from './host-parts.ts';
+import {
+  balancerConfigPaths,
+  firewallUnitPath,
+  hostPartOf,
+  isBalancerProgram,
+  optionalPartFiles,
+  type HostPart,
+} from './host-parts.ts';
 import type { HostChange, PartChange } from './part-change.ts';
-
-export const rollbackFolder = '/etc/quorate/before';
-
-/** The folder in which a host keeps what it had before it got the files of `design`. */
-export const rollbackFolderOf = memoizeWeak(
-  (design: Topology): string => `${rollbackFolder}/${shortTopologyHash(design)}`,
-);
 
 interface Comparison {
   readonly old: FileTexts;
@@ -36,6 +49,8 @@ interface Comparison {
   readonly needed: readonly string[];
   /** The parts in which an import has found a fault that the target does not have. */
   readonly faulty: readonly HostPart[];
+  /** Whether the host is new, or the target turns the firewall on. A new role alone does not. */
+  readonly getsFirewall: boolean;
 }
 
 /**
@@ -43,7 +58,12 @@ interface Comparison {
  * running design, so the result also has the unchanged files that the change relies on.
  * @param letsNodesJoin whether nodes join through this host, if it is a master
  */
-export function hostChangeOf(draft: PlanDraft, design: Topology, at: SiteHost, letsNodesJoin: boolean): HostChange {
+export function hostChangeOf(
+  draft: PlanDraft,
+  design: Topology,
+  at: SiteHost,
+  letsNodesJoin: boolean,
+): HostChange {
   const { id } = at.host;
   const before = draft.installed.designOn(id);
   const [old, wanted] = [installerFilesOfHost(before, id), installerFilesOfHost(design, id)];
@@ -54,22 +74,39 @@ export function hostChangeOf(draft: PlanDraft, design: Topology, at: SiteHost, l
     [hostsFragment, joinedHostsFragment]
       .flatMap((path) => withoutComments(files[path]))
       .filter((line) => line.split(/\s/).slice(1).includes(apiName));
-  const differsIn = (read: (files: FileTexts) => unknown): boolean => !sameValue(read(old), read(wanted));
+  const differsIn = (read: (files: FileTexts) => unknown): boolean =>
+    !sameValue(read(old), read(wanted));
   const arrives = (role?: { readonly id: string }): boolean =>
     role !== undefined && !draft.index.components.has(role.id);
   const was = draft.siteOf(before).hostById.get(id) ?? at;
   const restarts = differsIn(controlPlaneSettings);
   const reasons: readonly (readonly [boolean, ...HostPart[]])[] = [
-    [arrives(at.controlPlane ?? at.worker), 'kubeadm', 'join', 'names', 'kernel', 'containerd', 'node-proxy', 'etcd-client'],
+    [
+      arrives(at.controlPlane ?? at.worker),
+      'kubeadm',
+      'join',
+      'names',
+      'kernel',
+      'containerd',
+      'node-proxy',
+      'etcd-client',
+    ],
     [arrives(at.loadBalancer), 'haproxy', 'nginx', 'keepalived'],
     [arrives(at.etcd), 'etcd', 'backup'],
     [differsIn(apiLines), 'names'],
-    [differsIn(externalEtcdSettings) || !sameValue(certificateNames(was), certificateNames(at)), 'etcd'],
-    [[timerPath, backupCopyPath].some((path) => path in wanted && fileDiffers(old, wanted, path)), 'backup'],
+    [
+      differsIn(externalEtcdSettings) || !sameValue(certificateNames(was), certificateNames(at)),
+      'etcd',
+    ],
+    [
+      [timerPath, backupCopyPath].some((path) => path in wanted && fileDiffers(old, wanted, path)),
+      'backup',
+    ],
     [restarts, 'etcd-client', 'ca-chain'],
     [losesFault('node-proxy'), 'node-proxy'],
   ];
   const settings = withoutComments(wanted[initPath]).join('\n');
+  const isNewHost = contentsByPart(old).size === 0;
   const comparison: Comparison = {
     old,
     wanted,
@@ -80,8 +117,11 @@ export function hostChangeOf(draft: PlanDraft, design: Topology, at: SiteHost, l
       // `removeRoleFirewall` may have unloaded the rules.
       ...([at.controlPlane, at.etcd].some(arrives) ? [firewallUnitPath] : []),
       // kubeadm's settings can name further files, such as the audit policy.
-      ...(fileDiffers(old, wanted, initPath) ? Object.keys(wanted).filter((path) => settings.includes(path)) : []),
+      ...(fileDiffers(old, wanted, initPath)
+        ? Object.keys(wanted).filter((path) => settings.includes(path))
+        : []),
     ],
+    getsFirewall: isNewHost || before.network.hostFirewall === false,
     faulty: [
       ...(losesFault('load-balancer') ? (['haproxy', 'nginx'] as const) : []),
       ...(losesFault('vip') ? (['keepalived'] as const) : []),
@@ -91,7 +131,7 @@ export function hostChangeOf(draft: PlanDraft, design: Topology, at: SiteHost, l
   const parts = new Set<HostPart>([...contentsByPart(wanted).keys(), 'containerd']);
   return {
     at,
-    isNewHost: contentsByPart(old).size === 0,
+    isNewHost,
     parts: [...parts].flatMap((part) => partChangeOf(part, comparison) ?? []),
   };
 }
@@ -111,7 +151,10 @@ const contentsByPart = memoizeWeak((files: FileTexts) => {
 
 /** The local addresses that keepalived's checks ask. */
 function polledAddresses(files: FileTexts): string[] {
-  const texts = contentsByPart(files).get('keepalived')?.paths.map((path) => files[path]) ?? [];
+  const texts =
+    contentsByPart(files)
+      .get('keepalived')
+      ?.paths.map((path) => files[path]) ?? [];
   return [...new Set(texts.join('\n').match(/127\.0\.0\.1:840[45]/g))];
 }
 
@@ -120,9 +163,12 @@ function partChangeOf(part: HostPart, comparison: Comparison): PartChange | unde
   const [had, has] = [old, wanted].map((files) => contentsByPart(files).get(part));
   const { paths = [], lines = [] } = has ?? {};
   const isWhole = has !== undefined && (had === undefined || whole.has(part));
-  const changed = paths.filter((path) => isWhole || needed.includes(path) || fileDiffers(old, wanted, path));
+  const changed = paths.filter(
+    (path) => isWhole || needed.includes(path) || fileDiffers(old, wanted, path),
+  );
   // Only a leftover file of the HTTP proxy or of a registry mirror would stay in effect.
-  const removed = part === 'containerd' ? (had?.paths.filter((path) => !(path in wanted)) ?? []) : [];
+  const removed =
+    part === 'containerd' ? (had?.paths.filter((path) => !(path in wanted)) ?? []) : [];
   const polled = polledAddresses(wanted).filter(
     (each) => (part === 'haproxy' || part === 'nginx') && !polledAddresses(old).includes(each),
   );
@@ -130,18 +176,27 @@ function partChangeOf(part: HostPart, comparison: Comparison): PartChange | unde
   const isSame = [...changed, ...removed, ...polled].length === 0 && !hasOtherLines;
   if (isSame && !isWhole && !faulty.includes(part)) return undefined;
   const installed = isBalancerProgram(part)
-    ? paths.filter((path) => changed.includes(path) || faulty.includes(part) || path === balancerConfigPaths[part])
+    ? paths.filter(
+        (path) =>
+          changed.includes(path) || faulty.includes(part) || path === balancerConfigPaths[part],
+      )
     : changed;
   const change = { part, isWhole, installed, removed };
-  const isListed = !isWhole && !faulty.includes(part) && !(part === 'keepalived' && hasPassword(had?.lines) !== hasPassword(lines));
+  const isListed =
+    !isWhole &&
+    !faulty.includes(part) &&
+    !(part === 'keepalived' && hasPassword(had?.lines) !== hasPassword(lines));
+  const needsMark = (part === 'firewall' || part === 'ports') && !comparison.getsFirewall;
   return {
     ...change,
-    onlyWith: isWhole ? undefined : optionalPartFiles[part],
+    onlyWith: isWhole ? (needsMark ? markFile : undefined) : optionalPartFiles[part],
     files: [...installed, ...removed, ...filesWrittenByCommands(part, isWhole, lines)],
     services: servicesOf(change, lines),
     ...(isBalancerProgram(part) && {
       byHand: {
-        ...(isListed ? configEditOf(part, installed, comparison, polled) : { lines: [], added: [], removed: [] }),
+        ...(isListed
+          ? configEditOf(part, installed, comparison, polled)
+          : { lines: [], added: [], removed: [] }),
         unless: ownConfigTest(part, had === undefined ? wanted : old),
       },
     }),
@@ -151,7 +206,11 @@ function partChangeOf(part: HostPart, comparison: Comparison): PartChange | unde
 const hasPassword = (lines: readonly string[] = []): boolean =>
   lines.some((line) => line.startsWith('add_vrrp_password'));
 
-function filesWrittenByCommands(part: HostPart, isWhole: boolean, lines: readonly string[]): readonly string[] {
+function filesWrittenByCommands(
+  part: HostPart,
+  isWhole: boolean,
+  lines: readonly string[],
+): readonly string[] {
   const files: Partial<Record<HostPart, readonly string[]>> = {
     keepalived: hasPassword(lines) ? [vrrpPasswordFile] : [],
     etcd: isWhole ? etcdMemberCertificates : [],
@@ -165,10 +224,17 @@ function filesWrittenByCommands(part: HostPart, isWhole: boolean, lines: readonl
 }
 
 function servicesOf(
-  { part, isWhole, installed, removed }: Pick<PartChange, 'part' | 'isWhole' | 'installed' | 'removed'>,
+  {
+    part,
+    isWhole,
+    installed,
+    removed,
+  }: Pick<PartChange, 'part' | 'isWhole' | 'installed' | 'removed'>,
   lines: readonly string[],
 ): string[] {
-  const changesProxy = [...installed, ...removed].some((path) => path === proxyFile || path === proxyDropIn);
+  const changesProxy = [...installed, ...removed].some(
+    (path) => path === proxyFile || path === proxyDropIn,
+  );
   const services: Partial<Record<HostPart, string | false>> = {
     firewall: firewallUnit,
     backup: isWhole && 'etcd-backup.timer',

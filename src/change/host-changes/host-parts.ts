@@ -1,6 +1,7 @@
 import { timerPath } from '../../bundle/etcd/backup.ts';
 import { etcdEnvPath } from '../../bundle/etcd/etcd.ts';
 import { firewallUnit } from '../../bundle/firewall.ts';
+import { markFile } from '../../bundle/host-mark.ts';
 import { hostsFragment } from '../../bundle/kubernetes/node-settings.ts';
 import { haproxyConfPath } from '../../bundle/load-balancer/haproxy.ts';
 import { keepalivedConfPath } from '../../bundle/load-balancer/keepalived.ts';
@@ -66,7 +67,7 @@ export const firewallUnitPath = `/etc/systemd/system/${firewallUnit}`;
  */
 export const optionalPartFiles: Partial<Record<HostPart, string>> = {
   firewall: firewallUnitPath,
-  ports: firewallUnitPath,
+  ports: markFile,
   backup: timerPath,
   etcd: etcdEnvPath,
   names: hostsFragment,

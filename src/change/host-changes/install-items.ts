@@ -1,3 +1,4 @@
+import { markFile } from '../../bundle/host-mark.ts';
 import { onHost, uploadToHost } from '../../bundle/shell/remote.ts';
 import { stepCommands } from '../../bundle/shell/step.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
@@ -13,7 +14,8 @@ import { balancerConfigPaths, isBalancerProgram } from './host-parts.ts';
 
 const texts = localizedTexts({
   edit: 'If you wrote or extended the load balancer’s config on {host}, edit it yourself: add the lines with `+`, and remove those with `-`. Your sections may have other names. Give a new server the options of the others, such as `check`. install.sh then checks the config and reloads the program.',
-  merge: 'If {host} has a config for {programs} that you wrote or extended, install.sh does not replace it. Bring it in line with the files in `{folder}` yourself.',
+  merge:
+    'If {host} has a config for {programs} that you wrote or extended, install.sh does not replace it. Bring it in line with the files in `{folder}` yourself.',
   unmerge: 'If you edited the config for {programs} on {host} in this step, take your edit back.',
 });
 
@@ -45,13 +47,16 @@ export function planHostChanges(
   letsNodesJoin = false,
 ): InstallItems {
   const folder = draft.folderOf(design);
-  const known = draft.hostChangesOf(design);
+  const known = draft.filesOf(design).hosts;
   const { hostById } = draft.siteOf(design);
   const added = hosts
     .filter(({ host }) => !known.has(host.id))
     .map((at) => hostChangeOf(draft, design, hostById.get(at.host.id) ?? at, letsNodesJoin));
   for (const change of added) known.set(change.at.host.id, change);
-  draft.installed.recordInstall(design, hosts.map(({ host }) => host.id));
+  draft.installed.recordInstall(
+    design,
+    hosts.map(({ host }) => host.id),
+  );
   return {
     changes: hosts.flatMap(({ host }) => known.get(host.id) ?? []).flatMap(namedChangesOf),
     edits: added.flatMap((change) => editTasks(change, folder, false)),
@@ -60,28 +65,40 @@ export function planHostChanges(
   };
 }
 
-export function namedChangesOf({ at, parts }: HostChange): NamedChange[] {
-  return parts.map(({ part, files, services, onlyWith }) => ({
-    host: at.name,
-    files,
-    services: part === 'ports' ? ['firewalld', 'ufw'] : services,
-    ...(onlyWith !== undefined && { isOptional: true }),
-  }));
+export function namedChangesOf({ at, parts, isNewHost }: HostChange): NamedChange[] {
+  return [
+    ...parts.map(({ part, files, services, onlyWith }) => ({
+      host: at.name,
+      files,
+      services: part === 'ports' ? ['firewalld', 'ufw'] : services,
+      ...(onlyWith !== undefined && { isOptional: true }),
+    })),
+    ...(isNewHost ? [{ host: at.name, files: [markFile], services: [] }] : []),
+  ];
 }
 
 /** One task for all configs of a host, because install.sh checks them together. */
 function editTasks({ at, parts }: HostChange, folder: string, isUndo: boolean): PlanItem[] {
-  const edits = parts.flatMap(({ part, byHand: edit }) => (edit && isBalancerProgram(part) ? { ...edit, part } : []));
+  const edits = parts.flatMap(({ part, byHand: edit }) =>
+    edit && isBalancerProgram(part) ? { ...edit, part } : [],
+  );
   if (edits.length === 0) return [];
   const programs = edits.flatMap(({ part, lines }) => (lines.length === 0 ? part : []));
   const diff = edits.flatMap((edit) =>
-    edit.lines.length === 0 ? [] : [`  # ${balancerConfigPaths[edit.part]}`, ...(isUndo ? reversedEditLines(edit) : edit.lines)],
+    edit.lines.length === 0
+      ? []
+      : [
+          `  # ${balancerConfigPaths[edit.part]}`,
+          ...(isUndo ? reversedEditLines(edit) : edit.lines),
+        ],
   );
   const data = { host: at.name, programs, folder: `${folder}${at.folder}` };
   const text = joinWithSpaces(
     ...(programs.length === 0 ? [] : [message(isUndo ? texts.unmerge : texts.merge, data)]),
     ...(diff.length === 0 ? [] : [message(texts.edit, data)]),
   );
-  const { commands: isDone } = stepCommands(...installScriptCall(at, folder, isUndo ? '--undo-edits' : '--edits'));
+  const { commands: isDone } = stepCommands(
+    ...installScriptCall(at, folder, isUndo ? '--undo-edits' : '--edits'),
+  );
   return [{ text, byHand: { isDone }, ...(diff.length > 0 && { diff }) }];
 }

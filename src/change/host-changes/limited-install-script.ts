@@ -8,7 +8,11 @@ import type { HostChange, PartChange } from './part-change.ts';
 import { balancerConfigPaths, hostPartOf, isBalancerProgram, type HostPart } from './host-parts.ts';
 
 const functionsName = 'plan-functions.sh';
-const sources = import.meta.glob<string>('./*.sh', { query: '?raw', import: 'default', eager: true });
+const sources = import.meta.glob<string>('./*.sh', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
 
 /** The programs that only one part needs. */
 const partOfProgram: Readonly<Record<string, HostPart>> = {
@@ -36,7 +40,10 @@ export function limitedInstallScript(
   const changeOf = (part?: HostPart) => parts.find((each) => each.part === part);
   const limitLine = (line: string): readonly string[] => {
     const [name, ...words] = line.split(' ');
-    const path = name === 'stage' ? Object.keys(files).find((each) => line.startsWith(`${command('stage', each)} `)) : undefined;
+    const path =
+      name === 'stage'
+        ? Object.keys(files).find((each) => line.startsWith(`${command('stage', each)} `))
+        : undefined;
     const part = hostPartOf(path ?? line, files);
     if (part !== undefined) {
       const own = changeOf(part);
@@ -51,17 +58,32 @@ export function limitedInstallScript(
       case 'check_host':
         return [line, '', ...recordLines(change), ''];
       case 'install_missing': {
-        const programs = words.filter((each) => !(each in partOfProgram) || changeOf(partOfProgram[each])?.isWhole);
-        return parts.some(({ isWhole }) => isWhole) ? [command('install_missing', ...programs)] : [];
+        const programs = words.filter(
+          (each) => !(each in partOfProgram) || changeOf(partOfProgram[each])?.isWhole,
+        );
+        if (!parts.some(({ isWhole }) => isWhole)) return [];
+        if (!programs.includes('nft') || changeOf('firewall')?.onlyWith === undefined)
+          return [command('install_missing', ...programs)];
+        return [
+          command('install_missing', ...programs.filter((each) => each !== 'nft')),
+          'is_kept firewall || install_missing nft',
+        ];
       }
       case 'mark_host':
         return isNewHost ? [line] : [];
       case 'replace_staged_files':
-        return [line, ...parts.flatMap(({ removed }) => removed.map((each) => command('run', 'rm', '-f', each)))];
+        return [
+          line,
+          ...parts.flatMap(({ removed }) =>
+            removed.map((each) => command('run', 'rm', '-f', each)),
+          ),
+        ];
       case 'run':
         return [
           line,
-          ...(changeOf('containerd')?.removed.includes(proxyDropIn) ? ['run systemctl try-restart containerd'] : []),
+          ...(changeOf('containerd')?.removed.includes(proxyDropIn)
+            ? ['run systemctl try-restart containerd']
+            : []),
         ];
       case 'finish':
         return ['close_record', line];
@@ -79,7 +101,10 @@ export function limitedInstallScript(
     ],
     withoutComments(full.content).flatMap(limitLine),
   );
-  const functions = script([header, 'shellcheck disable=SC2034,SC2154'], linesAfterShebang(sources[`./${functionsName}`]));
+  const functions = script(
+    [header, 'shellcheck disable=SC2034,SC2154'],
+    linesAfterShebang(sources[`./${functionsName}`]),
+  );
   return [
     { ...full, content },
     { ...full, path: `${change.at.folder}/${functionsName}`, content: functions },
@@ -93,13 +118,17 @@ const guardedLine = ({ part, onlyWith, byHand }: PartChange, line: string): stri
 function linesOfPart(change: PartChange, line: string): string[] {
   const { part, isWhole } = change;
   if (isBalancerProgram(part) && line.startsWith('start_')) {
-    return [`if is_kept ${part}; then apply_edit ${part} ${isWhole ? 'new' : 'running'}; else ${line}; fi`];
+    return [
+      `if is_kept ${part}; then apply_edit ${part} ${isWhole ? 'new' : 'running'}; else ${line}; fi`,
+    ];
   }
   if (isWhole) return [guardedLine(change, line)];
   if (part === 'backup' || part === 'etcd') return [];
   // Rules that the operator has turned off stay off.
   const loadsRules = part === 'firewall' && line.startsWith('run ');
-  return [guardedLine(change, loadsRules ? `! is_running ${change.services.join(' ')} || ${line}` : line)];
+  return [
+    guardedLine(change, loadsRules ? `! is_running ${change.services.join(' ')} || ${line}` : line),
+  ];
 }
 
 /** The lines that find the parts to leave alone, and save all others for the rollback. */
@@ -111,9 +140,16 @@ function recordLines({ parts, isNewHost }: HostChange): string[] {
       return [
         ...(onlyWith === undefined ? [] : [command('keep_unless_exported', part, onlyWith)]),
         ...editLines(change),
-        ...files.map((path) => guardedLine(change, command('save_files', path.endsWith('*.tmpl') ? { code: path } : path))),
+        ...files.map((path) =>
+          guardedLine(
+            change,
+            command('save_files', path.endsWith('*.tmpl') ? { code: path } : path),
+          ),
+        ),
         // The rollback also reloads a program whose config the operator edits.
-        ...services.map((unit) => change.byHand ? `save_service ${unit}` : guardedLine(change, `save_service ${unit}`)),
+        ...services.map((unit) =>
+          change.byHand ? `save_service ${unit}` : guardedLine(change, `save_service ${unit}`),
+        ),
       ];
     }),
     ...(isNewHost ? [command('save_files', markFile)] : []),
@@ -124,7 +160,14 @@ function recordLines({ parts, isNewHost }: HostChange): string[] {
 function editLines({ part, isWhole, byHand }: PartChange): string[] {
   if (byHand === undefined || !isBalancerProgram(part)) return [];
   const { unless, added, removed, lines } = byHand;
-  const call = command('keep_handwritten', part, balancerConfigPaths[part], isWhole ? 'new' : 'running', added.join(' '), removed.join(' '));
+  const call = command(
+    'keep_handwritten',
+    part,
+    balancerConfigPaths[part],
+    isWhole ? 'new' : 'running',
+    added.join(' '),
+    removed.join(' '),
+  );
   return [
     `if ${unless}; then is_own=yes; else is_own=no; fi`,
     hereDocument(call, lines.map((line) => `${line}\n`).join('')),

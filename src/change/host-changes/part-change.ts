@@ -25,4 +25,3 @@ export interface HostChange {
   readonly isNewHost: boolean;
   readonly parts: readonly PartChange[];
 }
-

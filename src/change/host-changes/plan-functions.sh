@@ -65,9 +65,10 @@ drop_backups() {
 }
 close_record() { if [ "$dry_run" = no ]; then drop_backups; : >"$saved/done"; fi; }
 
-# keep_unless_exported PART FILE
+# keep_unless_exported PART FILE: FILE must have the header of Quorate, or be the mark of the cluster.
 keep_unless_exported() {
     if grep -qs '^# Made by Quorate' "$2"; then return; fi
+    case $2 in */quorate/cluster) [ ! -s "$2" ] || return 0 ;; esac
     kept="$kept $1"
     say "left alone, because Quorate has not set it up here: $1"
 }
@@ -178,8 +179,8 @@ restore_file() {
 roll_back() {
     rm -f "$saved/done"
     # keepalived stops before its load balancer, so that the VIP moves first.
-    tac "$saved/services" | while read -r unit ran started; do
-        if [ "$ran" = stopped ] && is_running "$unit"; then systemctl stop "$unit"; fi
+    sed -n '1!G;h;$p' "$saved/services" | while read -r unit ran started; do
+        if [ "$ran" = stopped ]; then systemctl stop "$unit" || ! is_running "$unit" || die "$unit does not stop"; fi
         if [ "$started" = disabled ] && is_enabled "$unit"; then systemctl disable "$unit"; fi
     done
     drop_backups

@@ -13,7 +13,12 @@ import { PlanDraft } from '../draft.ts';
 import { withAddedElements } from '../evolve.ts';
 import { livingMaster } from '../hosts.ts';
 import { apiRespondsCheck, waitForApiAt, apiHostAndPort } from './api-responds.ts';
-import { endpointChanges, vipHolderHosts, startEndpoint, stopEndpoint } from './endpoint-programs.ts';
+import {
+  endpointChanges,
+  vipHolderHosts,
+  startEndpoint,
+  stopEndpoint,
+} from './endpoint-programs.ts';
 
 const tryByHand = {
   en: 'The design has no address for “{name}”, so the plan cannot test it. On a node, run `curl -fk https://ADDRESS:{port}/readyz` with its new address. Go on only if the answer is `ok`.',

@@ -48,7 +48,10 @@ export function planAddEtcdMember(draft: PlanDraft, member: EtcdMember, files: T
     folder: draft.folderOf(files),
     whenInstalled: [...allowMemberOnMasters(draft, at), ...allowMastersOnMember(draft, at)],
   });
-  const setup = withHostSetup(draft, at, files, [...copyVrrpPassword(vips, at, runningVrrpPeer(draft, vips)), ...run]);
+  const setup = withHostSetup(draft, at, files, [
+    ...copyVrrpPassword(vips, at, runningVrrpPeer(draft, vips)),
+    ...run,
+  ]);
   draft.installed.recordStart('etcd', [member.host]);
   draft.add({
     kind: 'add-etcd-member',

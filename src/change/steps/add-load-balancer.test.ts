@@ -8,9 +8,9 @@ it('adds the second load balancer after updating the first one', () => {
     'Add load balancer lb-2',
   ]);
   const [step] = steps('add-load-balancer');
-  expect(step?.run).toMatch(/^\$ \.\/on lb-2 --send files-1\/hosts\/lb-2 &&\n.*install\.sh$/);
+  expect(step?.run).toMatch(/\n\$ \.\/on lb-2 --send files-1\/hosts\/lb-2 &&\n.*install\.sh$/);
   expect(step?.check).toContain("./on lb-1,lb-2 'ip -o address show to 10.0.0.100'");
-  expect(step?.undo).toContain('disable --now keepalived && systemctl disable --now haproxy');
+  expect(step?.undo).toContain('./lb-2/install.sh --undo');
 });
 
 it('copies the VRRP password to a new load balancer before keepalived starts', () => {
@@ -19,6 +19,6 @@ it('copies the VRRP password to a new load balancer before keepalived starts', (
     Object.assign(endpoints[0]!, { authentication: true, vrrpVersion: 2 });
   const [step] = planWithTexts(from, to).steps('add-load-balancer');
   expect(step?.run).toMatch(
-    /\.\/on lb-1 'cat \S+vrrp-password' \| \.\/on lb-2 .*vrrp-password.*\n[^]*install\.sh/,
+    /\.\/on lb-1 'cat \S+vrrp-password .*' \| \.\/on lb-2 .*vrrp-password.*\n[^]*install\.sh/,
   );
 });

@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
-import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
-import { withAddressesByName } from '../../testing/planned.ts';
+import {
+  externalDesign,
+  planWithTexts,
+  stackedDesign,
+  withAddressesByName,
+} from '../../testing/planned.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 it('joins through a running master, with a local etcd member', () => {
@@ -8,7 +12,7 @@ it('joins through a running master, with a local etcd member', () => {
   expect(step?.run).toContain('join-values.sh | ./on master-2 /etc/kubernetes/kubeadm/join.sh');
   expect(step?.run).toContain('until the new etcd member has caught up');
   expect(step?.undo).toMatch(
-    /kubeadm reset -f[^]*grep -F "https:\/\/10\.0\.0\.22:2380"[^]*member remove/,
+    /grep -F "https:\/\/10\.0\.0\.22:2380"[^]*member remove[^]*kubeadm reset -f/,
   );
 });
 

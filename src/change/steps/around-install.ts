@@ -16,7 +16,6 @@ import { mirrorsFolder, mirrorsOf } from '../../design/site/registry-mirrors.ts'
 import type { SiteHost } from '../../design/site/site.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
-import { rollbackFolderOf } from '../host-changes/host-change.ts';
 import { balancerSoftwareIn, type BalancerProgram } from '../host-changes/host-parts.ts';
 import { planHostChanges, type InstallItems } from '../host-changes/install-items.ts';
 import { changesOnHosts } from '../named-changes.ts';
@@ -50,19 +49,25 @@ export function installOneByOne(
   const folder = draft.folderOf(files);
   const [first, ...others] = hostsWithVrrpChange(updates);
   // The record lists the config only if Quorate wrote it, and only until the rollback.
-  const stopRouter = `! grep -qs ${keepalivedConfPath} ${rollbackFolderOf(files)}/paths || systemctl stop keepalived`;
+  const stopRouter = `! grep -qs ${keepalivedConfPath} ${draft.filesOf(files).saved}/paths || systemctl stop keepalived`;
   const all = updates.map((update) => {
     const { at } = update;
     const former = replacedSoftwareOf(update);
-    const replaced = former && planBalancerStop(draft, draft.installed.designOn(at.host.id), at, former);
+    const replaced =
+      former && planBalancerStop(draft, draft.installed.designOn(at.host.id), at, former);
     const own = planHostChanges(draft, files, [at], letsNodesJoin);
     // Stops keepalived on the other hosts only once the first has its files, so that they keep
     // serving if that fails. Their install.sh starts it again.
-    const stopOthers = at === first && others.length > 0 ? [stepCommands(onAll(others, stopRouter))] : [];
+    const stopOthers =
+      at === first && others.length > 0 ? [stepCommands(onAll(others, stopRouter))] : [];
     return {
       ...own,
       changes: [...own.changes, ...changesOnHosts([at], former ? [former] : [])],
-      run: [...(replaced ? [replaced.task] : []), stepCommands(...installOnHostCommands(at, folder, replaced?.stop)), ...stopOthers],
+      run: [
+        ...(replaced ? [replaced.task] : []),
+        stepCommands(...installOnHostCommands(at, folder, replaced?.stop)),
+        ...stopOthers,
+      ],
       undo: [...own.undo, ...(replaced?.undo ?? []), ...stopOthers],
     };
   });
@@ -70,7 +75,10 @@ export function installOneByOne(
     changes: all.flatMap(({ changes }) => changes),
     edits: all.flatMap(({ edits }) => edits),
     run: joinCommandBlocks(all.flatMap(({ run }) => run)),
-    undo: joinCommandBlocks([...all.flatMap(({ undoEdits }) => undoEdits), ...all.flatMap(({ undo }) => undo)]),
+    undo: joinCommandBlocks([
+      ...all.flatMap(({ undoEdits }) => undoEdits),
+      ...all.flatMap(({ undo }) => undo),
+    ]),
   };
 }
 
@@ -80,7 +88,11 @@ function joinCommandBlocks(items: readonly PlanItem[]): PlanItem[] {
   for (const item of items) {
     const last = joined.at(-1);
     if (last !== undefined && 'commands' in last && 'commands' in item) {
-      const commands = [...last.commands.slice(0, -1), `${last.commands.at(-1)} &&`, ...item.commands];
+      const commands = [
+        ...last.commands.slice(0, -1),
+        `${last.commands.at(-1)} &&`,
+        ...item.commands,
+      ];
       joined[joined.length - 1] = { commands };
     } else joined.push(item);
   }

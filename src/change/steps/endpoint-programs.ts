@@ -78,7 +78,9 @@ export function stopEndpoint(
   );
   switch (endpoint.kind) {
     case 'vip':
-      return holders.flatMap((at) => balancerStopItems(at, planBalancerStop(draft, design, at, 'keepalived', [endpoint])));
+      return holders.flatMap((at) =>
+        balancerStopItems(at, planBalancerStop(draft, design, at, 'keepalived', [endpoint])),
+      );
     case 'kube-vip':
       return runOnVipHolders(holders, `rm -f ${kubeVipManifest}`);
     case 'external-lb':
@@ -95,7 +97,10 @@ export function stopEndpoint(
 }
 
 /** What starting or stopping an endpoint changes on its holders. */
-export function endpointChanges(holders: readonly SiteHost[], { kind }: AddressedEndpoint): NamedChange[] {
+export function endpointChanges(
+  holders: readonly SiteHost[],
+  { kind }: AddressedEndpoint,
+): NamedChange[] {
   return changesOnHosts(holders, kind === 'vip' ? ['keepalived'] : [kubeVipManifest, 'kube-vip']);
 }
 

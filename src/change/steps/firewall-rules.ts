@@ -48,7 +48,12 @@ export function allowEtcdAccess(
 export function removeRoleFirewall(draft: PlanDraft, at: SiteHost, role: GuardedRole): string[] {
   const stays = draft.goal.components.some(({ host }) => host === at.host.id);
   if (!stays || !hasHostFirewall(draft)) return [];
-  return [onHost(at, `if [ -e /etc/systemd/system/${unit} ]; then nft "${deleteNftTable(role)}"; systemctl disable ${unit}; fi`)];
+  return [
+    onHost(
+      at,
+      `if [ -e /etc/systemd/system/${unit} ]; then nft "${deleteNftTable(role)}"; systemctl disable ${unit}; fi`,
+    ),
+  ];
 }
 
 /**

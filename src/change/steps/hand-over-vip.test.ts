@@ -32,7 +32,7 @@ it.each([
 it('moves the clients to the new port before kubeadm needs the API', () => {
   const [step] = planWithTexts(stackedDesign(3), balancersOnMasters()).steps('hand-over-vip');
   expect(step?.run).toMatch(
-    /install\.sh[^]*lb-1,lb-2 'systemctl disable --now keepalived'[^]*admin\.conf[^]*upload-config/,
+    /install\.sh[^]*lb-1 '.*disable --now keepalived[^]*lb-2 '.*disable --now keepalived[^]*admin\.conf[^]*upload-config/,
   );
 });
 
@@ -44,7 +44,7 @@ it('does not count a working VIP as lost because the target design is in a cloud
 
 it('takes kubeconfigs and ConfigMaps back to the old port, after the old endpoint has started', () => {
   const [step] = planWithTexts(balancersOnPort(6443), balancersOnPort(8443)).steps('hand-over-vip');
-  const lines = step?.undo.split('enable --now keepalived')[1]?.split('\n') ?? [];
+  const lines = step?.undo.split('enable --now keepalived')[2]?.split('\n') ?? [];
   const back = lines.filter((line) => /:8443#\S+:6443#/.test(line)).join('\n');
   for (const name of ['*admin.conf', '/*.conf', 'cluster-info', 'kube-proxy', 'kubeadm-config'])
     expect(back).toContain(name);

@@ -13,7 +13,12 @@ import type { AddressedEndpoint } from '../evolve.ts';
 import { designForConfigFiles } from '../design-for-config-files.ts';
 import { livingMaster } from '../hosts.ts';
 import { apiHostAndPort, waitForApiAt } from './api-responds.ts';
-import { endpointChanges, vipHolderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
+import {
+  endpointChanges,
+  vipHolderHosts,
+  stopEndpoint,
+  startEndpoint,
+} from './endpoint-programs.ts';
 import { hostsToInstall, planInstallation } from './install-files.ts';
 import { clientMigrationItems, undoClientMigration } from './move-clients.ts';
 
@@ -71,7 +76,10 @@ export function handOverVip(
       ...installation.changes,
       ...endpointChanges(before, old),
       ...endpointChanges(holders, next),
-      ...changesOnHosts(clients?.hosts.flatMap((id) => draft.siteHostOf(id) ?? []) ?? [], changedByStepKind['move-clients']),
+      ...changesOnHosts(
+        clients?.hosts.flatMap((id) => draft.siteHostOf(id) ?? []) ?? [],
+        changedByStepKind['move-clients'],
+      ),
     ],
     losesApi: true,
     warnings: [
@@ -114,7 +122,9 @@ export function handOverVip(
       // The rollback of the files also stops a new keepalived.
       ...(next.kind === 'vip' ? [] : stopEndpoint(draft, after, next)),
       ...installation.undo,
-      ...(old.kind === 'vip' ? before.flatMap((at) => planBalancerStop(draft, now, at, 'keepalived', [old]).undo) : []),
+      ...(old.kind === 'vip'
+        ? before.flatMap((at) => planBalancerStop(draft, now, at, 'keepalived', [old]).undo)
+        : []),
       ...(old.kind === 'kube-vip' ? startEndpoint(draft, now, old, '') : []),
       ...undoClientMigration(draft, from, to),
       ...installation.undoRecord,

@@ -11,7 +11,14 @@ import { buildSite, type Site, type SiteHost } from '../../design/site/site.ts';
 import type { NamedChange, PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { filesOfHost } from '../host-files.ts';
-import { provideVrrpPassword, restartsContainerd, containerdAdvice, restartsLoadBalancer, hostsWithVrrpChange, installOneByOne } from './around-install.ts';
+import {
+  provideVrrpPassword,
+  restartsContainerd,
+  containerdAdvice,
+  restartsLoadBalancer,
+  hostsWithVrrpChange,
+  installOneByOne,
+} from './around-install.ts';
 import { installScriptCall, planHostChanges } from '../host-changes/install-items.ts';
 import { forgetSshKeyItems } from './forget-key.ts';
 import { planKubeadmUpload } from './kubeadm-upload.ts';
@@ -42,12 +49,8 @@ export function installFiles(
     draft.adoptUnplannedChanges(after);
     return;
   }
-  const { hosts, run, record, check, changes, undo, undoRecord, restarted, warnings } = planInstallation(
-    draft,
-    files,
-    targets,
-    selection.beforeJoins,
-  );
+  const { hosts, run, record, check, changes, undo, undoRecord, restarted, warnings } =
+    planInstallation(draft, files, targets, selection.beforeJoins);
   const index = indexTopology(after);
   const held = vipsWithHolders(index, draft.siteOf(after)).filter(({ holders }) =>
     holders.some(({ host }) => hosts.some((at) => at.host.id === host.id)),
@@ -244,7 +247,11 @@ export function withHostSetup(
   run: readonly PlanItem[],
 ): Pick<Installation, 'changes' | 'run' | 'undo'> {
   const exists = draft.siteHostOf(at.host.id) !== undefined;
-  const upload = planKubeadmUpload(draft, files, exists && draft.wouldServeApi(draft.now) ? [at] : []);
+  const upload = planKubeadmUpload(
+    draft,
+    files,
+    exists && draft.wouldServeApi(draft.now) ? [at] : [],
+  );
   const { changes, edits, undoEdits, undo } = planHostChanges(draft, files, [at]);
   return {
     changes,

@@ -6,13 +6,14 @@ import type { Topology } from '../../design/model/topology.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
-import { rollbackFolderOf } from '../host-changes/host-change.ts';
 import { filesOfHost } from '../host-files.ts';
 import { clusterConfigurationIn } from '../program-settings.ts';
 
 const texts = localizedTexts({
-  upload: 'Then update kubeadm’s configuration, for joining masters and upgrades. Flags that were set manually and are not in the design are lost. `{before}` keeps a copy.',
-  notNeeded: 'A cluster that `setup.sh` did not install keeps its configuration, if that names an API endpoint.',
+  upload:
+    'Then update kubeadm’s configuration, for joining masters and upgrades. Flags that were set manually and are not in the design are lost. `{before}` keeps a copy.',
+  notNeeded:
+    'A cluster that `setup.sh` did not install keeps its configuration, if that names an API endpoint.',
 });
 
 /** Prints the settings that kubeadm keeps in the cluster. */
@@ -22,14 +23,18 @@ export const kubeadmSettings = `${kubectl} -n kube-system get configmap kubeadm-
  * Returns the items that upload kubeadm's settings, if `files` change them on one of `hosts`. The
  * upload overwrites flags that were set by hand. Call it before the hosts get their files.
  */
-export function planKubeadmUpload(draft: PlanDraft, files: Topology, hosts: readonly SiteHost[]): Record<'run' | 'undo', PlanItem[]> {
+export function planKubeadmUpload(
+  draft: PlanDraft,
+  files: Topology,
+  hosts: readonly SiteHost[],
+): Record<'run' | 'undo', PlanItem[]> {
   const master = hosts.find(
     ({ host }) =>
       draft.siteHostOf(host.id)?.controlPlane !== undefined &&
       draft.installed.changesClusterConfiguration(files, host.id),
   );
   if (master === undefined) return { run: [], undo: [] };
-  const before = `${rollbackFolderOf(files)}/kubeadm-config`;
+  const before = `${draft.filesOf(files).saved}/kubeadm-config`;
   const isOptional = changesOnlyMasterNames(draft, files, master.host.id);
   const skip = `[ ! -s /etc/quorate/settings ] && grep -q "^controlPlaneEndpoint: .*[0-9a-z]" ${before} && rm ${before} || `;
   const restore = `${kubectl} -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=${before} --dry-run=client -o yaml | ${kubectl} replace -f -`;
@@ -43,7 +48,11 @@ export function planKubeadmUpload(draft: PlanDraft, files: Topology, hosts: read
         onHost(master, `${isOptional ? skip : ''}${uploadSettings}`),
       ),
     ],
-    undo: [stepCommands(retryCommand(onHost(master, `[ ! -s ${before} ] || { ${restore} && rm ${before}; }`)))],
+    undo: [
+      stepCommands(
+        retryCommand(onHost(master, `[ ! -s ${before} ] || { ${restore} && rm ${before}; }`)),
+      ),
+    ],
   };
 }
 
@@ -51,10 +60,16 @@ export function planKubeadmUpload(draft: PlanDraft, files: Topology, hosts: read
 function changesOnlyMasterNames(draft: PlanDraft, files: Topology, host: string): boolean {
   const designs = [draft.installed.running, draft.installed.designOn(host), files];
   const masters = new Set(
-    designs.flatMap((design) => draft.siteOf(design).controlPlanes).flatMap(({ name, addresses }) => [name, ...addresses]),
+    designs
+      .flatMap((design) => draft.siteOf(design).controlPlanes)
+      .flatMap(({ name, addresses }) => [name, ...addresses]),
   );
   const others = (key: string, value: unknown): unknown =>
-    key === 'certSANs' && Array.isArray(value) ? value.filter((name: string) => !masters.has(name)) : value;
-  const settings = designs.flatMap((design) => clusterConfigurationIn(filesOfHost(design, host)) ?? []);
+    key === 'certSANs' && Array.isArray(value)
+      ? value.filter((name: string) => !masters.has(name))
+      : value;
+  const settings = designs.flatMap(
+    (design) => clusterConfigurationIn(filesOfHost(design, host)) ?? [],
+  );
   return new Set(settings.map((each) => JSON.stringify(each, others))).size === 1;
 }

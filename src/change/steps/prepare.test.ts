@@ -1,3 +1,5 @@
+import { spawnSync } from 'node:child_process';
+import { remoteCommands } from '../../testing/replay-checks.ts';
 import { expect, it } from 'vitest';
 import { externalDesign, planWithTexts, stackedDesign } from '../../testing/planned.ts';
 
@@ -59,3 +61,21 @@ it('does not use the endpoint while all load balancers are lost', () => {
   const direct = expect.stringContaining('--server https://10.0.0.21:6443');
   expect(`${step?.run}\n${step?.check}`.match(/kubectl .*/g)).toEqual([direct, direct]);
 });
+
+it.each([
+  ['version 3', 0],
+  ['', 1],
+])(
+  'compares the VRRP settings of a handwritten config before a holder comes: %j',
+  (line, status) => {
+    const [step] = planWithTexts(stackedDesign(1, 1), stackedDesign(1)).steps('prepare');
+    const check = remoteCommands(step?.check ?? '')
+      .at(-1)
+      ?.command.replaceAll('/etc/keepalived/', '');
+    const instance = (id: number, vip: string, more: string): string =>
+      `vrrp_instance v${id} {\n virtual_router_id ${id}\n ${more}\n virtual_ipaddress {\n ${vip}/24\n }\n}\n`;
+    const input = instance(51, '10.0.0.100', line) + instance(9, '10.0.0.10', 'version 3');
+    const script = `cd "$(mktemp -d)" || exit 9; trap 'rm -r "$PWD"' EXIT; cat >keepalived.conf; eval ${check}`;
+    expect(spawnSync('sh', ['-c', script], { input }).status).toBe(status);
+  },
+);

@@ -7,7 +7,12 @@ import type { KubeVipEndpoint } from '../../design/model/topology.ts';
 import { PlanDraft } from '../draft.ts';
 import { withoutElements } from '../evolve.ts';
 import { apiRespondsCheck } from './api-responds.ts';
-import { endpointChanges, vipHolderHosts, stopEndpoint, startEndpoint } from './endpoint-programs.ts';
+import {
+  endpointChanges,
+  vipHolderHosts,
+  stopEndpoint,
+  startEndpoint,
+} from './endpoint-programs.ts';
 
 /**
  * Plans the step that removes an unused kube-vip, cloud or external endpoint. For a keepalived

@@ -23,17 +23,28 @@ export function planVipRelease(draft: PlanDraft, vip: VipEndpoint): void {
     return components.has(id) && (vipsOf.get(id) ?? []).length === 0;
   });
   if (holders.length === 0) return;
-  const stops = holders.map((at) => ({ at, ...planBalancerStop(draft, now, at, 'keepalived', [vip]) }));
+  const stops = holders.map((at) => ({
+    at,
+    ...planBalancerStop(draft, now, at, 'keepalived', [vip]),
+  }));
   const members = vip.members.filter((id) => holders.every((at) => at.loadBalancer?.id !== id));
   const goes = !endpoints.has(vip.id);
   draft.add({
     kind: 'remove-endpoint',
-    title: message({ en: 'Take the VIP {name} from {hosts}' }, { name: vip.name, hosts: holders.map(({ name }) => name) }),
+    title: message(
+      { en: 'Take the VIP {name} from {hosts}' },
+      { name: vip.name, hosts: holders.map(({ name }) => name) },
+    ),
     hosts: holders.map(({ host }) => host.id),
     after:
       goes && members.length === 0
         ? withoutElements(now, goal, [vip.id])
-        : { ...now, endpoints: now.endpoints.map((each) => (each.id === vip.id ? { ...vip, members } : each)) },
+        : {
+            ...now,
+            endpoints: now.endpoints.map((each) =>
+              each.id === vip.id ? { ...vip, members } : each,
+            ),
+          },
     ...(goes && { question: askBeforeVipGoes([vip]) }),
     changes: changesOnHosts(holders, ['keepalived']),
     run: stops.flatMap((stop) => balancerStopItems(stop.at, stop)),

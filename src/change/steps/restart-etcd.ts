@@ -3,7 +3,6 @@ import { stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import { onHost, onAll } from '../../bundle/shell/remote.ts';
 import type { PlanDraft } from '../draft.ts';
-import { rollbackFolderOf } from '../host-changes/host-change.ts';
 import { currentEtcdMembers, workingEtcdMember, etcdHealthWaitLine } from '../members.ts';
 import { externalEtcdSettings } from '../program-settings.ts';
 
@@ -43,9 +42,12 @@ export function restartEtcd(draft: PlanDraft): void {
       withEtcdctl(through, onAll(hosts, startedAfterItsFiles), healthy),
     ],
     undo: [
-      stepText({
-        en: 'Put `/etc/etcd/etcd.env` back from `{folder}`, and restart the members in the same way.',
-      }, { folder: rollbackFolderOf(draft.installed.designOn(hosts[0]?.host.id ?? '')) }),
+      stepText(
+        {
+          en: 'Put `/etc/etcd/etcd.env` back from `{folder}`, and restart the members in the same way.',
+        },
+        { folder: draft.filesOf(draft.installed.designOn(hosts[0]?.host.id ?? '')).saved },
+      ),
     ],
   });
 }

@@ -4,7 +4,6 @@ import { vipsWithHolders, waitForVipHolders } from '../../bundle/procedures/bala
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { PlanDraft } from '../draft.ts';
-import { rollbackFolderOf } from '../host-changes/host-change.ts';
 import { livingMasters } from '../hosts.ts';
 import { kubeVipSettings } from '../program-settings.ts';
 
@@ -51,7 +50,10 @@ export function restartKubeVip(draft: PlanDraft): void {
     undo: [
       stepText(
         { en: 'Copy `{file}` to `{manifest}` on these masters.' },
-        { file: rollbackFolderOf(draft.installed.designOn(hosts[0] ?? '')) + kubeVipFile, manifest: kubeVipManifest },
+        {
+          file: draft.filesOf(draft.installed.designOn(hosts[0] ?? '')).saved + kubeVipFile,
+          manifest: kubeVipManifest,
+        },
       ),
     ],
   });

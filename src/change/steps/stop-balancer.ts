@@ -11,10 +11,12 @@ import { balancerConfigPaths, type BalancerProgram } from '../host-changes/host-
 import { filesOfHost } from '../host-files.ts';
 
 const texts = localizedTexts({
-  instance: 'If you wrote or extended the config of keepalived on {host}, the plan does not stop it. Remove the `vrrp_instance` with {addresses} yourself, and reload keepalived. If it has no other instance, stop and disable it.',
+  instance:
+    'If you wrote or extended the config of keepalived on {host}, the plan does not stop it. Remove the `vrrp_instance` with {addresses} yourself, and reload keepalived. If it has no other instance, stop and disable it.',
   port: 'If you wrote or extended the config of {program} on {host}, the plan does not stop it. Remove the section that listens on port {port} yourself, and reload {program}. If it serves nothing else, stop and disable it.',
   back: 'If you changed or stopped {program} on {host} yourself, take that back now.',
-  question: 'This step gives up the VIP {addresses}, and stops keepalived where Quorate wrote its config. Clients that still use this address lose the API.',
+  question:
+    'This step gives up the VIP {addresses}, and stops keepalived where Quorate wrote its config. Clients that still use this address lose the API.',
 });
 
 /** Takes a program of a load balancer out of the cluster's service. */
@@ -60,7 +62,11 @@ export function planBalancerStop(
   const data = { host: at.name, program, addresses, port };
   const isBack = `${isOwn} || ! { ${isOut}; }`;
   return {
-    task: byHand(isVrrp ? texts.instance : texts.port, data, stepCommands(onHost(at, `${isOwn} || { ${isOut}; }`))),
+    task: byHand(
+      isVrrp ? texts.instance : texts.port,
+      data,
+      stepCommands(onHost(at, `${isOwn} || { ${isOut}; }`)),
+    ),
     stop: `if ${isOwn}; then systemctl disable --now ${program}; fi`,
     isOut,
     undo: [

@@ -28,7 +28,9 @@ export function vrrpPartnerChecks(draft: PlanDraft): PlanItem[] {
     const next = draft.goal.endpoints.find(({ id }) => id === vip.id);
     if (vip.kind !== 'vip' || next === undefined) return [];
     const address = canonicalIp(vip.address);
-    const holders = vipHolderHosts(draft, draft.now, vip.id).filter(({ host }) => !draft.isDead(host.id));
+    const holders = vipHolderHosts(draft, draft.now, vip.id).filter(
+      ({ host }) => !draft.isDead(host.id),
+    );
     const grows = vipMemberIds(next).some((id) => !vip.members.includes(id));
     if (!grows || address === undefined || holders.length === 0) return [];
     const { vrrpVersion, advertInterval, authentication } = vrrpSettings(vip);
@@ -42,7 +44,9 @@ export function vrrpPartnerChecks(draft: PlanDraft): PlanItem[] {
     const agrees = `grep -qs "^. Made by Quorate" ${keepalivedConfPath} || { found=$(${found}) && echo "$found" && echo "$found" | grep -qF "${settings}"; }`;
     return [
       failureHint(
-        { en: 'keepalived must have the VRRP settings of the running design: `{settings}`. Otherwise the new load balancer would hold {address} at the same time. If they differ, enter the real ones in both designs, and plan again.' },
+        {
+          en: 'keepalived must have the VRRP settings of the running design: `{settings}`. Otherwise the new load balancer would hold {address} at the same time. If they differ, enter the real ones in both designs, and plan again.',
+        },
         { settings, address },
       ),
       stepCommands(...holders.map((at) => onHost(at, agrees))),

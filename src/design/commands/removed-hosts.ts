@@ -29,9 +29,13 @@ export function labelWithRemovals<Label extends Message | readonly Message[]>(
     .flatMap(flattenBatch)
     .flatMap((each) => (each.type === 'remove' ? each.ids : []));
   const names = [...new Set(ids)].flatMap((id) => index.hosts.get(id)?.name ?? []);
+  // A host that also gets another name is replaced, which the label says itself.
+  const renamed = new Set(
+    commands.flatMap(flattenBatch).flatMap((each) => (each.type === 'rename' ? each.id : [])),
+  );
   const bare = commands.flatMap(flattenBatch).flatMap((each) => {
     const isCleared = each.type === 'update-element' && String(each.patch['addresses']) === '';
-    return (isCleared && index.hosts.get(each.id)?.name) || [];
+    return (isCleared && !renamed.has(each.id) && index.hosts.get(each.id)?.name) || [];
   });
   const clears = message(bare.length > 2 ? texts.clearsMany : texts.clears, {
     names: bare,

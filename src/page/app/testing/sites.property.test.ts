@@ -136,13 +136,13 @@ it('asks for the racks of new devices, and does not count them among any two hos
   expect(user.assessment.statement.notes.map(english).join()).toContain('one of them must stay up');
 });
 
-it('names the real host that the button moves to a third site', async () => {
+it('names the real host that the button replaces in a third site', async () => {
   const rows = ['m1,10.1.0.11,A', 'm2,10.1.0.12,A', 'm3,10.2.0.11,B'].map(
     (row) => `${row},master+etcd`,
   );
   const user = await userAfterPasting(['name,ip,site,role', ...rows].join('\n'));
   user.reachGreen();
-  expect(user.story.join()).toContain('Move m2 to a new zone (m2 needs a new address)');
+  expect(user.story.join()).toContain('Replace m2 with m4 in a new zone');
 });
 
 const routedMasters = ['fra', 'ams', 'lon'].map(

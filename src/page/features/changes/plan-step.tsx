@@ -53,7 +53,9 @@ export function PlanStep({ step, number }: { step: ChangeStep; number: number })
           </span>
         </summary>
         <div className={styles['body']}>
-          {describeNamedChanges(step).map((text) => <Paragraph key={say(text)} text={text} />)}
+          {describeNamedChanges(step).map((text) => (
+            <Paragraph key={say(text)} text={text} />
+          ))}
           <StepSection title={stepParts.run} items={run} />
           <StepSection title={stepParts.check} items={check} />
           <StepSection title={stepParts.undo} items={undo} />
@@ -87,7 +89,19 @@ const copied: Localized = { en: 'The commands were copied.' };
 function PlanTextOrCommands({ item }: { item: PlanItem }): ReactNode {
   const t = useTexts(texts);
   const copy = useCopyText();
-  if ('text' in item) return (<><Paragraph text={item.text} />{item.diff && <div className={styles['commands']}><pre><code>{item.diff.join('\n')}</code></pre></div>}</>);
+  if ('text' in item)
+    return (
+      <>
+        <Paragraph text={item.text} />
+        {item.diff && (
+          <div className={styles['commands']}>
+            <pre>
+              <code>{item.diff.join('\n')}</code>
+            </pre>
+          </div>
+        )}
+      </>
+    );
   const commands = item.commands.join('\n');
   return (
     <div className={styles['commands']}>
