@@ -15,7 +15,7 @@ import { stepParts } from './shell/step-blocks.ts';
  * or the operator reads a failure as a success. For example, `curl -s URL; echo` exits with 0 even
  * if nothing responds.
  */
-const asking = 'on curl kubectl etcdctl crictl openssl getent ip arping nc systemctl'.split(' ');
+const asking = 'on curl kubectl etcdctl crictl openssl getent ip ss arping nc systemctl'.split(' ');
 
 /**
  * Programs whose failure is not tested, because they only pass on the output of another program, or

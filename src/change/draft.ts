@@ -4,12 +4,13 @@ import { indexTopology, type TopologyIndex } from '../design/graph/topology-inde
 import type { Message } from '../design/model/message.ts';
 import type { Host, Topology } from '../design/model/topology.ts';
 import { isUnknown } from '../design/model/unknown.ts';
-import { shortTopologyHash } from '../design/persistence/topology-hash.ts';
+import { hashOfText, shownHashLength } from '../design/persistence/topology-hash.ts';
 import { buildSite, type Site, type SiteHost } from '../design/site/site.ts';
 import { withoutConfigFaults, configFaultsOf, type Stop } from '../verdict/conditions/stops.ts';
 import { withoutUnusedDomains } from './evolve.ts';
 import { Assessor } from './cluster-health.ts';
 import { fillBlanksFromTarget } from './descriptive-changes.ts';
+import { filesOfHost } from './host-files.ts';
 import { InstalledFiles } from './installed-files.ts';
 import { changedByStepKind, changesOnHosts } from './named-changes.ts';
 import {
@@ -228,15 +229,10 @@ export class PlanDraft {
     const known = this.files.find((files) => files.topology === topology);
     if (known !== undefined) return known;
     const folder = `files-${this.files.length + 1}`;
-    const plan = [this.installed.running, this.goal]
-      .map((design) => shortTopologyHash(design).slice(0, 6))
-      .join('');
-    const files = {
-      folder,
-      saved: `${rollbackFolder}/${plan}-${this.files.length + 1}`,
-      topology,
-      hosts: new Map(),
-    };
+    // The name depends on both states, so that no other plan takes this record for its own.
+    const states = [this.installed.running, topology].map((design) => design.hosts.map(({ id }) => filesOfHost(design, id)));
+    const name = hashOfText(JSON.stringify([folder, states])).slice(0, shownHashLength);
+    const files = { folder, saved: `${rollbackFolder}/${name}`, topology, hosts: new Map() };
     this.files.push(files);
     return files;
   }

@@ -149,7 +149,7 @@ function checkPassesOnHost(host: string, command: string, state: ReplayState): b
     ],
     [/address show to (\S+) \| grep -q inet/, (address) => state.own.has(address)],
     [/8404\/alive/, () => programs.programsOn(host).balancer !== undefined],
-    [/! ip -o address \| grep/, () => programs.programsOn(host).keepalived === undefined],
+    [/"\$held" \| grep/, () => programs.programsOn(host).keepalived === undefined],
     [/"\$ports" \| grep (?:haproxy|nginx)/, () => programs.programsOn(host).balancer === undefined],
     [/ls \S+kube-vip\.yaml/, () => programs.programsOn(host).kubeVip !== undefined],
     [/is-active keepalived/, () => programs.programsOn(host).keepalived !== undefined],

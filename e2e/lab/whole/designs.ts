@@ -110,16 +110,16 @@ function oneBalancer(): Topology {
 
 const withoutWorkers = (): Topology => without(smallestPair(), /^worker-/);
 
+/** States the flag that a second master brings, so that a plan need not restart the first one. */
+function withGoaway(topology: Topology): Topology {
+  const apiServerOptions = [{ name: 'goaway-chance', value: '0.001' }];
+  return { ...topology, cluster: { ...topology.cluster, apiServerOptions } };
+}
+
 /** The target of the play `handwritten`. With two members, a wrong rollback loses the quorum. */
 export function withSecondMaster(): Topology {
-  const topology = without(pair(), /^(?:worker-|(?:master|etcd)-3)/);
-  const waivers = [
-    {
-      rule: 'control-plane/two-masters-stacked',
-      severity: 'off' as const,
-      reason: 'The smallest growth.',
-    },
-  ];
+  const topology = withGoaway(without(pair(), /^(?:worker-|(?:master|etcd)-3)/));
+  const waivers = ['control-plane/two-masters-stacked', 'etcd/two-members'].map((rule) => ({ rule, severity: 'off' as const, reason: 'The smallest growth.' }));
   return { ...topology, checks: { ...topology.checks, waivers } };
 }
 
@@ -175,7 +175,7 @@ export const wholeDesigns: ReadonlyMap<string, () => Topology> = new Map([
   ['pair', pair],
   ['named-zones', namedZones],
   ['pair-begun', withoutWorkers],
-  ['handwritten', withoutWorkers],
+  ['handwritten', () => withGoaway(withoutWorkers())],
   ['dns-name', () => behind({ kind: 'dns', id: 'name', name: 'api-name', port: 6443 }, /^lb-/)],
   ['pair-moved', pairMoved],
   ['one-balancer', oneBalancer],

@@ -38,8 +38,10 @@ const removeQuorate = `
 for unit in k8s-ha-firewall.service etcd-backup.timer; do systemctl disable --now $unit || :; done
 for table in lb master; do nft delete table inet k8s_ha_$table || :; done
 rm -rf /etc/quorate /etc/kubernetes/kubeadm "/root/$(uname -n)"
+for file in $(grep -rl '^# BEGIN quorate$' /etc); do
+  rest=$(sed '/^# BEGIN quorate$/,/^# END quorate$/d' "$file"); echo "$rest" >"$file"
+done
 grep -rlE '^[#!] Made by Quorate' /etc /usr/local/sbin | xargs -r rm
-rest=$(sed '/^# BEGIN quorate$/,/^# END quorate$/d' /etc/hosts); echo "$rest" >/etc/hosts
 systemctl daemon-reload`;
 
 /** Prints a name and a state in each line. `/etc/quorate` has the journal of the plan. */

@@ -68,9 +68,9 @@ it('resets only one master with each step, because the others may have joined', 
   const steps = runbookChaptersOf(topology().stacked(3).build(), 'en').filter((each) =>
     each.includes(': Add master'),
   );
-  expect(steps.map((step) => step.match(/\S+ 'kubeadm reset -f'/g))).toEqual([
-    ["master-2 'kubeadm reset -f'"],
-    ["master-3 'kubeadm reset -f'"],
+  expect(steps.map((step) => step.match(/\S+ 'kubeadm reset -f/g))).toEqual([
+    ["master-2 'kubeadm reset -f"],
+    ["master-3 'kubeadm reset -f"],
   ]);
 });
 
@@ -82,6 +82,7 @@ it('never empties the folder of an etcd service in a roll back', () => {
   );
   expect(resets.length).toBeGreaterThan(2);
   expect(new Set(resets)).toEqual(new Set(['kubeadm reset -f --skip-phases=remove-etcd-member']));
+  expect(runbookChaptersOf(design, 'en').filter((step) => step.includes(': Add master')).join()).not.toContain('/var/lib/etcd');
 });
 
 it('stops a restore if it fails on one of the hosts', () => {

@@ -70,7 +70,7 @@ it.each([
   (line, status) => {
     const [step] = planWithTexts(stackedDesign(1, 1), stackedDesign(1)).steps('prepare');
     const check = remoteCommands(step?.check ?? '')
-      .at(-1)
+      .find(({ command }) => command.includes('vrrp_instance'))
       ?.command.replaceAll('/etc/keepalived/', '');
     const instance = (id: number, vip: string, more: string): string =>
       `vrrp_instance v${id} {\n virtual_router_id ${id}\n ${more}\n virtual_ipaddress {\n ${vip}/24\n }\n}\n`;

@@ -57,7 +57,7 @@ export function planBalancerStop(
   // Once the operator has removed the cluster's part, the rest of the config is not Quorate's.
   const isOwn = `${ownConfigTest(program, draft.installed.lastFilesWith(config, id) ?? filesOfHost(design, id))} && ${isConfigured}`;
   const isOut = isVrrp
-    ? `! { systemctl is-active --quiet keepalived && ${isConfigured}; } && ! ip -o address | grep -wE "${word}"`
+    ? `state=$(systemctl show -p ActiveState keepalived) && ! { [ "$state" = ActiveState=active ] && ${isConfigured}; } && held=$(ip -o address) && ! echo "$held" | grep -wE "${word}"`
     : `ports=$(ss -Hltnp "sport = :${port}") && ! echo "$ports" | grep ${program}`;
   const data = { host: at.name, program, addresses, port };
   const isBack = `${isOwn} || ! { ${isOut}; }`;
