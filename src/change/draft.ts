@@ -230,7 +230,9 @@ export class PlanDraft {
     if (known !== undefined) return known;
     const folder = `files-${this.files.length + 1}`;
     // The name depends on both states, so that no other plan takes this record for its own.
-    const states = [this.installed.running, topology].map((design) => design.hosts.map(({ id }) => filesOfHost(design, id)));
+    const states = [this.installed.running, topology].map((design) =>
+      design.hosts.map(({ id }) => filesOfHost(design, id)),
+    );
     const name = hashOfText(JSON.stringify([folder, states])).slice(0, shownHashLength);
     const files = { folder, saved: `${rollbackFolder}/${name}`, topology, hosts: new Map() };
     this.files.push(files);

@@ -30,8 +30,7 @@ describe('planChange', () => {
         const last = finalDesign(plan) ?? plan.goal;
         // The note on firewalls comes with every new host, and explains no difference.
         const notes = plan.notes.filter(({ text }) => !text.en.includes('firewall that you'));
-        const asWanted =
-          plan.obstacles.length + notes.length > 0 || !designsDiffer(plan.goal, to);
+        const asWanted = plan.obstacles.length + notes.length > 0 || !designsDiffer(plan.goal, to);
         expect([designsDiffer(last, plan.goal), asWanted]).toEqual([false, true]);
         for (const { topology } of plan.steps) expect(findIntegrityIssues(topology)).toEqual([]);
       }),

@@ -49,7 +49,9 @@ export function hostsForPlan(from: Topology, to: Topology, origin: HostOrigin) {
   const names = [...new Set([...from.hosts, ...to.hosts].map(({ name }) => name))];
   const write = (host: string, file: string, text = ''): void => {
     fs.mkdirSync(path.dirname(path.join(root, host, file)), { recursive: true });
-    fs.writeFileSync(path.join(root, host, file), text, { mode: file.endsWith('.sh') ? 0o755 : 0o666 });
+    fs.writeFileSync(path.join(root, host, file), text, {
+      mode: file.endsWith('.sh') ? 0o755 : 0o666,
+    });
   };
   const read = (host: string, file: string): string =>
     fs.readFileSync(path.join(root, host, file), 'utf8');

@@ -119,7 +119,11 @@ function withGoaway(topology: Topology): Topology {
 /** The target of the play `handwritten`. With two members, a wrong rollback loses the quorum. */
 export function withSecondMaster(): Topology {
   const topology = withGoaway(without(pair(), /^(?:worker-|(?:master|etcd)-3)/));
-  const waivers = ['control-plane/two-masters-stacked', 'etcd/two-members'].map((rule) => ({ rule, severity: 'off' as const, reason: 'The smallest growth.' }));
+  const waivers = ['control-plane/two-masters-stacked', 'etcd/two-members'].map((rule) => ({
+    rule,
+    severity: 'off' as const,
+    reason: 'The smallest growth.',
+  }));
   return { ...topology, checks: { ...topology.checks, waivers } };
 }
 

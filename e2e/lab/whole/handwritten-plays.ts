@@ -34,12 +34,13 @@ const keepalivedConfig = (priority: number): string => `vrrp_instance VI_1 {
 }
 `;
 
+/** The names in `/etc/hosts` stay, as if the operator had written them. */
 const removeQuorate = `
 for unit in k8s-ha-firewall.service etcd-backup.timer; do systemctl disable --now $unit || :; done
 for table in lb master; do nft delete table inet k8s_ha_$table || :; done
 rm -rf /etc/quorate /etc/kubernetes/kubeadm "/root/$(uname -n)"
 for file in $(grep -rl '^# BEGIN quorate$' /etc); do
-  rest=$(sed '/^# BEGIN quorate$/,/^# END quorate$/d' "$file"); echo "$rest" >"$file"
+  rest=$(sed '/^# BEGIN quorate$/,/^# END quorate$/{/^#/d;}' "$file"); echo "$rest" >"$file"
 done
 grep -rlE '^[#!] Made by Quorate' /etc /usr/local/sbin | xargs -r rm
 systemctl daemon-reload`;

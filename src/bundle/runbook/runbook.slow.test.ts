@@ -82,7 +82,11 @@ it('never empties the folder of an etcd service in a roll back', () => {
   );
   expect(resets.length).toBeGreaterThan(2);
   expect(new Set(resets)).toEqual(new Set(['kubeadm reset -f --skip-phases=remove-etcd-member']));
-  expect(runbookChaptersOf(design, 'en').filter((step) => step.includes(': Add master')).join()).not.toContain('/var/lib/etcd');
+  expect(
+    runbookChaptersOf(design, 'en')
+      .filter((step) => step.includes(': Add master'))
+      .join(),
+  ).not.toContain('/var/lib/etcd');
 });
 
 it('stops a restore if it fails on one of the hosts', () => {

@@ -85,6 +85,15 @@ export const playedClusters: readonly PlayedCluster[] = [
     plays: [['plan-upgrade', 2], ['spread'], ['after-plan', 0.7]],
   },
   {
+    design: 'handwritten',
+    release: '1.37.3',
+    traits: ['vip', 'haproxy', 'flannel'],
+    plays: [
+      ['plan-handwritten', 1.8],
+      ['plan-undone', 1.2],
+    ],
+  },
+  {
     design: 'default',
     isEarlier: true,
     release: '1.37.3',
