@@ -2,7 +2,7 @@ import type { ApiState, EtcdState } from '../verdict/analysis/verdict.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import type { StepCommands, Step, StepText } from '../bundle/shell/step.ts';
-import type { HostChange } from './host-changes/part-change.ts';
+import type { PlannedHostChange } from './host-changes/part-change.ts';
 
 /** A paragraph in which text between backquotes is code, or shell commands. */
 export type PlanItem = StepText | StepCommands;
@@ -96,7 +96,7 @@ export interface PlanFiles {
   /** The folder in `rollbackFolder` where a host keeps what it had before it got these files. */
   readonly saved: string;
   /** What install.sh does, by the id of each host that gets these files. */
-  readonly hosts: Map<string, HostChange>;
+  readonly hosts: Map<string, PlannedHostChange>;
 }
 
 /** A part of the target design that the plan cannot reach, with the reason and an alternative. */

@@ -15,7 +15,7 @@ import { writeDocument } from '../design/persistence/write-document.ts';
 import { buildSite, type SiteHost } from '../design/site/site.ts';
 import { joinWithSpaces } from '../report/blocks/inline.ts';
 import type { CheckedPlan, ChangeStep } from './change-plan.ts';
-import { describeNamedChanges } from './named-changes.ts';
+import { describeNamedChanges } from './describe-named-changes.ts';
 import { problemText, planTexts } from './plan-report.ts';
 
 /**

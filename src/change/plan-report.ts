@@ -20,7 +20,7 @@ import {
   type PlanProblem,
   rollbackFolder,
 } from './change-plan.ts';
-import { describeNamedChanges } from './named-changes.ts';
+import { describeNamedChanges } from './describe-named-changes.ts';
 
 export const planTexts = {
   title: { en: 'From {from} to {to}' },

@@ -25,7 +25,7 @@ import {
 } from '../shell/etcd-members.ts';
 import { deleteNode } from '../shell/nodes.ts';
 import { forgetSshHostKey, kubeadmFolder, onHost, retryCommand } from '../shell/remote.ts';
-import { joinNode } from '../shell/join-node.ts';
+import { joinNode } from '../procedures/join-node.ts';
 import { stepCommands, stepText, type StepItem } from '../shell/step.ts';
 import { etcdRunModeOn } from './cluster-steps.ts';
 import { installPackagesItems } from './install-packages-items.ts';

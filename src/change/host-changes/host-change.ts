@@ -24,7 +24,7 @@ import type { SiteHost } from '../../design/site/site-host.ts';
 import type { PlanDraft } from '../draft.ts';
 import {
   fileDiffers,
-  importedFaults,
+  faultsInHostConfigs,
   installerFilesOfHost,
   withoutComments,
   type FileTexts,
@@ -39,7 +39,7 @@ import {
   optionalPartFiles,
   type HostPart,
 } from './host-parts.ts';
-import type { HostChange, PartChange } from './part-change.ts';
+import type { PlannedHostChange, PartChange } from './part-change.ts';
 
 interface Comparison {
   readonly old: FileTexts;
@@ -63,12 +63,12 @@ export function hostChangeOf(
   design: Topology,
   at: SiteHost,
   letsNodesJoin: boolean,
-): HostChange {
+): PlannedHostChange {
   const { id } = at.host;
   const before = draft.installed.designOn(id);
   const [old, wanted] = [installerFilesOfHost(before, id), installerFilesOfHost(design, id)];
   const losesFault = (kind: string): boolean =>
-    !sameValue(importedFaults(before, id, kind), importedFaults(design, id, kind));
+    !sameValue(faultsInHostConfigs(before, id, kind), faultsInHostConfigs(design, id, kind));
   const apiName = draft.siteOf(design).endpoint.host ?? '';
   const apiLines = (files: FileTexts): string[] =>
     [hostsFragment, joinedHostsFragment]

@@ -9,7 +9,7 @@ import type { NamedChange, PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { reversedEditLines } from './config-edit.ts';
 import { hostChangeOf } from './host-change.ts';
-import type { HostChange } from './part-change.ts';
+import type { PlannedHostChange } from './part-change.ts';
 import { balancerConfigPaths, isBalancerProgram } from './host-parts.ts';
 
 const texts = localizedTexts({
@@ -65,7 +65,7 @@ export function planHostChanges(
   };
 }
 
-export function namedChangesOf({ at, parts, isNewHost }: HostChange): NamedChange[] {
+export function namedChangesOf({ at, parts, isNewHost }: PlannedHostChange): NamedChange[] {
   return [
     ...parts.map(({ part, files, services, onlyWith }) => ({
       host: at.name,
@@ -78,7 +78,7 @@ export function namedChangesOf({ at, parts, isNewHost }: HostChange): NamedChang
 }
 
 /** One task for all configs of a host, because install.sh checks them together. */
-function editTasks({ at, parts }: HostChange, folder: string, isUndo: boolean): PlanItem[] {
+function editTasks({ at, parts }: PlannedHostChange, folder: string, isUndo: boolean): PlanItem[] {
   const edits = parts.flatMap(({ part, byHand: edit }) =>
     edit && isBalancerProgram(part) ? { ...edit, part } : [],
   );

@@ -4,7 +4,7 @@ import { proxyDropIn } from '../../bundle/proxy.ts';
 import { linesAfterShebang } from '../../bundle/runner/runner-files.ts';
 import { assignment, command, hereDocument, script } from '../../format/shell.ts';
 import { withoutComments, type FileTexts } from '../host-files.ts';
-import type { HostChange, PartChange } from './part-change.ts';
+import type { PlannedHostChange, PartChange } from './part-change.ts';
 import { balancerConfigPaths, hostPartOf, isBalancerProgram, type HostPart } from './host-parts.ts';
 
 const functionsName = 'plan-functions.sh';
@@ -32,7 +32,7 @@ const partOfProgram: Readonly<Record<string, HostPart>> = {
 export function limitedInstallScript(
   full: BundleFile,
   files: FileTexts,
-  change: HostChange,
+  change: PlannedHostChange,
   saved: string,
 ): BundleFile[] {
   const header = /^# (.*)/m.exec(full.content)?.[1] ?? '';
@@ -132,7 +132,7 @@ function linesOfPart(change: PartChange, line: string): string[] {
 }
 
 /** The lines that find the parts to leave alone, and save all others for the rollback. */
-function recordLines({ parts, isNewHost }: HostChange): string[] {
+function recordLines({ parts, isNewHost }: PlannedHostChange): string[] {
   return [
     'open_record',
     ...parts.flatMap((change) => {

@@ -19,7 +19,7 @@ export interface PartChange {
 }
 
 /** What the install.sh of a plan does on one host. */
-export interface HostChange {
+export interface PlannedHostChange {
   readonly at: SiteHost;
   /** Whether the running design has no files for this host. */
   readonly isNewHost: boolean;

@@ -3,7 +3,7 @@ import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { message } from '../../design/model/message.ts';
 import type { Topology, Worker } from '../../design/model/topology.ts';
 import { waitForNodesReady } from '../../bundle/shell/nodes.ts';
-import { joinNode } from '../../bundle/shell/join-node.ts';
+import { joinNode } from '../../bundle/procedures/join-node.ts';
 import { installNodePackages } from '../../bundle/shell/programs.ts';
 import type { PlanDraft } from '../draft.ts';
 import { planHostChanges } from '../host-changes/install-items.ts';

@@ -74,8 +74,8 @@ export const playedClusters: readonly PlayedCluster[] = [
     release: '1.37.3',
     traits: ['haproxy', 'flannel'],
     plays: [
-      ['plan-keep-address', 4.6],
-      ['after-plan', 0.6],
+      ['plan-keep-address', 4.4],
+      ['after-plan', 0.9],
     ],
   },
   {

@@ -5,7 +5,7 @@ import { planTexts } from '../../../change/plan-report.ts';
 import { colon, message, type Localized, type Message } from '../../../design/model/message.ts';
 import type { ChangeStep, PlanItem } from '../../../change/change-plan.ts';
 import { describeClusterHealth, isWorseDuringStep } from '../../../change/describe-health.ts';
-import { describeNamedChanges } from '../../../change/named-changes.ts';
+import { describeNamedChanges } from '../../../change/describe-named-changes.ts';
 import { useCopyText } from '../../platform/react/copy-text.ts';
 import { InlineText } from '../../platform/react/inline-text.tsx';
 import { useText } from '../../platform/react/workspace.tsx';

@@ -1,12 +1,12 @@
-import { apiServerHasEnded, stopApiServer, stoppedManifests } from '../procedures/restart.ts';
+import { apiServerHasEnded, stopApiServer, stoppedManifests } from './restart.ts';
 import {
   removeRunningMember,
   withEtcdctl,
   waitForMemberStart,
   type RunningMember,
-} from './etcd-members.ts';
-import { resetNode, waitForNodesReady, deleteNode } from './nodes.ts';
-import { learnerWarnings } from './programs.ts';
+} from '../shell/etcd-members.ts';
+import { resetNode, waitForNodesReady, deleteNode } from '../shell/nodes.ts';
+import { learnerWarnings } from '../shell/programs.ts';
 import {
   kubeadmJoinPipeline,
   kubectl,
@@ -14,9 +14,9 @@ import {
   installInParallel,
   runOnHosts,
   retryCommand,
-} from './remote.ts';
+} from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
-import { stepCommands, type StepCommands, type StepText } from './step.ts';
+import { stepCommands, type StepCommands, type StepText } from '../shell/step.ts';
 
 export interface Join {
   readonly at: SiteHost;
