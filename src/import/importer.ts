@@ -1,3 +1,4 @@
+import type { TypedList } from '../design/commands/table/list-row.ts';
 import type { Message } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import type { Disagreement } from './disagreement.ts';
@@ -52,6 +53,8 @@ export interface ImportedDesign {
   readonly notes: readonly Message[];
   /** Only for a table of hosts: the notes about its rows, without those about missing files. */
   readonly listNotes?: readonly Message[];
+  /** The lists of hosts that were read. */
+  readonly lists?: readonly TypedList[];
   /** The notes on guessed roles, which even a short report shows. */
   readonly guesses?: readonly Message[];
   readonly disagreements?: readonly Disagreement[];

@@ -1,16 +1,17 @@
+import type { Table } from '../design/commands/table/column-fields.ts';
 import type { ListChoices } from '../design/commands/table/list-row.ts';
-import { applyCommand } from '../design/commands/apply.ts';
 import { planTablePaste, type TablePlan } from '../design/commands/table/plan-table.ts';
-import { readTable, type PastedTable } from '../design/commands/table/read-table.ts';
 import { domainChain, indexTopology } from '../design/graph/topology-index.ts';
+import { blankTopology } from '../design/model/blank-topology.ts';
 import { renderMessage } from '../design/model/message.ts';
 import type { Topology } from '../design/model/topology.ts';
 import { parseHostList } from '../import/configs/tools/read-list.ts';
-import { importPastedHostList, hostListPasteCommands } from '../import/open/pasted-list.ts';
+import { readListTable } from '../import/configs/tools/table-of-config.ts';
+import { listPasteCommand, planListPaste } from '../import/open/pasted-list.ts';
 import { runCommands } from './run-commands.ts';
 
-export function parsePastedTable(text: string): PastedTable {
-  const reading = readTable(text);
+export function parsePastedTable(text: string): Table {
+  const reading = readListTable(text, '');
   if (!reading.ok) throw new Error(renderMessage(reading.message, 'en'));
   return reading.table;
 }
@@ -25,25 +26,23 @@ export function planHostImport(design: Topology, text: string): TablePlan {
 /** Pastes a host list as the paste dialog does, including the open questions that it records. */
 export function pasteHostList(design: Topology, text: string, choices: ListChoices = {}): Topology {
   const list = parseHostList(parsePastedTable(text), choices, design);
-  return runCommands(
-    design,
-    ...hostListPasteCommands(design, list, planTablePaste(design, list.rows)),
-  );
+  return runCommands(design, listPasteCommand(planListPaste(design, [list], false, text)));
 }
 
 export function applyHostRows(design: Topology, text: string): Topology {
-  const { command } = planHostImport(design, text);
-  if (command === undefined) throw new Error('changes nothing');
-  const result = applyCommand(design, command);
-  if (!result.ok) throw new Error(renderMessage(result.reason, 'en'));
-  return result.topology;
+  const plan = planHostImport(design, text);
+  if (plan.after === design) throw new Error('changes nothing');
+  return runCommands(design, listPasteCommand(plan));
 }
 
-/** The design that the paste dialog makes from a list if the user accepts its defaults. */
-export async function designFromPastedHosts(text: string): Promise<Topology> {
-  const listed = await importPastedHostList(text, { confirmed: true });
-  if (!listed) throw new Error('no cluster');
-  return listed;
+/** The design after “Replace the hosts” in the paste dialog. */
+export function designFromPastedHosts(
+  text: string,
+  design = blankTopology(),
+  choices: ListChoices = {},
+): Topology {
+  const list = parseHostList(parsePastedTable(text), { confirmed: true, ...choices });
+  return runCommands(design, listPasteCommand(planListPaste(design, [list], true, text)));
 }
 
 /** Each host as `name addresses roles locations`, in alphabetical order. */

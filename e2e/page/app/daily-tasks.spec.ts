@@ -70,7 +70,8 @@ test('a list gives its names and addresses to the hosts of a template', async ({
   await pasteHosts(page);
   await dialog.getByRole('radio', namedBy('hosts:listUse.add')).click();
   await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 10 })).click();
-  await expect(canvas.shapes('host')).toHaveCount(23);
+  await expect(canvas.shapes('host')).toHaveCount(13);
+  await expect(canvas.shape('control-plane', 'muc-cp-01')).toContainText('10.20.2.11');
 });
 
 test('a card leads to its address and its problems', async ({ designer }) => {

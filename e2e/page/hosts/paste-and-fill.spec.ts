@@ -171,3 +171,25 @@ test('any text with addresses opens the dialog, and the verdict asks about a col
   await page.getByRole('button', { name: 'Hypervisors' }).click();
   await expect(page.getByText('Fails if nuc1 is lost').first()).toBeVisible();
 });
+
+test('three answers make a list in another language right', async ({ designer }) => {
+  const { page } = designer;
+  await designer.startFrom('stacked');
+  await designer.dropFiles({
+    name: 'hosts.csv',
+    content:
+      'name,role,ip,CPD\na1,Maestro,10.7.0.1,Madrid\na2,Maestro,10.7.0.2,Madrid\na3,Maestro,10.7.0.3,Toledo\nk8s-api,Flotante,10.7.0.9,',
+  });
+  const dialog = page.getByRole('dialog').first();
+  const choose = async (name: string, option: string): Promise<void> => {
+    await dialog.getByRole('combobox', { name, exact: true }).click();
+    await page.getByRole('option', { name: option, exact: true }).click();
+  };
+  await choose('Maestro', 'Master + etcd');
+  await choose('Address', '10.7.0.9');
+  await expect(dialog.getByRole('checkbox', namedBy('hosts:noZone'))).not.toBeChecked();
+  await choose('Zone', 'CPD');
+  await expect(dialog.getByRole('checkbox', namedBy('hosts:ask.noOther'))).toBeChecked();
+  await dialog.getByRole('button', namedBy('hosts:paste.apply', { count: 4 })).click();
+  await expect(designer.verdict.sentence).toContainText('Madrid');
+});

@@ -1,13 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../../design/model/topology.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
-import { importPastedHostList } from '../../import/open/pasted-list.ts';
 import { countCases } from '../../testing/count-cases.ts';
-import { hostsAsLines } from '../../testing/pasted-rows.ts';
+import { hostsAsLines, designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import type { CliEnvironment } from '../command.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 import { prepareEdit } from './edit-file.ts';
@@ -22,6 +20,12 @@ async function designFromHostList(text: string, ...apply: string[]): Promise<Top
   return (await prepareEdit('new.json', changes, {} as CliEnvironment, messageRenderer('en'), {}))
     .topology;
 }
+
+/** A file names an unused row by its line and address, and a paste by its name. */
+const withCountedOmissions = ({ checks, ...design }: Topology) => ({
+  ...design,
+  checks: { ...checks, leftOut: checks.leftOut?.length },
+});
 
 const verdictColourOf = (design: Topology) => judge(indexTopology(design)).colour;
 
@@ -49,14 +53,14 @@ it('gives the page and the command line the same design for the same list and ch
         );
         const text = `name,ip,role,Wo\nfirst,10.0.0.1,master,pve1\n${lines.join('')}`;
         const columns = field === undefined ? {} : { 3: field };
-        const listed = await importPastedHostList(text, { columns, mergedRoles, confirmed: true });
+        const listed = designFromPastedHosts(text, emptyTopology('new'), { columns, mergedRoles });
         const ids = [
           ...(field === undefined ? [] : [`list:Wo=${field ?? 'unused'}`]),
           ...(mergedRoles ? [] : ['list:unmerged-roles']),
         ];
-        expect(await designFromHostList(text, 'list:confirm', ...ids)).toEqual(
-          withListedHosts(emptyTopology('new'), listed!),
-        );
+        expect(
+          withCountedOmissions(await designFromHostList(text, 'list:confirm', ...ids)),
+        ).toEqual(withCountedOmissions(listed));
       },
     ),
     { numRuns: 30 },
@@ -128,15 +132,15 @@ it('counts a master with an unusual state as failed, if the user says that it is
 
 it('fills merged cells as the dialog does', async () => {
   const text = hostCsvWithColumn('zone,rack', ['a,r1', ',', ',r2', 'b,r1', ',']);
-  const listed = await importPastedHostList(text, { mergedPlaces: true });
+  const listed = designFromPastedHosts(text, undefined, { mergedPlaces: true });
   expect(hostsAsLines(await designFromHostList(text, 'merged-cells:yes'))).toEqual(
-    hostsAsLines(listed!),
+    hostsAsLines(listed),
   );
 });
 
 it('says what a list needs, and which roles it guessed', async () => {
   writeFileSync('notes.txt', 'ash at 10.0.0.1, and\nelm behind it\n');
-  expect((await runCli('edit a.json --start notes.txt')).err).toMatch(/A list needs.*list:COLUMN/);
+  expect((await runCli('edit a.json --start notes.txt')).err).toMatch(/A list needs.*list:COLUMN/s);
   writeFileSync('names.csv', 'name,ip\ncp-1,10.0.0.1\n');
   expect((await runCli('import names.csv -o b.json')).out).toContain('taken from the names');
   expect((await runCli('edit c.json --start names.csv --apply list:9=zone')).status).toBe(2);
@@ -288,10 +292,10 @@ it.each([
   expect(out).toContain('unknown');
   expect(out.includes('where etcd runs')).toBe(asks);
   const empty = emptyTopology('new');
-  const pasted = withListedHosts(
-    { ...empty, cluster: { ...empty.cluster, installer } },
-    (await importPastedHostList(mastersCsv(3), {}))!,
-  );
+  const pasted = designFromPastedHosts(mastersCsv(3), {
+    ...empty,
+    cluster: { ...empty.cluster, installer },
+  });
   expect(isUnknown(pasted, 'etcd-placement')).toBe(asks);
 });
 

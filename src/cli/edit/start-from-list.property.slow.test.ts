@@ -3,15 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
-import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import { templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { arbitraryDesign } from '../../testing/arbitrary-design.ts';
 import { hostsAsLines, designFromPastedHosts } from '../../testing/pasted-rows.ts';
-import { runCommands } from '../../testing/run-commands.ts';
-import { documentProblem } from '../../design/commands/gate.ts';
 import type { CliEnvironment } from '../command.ts';
 import { newDesign } from './new-design.ts';
 import { messageRenderer } from './voice.ts';
@@ -52,15 +49,15 @@ const design = fc.oneof(
 it('gives the same hosts on the empty page, over a design and with --start', () =>
   fc.assert(
     fc.asyncProperty(list, design, async (text, before) => {
-      const listed = await designFromPastedHosts(text);
       const expected = await designFromHostList(text);
       for (const on of [blankTopology(), before]) {
-        const topology = withListedHosts(on, listed);
-        expect(documentProblem(topology)).toBeUndefined();
-        const label = { text: { en: 'Paste' }, data: {} };
-        const after = runCommands(on, { type: 'restore-version', label, topology });
-        expect(hostsAsLines(after)).toEqual(hostsAsLines(expected));
-        expect(after.failureDomains).toHaveLength(expected.failureDomains.length);
+        const after = designFromPastedHosts(text, on);
+        // A list without locations changes none.
+        const placed = expected.failureDomains[0] ? after : { ...after, failureDomains: [] };
+        expect(hostsAsLines(placed)).toEqual(hostsAsLines(expected));
+        expect(after.failureDomains).toHaveLength(
+          expected.failureDomains.length || on.failureDomains.length,
+        );
         expect(after.etcdClusters.map(({ placement }) => placement)).toEqual(
           expected.etcdClusters.map(({ placement }) => placement),
         );

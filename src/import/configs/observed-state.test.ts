@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildBundle } from '../../bundle/bundle.ts';
 import { completeDesign } from '../../bundle/complete-design.ts';
-import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
-import { blankTopology } from '../../design/model/blank-topology.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { importFiles } from '../../testing/imported.ts';
@@ -198,9 +196,8 @@ it('names a host once if several of its parts have stopped', async () => {
 
 it('keeps the name of a VIP without holders, and asks what answers there', async () => {
   const text = `10.0.0.10 k8s-api-vip\n${linePerServer((n) => `10.0.0.1${n} mgmt-cp-0${n}`)}`;
-  const listed = await designFromPastedHosts(text);
-  const pasted = withListedHosts(blankTopology(), listed);
-  const again = withListedHosts(pasted, listed);
+  const pasted = designFromPastedHosts(text);
+  const again = designFromPastedHosts(text, pasted);
   for (const design of [pasted, again, (await importFiles({ hosts: text })).topology]) {
     expect(design.endpoints).toMatchObject([{ name: 'k8s-api-vip', address: '10.0.0.10' }]);
     expect(verdictOf(design)).toContain('a redundant load balancer answers at 10.0.0.10');

@@ -49,7 +49,7 @@ it('imports counted workers from the copied text with their names and locations'
         addresses: fc.constantFrom('api', 'all'),
       }),
       async (list, view, options) => {
-        const design = await designFromPastedHosts(list);
+        const design = designFromPastedHosts(list);
         const { text } = drawViewWithPanelOptions(indexTopology(design), view, {
           ...options,
           components: false,

@@ -1,5 +1,6 @@
 import { deviceWords } from '../../design/model/device-words.ts';
 import { ipFamily } from '../../design/model/ip.ts';
+import { roleWordPattern } from '../../design/model/role-words.ts';
 import type { CloudLoadBalancer, FailureDomainKind } from '../../design/model/topology.ts';
 
 /** Possible roles of a shape in a diagram. */
@@ -41,10 +42,7 @@ const roleWords: readonly (readonly [ShapeRole, RegExp, 'weak'?])[] = [
     / (?:prox(?:y|ies)|nginx) on (?:each|every|all) (?:node|worker)s? | node prox(?:y|ies) | kube ?prism |节点(?:本地)?代理|本地代理/,
   ],
   ['kube-vip', / kube vip | kubevip /],
-  [
-    'vip',
-    / vip | vips | virtual ip | virtual address | floating ip | floating address |虚拟 ?ip|浮动 ?ip|虚拟地址|漂移 ?ip|仮想 ?ip|가상 ?ip/,
-  ],
+  ['vip', roleWordPattern('vip')],
   ['keepalived', / keepalived | vrrp /],
   [
     'cloud-lb',
@@ -55,28 +53,22 @@ const roleWords: readonly (readonly [ShapeRole, RegExp, 'weak'?])[] = [
     / (?:external|hardware|physical) (?:load ?balanc\w* |lb )|(?:外部|硬件|物理)负载均衡/,
   ],
   ['external-lb', deviceWords, 'weak'],
-  [
-    'load-balancer',
-    / lb | lbs | load ?balanc(?:er|ers|ing) |负载均衡|ロードバランサ|로드 ?밸런서|балансировщик/,
-  ],
+  ['load-balancer', roleWordPattern('load-balancer')],
   ['proxy', / ha ?proxy | nginx | envoy proxy | tcp proxy /],
-  ['etcd', / etcds? /],
+  ['etcd', roleWordPattern('etcd')],
   ['api-server', / (?:kube )?api ?servers? | kube api /],
   ['controller-manager', / controller (?:manager|managers|mgr) | kcm |^ controllers? $|控制器管理/],
   ['scheduler', / schedulers? |调度器|スケジューラ/],
   ['control-plane', / (?:k 3 s|k 0 s|rke(?: 2)?) (?:\p{L}+ )?(?:servers?|controllers?) /u],
   ['worker', / (?:k 3 s|k 0 s|rke(?: 2)?) (?:\p{L}+ )?agents? /u],
-  [
-    'worker',
-    / (?:k|kube|kubernetes)?workers? | kube nodes? | minions? | node ?(?:pool|group)s? | compute nodes? | agent nodes? | data plane |工作节点|计算节点|从节点|业务节点|ワーカー|워커|рабоч/,
-  ],
+  ['worker', roleWordPattern('worker')],
+  ['worker', / node ?(?:pool|group)s? | data plane /],
   ['worker-part', / kubelet | kube proxy | container runtime | containerd | cri o |容器运行时/],
-  [
-    'control-plane',
-    / (?:k|kube|kubernetes)?masters? | control ?planes? | primary node |主节点|主控|控制平面|控制面|控制节点|管理节点|マスター|コントロールプレーン|마스터|컨트롤 ?플레인|мастер/,
-  ],
-  ['worker', / wk | wrk /, 'weak'],
-  ['control-plane', / cp | ctrl | controllers? (?:node )?\d+ /, 'weak'],
+  ['control-plane', roleWordPattern('control-plane')],
+  ['control-plane', / primary node /],
+  ['worker', roleWordPattern('worker', 'short'), 'weak'],
+  ['control-plane', roleWordPattern('control-plane', 'short'), 'weak'],
+  ['control-plane', / controllers? (?:node )?\d+ /, 'weak'],
   ['dns', /^ dns | dns (?:name|record|round robin|endpoint|entry) |(?:api|endpoint|robin) dns /],
 ];
 

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import { devicesIn } from '../../design/model/devices.ts';
 import { renderMessage } from '../../design/model/message.ts';
@@ -25,20 +24,16 @@ async function importHostList(text: string) {
   return summarizeImport(hostListAsNewDesign((await candidatesOf(read, 'list.txt'))[0]!));
 }
 
-const sketch = applyHostRows(
-  blankTopology(),
-  'name,role,zone\nmaster-1,master,x\nmaster-2,master,y',
-);
+const sketch = applyHostRows(blankTopology(), 'name,role\nmaster-1,master\nmaster-2,master');
 
 /**
  * The three designs from a list: opened as a file, pasted into a blank design, and pasted over
  * `sketch`.
  */
 async function openAndPaste(text: string): Promise<Topology[]> {
-  const listed = await designFromPastedHosts(text);
   return [
     (await importHostList(text)).topology,
-    ...[blankTopology(), sketch].map((each) => withListedHosts(each, listed)),
+    ...[blankTopology(), sketch].map((each) => designFromPastedHosts(text, each)),
   ];
 }
 

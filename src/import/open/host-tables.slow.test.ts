@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { parseFlowchartInNode } from '../../cli/input/mermaid-parser.ts';
 import { summarizeImport } from '../../testing/imported.ts';
 import { planHostImport } from '../../testing/pasted-rows.ts';
-import { runCommands } from '../../testing/run-commands.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { readRoles } from '../../design/commands/table/words.ts';
 import { elementsToTsv } from '../../design/commands/table/write-rows.ts';
@@ -82,11 +81,8 @@ describe('a column of hypervisors', () => {
       parseFlowchartInNode,
     );
     const [candidate] = reading.ok ? await candidatesOf(reading, 'hosts.md') : [];
-    const { command } = planHostImport(blankTopology(), text);
-    const [imported, planned] = [
-      candidate?.result.design?.topology,
-      command && runCommands(blankTopology(), command),
-    ].map((design) =>
+    const { after } = planHostImport(blankTopology(), text);
+    const [imported, planned] = [candidate?.result.design?.topology, after].map((design) =>
       (design?.hosts ?? []).map(({ failureDomain }) => {
         const domain = design?.failureDomains.find(({ id }) => id === failureDomain);
         return domain === undefined ? '' : `${domain.kind} ${domain.name}`;

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import {
@@ -31,13 +30,12 @@ it('keeps the software and the name of the VIP, and sorts racks, however a list 
       const { result } = hostListAsNewDesign(await importConfigs([{ file: 'hosts.csv', text }]));
       if (!result.ok) throw new Error('no list');
       const sketch = topology().stacked(3).loadBalancers(2, { software: before }).vip('10.0.0.8');
-      const listed = await designFromPastedHosts(text);
       const software = role === 'haproxy' ? role : 'nginx';
       for (const design of [
         result.design.topology,
-        withListedHosts(blankTopology(), listed, true),
-        withListedHosts(blankTopology(), applyHostRows(blankTopology(), text), true),
-        withListedHosts(sketch.build(), listed, true),
+        designFromPastedHosts(text),
+        designFromPastedHosts(text, applyHostRows(blankTopology(), text)),
+        designFromPastedHosts(text, sketch.build()),
       ]) {
         expect(indexTopology(design).loadBalancers).toMatchObject(racks.map(() => ({ software })));
         expect(design.endpoints).toMatchObject([{ name: vip }]);
@@ -69,7 +67,7 @@ it('reads agents as workers, and servers as masters unless the list has masters'
       if (!result.ok) throw new Error('no list');
       for (const design of [
         result.design.topology,
-        await designFromPastedHosts(text),
+        designFromPastedHosts(text),
         applyHostRows(blankTopology(), text),
       ]) {
         const { controlPlanes, workers } = indexTopology(design);

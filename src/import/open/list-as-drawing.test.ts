@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { shouldReplaceHosts } from '../../design/commands/table/replace-hosts.ts';
 import { proposedHostName } from '../../verdict/diagnostics/support/host-names.ts';
-import { shouldReplaceHosts, withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { blankTopology } from '../../design/model/blank-topology.ts';
 import { withDesignName } from '../../design/model/with-design-name.ts';
@@ -8,7 +8,7 @@ import { inLanguage, renderMessage } from '../../design/model/message.ts';
 import { templateById, templates } from '../../design/model/templates/registry.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { unfilledValuesOf } from '../../design/site/open-values.ts';
-import { hostsAsLines, designFromPastedHosts } from '../../testing/pasted-rows.ts';
+import { hostsAsLines, designFromPastedHosts, parseHostRows } from '../../testing/pasted-rows.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { buildWorkbook } from '../../testing/workbook.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
@@ -18,8 +18,7 @@ import { readWorkbook } from './workbook.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 
 const buildTemplate = (id = 'stacked-3-zones'): Topology => templateById(id)!.build();
-const pasteListOver = async (design: Topology, text: string): Promise<Topology> =>
-  withListedHosts(design, await designFromPastedHosts(text));
+const pasteListOver = (design: Topology, text: string) => designFromPastedHosts(text, design);
 const errorsOf = (design: Topology): string[] =>
   runDiagnostics(indexTopology(design)).flatMap(({ severity, isGap, rule }) =>
     severity === 'error' && !isGap ? rule : [],
@@ -75,12 +74,14 @@ w[01-02],10.0.0.21-22,GPU worker
 the others,10.0.0.31-32,worker`;
     const lines = hostsAsLines((await importList(text)).design);
     expect(lines.map((line) => line.split(' ')[0]).join()).toBe('m1,w01,w02,worker-1,worker-2');
-    expect(hostsAsLines(await pasteListOver(buildTemplate(), text))).toEqual(lines);
+    expect(hostsAsLines({ ...pasteListOver(buildTemplate(), text), failureDomains: [] })).toEqual(
+      lines,
+    );
   });
 
   it('names hosts by their role if only a number of the name can stay', async () => {
     const text = 'name,ip,role\n控制节点1,10.0.0.1,master\n业务节点1,10.0.0.2,worker\n';
-    const index = indexTopology(await pasteListOver(blankTopology(), text));
+    const index = indexTopology(pasteListOver(blankTopology(), text));
     const names = ['master-1', 'worker-1'];
     expect(index.topology.hosts.map(({ id }) => proposedHostName(index, id))).toEqual(names);
     expect((await importList(text)).design.hosts.map(({ name }) => name)).toEqual(names);
@@ -115,29 +116,30 @@ the others,10.0.0.31-32,worker`;
 
 describe('a list over a template', () => {
   it('takes the stacked etcd off the masters', async () => {
-    const after = await pasteListOver(buildTemplate(), threeSites);
+    const after = pasteListOver(buildTemplate(), threeSites);
     expect(hostsAsLines(after)).toEqual(hostsAsLines((await importList(threeSites)).design));
     expect(after.etcdClusters).toMatchObject([{ placement: 'external', members: { length: 3 } }]);
     expect(errorsOf(after)).toEqual([]);
   });
 
-  it.each(templates)('drops the names of $id, but not that of an author', async (each) => {
-    const [before, listed] = [each.build(), await designFromPastedHosts(threeSites)];
-    const after = (name: string) => withListedHosts(withDesignName(before, name), listed).metadata;
+  it.each(templates)('drops the names of $id, but not that of an author', (each) => {
+    const before = each.build();
+    const after = (name: string) =>
+      pasteListOver(withDesignName(before, name), threeSites).metadata;
     const { title, shortTitle = title } = each;
     for (const name of [before.metadata.name, title.en, shortTitle.en, inLanguage(title, 'zh')])
       expect(after(name)).toEqual(blankTopology().metadata);
     expect(after('prod').name).toBe('prod');
   });
 
-  it('keeps no zone that the list does not have', async () => {
+  it('keeps no zone that the list does not have', () => {
     const list = 'name,ip,role,zone\na,10.0.0.1,master,FRA\nb,10.0.0.2,master,TBD\n';
-    const after = await pasteListOver(buildTemplate(), list);
+    const after = pasteListOver(buildTemplate(), list);
     expect(after.failureDomains).toMatchObject([{ name: 'FRA' }]);
     expect(after.hosts[1]).not.toHaveProperty('failureDomain');
   });
 
-  it('keeps the settings, also for further load balancers', async () => {
+  it('keeps the settings, also for further load balancers', () => {
     const before = topology()
       .stacked(3)
       .loadBalancers(1, { software: 'nginx', port: 443 })
@@ -145,7 +147,7 @@ describe('a list over a template', () => {
       .cluster({ sshUser: 'ops' })
       .with(({ etcdClusters }) => Object.assign(etcdClusters[0]!, { backupTarget: 's3://b' }))
       .build();
-    const after = await pasteListOver(before, threeSites);
+    const after = pasteListOver(before, threeSites);
     const { loadBalancers } = indexTopology(after);
     expect(after.cluster).toEqual(before.cluster);
     expect(after.etcdClusters).toMatchObject([{ backupTarget: 's3://b' }]);
@@ -155,16 +157,16 @@ describe('a list over a template', () => {
     ]);
   });
 
-  it('keeps neither the subnet nor the address of the VIP that the hosts have left', async () => {
-    const after = await pasteListOver(buildTemplate(), threeSites);
+  it('keeps neither the subnet nor the address of the VIP that the hosts have left', () => {
+    const after = pasteListOver(buildTemplate(), threeSites);
     expect(after.network.hostSubnets).toEqual([]);
     expect(after.endpoints).toMatchObject([{ name: 'api-vip', address: '' }]);
-    const withVip = await pasteListOver(buildTemplate(), `${threeSites}api,10.40.1.10,,VIP`);
+    const withVip = pasteListOver(buildTemplate(), `${threeSites}api,10.40.1.10,,VIP`);
     expect(withVip.endpoints).toMatchObject([{ name: 'api', address: '10.40.1.10' }]);
   });
 
-  it('keeps no VIP without load balancers, and finds roles in names', async () => {
-    const after = await pasteListOver(
+  it('keeps no VIP without load balancers, and finds roles in names', () => {
+    const after = pasteListOver(
       buildTemplate(),
       '10.0.0.1 k8s-cp1\n10.0.0.2 k8s-cp2\n10.0.0.3 k8s-cp3',
     );
@@ -178,7 +180,7 @@ describe('a list over a template', () => {
     [false, 'its own masters', 'name,role\nmaster-1,master\nmaster-2,master'],
     [false, 'one more master', 'name,role\nfra-cp-04,master'],
     [false, 'masters that continue the numbers', 'name,role\nmaster-4,master\nmaster-5,master'],
-  ])('is probably meant instead of its hosts: %s for %s', async (is, _what, list) => {
-    expect(shouldReplaceHosts(buildTemplate(), await designFromPastedHosts(list))).toBe(is);
+  ])('is probably meant instead of its hosts: %s for %s', (is, _what, list) => {
+    expect(shouldReplaceHosts(buildTemplate(), parseHostRows(blankTopology(), list))).toBe(is);
   });
 });

@@ -1,9 +1,8 @@
-import type { ListChoices } from '../../design/commands/table/list-row.ts';
-import { withListedHosts } from '../../design/commands/table/draw-list.ts';
+import type { LeftOut } from '../../design/model/left-out.ts';
 import { emptyTopology } from '../../design/model/topology.ts';
-import { importConfigs, type GivenConfig } from '../configs/read-configs.ts';
 import type { ImportCandidate } from '../import-candidate.ts';
-import { hostsFileAsList } from './hosts-file-list.ts';
+import { withLeftOut } from '../left-out.ts';
+import { planListPaste } from './pasted-list.ts';
 
 /**
  * Turns the import of a host list into the design of a new cluster, so that no config files are
@@ -12,32 +11,30 @@ import { hostsFileAsList } from './hosts-file-list.ts';
 export function hostListAsNewDesign(candidate: ImportCandidate): ImportCandidate {
   const { result } = candidate;
   if (!result.ok || result.design.listNotes === undefined) return candidate;
-  const { name, topology: listed, listNotes: notes } = result.design;
-  const topology = withListedHosts(emptyTopology(name), listed);
+  const { name, topology: read, listNotes: notes, lists = [] } = result.design;
+  const { after, problem } = planListPaste(emptyTopology(name), lists, true, '', candidate.title);
+  if (problem) return { ...candidate, result: { ok: false, failure: { message: problem } } };
+  // The import knows the line of each omission, and has also seen the text around the rows.
+  const skipped = lists.flatMap(({ rows, table }) =>
+    rows.flatMap((row, at) =>
+      row.isSkipped ? [row.name.toLowerCase(), ...row.addresses, ...table.rows[at]!] : [],
+    ),
+  );
+  const found = (read.checks.leftOut ?? []).filter(({ about = '-' }) => !skipped.includes(about));
+  const addresses = new Map(
+    lists.flatMap(({ rows }) => rows.map((row) => [row.name, row.addresses[0]])),
+  );
+  const { leftOut = [], ...checks } = after.checks;
+  const topology = withLeftOut({ ...after, checks }, [
+    ...found,
+    ...leftOut.filter(({ about }) =>
+      found.every((each) => each.about !== about && each.about !== addresses.get(about ?? '')),
+    ),
+  ] as LeftOut[]);
   // Omits guessed elements from the review, because the design already asks about an assumed etcd.
   const elements = result.design.elements.filter(({ confidence }) => confidence === 'sure');
   return {
     ...candidate,
     result: { ok: true, design: { ...result.design, topology, notes, elements } },
   };
-}
-
-/**
- * Like {@link hostListAsNewDesign}, but also treats `/etc/hosts` as a host list.
- * @param config the imported file, if there is only one
- */
-export async function hostFileAsNewDesign(
-  candidate: ImportCandidate,
-  config?: GivenConfig,
-  choices?: ListChoices,
-): Promise<ImportCandidate> {
-  const hostsFile = config && hostsFileAsList(config);
-  if (config === undefined || !(hostsFile ?? choices)) return hostListAsNewDesign(candidate);
-  const { text = config.text, notes: first = [] } = hostsFile ?? {};
-  const { result } = hostListAsNewDesign(
-    await importConfigs([{ ...config, text, list: choices ?? {} }]),
-  );
-  if (!result.ok) return { ...candidate, result };
-  const notes = [...first, ...result.design.notes];
-  return { ...candidate, result: { ok: true, design: { ...result.design, notes } } };
 }

@@ -3,10 +3,11 @@ import { expect, it } from 'vitest';
 import { planTablePaste } from '../../design/commands/table/plan-table.ts';
 import { readTable } from '../../design/commands/table/read-table.ts';
 import { renderMessage } from '../../design/model/message.ts';
+import { designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import { parseHostList } from '../configs/tools/read-list.ts';
-import { importPastedHostList } from './pasted-list.ts';
 
-const designFromHostList = async (text: string) => (await importPastedHostList(text, {}))!;
+const designFromHostList = (text: string) =>
+  designFromPastedHosts(text, undefined, { confirmed: false });
 
 const hostLineForms = fc.constantFrom(
   'master% 10.0.0.%',
@@ -36,9 +37,7 @@ it('keeps the headings of notes, whatever else the notes say', async () => {
         const [one, two, three] = threeLines(bullet + form);
         const [dell, hp] = ['Dell R720', 'HP DL360'].map((name) => heading.replace('%', name));
         const text = [top + dell, one, two, '', hp, three, '', end].join('\n');
-        const { hosts, failureDomains, checks } = await designFromHostList(
-          text.replaceAll(' ', space),
-        );
+        const { hosts, failureDomains, checks } = designFromHostList(text.replaceAll(' ', space));
         // The comments of a hosts file become a question instead of locations.
         const groups = hosts.map(
           (host) =>
@@ -79,7 +78,7 @@ it('asks about a sentence above or below a list of any form', async () => {
       async (lines, sentence, mark, isAbove) => {
         const note = mark + sentence.replaceAll('@', /([\w-]*[rx-])3/.exec(lines.join())![1]!);
         const text = (isAbove ? [note, '', ...lines] : [...lines, '', note]).join('\n');
-        const design = await designFromHostList(text);
+        const design = designFromHostList(text);
         expect([design.hosts.length, design.checks.leftOut]).toEqual([3, undefined]);
         const asked = design.checks.unknown?.filter(({ fact }) => fact === 'in-service');
         expect(asked?.length).toBe(sentence.includes('@') ? 2 : 3);
@@ -93,11 +92,9 @@ it('neither asks about a title nor stores a password from a note', async () => {
   await fc.assert(
     fc.asyncProperty(listForms, async (lines) => {
       const text = lines.join('\n');
-      expect(await designFromHostList(`Office cluster\n\n${text}`)).toEqual(
-        await designFromHostList(text),
-      );
+      expect(designFromHostList(`Office cluster\n\n${text}`)).toEqual(designFromHostList(text));
       for (const note of ['Log in everywhere as root / hunter2', 'The password of all is hunter'])
-        expect(JSON.stringify(await designFromHostList(`${text}\n\n${note}`))).not.toMatch('hunt');
+        expect(JSON.stringify(designFromHostList(`${text}\n\n${note}`))).not.toMatch('hunt');
     }),
     { numRuns: 30 },
   );
@@ -110,8 +107,8 @@ it('gives the same design if a list is pasted twice, at once or after Apply', as
       fc.constantFrom('', '\n', '\nvip 10.0.0.9\n'),
       async (lines, end) => {
         const text = lines.join('\n') + end;
-        const design = await designFromHostList(text);
-        expect(await designFromHostList(text + text)).toEqual(design);
+        const design = designFromHostList(text);
+        expect(designFromHostList(text + text)).toEqual(design);
         const reading = readTable(text);
         const plan =
           reading.ok && planTablePaste(design, parseHostList(reading.table, {}, design).rows);

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { nextSketchStep } from '../../design/commands/layers/sketch-steps.ts';
-import { withListedHosts } from '../../design/commands/table/draw-list.ts';
 import { elementsToTsv } from '../../design/commands/table/write-rows.ts';
 import { withoutExampleAddresses } from '../../design/model/examples.ts';
 import { templates } from '../../design/model/templates/registry.ts';
@@ -15,7 +14,6 @@ import {
   parsePastedTable,
 } from '../../testing/pasted-rows.ts';
 import { runCommands } from '../../testing/run-commands.ts';
-import { importPastedHostList } from './pasted-list.ts';
 
 const empty = blankTopology();
 
@@ -41,13 +39,13 @@ it.each([
   ['name,room,site\nm1,a,b', ['name', null, 'zone']],
   ['name,room,city\nm1,a,York\nm2,b,York', ['name', null, 'zone']],
   ['name,location\nm1,R1-U12\nm2,R1-U14', ['name', null]],
-  ['10.0.0.1 cp1.a.example cp1\n10.0.0.2 cp2.a.example cp2', ['address', 'name', null]],
+  ['10.0.0.1 cp1.a.example cp1\n10.0.0.2 cp2.a.example cp2', ['name', 'address']],
 ])('takes no small place or alias for a zone in %j', (text, fields) => {
   expect(parsePastedTable(text).fields).toEqual(fields);
 });
 
-it('takes roles from names', async () => {
-  const design = await designFromPastedHosts(
+it('takes roles from names', () => {
+  const design = designFromPastedHosts(
     '10.5.0.10 k8s-api-vip\n10.5.0.11 mgmt-cp-01\n10.5.0.12 nas',
   );
   expect(design.endpoints).toMatchObject([{ address: '10.5.0.10' }]);
@@ -87,43 +85,31 @@ it('is incomplete until a host with an empty role cell has a role', () => {
   expect(marks).toEqual([['bert'], ['bert'], [], []]);
 });
 
-it('has the ports and interfaces of the rows', async () => {
-  const design = await designFromPastedHosts(
+it('has the ports and interfaces of the rows', () => {
+  const design = designFromPastedHosts(
     'name,ip,role,port,interface\nm1,10.0.0.1,master,,\nlb1,10.0.0.5,lb,8443,ens3\n',
   );
   expect(design.components[0]).toMatchObject({ kind: 'load-balancer', port: 8443 });
   expect(design.hosts[0]).toMatchObject({ name: 'lb1', interface: 'ens3' });
 });
 
-it('follows the preview: chosen columns, merged cells and wrong rows', async () => {
+it('follows the preview: chosen columns, merged cells and wrong rows', () => {
   const text = 'name,ip,role,where\nm1,10.0.0.1,master,a\nm2,10.0.0.2,,\nm3,10.0.0.3,wizard,b\n';
-  const design = await importPastedHostList(text, { columns: { 3: 'zone' }, mergedPlaces: true });
-  expect(hostsAsLines(design!)).toEqual(
-    [1, 2].map((n) => `m${n} 10.0.0.${n} control-plane etcd a`),
-  );
+  const design = designFromPastedHosts(text, empty, { columns: { 3: 'zone' }, mergedPlaces: true });
+  expect(hostsAsLines(design)).toEqual([1, 2].map((n) => `m${n} 10.0.0.${n} control-plane etcd a`));
 });
 
-it('keeps an empty zone', async () => {
-  const design = await designFromPastedHosts('name,ip,role\nm1,10.0.0.1,master\nzone-b,,zone\n');
+it('keeps an empty zone', () => {
+  const design = designFromPastedHosts('name,ip,role\nm1,10.0.0.1,master\nzone-b,,zone\n');
   expect(design.failureDomains).toMatchObject([{ name: 'zone-b' }]);
 });
-
-it.each(['name,ip,role\nw1,10.0.0.1,worker\n', 'm-1\nm-2\n'])(
-  'leaves %j, which has no master, to its edits',
-  async (text) => {
-    expect(await importPastedHostList(text, {})).toBeUndefined();
-  },
-);
 
 it.each(templates.filter(({ build }) => build().etcdClusters.length > 0))(
   'reads the copied table of $id as its hosts and endpoints',
   async ({ build }) => {
     const design = build();
     const ids = [...design.hosts, ...design.endpoints].map(({ id }) => id);
-    const pasted = withListedHosts(
-      empty,
-      await designFromPastedHosts(elementsToTsv(indexTopology(design), ids)),
-    );
+    const pasted = designFromPastedHosts(elementsToTsv(indexTopology(design), ids));
     expect(hostsAsLines(pasted)).toEqual(hostsAsLines(withoutExampleAddresses(design)));
     expect(pasted.endpoints.map(({ kind }) => kind)).toEqual(
       design.endpoints.map(({ kind }) => kind),
@@ -140,7 +126,7 @@ it.each(['Name', 'VM'])(
 );
 
 it('does not forget a column whose hosts the import has renamed', async () => {
-  const { checks } = await designFromPastedHosts(
+  const { checks } = designFromPastedHosts(
     'name,role,Wo\n甲,master,a1\n乙,master,a1\n丙,master,a2',
   );
   expect(JSON.stringify(checks)).toContain('"Wo"');
@@ -173,9 +159,9 @@ it('repeats the cell above for 同上', () => {
 it.each([
   ['api,10.0.0.9,VIP', '10.0.0.9'],
   ['', ''],
-])('reads kube-vip among the roles of masters, with the row %j', async (row, address) => {
+])('reads kube-vip among the roles of masters, with the row %j', (row, address) => {
   const masters = [1, 2, 3].map((n) => `m${n},10.0.0.${n},master + kube-vip\n`).join('');
-  const { endpoints, checks } = await designFromPastedHosts(`name,ip,role\n${masters}${row}`);
+  const { endpoints, checks } = designFromPastedHosts(`name,ip,role\n${masters}${row}`);
   expect(endpoints).toMatchObject([{ kind: 'kube-vip', address, members: { length: 3 } }]);
   expect(checks.leftOut).toBeUndefined();
 });

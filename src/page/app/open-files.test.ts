@@ -37,7 +37,7 @@ it.each(['k8s.corp.example k8s-vip', 'k8s-vip k8s.corp.example'])(
     await openFiles(workspace, [new File([text], pastedFile)]);
     const { dialog } = set.mock.calls[0]![0];
     expect(dialog.id).toBe('paste-rows');
-    const listed = await designFromPastedHosts(dialog.text);
+    const listed = designFromPastedHosts(dialog.text);
     expect(listed.endpoints).toMatchObject([{ name: 'k8s.corp.example', address: '10.1.0.10' }]);
     expect(hostsAsLines(listed)).toEqual([
       'cp-1 10.1.0.21 control-plane etcd',

@@ -4,13 +4,16 @@ import {
   isConfig,
   type GivenConfig,
 } from '../../import/configs/read-configs.ts';
+import { apiAddressChoices } from '../../import/configs/tools/list-answers.ts';
+import { parseHostList } from '../../import/configs/tools/read-list.ts';
+import { listWithOpenColumns } from '../../import/configs/tools/table-columns.ts';
+import { tableOfConfig } from '../../import/configs/tools/table-of-config.ts';
 import { mostFolderFiles } from '../../import/open/folder-files.ts';
 import { candidateFromTopology, type ImportCandidate } from '../../import/import-candidate.ts';
 import { localizedTexts, message, verbatim, type Message } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
 import { configTextsOrEmpty } from '../../import/open/config-texts.ts';
 import { isEnvFile, withEnvValues } from '../../import/open/env-values.ts';
-import { hostsFileAsList } from '../../import/open/hosts-file-list.ts';
 import { hostListAsNewDesign } from '../../import/open/list-as-drawing.ts';
 import { candidatesOf, readAnyFile, type FileReading } from '../../import/open/read-any-file.ts';
 import { isClusterOf } from '../../import/open/same-design.ts';
@@ -69,11 +72,7 @@ export async function openFiles(
     const reading = await readSingleFile(file);
     const rows = files.length === 1 ? hostTableTextOf(file, reading) : undefined;
     if (rows !== undefined && !(await opensAsDesign(workspace, file))) {
-      const hasGuessedRoles =
-        reading.ok && 'config' in reading && isConfig(reading.config, 'hosts');
-      session.set({
-        dialog: { id: 'paste-rows', text: rows, ...(hasGuessedRoles && { hasGuessedRoles }) },
-      });
+      session.set({ dialog: { id: 'paste-rows', text: rows } });
       return;
     }
     if (!reading.ok) refused.push({ file: name, message: reading.message });
@@ -291,20 +290,26 @@ async function opensAsDesign({ document }: Workspace, file: File): Promise<boole
   return (
     components.some(({ kind }) => kind === 'control-plane') &&
     !(checks.unknown ?? []).some(({ fact }) => fact === 'column') &&
-    !(checks.leftOut ?? []).some(({ kind }) => ['column', 'row'].includes(kind))
+    !(checks.leftOut ?? []).some(({ kind }) =>
+      ['column', 'row', 'address', 'empty-role', 'guessed-role'].includes(kind),
+    )
   );
 }
 
 /** The text for the paste dialog, if the file is a table or list of hosts. */
 function hostTableTextOf(file: File, reading: FileReading): string | undefined {
-  if (reading.ok) {
-    const list = 'config' in reading && file.name === pastedFile && hostsFileAsList(reading.config);
-    if (list) return list.text;
-    const isTable = 'config' in reading && isConfig(reading.config, 'table');
-    // Strip the final line break that pasting has added. The dialog would show it as an empty row.
-    return isTable ? reading.config.text.replace(/\n$/, '') : undefined;
-  }
-  return reading.list?.text;
+  if (!reading.ok) return reading.list?.text;
+  if (!('config' in reading)) return undefined;
+  const { text } = reading.config;
+  const table = file.name === pastedFile && tableOfConfig(text, pastedFile);
+  // An inventory needs the dialog only if it has a column or an address to ask about.
+  const isList = table
+    ? (table.guessedRoles ??
+      listWithOpenColumns(table) ??
+      apiAddressChoices(parseHostList(table), text)[0])
+    : isConfig(reading.config, 'table');
+  // Strip the final line break that pasting has added. The dialog would show it as an empty row.
+  return isList ? text.replace(/\n$/, '') : undefined;
 }
 
 async function readFileBytes(

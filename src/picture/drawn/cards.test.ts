@@ -27,17 +27,17 @@ it('never prints an example address beside a real one', () => {
   }
 });
 
-it('counts the racks of a stack that have no frames', async () => {
+it('counts the racks of a stack that have no frames', () => {
   const rows = Array.from(
     { length: 18 },
     (_, at) => `h${at},A,R${at},${at < 3 ? 'master' : 'worker'}`,
   );
-  const design = await designFromPastedHosts(['name,zone,rack,role', ...rows].join('\n'));
+  const design = designFromPastedHosts(['name,zone,rack,role', ...rows].join('\n'));
   expect(textsOf(design)).toContain('15 racks');
 });
 
-it('says once what etcd needs if its members are in two rows', async () => {
-  const design = await designFromPastedHosts('name,role\na,master+etcd\nb,master+etcd\nc,etcd');
+it('says once what etcd needs if its members are in two rows', () => {
+  const design = designFromPastedHosts('name,role\na,master+etcd\nb,master+etcd\nc,etcd');
   expect(textsOf(design).filter((each) => each === 'needs 2 of 3')).toHaveLength(1);
 });
 

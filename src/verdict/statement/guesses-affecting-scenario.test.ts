@@ -64,7 +64,7 @@ it.each([
 
 async function routedSites(vip = '10.1.0.100') {
   const index = indexTopology(
-    await designFromPastedHosts(`name,ip,site,role
+    designFromPastedHosts(`name,ip,site,role
 cp1,10.1.0.11,fra,master+etcd
 cp2,10.2.0.11,muc,master+etcd
 cp3,10.3.0.11,ber,master+etcd

@@ -1,5 +1,6 @@
 import { cidrContains, cidrsOverlap, parseCidr } from '../../model/ip.ts';
 import { limits, type Topology } from '../../model/topology.ts';
+import type { ListRow } from './list-row.ts';
 
 /**
  * The subnets of the addresses in a cell: `10.0.0.11/24` gives `10.0.0.0/24`. Skips /32 and /128.
@@ -16,6 +17,9 @@ export function subnetsInCell(cell = ''): string[] {
       : [];
   });
 }
+
+export const subnetsInRows = (rows: readonly ListRow[]): string[] =>
+  rows.flatMap(({ cells }) => subnetsInCell(cells.address));
 
 /**
  * Adds the `listed` subnets to the design. Changes nothing if a host would be outside all subnets,

@@ -100,12 +100,12 @@ describe('planning a table', () => {
       ['add'],
       ['wrong', 'name'],
     ]);
-    expect(result.command).toBeDefined();
+    expect(result.after.hosts).toMatchObject([{ name: 'e' }]);
   });
 
   it('stops at a table without names, with one message', () => {
     const result = planHostImport(empty, 'zone,ip\nzone-a,10.0.0.1');
-    expect(result).toMatchObject({ rows: [], command: undefined });
+    expect(result).toMatchObject({ rows: [], after: empty });
     expect(renderMessage(result.problem ?? { text: { en: '' } }, 'en')).toContain('name');
   });
 
@@ -202,12 +202,12 @@ describe('writing rows', () => {
     const result = planHostImport(design, text);
     expect(result.rows.flatMap(({ problems }) => problems)).toEqual([]);
     expect(new Set(result.rows.map(({ change }) => change))).toEqual(new Set(['same']));
-    expect(result.command).toBeUndefined();
+    expect(result.after).toBe(design);
   });
 
   it('prevents formulas in names, and restores the name', () => {
     const name = '=HYPERLINK("http://evil")';
-    const design = applyHostRows(empty, `name\n"${name.replaceAll('"', '""')}"`);
+    const design = runCommands(empty, { type: 'add-host', name });
     const text = elementsToTsv(indexTopology(design), [design.hosts[0]?.id ?? '']);
     expect(text.split('\n')[1]).toMatch(/^"'=/);
     expect(parsePastedTable(text).rows[0]?.[0]).toBe(name);
@@ -241,12 +241,9 @@ describe('any table', () => {
         (rows, separator) => {
           const text = rows.map((row) => row.join(separator)).join('\n');
           fc.pre(readTable(text).ok);
-          const { command, rows: planned } = planHostImport(empty, text);
-          for (const { change, commands } of planned) {
-            expect(commands.length > 0).toBe(change === 'add' || change === 'change');
-          }
-          fc.pre(command !== undefined);
-          const design = runCommands(empty, command);
+          const { after: design, rows: planned } = planHostImport(empty, text);
+          expect(design !== empty).toBe(planned.some(({ change }) => change === 'add'));
+          fc.pre(design !== empty);
           expect(parseTopology(design)).toMatchObject({ ok: true });
           // Pasting the same rows again changes nothing.
           const again = planHostImport(design, text);

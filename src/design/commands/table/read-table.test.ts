@@ -70,7 +70,7 @@ describe('reading a table', () => {
       ['10.0.0.11'],
       ['fd00::2', '10.0.0.12'],
     ]);
-    expect(planHostImport(empty, 'name,ip\nm1,10.0.0.0/24').command).toBeUndefined();
+    expect(planHostImport(empty, 'name,ip\nm1,10.0.0.0/24').after).toBe(empty);
   });
 
   it('finds the headers below a title', () => {

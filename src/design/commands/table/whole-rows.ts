@@ -1,3 +1,4 @@
+import { freeName } from '../../model/ids.ts';
 import { componentPrefixes } from '../../model/kind-names.ts';
 import { componentKinds } from '../../model/topology.ts';
 import { hasMasterRole, endsWithDigit, isProgramsColumn, type Table } from './column-fields.ts';
@@ -222,7 +223,7 @@ function withRangesExpanded(table: Table): Table {
   const [name = -1, role = -1, address = -1] = (['name', 'role', 'address'] as const).map((field) =>
     table.fields.indexOf(field),
   );
-  const taken = new Set(table.rows.map((row) => row[name]));
+  const taken = new Set(table.rows.map((row) => row[name] ?? ''));
   const rows = table.rows.flatMap((row) => {
     const addresses = addressesOfRange((row[address] ?? '').normalize('NFKC'));
     if (addresses.length === 0) {
@@ -255,11 +256,10 @@ function addressesOfRange(cell: string): string[] {
     : [];
 }
 
-function takeFreeName(prefix: string, taken: Set<string | undefined>): string {
-  let number = 1;
-  while (taken.has(`${prefix}-${number}`)) number += 1;
-  taken.add(`${prefix}-${number}`);
-  return `${prefix}-${number}`;
+function takeFreeName(prefix: string, taken: Set<string>): string {
+  const name = freeName(prefix, taken);
+  taken.add(name);
+  return name;
 }
 
 /**

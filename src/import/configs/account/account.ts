@@ -392,7 +392,7 @@ function usesWithoutAddress(topology: Topology): ReadonlySet<AddressUse> {
 }
 
 /** The /24 or /64 of an address. */
-function networkOf(address: string): string {
+export function networkOf(address: string): string {
   return address.includes(':')
     ? (address.split('::')[0] ?? '').split(':').slice(0, 4).join(':')
     : address.slice(0, address.lastIndexOf('.'));

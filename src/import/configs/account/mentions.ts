@@ -1,4 +1,5 @@
 import { canonicalIp, isUnicastHostAddress } from '../../../design/model/ip.ts';
+import { type WordRole, roleWordPattern } from '../../../design/model/role-words.ts';
 
 /**
  * The purpose of an address, guessed from the words around it. `other` means outside the cluster.
@@ -20,12 +21,17 @@ const uses: readonly (readonly [AddressUse, RegExp])[] = [
     'other',
     /dns|nameserver|resolv|gateway|netmask|registry|harbor|metal ?lb|ingress|traefik|istio|cidr|subnet|range|image|version|bastion|jump|storage|ceph|gluster|minio|mysql|postgres|redis|mongo|database|jenkins|gitlab|grafana|prometheus|monitor|ldap|proxmox|vcenter|vsphere|esxi|https? proxy|cluster ?ip|external ?ip|load ?balancer ?ip|dashboard|chrony|网关|掩码|仓库| (?:ntp|nfs|nas|gw|db|pve|pm|bmc|ipmi|ilo|idrac|dhcp|mask|routes?|router|via|pool|svc|pods?|deploy|smtp|vault|repo|mirror) /,
   ],
-  ['vip', /vip|virtual ?ip|floating|虚拟 ?ip|plane ?endpoint|api ?(?:server )?endpoint/],
-  ['load-balancer', / s?lbs? |load ?balanc|ha ?proxy|keepalived|负载/],
-  ['etcd', /etcd| 23(?:79|80) /],
-  ['control-plane', /master|control|api ?server| (?:cp|6443) |(?:k3s|rke2) server|控制|主节点/],
-  ['worker', /worker|minion|agent|node|工作节点/],
+  useOfRole('vip', 'vip|floating|plane ?endpoint|api ?(?:server )?endpoint'),
+  useOfRole('load-balancer', 'load ?balanc|haproxy|keepalived|负载'),
+  useOfRole('etcd', 'etcd| 23(?:79|80) '),
+  useOfRole('control-plane', 'master|control|api ?server| 6443 |控制'),
+  useOfRole('worker', 'worker|node'),
 ];
+
+/** @param hints ports, and what also counts inside a longer word, such as `masterip` */
+function useOfRole(role: WordRole, hints: string) {
+  return [role, new RegExp(`${roleWordPattern(role, 'name').source}|${hints}`)] as const;
+}
 
 function guessAddressUse(text: string): AddressUse | undefined {
   const words = text

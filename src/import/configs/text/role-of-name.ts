@@ -1,24 +1,14 @@
 import { readRoles } from '../../../design/commands/table/words.ts';
+import { createRoleFinder } from '../../../design/model/role-words.ts';
 import { isOfOtherProgram } from '../account/mentions.ts';
 import type { HostFact } from '../facts.ts';
 
 export type ConfigRole = HostFact['roles'][number];
 
-/**
- * The keywords of each role in a host name. The first match wins: `k8s-master-lb` is a load
- * balancer, and `master-node-1` a master.
- */
-const roleWords: readonly (readonly [ConfigRole | 'vip' | 'other', RegExp])[] = [
-  [
-    'other',
-    / (?:bastion|jump|ansible|jenkins|mysql|redis|db|postgres|nfs|harbor|salt|puppet|metal ?lb|ingress) /,
-  ],
-  ['vip', / vip /],
-  ['load-balancer', / (?:s?lbs?|ha ?proxy|keepalived|load ?balancers?) /],
-  ['control-plane', / (?:(?:k|kube)?masters?|control ?planes?|controllers?|cp|ctrl) /],
-  ['etcd', / etcds? /],
-  ['worker', / (?:(?:k|kube)?(?:work(?:ers?)?|nodes?)|agents?|minions?|wk) /],
-];
+const otherServices =
+  / (?:bastion|jump|ansible|jenkins|mysql|redis|db|postgres|nfs|harbor|salt|puppet|metal ?lb|ingress) /;
+
+const findRole = createRoleFinder('name', ' ', ' ');
 
 /** The role that a name such as `k8s-master01` suggests. The domain does not count. */
 export function roleOfName(name: string): ConfigRole | 'vip' | 'other' | undefined {
@@ -29,7 +19,7 @@ export function roleOfName(name: string): ConfigRole | 'vip' | 'other' | undefin
     .replace(/(?:k3s|k0s|rke2?)[-_]?servers?/, 'master')
     .replace(/k[038]s/g, ' ')
     .replace(/[^a-z]+/g, ' ');
-  return roleWords.find(([, pattern]) => pattern.test(` ${words} `))?.[0];
+  return otherServices.test(` ${words} `) ? 'other' : findRole(` ${words} `);
 }
 
 /** The role of a host in a list that has only its names. */

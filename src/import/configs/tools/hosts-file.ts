@@ -1,14 +1,15 @@
 import { locationKindOfLabel } from '../../../design/commands/table/headings.ts';
 import { hostsFileComments } from '../../../design/commands/table/outline.ts';
 import { readRoles } from '../../../design/commands/table/words.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { message, type Localized } from '../../../design/model/message.ts';
 import { isLoopback } from '../text/address-port.ts';
 import { leftOutNote } from '../text/notes.ts';
-import { hostRoleOfName } from '../text/role-of-name.ts';
+import { hostRoleOfName, roleOfName } from '../text/role-of-name.ts';
 import { hasHeredoc } from '../text/shell-text.ts';
 import type { ConfigReader, HostFact } from '../facts.ts';
-import { unusedValuesAsHostList } from './table-columns.ts';
+import { tableOfHostFacts, listWithOpenColumns } from './table-columns.ts';
 
 const nothing: Localized = { en: 'This hosts file contains only its own host.' };
 
@@ -59,22 +60,41 @@ export const hostsFileReader: ConfigReader = {
         ? leftOutNote(at, 'comment', comment)
         : [],
     );
-    // If the comments group the hosts like locations, they become an unused column, and the verdict
-    // asks about it instead.
-    const list = unusedValuesAsHostList(
-      notes.length > 0 ? ['#'] : [],
-      facts.flatMap((fact) => {
-        const role = hostRoleOfName(...fact.machine.names);
-        return role
-          ? [[{ ...fact, roles: [role] }, [comments[fact.at.line - 1] ?? '']] as const]
-          : [];
-      }),
+    const hosts = Array.from(
+      groupBy(facts, ({ machine }) => machine.addresses[0]).values(),
+      hostOfLines,
     );
+    // If the comments group the hosts like locations, the verdict asks about their column instead.
+    const cells = hosts.map(({ at, role }) => (role && comments[at.line - 1]) ?? '');
+    const table = {
+      ...tableOfHostFacts(hosts, notes[0] ? [['#', cells]] : []),
+      guessedRoles: hosts.map(({ role }) => role),
+    };
+    const list = listWithOpenColumns(table);
+    // A table cannot hold a name with two addresses.
+    const isList = masters[0] && new Set(table.rows.map(([name]) => name)).size === hosts.length;
     return facts.length === 0
       ? { ok: false, message: message(nothing) }
-      : { ok: true, facts, ...(list ? { list, notes: [] } : { notes }) };
+      : { ok: true, facts, list, notes: list ? [] : notes, ...(isList && { table }) };
   },
 };
+
+/**
+ * The name and role for the lines of one address. A VIP gets its full DNS name, which becomes the
+ * API's name. A host gets its short name.
+ */
+function hostOfLines(lines: readonly [HostFact, ...HostFact[]]) {
+  const names = lines.flatMap(({ machine }) => machine.names);
+  const isVip = lines.some((each) => each.isCalledVip) || names.map(roleOfName).includes('vip');
+  const best = names.filter((each) =>
+    isVip ? each.includes('.') : names[0]!.startsWith(`${each}.`),
+  );
+  return {
+    ...lines.reduce((first, each) => ({ ...each, ...first })),
+    machine: { ...lines[0].machine, names: [...best, ...names] },
+    role: isVip ? 'vip' : hostRoleOfName(...names),
+  };
+}
 
 /**
  * Whether the comment on or above a line begins with words such as “API VIP”. False for a numbered

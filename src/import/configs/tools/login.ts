@@ -2,7 +2,7 @@ import { localizedTexts } from '../../../design/model/message.ts';
 import { clusterSchema } from '../../../design/model/schema/cluster.ts';
 import type { Cluster } from '../../../design/model/topology.ts';
 import { usualAccess } from '../../../design/site/access.ts';
-import type { Fact } from '../facts.ts';
+import type { ClusterFact } from '../facts.ts';
 import { readPort } from '../kubernetes/kubernetes-values.ts';
 import { omitUndefined } from '../text/omit-undefined.ts';
 import type { FileNotes } from '../text/notes.ts';
@@ -29,7 +29,7 @@ export function sshLoginFacts(
   logins: readonly GivenLogin[],
   file: string,
   notes: FileNotes,
-): Fact[] {
+): ClusterFact[] {
   const [first] = logins;
   let differ = false;
   const sharedValue = (part: 'user' | 'port' | 'jumpHost'): string | undefined => {

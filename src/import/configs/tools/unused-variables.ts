@@ -9,7 +9,7 @@ import {
 import type { HostFact } from '../facts.ts';
 import { hasPlaceholder } from '../text/placeholder.ts';
 import type { InventoryHost } from './ansible-inventory.ts';
-import { unusedValuesAsHostList } from './table-columns.ts';
+import type { ConfigColumn } from './table-columns.ts';
 
 /**
  * Whether a value is a boolean, a path, an interface or a role (`state=MASTER`), and so not a
@@ -23,7 +23,9 @@ const isNonLocationValue = (value: string): boolean =>
 /**
  * Returns the unused inventory variables that may name locations, as unused columns of a host list.
  */
-export function unusedVariablesAsHostList(hosts: readonly (readonly [HostFact, InventoryHost])[]) {
+export function unusedVariableColumns(
+  hosts: readonly (readonly [HostFact, InventoryHost])[],
+): ConfigColumn[] {
   const unusedValueOf = ([fact, { variables }]: (typeof hosts)[number], name: string): string => {
     const value = variables.get(name)?.text() ?? '';
     const read = [
@@ -55,8 +57,5 @@ export function unusedVariablesAsHostList(hosts: readonly (readonly [HostFact, I
       (isOwn && (guessFieldOfHeader(name) !== undefined || storageDevice.test(first)))
     );
   });
-  return unusedValuesAsHostList(
-    heads,
-    hosts.map((host) => [host[0], heads.map((name) => unusedValueOf(host, name))]),
-  );
+  return heads.map((name) => [name, hosts.map((host) => unusedValueOf(host, name))]);
 }

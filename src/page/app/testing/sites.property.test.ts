@@ -1,7 +1,5 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { withListedHosts } from '../../../design/commands/table/draw-list.ts';
-import { blankTopology } from '../../../design/model/blank-topology.ts';
 import { renderMessage, type Message } from '../../../design/model/message.ts';
 import { countCases } from '../../../testing/count-cases.ts';
 import { designFromPastedHosts } from '../../../testing/pasted-rows.ts';
@@ -42,7 +40,7 @@ const hostList = fc
   });
 
 const userAfterPasting = async (list: string): Promise<LineUser> =>
-  new LineUser(withListedHosts(blankTopology(), await designFromPastedHosts(list)));
+  new LineUser(designFromPastedHosts(list));
 
 /** Whether several sites have addresses, and each has its own subnet. */
 function hasSubnetPerSite(design: TopologyIndex): boolean {

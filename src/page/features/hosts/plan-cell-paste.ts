@@ -3,11 +3,13 @@ import {
   mostCellsFitField,
   type ColumnFields,
 } from '../../../design/commands/table/column-fields.ts';
-import { pasteLabel, planTablePaste } from '../../../design/commands/table/plan-table.ts';
-import { readTable } from '../../../design/commands/table/read-table.ts';
+import { pasteLabel } from '../../../design/commands/table/plan-table.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
 import { localizedTexts, message, type Message } from '../../../design/model/message.ts';
+import { hostRoleOfName } from '../../../import/configs/text/role-of-name.ts';
 import { parseHostList } from '../../../import/configs/tools/read-list.ts';
+import { readListTable } from '../../../import/configs/tools/table-of-config.ts';
+import { planListPaste, listPasteCommand } from '../../../import/open/pasted-list.ts';
 import type { HostsCell } from '../../store/hosts-cell.ts';
 import { cellEditCommand } from './cells.ts';
 import { hostRows, type HostRow } from './rows.ts';
@@ -27,25 +29,27 @@ export type PastedCells =
 
 /**
  * Decides what to do with text that is pasted into the cell `at`. Rows are matched to hosts by
- * name, or otherwise fill the table downwards from that cell.
+ * name and role. Only if they have neither do they fill the table downwards from that cell.
  */
 export function planCellPaste(index: TopologyIndex, at: HostsCell, text: string): PastedCells {
   const rows = hostRows(index);
   const first = rows.findIndex(({ id }) => id === at.element);
   if (first < 0 || !/[\t\n]/.test(text.trim())) return { is: 'text' };
-  const reading = readTable(text);
+  const reading = readListTable(text, '');
   if (!reading.ok) return { is: 'refused', reason: reading.message };
   const { table } = reading;
   const names = new Set(rows.map(({ cells }) => cells.name.value.toLowerCase()));
-  const named = table.rows.map((row) => row[table.fields.indexOf('name')]?.toLowerCase() ?? '');
-  if (table.fields.length > 1 && named.some((name) => names.has(name))) {
-    const plan = planTablePaste(
-      index.topology,
-      parseHostList(table, { mergedRoles: false }, index.topology).rows,
-    );
-    const isPlain = plan.rows.every(({ change }) => change === 'change' || change === 'same');
-    return isPlain && plan.command !== undefined
-      ? { is: 'edit', command: plan.command }
+  const list = parseHostList(table, { mergedRoles: false }, index.topology);
+  const isColumn = table.fields.length === 1;
+  const isMatched = list.rows.some(
+    ({ name, roles }) =>
+      roles[0] ?? hostRoleOfName(name) ?? (!isColumn && names.has(name.toLowerCase())),
+  );
+  if (isMatched && (!isColumn || at.what === 'name')) {
+    const plan = planListPaste(index.topology, [list], false, text);
+    const changes = new Set(plan.rows.map(({ change }) => change));
+    return changes.has('change') && !changes.has('add') && !changes.has('wrong')
+      ? { is: 'edit', command: listPasteCommand(plan) }
       : { is: 'list' };
   }
   // Keeps empty lines, so that the values below them go to the right rows.

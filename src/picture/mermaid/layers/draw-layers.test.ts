@@ -94,9 +94,9 @@ it('lists 200 workers with long names in few comments', () => {
   expect(textOf(design).match(/%% hosts of/g)).toHaveLength(9);
 });
 
-it('counts the workers of many racks in one shape', async () => {
+it('counts the workers of many racks in one shape', () => {
   const rows = Array.from({ length: 36 }, (_, at) => `w${at},A${at % 18},worker`);
-  const design = await designFromPastedHosts(
+  const design = designFromPastedHosts(
     ['name,rack,role', 'm1,A1,master', ...rows, 'spare,,worker'].join('\n'),
   );
   expect(textOf(design)).toContain('37 workers<br/>36 in 18 racks');

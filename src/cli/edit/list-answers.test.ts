@@ -1,0 +1,80 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { indexTopology } from '../../design/graph/topology-index.ts';
+import { topologySchema } from '../../design/model/topology.ts';
+import { isUnknown } from '../../design/model/unknown.ts';
+import { importFiles } from '../../testing/imported.ts';
+import { hostsAsLines } from '../../testing/pasted-rows.ts';
+import { placementUnknowns } from '../../verdict/statement/place-facts.ts';
+import { workInEmptyFolder, runCli } from '../testing/run-here.ts';
+
+workInEmptyFolder();
+
+let count = 0;
+async function startFrom(text: string, ...ids: string[]) {
+  const file = `${(count += 1)}.json`;
+  writeFileSync('list', text);
+  const run = await runCli([`edit ${file} --start list`, ...ids].join(' --apply '));
+  const design = existsSync(file)
+    ? topologySchema.parse(JSON.parse(readFileSync(file, 'utf8')))
+    : undefined;
+  return { ...run, design: design! };
+}
+
+const spanish = `Nombre;Función;IP;CPD;Password
+srv1;Maestro;10.0.0.1;Madrid;hunter2
+srv2;Maestro;10.0.0.2;Toledo;hunter2
+srv3;Copia;10.0.0.3;Madrid;hunter2
+k8s-api;Flotante;10.0.0.9;;`;
+
+it('prints the columns, words and free addresses of a list without known roles', async () => {
+  const { err } = await startFrom(spanish, 'list:2=role');
+  expect(err).toMatch(/list:4=unused +CPD.*list:role:Maestro=\?.*10\.0\.0\.9/s);
+  expect(err).not.toContain('hunter2');
+});
+
+it('takes the answers in any order', async () => {
+  const ids = ['api:10.0.0.9', 'role:Maestro=master', 'role:Copia=skip', 'CPD=zone', '2=role'];
+  const { design } = await startFrom(spanish, ...ids.map((id) => `list:${id}`));
+  expect(hostsAsLines(design)).toEqual([
+    'srv1 10.0.0.1 control-plane etcd Madrid',
+    'srv2 10.0.0.2 control-plane etcd Toledo',
+  ]);
+  expect(design.endpoints).toMatchObject([{ name: 'k8s-api', address: '10.0.0.9' }]);
+  expect(design.checks.leftOut).toBeUndefined();
+});
+
+it.each([
+  '9=zone',
+  '1=planet',
+  'role:wizard=master',
+  'role:master=wizard',
+  'api:10.0.0.1',
+  'api:10.0.0.2',
+])('refuses list:%s', async (id) => {
+  const { err, design } = await startFrom('name,role,ip\na1,master,10.0.0.1', `list:${id}`);
+  expect(err).toContain('is not a choice for this list');
+  expect(design).toBeUndefined();
+});
+
+const inventory = `[cp]\n${[1, 2, 3].map((n) => `s${n} ansible_host=10.0.0.${n}\n`).join('')}
+[dc_paris]\ns1\ns2\n[rack_a]\ns1\n[rack_b]\ns2\ns3\n[dc_lyon]\ns3\n[all:vars]\nansible_user=ops\n`;
+
+it('asks about the other groups of an inventory, until one answer settles all', async () => {
+  const { topology: imported } = await importFiles({ 'hosts.ini': inventory });
+  expect(placementUnknowns(indexTopology(imported))).toContainEqual({
+    fact: 'column',
+    column: 'groups',
+  });
+  expect(isUnknown((await startFrom(inventory, 'list:no-location')).design, 'column')).toBe(false);
+});
+
+it.each(['list:groups=zone', 'column:groups:zone'])('makes sites of groups with %s', async (id) => {
+  const { design } = await startFrom(inventory, id);
+  expect(hostsAsLines(design).map((line) => line.split('_')[1])).toEqual([
+    'paris',
+    'paris',
+    'lyon',
+  ]);
+  expect(design.cluster.sshUser).toBe('ops');
+});

@@ -1,0 +1,184 @@
+import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
+import { virtualIps, vipHostsOf } from '../../graph/virtual-ips.ts';
+import { blankTopology } from '../../model/blank-topology.ts';
+import { cidrContains } from '../../model/ip.ts';
+import { leadsToBalancers } from '../../model/schema/endpoint-traits.ts';
+import { isTemplateName } from '../../model/templates/registry.ts';
+import { type Topology, endpointKinds, type Endpoint, type Host } from '../../model/topology.ts';
+import { isHostListCellFact } from '../../model/unknown.ts';
+import { DesignDraft } from '../draft.ts';
+import { addMissingLinks, giveMastersEtcd } from '../layers/missing-parts.ts';
+import { withUsableClusterCidrs, usedAddresses } from '../parts/proposed-addresses.ts';
+import { apiNameInList, sortNumberedDomains } from './list-names.ts';
+import { type ListRow, rowsWithRole } from './list-row.ts';
+import { withListedSubnets, subnetsInRows } from './listed-subnets.ts';
+import { mainRoleAmong, isGeneratedHostName, isExampleHost } from './match-hosts.ts';
+import { type TablePlan, planTablePaste } from './plan-table.ts';
+import { placeFields, locationInCell } from './words.ts';
+
+/** Whether a list is probably meant instead of the hosts of a design, and not in addition to them. */
+export function shouldReplaceHosts(design: Topology, rows: readonly ListRow[]): boolean {
+  const { length: masters } = indexTopology(design).controlPlanes;
+  // Whether the list can be the whole cluster. One master pasted into a design with three is an
+  // addition, and so are masters pasted into a design with only load balancers.
+  const isWhole =
+    masters > 0
+      ? rowsWithRole(rows, 'control-plane').length * 3 > masters
+      : design.components.every(({ kind }) => rowsWithRole(rows, kind)[0]);
+  const isOther =
+    rows.some(({ name, roles }) => mainRoleAmong(roles) && !isGeneratedHostName(name)) ||
+    (rowsWithRole(rows, 'load-balancer').length > 0 &&
+      design.hosts.every((host) => isExampleHost(design, host)));
+  return (
+    design.hosts.length === 0 ||
+    (isWhole && isOther && design.hosts.every(({ name }) => isGeneratedHostName(name)))
+  );
+}
+
+/**
+ * Adds the rows of a whole cluster with `planTablePaste`, and then removes what no row names. The
+ * settings stay. So do the locations and a suitable endpoint, if the list has none.
+ */
+export function planHostReplacement(design: Topology, given: readonly ListRow[]): TablePlan {
+  const listsEtcd = rowsWithRole(given, 'etcd').length > 0;
+  const hasBalancers = rowsWithRole(given, 'load-balancer').length > 0;
+  const listsFront = endpointKinds.some((kind) => rowsWithRole(given, kind)[0]);
+  const listsPlaces = given.some(({ cells }) =>
+    placeFields.some((kind) => locationInCell(kind, cells[kind])),
+  );
+  // A row with a wrong cell counts, because its host would be removed otherwise.
+  const rows = given.map((row): ListRow => ({
+    ...row,
+    roles: listsEtcd || !row.roles.includes('control-plane') ? row.roles : [...row.roles, 'etcd'],
+    problems: row.isUnusable ? row.problems : [],
+  }));
+  const plan = planTablePaste(
+    {
+      ...design,
+      ...(listsPlaces && {
+        hosts: design.hosts.map(({ failureDomain: _, ...host }) => host),
+        failureDomains: design.failureDomains.map(({ parent: _, ...domain }) => domain),
+      }),
+    },
+    rows,
+    true,
+  );
+  const { after, listed } = plan;
+  const hadBalancers = indexTopology(design).loadBalancers.length > 0;
+  // A VIP needs load balancers, and the first load balancers replace an endpoint such as kube-vip.
+  const suits = (each: Endpoint): boolean =>
+    each.kind === 'vip' ? hasBalancers : hadBalancers || !hasBalancers || leadsToBalancers(each);
+  const ids = [
+    ...after.hosts,
+    ...after.components,
+    ...after.links,
+    ...after.endpoints.filter((each) => listsFront || !suits(each)),
+    ...(listsPlaces ? after.failureDomains : []),
+  ].flatMap(({ id }) => (listed.has(id) ? [] : id));
+  const draft = new DesignDraft(indexTopology(after));
+  draft.run({ type: 'remove', ids });
+  dropOldAddresses(draft, design, ids);
+  const drawn = asWholeCluster(draft.index, design, given);
+  return {
+    ...plan,
+    rows: plan.rows.map((row, at) =>
+      row.change === 'wrong' ? row : { ...row, problems: given[at]!.problems },
+    ),
+    after: withUsableClusterCidrs(withListedSubnets(drawn, subnetsInRows(rows))),
+  };
+}
+
+/**
+ * Removes the subnets that have lost their hosts or their zone, and clears the address of a VIP
+ * whose hosts have all left its subnet.
+ */
+function dropOldAddresses(draft: DesignDraft, before: Topology, removed: readonly string[]): void {
+  const { index } = draft;
+  const { hosts, cluster } = index.topology;
+  const subnets = before.network.hostSubnets;
+  const hasHostIn = (cidr: string, some: readonly Host[]): boolean =>
+    some.some(({ addresses }) => addresses.some((address) => cidrContains(cidr, address)));
+  for (const vip of virtualIps(index)) {
+    const isStranded = subnets.some(
+      ({ cidr }) => cidrContains(cidr, vip.address) && !hasHostIn(cidr, vipHostsOf(index, vip)),
+    );
+    if (isStranded) draft.patch('endpoints', vip.id, { address: '' });
+  }
+  const hostSubnets = subnets.filter(
+    ({ cidr, failureDomain = '' }) =>
+      !removed.includes(failureDomain) &&
+      (hasHostIn(cidr, hosts) || !hasHostIn(cidr, before.hosts)),
+  );
+  draft.run({ type: 'update-settings', part: 'network', patch: { hostSubnets } });
+  if (
+    usedAddresses(indexTopology(before)).has(cluster.endpoint) &&
+    !usedAddresses(draft.index).has(cluster.endpoint)
+  )
+    draft.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });
+}
+
+/** Links the listed hosts as one cluster, and records what a list leaves open about it. */
+function asWholeCluster(
+  index: TopologyIndex,
+  before: Topology,
+  rows: readonly ListRow[],
+): Topology {
+  const { topology, controlPlanes, etcdMembers, loadBalancers } = index;
+  const { cluster, metadata, checks } = topology;
+  const version = rows.some(({ cells }) => cells.version) && controlPlanes[0]?.version;
+  const isStacked = etcdMembers.every(({ host }) =>
+    controlPlanes.some((each) => each.host === host),
+  );
+  const isOpen = {
+    'etcd-placement': !rowsWithRole(rows, 'etcd')[0],
+    // A row with an unknown role may be a master.
+    masters:
+      controlPlanes.length < (rows.some(({ problems }) => problems[0]?.field === 'role') ? 3 : 1),
+    'load-balancers': topology.endpoints.length === 0 && loadBalancers.length !== 1,
+    zones: topology.hosts.every(({ failureDomain }) => !failureDomain),
+  };
+  const draft = new DesignDraft(
+    indexTopology({
+      ...topology,
+      // The name of a template describes its old hosts.
+      ...(before.hosts[0] &&
+        isTemplateName(metadata.name) && {
+          metadata: { ...metadata, name: blankTopology().metadata.name },
+        }),
+      cluster: {
+        ...cluster,
+        ...apiNameInList(topology),
+        ...(version && { kubernetesVersion: version }),
+      },
+      failureDomains: sortNumberedDomains(topology.failureDomains),
+      etcdClusters: topology.etcdClusters.slice(0, 1).map((each) => ({
+        ...each,
+        members: etcdMembers.map(({ id }) => ({ component: id, learner: false })),
+        placement: isStacked ? 'stacked' : 'external',
+      })),
+      links: [],
+      layout: {},
+    }),
+  );
+  addMissingLinks(draft);
+  if (!isStacked) giveMastersEtcd(draft);
+  const unknown = [
+    ...Object.entries(isOpen).flatMap(([fact, is]) => (is ? { fact } : [])),
+    ...(checks.unknown ?? []).filter((each) => !(each.fact in isOpen || isHostListCellFact(each))),
+  ];
+  draft.run({ type: 'update-settings', part: 'checks', patch: { unknown } });
+  return before.components[0] ? draft.index.topology : withImportIds(draft.index.topology);
+}
+
+/** Gives components the ids, and etcd the name, that they have in imports. Scripts rely on both. */
+function withImportIds({ components, endpoints, links, ...design }: Topology): Topology {
+  const ids = new Map(components.map(({ id, kind }) => [id, id.replace(/^[a-z]+/, kind)]));
+  const json = JSON.stringify({ components, endpoints, links }, (key, value: string) =>
+    key === 'name' ? value : (ids.get(value) ?? value),
+  );
+  return {
+    ...design,
+    ...(JSON.parse(json) as Pick<Topology, 'components' | 'endpoints' | 'links'>),
+    etcdClusters: design.etcdClusters.map((each) => ({ ...each, name: 'etcd' })),
+  };
+}

@@ -1,0 +1,48 @@
+import { externalBalancerInRows } from '../../../design/commands/table/device-rows.ts';
+import {
+  type TypedList,
+  isEndpointRow,
+  type ListRow,
+  type ListChoices,
+} from '../../../design/commands/table/list-row.ts';
+import { mainRoleAmong } from '../../../design/commands/table/match-hosts.ts';
+import type { TableField } from '../../../design/commands/table/words.ts';
+import { groupBy } from '../../../design/model/group-by.ts';
+import { canonicalIp } from '../../../design/model/ip.ts';
+import { addressesIn } from '../account/mentions.ts';
+
+/** The addresses that can be the API's: those in `text` that no host of the list uses. */
+export function apiAddressChoices({ rows }: TypedList, text: string): string[] {
+  // A row can be a VIP that was taken for a host, unless it has a stated role or a numbered name.
+  const used = rows.flatMap(({ name, guessedFrom, roles, addresses }) =>
+    mainRoleAmong(roles) && (!guessedFrom || /\d\b/.test(name)) ? addresses.map(canonicalIp) : [],
+  );
+  const all = addressesIn(text.normalize('NFKC').split('\n')).map(({ address }) => address);
+  return [...new Set(all)].filter((address) => !used.includes(address));
+}
+
+/** The address that the list gives the API, as the answer for `ListChoices.api`. */
+export const listedApiAddress = ({ rows }: TypedList): string =>
+  externalBalancerInRows(rows.map(({ cells }) => cells))?.address ||
+  (rows.find(isEndpointRow)?.addresses[0] ?? 'none');
+
+/** The distinct words of a list, each with its meaning, such as `master+etcd`. */
+export function wordMeanings({ rows, choices }: TypedList): (readonly [string, string])[] {
+  const meaningOf = ({ word, roles, isUnusable, isSkipped }: ListRow): string =>
+    choices.words?.get(word) ??
+    (roles.join('+').replace('control-plane', 'master') ||
+      (isSkipped ? 'skip' : isUnusable ? '?' : 'host'));
+  return [...groupBy(rows, ({ word }) => word)].flatMap(([word, [first]]) =>
+    word ? [[word, meaningOf(first)] as const] : [],
+  );
+}
+
+/** The choice that gives `column` the meaning `field`, which another column then loses. */
+export function columnChoice(
+  { choices }: TypedList,
+  column: number,
+  field: TableField | null,
+): ListChoices {
+  const others = Object.entries(choices.columns ?? {}).filter(([, old]) => !old || old !== field);
+  return { columns: { ...Object.fromEntries(others), [column]: field } };
+}

@@ -1,0 +1,26 @@
+import type { Table } from '../../../design/commands/table/column-fields.ts';
+import { type TableReading, readTable } from '../../../design/commands/table/read-table.ts';
+import { hasHeredoc } from '../text/shell-text.ts';
+import { ansibleReader } from './ansible.ts';
+import { hostsFileReader } from './hosts-file.ts';
+
+/**
+ * The table of a hosts file or an inventory. Undefined for any other text, and for an inventory with
+ * the settings of an installer, which a table would lose.
+ */
+export function tableOfConfig(given: string, file: string): Table | undefined {
+  const text = given.replace(/\r\n?/g, '\n');
+  const reader = [ansibleReader, hostsFileReader].find((each) => each.canRead(text, file));
+  const read = hasHeredoc(text) || text.includes('```') ? undefined : reader?.read(text, file);
+  if (!read?.ok || !read.table) return undefined;
+  return {
+    ...read.table,
+    unread: read.notes.flatMap(({ leftOut }) => (leftOut ? (leftOut.about ?? file) : [])),
+  };
+}
+
+/** Reads any list of hosts: a table, an outline, a hosts file or an inventory. */
+export function readListTable(text: string, file: string): TableReading {
+  const table = tableOfConfig(text, file);
+  return table ? { ok: true, table } : readTable(text);
+}
