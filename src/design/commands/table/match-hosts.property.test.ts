@@ -30,7 +30,7 @@ it('keeps roles, locations and real hosts, in any order of the rows', () => {
       expect(successorOf('master-1')?.name).toBe(isReplacing ? undefined : 'master-1');
       expect(successorOf('master-2')).toMatchObject({
         name: names.includes('master-2') ? 'master-2' : 'cp01',
-        failureDomain: before.failureDomains[1]!.id,
+        failureDomain: 'zone-b',
       });
     }),
     { numRuns: 20 },

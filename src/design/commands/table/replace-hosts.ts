@@ -7,6 +7,7 @@ import { isTemplateName } from '../../model/templates/registry.ts';
 import { type Topology, endpointKinds, type Endpoint, type Host } from '../../model/topology.ts';
 import { isHostListCellFact } from '../../model/unknown.ts';
 import { DesignDraft } from '../draft.ts';
+import { applyPatch } from '../edit.ts';
 import { addMissingLinks, giveMastersEtcd } from '../layers/missing-parts.ts';
 import { withUsableClusterCidrs, usedAddresses } from '../parts/proposed-addresses.ts';
 import { apiNameInList, sortNumberedDomains } from './list-names.ts';
@@ -56,8 +57,10 @@ export function planHostReplacement(design: Topology, given: readonly ListRow[])
     {
       ...design,
       ...(listsPlaces && {
-        hosts: design.hosts.map(({ failureDomain: _, ...host }) => host),
-        failureDomains: design.failureDomains.map(({ parent: _, ...domain }) => domain),
+        hosts: design.hosts.map((host) => applyPatch(host, { failureDomain: undefined }) as Host),
+        failureDomains: design.failureDomains.map(
+          (each) => applyPatch(each, { parent: undefined }) as typeof each,
+        ),
       }),
     },
     rows,

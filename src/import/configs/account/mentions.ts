@@ -19,17 +19,17 @@ export interface AddressMention {
 const uses: readonly (readonly [AddressUse, RegExp])[] = [
   [
     'other',
-    /dns|nameserver|resolv|gateway|netmask|registry|harbor|metal ?lb|ingress|traefik|istio|cidr|subnet|range|image|version|bastion|jump|storage|ceph|gluster|minio|mysql|postgres|redis|mongo|database|jenkins|gitlab|grafana|prometheus|monitor|ldap|proxmox|vcenter|vsphere|esxi|https? proxy|cluster ?ip|external ?ip|load ?balancer ?ip|dashboard|chrony|网关|掩码|仓库| (?:ntp|nfs|nas|gw|db|pve|pm|bmc|ipmi|ilo|idrac|dhcp|mask|routes?|router|via|pool|svc|pods?|deploy|smtp|vault|repo|mirror) /,
+    /dns|nameserver|resolv|gateway|netmask|registry|harbor|metal ?lb|ingress|traefik|istio|cidr|subnet|range|image|version|bastion|jump|storage|ceph|gluster|minio(?!n)|mysql|postgres|redis|mongo|database|jenkins|gitlab|grafana|prometheus|monitor|ldap|proxmox|vcenter|vsphere|esxi|https? proxy|cluster ?ip|external ?ip|load ?balancer ?ip|dashboard|chrony|网关|掩码|仓库| (?:ntp|nfs|nas|gw|db|pve|pm|bmc|ipmi|ilo|idrac|dhcp|mask|routes?|router|via|pool|svc|pods?|deploy|smtp|vault|repo|mirror) /,
   ],
-  useOfRole('vip', 'vip|floating|plane ?endpoint|api ?(?:server )?endpoint'),
-  useOfRole('load-balancer', 'load ?balanc|haproxy|keepalived|负载'),
-  useOfRole('etcd', 'etcd| 23(?:79|80) '),
-  useOfRole('control-plane', 'master|control|api ?server| 6443 |控制'),
-  useOfRole('worker', 'worker|node'),
+  keywordsOfRole('vip', 'vip|floating|plane ?endpoint|api ?(?:server )?endpoint'),
+  keywordsOfRole('load-balancer', 'load ?balanc|haproxy|keepalived|负载'),
+  keywordsOfRole('etcd', 'etcd| 23(?:79|80) '),
+  keywordsOfRole('control-plane', 'master|control|api ?server| 6443 |控制'),
+  keywordsOfRole('worker', 'worker|node'),
 ];
 
 /** @param hints ports, and what also counts inside a longer word, such as `masterip` */
-function useOfRole(role: WordRole, hints: string) {
+function keywordsOfRole(role: WordRole, hints: string) {
   return [role, new RegExp(`${roleWordPattern(role, 'name').source}|${hints}`)] as const;
 }
 
