@@ -112,7 +112,7 @@ it('gives the same design if a list is pasted twice, at once or after Apply', as
         const reading = readTable(text);
         const plan =
           reading.ok && planTablePaste(design, parseHostList(reading.table, {}, design).rows);
-        expect(plan).toMatchObject({ command: undefined });
+        expect(plan && plan.after).toBe(design);
       },
     ),
   );

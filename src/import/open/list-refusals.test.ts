@@ -75,3 +75,8 @@ it('refuses a second VIP that nothing holds', () => {
     checks: { leftOut: [{ about: 'web' }] },
   });
 });
+
+it('refuses a second location for one host', () => {
+  const design = designFromPastedHosts('name,role,zone\na1,master,Leeds\na1,worker,York');
+  expect(hostsAsLines(design)).toEqual(['a1 control-plane etcd Leeds']);
+});

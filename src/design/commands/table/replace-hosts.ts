@@ -4,7 +4,13 @@ import { blankTopology } from '../../model/blank-topology.ts';
 import { cidrContains } from '../../model/ip.ts';
 import { leadsToBalancers } from '../../model/schema/endpoint-traits.ts';
 import { isTemplateName } from '../../model/templates/registry.ts';
-import { type Topology, endpointKinds, type Endpoint, type Host } from '../../model/topology.ts';
+import {
+  type Topology,
+  endpointKinds,
+  type Endpoint,
+  type Host,
+  componentKinds,
+} from '../../model/topology.ts';
 import { isHostListCellFact } from '../../model/unknown.ts';
 import { DesignDraft } from '../draft.ts';
 import { applyPatch } from '../edit.ts';
@@ -173,10 +179,11 @@ function asWholeCluster(
   return before.components[0] ? draft.index.topology : withImportIds(draft.index.topology);
 }
 
-/** Gives components the ids, and etcd the name, that they have in imports. Scripts rely on both. */
+/** Gives components the ids and order, and etcd the name, that they have in imports. Scripts rely on them. */
 function withImportIds({ components, endpoints, links, ...design }: Topology): Topology {
   const ids = new Map(components.map(({ id, kind }) => [id, id.replace(/^[a-z]+/, kind)]));
-  const json = JSON.stringify({ components, endpoints, links }, (key, value: string) =>
+  const sorted = componentKinds.flatMap((kind) => components.filter((each) => each.kind === kind));
+  const json = JSON.stringify({ components: sorted, endpoints, links }, (key, value: string) =>
     key === 'name' ? value : (ids.get(value) ?? value),
   );
   return {

@@ -15,10 +15,11 @@ export function groupColumns(
   others: readonly string[],
 ): ConfigColumn[] {
   const nodes = hosts.filter(([{ roles }]) => /control-plane|worker/.test(roles.join()));
-  // A group of all nodes, such as `k8s_cluster`, is the cluster.
+  // A group of all nodes, such as `k8s_cluster`, is the cluster, and `ingress` is a service.
   const parts = others.filter(
     (group) =>
       !/^(?:all|ungrouped)$/.test(group) &&
+      roleOfName(group) !== 'other' &&
       (locationKindOfLabel(group) ?? nodes.some(([, { groups }]) => !groups.has(group))),
   );
   // Groups that begin alike come first, so that a group such as `gpu` does not separate them.
@@ -26,7 +27,6 @@ export function groupColumns(
   const columns: string[][] = [];
   for (const group of families.toSorted((a, b) => b.length - a.length).flat()) {
     const members = hosts.flatMap(([, { groups }], at) => (groups.has(group) ? at : []));
-    const isOfRole = (roleOfName(group) ?? 'other') !== 'other';
     const cells = columns.find((each) => members.every((at) => !each[at])) ?? [];
     if (cells.length === 0) columns.push(cells);
     // `masters_paris` and `workers_paris` are one location.
@@ -34,7 +34,7 @@ export function groupColumns(
       .split(/[_-]/)
       .filter((word) => !roleOfName(word))
       .join('_');
-    for (const at of members) cells[at] = isOfRole ? name : group;
+    for (const at of members) cells[at] = roleOfName(group) ? name : group;
   }
   return columns.map((cells, at) => [at ? `groups-${at + 1}` : 'groups', cells]);
 }
