@@ -186,6 +186,7 @@ test('three answers make a list in another language right', async ({ designer })
     await page.getByRole('option', { name: option, exact: true }).click();
   };
   await choose('Maestro', 'Master + etcd');
+  await dialog.getByRole('radio', namedBy('hosts:listUse.replace')).click();
   await choose('Address', '10.7.0.9');
   await expect(dialog.getByRole('checkbox', namedBy('hosts:noZone'))).not.toBeChecked();
   await choose('Zone', 'CPD');
