@@ -16,9 +16,9 @@ export const rolesByRank = ['control-plane', 'load-balancer', 'etcd', 'worker'] 
 export const mainRoleAmong = (roles: readonly RowRole[]) =>
   rolesByRank.find((kind) => roles.includes(kind));
 
-/** Whether a host has a name such as `master-1`, and no real address. */
+/** Whether a host has a name of a template, such as `master-1` or `node1`, and no real address. */
 export const isExampleHost = (design: Topology, host: Host): boolean =>
-  isGeneratedHostName(host.name) && hasNoRealAddress(design, host);
+  (isGeneratedHostName(host.name) || /^node\d$/.test(host.name)) && hasNoRealAddress(design, host);
 
 export const isGeneratedHostName = (name: string): boolean =>
   ['host', ...Object.values(componentPrefixes)].includes(name.replace(/-?(?<!\d)\d+$/, ''));
