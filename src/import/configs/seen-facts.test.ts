@@ -132,3 +132,11 @@ it.each([
   expect(leftOut.includes('second-config keepalived')).toBe(isLost);
   expect(endpoints.includes('vip 10.0.0.100')).toBe(!isLost);
 });
+
+it.each([
+  ['m1,10.0.0.11,east\nm2,10.0.0.12,east', true],
+  ['db1,10.9.0.11,east\ndb2,10.9.0.12,east', false],
+])('calls an import incomplete if an unread table locates its hosts: %#', async (rows, isLost) => {
+  const { leftOut } = await importFiles({ inventory, 'sites.csv': `name,ip,zone\n${rows}\n` });
+  expect(leftOut.length > 0).toBe(isLost);
+});
