@@ -17,6 +17,7 @@ const texts = localizedTexts({
   open: 'The goal “{goal}” depends on an open question: {question}',
   doubted: 'The goal “{goal}” is not proven. The verdict: {verdict}.',
   missed: 'No repair reaches the goal “{goal}”. The verdict: {verdict}.',
+  smaller: 'more locations, or a smaller goal',
   impossible: 'No repair reaches the goal “{goal}”. {reason} What would help: {remedies}.',
 });
 
@@ -48,7 +49,8 @@ function describeImpossibleGoal(index: TopologyIndex): Message | undefined {
   const isKnown = goal.kind === demand.kind && hostsLackingLocation(index, goal.kind).length === 0;
   const found = isKnown || demand.survive.zones === 0 ? explainImpossibleGoal(goal) : undefined;
   if (found === undefined) return undefined;
-  const remedies = found.remedies.map(({ label }) => label);
+  const labels = found.remedies.map(({ label }) => label);
+  const remedies = labels.length > 0 ? labels : message(texts.smaller);
   return message(texts.impossible, {
     goal: describeDemand(demand),
     reason: found.reason,
