@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { indexTopology } from '../../design/graph/topology-index.ts';
 import { connectionCsv } from '../../report/connection-table.ts';
+import { networkConnectionsOf } from '../../report/connections.ts';
 import { defaultCniName } from '../../design/model/installer.ts';
 import { distributionDesign } from '../../testing/distribution-designs.ts';
 import { buildDesignBundle } from '../design-bundle.ts';
@@ -37,4 +38,18 @@ it.each([
   expect(/ignore these.*Pod network/i.test(all)).toBe(port === undefined);
   const ports = connectionCsv(indexTopology(design), 'en').match(/\b(?:179|4789|8472)\b/g);
   expect([...new Set(ports)]).toEqual(port === undefined ? [] : [port]);
+});
+
+it.each([
+  ['kubeasz', 'calico', true],
+  ['kubeasz', 'flannel', false],
+  ['kubekey', 'calico', false],
+] as const)('lets the workers of %s with %s reach etcd: %s', (installer, podNetwork, isOpen) => {
+  const base = distributionDesign({ installer: 'k3s', front: 'pair' });
+  const index = indexTopology({ ...base, cluster: { ...base.cluster, installer, podNetwork } });
+  const worker = index.workers[0]!.host;
+  const reached = networkConnectionsOf(index)
+    .filter(({ port, from }) => port === 2379 && from.some(({ id }) => id === worker))
+    .flatMap(({ to }) => to.map(({ id }) => id));
+  expect(reached).toEqual(isOpen ? index.etcdMembers.map(({ host }) => host) : []);
 });

@@ -51,6 +51,8 @@ export interface NetworkPlugin {
   readonly name: string;
   readonly ports: readonly PluginPort[];
   readonly usesIpInIp?: true;
+  /** Whether the plugin on each node connects to the cluster's etcd. */
+  readonly usesEtcd?: boolean;
 }
 
 type NodeRole = 'masters' | 'nodes';

@@ -42,6 +42,16 @@ ruleTester(rule, {
       fix: 'suggestion',
     },
     {
+      name: 'the Calico of kubeasz cannot reach etcd',
+      topology: withFirewall()
+        .cluster({ installer: 'kubeasz', podNetwork: 'calico' })
+        .with(({ network }) => {
+          network.firewalls = [{ failureDomain: 'zone-a', allow: ['tcp/179'] }];
+        }),
+      diagnostics: [{ messageId: 'blocked', data: { ports: 'tcp/2379' } }],
+      fix: 'suggestion',
+    },
+    {
       name: 'a running cluster with Cilium',
       topology: importedDesign().cluster({ podNetwork: 'cilium' }),
       diagnostics: [{ messageId: 'blocked' }],

@@ -1,6 +1,10 @@
 import { firstFirewallCrossing, declaredFirewalls } from '../../../../design/graph/flows.ts';
 import { allowsPort } from '../../../../design/model/firewall-entry.ts';
-import { hostsRunningCni, pluginForFirewalls } from '../../../../design/site/plugin-traffic.ts';
+import {
+  hostsRunningCni,
+  pluginForFirewalls,
+  pluginTargetsOf,
+} from '../../../../design/site/plugin-traffic.ts';
 import { allowInFirewallFix } from '../../support/firewalls.ts';
 import { ruleOnDesign } from '../../support/rule-on.ts';
 
@@ -24,13 +28,15 @@ export const rule = ruleOnDesign({
     if (plugin === undefined) return false;
     const nodes = hostsRunningCni(index);
     return declaredFirewalls(index).flatMap((firewall) => {
-      const crossing = firstFirewallCrossing({ from: nodes, to: nodes }, firewall);
-      const ports = plugin.ports
-        .filter(({ protocol, port }) => !allowsPort(firewall.allow, protocol, port))
-        .map(({ protocol, port }) => `${protocol}/${port}`);
-      if (crossing === undefined || ports.length === 0) return [];
+      const blocked = pluginTargetsOf(index).flatMap(({ protocol, port, to }) => {
+        const crossing = firstFirewallCrossing({ from: nodes, to }, firewall);
+        if (crossing === undefined || allowsPort(firewall.allow, protocol, port)) return [];
+        return { ...crossing, entry: `${protocol}/${port}` };
+      });
+      if (blocked[0] === undefined) return [];
+      const ports = blocked.map(({ entry }) => entry);
       const { domain } = firewall;
-      const { from, to } = crossing;
+      const { from, to } = blocked[0];
       return {
         data: { domain: domain.name, ports, plugin: plugin.name, from: from.name, to: to.name },
         on: [domain, from, to] as const,
