@@ -11,7 +11,7 @@ import { simulatedHosts } from '../../src/testing/simulated-hosts.ts';
 import { commandLine } from './command-line.ts';
 
 // A reader's walk through the manual: the blocks of its pages, in a shell, in one folder. The
-// Chinese pages have the same blocks. The examples of the reference run with the tests of the help.
+// Chinese pages have the same blocks.
 
 const root = path.resolve(import.meta.dirname, '../..');
 const { folder, quorate } = commandLine();
@@ -110,6 +110,14 @@ it('“Running clusters” imports all, finds no drift, and plans a change', () 
   expect(followed('running-clusters')).not.toContain('Incomplete');
   expect(read('change/PLAN.md')).toContain('Restart the control plane');
   expect(read('change/change.sh')).toContain('Restart the control plane');
+});
+
+it('“Command line” adds a worker, and writes reports', () => {
+  // The first block installs the command.
+  const output = typed(blocksOf('command-line', 'sh').slice(1));
+  expect(notPrinted('command-line', output)).toEqual([]);
+  expect(JSON.parse(read('report.json'))).toMatchObject({ colour: 'green' });
+  expect(read('failures.csv')).toContain('cp-1');
 });
 
 it('“Diagrams and sharing” keeps a picture in a page', () => {
