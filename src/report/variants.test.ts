@@ -21,7 +21,10 @@ it('says what each design survives, its hosts and its downtime', () => {
     Verdict: [expect.stringMatching(/^Survives/), expect.stringMatching(/^Fails if/)],
     'Survives zones': ['any 1 of 3', '0 of 2'],
     Hosts: ['8, including 3 workers', expect.any(String)],
-    Downtime: [expect.stringContaining('minute'), expect.stringContaining('down a year')],
+    'Estimated downtime': [
+      expect.stringContaining('minute'),
+      expect.stringContaining('down a year'),
+    ],
   });
   expect(tableOf(template('stacked'))['Survives zones']).toEqual(['any 1 of 3', 'none drawn']);
 });

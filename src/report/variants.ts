@@ -24,11 +24,13 @@ import { describeLikelyDowntime } from '../verdict/judge/verdict-text.ts';
 import { fullVerdictText } from '../verdict/statement/statement.ts';
 import { distinctDesignNames, modelCaveat } from './compare-report.ts';
 import { designSetupLine } from './setup-line.ts';
+import { availabilityOf } from '../verdict/analysis/exact/availability.ts';
 
 const texts = localizedTexts({
   meaning: 'What it means',
   verdict: 'Verdict',
-  downtime: 'Downtime',
+  downtime: 'Estimated downtime',
+  noFigure: 'unknown, because Quorate has no measured figures for what others run',
   unknown: 'unknown',
   open: 'not sure',
   partly: 'some requests fail',
@@ -112,7 +114,10 @@ export function compareVariants(
       ),
       tableRow(measureName({ of: 'hosts' }), (index) => ({ text: describeHostCount(index) })),
       tableRow(texts.downtime, (index) => ({
-        text: describeLikelyDowntime(index) ?? message(texts.unknown),
+        text:
+          availabilityOf(index)?.own.isMeasured === false
+            ? message(texts.noFigure)
+            : (describeLikelyDowntime(index) ?? message(texts.unknown)),
       })),
     ],
     caveat: inLanguage(modelCaveat, language),

@@ -13,6 +13,7 @@ import { numberedReadmeSteps, type ReadmeStep } from '../distribution-configs/di
 import { clusterNodesOf, distributions } from '../distribution-configs/distributions.ts';
 import { dnsRecordSteps } from '../distribution-configs/readme-parts.ts';
 import type { BundleFile, ExportContext, Exporter, Remarks } from '../exporter.ts';
+import { bundleTitle } from '../bundle-title.ts';
 import { ignoredSettingNotes } from '../ignored-settings.ts';
 import { readmeVerdictBlocks } from '../installed-design.ts';
 import {
@@ -66,7 +67,7 @@ function configReadmeBlocks(
   const { steps, facts } = nodeStepsAndFacts(context, written);
   return [
     hiddenComment(header),
-    heading(1, metadata.name || 'Kubernetes'),
+    heading(1, bundleTitle(metadata)),
     readmeVerdictBlocks(context),
     pictureBlock(written),
     joinWithSpaces(

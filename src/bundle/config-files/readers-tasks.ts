@@ -30,7 +30,7 @@ const texts = localizedTexts({
   hosts:
     '**All hosts** need synchronised clocks. **Your computer** needs {programs}, and must reach the API.',
   firewall:
-    '**Firewalls** must allow the connections at the end of this page. These files have no firewall rules, so block all other access to etcd and VRRP yourself.',
+    '**Firewalls** must allow the connections at the end of this page. These files have no firewall rules, so block all other access to these ports yourself.',
   backups: '**Backups** are left to you. Regularly copy a snapshot of etcd to another location.',
   target: 'The design names {target}.',
   certificates:
@@ -102,7 +102,9 @@ export function tasksAfterSteps(context: ExportContext, written: readonly Bundle
     locationLabels(index, host).some(({ needsConsent }) => needsConsent),
   );
   return [
-    ...(skipsLabels && fileAt(labelScript, written) ? [texts.labels] : []),
+    ...(skipsLabels && isPlainKubeadm(index.topology.cluster) && fileAt(labelScript, written)
+      ? [texts.labels]
+      : []),
     target === ''
       ? texts.backups
       : joinWithSpaces(texts.backups, message(texts.target, { target: inlineCode(target) })),

@@ -30,3 +30,13 @@ it('names many hosts as a range, and the masters that the same edit adds', () =>
     'Deleted 5 hosts (worker-1 … worker-5). Added 2 masters on master-2, master-3.',
   );
 });
+
+it('counts the notes that go with a host', () => {
+  const store = createDocumentStore('a', topology().stacked(3).build());
+  store.getState().dispatch({ type: 'add-note', text: 'Ask about disks', on: 'host-m1' });
+  const was = store.getState();
+  was.dispatch({ type: 'remove', ids: ['host-m1'] });
+  expect(renderMessage(deletedHostsMessage(was, store.getState())!, 'en')).toBe(
+    'Deleted host master-1. Also deleted 1 note.',
+  );
+});

@@ -7,6 +7,7 @@ import type { DocumentState } from './document-store.ts';
 const texts = localizedTexts({
   named: 'Deleted {count|host|hosts} {names}.',
   many: 'Deleted {count} hosts ({names}).',
+  notes: '{deleted} Also deleted {count} {count|note|notes}.',
   added: '{deleted} Added {count} {count|master|masters} on {names}.',
 });
 
@@ -25,10 +26,12 @@ export function deletedHostsMessage(was: State, now: State): Message | undefined
   const names = was.topology.hosts.flatMap(({ id, name }) => (kept.has(id) ? [] : [name]));
   const count = names.length;
   if (count === 0) return undefined;
-  const deleted =
+  const ofHosts =
     count > mostNamed
       ? message(texts.many, countAndNames(names))
       : message(texts.named, { count, names: joinWithAnd(names) });
+  const notes = (was.topology.notes?.length ?? 0) - (now.topology.notes?.length ?? 0);
+  const deleted = notes > 0 ? message(texts.notes, { deleted: ofHosts, count: notes }) : ofHosts;
   const { hosts } = indexTopology(now.topology);
   const before = new Set(was.topology.components.map(({ id }) => id));
   const added = now.topology.components.flatMap(({ id, kind, host }) =>

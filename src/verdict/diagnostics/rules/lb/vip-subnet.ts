@@ -23,7 +23,7 @@ export const rule = ruleOnVirtualIp({
   },
   why: 'VRRP and gratuitous ARP work only within one layer-2 segment. In another subnet, a host can hold the VIP, but no router sends packets to it.',
   remedy:
-    'Choose an address in the subnet that all members share, or enter the correct subnet. Within one zone, the prefix length is enough. For BGP, use “Your own load balancer”.',
+    'Choose an address in the members’ subnet, or enter the correct subnet or prefix length. For BGP, use “Your own load balancer”.',
   remedies: {
     apart:
       'Use an endpoint that needs no common subnet: a DNS name, your own load balancer, or a proxy on each node.',
