@@ -55,12 +55,14 @@ const earlier = { release: '1.33.4', isEarlier: true } as const;
 export const playedClusters: readonly PlayedCluster[] = [
   {
     design: 'pair',
+    isEarlier: true,
     release: '1.37.3',
     traits: ['vip', 'haproxy', 'flannel'],
     plays: [['again', 1.6]],
   },
   {
     design: 'named-zones',
+    isEarlier: true,
     release: '1.37.3',
     traits: ['vip', 'haproxy', 'flannel'],
     plays: [
@@ -80,6 +82,7 @@ export const playedClusters: readonly PlayedCluster[] = [
   },
   {
     design: 'vip-on-masters-older',
+    isEarlier: true,
     release: '1.32.3',
     traits: ['vip', 'haproxy', 'balancer-on-master', 'flannel'],
     plays: [['plan-upgrade', 2], ['spread'], ['after-plan', 0.7]],
