@@ -83,7 +83,8 @@ export function removeRunningMember(
   return [
     stepText({ en: 'The member gives up the leadership, if it has it, and is then removed:' }),
     withEtcdctl(
-      leaving,
+      // The address only chooses the loopback's family, and that of `leaving` can be a shell variable.
+      { ...leaving, at: { ...leaving.at, address: through.at.address } },
       `if ${leads}; then ${memberIdLookup(through)} && etcd_ctl move-leader "$id"; fi`,
     ),
     removeMember(through, leaving),
