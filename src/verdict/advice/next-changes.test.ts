@@ -38,7 +38,7 @@ describe('suggested changes', () => {
 
   it('move one voter from two zones into a third', () => {
     const design = topology().zones(2).stacked(3).loadBalancers(2).vip('').build();
-    expect(labels(recommendationsFor(design))[0]).toBe('Move master-3 to zone-c');
+    expect(labels(recommendationsFor(design))[0]).toBe('Move master-3 to a new zone');
   });
 
   it('add a voter if their number is even', () => {

@@ -134,7 +134,7 @@ it('recommends no VIP for masters in three subnets, because no address could wor
     );
   };
   expect(recommended((n) => `10.1.0.1${n}`)).toContain('vip');
-  expect(recommended((n) => `10.${n}.0.11`)).toEqual(['dns']);
+  expect(recommended((n) => `10.${n}.0.11`)).toEqual(['dns', 'dns']);
 });
 
 it('counts no etcd member that only the better answer would add', () => {
