@@ -9,6 +9,7 @@ import {
   defaultViewOf,
   offeredViews,
 } from '../../picture/mermaid/short-view.ts';
+import { withoutVerdict } from '../../picture/mermaid/title.ts';
 import type { Diagram, ViewId } from '../../picture/mermaid/view.ts';
 import { topologyIndex, type Workspace } from './react/workspace.tsx';
 
@@ -76,8 +77,9 @@ export function mermaidToCopy({ document, session, preferences }: Workspace): st
     addresses: mermaidAddresses,
     direction: mermaidDirections[view],
   };
-  const text =
-    work?.drafts?.[view]?.text ??
-    downgradeForOldMermaid(trimmedDiagramText(drawViewWithPanelOptions(index, view, options)));
+  const draft = work?.drafts?.[view];
+  const text = draft
+    ? withoutVerdict(draft.text)
+    : downgradeForOldMermaid(trimmedDiagramText(drawViewWithPanelOptions(index, view, options)));
   return mermaidAsMarkdown ? mermaidBlock(text) : text;
 }

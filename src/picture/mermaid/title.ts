@@ -46,3 +46,15 @@ function topShapesOf(statements: readonly MermaidStatement[]): string[] {
   if (start !== undefined) return [start];
   return statements.flatMap((each) => ('id' in each && !lower.has(each.id) ? each.id : []));
 }
+
+/** Removes the verdict from the title and description of an edited text, for which it may be false. */
+export function withoutVerdict(text: string): string {
+  if (!text.includes(titleShapeId)) return text;
+  const lines = text.split('\n').filter((line) => !line.trimStart().startsWith('accDescr:'));
+  return lines
+    .map((line) => {
+      const end = line.trimStart().startsWith(`${titleShapeId}["`) ? line.indexOf(':<br/>') : -1;
+      return end < 0 ? line : line.slice(0, end) + line.slice(line.lastIndexOf('"]'));
+    })
+    .join('\n');
+}
