@@ -32,7 +32,7 @@ systemctl() (
 )
 install() { cp "$7" "$8" && chmod "$2" "$8"; }
 nginx() { [ "$1" != -T ] || cat /etc/nginx/nginx.conf; }
-for name in check_host check_network install_missing has_settings haproxy keepalived nft curl sysctl modprobe ip; do eval "$name() { :; }"; done
+for name in check_host check_network install_missing has_settings haproxy keepalived nft curl sysctl modprobe ip sleep; do eval "$name() { :; }"; done
 for name in has_firewalld has_ufw has_selinux; do eval "$name() { false; }"; done
 `;
 

@@ -79,13 +79,15 @@ export function configEditOf(
     .filter((section) => polled.some((address) => section.includes(address)))
     .flatMap((section) => signedLines('', section));
   return {
-    lines: [...lines, ...health],
+    // The old `default-server` line has Quorate's own timers, so no handwritten config has it.
+    lines: [...lines.filter((line) => !/^- +default-server /.test(line)), ...health],
     added: isProven ? [...added, ...polled] : [],
     removed: isProven ? removed : [],
   };
 }
 
-/** The lines of the opposite edit. */
-export function reversedEditLines({ lines }: ConfigEdit): string[] {
+/** The lines of the opposite edit. Only the operator knows which settings an edit has replaced. */
+export function reversedEditLines({ lines, added, removed }: ConfigEdit): string[] {
+  if (added.length + removed.length === 0) return [];
   return lines.map((line) => line.replace(/^[+-]/, (sign) => (sign === '+' ? '-' : '+')));
 }

@@ -14,6 +14,10 @@ import { balancerConfigPaths, isBalancerProgram } from './host-parts.ts';
 
 const texts = localizedTexts({
   edit: 'If you wrote or extended the load balancer’s config on {host}, edit it yourself: add the lines with `+`, and remove those with `-`. Your sections may have other names. Give a new server the options of the others, such as `check`. install.sh then checks the config and reloads the program.',
+  settings:
+    'Keep a copy of your config for the rollback. Keep the order of the lines. Your config may lack a line with `-`, or have it in other words.',
+  defaultServer:
+    'Put `default-server` above the `server` lines, because it applies only to those below it. If you have such a line, replace its check options.',
   merge:
     'If {host} has a config for {programs} that you wrote or extended, install.sh does not replace it. Bring it in line with the files in `{folder}` yourself.',
   unmerge: 'If you edited the config for {programs} on {host} in this step, take your edit back.',
@@ -80,22 +84,25 @@ export function namedChangesOf({ at, parts, isNewHost }: PlannedHostChange): Nam
 /** One task for all configs of a host, because install.sh checks them together. */
 function editTasks({ at, parts }: PlannedHostChange, folder: string, isUndo: boolean): PlanItem[] {
   const edits = parts.flatMap(({ part, byHand: edit }) =>
-    edit && isBalancerProgram(part) ? { ...edit, part } : [],
+    edit && isBalancerProgram(part)
+      ? { ...edit, part, lines: isUndo ? reversedEditLines(edit) : edit.lines }
+      : [],
   );
   if (edits.length === 0) return [];
   const programs = edits.flatMap(({ part, lines }) => (lines.length === 0 ? part : []));
   const diff = edits.flatMap((edit) =>
-    edit.lines.length === 0
-      ? []
-      : [
-          `  # ${balancerConfigPaths[edit.part]}`,
-          ...(isUndo ? reversedEditLines(edit) : edit.lines),
-        ],
+    edit.lines.length === 0 ? [] : [`  # ${balancerConfigPaths[edit.part]}`, ...edit.lines],
   );
   const data = { host: at.name, programs, folder: `${folder}${at.folder}` };
   const text = joinWithSpaces(
     ...(programs.length === 0 ? [] : [message(isUndo ? texts.unmerge : texts.merge, data)]),
     ...(diff.length === 0 ? [] : [message(texts.edit, data)]),
+    ...(edits.some((edit) => edit.lines.length > 0 && reversedEditLines(edit).length === 0)
+      ? [message(texts.settings)]
+      : []),
+    ...(diff.some((line) => line.includes(' default-server '))
+      ? [message(texts.defaultServer)]
+      : []),
   );
   const { commands: isDone } = stepCommands(
     ...installScriptCall(at, folder, isUndo ? '--undo-edits' : '--edits'),

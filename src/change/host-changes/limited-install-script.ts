@@ -132,8 +132,9 @@ function linesOfPart(change: PartChange, line: string): string[] {
 }
 
 /** The lines that find the parts to leave alone, and save all others for the rollback. */
-function recordLines({ parts, isNewHost }: PlannedHostChange): string[] {
+function recordLines({ at, parts, isNewHost }: PlannedHostChange): string[] {
   return [
+    ...(at.loadBalancer ? [assignment('balancer_port', at.loadBalancer.port)] : []),
     'open_record',
     ...parts.flatMap((change) => {
       const { part, onlyWith, files, services } = change;

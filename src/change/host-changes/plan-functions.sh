@@ -110,6 +110,18 @@ has_edit() (
         ! echo "$text" | grep -qwF -e "$word" || die "the config of $1 still has $word"
     done
 )
+# can_load PROGRAM: the checks that a confirmation does not replace.
+can_load() (
+    case $mode$lines in --undo*) ;; *' default-server '*)
+        # haproxy -c accepts this order, but the servers do not get the options.
+        config_of "$1" | awk '
+            $1 ~ /^(backend|listen|frontend|defaults)$/ { if (late) exit; seen = 0 }
+            $1 == "server" { seen = 1; late = 0 }
+            $1 == "default-server" && seen { late = 1 }
+            END { exit late }' || die "default-server has no effect: move it above the server lines"
+        ;;
+    esac
+)
 # keep_handwritten PROGRAM CONFIG new|running ADDED REMOVED: reads the lines of the edit. $is_own says
 # whether the config is still Quorate's.
 keep_handwritten() {
@@ -127,30 +139,60 @@ keep_handwritten() {
         if is_recording; then rm -f "$saved/$1.by-hand"; fi
         return
     fi
-    kept="$kept $1"
+    kept="$kept $1" task='Add the lines with +, and remove those with - if you have them:'
     if is_recording && [ ! -e "$saved/$1.by-hand" ]; then config_of "$1" | cksum >"$saved/$1.by-hand"; fi
     case $mode in
         --undo*)
             note=$saved/$1.undone
             lines=$(echo "$lines" | sed -e 's/^+/-/' -e t -e 's/^-/+/')
+            [ -n "$4$5" ] || task='For the rollback:' lines='take your edit back'
             if [ ! -e "$saved/$1.confirmed" ] && [ -z "$4$5" ] && config_of "$1" | cksum | cmp -s - "$saved/$1.by-hand"; then return; fi
             # A confirmed edit may not show in the addresses.
             if [ -e "$saved/$1.confirmed" ]; then set -- "$1" "$2" "$3" '' ''; else set -- "$1" "$2" "$3" "$5" "$4"; fi
             ;;
         *) note=$saved/$1.confirmed ;;
     esac
-    if [ -e "$note" ] || reason=$(has_edit "$1" "$4" "$5" 2>&1); then return; fi
+    if reason=$(if [ -e "$note" ]; then can_load "$1"; else has_edit "$1" "$4" "$5"; fi 2>&1); then return; fi
     waits=yes
-    say "$2 is not as Quorate writes it, so edit it yourself. Add the lines with +, and remove those with -:"
+    say "$2 is not as Quorate writes it, so edit it yourself. $task"
     echo "${lines:-see $PWD$2}"
+    case $lines in *' default-server '*) say "default-server must stand above the server lines" ;; esac
     echo "$reason"
     [ "$3" != new ] || say "if nothing uses $2, move it away instead"
-    [ "$dry_run" = yes ] || say "if you have checked the edit yourself, run this on $host: touch $note"
+    [ "$dry_run" = yes ] || [ -e "$note" ] || say "if you have checked the edit yourself, run this on $host: touch $note"
+}
+# Any status counts, because the API may refuse anonymous requests.
+forwards_to_api() {
+    for each in 127.0.0.1 $(ip -o address show scope global | awk '{ sub("/.*", "", $4); print ($3 == "inet6" ? "[" $4 "]" : $4) }'); do
+        if curl -gks -o /dev/null -m 3 "https://$each:$balancer_port/readyz"; then return; fi
+    done
+    return 1
+}
+# reload_edited PROGRAM: a wrong edit must stop the step before it reaches the next load balancer.
+reload_edited() {
+    if [ "$dry_run" = yes ] || [ "$1" = keepalived ] || [ ! -e "$saved/$1.confirmed" ]; then
+        run systemctl reload "$1"
+        return
+    fi
+    # A second attempt must still know that the API responded before the first.
+    if forwards_to_api; then : >"$saved/forwarded"; fi
+    systemctl reload "$1"
+    if [ ! -e "$saved/forwarded" ]; then
+        say "not checked, because it did not respond before the reload either: the API on port $balancer_port of this host"
+        return
+    fi
+    # After a reload, servers count as up until their first check. So one answer proves nothing.
+    passed=0 failed=0
+    while [ "$passed" -lt 8 ]; do
+        sleep 1
+        if forwards_to_api; then passed=$((passed + 1)); else passed=0 failed=$((failed + 1)); fi
+        [ "$failed" -lt 5 ] || die "the API no longer responds through $1 on this host: correct your edit or take it back now, and run systemctl reload $1"
+    done
 }
 # apply_edit PROGRAM new|running
 apply_edit() {
     if is_running "$1"; then
-        run systemctl reload "$1"
+        reload_edited "$1"
     elif [ "$2" = new ]; then
         run systemctl enable --now "$1"
     fi
@@ -189,6 +231,7 @@ roll_back() {
     while read -r unit ran started; do
         # Members of etcd restart in their own step, one at a time.
         if [ "$ran" = stopped ] || [ "$unit" = etcd ]; then continue; fi
+        if [ -e "$saved/$unit.confirmed" ] && is_running "$unit"; then reload_edited "$unit"; continue; fi
         if grep -q "/$unit.service.d/" "$saved/paths"; then systemctl restart "$unit"; else systemctl reload-or-restart "$unit"; fi
     done <"$saved/services"
     leave_order

@@ -1,0 +1,95 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { planChange } from '../../src/change/make-plan.ts';
+import { planBundle } from '../../src/change/plan-bundle.ts';
+import type { Topology } from '../../src/design/model/topology.ts';
+import { withAddressesByName } from '../../src/testing/planned.ts';
+import { topology } from '../../src/testing/topology-builder.ts';
+import { describeWith, inNetns } from './tools.ts';
+
+const design = (healthCheck: 'tcp' | 'readyz', check: 'none' | 'load-balancer'): Topology =>
+  withAddressesByName(
+    topology()
+      .stacked(1)
+      .loadBalancers(2, { healthCheck, port: 8443 })
+      .vip('10.0.0.100', { check })
+      .build(),
+  );
+
+const defaults =
+  'defaults\n mode tcp\n timeout connect 5s\n timeout client 1h\n timeout server 1h\n';
+const server = ' server m1 10.0.0.21:6443 check\n';
+const haproxy = (lines: string): string => `${defaults}listen k8s\n bind *:8443\n${lines}`;
+const keepalived = (lines = ''): string =>
+  `vrrp_instance VI_1 {\n interface eth0\n virtual_router_id 7\n virtual_ipaddress {\n  10.0.0.100/24\n }\n${lines}}\n`;
+
+/** A second HAProxy answers for the master. `attempt` prints the status, and what was reloaded. */
+const start = `
+PATH=$PWD/bin:$PATH
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=api -keyout api.pem.key -out api.pem
+haproxy -D -f api.cfg
+systemctl reload haproxy
+attempt() { : >/run/reloaded; files-1/hosts/lb-1/install.sh "$@" >said 2>&1; echo $? $(cat /run/reloaded); cat said >&2; }
+confirm() { touch $(sed -n 's/.*: touch //p' said); }
+`;
+const systemctl = `#!/bin/sh
+case $1 in reload*) echo "$2" >>/run/reloaded ;; *) exit 0 ;; esac
+[ "$2" != haproxy ] || haproxy -D -f /etc/haproxy/haproxy.cfg -p /run/pid -sf $(cat /run/pid)
+`;
+
+/** The plan from a load balancer without checks to `to`, and lb-1 with handwritten configs. */
+function handwrittenHost(to: Topology) {
+  const running = design('tcp', 'none');
+  const plan = { ...planChange(running, to), running, problems: [] };
+  const [edit = '', undo = ''] = [plan.steps[1]?.run, plan.steps[1]?.undo].map((items) =>
+    items?.flatMap((item) => ('diff' in item ? item.diff?.join('\n') : [])).at(0),
+  );
+  const run = async (typed: Record<string, string>, script: string) => {
+    const cwd = mkdtempSync(path.join(tmpdir(), 'quorate-edit-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const bundle = planBundle(plan, { from: 'a', to: 'b' }, 'en');
+    for (const [name, text] of Object.entries({
+      ...Object.fromEntries(bundle.map((file) => [file.path, file.content])),
+      ...typed,
+      'bin/systemctl': systemctl,
+      'bin/uname': '#!/bin/sh\necho lb-1\n',
+      'api.cfg': `${defaults}frontend api\n mode http\n bind 10.0.0.21:6443 ssl crt api.pem\n monitor-uri /readyz\n`,
+      'root/etc/haproxy/haproxy.cfg': haproxy(server),
+      'root/etc/keepalived/keepalived.conf': keepalived(),
+    })) {
+      mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
+      writeFileSync(path.join(cwd, name), text, { mode: text.startsWith('#!') ? 0o755 : 0o644 });
+    }
+    const { stdout, stderr } = await inNetns(start + script, {
+      cwd,
+      overlay: path.join(cwd, 'root'),
+      interfaces: [{ name: 'eth0', addresses: ['10.0.0.11/24', '10.0.0.21/24'] }],
+    });
+    return { results: stdout.trim().split('\n'), said: stderr };
+  };
+  return { edit, undo, run };
+}
+
+const addedIn = (diff = ''): string => `${diff.match(/(?<=^\+).*/gm)?.join('\n')}\n`;
+
+describeWith(['namespaces', 'haproxy', 'keepalived', 'curl', 'openssl'], 'a confirmed edit', () => {
+  it('of the health check passes only if the API still responds', async () => {
+    const { edit, undo, run } = handwrittenHost(design('readyz', 'none'));
+    const { results, said } = await run(
+      {
+        appended: haproxy(server + addedIn(edit)),
+        mistyped: haproxy(addedIn(edit).replace('/readyz', '/ready') + server),
+        right: haproxy(addedIn(edit) + server),
+      },
+      `attempt --edits; confirm
+      for each in appended mistyped right; do cat $each >/etc/haproxy/haproxy.cfg; attempt; done
+      attempt --undo`,
+    );
+    expect({ results, said }).toMatchObject({ results: ['1', '1', '1 haproxy', '0 haproxy', '1'] });
+    expect(said).toMatch(/above the server lines[^]*API no longer responds[^]*take your edit back/);
+    expect(edit + said).not.toMatch(/^- /m);
+    expect(undo).toBe('');
+  });
+});
