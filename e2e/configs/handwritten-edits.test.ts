@@ -92,4 +92,25 @@ describeWith(['namespaces', 'haproxy', 'keepalived', 'curl', 'openssl'], 'a conf
     expect(edit + said).not.toMatch(/^- /m);
     expect(undo).toBe('');
   });
+
+  it('of keepalived gets its script, and is reloaded only if it works', async () => {
+    const { edit, run } = handwrittenHost(design('tcp', 'load-balancer'));
+    const [health, script, track] = edit.split(/.*keepalived\.conf|.*vrrp_instance/).map(addedIn);
+    const { results, said } = await run(
+      {
+        health: haproxy(server) + health,
+        broken: script + keepalived('}\ntrack_script {\nchk_lb\n'),
+        right: script + keepalived(track),
+      },
+      `attempt --edits; cat health >/etc/haproxy/haproxy.cfg; attempt --edits; confirm
+      for each in broken right; do cat $each >/etc/keepalived/keepalived.conf; attempt; done
+      /etc/keepalived/chk_lb.sh; echo "script $?"
+      cp -r root/etc /; attempt --undo-edits; confirm; attempt --undo
+      [ -e /etc/keepalived/chk_lb.sh ] || echo removed`,
+    );
+    const reloaded = '0 haproxy keepalived';
+    expect({ results, said }).toMatchObject({
+      results: ['1', '1', '1', reloaded, 'script 0', '1', reloaded, 'removed'],
+    });
+  });
 });

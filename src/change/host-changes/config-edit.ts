@@ -1,7 +1,7 @@
 import { canonicalIp } from '../../design/model/ip.ts';
 import { withoutComments, type FileTexts } from '../host-files.ts';
 import { diffHunks } from '../line-diff.ts';
-import { balancerConfigPaths, type BalancerProgram } from './host-parts.ts';
+import { balancerConfigPaths, isCheckScript, type BalancerProgram } from './host-parts.ts';
 
 /** What an operator must change in a load balancer's config that Quorate did not write. */
 export interface ConfigEdit {
@@ -34,9 +34,24 @@ function addressesIn(text: string): string[] {
   return text.split(/[\s;/]/).filter((word) => canonicalIp(word) ?? canonicalIp(withoutPort(word)));
 }
 
+/**
+ * Puts the lines that open its sections before each line, separated by NUL. A comparison then cannot
+ * take the closing brace of one block for that of another.
+ */
+function withSections(text: string): string {
+  let open: string[] = [];
+  return text.replaceAll(/.+/g, (line) => {
+    const depth = line.search(/\S/) + (line.trim() === '}' ? 1 : 0);
+    open = [...open.filter((each) => each.search(/\S/) < depth), line];
+    return open.join('\0');
+  });
+}
+
 /** The changed lines between two texts, each after the lines that open its sections. */
 function signedLines(old: string, wanted: string): string[] {
-  const lines = diffHunks(old, wanted, Infinity)[0]?.lines ?? [];
+  const [hunk] = diffHunks(withSections(old), withSections(wanted), Infinity);
+  const lines =
+    hunk?.lines.map(({ kind, text }) => ({ kind, text: text.split('\0').at(-1) ?? '' })) ?? [];
   const depths = lines.map(({ text }) => text.search(/\S/));
   const opensChange = (at: number): boolean => {
     const end = depths.findIndex((depth, other) => other > at && depth <= (depths[at] ?? 0));
@@ -61,6 +76,7 @@ export function configEditOf(
 ): ConfigEdit {
   const config = balancerConfigPaths[program];
   const lines = paths.flatMap((path) => {
+    if (isCheckScript(path)) return [];
     const found = signedLines(settingsText(old[path]), settingsText(wanted[path]));
     return path === config || found.length === 0 ? found : [`  # ${path}`, ...found];
   });

@@ -19,6 +19,9 @@ export type BalancerProgram = keyof typeof balancerConfigPaths;
 export const isBalancerProgram = (name: string): name is BalancerProgram =>
   name in balancerConfigPaths;
 
+/** Whether keepalived runs this file. A step also installs it for a handwritten config that names it. */
+export const isCheckScript = (path: string): boolean => /^\/etc\/keepalived\/.*\.sh$/.test(path);
+
 export function balancerSoftwareIn(files: FileTexts): 'haproxy' | 'nginx' | undefined {
   return (['haproxy', 'nginx'] as const).find((program) => balancerConfigPaths[program] in files);
 }

@@ -5,7 +5,13 @@ import { linesAfterShebang } from '../../bundle/runner/runner-files.ts';
 import { assignment, command, hereDocument, script } from '../../format/shell.ts';
 import { withoutComments, type FileTexts } from '../host-files.ts';
 import type { PlannedHostChange, PartChange } from './part-change.ts';
-import { balancerConfigPaths, hostPartOf, isBalancerProgram, type HostPart } from './host-parts.ts';
+import {
+  balancerConfigPaths,
+  hostPartOf,
+  isBalancerProgram,
+  isCheckScript,
+  type HostPart,
+} from './host-parts.ts';
 
 const functionsName = 'plan-functions.sh';
 const sources = import.meta.glob<string>('./*.sh', {
@@ -48,7 +54,7 @@ export function limitedInstallScript(
     if (part !== undefined) {
       const own = changeOf(part);
       if (own === undefined || (path !== undefined && !own.installed.includes(path))) return [];
-      return path === undefined ? linesOfPart(own, line) : [guardedLine(own, line)];
+      return path === undefined ? linesOfPart(own, line) : [guardedLine(own, line, path)];
     }
     switch (name ?? '') {
       case 'set':
@@ -111,8 +117,11 @@ export function limitedInstallScript(
   ];
 }
 
-const guardedLine = ({ part, onlyWith, byHand }: PartChange, line: string): string =>
-  (onlyWith ?? byHand) === undefined ? line : `is_kept ${part} || ${line}`;
+/** @param path the file for which the line is needed */
+function guardedLine({ part, onlyWith, byHand }: PartChange, line: string, path = ''): string {
+  if (isCheckScript(path)) return `${command('is_script_kept', path)} || ${line}`;
+  return (onlyWith ?? byHand) === undefined ? line : `is_kept ${part} || ${line}`;
+}
 
 /** What becomes of a line of install.sh that checks or starts a changed part. */
 function linesOfPart(change: PartChange, line: string): string[] {
@@ -122,6 +131,8 @@ function linesOfPart(change: PartChange, line: string): string[] {
       `if is_kept ${part}; then apply_edit ${part} ${isWhole ? 'new' : 'running'}; else ${line}; fi`,
     ];
   }
+  if (line.startsWith('allow_in_selinux'))
+    return [guardedLine(change, line, change.installed.find(isCheckScript))];
   if (isWhole) return [guardedLine(change, line)];
   if (part === 'backup' || part === 'etcd') return [];
   // Rules that the operator has turned off stay off.
@@ -145,6 +156,7 @@ function recordLines({ at, parts, isNewHost }: PlannedHostChange): string[] {
           guardedLine(
             change,
             command('save_files', path.endsWith('*.tmpl') ? { code: path } : path),
+            path,
           ),
         ),
         // The rollback also reloads a program whose config the operator edits.
@@ -158,7 +170,7 @@ function recordLines({ at, parts, isNewHost }: PlannedHostChange): string[] {
   ];
 }
 
-function editLines({ part, isWhole, byHand }: PartChange): string[] {
+function editLines({ part, isWhole, installed, byHand }: PartChange): string[] {
   if (byHand === undefined || !isBalancerProgram(part)) return [];
   const { unless, added, removed, lines } = byHand;
   const call = command(
@@ -170,6 +182,7 @@ function editLines({ part, isWhole, byHand }: PartChange): string[] {
     removed.join(' '),
   );
   return [
+    ...installed.filter(isCheckScript).map((path) => command('provide_script', path)),
     `if ${unless}; then is_own=yes; else is_own=no; fi`,
     hereDocument(call, lines.map((line) => `${line}\n`).join('')),
   ];

@@ -89,8 +89,20 @@ accepts_config() {
             haproxy -c -f /etc/haproxy/haproxy.cfg "$@"
             ;;
         nginx) nginx -t ;;
-        keepalived) test_keepalived /etc/keepalived/keepalived.conf ;;
+        keepalived)
+            if said=$(test_keepalived /etc/keepalived/keepalived.conf 2>&1); then return; fi
+            # Many working configs fail the test with these remarks. The status is the same with errors.
+            ! echo "$said" | grep -v -e 'script_security not enabled' -e 'Truncating auth_pass' -e "'keepalived_script'"
+            ;;
     esac
+}
+names_script() { config_of keepalived | grep -qF "$1"; }
+is_script_kept() { is_kept keepalived && ! { names_script "$1" && grep -qs '^# Made by Quorate' "$1"; }; }
+# provide_script PATH: keepalived accepts an edit only if its script exists.
+provide_script() {
+    if ! is_recording || [ -e "$1" ] || ! names_script "$1"; then return 0; fi
+    save_files "$1"
+    install -m 0755 -o root -g root ".$1" "$1"
 }
 # has_edit PROGRAM ADDED REMOVED: fails, and says why, unless the config has only the first addresses.
 has_edit() (
@@ -112,6 +124,8 @@ has_edit() (
 )
 # can_load PROGRAM: the checks that a confirmation does not replace.
 can_load() (
+    # The program may run in a container.
+    ! command -v "$1" >/dev/null || accepts_config "$1" || die "$1 does not accept its config"
     case $mode$lines in --undo*) ;; *' default-server '*)
         # haproxy -c accepts this order, but the servers do not get the options.
         config_of "$1" | awk '
@@ -191,19 +205,22 @@ reload_edited() {
 }
 # apply_edit PROGRAM new|running
 apply_edit() {
+    [ "$1" != keepalived ] || wait_for_checks
     if is_running "$1"; then
         reload_edited "$1"
     elif [ "$2" = new ]; then
         run systemctl enable --now "$1"
     fi
-    [ "$dry_run" = no ] && [ "$1" != keepalived ] || return 0
-    # keepalived holds no VIP while its checks fail.
+    [ "$1" = keepalived ] || wait_for_checks
+}
+# keepalived holds no VIP while its checks fail.
+wait_for_checks() {
     for path in $staged; do
         case $path in /etc/keepalived/*.sh) grep -q ':8404/alive' "$path" || continue ;; *) continue ;; esac
         tries=0
         until "$path"; do
             tries=$((tries + 1))
-            [ "$tries" -lt 15 ] || die "$1 does not pass the check of keepalived, $path"
+            [ "$tries" -lt 15 ] || die "the load balancer does not pass the check of keepalived, $path"
             sleep 1
         done
     done
