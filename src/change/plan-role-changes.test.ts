@@ -38,9 +38,9 @@ it('drains and resets a worker right before it joins as a master', () => {
     designFromRoles([M, M, M, L]),
   );
   expect(titles.slice(2)).toEqual([
-    'Remove 1 worker',
+    'Reset worker host-2, so that it can join as a master',
     'Add master host-2',
-    'Remove 1 worker',
+    'Reset worker host-3, so that it can join as a master',
     'Add master host-3',
     'Restart the control plane with its new settings',
   ]);

@@ -8,7 +8,7 @@ import { livingMaster } from '../hosts.ts';
 
 /**
  * Plans one step that drains, deletes and resets `workers`.
- * @param isChange whether the hosts join again in another role
+ * @param isChange whether the hosts join again as masters
  */
 export function removeWorkers(
   draft: PlanDraft,
@@ -29,11 +29,22 @@ export function removeWorkers(
     draft.adoptUnplannedChanges(after);
     return;
   }
+  const names = hosts.map(({ name }) => name);
   draft.add({
     kind: 'remove-workers',
-    title: message({ en: 'Remove {count} {count|worker|workers}' }, { count: hosts.length }),
+    title: isChange
+      ? message({ en: 'Reset worker {names}, so that it can join as a master' }, { names })
+      : message({ en: 'Remove {count} {count|worker|workers}' }, { count: hosts.length }),
     hosts: hosts.map(({ host }) => host.id),
     after,
+    ...(isChange && {
+      question: message(
+        {
+          en: 'This step drains {names}, deletes its node and resets the host. The node loses its labels, annotations and taints. Save them first with `kubectl get node {names} -o yaml`, and set them again after the join.',
+        },
+        { names },
+      ),
+    }),
     run: [
       ...(isChange
         ? [
@@ -43,7 +54,7 @@ export function removeWorkers(
           ]
         : []),
       stepText({
-        en: 'Remove one worker at a time. Each step waits until its pods run elsewhere. Data in emptyDir volumes is lost.',
+        en: 'Drain and remove one worker at a time. The commands do not wait until its pods run elsewhere, so check first that the other nodes can take them. Data in emptyDir volumes is lost.',
       }),
       stepCommands(...hosts.map((at) => removeWorker(through, at))),
     ],
