@@ -12,7 +12,7 @@ import { Assessor } from './cluster-health.ts';
 import { fillBlanksFromTarget } from './descriptive-changes.ts';
 import { filesOfHost } from './host-files.ts';
 import { InstalledFiles } from './installed-files.ts';
-import { changedByStepKind, changesOnHosts } from './named-changes.ts';
+import { changesOfKind } from './named-changes.ts';
 import {
   rollbackFolder,
   type ChangeStep,
@@ -194,9 +194,11 @@ export class PlanDraft {
     const inTurns = moments.length > 1;
     const states = { during, after: standing, start: this.start, end: this.#end, inTurns };
     const hosts = step.hosts.flatMap((id) => this.siteHostOf(id) ?? hostById.get(id) ?? []);
+    const hasEtcdPod = ({ etcd, host }: SiteHost): boolean =>
+      this.pods.has((etcd ?? hostById.get(host.id)?.etcd)?.id ?? '');
     this.steps.push({
       ...step,
-      changes: [...changesOnHosts(hosts, changedByStepKind[step.kind]), ...changes],
+      changes: [...hosts.flatMap((at) => changesOfKind(step.kind, at, hasEtcdPod(at))), ...changes],
       ...(question && { asksFirst: true }),
       check: asksEndpoint ? [...step.check, stepCommands(waitForApiEndpoint(master))] : step.check,
       during,

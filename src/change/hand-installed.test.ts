@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Topology } from '../design/model/topology.ts';
 import { designFromRoles } from '../testing/cast-design.ts';
-import { planWithTexts } from '../testing/planned.ts';
+import { planWithTexts, stackedDesign } from '../testing/planned.ts';
+import { filesOfHost } from './host-files.ts';
 
 const promotion = (): [Topology, Topology] => [
   designFromRoles(['master', 'worker', 'worker']),
@@ -12,4 +13,34 @@ it('asks before it resets a worker that becomes a master', () => {
   const { plan, steps } = planWithTexts(...promotion());
   expect(plan.steps.find(({ kind }) => kind === 'remove-workers')?.asksFirst).toBe(true);
   expect(steps('remove-workers')[0]?.warnings.join()).toMatch(/host-2.*labels.*taints/);
+});
+
+function withKubeadm(masters: number, ClusterConfiguration: Record<string, unknown>): Topology {
+  const design = stackedDesign(masters);
+  return { ...design, cluster: { ...design.cluster, kubeadm: { ClusterConfiguration } } };
+}
+
+const withDataDir = (masters: number, dataDir = '/data/etcd/'): Topology =>
+  withKubeadm(masters, { etcd: { local: { dataDir } } });
+
+it.each([
+  [2, 3],
+  [3, 2],
+])('uses the imported folder of etcd, from %i to %i masters', (from, to) => {
+  const { plan } = planWithTexts(withDataDir(from), withDataDir(to));
+  const files = filesOfHost(plan.goal, 'host-m1');
+  const scripts = ['backup', 'restore'].map((name) => files[`/usr/local/sbin/etcd-${name}.sh`]);
+  for (const text of [JSON.stringify(plan.steps), ...scripts])
+    expect(new Set(text?.match(/\/(?:data|var\/lib)\/etcd/g))).toEqual(new Set(['/data/etcd']));
+});
+
+it('does not move the folder of etcd', () => {
+  const { obstacles, titles } = planWithTexts(withDataDir(3), stackedDesign(3));
+  expect(obstacles).toEqual([expect.stringContaining('stays in its folder')]);
+  expect(titles).toEqual([]);
+});
+
+it('keeps a folder with special characters out of commands', () => {
+  const { steps } = planWithTexts(withDataDir(2, '/a; b'), withDataDir(3, '/a; b'));
+  expect(steps('add-master')[0]?.undo).not.toContain('/a; b');
 });

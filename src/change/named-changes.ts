@@ -4,6 +4,8 @@ import { sourceFiles } from '../bundle/shell/package-source.ts';
 import { kubeVipManifest } from '../bundle/shell/remote.ts';
 import { encryptionFile } from '../design/site/api-server-settings.ts';
 import type { NamedChange, PlanStepKind } from './change-plan.ts';
+import { etcdFolderOf, usualEtcdFolder } from '../bundle/shell/etcd-folder.ts';
+import type { SiteHost } from '../design/site/site-host.ts';
 
 const manifests = '/etc/kubernetes/manifests/';
 const node = ['/etc/kubernetes/', '/var/lib/kubelet/', 'kubelet'];
@@ -15,7 +17,8 @@ const newNode = [
   'containerd',
   'swap.target',
 ];
-const member = ['/var/lib/etcd/', 'etcd'];
+const etcdData = `${usualEtcdFolder}/`;
+const member = [etcdData, 'etcd'];
 const leavingMember = [...member, 'etcd-backup.timer', firewallUnit];
 
 /**
@@ -32,7 +35,7 @@ export const changedByStepKind: Readonly<Record<PlanStepKind, readonly string[]>
   'add-endpoint': [],
   'add-load-balancer': [],
   'add-etcd-member': member,
-  'add-master': [...newNode, '/var/lib/etcd/'],
+  'add-master': [...newNode, etcdData],
   'switch-etcd': [`${manifests}kube-apiserver.yaml`, 'kube-apiserver'],
   'move-clients': ['/etc/kubernetes/*.conf', 'kubelet', 'kube-proxy'],
   'hand-over-vip': [],
@@ -63,4 +66,17 @@ export function changesOnHosts(
   const files = names.filter((name) => name.startsWith('/'));
   const services = names.filter((name) => !files.includes(name));
   return names.length === 0 ? [] : hosts.map(({ name: host }) => ({ host, files, services }));
+}
+
+/** What a kind of step changes on a host, with the folder that its etcd member really has. */
+export function changesOfKind(
+  kind: PlanStepKind,
+  at: SiteHost,
+  hasEtcdPod: boolean,
+): NamedChange[] {
+  const data = `${etcdFolderOf(at, hasEtcdPod)}/`;
+  return changesOnHosts(
+    [at],
+    changedByStepKind[kind].map((name) => (name === etcdData ? data : name)),
+  );
 }

@@ -14,6 +14,7 @@ import { isOlder } from '../design/model/releases/release.ts';
 import { whyUpgradeIsRefused } from './why-upgrade-is-refused.ts';
 import { mainEtcdCluster, nodeName } from './same-things.ts';
 import { hasSettingChanged, settingsTreatedAs, type SettingWith } from './settings.ts';
+import { etcdFolderOf } from '../bundle/shell/etcd-folder.ts';
 
 const texts = {
   podSubnets: {
@@ -46,6 +47,9 @@ const texts = {
   folder: {
     en: 'The data of etcd stays in its folder, because a member that starts with another folder has lost its data. To give etcd its own disk, replace its hosts with ones that have the disk at /var/lib/etcd.',
   },
+  dataDir: {
+    en: 'The data of etcd stays in its folder {from}, because a member would start empty in {to}. The plan changes no imported kubeadm field until both designs have the same etcd.local.dataDir.',
+  },
   stacked: {
     en: 'etcd stays on its own hosts, because kubeadm adds a stacked member only when a master joins a cluster with stacked etcd. Build a second cluster and move the workloads.',
   },
@@ -74,7 +78,7 @@ export function achievableTargetDesign(
   };
   const cluster: Cluster = { ...to.cluster };
   const { usesKubeadm } = installerOf(cluster);
-  const keepRunningValue = <K extends SettingWith<'lasting'> | 'kubernetesVersion'>(
+  const keepRunningValue = <K extends SettingWith<'lasting'> | 'kubernetesVersion' | 'kubeadm'>(
     key: K,
   ): void => {
     if (from.cluster[key] === undefined) delete cluster[key];
@@ -91,8 +95,13 @@ export function achievableTargetDesign(
     addObstacle(texts.kubernetes, running, next);
     keepRunningValue('kubernetesVersion');
   }
-  let goal: Topology = { ...to, cluster };
   const [old, wanted] = [mainEtcdCluster(from), mainEtcdCluster(to)];
+  const staysStacked = old?.placement === 'stacked' && wanted?.placement === 'stacked';
+  if (staysStacked && etcdFolderOf(from.cluster) !== etcdFolderOf(to.cluster)) {
+    addObstacle(texts.dataDir, etcdFolderOf(from.cluster), etcdFolderOf(to.cluster));
+    keepRunningValue('kubeadm');
+  }
+  let goal: Topology = { ...to, cluster };
   if (old && wanted && !sameValue(etcdFolderFlags(old), etcdFolderFlags(wanted))) {
     addObstacle(texts.folder, '', '');
     const moving = etcdFolderFlags(wanted);

@@ -3,6 +3,7 @@ import { urlHost, type SiteHost } from '../../design/site/site.ts';
 import { hostScript } from '../install-script/host-script.ts';
 import { startMaster, stoppedManifests } from '../procedures/restart.ts';
 import { checkSnapshot, checkTime, restoreSnapshotLines, takeRestored } from './restore-lines.ts';
+import { etcdFolderOf } from '../shell/etcd-folder.ts';
 
 const manifests = '/etc/kubernetes/manifests';
 
@@ -48,7 +49,7 @@ export function stackedRestoreScript(header: string, masters: readonly SiteHost[
       '    esac',
       'done',
       ...checkSnapshot,
-      `manifests=${manifests} stopped=${stoppedManifests} data=/var/lib/etcd`,
+      `manifests=${manifests} stopped=${stoppedManifests} data=${etcdFolderOf(masters[0])}`,
       ...shellComments('Already moved if this is not the first attempt.'),
       'manifest=$manifests/etcd.yaml',
       '[ -e "$manifest" ] || manifest=$stopped/etcd.yaml',

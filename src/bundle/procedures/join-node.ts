@@ -17,6 +17,7 @@ import {
 } from '../shell/remote.ts';
 import type { SiteHost } from '../../design/site/site.ts';
 import { stepCommands, type StepCommands, type StepText } from '../shell/step.ts';
+import { etcdFolderOf } from '../shell/etcd-folder.ts';
 
 export interface Join {
   readonly at: SiteHost;
@@ -79,7 +80,7 @@ export function joinNode({
         : []),
       stepCommands(
         resetNode(at, etcd !== 'none'),
-        ...(etcd === 'pod' ? [onHost(at, 'rm -rf /var/lib/etcd/member')] : []),
+        ...(etcd === 'pod' ? [onHost(at, `rm -rf ${etcdFolderOf(at)}/member`)] : []),
         retryCommand(deleteNode(through, at)),
       ),
     ],

@@ -78,7 +78,8 @@ export function restoreExternalEtcd(members: OnHosts, masters: OnHosts | undefin
 }
 
 /** Fails on the host of a member unless its data was replaced after the snapshot was chosen. */
-export const isRestored = `find /var/lib/etcd -maxdepth 1 -name "member.before-*" -cnewer ${chosenSnapshot} | grep .`;
+export const isRestored = (folder: string): string =>
+  `find ${folder} -maxdepth 1 -name "member.before-*" -cnewer ${chosenSnapshot} | grep .`;
 
 /** Fails unless the member on the same host has a leader and no alarm. */
 export const memberIsHealthy = curlCheck('http://localhost:2381/health');

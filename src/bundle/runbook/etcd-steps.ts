@@ -35,6 +35,7 @@ import { chapters } from './chapters.ts';
 import { replaceMasterStep, reissueEtcdCertItems } from './replace-steps.ts';
 import { externalEtcdHosts } from './restore-step.ts';
 import type { MakeStep } from './step.ts';
+import { etcdFolderOf } from '../shell/etcd-folder.ts';
 
 /**
  * Prints a member's applied raft index. It reads the metrics, because a member without a leader
@@ -95,7 +96,13 @@ export const quorumLostStep: MakeStep = (context, written) => {
         },
         { file: chosenSnapshot },
       ),
-      stepCommands(distributeSnapshot(through, '/var/lib/etcd/member/snap/db', onSurvivors)),
+      stepCommands(
+        distributeSnapshot(
+          through,
+          `${etcdFolderOf(through, stacked)}/member/snap/db`,
+          onSurvivors,
+        ),
+      ),
       ...(stacked
         ? stackedRecoveryItems(onSurvivors)
         : externalRecoveryItems(context, written, through)),
@@ -103,7 +110,7 @@ export const quorumLostStep: MakeStep = (context, written) => {
     check: [
       stepText({ en: 'etcd is healthy, and the API server of every remaining master is ready.' }),
       stepCommands(
-        onHost(through, isRestored),
+        onHost(through, isRestored(etcdFolderOf(through, stacked))),
         stacked
           ? onSurvivors(waitFor(memberIsHealthy))
           : retryCommand(onAll(hosts, memberIsHealthy)),

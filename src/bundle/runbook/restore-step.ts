@@ -18,8 +18,7 @@ import type { ExportContext } from '../exporter.ts';
 import { stepCommands, stepText } from '../shell/step.ts';
 import { chapters } from './chapters.ts';
 import type { MakeStep } from './step.ts';
-
-const previousData = '$(ls -d /var/lib/etcd/member.before-* | tail -n 1)/snap/db';
+import { etcdFolderOf } from '../shell/etcd-folder.ts';
 
 /** The external etcd that the masters use. Others, such as one for events, have other data. */
 export function mainExternalEtcd(
@@ -51,6 +50,8 @@ export const etcdRestoreDrillStep: MakeStep = (context, written) => {
         masters.length === 0 ? undefined : (line) => onHostsInTurn(masters, line),
       )
     : restoreStackedEtcd(onMembers);
+  const data = etcdFolderOf(first, !isExternal);
+  const previousData = `$(ls -d ${data}/member.before-* | tail -n 1)/snap/db`;
   const newest = `\${snapshot:-$(ls -t ${backupFolder}/etcd-*.db | head -n 1)}`;
   return {
     title: chapters.restore,
@@ -79,7 +80,7 @@ export const etcdRestoreDrillStep: MakeStep = (context, written) => {
         en: 'The API responds within two minutes and shows the state from the snapshot.',
       }),
       stepCommands(
-        onAll(hosts, isRestored),
+        onAll(hosts, isRestored(data)),
         retryCommand(onAll(hosts, memberIsHealthy)),
         ...(masters.length === 0
           ? []

@@ -14,6 +14,7 @@ import {
   privateFolder,
 } from '../shell/remote.ts';
 import { stepCommands, stepText, byHand, type StepCommands, type StepText } from '../shell/step.ts';
+import { etcdFolderOf } from './etcd-folder.ts';
 
 /** An etcd member on its host. Only its peer URL identifies it reliably. */
 export interface RunningMember {
@@ -104,9 +105,9 @@ export function stopMember({ at, runs }: RunningMember): string {
     runs === 'pod'
       ? `{ [ ! -e ${manifest} ] || mv ${manifest} /root/; }`
       : 'systemctl disable --now etcd';
-  // Moves only `member`, because /var/lib/etcd itself may be a mount point.
-  const aside =
-    '{ [ ! -e /var/lib/etcd/member ] || mv /var/lib/etcd/member "/var/lib/etcd.removed-$(date +%s)"; }';
+  const data = etcdFolderOf(at, runs === 'pod');
+  // Moves only `member`, because the folder itself may be a mount point.
+  const aside = `{ [ ! -e ${data}/member ] || mv ${data}/member "${data}.removed-$(date +%s)"; }`;
   return onHost(at, `${stopBackup} && ${stop} && ${aside}`);
 }
 
@@ -190,8 +191,8 @@ export function addMember({
  * Saves a snapshot on the host of a member, and moves it to `private/` on the operator's computer.
  */
 export function saveSnapshot(through: RunningMember, file: string): StepCommands {
-  // Saves to /var/lib/etcd, the only data folder that the etcd pod shares with its host.
-  const snapshot = `/var/lib/etcd/${file}`;
+  // Saves to the only data folder that the etcd pod shares with its host.
+  const snapshot = `${etcdFolderOf(through.at, through.runs === 'pod')}/${file}`;
   return withEtcdctl(
     through,
     `etcd_ctl snapshot save ${snapshot}`,

@@ -1,10 +1,19 @@
-import type { ControlPlane, EtcdMember, Host, LoadBalancer, Worker } from '../model/topology.ts';
+import type {
+  Cluster,
+  ControlPlane,
+  EtcdMember,
+  Host,
+  LoadBalancer,
+  Worker,
+} from '../model/topology.ts';
 import type { Access } from './access.ts';
 
 /** A host in the form that config files need. */
 export interface SiteHost {
   readonly host: Host;
   readonly access: Access;
+  /** The imported kubeadm fields of the whole cluster. */
+  readonly kubeadm?: Cluster['kubeadm'];
   /** RFC 1123 host name, unique in the design. */
   readonly name: string;
   /** Replaces `name` in commands if a change plan has two hosts with the same name. */

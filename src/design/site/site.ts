@@ -74,6 +74,7 @@ export const buildSite = memoizeWeak((index: TopologyIndex): Site => {
     return {
       host,
       access,
+      kubeadm: index.topology.cluster.kubeadm,
       name,
       folder: `hosts/${name}`,
       address: first === undefined ? undefined : canonicalIp(first),
