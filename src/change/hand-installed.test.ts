@@ -44,3 +44,18 @@ it('keeps a folder with special characters out of commands', () => {
   const { steps } = planWithTexts(withDataDir(2, '/a; b'), withDataDir(3, '/a; b'));
   expect(steps('add-master')[0]?.undo).not.toContain('/a; b');
 });
+
+it('asks for the files of flags and volumes before a master joins', () => {
+  const design = (masters: number): Topology => {
+    const extraVolumes = [
+      { name: 'enc', hostPath: '/srv/enc', mountPath: '/enc' },
+      { name: 'log', hostPath: '/srv/log', mountPath: '/log', pathType: 'DirectoryOrCreate' },
+    ];
+    const made = withKubeadm(masters, { apiServer: { extraVolumes } });
+    made.cluster.apiServerOptions = [{ name: 'encryption-provider-config', value: '/enc/a.yaml' }];
+    return made;
+  };
+  expect(planWithTexts(design(2), design(3)).steps('add-master')[0]?.run).toMatch(
+    /master-3 'ls -dL \/srv\/enc \/srv\/enc\/a.yaml'[^]*master-1 'sha256sum \/srv\/enc\/a.yaml'[^]*join\.sh/,
+  );
+});

@@ -91,7 +91,7 @@ export function extraVolumes(cluster: Cluster, program: ControlPlaneProgram): Ex
   return [...byPath.values()];
 }
 
-function importedVolumes({ kubeadm }: Cluster, part: string): readonly FieldTree[] {
+export function importedVolumes({ kubeadm }: Cluster, part: string): readonly FieldTree[] {
   const component = kubeadm?.['ClusterConfiguration']?.[part];
   const volumes = isRecord(component) ? component['extraVolumes'] : undefined;
   return Array.isArray(volumes) ? volumes.filter(isRecord) : [];
