@@ -80,7 +80,7 @@ export function changeScriptFiles(
       steps: steps.map((step, at) => ({
         number: at + 1,
         step,
-        changes: describeNamedChanges(step),
+        changes: [...(confirmationText(step) ? [] : step.warnings), ...describeNamedChanges(step)],
         confirm: confirmationText(step),
         settings: { keepers: addressList(keepers[at] ?? []) },
       })),

@@ -23,7 +23,7 @@ import {
 } from './change-plan.ts';
 import { memoizeWeak } from '../design/model/memoize.ts';
 import { withAddressLogins } from './logins.ts';
-import { causesApiOutage, stepRiskWarnings } from './warnings.ts';
+import { causesApiOutage, newHolderWarnings, stepRiskWarnings } from './warnings.ts';
 import { hostFaultNotes, hostsWithFaults, withImportedHostFaults } from './failed-parts.ts';
 
 /** A plan step before `PlanDraft.add` has computed the cluster's health during and after it. */
@@ -180,6 +180,7 @@ export class PlanDraft {
     ...step
   }: StepDraft): void {
     const before = this.#assessor;
+    const indexBefore = this.#index;
     const { hostById } = this.#site;
     const moments = away.map((each) => [...this.dead, ...each]);
     if (after !== undefined) this.#setTopology(after);
@@ -196,6 +197,11 @@ export class PlanDraft {
     const hosts = step.hosts.flatMap((id) => this.siteHostOf(id) ?? hostById.get(id) ?? []);
     const hasEtcdPod = ({ etcd, host }: SiteHost): boolean =>
       this.pods.has((etcd ?? hostById.get(host.id)?.etcd)?.id ?? '');
+    const holders = newHolderWarnings(
+      indexTopology(this.installed.running),
+      indexBefore,
+      this.#index,
+    );
     this.steps.push({
       ...step,
       changes: [...hosts.flatMap((at) => changesOfKind(step.kind, at, hasEtcdPod(at))), ...changes],
@@ -208,6 +214,7 @@ export class PlanDraft {
       warnings: [
         ...(outage ? [outage] : stepRiskWarnings(this.#index, states)),
         ...warnings,
+        ...holders,
         ...(question ? [question] : []),
       ],
       topology: this.now,

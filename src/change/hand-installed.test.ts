@@ -59,3 +59,9 @@ it('asks for the files of flags and volumes before a master joins', () => {
     /master-3 'ls -dL \/srv\/enc \/srv\/enc\/a.yaml'[^]*master-1 'sha256sum \/srv\/enc\/a.yaml'[^]*join\.sh/,
   );
 });
+
+it('warns that a new holder of a VIP serves only the API', () => {
+  const { steps } = planWithTexts(stackedDesign(3, 2), stackedDesign(3, 3));
+  expect(steps('add-load-balancer')[0]?.warnings.join()).toMatch(/lb-3 .*10\.0\.0\.100.*ingress/);
+  expect(steps('install-files')[0]?.warnings).toEqual([]);
+});

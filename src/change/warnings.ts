@@ -1,6 +1,7 @@
 import type { TopologyIndex } from '../design/graph/topology-index.ts';
 import { message, type Localized, type Message } from '../design/model/message.ts';
 import type { ClusterHealth } from './change-plan.ts';
+import { vipHostsOf, virtualIps } from '../design/graph/virtual-ips.ts';
 
 const texts = {
   away: {
@@ -17,6 +18,9 @@ const texts = {
     en: 'One host is down at a time, and no other host may fail during that time. Start only when all are healthy.',
   },
   critical: { en: 'During this step, the API depends on {hosts}.' },
+  newHolder: {
+    en: '{hosts} can take the VIP {address} in this step, but Quorate’s config forwards only the API. If your load balancers serve more there, such as an ingress, first add those sections to the new one’s config in the `files-…` folders.',
+  },
 } satisfies Record<string, Localized>;
 
 export interface Moments {
@@ -56,4 +60,28 @@ export function stepRiskWarnings(index: TopologyIndex, moments: Moments): Messag
   if (moments.inTurns) return [message(texts.inTurns)];
   const hosts = during.critical.map((id) => index.hosts.get(id)?.name ?? id);
   return [message(texts.critical, { hosts })];
+}
+
+/** Warns of new holders of a running VIP. A design does not say what else that address serves. */
+export function newHolderWarnings(
+  running: TopologyIndex,
+  before: TopologyIndex,
+  after: TopologyIndex,
+): Message[] {
+  return virtualIps(after).flatMap((vip) => {
+    const { kind, address } = vip;
+    const holdersIn = (index: TopologyIndex): string[] =>
+      virtualIps(index)
+        .filter((each) => each.kind === kind && each.address === address)
+        .flatMap((each) => vipHostsOf(index, each).map(({ id }) => id));
+    const wasInUse =
+      holdersIn(running).length > 0 ||
+      running.loadBalancers.some(({ host }) =>
+        running.hosts.get(host)?.addresses.includes(address),
+      );
+    const old = holdersIn(before);
+    if (kind !== 'vip' || !wasInUse || old.length === 0) return [];
+    const hosts = vipHostsOf(after, vip).flatMap(({ id, name }) => (old.includes(id) ? [] : name));
+    return hosts.length === 0 ? [] : message(texts.newHolder, { hosts, address });
+  });
 }
