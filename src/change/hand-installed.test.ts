@@ -65,3 +65,11 @@ it('warns that a new holder of a VIP serves only the API', () => {
   expect(steps('add-load-balancer')[0]?.warnings.join()).toMatch(/lb-3 .*10\.0\.0\.100.*ingress/);
   expect(steps('install-files')[0]?.warnings).toEqual([]);
 });
+
+it('names the flags for which it updates kubeadm and restarts the masters', () => {
+  const { steps } = planWithTexts(stackedDesign(1), stackedDesign(3));
+  for (const kind of ['install-files', 'restart-masters'] as const)
+    expect(steps(kind)[0]?.run).toMatch(/kube-apiserver .*--goaway-chance=0\.001/);
+  const back = planWithTexts(stackedDesign(3), stackedDesign(1));
+  expect(back.steps('restart-masters')[0]?.run).toMatch(/drops .*--goaway-chance/);
+});

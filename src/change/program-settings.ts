@@ -92,3 +92,15 @@ export function externalEtcdSettings(files: FileTexts): string[] {
 export function kubeVipSettings(files: FileTexts): string[] {
   return withoutComments(files[kubeVipFile]);
 }
+
+/** The extra flags of each static pod, by the name of its program. */
+export function flagsByProgram(
+  settings?: ControlPlaneSettings,
+): [string, readonly ProgramOption[]][] {
+  return Object.entries({
+    'kube-apiserver': settings?.apiServer,
+    'kube-controller-manager': settings?.controllerManager,
+    'kube-scheduler': settings?.scheduler,
+    etcd: settings?.etcd,
+  }).map(([program, pod]) => [program, pod?.extraArgs ?? []]);
+}

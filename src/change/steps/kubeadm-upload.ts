@@ -7,7 +7,8 @@ import type { SiteHost } from '../../design/site/site-host.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
 import { filesOfHost } from '../host-files.ts';
-import { clusterConfigurationIn } from '../program-settings.ts';
+import { clusterConfigurationIn, controlPlaneSettings } from '../program-settings.ts';
+import { describeFlags } from './describe-flags.ts';
 
 const texts = localizedTexts({
   upload:
@@ -41,6 +42,8 @@ export function planKubeadmUpload(
   return {
     run: [
       stepText(texts.upload, { before }),
+      // Lists all flags, because a cluster that was installed by hand has none of Quorate's own.
+      ...describeFlags(controlPlaneSettings(filesOfHost(files, master.host.id))),
       ...(isOptional ? [stepText(texts.notNeeded)] : []),
       stepCommands(
         // On a second attempt, only the earlier copy has the old settings.
