@@ -73,3 +73,16 @@ it('names the flags for which it updates kubeadm and restarts the masters', () =
   const back = planWithTexts(stackedDesign(3), stackedDesign(1));
   expect(back.steps('restart-masters')[0]?.run).toMatch(/drops .*--goaway-chance/);
 });
+
+it('names the backup timer and kube-vip in the step that makes a worker a master', () => {
+  const [from, to] = promotion();
+  const members = to.components.flatMap(({ id, kind }) => (kind === 'control-plane' ? id : []));
+  to.endpoints = [{ id: 'kv', name: 'api', kind: 'kube-vip', address: '10.0.0.100', members }];
+  const { plan } = planWithTexts(from, to);
+  for (const unit of ['etcd-backup.timer', 'kube-vip']) {
+    const first = plan.steps.find(({ changes }) =>
+      changes.some(({ services }) => services.includes(unit)),
+    );
+    expect(first?.kind).toBe('add-master');
+  }
+});

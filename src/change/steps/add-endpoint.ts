@@ -47,6 +47,7 @@ export function planAddEndpoint(
   // Whether an earlier step added this master. Its join.sh has then already started kube-vip.
   const hasJoined = (at: SiteHost): boolean =>
     draft.steps.some(({ kind, hosts }) => kind === 'add-master' && hosts.includes(at.host.id));
+  const names = holders.filter(hasJoined).map(({ name }) => name);
   draft.installed.recordStart(
     'kube-vip',
     holders.map((at) => at.host.id),
@@ -59,6 +60,16 @@ export function planAddEndpoint(
     changes: endpointChanges(holders, endpoint),
     ...(holders.every(hasJoined) && { looks: true }),
     run: [
+      ...(names.length === 0
+        ? []
+        : [
+            stepText(
+              {
+                en: 'kube-vip has run on {names} since the join. The rollback of this step stops it there too.',
+              },
+              { names },
+            ),
+          ]),
       ...startEndpoint(draft, after, endpoint, draft.folderOf(files)),
       ...(host === undefined
         ? [byHand(tryByHand, { name: endpoint.name, port: String(port) })]

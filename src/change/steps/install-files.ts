@@ -223,14 +223,16 @@ function warningForHosts(hosts: readonly SiteHost[], text: Localized): Message[]
 }
 
 /**
- * Whether install.sh would start a new load balancer or external etcd member on the host. These
- * have their own steps.
+ * Whether install.sh would start a new load balancer or external etcd member on the host, or set up
+ * a new master. These have their own steps.
  */
 function wouldStartNewService(
   { index, pods }: PlanDraft,
-  { loadBalancer, etcd }: SiteHost,
+  { loadBalancer, etcd, controlPlane }: SiteHost,
 ): boolean {
-  return [loadBalancer, etcd].some(
+  // A running load balancer or member cannot wait for the master's step: it must know the new hosts.
+  const cannotWait = [loadBalancer, etcd].some((each) => index.components.has(each?.id ?? ''));
+  return [loadBalancer, etcd, cannotWait ? undefined : controlPlane].some(
     (each) => each !== undefined && !index.components.has(each.id) && !pods.has(each.id),
   );
 }
