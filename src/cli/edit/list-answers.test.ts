@@ -4,7 +4,7 @@ import { indexTopology } from '../../design/graph/topology-index.ts';
 import { topologySchema } from '../../design/model/topology.ts';
 import { isUnknown } from '../../design/model/unknown.ts';
 import { importFiles } from '../../testing/imported.ts';
-import { hostsAsLines } from '../../testing/pasted-rows.ts';
+import { designFromPastedHosts, hostsAsLines } from '../../testing/pasted-rows.ts';
 import { placementUnknowns } from '../../verdict/statement/place-facts.ts';
 import { workInEmptyFolder, runCli } from '../testing/run-here.ts';
 
@@ -77,4 +77,28 @@ it.each(['list:groups=zone', 'column:groups:zone'])('makes sites of groups with 
     'lyon',
   ]);
   expect(design.cluster.sshUser).toBe('ops');
+});
+
+const kubespray = `${inventory.replace('cp', 'kube_control_plane')}kube_vip_address=10.0.0.9
+[etcd]\ns1\ns2\ns3\n[kube_node]\ns3\n`;
+
+it('keeps what the installer of an inventory implies, also in the paste dialog', async () => {
+  const { design: imported } = await startFrom(kubespray);
+  const { design } = await startFrom(kubespray, 'list:groups=zone', 'list:api:10.0.0.9');
+  for (const each of [design, designFromPastedHosts(kubespray, undefined, { api: '10.0.0.9' })]) {
+    expect(each.cluster).toEqual({ ...imported.cluster, installer: 'kubespray' });
+    expect(each.etcdClusters).toEqual(imported.etcdClusters);
+    expect([isUnknown(each, 'pod-network'), isUnknown(each, 'endpoint')]).toEqual([true, false]);
+    expect(each.checks.leftOut).toBeUndefined();
+  }
+});
+
+it('finds no second config in a hosts file', async () => {
+  const text = '127.0.0.1 localhost\n10.0.0.1 cp1\n10.0.0.2 cp2\n10.0.0.3 cp3\n';
+  expect((await startFrom(text, 'list:confirm')).design.checks.leftOut).toBeUndefined();
+});
+
+it('names another way for an inventory that is no list', async () => {
+  const text = `${kubespray}[all:vars]\nkube_version=v1.31.4`;
+  expect((await startFrom(text, 'list:api:10.0.0.9')).err).toContain('endpoint kind=');
 });

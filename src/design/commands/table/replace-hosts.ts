@@ -126,6 +126,9 @@ function dropOldAddresses(draft: DesignDraft, before: Topology, removed: readonl
     draft.run({ type: 'update-settings', part: 'cluster', patch: { endpoint: '' } });
 }
 
+const hasEtcdOnMasters = ({ etcdMembers, controlPlanes }: TopologyIndex): boolean =>
+  etcdMembers.every(({ host }) => controlPlanes.some((each) => each.host === host));
+
 /** Links the listed hosts as one cluster, and records what a list leaves open about it. */
 function asWholeCluster(
   index: TopologyIndex,
@@ -135,9 +138,10 @@ function asWholeCluster(
   const { topology, controlPlanes, etcdMembers, loadBalancers } = index;
   const { cluster, metadata, checks } = topology;
   const version = rows.some(({ cells }) => cells.version) && controlPlanes[0]?.version;
-  const isStacked = etcdMembers.every(({ host }) =>
-    controlPlanes.some((each) => each.host === host),
-  );
+  // etcd can be a service on the masters, as with Kubespray. A list does not show that.
+  const wasService =
+    before.etcdClusters[0]?.placement === 'external' && hasEtcdOnMasters(indexTopology(before));
+  const isStacked = hasEtcdOnMasters(index) && !wasService;
   const isOpen = {
     'etcd-placement': !rowsWithRole(rows, 'etcd')[0],
     // A row with an unknown role may be a master.

@@ -1,5 +1,7 @@
 import type { Table } from '../../../design/commands/table/column-fields.ts';
 import { type TableReading, readTable } from '../../../design/commands/table/read-table.ts';
+import { assembleDesign } from '../assemble/assemble.ts';
+import { withInstallerDetection } from '../distributions/installer-marks.ts';
 import { hasHeredoc } from '../text/shell-text.ts';
 import { ansibleReader } from './ansible.ts';
 import { hostsFileReader } from './hosts-file.ts';
@@ -10,11 +12,16 @@ import { hostsFileReader } from './hosts-file.ts';
  */
 export function tableOfConfig(given: string, file: string): Table | undefined {
   const text = given.replace(/\r\n?/g, '\n');
-  const reader = [ansibleReader, hostsFileReader].find((each) => each.canRead(text, file));
+  const reader = [withInstallerDetection(ansibleReader), hostsFileReader].find((each) =>
+    each.canRead(text, file),
+  );
   const read = hasHeredoc(text) || text.includes('```') ? undefined : reader?.read(text, file);
   if (!read?.ok || !read.table) return undefined;
   return {
     ...read.table,
+    ...(read.facts.some((fact) => fact.kind === 'cluster' && fact.settings.installer) && {
+      imported: assembleDesign(read.facts, 'cluster', [], new Map(), ['ansible']).topology,
+    }),
     unread: read.notes.flatMap(({ leftOut }) => (leftOut ? (leftOut.about ?? file) : [])),
   };
 }
