@@ -102,3 +102,27 @@ it('names another way for an inventory that is no list', async () => {
   const text = `${kubespray}[all:vars]\nkube_version=v1.31.4`;
   expect((await startFrom(text, 'list:api:10.0.0.9')).err).toContain('endpoint kind=');
 });
+
+const twoClusters = `name,Env,role,ip
+a1,PROD,master,10.0.0.1\na2,PROD,Chef,10.0.0.2\nb1,TEST,master,10.0.1.1\napi,PROD,VIP,10.0.0.9`;
+
+it('names the clusters of a list, and does not merge them silently', async () => {
+  const { err } = await startFrom(twoClusters, 'list:role:Chef=master');
+  expect(err).toMatch(/Env:PROD, Env:TEST.*list:role:Env:TEST=\?/s);
+  expect(err).not.toContain('list:2=unused');
+  const { topology } = await importFiles({ 'hosts.csv': twoClusters });
+  for (const { checks } of [topology, designFromPastedHosts(twoClusters)])
+    expect(checks.leftOut).toContainEqual(expect.objectContaining({ about: 'Env:TEST' }));
+});
+
+it.each([
+  [['role:Env:TEST=skip'], 'a1,a2'],
+  [['role:Env:PROD=skip'], 'b1'],
+  [['role:Env:PROD=use', 'role:Env:TEST=use'], 'a1,a2,b1'],
+  [['2=unused'], 'a1,a2,b1'],
+])('chooses among the clusters with %j', async (ids, names) => {
+  const all = [...ids, 'role:Chef=master'].map((id) => `list:${id}`);
+  const { design } = await startFrom(twoClusters, ...all);
+  expect(design.hosts.map(({ name }) => name).join()).toBe(names);
+  expect(design.checks.leftOut).toBeUndefined();
+});

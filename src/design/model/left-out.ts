@@ -75,6 +75,8 @@ const leftOutTexts = localizedTexts({
     'Quorate guessed that the headings {about} are zones. Write the zones into a column.',
   'guessed-vip':
     'Quorate did not find out which of the VIPs {about} is that of the API. Remove the others.',
+  clusters:
+    'The list has masters of several clusters: {about}. Skip all but one, or use them all if they are one cluster.',
   conflict: 'Quorate found conflicting entries for {about}, so the design may be wrong there.',
   column: 'The {count|column|columns} {about} {count|was|were} not used.',
   'one-master':

@@ -10,6 +10,7 @@ import type { TableField } from '../../../design/commands/table/words.ts';
 import { groupBy } from '../../../design/model/group-by.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { addressesIn } from '../account/mentions.ts';
+import { clusterWords } from './list-clusters.ts';
 
 /** The addresses that can be the API's: those in `text` that no host of the list uses. */
 export function apiAddressChoices({ rows }: TypedList, text: string): string[] {
@@ -32,9 +33,16 @@ export function wordMeanings({ rows, choices }: TypedList): (readonly [string, s
     choices.words?.get(word) ??
     (roles.join('+').replace('control-plane', 'master') ||
       (isSkipped ? 'skip' : isUnusable ? '?' : 'host'));
-  return [...groupBy(rows, ({ word }) => word)].flatMap(([word, [first]]) =>
-    word ? [[word, meaningOf(first)] as const] : [],
+  const used = rows.filter(
+    ({ word, cluster = '' }) => word && choices.words?.get(cluster) !== 'skip',
   );
+  return [
+    ...clusterWords({ rows }).map((word) => [word, choices.words?.get(word) ?? '?'] as const),
+    ...Array.from(
+      groupBy(used, ({ word }) => word),
+      ([word, [first]]) => [word, meaningOf(first)] as const,
+    ),
+  ];
 }
 
 /** The choice that gives `column` the meaning `field`, which another column then loses. */

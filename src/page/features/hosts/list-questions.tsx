@@ -9,6 +9,7 @@ import {
   wordMeanings,
   listedApiAddress,
 } from '../../../import/configs/tools/list-answers.ts';
+import { clusterWords } from '../../../import/configs/tools/list-clusters.ts';
 import { placementUnknowns } from '../../../verdict/statement/place-facts.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -42,6 +43,7 @@ export function ListQuestions({ list, text, after, onChoose }: ListQuestionsProp
     return table.rows.some((row) => row[at]) ? { value: String(at), label } : [];
   });
   const addresses = apiAddressChoices(list, text).map((value) => ({ value, label: value }));
+  const clusters = clusterWords(list);
   const labelOf = (meaning: string): string =>
     meaning
       .split('+')
@@ -83,7 +85,10 @@ export function ListQuestions({ list, text, after, onChoose }: ListQuestionsProp
               key={word}
               size="s"
               label={word}
-              options={meanings.map((value) => ({ value, label: labelOf(value) }))}
+              options={(clusters.includes(word) ? ['use', 'skip'] : meanings).map((value) => ({
+                value,
+                label: labelOf(value),
+              }))}
               value={meaning}
               placeholder={labelOf(meaning)}
               onChange={(next) => onChoose({ words: new Map(choices.words).set(word, next) })}

@@ -1,8 +1,9 @@
 import { useMemo, useState } from 'react';
 import { type ListChoices, rowsWithRole } from '../../../design/commands/table/list-row.ts';
 import { shouldReplaceHosts } from '../../../design/commands/table/replace-hosts.ts';
+import { describeSkippedInput } from '../../../design/model/left-out.ts';
 import type { Topology } from '../../../design/model/topology.ts';
-import { tablesByCluster } from '../../../import/configs/tools/table-columns.ts';
+import { mixedClusters } from '../../../import/configs/tools/list-clusters.ts';
 import { readListTable } from '../../../import/configs/tools/table-of-config.ts';
 import { planListPaste } from '../../../import/open/pasted-list.ts';
 import { parseHostList } from '../../../import/configs/tools/read-list.ts';
@@ -25,16 +26,16 @@ export function usePastedListPlan(topology: Topology, text: string, choices: Lis
     const reading = readListTable(text, '');
     if (!reading.ok) return { problem: reading.message };
     const alone = parseHostList(reading.table, choices);
-    const isCluster =
-      rowsWithRole(alone.rows, 'control-plane').length > 0 && !tablesByCluster(text, choices);
+    const isCluster = rowsWithRole(alone.rows, 'control-plane').length > 0;
     const replaces =
       isCluster && (chosen ? chosen === 'replace' : shouldReplaceHosts(topology, alone.rows));
     const read = replaces ? alone : parseHostList(reading.table, choices, topology);
     const planned = planListPaste(topology, [read], replaces, text);
+    const mixed = mixedClusters([read]);
     return {
       list: read,
       plan: planned,
-      problem: planned.problem,
+      problem: mixed[0] ? describeSkippedInput('clusters', mixed, mixed.length) : planned.problem,
       canReplace: isCluster,
       isReplacing: replaces,
     };
