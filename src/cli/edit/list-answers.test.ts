@@ -126,3 +126,25 @@ it.each([
   expect(design.hosts.map(({ name }) => name).join()).toBe(names);
   expect(design.checks.leftOut).toBeUndefined();
 });
+
+it('asks about the words as the list writes them', async () => {
+  const text = 'name,role,ip,Wo\na1,Server,10.0.0.1,x\nb1,storage,10.0.0.2,y';
+  const { out, design } = await startFrom(
+    text,
+    'list:role:Server=skip',
+    'list:role:storage=master',
+  );
+  expect(out).toMatch(/Server, storage\n.*kube-vip, external-lb/s);
+  expect(design.hosts).toMatchObject([{ name: 'b1' }]);
+});
+
+it('calls a role a guess until it is confirmed', async () => {
+  const text = 'name,role,ip\na1,"k8s,control-plane",10.0.0.1';
+  expect((await startFrom(text)).out).toContain('is a guess');
+  expect((await startFrom(text, 'list:confirm')).out).not.toContain('is a guess');
+});
+
+it('does not miss the zones that a table of nodes has', async () => {
+  const text = 'NAME STATUS ROLES AGE VERSION ZONE\nm1 Ready master 1d v1.34.1 a';
+  expect((await startFrom(text)).out).toContain('lacks facts such as the sizes');
+});

@@ -13,11 +13,15 @@ import { knownRolesIn, storageDevice } from './words.ts';
  */
 export function withNormalizedRows(given: Table, vips: readonly StatedVip[] = []): Table {
   const table = splitMultiHostRows(mergeTickedRoleColumns(given));
-  const withRoles = withStorageAsWorkers(
-    withServersAsMasters(withProgramRoles(withNamesFromRoles(table))),
-  );
+  const stated = withProgramRoles(withNamesFromRoles(table));
+  const withRoles = withStorageAsWorkers(withServersAsMasters(stated));
+  const role = stated.fields.indexOf('role');
+  const replaced = withRoles.rows
+    .map((row, at) => [row[role]!, stated.rows[at]![role]!] as const)
+    .filter(([guess, written]) => guess !== written);
   return {
     ...table,
+    ...(replaced[0] && { writtenRoles: new Map(replaced) }),
     ...withApiVipFirst(withRangesExpanded(withNumberedNames(withVipRows(withRoles, vips)))),
   };
 }

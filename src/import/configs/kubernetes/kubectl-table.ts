@@ -7,6 +7,8 @@ import { readKubernetesVersion, oldestRelease } from './kubernetes-values.ts';
 
 const texts = localizedTexts({
   less: 'This table lacks facts such as zones and sizes of hosts. “kubectl get nodes -o json” has them.',
+  noSizes:
+    'This table lacks facts such as the sizes of hosts. “kubectl get nodes -o json” has them.',
   noMasters:
     'none of these nodes is a master. Managed clusters do not list them. Draw them, or choose a cloud load balancer as the endpoint.',
 });
@@ -62,7 +64,7 @@ export function readNodeTable(text: string, file: string, notes: FileNotes): Con
   const line = Math.max(from + 1, 1);
   const masters = machines.filter(({ roles }) => roles.includes('control-plane'));
   if (masters.length === 0) notes.add(line, texts.noMasters);
-  notes.add(line, texts.less);
+  notes.add(line, machines.some(({ zone }) => zone) ? texts.noSizes : texts.less);
   const running = (masters.length > 0 ? masters : machines).map(({ version }) => version);
   const settings = omitUndefined({ kubernetesVersion: oldestRelease(running) });
   const facts = [...machines, { kind: 'cluster', at: { file, line }, settings } as const];
