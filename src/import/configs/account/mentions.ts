@@ -21,7 +21,7 @@ const uses: readonly (readonly [AddressUse, RegExp])[] = [
     'other',
     /dns|nameserver|resolv|gateway|netmask|registry|harbor|metal ?lb|ingress|traefik|istio|cidr|subnet|range|image|version|bastion|jump|storage|ceph|gluster|minio(?!n)|mysql|postgres|redis|mongo|database|jenkins|gitlab|grafana|prometheus|monitor|ldap|proxmox|vcenter|vsphere|esxi|https? proxy|cluster ?ip|external ?ip|load ?balancer ?ip|dashboard|chrony|网关|掩码|仓库| (?:ntp|nfs|nas|gw|db|pve|pm|bmc|ipmi|ilo|idrac|dhcp|mask|routes?|router|via|pool|svc|pods?|deploy|smtp|vault|repo|mirror) /,
   ],
-  keywordsOfRole('vip', 'vip|floating|plane ?endpoint|api ?(?:server )?endpoint'),
+  keywordsOfRole('vip', 'vip|virtual ?ip|floating|plane ?endpoint|api ?(?:server )?endpoint'),
   keywordsOfRole('load-balancer', 'load ?balanc|haproxy|keepalived|负载'),
   keywordsOfRole('etcd', 'etcd| 23(?:79|80) '),
   keywordsOfRole('control-plane', 'master|control|api ?server| 6443 |控制'),
