@@ -20,9 +20,7 @@ test('three masters with kube-vip become a zip for k3s in two more actions', asy
   await files.root.getByRole('combobox', namedBy('files:installer')).click();
   await page.getByRole('option', { name: 'k3s' }).click();
 
-  await expect(files.file('hosts/master-1/etc/rancher/k3s/config.yaml')).toContainText(
-    'The node registers at this address.',
-  );
+  await expect(files.file('hosts/master-1/etc/rancher/k3s/config.yaml')).toContainText('tls-san:');
   await expect(verdict.sentence).toHaveText('Survives any one host');
   const download = page.waitForEvent('download');
   await click('Download as a draft');
