@@ -1,4 +1,5 @@
 import { canWriteFiles } from '../platform/disk/file-pickers.ts';
+import { dialogs } from './dialogs.tsx';
 import type { Disk, DiskParts } from './disk.ts';
 
 /** This `localStorage` key is set once `quorate open` has been used at this origin. */
@@ -34,9 +35,9 @@ export function diskAccess(parts: DiskParts): Disk | null {
     return loading;
   };
   setTimeout(() => void load().catch(() => undefined), isServed ? 0 : 1000);
-  // Preload the dialog that reports that `quorate open` has stopped. By then, no server would be
-  // left to load it from.
-  if (isServed) import('./disk-changed-dialog.tsx').catch(() => undefined);
+  // Preload the dialog that reports that `quorate open` has stopped, and the list of designs. By
+  // then, no server would be left to load them from.
+  if (isServed) void Promise.allSettled([dialogs['disk-changed'](), dialogs.library()]);
   return {
     save: async () => (await load()).save(),
     saveAs: async () => (await load()).saveAs(),
