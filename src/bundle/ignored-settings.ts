@@ -63,7 +63,10 @@ export function ignoredSettingNotes(id: InstallerId, context: ExportContext): Me
   ].filter((each) => each !== false);
 }
 
-function ignoredClusterKeys(id: InstallerId, { index, site }: ExportContext): string[] {
+function ignoredClusterKeys(
+  id: InstallerId,
+  { index, site, isConfigsOnly }: ExportContext,
+): string[] {
   const { cluster } = index.topology;
   const inThisDesign: Readonly<Record<string, boolean>> = {
     etcdSource: site.externalClusters.length === 0,
@@ -71,8 +74,8 @@ function ignoredClusterKeys(id: InstallerId, { index, site }: ExportContext): st
     sshJumpHost: id === 'k0s' && k0sBastion(cluster) === undefined,
     apiServerPort: (installers[id].fixedApiPort ?? cluster.apiServerPort) !== cluster.apiServerPort,
   };
-  // Talos has no ssh, but its load balancers do.
-  const usesSsh = id === 'talos' && site.loadBalancers.length > 0;
+  // Talos has no ssh, but the README of “Config files” uses it for the load balancers.
+  const usesSsh = isConfigsOnly && id === 'talos' && site.loadBalancers.length > 0;
   const ignored = ignoredClusterSettings(id, cluster).filter(
     (key) => !(usesSsh && key.startsWith('ssh')),
   );
