@@ -37,6 +37,7 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
   await page.drag(byId(testIds.paletteItem('load-balancer')), { x: 700, y: 400 });
   await page.see(byId(testIds.nextStep), /^Next: masters$/);
   await page.see(canvas, /^lb-1$/);
+  await page.click('[data-action="show-library"]');
   await page.click('[data-action="new-design"]');
   await page.click(byId(testIds.template('stacked-3-zones')));
   await page.see(byId(testIds.verdictSentence), /^Survives .*zone/);
@@ -67,6 +68,7 @@ async function mainJob(page: UserPage, address: string, downloads: string): Prom
   await page.see(canvas, /^etcd-5$/);
 
   const link = await page.paste();
+  await page.click('[data-action="show-library"]');
   await page.click('[data-action="new-design"]');
   await page.see(byId(testIds.template('stacked-3-zones')));
   await page.open(link);
