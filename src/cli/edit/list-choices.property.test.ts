@@ -268,8 +268,8 @@ it.each(['}', ', fe80::1}', ', fe80::1...}', ', 10.9.0.1...'])(
 it.each(['import a.csv -o d.json', 'edit e.json --start a.csv'])(
   '%s names a host without a role',
   async (line) => {
-    writeFileSync('a.csv', 'name,ip\ncp-1,10.0.0.1\nwrk-1,10.0.0.2\n');
-    expect((await runCli(line)).out).toContain('wrk-1 has no role');
+    writeFileSync('a.csv', 'name,ip\ncp-1,10.0.0.1\nbox-1,10.0.0.2\n');
+    expect((await runCli(line)).out).toContain('box-1 has no role');
   },
 );
 

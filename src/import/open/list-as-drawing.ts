@@ -20,7 +20,13 @@ export function hostListAsNewDesign(candidate: ImportCandidate): ImportCandidate
       row.isSkipped ? [row.name.toLowerCase(), ...row.addresses, ...table.rows[at]!] : [],
     ),
   );
-  const found = (read.checks.leftOut ?? []).filter(({ about = '-' }) => !skipped.includes(about));
+  // A VIP or zone named `node-0` beside the host `node-1` is no missing host.
+  const others = new Set(
+    [...after.endpoints, ...after.failureDomains].map((each) => each.name.toLowerCase()),
+  );
+  const found = (read.checks.leftOut ?? []).filter(
+    ({ kind, about = '-' }) => !skipped.includes(about) && !(kind === 'host' && others.has(about)),
+  );
   const addresses = new Map(
     lists.flatMap(({ rows }) => rows.map((row) => [row.name, row.addresses[0]])),
   );
