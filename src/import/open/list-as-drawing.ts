@@ -20,10 +20,12 @@ export function hostListAsNewDesign(candidate: ImportCandidate): ImportCandidate
       row.isSkipped ? [row.name.toLowerCase(), ...row.addresses, ...table.rows[at]!] : [],
     ),
   );
-  // A VIP or zone named `node-0` beside the host `node-1` is no missing host.
+  // A VIP or zone named `node-0` beside the host `node-1` is no missing host, nor is a refused row.
   const others = new Set(
     [...after.endpoints, ...after.failureDomains].map((each) => each.name.toLowerCase()),
   );
+  for (const { kind, about } of read.checks.leftOut ?? [])
+    if (kind === 'row' && about) others.add(about.toLowerCase());
   const found = (read.checks.leftOut ?? []).filter(
     ({ kind, about = '-' }) => !skipped.includes(about) && !(kind === 'host' && others.has(about)),
   );
