@@ -12,11 +12,8 @@ import { drawPictureWithBoxes } from './draw-picture.ts';
 import { layerLabels, type LayerLabel } from './layer-labels.ts';
 
 const areLevel = (a: Rect, b: Rect): boolean => a.y < b.y + b.height && b.y < a.y + a.height;
-const wordsOf = ({ name, needs, detail }: Pick<LayerLabel, 'name' | 'needs' | 'detail'>) => [
-  name,
-  needs,
-  detail,
-];
+/** Omits `detail`, because the canvas names software and cloud above the drawing. */
+const wordsOf = ({ name, needs }: Pick<LayerLabel, 'name' | 'needs'>) => [name, needs];
 
 /** Reads the rows from the rectangles, as a person who looks at the canvas does. */
 function rowsOnCanvas(design: Topology) {
@@ -30,13 +27,7 @@ function rowsOnCanvas(design: Topology) {
       cards: cards
         .filter(({ rect }) => areLevel(rect, first.rect))
         .map(({ id, hosts = [id] }) => hosts),
-      labels: labels
-        .filter(({ rect }) => areLevel(rect, first.rect))
-        .map((label, _, [main]) => {
-          // The picture has the software of load balancers on the masters in their cards.
-          const isInCards = main?.key === 'control-plane' && label.key === 'load-balancer';
-          return wordsOf(isInCards ? { ...label, detail: '' } : label);
-        }),
+      labels: labels.filter(({ rect }) => areLevel(rect, first.rect)).map(wordsOf),
     }));
 }
 
