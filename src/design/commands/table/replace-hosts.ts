@@ -1,5 +1,6 @@
 import { indexTopology, type TopologyIndex } from '../../graph/topology-index.ts';
 import { virtualIps, vipHostsOf } from '../../graph/virtual-ips.ts';
+import { isPlainKubeadm } from '../../model/installer.ts';
 import { blankTopology } from '../../model/blank-topology.ts';
 import { cidrContains } from '../../model/ip.ts';
 import { leadsToBalancers } from '../../model/schema/endpoint-traits.ts';
@@ -140,7 +141,9 @@ function asWholeCluster(
   const version = rows.some(({ cells }) => cells.version) && controlPlanes[0]?.version;
   // etcd can be a service on the masters, as with Kubespray. A list does not show that.
   const wasService =
-    before.etcdClusters[0]?.placement === 'external' && hasEtcdOnMasters(indexTopology(before));
+    !isPlainKubeadm(cluster) &&
+    before.etcdClusters[0]?.placement === 'external' &&
+    hasEtcdOnMasters(indexTopology(before));
   const isStacked = hasEtcdOnMasters(index) && !wasService;
   const isOpen = {
     'etcd-placement': !rowsWithRole(rows, 'etcd')[0],
