@@ -3,12 +3,12 @@ import { localizedTexts, message } from '../../design/model/message.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import type { Cluster } from '../../design/model/topology.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
-import { inlineCode } from '../../report/blocks/inline.ts';
+import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { dnsScript, labelScript } from '../closing/closing-files.ts';
 import { makeSecretsFolder, type ReadmeStep } from '../distribution-configs/distribution.ts';
 import { orderedNetworks } from '../distribution-configs/nodes.ts';
 import type { ExportContext } from '../exporter.ts';
-import { pluginCharts } from '../pod-network/charts.ts';
+import { chartRegistryTask, pluginCharts } from '../pod-network/charts.ts';
 import { cniManifestCommand } from '../pod-network/pod-network.ts';
 import { stepOnComputer } from './placed-steps.ts';
 
@@ -57,7 +57,13 @@ function networkPluginSteps(cluster: Cluster): ReadmeStep[] {
     const helm = `${install('').replaceAll('  ', ' ').trim()} <${path}`;
     return [
       ...(preparation === undefined ? [] : [[preparation] as const]),
-      stepOnComputer(message(texts.helm, data), ...helm.split(' && ')),
+      stepOnComputer(
+        joinWithSpaces(
+          message(texts.helm, data),
+          ...chartRegistryTask(cluster, pluginCharts[kind]),
+        ),
+        ...helm.split(' && '),
+      ),
     ];
   }
   const manifest = cniManifestCommand(cluster);

@@ -4,6 +4,7 @@ import { joinWithAnd } from '../../design/model/join-list.ts';
 import { localizedTexts, message } from '../../design/model/message.ts';
 import { imageRegistry } from '../../design/site/images.ts';
 import { locationLabels } from '../../design/site/location-labels.ts';
+import { configuredMirrorUrl } from '../../design/site/package-source.ts';
 import { describeLoginFor } from '../distribution-configs/host-check-steps.ts';
 import { missingLabelNotes } from '../closing/missing-labels.ts';
 import { inlineCode, joinWithSpaces, type Inline } from '../../report/blocks/inline.ts';
@@ -21,6 +22,7 @@ import { balancerServicesOn } from './host-steps.ts';
 const texts = localizedTexts({
   nodes:
     '**Masters and workers** need kubeadm and kubelet {version}, and containerd {containerd} or later. Turn swap off permanently.',
+  source: 'The design takes the packages of Kubernetes from {url}.',
   registry: 'Copy the images of Kubernetes and of the pod network to {registry}.',
   balancers: '**Load balancers** need {programs}. With SELinux, allow them to use their ports.',
   haproxy: 'HAProxy 2.2 or later',
@@ -36,7 +38,7 @@ const texts = localizedTexts({
   certificates:
     '**Certificates** expire on the dates that `kubeadm certs check-expiration` shows, so upgrade or renew before then. Keep a copy of `/etc/kubernetes/pki` with your backups.',
   later:
-    '**To add a worker later**, add it to the design and export again. Send files only to the new host, and do only the steps that name it. Then label the nodes again. On a master, `kubeadm token create --print-join-command` prints a new token and the hash.',
+    '**To add a worker later**, add it to the design and export again. Send files only to the new host, and do only the steps that name it. Then label the nodes again. On a master, `kubeadm token create --print-join-command` prints a new token and the hash. For a new master, `quorate plan` lists the steps.',
   etcdCertificates:
     '**The certificates of etcd** expire too, and kubeadm does not list them. `pki/README.md` says when to renew them.',
   labels:
@@ -73,6 +75,7 @@ export function tasksBeforeSteps(context: ExportContext, written: readonly Bundl
     services.has(name) ? message(texts[name]) : [],
   );
   const registry = imageRegistry(cluster);
+  const source = configuredMirrorUrl(cluster, 'packageSource');
   return [
     programs.length > 0 &&
       message(texts.balancers, { programs: joinWithAnd([...programs, 'curl']) }),
@@ -81,6 +84,7 @@ export function tasksBeforeSteps(context: ExportContext, written: readonly Bundl
         version: kubernetesRelease(cluster).tag,
         containerd: oldestContainerd(cluster),
       }),
+    isKubeadm && source !== undefined && message(texts.source, { url: inlineCode(source) }),
     ...site.externalClusters.map(
       ({ cluster: { version } }) => isKubeadm && message(texts.etcd, { version }),
     ),

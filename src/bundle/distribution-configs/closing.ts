@@ -4,7 +4,7 @@ import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
 import { postInstallSteps, clusterAccess } from '../closing/closing-steps.ts';
-import { pluginCharts } from '../pod-network/charts.ts';
+import { chartRegistryTask, pluginCharts } from '../pod-network/charts.ts';
 import { cniManifestCommand } from '../pod-network/pod-network.ts';
 import { onHost, retryCommand } from '../shell/remote.ts';
 import { stepCommands, stepText, type StepCommands, type StepText } from '../shell/step.ts';
@@ -99,6 +99,7 @@ function installPodNetworkItems(
   const data = { plugin: networkPlugins[kind].name, version: pluginChartVersions[kind] };
   return [
     ...(preparation === undefined || id === 'talos' ? [] : [stepText(preparation)]),
+    ...chartRegistryTask(cluster, pluginCharts[kind]).map((text) => ({ text })),
     through === undefined
       ? stepText(texts.helmHere, data)
       : stepText(texts.helmOnHost, { ...data, host: inlineCode(through.name) }),

@@ -41,7 +41,7 @@ const texts = localizedTexts({
   direct:
     'If `server` in `config.yaml` or the last command names a host that is down, use the address of a running server.',
   later:
-    'To add a worker later, export the new design into this folder, which has your `private/`. Run only the commands for workers, and only on the new host. Then label the nodes again.',
+    'To add a worker later, export the new design into this folder, which has your `private/`. Of each step, run only the commands that concern the new host. Then label the nodes again. For a new master, `quorate plan` lists the steps.',
   snapshots:
     'Each host with etcd saves a snapshot in {folder} twice a day, and keeps five. Copy them to another location regularly.',
 });

@@ -35,7 +35,7 @@ const texts = localizedTexts({
   what: 'Download',
   ownSources: 'the host’s own apt or dnf sources',
   architecture: '{arch} is `amd64` or `arm64`, as the host requires.',
-  copy: 'This command copies all images to {registry}. It needs Internet access, kubeadm {version} and `skopeo`. If the registry requires it, log in first with `skopeo login`.',
+  copy: 'This command copies the images to {registry}, except those of a Helm chart. It needs Internet access, kubeadm {version} and `skopeo`. If the registry requires it, log in first with `skopeo login`.',
 });
 
 const downloaders: Readonly<Record<Downloader, Localized>> = {

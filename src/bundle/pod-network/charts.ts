@@ -1,6 +1,9 @@
 import { isDistribution } from '../../design/model/installer.ts';
 import { parseCidr, type IpFamily } from '../../design/model/ip.ts';
-import type { Localized } from '../../design/model/message.ts';
+import { message, type Localized, type Message } from '../../design/model/message.ts';
+import type { Cluster } from '../../design/model/topology.ts';
+import { registryForAllImages } from '../../design/site/images.ts';
+import { inlineCode } from '../../report/blocks/inline.ts';
 import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { hasHolders } from '../../design/model/schema/endpoint-traits.ts';
 import { YamlMapping, type YamlEntry, type YamlValue } from '../../format/yaml.ts';
@@ -52,6 +55,23 @@ export const pluginCharts: Readonly<Record<'cilium' | 'calico', PluginChart>> = 
 
 /** The registry of the images of both charts. Sources: their values, and `CalicoRegistry` of Calico’s operator. */
 export const chartImageRegistry = 'quay.io';
+
+/** What the operator must do before Helm runs, if the design has its own image registry. */
+export function chartRegistryTask(cluster: Cluster, { path }: PluginChart): Message[] {
+  const registry = registryForAllImages(cluster);
+  const text = {
+    en: 'The chart takes its images from {source}. To use {registry}, copy them there, and enter it in {path} first.',
+  };
+  return registry === undefined
+    ? []
+    : [
+        message(text, {
+          source: chartImageRegistry,
+          registry: inlineCode(registry),
+          path: inlineCode(path),
+        }),
+      ];
+}
 
 const podSubnetsOf = ({ index }: ExportContext) =>
   index.topology.cluster.podSubnets.flatMap((subnet) => parseCidr(subnet) ?? []);

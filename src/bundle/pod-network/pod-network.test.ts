@@ -79,3 +79,12 @@ it.each(['cilium', 'calico'])('prints a command for %s that a person can paste',
   expect(line).toMatch(/^\.\/on master-1 [^$]*$/);
   expect(line.split('--version ')).toHaveLength(line.split('--repo ').length);
 });
+
+it.each([
+  ['kubeadm', 'RUNBOOK.md'],
+  ['k3s', 'README.md'],
+] as const)('says for %s that a chart does not know the image registry', (installer, page) => {
+  const design = designWith({ installer, podNetwork: 'cilium', imageRegistry: 'reg.example/k8s' });
+  const { files } = buildBundle(design, { language: 'en' });
+  expect(files.find(({ path }) => path === page)?.content).toMatch(/quay\.io.*reg\.example/);
+});

@@ -39,6 +39,12 @@ describe('files missing in a bundle', () => {
     expect(readme).toContain('`RUNBOOK.md`');
   });
 
+  it('are not announced if only a fact is open', () => {
+    const { readme } = bundleWithReadme(topology().zones(3).stacked(3).externalLoadBalancer());
+    expect(readme).toContain('source addresses');
+    expect(readme).not.toMatch(/Missing files|files are missing/);
+  });
+
   it('are listed as plain text, whatever the names contain', () => {
     const { readme } = bundleWithReadme(
       topology()

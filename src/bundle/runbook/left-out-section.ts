@@ -12,6 +12,7 @@ import { absentFiles, noteTextKey } from '../notes.ts';
 
 const texts = {
   leftOut: { en: 'Missing files' },
+  open: { en: 'Open points' },
   leftOutIntro: {
     en: 'These files are missing because the design is incomplete, or because the file format does not support a setting. Everything else is complete.',
   },
@@ -30,9 +31,8 @@ export function missingFilesSection(
   const others = notes.filter((note) => !told.has(noteTextKey(note)));
   const rows = absent.map(({ path, reasons }) => [inlineCode(path), joinWithSpaces(...reasons)]);
   return [
-    heading(2, texts.leftOut),
-    texts.leftOutIntro,
-    rows.length > 0 && tableBlock([texts.file, texts.reason], rows),
+    heading(2, rows.length > 0 ? texts.leftOut : texts.open),
+    rows.length > 0 && [texts.leftOutIntro, tableBlock([texts.file, texts.reason], rows)],
     uniqueNoteList(others),
   ];
 }

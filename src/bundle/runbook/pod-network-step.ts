@@ -3,7 +3,7 @@ import { pluginChartVersions } from '../../design/model/releases/installers.ts';
 import { networkPluginOf, networkPlugins } from '../../design/site/network-plugin.ts';
 import { usesHttpProxy } from '../../design/site/proxy.ts';
 import { inlineCode, joinWithSpaces } from '../../report/blocks/inline.ts';
-import { pluginCharts } from '../pod-network/charts.ts';
+import { chartRegistryTask, pluginCharts } from '../pod-network/charts.ts';
 import { cniManifestCommand } from '../pod-network/pod-network.ts';
 import { downloadCommand } from '../shell/downloading.ts';
 import { adminKubeconfig, kubectl, onHost, retryCommand, runOnHosts } from '../shell/remote.ts';
@@ -98,7 +98,8 @@ function installCniItems(at: SiteHost, { index, site }: ExportContext): StepItem
       },
       isReady,
     );
-    return [preparation ? { ...step, text: joinWithSpaces(preparation, step.text) } : step];
+    const before = [preparation ?? [], chartRegistryTask(cluster, pluginCharts[kind])].flat();
+    return [{ ...step, text: joinWithSpaces(...before, step.text) }];
   }
   return [
     byHand(

@@ -138,6 +138,7 @@ const setup = localizedTexts({
   noGoaway:
     'The API server on {host} lacks goaway-chance, which spreads clients across the masters. This command adds it, and restarts the control plane there: {on} {host} {value}',
   addRecord: 'This machine does not resolve {api_name} to the API yet. Add these DNS records:',
+  throughHost: '$through stands for a master, if possible one whose API server responds.',
   addName: 'This machine does not resolve {api_name} yet. Point this name to the load balancer.',
   use: 'Use the cluster with:',
   whichCluster: 'This bundle is for the design “{design_name}”, with the API at {value}.',
