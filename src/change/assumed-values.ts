@@ -1,6 +1,7 @@
 import { nameOf } from '../design/graph/name-of.ts';
 import { indexTopology } from '../design/graph/topology-index.ts';
 import { virtualIps, vipHostsOf } from '../design/graph/virtual-ips.ts';
+import { canonicalIp } from '../design/model/ip.ts';
 import { isExample } from '../design/model/examples.ts';
 import { hasProxy } from '../design/model/load-balancer-settings.ts';
 import { localizedTexts, message, type Message } from '../design/model/message.ts';
@@ -18,6 +19,8 @@ const texts = localizedTexts({
     'There are no steps yet, because they would write values that nobody has stated: {names}. Enter them in the target design, and plan again.',
   program:
     'There are no steps, because Quorate has commands only for HAProxy and NGINX. keepalived runs without them on {names}.',
+  address:
+    'There are no steps yet, because the running design has no address for {names}, which may be the address of the API. Enter it there, and plan again.',
   running:
     'There are no steps yet, because nobody has stated by which name or address the nodes reach the API now. Enter it as the DNS name of the API in the running design, and plan again.',
 });
@@ -50,6 +53,28 @@ export function guessedValueObstacles(
     ...(names.length > 0 ? [message(texts.target, { names })] : []),
     ...(replacesGuess ? [message(texts.running)] : []),
   ];
+}
+
+/**
+ * Refuses a plan if the nodes use an IP address that can only be that of a load balancer whose
+ * address is unknown. With the target's address, the plan would overlook that the host must move.
+ * @param dead ids of lost hosts in `from`
+ */
+export function unknownBalancerObstacles(
+  from: Topology,
+  to: Topology,
+  dead: readonly string[] = [],
+): readonly Message[] {
+  const api = canonicalIp(from.cluster.endpoint);
+  const hasApiAddress = ({ addresses }: Host) => addresses.map(canonicalIp).includes(api);
+  if (api === undefined || from.endpoints.length > 0 || from.hosts.some(hasApiAddress)) return [];
+  const { loadBalancers } = indexTopology(from);
+  const names = from.hosts
+    .filter(({ id, addresses }) => addresses.length === 0 && !dead.includes(id))
+    .filter(({ id }) => loadBalancers.some(({ host }) => host === id))
+    .map(({ name }) => name);
+  const isAnswered = to.hosts.some((host) => names.includes(host.name) && hasApiAddress(host));
+  return names.length === 0 || isAnswered ? [] : [message(texts.address, { names })];
 }
 
 /** Replaces the example interfaces of a target design with those that the cluster uses. */

@@ -1,7 +1,12 @@
-import { expect, it } from 'vitest';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
 import type { Topology } from '../design/model/topology.ts';
 import { designFromRoles } from '../testing/cast-design.ts';
 import { planWithTexts, stackedDesign } from '../testing/planned.ts';
+import { remoteCommands } from '../testing/replay-checks.ts';
 import { filesOfHost } from './host-files.ts';
 
 const promotion = (): [Topology, Topology] => [
@@ -85,4 +90,48 @@ it('names the backup timer and kube-vip in the step that makes a worker a master
     );
     expect(first?.kind).toBe('add-master');
   }
+});
+
+/** Runs the first `./on` command of `text` that has `word`, with `/etc` in a folder with `files`. */
+function runInFolder(text: string, word: string, files: Record<string, string>): string {
+  const root = mkdtempSync(join(tmpdir(), 'quorate-host-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const { command = '' } = remoteCommands(text).find((each) => each.command.includes(word)) ?? {};
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(root, name), content);
+  const script = `kubeadm() { echo uploads; }; eval ${command.replaceAll(/\/etc\/[\w/]*\//g, '')} && echo passes`;
+  return spawnSync('sh', ['-c', script], { cwd: root, encoding: 'utf8' }).stdout;
+}
+
+it.each([
+  ['/var/lib/etcd', '/var/lib/etcd', true],
+  ['/data/etcd', '/data/etcd', false],
+  ['/var/lib/etcd', '/var/lib/etcd-ssd', false],
+])('first compares the folder of etcd with a manifest that has %s at %s', (flag, path, passes) => {
+  const { run = '' } = planWithTexts(stackedDesign(2), stackedDesign(3)).steps('prepare')[0] ?? {};
+  const manifest = `    - --data-dir=${flag}\n    - mountPath: ${flag}\n      path: ${path}\n`;
+  expect(runInFolder(run, 'data-dir', { 'etcd.yaml': manifest }).includes('passes')).toBe(passes);
+  expect(run).toMatch(/data-dir[^]*snapshot save/);
+});
+
+it.each([
+  ['', true],
+  ['name: oidc-client-id\nvalue: other', true],
+  ['name: oidc-client-id\nvalue: k8s', false],
+])('gives a joining master the flags that kubeadm’s configuration lacks: %j', (flags, uploads) => {
+  const [from, to] = [stackedDesign(2), stackedDesign(3)];
+  for (const { cluster } of [from, to])
+    cluster.apiServerOptions = [{ name: 'oidc-client-id', value: 'k8s' }];
+  const { run = '' } = planWithTexts(from, to).steps('install-files')[0] ?? {};
+  const files = { 'kubeadm-config': `controlPlaneEndpoint: 10.0.0.100:6443\n${flags}\n` };
+  expect(runInFolder(run, 'upload-config', files).includes('uploads')).toBe(uploads);
+});
+
+it('asks for the address of a load balancer that may be the API’s', () => {
+  const from = stackedDesign(3, 1);
+  from.endpoints = [];
+  from.cluster.endpoint = '10.0.0.100';
+  from.hosts = from.hosts.map((host) => (host.name === 'lb-1' ? { ...host, addresses: [] } : host));
+  const { obstacles, titles } = planWithTexts(from, stackedDesign(3, 2));
+  expect(obstacles).toEqual([expect.stringContaining('no address for lb-1')]);
+  expect(titles).toEqual([]);
 });

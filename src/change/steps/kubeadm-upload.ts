@@ -2,7 +2,8 @@ import { uploadSettings } from '../../bundle/procedures/upgrade.ts';
 import { kubectl, onHost, retryCommand } from '../../bundle/shell/remote.ts';
 import { stepCommands, stepText } from '../../bundle/shell/step.ts';
 import { localizedTexts } from '../../design/model/message.ts';
-import type { Topology } from '../../design/model/topology.ts';
+import { controlPlanePrograms } from '../../design/site/extra-volumes.ts';
+import type { Cluster, Topology } from '../../design/model/topology.ts';
 import type { SiteHost } from '../../design/site/site-host.ts';
 import type { PlanItem } from '../change-plan.ts';
 import type { PlanDraft } from '../draft.ts';
@@ -14,7 +15,7 @@ const texts = localizedTexts({
   upload:
     'Then update kubeadm’s configuration, for joining masters and upgrades. Flags that were set manually and are not in the design are lost. `{before}` keeps a copy.',
   notNeeded:
-    'A cluster that `setup.sh` did not install keeps its configuration, if that names an API endpoint.',
+    'A cluster that `setup.sh` did not install keeps its configuration, if that names an API endpoint and has the flags that the design states.',
 });
 
 /** Prints the settings that kubeadm keeps in the cluster. */
@@ -37,7 +38,7 @@ export function planKubeadmUpload(
   if (master === undefined) return { run: [], undo: [] };
   const before = `${draft.filesOf(files).saved}/kubeadm-config`;
   const isOptional = changesOnlyMasterNames(draft, files, master.host.id);
-  const skip = `[ ! -s /etc/quorate/settings ] && grep -q "^controlPlaneEndpoint: .*[0-9a-z]" ${before} && rm ${before} || `;
+  const skip = `[ ! -s /etc/quorate/settings ] && grep -q "^controlPlaneEndpoint: .*[0-9a-z]" ${before} && ${statedFlagTests(files.cluster, before)}rm ${before} || `;
   const restore = `${kubectl} -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=${before} --dry-run=client -o yaml | ${kubectl} replace -f -`;
   return {
     run: [
@@ -57,6 +58,19 @@ export function planKubeadmUpload(
       ),
     ],
   };
+}
+
+/**
+ * Returns commands, each followed by `&&`, that fail if `file` lacks a flag of the design. A flag
+ * that is only in the manifests of the running masters would be missing on a new one.
+ */
+function statedFlagTests(cluster: Cluster, file: string): string {
+  return Object.values(controlPlanePrograms)
+    .flatMap(({ options }) => cluster[options])
+    .flatMap(({ name, value }) => [name, value])
+    .filter((word) => /^[\w./:,=-]+$/.test(word))
+    .map((word) => `grep -qF -e ${word} ${file} && `)
+    .join('');
 }
 
 /** Whether only the masters in `certSANs` differ. kubeadm puts a master's own names in its certificate anyway. */
