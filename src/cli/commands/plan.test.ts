@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
 
@@ -22,4 +22,14 @@ it.each(['text', 'json'])('prints the whole plan with --format %s', async (forma
 it('writes the whole plan into a text file', async () => {
   await planOutput('-o plan.txt');
   expect(readFileSync('plan.txt', 'utf8')).toBe(await planOutput(''));
+});
+
+it('does not overwrite a config that the operator has extended for the same plan', async () => {
+  const plan = () => runCli('plan stacked-3-zones stacked-3-zones --dead lb-1 -o extended');
+  await plan();
+  expect((await plan()).err).toContain('Wrote');
+  const config = 'extended/files-1/hosts/lb-1/etc/haproxy/haproxy.cfg';
+  appendFileSync(config, 'listen ingress\n    bind :443\n');
+  expect((await plan()).err).toContain(`${config} already exists`);
+  expect(readFileSync(config, 'utf8')).toContain('ingress');
 });
