@@ -11,3 +11,9 @@ it('says in a comparison that a drawing was edited after its export', async () =
   const { err } = await runCli('diff prod.drawio stacked-3-zones');
   expect(err).toMatch(/^Incomplete: .*\n.*edited after its export/);
 });
+
+it('names an edit of a Mermaid text that it did not apply, also without --verbose', async () => {
+  const { out } = await runCli('render stacked-3-zones');
+  writeFileSync('moved.mmd', out.replace(/master-3\(".*"\)/, 'master-3("master-3 in zone-a")'));
+  expect((await runCli('import moved.mmd -o moved.json')).out).toContain('was not changed');
+});
