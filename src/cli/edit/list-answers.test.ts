@@ -148,3 +148,29 @@ it('does not miss the zones that a table of nodes has', async () => {
   const text = 'NAME STATUS ROLES AGE VERSION ZONE\nm1 Ready master 1d v1.34.1 a';
   expect((await startFrom(text)).out).toContain('lacks facts such as the sizes');
 });
+
+const tableUnder = (heading: string, head: string, ...rows: string[]): string =>
+  `## ${heading}\n| Server | IP | ${head} |\n|---|---|---|\n${rows.map((row) => `| ${row} |\n`).join('')}\n`;
+
+it.each(['Role', 'Purpose'])(
+  'keeps the headings of tables with own words in “%s”',
+  async (head) => {
+    const page =
+      tableUnder('Amsterdam', head, 'tulip | 10.0.0.1 | brain', 'oak | 10.0.0.2 | brain') +
+      tableUnder('Rotterdam', head, 'fern | 10.0.0.3 | brain');
+    const { design } = await startFrom(page, `list:${head}=role`, 'list:role:brain=master');
+    expect(hostsAsLines(design)).toEqual([
+      'fern 10.0.0.3 control-plane etcd Rotterdam',
+      'oak 10.0.0.2 control-plane etcd Amsterdam',
+      'tulip 10.0.0.1 control-plane etcd Amsterdam',
+    ]);
+  },
+);
+
+it('keeps the cells of an unknown column in every table', async () => {
+  const page =
+    tableUnder('Masters', 'Box', 'cp1 | 10.0.0.1 | big', 'cp2 | 10.0.0.2 | small') +
+    tableUnder('Workers', 'Box', 'worker1 | 10.0.0.3 | big');
+  const { design } = await startFrom(page, 'list:Box=hypervisor');
+  expect(hostsAsLines(design)).toContain('worker1 10.0.0.3 worker big');
+});
