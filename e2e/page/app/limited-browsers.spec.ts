@@ -238,6 +238,10 @@ test('a browser that may delete designs gives advice from time to time', async (
   const hint = designer.toast(partOfLabel('app:backup.title'));
   await expect(hint).toContainText(partOfLabel('app:backup.text'));
   await expect(hint).not.toContainText('Safari');
+  await designer.designName.click();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await expect(hint).toBeHidden();
+  await page.keyboard.press('Escape');
   const download = page.waitForEvent('download');
   await hint.getByRole('button', namedBy('app:backup.save')).click();
   expect((await download).suggestedFilename()).toBe('Three-masters-in-three-zones.topology.json');

@@ -60,9 +60,14 @@ test('designs are found, renamed, duplicated, deleted, restored and opened', asy
   await expect(library.row('Hangzhou')).toContainText(partOfLabel('library:openNow'));
 
   await library.button('duplicateNamed', { name: 'Munich' }).click();
-  await expect(library.row(copy)).toBeVisible();
+  await expect(designer.designName).toHaveText(copy);
+  await library.open();
   await library.button('duplicateNamed', { name: 'Munich' }).click();
+  await expect(designer.designName).toHaveText(secondCopy);
+  await library.open();
   await expect(library.row(secondCopy)).toContainText('Fails if');
+  await library.button('openNamed', { name: 'Hangzhou' }).click();
+  await library.open();
 
   await library.button('trashNamed', { name: 'Munich' }).click();
   await expect(library.note).toContainText(partOfLabel('library:trashed', { name: 'Munich' }));
@@ -192,8 +197,7 @@ test('an unnamed variant gets a title, is compared, and is found on the start pa
   await designer.saved();
   await library.open();
   await library.button('duplicateNamed', { name }).click();
-  await expect(library.row(name)).toHaveCount(2);
-  await library.rows.last().click();
+  await expect(designer.toast('a copy of')).toBeVisible();
   await canvas.dragInto(canvas.shape('host', 'master-3'), 'zone', 'zone-b');
   await expect(designer.designName).toHaveText('Three masters in two zones');
   await designer.press('export');

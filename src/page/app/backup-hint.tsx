@@ -39,6 +39,7 @@ export function BackupHint(): null {
         text: t(isSafari() ? 'backup.inSafari' : 'backup.text'),
         action: { label: t('backup.save'), onSelect: () => void saveFile.run(workspace) },
         duration: 0,
+        canWait: true,
       });
     });
   }, [inBrowserOnly, workspace, saveFile, toasts, t]);

@@ -34,6 +34,8 @@ export interface Toast {
   action?: { label: string; shortcut?: string | undefined; onSelect: () => void } | undefined;
   /** Milliseconds until the toast closes. 0: the user must close it. */
   duration?: number | undefined;
+  /** Hides the toast while a dialog is open. */
+  canWait?: boolean | undefined;
 }
 
 export interface Toasts {
@@ -88,7 +90,7 @@ function ToastCard({
   const { severity, title, text, action } = toast;
   useCountdown(toast.duration ?? (action ? STAY_WITH_ACTION : STAY), paused, onDismiss);
   return (
-    <li className={styles['toast']} data-testid={testIds.toast}>
+    <li className={styles['toast']} data-can-wait={toast.canWait} data-testid={testIds.toast}>
       {severity && <SeverityIcon severity={severity} className={styles['mark']} />}
       <div className={styles['words']}>
         <p className={styles['title']}>{title}</p>

@@ -21,9 +21,12 @@ interface VerdictRequest {
 
 // All rows take turns at one worker, because `useJob` would start one for each.
 const waiting = new Set<VerdictRequest>();
+// A row that returns after a search has its verdict at once, so the rows below it do not move.
+const verdicts = new WeakMap<Topology, SaidVerdict | string>();
 const client = createJobClient('verdict', { onResult: answerRequests, onError: answerRequests });
 
 function answerRequests(verdict: SaidVerdict | string, topology: Topology): void {
+  verdicts.set(topology, verdict);
   for (const request of waiting) {
     if (request.topology !== topology) continue;
     waiting.delete(request);
@@ -44,6 +47,7 @@ export function DesignVerdict({ topology }: { topology: Topology }): ReactNode {
   const { say } = useText();
   const [known, setKnown] = useState<{ of: Topology; verdict: SaidVerdict | string }>();
   useEffect(() => {
+    if (verdicts.has(topology)) return undefined;
     const request: VerdictRequest = {
       topology,
       answer: (verdict) => setKnown({ of: topology, verdict }),
@@ -55,8 +59,8 @@ export function DesignVerdict({ topology }: { topology: Topology }): ReactNode {
       if (waiting.size === 0) client.dispose();
     };
   }, [topology]);
-  if (known?.of !== topology) return <span className={styles['verdict']} aria-busy />;
-  const { verdict } = known;
+  const verdict = known?.of === topology ? known.verdict : verdicts.get(topology);
+  if (verdict === undefined) return <span className={styles['verdict']} aria-busy />;
   if (typeof verdict === 'string')
     return <span className={styles['verdict']}>{t('notJudged', { error: verdict })}</span>;
   const { colour, incomplete, sentence } = verdict;

@@ -13,9 +13,14 @@ import { texts } from './texts.ts';
 import { readListedDesigns, type ListedDesign } from '../../platform/listed-design.ts';
 import { isDefaultDesignName } from '../../../picture/design-title.ts';
 import { withDesignName } from '../../../design/model/with-design-name.ts';
+import type { Topology } from '../../../design/model/topology.ts';
 
 const rescuedText: Localized = {
   en: 'These are the readable parts of “{name}”. {count} damaged {count|part is|parts are} missing. Check the design before you rely on it. The damaged original stays in the list of designs.',
+};
+
+const copyText: Localized = {
+  en: 'You are editing a copy of “{name}”. The original stays in the list of designs.',
 };
 
 /** Result of the last action, shown below the list. `undo` reverts it. */
@@ -32,6 +37,7 @@ export interface Library {
   readonly tell: (note: LibraryNote | null) => void;
   readonly reload: () => Promise<void>;
   readonly rename: (design: ListedDesign, name: string) => void;
+  /** Opens a copy, so that the next edit does not change the original. */
   readonly duplicate: (design: ListedDesign) => void;
   /** Opens the readable parts of a damaged design as a new one. The damaged one stays. */
   readonly rescue: (design: ListedDesign) => void;
@@ -46,6 +52,7 @@ export function useLibrary(
   storage: DesignStorage,
   versions: VersionStorage,
   onRemove: (id: string) => Promise<void>,
+  onOpen: (id: string, topology: Topology) => void,
 ): Library {
   const t = useTexts(texts);
   const { language, say } = useText();
@@ -80,10 +87,10 @@ export function useLibrary(
         return reload();
       });
   };
-  /** The text of a design with another name. Throws if the design cannot be read. */
-  const renamedText = ({ topology, subtitle }: ListedDesign, name: string): string => {
+  /** A design with another name. Throws if the design cannot be read. */
+  const renamedDesign = ({ topology, subtitle }: ListedDesign, name: string): Topology => {
     if (topology === null) throw new Error(subtitle);
-    return serialiseForStorage(withDesignName(topology, name));
+    return withDesignName(topology, name);
   };
   const nameData = ({ title }: ListedDesign) => ({ name: title });
   const restore = (design: ListedDesign): void =>
@@ -106,7 +113,7 @@ export function useLibrary(
         return;
       }
       runAndReport(async () => {
-        const text = renamedText(design, name);
+        const text = serialiseForStorage(renamedDesign(design, name));
         // If another tab changed the design in the meantime, keep that version and its name.
         await storage.change(design.id, (now) =>
           now.text === design.text ? { ...now, name, text } : now,
@@ -125,10 +132,12 @@ export function useLibrary(
                 ? t('copyOf', { name: base })
                 : t('furtherCopyOf', { name: base, number }),
             );
-        const text = renamedText(design, name);
-        // Keep the original date, so that the open design stays the newest.
-        await storage.add([{ id: newId(), name, savedAt: design.savedAt, text }]);
-        return { tone: 'ok', text: t('duplicated', nameData(design)) };
+        const topology = renamedDesign(design, name);
+        const id = newId();
+        await storage.add([{ id, name, savedAt: Date.now(), text: serialiseForStorage(topology) }]);
+        onOpen(id, topology);
+        session.getState().notify('info', message(copyText, nameData(design)));
+        return null;
       });
     },
     rescue(design) {
