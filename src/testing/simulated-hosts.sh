@@ -21,7 +21,9 @@ count_members() {
     done
 }
 has_quorum() { count_members && [ $((2 * up)) -gt "$voters" ]; }
-start_member() { note "$1" && put var/lib/etcd/member/db && { ! has "$1" || : >"$cluster/member.$host"; }; }
+etcd_manifest='--data-dir=/var/lib/etcd
+path: /var/lib/etcd'
+start_member() { { [ "$1" != stacked ] || put etc/kubernetes/manifests/etcd.yaml "$etcd_manifest"; } && note "$1" && put var/lib/etcd/member/db && { ! has "$1" || : >"$cluster/member.$host"; }; }
 is_answered() { [ -e "$cluster/api" ] && any master && has_quorum || no 'connection refused'; }
 # run_kubeadm ACTION ROLE MESSAGE. With the file “fails”, it ends halfway, once.
 run_kubeadm() {
@@ -132,7 +134,7 @@ case $self in
         has packages || no 'not found'
         case $* in
             reset*)
-                rm -rf "$here/var/lib/kubelet" "$here/node" "$here/master" "$here/stacked" "$here/pod" "$here"/etc/kubernetes/*.conf "$here/etc/kubernetes/pki"
+                rm -rf "$here/var/lib/kubelet" "$here/node" "$here/master" "$here/stacked" "$here/pod" "$here"/etc/kubernetes/*.conf "$here/etc/kubernetes/pki" "$here/etc/kubernetes/manifests"
                 case $* in *remove-etcd-member*) ;; *) rm -rf "$here/var/lib/etcd/member" ;; esac
                 ;;
             'token list') [ ! -e "$cluster/token" ] || echo 'abcdef.0123456789abcdef 1h' ;;
