@@ -278,7 +278,7 @@ list_undo() {
 }
 print_steps() {
     [ -z "$functions" ] || { tell functions; say "$functions" | indent; }
-    [ "$usage" != usageOfSetup ] || tell throughHost
+    [ -z "${through+set}" ] || tell throughHost
     for each in $numbers; do
         is_chosen "$each" || continue
         select_step "$each"

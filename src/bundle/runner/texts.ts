@@ -24,6 +24,7 @@ const shared = localizedTexts({
   running: 'Another {self} is running in this folder, as process {other}.',
   interrupted: 'The script was interrupted. Go on with: {resume}',
   functions: 'The steps use these functions:',
+  throughHost: '$through stands for a master, if possible one whose API server responds.',
   dueHosts: '$due stands for those of these hosts that need the step: {hosts}',
   step: 'Step {number}: {title}',
   doneAlready: 'Its check passes, so there is nothing to do.',
@@ -138,7 +139,6 @@ const setup = localizedTexts({
   noGoaway:
     'The API server on {host} lacks goaway-chance, which spreads clients across the masters. This command adds it, and restarts the control plane there: {on} {host} {value}',
   addRecord: 'This machine does not resolve {api_name} to the API yet. Add these DNS records:',
-  throughHost: '$through stands for a master, if possible one whose API server responds.',
   addName: 'This machine does not resolve {api_name} yet. Point this name to the load balancer.',
   use: 'Use the cluster with:',
   whichCluster: 'This bundle is for the design “{design_name}”, with the API at {value}.',

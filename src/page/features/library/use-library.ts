@@ -20,7 +20,7 @@ const rescuedText: Localized = {
 };
 
 const copyText: Localized = {
-  en: 'You are editing a copy of “{name}”. The original stays in the list of designs.',
+  en: 'You are editing a copy of the design.',
 };
 
 /** Result of the last action, shown below the list. `undo` reverts it. */
@@ -136,7 +136,7 @@ export function useLibrary(
         const id = newId();
         await storage.add([{ id, name, savedAt: Date.now(), text: serialiseForStorage(topology) }]);
         onOpen(id, topology);
-        session.getState().notify('info', message(copyText, nameData(design)));
+        session.getState().notify('info', message(copyText));
         return null;
       });
     },
