@@ -90,14 +90,14 @@ const shapes = fc.sample(sizes, names.length).map((size, at): Shape => ({
 
 it.each(shapes)('each check fails before its step and passes after it: %j', (shape) => {
   const hosts = simulatedHostsFor(designOf(shape));
-  let said = '';
   for (const { number, title, looks } of hosts.steps) {
     const failsBefore = looks || hosts.setup(['--check', number]).status === 1;
     expect({ title, failsBefore }).toEqual({ title, failsBefore: true });
-    const ran = runWithManualTasks(hosts, ['--to', number]);
+    const ran = runWithManualTasks(hosts, ['--from', number, '--to', number]);
     expect(ran).toEqual({ ...ran, status: 0 });
-    said = ran.said;
   }
+  const { status, said } = hosts.setup();
+  expect({ status, said }).toEqual({ status: 0, said });
   const { controlPlanes, workers } = hosts.site;
   expect(said.match(/^\S+(?= Ready$)/gm)).toEqual(
     [...controlPlanes, ...workers].map(({ name }) => name),
