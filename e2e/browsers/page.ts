@@ -11,7 +11,8 @@ const look = `
   for (const element of document.querySelectorAll(selector)) {
     const said = element.getAttribute('aria-label') || element.alt || element.textContent;
     const { x, y, width, height } = element.getBoundingClientRect();
-    if (width > 0 && new RegExp(name).test(said.trim()))
+    const isShown = width > 0 && getComputedStyle(element).visibility === 'visible';
+    if (isShown && new RegExp(name).test(said.trim()))
       return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) };
   }
   return null;`;

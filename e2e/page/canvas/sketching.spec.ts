@@ -85,8 +85,10 @@ test('in “What if”, the row that lacks members is marked, and dead lines fad
 }) => {
   const { canvas } = designer;
   await designer.startFrom('stacked-3-zones');
-  await page.getByRole('button', { name: 'What if…' }).click();
-  for (const name of ['master-1', 'master-2']) await canvas.select(canvas.shape('host', name));
+  await designer.simulation.begin();
+  await canvas.select(canvas.shape('host', 'master-1'));
+  await expect(designer.simulation.sentence).toContainText('master-1');
+  await canvas.select(canvas.shape('host', 'master-2'));
   await expect(canvas.root.locator('[data-lacks]')).toHaveText(/1 up$/);
   const bus = page.locator('[data-kind="forwards"][data-played="dead"] > path:last-child').first();
   const [faded, usual] = await bus.evaluate((line) =>
