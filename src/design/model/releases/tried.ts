@@ -92,8 +92,8 @@ export const playedClusters: readonly PlayedCluster[] = [
     release: '1.37.3',
     traits: ['vip', 'haproxy', 'flannel'],
     plays: [
-      ['plan-handwritten', 1.8],
-      ['plan-undone', 1.2],
+      ['plan-handwritten', 1],
+      ['plan-undone', 1],
     ],
   },
   {
