@@ -24,7 +24,7 @@ const shared = localizedTexts({
   running: 'Another {self} is running in this folder, as process {other}.',
   interrupted: 'The script was interrupted. Go on with: {resume}',
   functions: 'The steps use these functions:',
-  throughHost: '$through stands for a master, if possible one whose API server responds.',
+  throughHost: '$through is a master. The script prefers one whose API server responds.',
   dueHosts: '$due stands for those of these hosts that need the step: {hosts}',
   step: 'Step {number}: {title}',
   doneAlready: 'Its check passes, so there is nothing to do.',
