@@ -55,7 +55,7 @@ export interface ImportedDesign {
   readonly listNotes?: readonly Message[];
   /** The lists of hosts that were read. */
   readonly lists?: readonly TypedList[];
-  /** The notes on guessed roles and on edits that were not applied, which even a short report shows. */
+  /** The notes on guessed roles and on the edits of a Mermaid text, which even a short report shows. */
   readonly guesses?: readonly Message[];
   readonly disagreements?: readonly Disagreement[];
   /** Texts of the diagram that the topology cannot express. */

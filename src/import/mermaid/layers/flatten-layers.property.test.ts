@@ -126,11 +126,25 @@ it('says all that the verdict needs: the text alone imports as the same hosts an
         const { text } = drawView(indexTopology(design), 'cluster', { language, colours });
         const read = readFlowchart(await flowchartOf(downgradeForOldMermaid(text)), 'page');
         expect(read.ok).toBe(true);
+        expect(read.design.topology.checks.leftOut).toBeUndefined();
         expect(redundancySummaryOf(read.design.topology)).toEqual(redundancySummaryOf(design));
       },
     ),
     { numRuns: 150, endOnFailure: true },
   ));
+
+it.each([
+  ['a master is in another zone than its etcd', /(master-3<br.*zone-)c/, '$1a'],
+  ['etcd is in another zone than its master', /(on master-3<br.*zone-)c/, '$1a'],
+  ['a copied line keeps its ID', /^(.*")master-3(<br.*\n)/m, '$&$1master-4$2'],
+])('is incomplete if %s', async (_, line, edited) => {
+  const index = indexTopology(topology().zones(3).loadBalancers(2).stacked(3).build());
+  const text = drawView(index, 'cluster', { language: 'en' }).text.replace(line, edited);
+  const read = readFlowchart(await flowchartOf(text), 'page');
+  expect(read.design.topology.checks.leftOut).toEqual([
+    { kind: 'conflict', place: 'page', about: 'master-3' },
+  ]);
+});
 
 it.each(['en', 'zh'] as const)('keeps an assumed place of etcd open (%s)', async (language) => {
   const design = topology().stacked(3).build();

@@ -12,6 +12,7 @@ import {
 import { isNoteShape } from '../flowchart-notes.ts';
 import { oneLine } from '../label-readings.ts';
 import { expandLayerArrow, mostLayerLines } from './arrows.ts';
+import { conflictingHostNames } from './conflicts.ts';
 import {
   LayerHosts,
   type TextLayer,
@@ -40,6 +41,8 @@ export function flattenLayers(
 ): {
   readonly rest: Flowchart;
   readonly remarks: readonly Message[];
+  /** The hosts about which the diagram contradicts itself. */
+  readonly conflicts?: readonly string[];
 } {
   const before = layersIn(earlier);
   const layers = withRestoredLabels(layersIn(flowchart), before);
@@ -101,6 +104,7 @@ export function flattenLayers(
       new Set([...clients, ...leftOver]),
     ),
     remarks: remarks.slice(0, 10),
+    conflicts: conflictingHostNames(layers, hosts, flowchart.repeatedIds),
   };
 }
 
