@@ -152,20 +152,52 @@ it('does not miss the zones that a table of nodes has', async () => {
 const tableUnder = (heading: string, head: string, ...rows: string[]): string =>
   `## ${heading}\n| Server | IP | ${head} |\n|---|---|---|\n${rows.map((row) => `| ${row} |\n`).join('')}\n`;
 
-it.each(['Role', 'Purpose'])(
-  'keeps the headings of tables with own words in “%s”',
-  async (head) => {
-    const page =
-      tableUnder('Amsterdam', head, 'tulip | 10.0.0.1 | brain', 'oak | 10.0.0.2 | brain') +
-      tableUnder('Rotterdam', head, 'fern | 10.0.0.3 | brain');
-    const { design } = await startFrom(page, `list:${head}=role`, 'list:role:brain=master');
-    expect(hostsAsLines(design)).toEqual([
-      'fern 10.0.0.3 control-plane etcd Rotterdam',
-      'oak 10.0.0.2 control-plane etcd Amsterdam',
-      'tulip 10.0.0.1 control-plane etcd Amsterdam',
-    ]);
-  },
-);
+const rotterdam = (role: string): string =>
+  `## Rotterdam\n| IP | Role | Server |\n|---|---|---|\n| 10.0.0.3 | ${role} | fern |\n`;
+
+it.each([
+  ['master', []],
+  ['brain', ['list:role:brain=master', 'list:heading=zone']],
+])('keeps the headings of tables with different columns (%s)', async (role, ids) => {
+  const rows = [`tulip | 10.0.0.1 | ${role}`, `oak | 10.0.0.2 | ${role}`];
+  const page = tableUnder('Amsterdam', 'Role', ...rows) + rotterdam(role);
+  expect(hostsAsLines((await startFrom(page, ...ids)).design)).toEqual([
+    'fern 10.0.0.3 control-plane etcd Rotterdam',
+    'oak 10.0.0.2 control-plane etcd Amsterdam',
+    'tulip 10.0.0.1 control-plane etcd Amsterdam',
+  ]);
+});
+
+it.each([
+  ['Amsterdam', ['heading']],
+  ['Masters', []],
+])('asks whether the heading “%s” above all masters is a location', async (heading, columns) => {
+  const rows = [4, 5, 6].map((n) => `m${n} | 10.0.0.${n} | master`);
+  const { design } = await startFrom(tableUnder(heading, 'Role', ...rows) + rotterdam('worker'));
+  const asked = design.checks.unknown?.flatMap(({ column }) => column ?? []);
+  expect([...new Set(asked)]).toEqual(columns);
+});
+
+it.each([
+  ['a table', 'name,ip\nfra-cp1,10.0.0.1\nfra-cp2,10.0.0.2\nber-cp3,10.0.0.3\nk8s-vip,10.0.0.9'],
+  ['a hosts file', '10.0.0.1 fra-cp1\n10.0.0.2 fra-cp2\n10.0.0.3 ber-cp3\n10.0.0.9 k8s-vip\n'],
+])('takes the zones from a part of the names in %s', async (_, text) => {
+  const { design } = await startFrom(text, 'list:name:1=zone');
+  expect(hostsAsLines(design)).toEqual([
+    'ber-cp3 10.0.0.3 control-plane etcd ber',
+    'fra-cp1 10.0.0.1 control-plane etcd fra',
+    'fra-cp2 10.0.0.2 control-plane etcd fra',
+  ]);
+  expect(design.failureDomains).toHaveLength(2);
+  expect((await startFrom(text)).design.failureDomains).toEqual([]);
+  expect((await startFrom(text, 'list:name:3=zone')).err).toContain('is not a choice');
+});
+
+it('says that an answer for a list needs a new design', async () => {
+  await startFrom('name,role\ncp1,master');
+  const { err } = await runCli(`edit ${count}.json --apply list:no-location`);
+  expect(err).toContain('only while a new design starts from the list');
+});
 
 it('keeps the cells of an unknown column in every table', async () => {
   const page =

@@ -1,12 +1,18 @@
 import { ipFamily } from '../../model/ip.ts';
 import { hasMasterRole, looksLikeHostName, type Table } from './column-fields.ts';
 import { isSentence, plainLine } from './list-notes.ts';
-import { fieldOfHeader, placeFields, readRoles, type TableField } from './words.ts';
+import {
+  fieldOfHeader,
+  placeFields,
+  readRoles,
+  type PlaceField,
+  type TableField,
+} from './words.ts';
 
 /**
  * The kind of location that a heading implies: `hypervisor` for `pve1`, `zone` for `Site Leeds`.
  */
-export function locationKindOfLabel(label: string): (typeof placeFields)[number] | undefined {
+export function locationKindOfLabel(label: string): PlaceField | undefined {
   const words = label.match(/\p{L}+/gu) ?? [];
   // The label must name one location. “Proxmox hosts” does not.
   const isOne = /\d$|[ _-][a-z]$/i.test(label) || /^(?:[Ss]ite|[Zz]one|DC):? \p{Lu}/u.test(label);

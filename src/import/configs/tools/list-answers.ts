@@ -2,11 +2,12 @@ import { externalBalancerInRows } from '../../../design/commands/table/device-ro
 import {
   type TypedList,
   isEndpointRow,
+  namePartsOf,
   type ListRow,
   type ListChoices,
 } from '../../../design/commands/table/list-row.ts';
 import { mainRoleAmong } from '../../../design/commands/table/match-hosts.ts';
-import type { TableField } from '../../../design/commands/table/words.ts';
+import type { PlaceField, TableField } from '../../../design/commands/table/words.ts';
 import { groupBy } from '../../../design/model/group-by.ts';
 import { canonicalIp } from '../../../design/model/ip.ts';
 import { addressesIn } from '../account/mentions.ts';
@@ -52,5 +53,32 @@ export function columnChoice(
   field: TableField | null,
 ): ListChoices {
   const others = Object.entries(choices.columns ?? {}).filter(([, old]) => !old || old !== field);
-  return { columns: { ...Object.fromEntries(others), [column]: field } };
+  return {
+    columns: { ...Object.fromEntries(others), [column]: field },
+    nameParts: Object.fromEntries(
+      Object.entries(choices.nameParts ?? {}).filter(([old]) => old !== field),
+    ),
+  };
+}
+
+/** The parts of the host names that can give a location, each with its distinct values. */
+export function namePartChoices({ rows }: TypedList): { part: number; values: string[] }[] {
+  const names = rows.filter(({ isUnusable }) => !isUnusable).map(namePartsOf);
+  const count = Math.min(Math.max(0, ...names.map(({ length }) => length)), mostNameParts);
+  return Array.from({ length: count }, (_, part) => ({
+    part,
+    values: [...new Set(names.flatMap((each) => each[part] || []))],
+  })).filter(({ values }) => values.length > 1);
+}
+
+const mostNameParts = 6;
+
+/** The choice that takes `field` from a part of the host names, or from none, and not from a column. */
+export function namePartChoice(list: TypedList, field: PlaceField, part?: number): ListChoices {
+  const { [field]: _old, ...others } = list.choices.nameParts ?? {};
+  const column = list.table.fields.indexOf(field);
+  return {
+    ...(column >= 0 && columnChoice(list, column, null)),
+    nameParts: part === undefined ? others : { ...others, [field]: part },
+  };
 }

@@ -6,6 +6,8 @@ import type { Topology } from '../../../design/model/topology.ts';
 import {
   apiAddressChoices,
   columnChoice,
+  namePartChoice,
+  namePartChoices,
   wordMeanings,
   listedApiAddress,
 } from '../../../import/configs/tools/list-answers.ts';
@@ -42,6 +44,13 @@ export function ListQuestions({ list, text, after, onChoose }: ListQuestionsProp
     const label = table.heads?.[at] || `#${at + 1}`;
     return table.rows.some((row) => row[at]) ? { value: String(at), label } : [];
   });
+  const { nameParts = {} } = choices;
+  const parts = namePartChoices(list).map(({ part, values }) => ({
+    part,
+    value: `name:${part}`,
+    label: t('ask.namePart', { values: values.slice(0, 3).join(', ') + (values[3] ? ', …' : '') }),
+  }));
+  const hasLocation = placeFields.some((kind) => fields.includes(kind) || kind in nameParts);
   const addresses = apiAddressChoices(list, text).map((value) => ({ value, label: value }));
   const clusters = clusterWords(list);
   const labelOf = (meaning: string): string =>
@@ -58,19 +67,19 @@ export function ListQuestions({ list, text, after, onChoose }: ListQuestionsProp
             key={kind}
             size="s"
             label={t(`paste.fields.${kind}`)}
-            options={[{ value: '-1', label: '–' }, ...columns]}
-            value={String(fields.indexOf(kind))}
-            onChange={(at) =>
+            options={[{ value: '-1', label: '–' }, ...columns, ...parts]}
+            value={kind in nameParts ? `name:${nameParts[kind]}` : String(fields.indexOf(kind))}
+            onChange={(value) =>
               onChoose(
-                at === '-1'
-                  ? columnChoice(list, fields.indexOf(kind), null)
-                  : columnChoice(list, Number(at), kind),
+                Number(value) >= 0
+                  ? columnChoice(list, Number(value), kind)
+                  : namePartChoice(list, kind, parts.find((each) => each.value === value)?.part),
               )
             }
           />
         ))}
         <Checkbox
-          label={t(placeFields.some((kind) => fields.includes(kind)) ? 'ask.noOther' : 'noZone')}
+          label={t(hasLocation ? 'ask.noOther' : 'noZone')}
           checked={choices.hasNoOtherLocation ?? !open}
           onChange={(hasNoOtherLocation) => onChoose({ hasNoOtherLocation })}
         />
