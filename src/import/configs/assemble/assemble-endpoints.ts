@@ -9,6 +9,7 @@ import type { Evidence } from './evidence.ts';
 import type { CloudBalancerFact, FileLine } from '../facts.ts';
 import { mergeKeptKubeadmFields } from './kubeadm-fields.ts';
 import type { KnownHost } from './known-hosts.ts';
+import { mergedFlags } from './host-flags.ts';
 
 const texts = localizedTexts({
   endpoint: 'Quorate did not find the API endpoint (controlPlaneEndpoint). {address} is assumed.',
@@ -106,7 +107,7 @@ export function assembleClusterSettings(
   // Collects the mirrors of all files, because containerd has one file for each registry.
   const mirrors = evidence.clusters.flatMap((fact) => fact.settings.registryMirrors ?? []);
   if (mirrors.length > 0) settings['registryMirrors'] = [...new Set(mirrors)];
-  return { ...settings, ...mergeKeptKubeadmFields(evidence) };
+  return { ...settings, ...mergedFlags(evidence.clusters), ...mergeKeptKubeadmFields(evidence) };
 }
 
 /**

@@ -55,6 +55,23 @@ export function withSharedFlags(facts: readonly Fact[]): {
   };
 }
 
+/**
+ * The flags of all files, by list. A manifest wins over kubeadm's configuration, because operators
+ * often edit only the manifests.
+ */
+export function mergedFlags(facts: readonly ClusterFact[]): Partial<Record<List, ProgramOption[]>> {
+  const merged = lists.flatMap((list) => {
+    const [running, configured] = [true, false].map(
+      (isOwn) =>
+        facts.find((fact) => !!fact.ofHost === isOwn && fact.settings[list])?.settings[list],
+    );
+    if (!running || !configured) return [];
+    const others = configured.filter(({ name }) => running.every((each) => each.name !== name));
+    return [[list, [...others, ...running]]];
+  });
+  return Object.fromEntries(merged);
+}
+
 function isHostAddressFlag({ name, value }: ProgramOption): boolean {
   const { host } = readAddressPort(value);
   return ofHost.test(name) && host !== '' && !isLoopback(canonicalIp(host) ?? host);

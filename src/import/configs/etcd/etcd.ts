@@ -24,7 +24,7 @@ const isMemberList = (text: string): boolean =>
 const configFile =
   /^(?:initial-cluster|initial-advertise-peer-urls|advertise-client-urls|listen-client-urls)[ \t]*:/m;
 /** kubeadm's labels for the etcd member on a master. */
-const staticPod = /^kind: Pod$[\s\S]*^ {4}tier: control-plane$/m;
+const staticPod = /^kind: Pod$[\s\S]*\btier: control-plane\b/m;
 /**
  * Matches an etcd that runs as a workload, such as Calico's. It cannot be the cluster's own
  * datastore.

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { importFiles } from '../../../testing/imported.ts';
 import { readConfig } from '../../../testing/read-config.ts';
 import { kubeApiserverReader } from './kube-apiserver.ts';
 
@@ -79,4 +80,40 @@ Restart=on-failure
     ],
   });
   expect(of('etcd')).toMatchObject([{ placement: 'external', members: [{}, {}] }]);
+});
+
+const manifestWith = (...flags: string[]): string =>
+  apiServerManifest('https://127.0.0.1:2379').replace(
+    '    image',
+    `${flags.map((flag) => `    - --${flag}\n`).join('')}    image`,
+  );
+
+it.each([
+  [['authorization-mode=Node,RBAC', 'enable-admission-plugins=NodeRestriction'], false],
+  [['service-account-issuer=https://kubernetes.default.svc.cluster.local'], false],
+  [['authorization-mode=Node,RBAC,Webhook', 'service-node-port-range=20000-40000', 'v=2'], true],
+  // kubeadm replaces its own issuer with those of the design, so the design needs both.
+  [
+    ['https://sso.example', 'https://kubernetes.default.svc.cluster.local'].map(
+      (url) => `service-account-issuer=${url}`,
+    ),
+    true,
+  ],
+])('keeps %j only if kubeadm would not write it', (flags, isKept) => {
+  const [fact] = readConfig(kubeApiserverReader, manifestWith(...flags)).of('cluster');
+  const kept = fact?.settings.apiServerOptions?.map(({ name, value }) => `${name}=${value}`);
+  expect(kept?.slice(2)).toEqual(isKept ? flags : []);
+});
+
+it('prefers the flags of the manifests to those of kubeadm’s configuration, and keeps both', async () => {
+  const design = await importFiles({
+    'kubeadm.yaml':
+      'apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\napiServer:\n  extraArgs: {audit-log-maxage: "7", profiling: "false"}\n',
+    'm1/etc/kubernetes/manifests/kube-apiserver.yaml': manifestWith('oidc-client-id=k8s'),
+  });
+  expect(design.topology.cluster.apiServerOptions).toEqual([
+    { name: 'profiling', value: 'false' },
+    { name: 'audit-log-maxage', value: '30' },
+    { name: 'oidc-client-id', value: 'k8s' },
+  ]);
 });

@@ -1,4 +1,5 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
+import { withoutKubeadmFlags } from '../../../design/site/kubeadm-flags.ts';
 import { toHostReference, isLoopback, readAddressPort } from '../text/address-port.ts';
 import { commandWords, flagsOf, type GivenOption } from '../text/command-words.ts';
 import { etcdFactFromUrls } from '../etcd/etcd-options.ts';
@@ -17,8 +18,8 @@ const texts = localizedTexts({
 
 const unit = /^ExecStart=\S*kube-apiserver\b/m;
 
-/** Flags that kubeadm sets by default, or that the design has as properties. */
-const notKept =
+/** The flags of a systemd unit that every installation has, or that the design has as properties. */
+const usualInUnit =
   /^(?:allow-privileged|authorization-mode|client-ca-file|enable-admission-plugins|enable-bootstrap-token-auth|etcd-.*file|etcd-servers|insecure-port|kubelet-.*|proxy-client-.*|requestheader-.*|runtime-config|secure-port|service-account-.*|service-cluster-ip-range|service-node-port-range|logtostderr|v|tls-.*-file)$/;
 
 /** The static pod of kube-apiserver, as kubeadm writes it on a master, or its systemd unit. */
@@ -67,7 +68,15 @@ function apiServerFactsOf(
   const names = [...clue.names, ...(hostOfPath(file)?.names ?? [])];
   const urls = (findFlag('etcd-servers')?.value ?? '').split(',').filter(Boolean);
   const remote = urls.filter((url) => !isLoopback(readAddressPort(url).host));
-  const kept = optionsToKeep(options.filter(({ name }) => !notKept.test(name)));
+  // `withSharedFlags` needs the advertised address, to find masters that share one.
+  const ofPod = withoutKubeadmFlags('kube-apiserver', options);
+  const kept = optionsToKeep(
+    options.filter((each) =>
+      image === undefined
+        ? !usualInUnit.test(each.name)
+        : each.name === 'advertise-address' || ofPod.includes(each),
+    ),
+  );
   return [
     ...(names.length + clue.addresses.length === 0
       ? []

@@ -1,4 +1,5 @@
 import { localizedTexts, message } from '../../../design/model/message.ts';
+import { withoutKubeadmFlags } from '../../../design/site/kubeadm-flags.ts';
 import { toHostReference } from '../text/address-port.ts';
 import { commandWords, flagsOf, type CommandWord } from '../text/command-words.ts';
 import type { ClusterFact, ConfigReader } from '../facts.ts';
@@ -15,15 +16,6 @@ const texts = localizedTexts({
 });
 
 const managers = /\bkube-(?:controller-manager|scheduler)\b/;
-
-/** Flags that kubeadm sets by default, or that the design has as properties. */
-const notKept =
-  /^(?:allocate-node-cidrs|.*kubeconfig|.*-file|cluster-(?:cidr|name)|controllers|service-cluster-ip-range|use-service-account-credentials)$/;
-
-const usual: Readonly<Record<string, string>> = {
-  'bind-address': '127.0.0.1',
-  'leader-elect': 'true',
-};
 
 const unit = /^ExecStart=\S*kube-(?:controller-manager|scheduler)\b/m;
 
@@ -69,9 +61,7 @@ function managerOrSchedulerFacts(words: readonly CommandWord[], file: string): C
   const options = flagsOf(words.slice(start));
   const flagValue = (name: string): string | undefined =>
     options.findLast((option) => option.name === name)?.value;
-  const kept = optionsToKeep(
-    options.filter((option) => !notKept.test(option.name) && usual[option.name] !== option.value),
-  );
+  const kept = optionsToKeep(withoutKubeadmFlags(program, options));
   const isScheduler = program === 'kube-scheduler';
   return [
     {

@@ -14,7 +14,7 @@ export interface GivenOption extends ProgramOption {
 /** The flags in the words of a command: `--name=value`, `--name value`, or `--name` for true. */
 export function flagsOf(words: readonly CommandWord[]): GivenOption[] {
   return words.flatMap(({ text, line }, at): GivenOption[] => {
-    const [, name, given] = /^--([a-z][a-z0-9-]+)(?:=([\s\S]*))?$/.exec(text) ?? [];
+    const [, name, given] = /^--([a-z][a-z0-9-]*)(?:=([\s\S]*))?$/.exec(text) ?? [];
     if (name === undefined) return [];
     const next = words[at + 1]?.text ?? '-';
     return [{ name, value: given ?? (next.startsWith('-') ? 'true' : next), line }];
