@@ -1,6 +1,8 @@
+import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import type { Cluster } from '../../design/model/topology.ts';
 import { planWithTexts, withAddressesByName } from '../../testing/planned.ts';
+import { remoteCommands } from '../../testing/replay-checks.ts';
 import { topology } from '../../testing/topology-builder.ts';
 
 function planFor(cluster: Partial<Cluster> = {}) {
@@ -38,4 +40,16 @@ it('frees the address before install.sh in a plan without commands', () => {
 
 it('has no steps in a cloud', () => {
   expect(planFor({ environment: 'aws' }).titles).toEqual([]);
+});
+
+it.each([
+  ['0.0.0.0:6443', '0', true],
+  ['10.0.0.111:6443', '0', true],
+  ['10.0.0.11:6443', '1', true],
+  ['10.0.0.11:6443', '0', false],
+])('checks a program at %s, with ip_nonlocal_bind=%s', (socket, setting, passes) => {
+  const { check = '' } = planFor().steps('add-address')[0] ?? {};
+  const found = remoteCommands(check).find(({ command }) => command.includes('nonlocal'));
+  const host = `ss() { echo "LISTEN 0 128 ${socket} 0.0.0.0:*"; }; cat() { echo ${setting}; }`;
+  expect(spawnSync('sh', ['-c', `${host}; eval ${found!.command}`]).status === 0).toBe(passes);
 });
