@@ -13,6 +13,7 @@ import { apiHostAndPort } from './steps/api-responds.ts';
 import { etcdCertificateItems } from './steps/certificates.ts';
 import { installScriptCall } from './host-changes/install-items.ts';
 import { kubeadmSettings } from './steps/kubeadm-upload.ts';
+import { unknownFlagChecks } from './unknown-flags.ts';
 
 /**
  * Extends the first step with commands that show where the real hosts differ from the design, which
@@ -22,9 +23,12 @@ import { kubeadmSettings } from './steps/kubeadm-upload.ts';
  */
 export function addDriftChecks(draft: PlanDraft, start: PlanDraft): void {
   const master = livingMaster(start);
-  const [first, ...more] = draft.steps;
+  const [prepare, ...more] = draft.steps;
+  if (prepare === undefined) return;
+  const first = { ...prepare, check: [...prepare.check, ...unknownFlagChecks(draft, start)] };
+  draft.steps[0] = first;
   const [files] = draft.files;
-  if (first === undefined || files === undefined || master === undefined) return;
+  if (files === undefined || master === undefined) return;
   const touched = new Set(
     more.flatMap(({ kind, hosts }) =>
       kind === 'install-files' || kind === 'hand-over-vip' ? hosts : [],

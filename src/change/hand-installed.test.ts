@@ -114,7 +114,33 @@ it.each([
 });
 
 it.each([
+  ['kube-apiserver', '--authorization-mode=Node,RBAC', true],
+  ['kube-apiserver', '--oidc-client-id=k8s', true],
+  ['kube-apiserver', '--oidc-client-id=k8s2', false],
+  ['kube-apiserver', '--authorization-mode=Node,RBAC,Webhook', false],
+  ['kube-apiserver', '--service-node-port-range=20000-40000', false],
+  ['kube-scheduler', '--oidc-client-id=k8s', false],
+  ['kube-scheduler', '--bind-address=0.0.0.0', false],
+  ['etcd', '--max-request-bytes=9000000', false],
+])('first looks for flags that kubeadm would drop: %s %s', (program, flag, passes) => {
+  const [from, to] = [stackedDesign(2), stackedDesign(3)];
+  for (const { cluster } of [from, to])
+    cluster.apiServerOptions = [{ name: 'oidc-client-id', value: 'k8s' }];
+  const { check = '' } = planWithTexts(from, to).steps('prepare')[0] ?? {};
+  const files = { [`${program}.yaml`]: `    - ${flag}\n    # - --profiling=false\n` };
+  expect(runInFolder(check, `manifests/${program}.yaml`, files)).toBe(
+    passes ? 'passes\n' : `${program}.yaml:    - ${flag.split('=')[0]}\n`,
+  );
+});
+
+it('looks at no flags if no manifest changes', () => {
+  const { steps } = planWithTexts(stackedDesign(3, 2), stackedDesign(3, 3));
+  expect(steps('prepare')[0]?.check).not.toContain('manifests');
+});
+
+it.each([
   ['', true],
+  ['name: oidc-client-id\nvalue: other\nclusterName: k8s', true],
   ['name: oidc-client-id\nvalue: other', true],
   ['name: oidc-client-id\nvalue: k8s', false],
 ])('gives a joining master the flags that kubeadm’s configuration lacks: %j', (flags, uploads) => {

@@ -67,9 +67,11 @@ export function planKubeadmUpload(
 function statedFlagTests(cluster: Cluster, file: string): string {
   return Object.values(controlPlanePrograms)
     .flatMap(({ options }) => cluster[options])
-    .flatMap(({ name, value }) => [name, value])
-    .filter((word) => /^[\w./:,=-]+$/.test(word))
-    .map((word) => `grep -qF -e ${word} ${file} && `)
+    .map(({ name, value }) => {
+      const word = /^[\w./:,=-]+$/.test(value) ? value : name;
+      // The value stands in the line of the name, or from v1beta4 in the next one.
+      return `grep -A1 -wF -e ${name} ${file} | grep -qwF -e ${word} && `;
+    })
     .join('');
 }
 
