@@ -4,6 +4,7 @@ import { topology } from '../../testing/topology-builder.ts';
 import { runDiagnostics } from '../../verdict/diagnostics/run.ts';
 import { indexTopology } from '../graph/topology-index.ts';
 import { emptyTopology, type Topology } from '../model/topology.ts';
+import { newHost } from './new-host.ts';
 
 /** One load balancer with `bond0`, and masters with `ens192`. */
 function designWithInterfaces(masters: number): Topology {
@@ -34,4 +35,12 @@ it.each([
 
 it('gives the first host the usual interface', () => {
   expect(run(emptyTopology('t'), { type: 'add-host' }).hosts[0]?.interface).toBe('eth0');
+});
+
+it('does not propose the address that clients use, although no element has it', () => {
+  const design = topology().stacked(2).build();
+  const wanted = { name: 'new', failureDomain: undefined, kind: 'control-plane' } as const;
+  const [endpoint = ''] = newHost(design, wanted).addresses;
+  const withEndpoint = { ...design, cluster: { ...design.cluster, endpoint } };
+  expect(newHost(withEndpoint, wanted).addresses).not.toContain(endpoint);
 });
