@@ -33,13 +33,27 @@ it.each([
   expect(hostsAsLines(after)).toEqual(['b1 worker']);
 });
 
-const markdown = '|name|role|\n|--|--|\n|a1|master|\n';
+/** A page with one table of masters for each heading. */
+const masterTables = (...tables: (readonly [heading: string, names: string])[]): string =>
+  tables
+    .map(([heading, names]) =>
+      [
+        heading,
+        '|name|role|',
+        '|--|--|',
+        ...names.split(' ').map((name) => `|${name}|master|`),
+      ].join('\n'),
+    )
+    .join('\n\n');
 
 it.each([
   ['No rows', 'name,role'],
   ['list of pods', 'NAME READY STATUS RESTARTS\netcd-1 1/1 Running 0'],
   ['not sentences', 'Paris: 2 masters'],
-  ['Several tables', `${markdown}\nOr\n\n${markdown}`],
+  ['Several tables', masterTables(['# Oslo', 'a1 a2 a3'], ['# Bergen', 'b1'])],
+  ['Several tables', masterTables(['# Oslo', 'a1'], ['# Bergen', 'b1'])],
+  ['Several tables', masterTables(['# Oslo', 'a1 a2'], ['# Bergen', 'a1'])],
+  ['Several tables', masterTables(['# Masters', 'a1 a2'], ['# Control plane', 'b1'])],
   ['Too much', `a1,${'x'.repeat(20_000)}`],
 ])('refuses a text with “%s”', (reason, text) => {
   expect(() => parsePastedTable(text)).toThrow(reason);
