@@ -1,10 +1,10 @@
-import type { FlowchartVertex, NamedPlace } from '../../flowchart.ts';
+import type { FlowchartVertex } from '../../flowchart.ts';
 import { type LayerHosts, parseLocationOrZone, type TextLayer } from './shapes.ts';
 import { layerPatterns } from './words.ts';
 
 /**
  * The hosts about which a layered diagram contradicts itself: two lines have the same ID, or a
- * shape `on cp-1` names another zone than `cp-1` does. The design can hold only one of the two.
+ * shape `on cp-1` names another location than `cp-1` does. The design can hold only one of the two.
  */
 export function conflictingHostNames(
   layers: readonly TextLayer[],
@@ -13,25 +13,20 @@ export function conflictingHostNames(
 ): string[] {
   const { on } = layerPatterns;
   const shapes = layers.flatMap((layer) => layer.shapes);
-  const hostLineOf = ({ label }: FlowchartVertex) =>
-    label.split('\n', 30).find((line) => on.test(line));
+  const linesOf = ({ label }: FlowchartVertex): string[] => label.split('\n', 30);
+  const hostInLine = (line: string): string | undefined =>
+    on.test(line) ? hosts.findFullName(line.replace(on, '')) : undefined;
+  const locationLinesOf = (shape: FlowchartVertex): string[] =>
+    linesOf(shape).filter((line) => !hostInLine(line) && parseLocationOrZone(line));
   const locationsOfHosts = new Map(
-    shapes.flatMap((each) =>
-      on.test(each.label) ? [] : [[hosts.nameOf(each), locationsOf(each)]],
-    ),
+    shapes
+      .filter((shape) => !linesOf(shape).some(hostInLine))
+      .map((shape) => [hosts.nameOf(shape), locationLinesOf(shape)]),
   );
   return shapes.flatMap((shape) => {
     if (repeatedIds.includes(shape.id)) return shape.id;
-    const host = hosts.findFullName(hostLineOf(shape)?.replace(on, '') ?? '') ?? '';
-    const isElsewhere = ({ kind, name }: NamedPlace): boolean =>
-      locationsOfHosts.get(host)?.every((each) => each.kind !== kind || each.name !== name) ===
-      true;
-    return locationsOf(shape).some(isElsewhere) ? host : [];
+    const [host = ''] = linesOf(shape).flatMap((line) => hostInLine(line) ?? []);
+    const ofHost = locationsOfHosts.get(host);
+    return ofHost && locationLinesOf(shape).some((line) => !ofHost.includes(line)) ? host : [];
   });
-}
-
-function locationsOf({ label }: FlowchartVertex): NamedPlace[] {
-  return label
-    .split('\n', 30)
-    .flatMap((line) => (layerPatterns.on.test(line) ? [] : (parseLocationOrZone(line) ?? [])));
 }

@@ -136,6 +136,11 @@ it('says all that the verdict needs: the text alone imports as the same hosts an
 it.each([
   ['a master is in another zone than its etcd', /(master-3<br.*zone-)c/, '$1a'],
   ['etcd is in another zone than its master', /(on master-3<br.*zone-)c/, '$1a'],
+  [
+    'etcd is on another hypervisor than its master',
+    /(master-3<br.*)in zone-c([^]*on master-3<br.*)in zone-c/,
+    '$1on hypervisor pve1$2on hypervisor pve2',
+  ],
   ['a copied line keeps its ID', /^(.*")master-3(<br.*\n)/m, '$&$1master-4$2'],
 ])('is incomplete if %s', async (_, line, edited) => {
   const index = indexTopology(topology().zones(3).loadBalancers(2).stacked(3).build());
