@@ -206,3 +206,18 @@ it('keeps the cells of an unknown column in every table', async () => {
   const { design } = await startFrom(page, 'list:Box=hypervisor');
   expect(hostsAsLines(design)).toContain('worker1 10.0.0.3 worker big');
 });
+
+it('keeps two columns with one header, and takes no address for a heading', async () => {
+  const table = (site: string, ...names: string[]): string =>
+    `**${site}**\nVIP: 10.9.0.1\n| Name | Role | Note | Note |\n|-|-|-|-|\n${names.map((name) => `| ${name} | master | new | ${site}1 |\n`).join('')}\n`;
+  const { design } = await startFrom(
+    table('Oslo', 'a1', 'a2') + table('Bergen', 'b1'),
+    'list:5=rack',
+  );
+  expect(
+    design.failureDomains
+      .map(({ name }) => name)
+      .toSorted()
+      .join(),
+  ).toBe('Bergen,Bergen1,Oslo,Oslo1');
+});
