@@ -104,14 +104,14 @@ describe('parseFlowchart', () => {
   });
 
   it.each([
-    ['flowchart LR\n\n%% comment\n  a --> b\n  c[x --> d\n', 5],
-    ['---\ntitle: x\n---\nflowchart LR\n  a --> b\n  subgraph s\n', 6],
-    ['flowchart LR\n a -->\n', 2],
-  ])('reports the line of the error in %j', async (text, line) => {
+    ['flowchart LR\n\n%% comment\n  a --> b\n  c[x --> d\n', 5, 'Mermaid syntax error here'],
+    ['---\ntitle: x\n---\nflowchart LR\n  a --> b\n  subgraph s\n', 6, 'lacks its line “end”'],
+    ['flowchart LR\n a -->\n', 2, 'Mermaid syntax error here'],
+  ])('reports the line of the error in %j', async (text, line, reason) => {
     const [at, column, message] = await parseErrorOf(text);
     expect(at).toBe(line);
     expect(column).toBeGreaterThan(0);
-    expect(message).toMatch('Mermaid syntax error here');
+    expect(message).toMatch(reason);
   });
 
   it.each([

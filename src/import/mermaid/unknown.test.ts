@@ -27,11 +27,6 @@ const masters = 'm1[master 1] & m2[master 2] & m3[master 3]';
 
 const noEtcd = /^No verdict yet: the design has no etcd\.$/;
 
-it('names a missing “end”, which Mermaid reports only at the last line', async () => {
-  const parsed = await parseFlowchartInNode('flowchart LR\nsubgraph a\nm1\nm1 --> etcd');
-  expect(parsed).toMatchObject({ message: { text: { en: 'A subgraph lacks its line “end”.' } } });
-});
-
 describe('what a diagram does not show is unknown', () => {
   it.each([
     ['no etcd and no VIP', `flowchart LR\n lb1[HAProxy 1] & lb2[HAProxy 2] --> ${masters}`, noEtcd],
