@@ -69,7 +69,7 @@ function statedFlagTests(cluster: Cluster, file: string): string {
     .flatMap(({ options }) => cluster[options])
     .map(({ name, value }) => {
       const word = /^[\w./:,=-]+$/.test(value) ? value : name;
-      // The value stands in the line of the name, or from v1beta4 in the next one.
+      // v1beta3 has the name and the value in one line, and v1beta4 in two.
       return `grep -A1 -wF -e ${name} ${file} | grep -qwF -e ${word} && `;
     })
     .join('');

@@ -1,5 +1,6 @@
 import { localizedTexts } from '../../../design/model/message.ts';
 import type { ProgramOption } from '../../../design/model/topology.ts';
+import { isKubeadmFlag } from '../../../design/site/kubeadm-flags.ts';
 import { toHostReference, isLoopback, readAddressPort } from '../text/address-port.ts';
 import type { EtcdFact, HostReference, HostFact } from '../facts.ts';
 import { optionsToKeep, wholeNumber } from '../kubernetes/kubernetes-values.ts';
@@ -22,15 +23,6 @@ const texts = localizedTexts({
 /** Flags that apply to a whole cluster and have no property in the design. */
 const ofCluster =
   /^(?:(?:experimental|auto-compaction|compaction|backend|grpc-keepalive|warning|socket|bootstrap-defrag|compact-hash-check|corrupt-check|distributed-tracing|snapshot)-.*|max-(?:request-bytes|txn-ops|concurrent-streams|learners)|pre-vote|strict-reconfig-check|initial-election-tick-advance|feature-gates|watch-progress-notify-interval|downgrade-check-time|memory-mlock|unsafe-no-fsync|enable-v2|proxy)$/;
-
-/** Flags that kubeadm and the bundle set automatically. */
-const usual: Readonly<Record<string, string>> = {
-  'snapshot-count': '10000',
-  'feature-gates': 'InitialCorruptCheck=true',
-  'watch-progress-notify-interval': '5s',
-  'experimental-initial-corrupt-check': 'true',
-  'experimental-watch-progress-notify-interval': '5s',
-};
 
 /** Converts the options of one member to facts about its cluster and its host. */
 export function etcdFacts(
@@ -198,7 +190,7 @@ export function etcdFlagSettings(flags: readonly GivenOption[]): EtcdFact['setti
 }
 
 function isClusterWideFlag({ name, value }: GivenOption): boolean {
-  return ofCluster.test(name) && usual[name] !== value && !hasPlaceholder(value);
+  return ofCluster.test(name) && !isKubeadmFlag('etcd', { name, value }) && !hasPlaceholder(value);
 }
 
 /**

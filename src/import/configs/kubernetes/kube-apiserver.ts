@@ -68,8 +68,8 @@ function apiServerFactsOf(
   const names = [...clue.names, ...(hostOfPath(file)?.names ?? [])];
   const urls = (findFlag('etcd-servers')?.value ?? '').split(',').filter(Boolean);
   const remote = urls.filter((url) => !isLoopback(readAddressPort(url).host));
-  // `withSharedFlags` needs the advertised address, to find masters that share one.
   const ofPod = withoutKubeadmFlags('kube-apiserver', options);
+  // Keeps `advertise-address`, because `withSharedFlags` looks for masters that share one.
   const kept = optionsToKeep(
     options.filter((each) =>
       image === undefined
