@@ -27,6 +27,12 @@ it.each(['bad-two-zones-2-1', 'bad-load-balancers-one-zone'])('repairs %s', (id)
   expect(judge(repaired).state).toBe('survives');
 });
 
+it('does not repeat its only move as a cost', () => {
+  const { label, cost } = repairOfTemplate('bad-load-balancers-one-zone').remedy!;
+  expect(renderMessage(label, 'en')).toMatch(/^Move \S+ to \S+$/);
+  expect(cost.map((each) => renderMessage(each, 'en')).join()).not.toContain('Moves');
+});
+
 it('offers nothing for a design that holds', () => {
   expect(repairOfTemplate('stacked-3-zones').remedy).toBeUndefined();
 });
