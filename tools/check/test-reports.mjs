@@ -1,6 +1,6 @@
 /**
  * Converts the JSON reports of vitest and Playwright to one format: the number of passed tests,
- * which tests failed, and which did not run and why.
+ * which tests failed, which did not run and why, and the time of each file.
  */
 import { readFileSync } from 'node:fs';
 
@@ -9,6 +9,7 @@ import { readFileSync } from 'node:fs';
  * @property {number} passed
  * @property {readonly string[]} failed The name of each failed test, with its error if known.
  * @property {readonly string[]} notRun A line for each group of tests that did not run.
+ * @property {ReadonlyMap<string, number>} fileSeconds
  */
 
 /** @typedef {{ group: string, reason: string }} Skip */
@@ -18,6 +19,7 @@ import { readFileSync } from 'node:fs';
  * @property {readonly {
  *   name: string,
  *   status: string,
+ *   seconds?: number,
  *   assertionResults: readonly {
  *     status: string,
  *     title: string,
@@ -37,7 +39,7 @@ import { readFileSync } from 'node:fs';
  *   tests: readonly {
  *     status: string,
  *     annotations: readonly { type: string, description?: string }[],
- *     results: readonly { status: string }[],
+ *     results: readonly { status: string, duration: number }[],
  *   }[],
  * }[]} specs
  */
@@ -90,8 +92,11 @@ export function tallyVitest(report, root) {
   const failed = [];
   /** @type {Skip[]} */
   const skips = [];
+  /** @type {Map<string, number>} */
+  const fileSeconds = new Map();
   for (const file of report.testResults) {
     const shown = file.name.startsWith(root) ? file.name.slice(root.length + 1) : file.name;
+    fileSeconds.set(shown, file.seconds ?? 0);
     const before = failed.length;
     for (const { status, title, ancestorTitles, meta, failureMessages } of file.assertionResults) {
       const path = [shown, ...ancestorTitles.filter(Boolean)];
@@ -107,7 +112,7 @@ export function tallyVitest(report, root) {
     // A file that does not even load, or a hook that throws, fails without a failed test.
     if (file.status === 'failed' && failed.length === before) failed.push(shown);
   }
-  return { passed, failed, notRun: lines(skips) };
+  return { passed, failed, notRun: lines(skips), fileSeconds };
 }
 
 /**
@@ -119,6 +124,8 @@ export function tallyPlaywright(report) {
   const failed = report.errors.map(() => 'an error outside of the tests');
   /** @type {Skip[]} */
   const skips = [];
+  /** @type {Map<string, number>} */
+  const fileSeconds = new Map();
 
   /**
    * @param {PlaywrightSuite} suite
@@ -126,8 +133,12 @@ export function tallyPlaywright(report) {
    */
   const visit = (suite, above) => {
     const path = [...above, suite.title];
+    const file = above[0] ?? suite.title;
     for (const spec of suite.specs) {
       for (const { status, annotations, results } of spec.tests) {
+        for (const { duration } of results) {
+          fileSeconds.set(file, (fileSeconds.get(file) ?? 0) + duration / 1000);
+        }
         // Flaky tests passed on the second try. Playwright's own summary lists them.
         if (status === 'expected' || status === 'flaky') passed += 1;
         else if (status !== 'skipped') failed.push([...path, spec.title].join(' › '));
@@ -144,7 +155,7 @@ export function tallyPlaywright(report) {
     for (const inner of suite.suites ?? []) visit(inner, path);
   };
   for (const suite of report.suites) visit(suite, []);
-  return { passed, failed, notRun: lines(skips) };
+  return { passed, failed, notRun: lines(skips), fileSeconds };
 }
 
 /**

@@ -11,6 +11,7 @@ describe('vitest report', () => {
   const file = (status: string, assertionResults: ReturnType<typeof result>[]) => ({
     name: '/repo/e2e/haproxy.test.ts',
     status,
+    seconds: 1.5,
     assertionResults,
   });
 
@@ -18,7 +19,8 @@ describe('vitest report', () => {
     const results = [result('passed', 'a'), result('failed', 'b'), result('passed', 'c')];
     const tally = tallyVitest({ testResults: [file('failed', results)] }, '/repo');
     const failed = ['e2e/haproxy.test.ts › haproxy › b'];
-    expect(tally).toEqual({ passed: 2, failed, notRun: [] });
+    const fileSeconds = new Map([['e2e/haproxy.test.ts', 1.5]]);
+    expect(tally).toEqual({ passed: 2, failed, notRun: [], fileSeconds });
   });
 
   it('gives the error of a failed test, and the line of the test', () => {
@@ -62,14 +64,19 @@ describe('Playwright report', () => {
     result = status,
   ) => ({
     title,
-    tests: [{ status, annotations, results: result ? [{ status: result }] : [] }],
+    tests: [{ status, annotations, results: result ? [{ status: result, duration: 500 }] : [] }],
   });
 
   it('counts nested suites, and flaky tests as passed', () => {
     const inner = { title: 'undo', specs: [spec('b', 'unexpected'), spec('c', 'flaky')] };
     const suites = [{ title: 'edit.spec.ts', specs: [spec('a', 'expected')], suites: [inner] }];
     const tally = tallyPlaywright({ suites, errors: [] });
-    expect(tally).toEqual({ passed: 2, failed: ['edit.spec.ts › undo › b'], notRun: [] });
+    expect(tally).toEqual({
+      passed: 2,
+      failed: ['edit.spec.ts › undo › b'],
+      notRun: [],
+      fileSeconds: new Map([['edit.spec.ts', 1.5]]),
+    });
   });
 
   it('counts an error outside of every test', () => {

@@ -29,7 +29,8 @@ const check = (title, script) => ({ title, script, kind: 'check' });
 /** @type {(title: string, script: string) => Step} */
 function vitest(title, script) {
   const report = path.join(RESULTS, `${script.replace('test:', '')}.json`);
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const json = path.join(import.meta.dirname, 'timed-json-reporter.mjs');
+  const reporters = ['--reporter=default', `--reporter=${json}`, `--outputFile.json=${report}`];
   return { title, script, kind: 'vitest', report, args: [...reporters, '--allowOnly=false'] };
 }
 

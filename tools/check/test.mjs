@@ -2,8 +2,8 @@
  * `npm test` runs the checks and the tests of the main job. `npm run test:deep`
  * runs all others. `test-steps.mjs` has the steps of both.
  *
- * If a step fails, the others still run, unless they need its result. At the end, there is a table
- * of all steps, lists of what failed and of what did not run and why, and the number of passed and
+ * If a step fails, the others still run, unless they need its result. At the end, there are the ten
+ * slowest files of each step, a table of all steps, lists of what failed and of what did not run and why, and the number of passed and
  * failed tests. A step without tests counts as one. `test-results/not-run.txt` contains the list,
  * one entry per line.
  */
@@ -25,6 +25,7 @@ const ROOT = path.resolve(import.meta.dirname, '../..');
  * @property {readonly string[]} failed
  * @property {number} seconds
  * @property {readonly string[]} notRun
+ * @property {ReadonlyMap<string, number>} [fileSeconds]
  */
 
 /**
@@ -64,14 +65,14 @@ async function runStep(step, ran, isBeside) {
     const failed = ['the run ended early'];
     return { title, outcome: 'failed', passed: 0, failed, seconds, notRun };
   }
-  const { passed, notRun } = tally;
+  const { passed, notRun, fileSeconds } = tally;
   // A run can fail outside its tests, for example by an unhandled error. A run without tests counts
   // as failed.
   const empty = passed === 0 && tally.failed.length === 0 && notRun.length === 0;
   const outside = tally.failed.length === 0 && (!ok || empty);
   const failed = outside ? ['an error outside of the tests'] : tally.failed;
   const outcome = failed.length > 0 ? 'failed' : 'passed';
-  return { title, outcome, passed, failed, seconds, notRun };
+  return { title, outcome, passed, failed, seconds, notRun, fileSeconds };
 }
 
 /** @param {readonly (readonly string[])[]} rows */
@@ -94,6 +95,14 @@ function table(rows) {
  * @param {number} total Seconds.
  */
 function report(results, total) {
+  for (const { title, fileSeconds = new Map() } of results) {
+    const slowest = [...fileSeconds].sort(([, a], [, b]) => b - a).slice(0, 10);
+    if (slowest.length > 0) console.log(`\nSlowest files of “${title}”:`);
+    for (const [file, seconds] of slowest) {
+      console.log(`${seconds.toFixed(1).padStart(7)} s   ${file}`);
+    }
+  }
+
   const rows = results.map(({ title, outcome, passed, failed, seconds }) => [
     title,
     outcome,
