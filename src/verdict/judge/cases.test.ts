@@ -69,6 +69,13 @@ it.each([
   ],
   [
     3,
+    'one accepted loss of two',
+    topology().stacked(1).loadBalancers(1).vip('10.0.0.100').with(accepting('host-m1')),
+    'red fails',
+    /^Fails if /,
+  ],
+  [
+    3,
     'lost requests beside an accepted loss',
     behindTcpCheck(2).with(accepting('zone-a')),
     'amber fails',
