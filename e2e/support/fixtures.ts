@@ -43,13 +43,25 @@ function withoutTouchClasses(): void {
   Reflect.deleteProperty(window, 'Touch');
 }
 
-interface Fixtures {
+/** Keeps the page from preloading Mermaid and the panels, which most tests never open. */
+function neverIdle(): void {
+  window.requestIdleCallback = () => 0;
+}
+
+export interface Options {
   /** Whether the page may write to files that its user chose. */
   readonly fileAccess: boolean;
-  /** The opened designer. */
-  readonly designer: DesignerPage;
+  /** Whether the page loads its other parts while it is idle, as it does for users. */
+  readonly preloads: boolean;
   /** Console messages that a test causes on purpose. */
   readonly provoked: RegExp | null;
+}
+
+interface Fixtures extends Options {
+  /** The designer on its start page. */
+  readonly designer: DesignerPage;
+  /** The designer before its page is loaded, for a test that begins with `startFrom`. */
+  readonly unopened: DesignerPage;
   /**
    * Checks in every test: no request to another origin, no violation of the content security
    * policy, no error in the console, no uncaught exception.
@@ -60,8 +72,10 @@ interface Fixtures {
 export const test = base.extend<Fixtures>({
   provoked: [null, { option: true }],
   fileAccess: [false, { option: true }],
+  preloads: [false, { option: true }],
   clean: [
-    async ({ context, baseURL, hasTouch, provoked, fileAccess }, provide) => {
+    async ({ context, baseURL, hasTouch, provoked, fileAccess, preloads }, provide) => {
+      if (!preloads) await context.addInitScript(neverIdle);
       if (!hasTouch) await context.addInitScript(withoutTouchClasses);
       if (!fileAccess) await context.addInitScript(withoutFileAccess);
       const faults = await watch(context, new URL(baseURL ?? 'about:blank').origin);
@@ -71,10 +85,10 @@ export const test = base.extend<Fixtures>({
     },
     { auto: true },
   ],
-  designer: async ({ page }, provide) => {
-    const designer = new DesignerPage(page);
-    await designer.open();
-    await provide(designer);
+  unopened: ({ page }, provide) => provide(new DesignerPage(page)),
+  designer: async ({ unopened }, provide) => {
+    await unopened.open();
+    await provide(unopened);
   },
 });
 

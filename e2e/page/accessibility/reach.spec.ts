@@ -186,7 +186,7 @@ for (const { name, viewport, by } of sizes) {
   });
 }
 
-test('a closed dialog leaves nothing over the page', async ({ designer }) => {
+test('a closed dialog leaves nothing over the page', async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.press('export');
   await expect(designer.page.getByRole('dialog')).toBeVisible();

@@ -3,7 +3,7 @@ import { namedBy } from '../../support/labels.ts';
 
 test.use({ viewport: { width: 911, height: 437 } });
 
-test('a small laptop shows names and palette', async ({ designer }) => {
+test('a small laptop shows names and palette', async ({ unopened: designer }) => {
   const { page, canvas } = designer;
   await designer.startFrom('stacked-3-zones');
   await expect(canvas.shape('host', 'master-3').getByText('master-3').first()).toBeVisible();
@@ -14,7 +14,7 @@ test('a small laptop shows names and palette', async ({ designer }) => {
 test.describe('at the usual size', () => {
   test.use({ viewport: { width: 1440, height: 900 } });
 
-  test('+ stays under the pointer', async ({ designer }) => {
+  test('+ stays under the pointer', async ({ unopened: designer }) => {
     const { page, canvas } = designer;
     await designer.startFrom('stacked-3-zones');
     await canvas.zoom();
@@ -26,7 +26,7 @@ test.describe('at the usual size', () => {
   });
 
   test('a panel takes the focus and gives it back, and the canvas is one stop', async ({
-    designer,
+    unopened: designer,
   }) => {
     const { page, canvas } = designer;
     await designer.startFrom('stacked-3-zones');
@@ -59,7 +59,7 @@ test.describe('at the usual size', () => {
 test.describe('on a tablet', () => {
   test.use({ viewport: { width: 1180, height: 820 }, hasTouch: true, isMobile: true });
 
-  test('a finger drags a host to another zone', async ({ designer }) => {
+  test('a finger drags a host to another zone', async ({ unopened: designer }) => {
     const { page, canvas } = designer;
     await designer.startFrom('stacked-3-zones');
     await canvas.zoom();

@@ -4,7 +4,7 @@ import { bytesOf } from '../../support/pages/designer-page.ts';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 
 test('the downtime opens its causes, which lead to the canvas and to “What if”', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { analysis, canvas, page, simulation } = designer;
   await designer.startFrom('stacked-3-zones');
@@ -41,7 +41,9 @@ test('the downtime opens its causes, which lead to the canvas and to “What if�
   await expect(simulation.sentence).toHaveText('zone-a and master-2 are lost.');
 });
 
-test('the change that helps most is shown on the canvas, and is one step', async ({ designer }) => {
+test('the change that helps most is shown on the canvas, and is one step', async ({
+  unopened: designer,
+}) => {
   const { analysis, canvas, verdict } = designer;
   await designer.startFrom('bad-two-zones-2-1');
   const saved = await designer.topology();

@@ -74,7 +74,7 @@ test('a list gives its names and addresses to the hosts of a template', async ({
   await expect(canvas.shape('control-plane', 'muc-cp-01')).toContainText('10.20.2.11');
 });
 
-test('a card leads to its address and its problems', async ({ designer }) => {
+test('a card leads to its address and its problems', async ({ unopened: designer }) => {
   const { page, canvas, problems } = designer;
   await designer.startFrom('bad-load-balancers-one-zone');
   const card = canvas.shape('host', 'lb-2');
@@ -92,7 +92,7 @@ test('a card leads to its address and its problems', async ({ designer }) => {
   await expect(canvas.root.getByRole('img', { name: /^Link from/ })).toHaveCount(0);
 });
 
-test('the pointer on + shows the new host and the new verdict', async ({ designer }) => {
+test('the pointer on + shows the new host and the new verdict', async ({ unopened: designer }) => {
   const { canvas, verdict } = designer;
   await designer.startFrom('external-5-5-3-zones');
   const more = canvas.root.getByRole(

@@ -163,8 +163,6 @@ test.describe('without a network for a while', () => {
     designer,
     page,
   }) => {
-    // The page is never idle, so it does not load Files early.
-    await page.evaluate(() => void (window.requestIdleCallback = () => 0));
     // A link would load the code for links.
     await designer.canvas.root.getByTestId(testIds.template(starter)).click();
     await designer.judged();

@@ -2,7 +2,9 @@ import { kindTitle } from '../../../src/design/model/wording/kind-names.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy } from '../../support/labels.ts';
 
-test('hosts are spread over zones, and zones are selected by keyboard', async ({ designer }) => {
+test('hosts are spread over zones, and zones are selected by keyboard', async ({
+  unopened: designer,
+}) => {
   const { page, canvas } = designer;
   await designer.startFrom('stacked');
   // New zones stand free: nothing is selected.
@@ -33,7 +35,7 @@ test('hosts are spread over zones, and zones are selected by keyboard', async ({
   await expect(canvas.root.getByRole('treeitem', { selected: true })).toHaveCount(2);
 });
 
-test('focus mode follows the selection', async ({ designer }) => {
+test('focus mode follows the selection', async ({ unopened: designer }) => {
   const { page, canvas } = designer;
   await designer.startFrom('stacked-3-zones');
   const worker = canvas.shape('host', 'worker-3');

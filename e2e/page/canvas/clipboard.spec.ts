@@ -4,7 +4,10 @@ import { DesignerPage } from '../../support/pages/designer-page.ts';
 
 const starter = 'stacked-3-zones';
 
-test('a zone is copied to another tab and back, in one step', async ({ designer, context }) => {
+test('a zone is copied to another tab and back, in one step', async ({
+  unopened: designer,
+  context,
+}) => {
   const { page, canvas } = designer;
   await designer.startFrom(starter);
   await canvas.select(canvas.shape('zone', 'zone-c'));
@@ -29,7 +32,7 @@ test('a zone is copied to another tab and back, in one step', async ({ designer,
   await expect(other.toasts).toHaveCount(1);
 });
 
-test('hosts are cut, pasted and duplicated by keyboard', async ({ designer }) => {
+test('hosts are cut, pasted and duplicated by keyboard', async ({ unopened: designer }) => {
   const { page, canvas } = designer;
   await designer.startFrom(starter);
   const hosts = await canvas.shapes('host').count();
@@ -68,7 +71,7 @@ test('hosts are cut, pasted and duplicated by keyboard', async ({ designer }) =>
 
 test.describe('without the clipboard', () => {
   test.use({ permissions: [] });
-  test('the menu names the shortcut to use instead', async ({ designer }) => {
+  test('the menu names the shortcut to use instead', async ({ unopened: designer }) => {
     const { page, canvas } = designer;
     await designer.startFrom(starter);
     await page.evaluate(() => {

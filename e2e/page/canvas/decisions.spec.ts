@@ -31,7 +31,7 @@ test('each decision changes with two clicks, and no panel opens', async ({ desig
 });
 
 test('two clicks make the load balancers appliances, which keep their names and zones', async ({
-  designer,
+  unopened: designer,
   page,
 }) => {
   await designer.startFrom('stacked-3-zones');
@@ -47,7 +47,7 @@ test('two clicks make the load balancers appliances, which keep their names and 
 });
 
 test('the view returns after a preview, and a toast above the drawing offers names', async ({
-  designer,
+  unopened: designer,
   page,
 }) => {
   const { canvas, verdict } = designer;

@@ -39,7 +39,7 @@ test('a drag from the palette shows card and slot, and its drop opens nothing', 
 });
 
 test('the view stays if a card leaves its zone for free space on the right', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, page } = designer;
   await designer.startFrom('stacked-3-zones');
@@ -51,7 +51,7 @@ test('the view stays if a card leaves its zone for free space on the right', asy
 });
 
 test('a card stays on free space until it returns to its row or is tidied up', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, inspector } = designer;
   await designer.startFrom('stacked');
@@ -72,7 +72,9 @@ test('a card stays on free space until it returns to its row or is tidied up', a
   expect(await canvas.headOf(host)).toEqual(slot);
 });
 
-test('the drawing moves into the room that a wide panel leaves, and back', async ({ designer }) => {
+test('the drawing moves into the room that a wide panel leaves, and back', async ({
+  unopened: designer,
+}) => {
   const { page, canvas } = designer;
   await designer.startFrom('stacked');
   const host = canvas.shape('host', 'node3');
@@ -86,7 +88,7 @@ test('the drawing moves into the room that a wide panel leaves, and back', async
   await expect.poll(() => canvas.headOf(host)).toEqual(before);
 });
 
-test('zones change places, and never hang crooked', async ({ designer }) => {
+test('zones change places, and never hang crooked', async ({ unopened: designer }) => {
   const { page, canvas } = designer;
   await designer.startFrom('stacked-3-zones');
   const zone = (name: string) => canvas.shape('zone', name);
@@ -110,7 +112,7 @@ test('zones change places, and never hang crooked', async ({ designer }) => {
   await expect(designer.undoButton()).toBeDisabled();
 });
 
-test('several shapes go into another zone together', async ({ designer }) => {
+test('several shapes go into another zone together', async ({ unopened: designer }) => {
   const { page, canvas } = designer;
   await designer.startFrom('stacked-3-zones');
   // Escape gives up a drag, and leaves the selection.

@@ -1,7 +1,7 @@
 import { expect, test } from '../../support/fixtures.ts';
 
 test('etcd becomes external when its members are dragged out, and stacked when they are back', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, verdict } = designer;
   await designer.startFrom('stacked-3-zones');

@@ -4,7 +4,7 @@ import { expect, test } from '../../support/fixtures.ts';
 const field = (page: Page): Locator => page.getByRole('textbox', { name: /^Note on/ });
 const note = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 
-test('writes, moves and deletes notes', async ({ designer, page }) => {
+test('writes, moves and deletes notes', async ({ unopened: designer, page }) => {
   const { canvas } = designer;
   await designer.startFrom('stacked-3-zones');
   const [first, second] = [canvas.shape('host', 'master-1'), canvas.shape('host', 'master-2')];

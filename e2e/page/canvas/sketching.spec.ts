@@ -57,7 +57,7 @@ test('the palette covers no name of a row, with “More” or during a preview',
 });
 
 test('zoomed out, a note stays readable and the name of the region stays whole', async ({
-  designer,
+  unopened: designer,
   page,
 }) => {
   const { canvas } = designer;
@@ -80,7 +80,7 @@ test('zoomed out, a note stays readable and the name of the region stays whole',
 });
 
 test('in “What if”, the row that lacks members is marked, and dead lines fade', async ({
-  designer,
+  unopened: designer,
   page,
 }) => {
   const { canvas } = designer;

@@ -2,7 +2,9 @@ import { layerNames } from '../../../src/picture/words.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { partOfLabel, wholeLabel } from '../../support/labels.ts';
 
-test('etcd moves at once, as one step, and deleted hosts are named', async ({ designer }) => {
+test('etcd moves at once, as one step, and deleted hosts are named', async ({
+  unopened: designer,
+}) => {
   const { canvas, inspector, verdict } = designer;
   await designer.startFrom('stacked-3-zones');
   const before = await designer.topology();
@@ -26,7 +28,7 @@ test('etcd moves at once, as one step, and deleted hosts are named', async ({ de
   await expect(designer.undoButton()).toBeDisabled();
 });
 
-test('the name of a layer selects it, and a command changes it', async ({ designer }) => {
+test('the name of a layer selects it, and a command changes it', async ({ unopened: designer }) => {
   const { canvas, inspector } = designer;
   await designer.startFrom('single-master');
   await canvas.root
@@ -41,7 +43,7 @@ test('the name of a layer selects it, and a command changes it', async ({ design
 });
 
 test('the software of one load balancer is that of the row, without a new warning', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, inspector } = designer;
   await designer.startFrom('stacked-3-zones');

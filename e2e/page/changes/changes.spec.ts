@@ -107,7 +107,7 @@ test('a link finds its design, changes nothing unasked, and can be kept apart', 
   expect((await designer.topology()).hosts).toEqual(theirs.hosts);
 });
 
-test('an edit is compared with the state when opened', async ({ designer }) => {
+test('an edit is compared with the state when opened', async ({ unopened: designer }) => {
   const { canvas, changes, inspector, page } = designer;
   await designer.startFrom('bad-load-balancers-one-zone');
   await canvas.select(canvas.shape('host', 'lb-2'));

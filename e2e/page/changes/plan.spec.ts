@@ -8,7 +8,9 @@ import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel, startingWith } from '../../support/labels.ts';
 import { readZip } from '../../support/zip.ts';
 
-test('a plan from one master to three has steps and the files to install', async ({ designer }) => {
+test('a plan from one master to three has steps and the files to install', async ({
+  unopened: designer,
+}) => {
   const { page, changes } = designer;
   await designer.startFrom('single-master');
   await designer.saved();

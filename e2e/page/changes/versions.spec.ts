@@ -16,7 +16,9 @@ async function edit(designer: DesignerPage): Promise<void> {
   await expect(canvas.shape('host', 'lb-2')).toHaveCount(0);
 }
 
-test('a version is saved, compared with later changes, and restored', async ({ designer }) => {
+test('a version is saved, compared with later changes, and restored', async ({
+  unopened: designer,
+}) => {
   const { canvas, changes, page } = designer;
   await designer.startFrom(starter);
   await changes.saveVersion('As agreed', 'Before the review');
@@ -81,7 +83,9 @@ test('two versions are compared, and one is renamed, downloaded, deleted and put
   await expect(changes.rows).toHaveCount(2);
 });
 
-test('if the storage is full, the version is refused and nothing is lost', async ({ designer }) => {
+test('if the storage is full, the version is refused and nothing is lost', async ({
+  unopened: designer,
+}) => {
   const { page, canvas, changes } = designer;
   await designer.startFrom(starter);
   await page.evaluate(() => {

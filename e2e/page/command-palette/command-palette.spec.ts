@@ -46,7 +46,7 @@ test('the command palette runs actions by keyboard, in either language', async (
   await expect(designer.designName).toBeFocused();
 });
 
-test('elements are found by name, address, role and problem', async ({ designer }) => {
+test('elements are found by name, address, role and problem', async ({ unopened: designer }) => {
   const { page, canvas, inspector } = designer;
   await designer.startFrom('bad-load-balancers-one-zone');
   const palette = page.getByTestId(testIds.commandPalette);

@@ -20,7 +20,7 @@ const headings = (text: string, level: number): string[] =>
       token.type === 'heading' && token['depth'] === level ? [String(token['text'])] : [],
     );
 
-test('downloads the review of the current design', async ({ designer }) => {
+test('downloads the review of the current design', async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
   const before = await download(designer);
   expect(before.name).toBe('Three-masters-in-three-zones-review.md');
@@ -40,7 +40,7 @@ test('downloads the review of the current design', async ({ designer }) => {
   expect(await download(designer)).toMatchObject({ text });
 });
 
-test('is written in the language of the page', async ({ designer }) => {
+test('is written in the language of the page', async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.switchLanguage();
   await designer.press('export');

@@ -41,7 +41,9 @@ test('a picture shows what was chosen, and is copied', async ({ designer }) => {
   await expect.poll(kinds).toEqual(['image/png']);
 });
 
-test('Mermaid is the text of its panel, and documents are folded away', async ({ designer }) => {
+test('Mermaid is the text of its panel, and documents are folded away', async ({
+  unopened: designer,
+}) => {
   await designer.startFrom('stacked-3-zones');
   await designer.openPanel('mermaid');
   await designer.mermaid.option('markdown').click();
@@ -60,7 +62,9 @@ for (const [kind, address, warning] of [
   ['a draft', '10.0.0.22', 'files:next.draft'],
   ['a design with an error', '10.0.0.999', 'files:next.broken'],
 ] as const) {
-  test(`the zip of ${kind} has the warnings and the bytes of Files`, async ({ designer }) => {
+  test(`the zip of ${kind} has the warnings and the bytes of Files`, async ({
+    unopened: designer,
+  }) => {
     const { files, page } = designer;
     await designer.startFrom('stacked-3-zones');
     const { text } = await designer.saveFile();
@@ -135,7 +139,7 @@ const formatted = (designer: DesignerPage): Promise<string> =>
       : '';
   });
 
-test('More copies a page for Word, with its picture and tables', async ({ designer }) => {
+test('More copies a page for Word, with its picture and tables', async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.press('export');
   const dialog = new ExportDriver(designer.page);
@@ -176,7 +180,7 @@ test.describe('on a server for others', () => {
   });
 });
 
-test('pictures show a simulation only while its switch is on', async ({ designer }) => {
+test('pictures show a simulation only while its switch is on', async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.simulation.begin();
   await designer.simulation.strip.getByRole('button', { name: 'zone-a' }).click();

@@ -2,7 +2,9 @@ import { expect, test } from '../../support/fixtures.ts';
 
 test.use({ colorScheme: 'dark' });
 
-test('prints the page for Word in black on white, without the designer', async ({ designer }) => {
+test('prints the page for Word in black on white, without the designer', async ({
+  unopened: designer,
+}) => {
   const { page, main } = designer;
   await designer.startFrom('stacked-3-zones');
   // The browser's dialog would wait for a person.
@@ -27,7 +29,7 @@ test('prints the page for Word in black on white, without the designer', async (
   await expect(paper).toHaveCount(0);
 });
 
-test('prints the same from the menu of the browser', async ({ designer }) => {
+test('prints the same from the menu of the browser', async ({ unopened: designer }) => {
   const { page } = designer;
   await designer.startFrom('stacked-3-zones');
   await page.evaluate(() => {

@@ -22,7 +22,7 @@ async function copyLink(designer: DesignerPage): Promise<string> {
 }
 
 test('a link opens the same design in another browser, without any server', async ({
-  designer,
+  unopened: designer,
   browser,
   baseURL,
 }) => {
@@ -54,7 +54,7 @@ test('a link opens the same design in another browser, without any server', asyn
   await context.close();
 });
 
-test('a link does not change the previous design', async ({ designer }) => {
+test('a link does not change the previous design', async ({ unopened: designer }) => {
   const { page, canvas } = designer;
   await designer.startFrom('stacked-3-zones');
   const link = await copyLink(designer);
@@ -75,7 +75,7 @@ test('a link does not change the previous design', async ({ designer }) => {
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
 });
 
-test('opening a link twice gives the same copy', async ({ designer }) => {
+test('opening a link twice gives the same copy', async ({ unopened: designer }) => {
   const { page } = designer;
   await designer.startFrom('single-master');
   const link = await copyLink(designer);
@@ -87,7 +87,9 @@ test('opening a link twice gives the same copy', async ({ designer }) => {
   await expect(designer.designName).toHaveText('One master');
 });
 
-test('a link pasted on the canvas or imported as text opens its design', async ({ designer }) => {
+test('a link pasted on the canvas or imported as text opens its design', async ({
+  unopened: designer,
+}) => {
   const { page, canvas } = designer;
   await designer.startFrom('single-master');
   const link = await copyLink(designer);
@@ -105,7 +107,7 @@ test('a link pasted on the canvas or imported as text opens its design', async (
   await expect(canvas.shapes('control-plane')).toHaveCount(1);
 });
 
-test('an unreadable link gives one message and changes nothing', async ({ designer }) => {
+test('an unreadable link gives one message and changes nothing', async ({ unopened: designer }) => {
   const { page, canvas } = designer;
   await designer.startFrom('single-master');
   const link = await copyLink(designer);
@@ -133,7 +135,7 @@ test('an unreadable link gives one message and changes nothing', async ({ design
 });
 
 test('a secret or a very large design is not shared, and a link can be copied by hand', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page } = designer;
   await designer.startFrom('single-master');

@@ -2,7 +2,9 @@ import { expect, test } from '../../support/fixtures.ts';
 import { namedBy, partOfLabel } from '../../support/labels.ts';
 import { placedIn } from '../../support/pages/canvas.ts';
 
-test('with your own load balancer, the load balancers become devices', async ({ designer }) => {
+test('with your own load balancer, the load balancers become devices', async ({
+  unopened: designer,
+}) => {
   const { canvas, inspector, page, verdict } = designer;
   await designer.startFrom('stacked-3-zones');
   const before = await designer.topology();

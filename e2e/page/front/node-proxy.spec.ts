@@ -5,7 +5,7 @@ import { partOfLabel } from '../../support/labels.ts';
 const failProxy = message({ en: 'Fail {what}' }, { what: 'proxy on worker-1' });
 
 test('a proxy on each node replaces the load balancers, and only its own node fails with it', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, files, inspector, simulation, verdict } = designer;
   await designer.startFrom('stacked-3-zones');

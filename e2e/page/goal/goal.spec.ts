@@ -62,7 +62,7 @@ test('a list of hosts and one answer give the design behind the company’s load
   await expect(canvas.root).toContainText('muc-cp01');
 });
 
-test('the button shows its repair, and makes it in one step', async ({ designer }) => {
+test('the button shows its repair, and makes it in one step', async ({ unopened: designer }) => {
   const { page, verdict } = designer;
   await designer.startFrom('bad-two-zones-2-1');
   const before = await designer.topology();

@@ -4,7 +4,7 @@ import { expect, test } from '../../support/fixtures.ts';
 import { label, namedBy, partOfLabel } from '../../support/labels.ts';
 
 test('rows of a spreadsheet are looked at, applied as one step and undone', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page } = designer;
   await designer.startFrom('stacked');
@@ -58,7 +58,7 @@ test('rows of a spreadsheet are looked at, applied as one step and undone', asyn
 });
 
 test('a hosts file that is pasted twice is listed once, with guessed roles', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page } = designer;
   await designer.startFrom('stacked');
@@ -105,7 +105,7 @@ test('a thousand hosts get their addresses, and only the rows in view are drawn'
 });
 
 test('a long address hides the note of a VIP wholly, instead of cutting it', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, canvas } = designer;
   await designer.startFrom('stacked-3-zones');
@@ -151,7 +151,7 @@ test('the line leads on after IPv6 addresses, and to the cell of a duplicate', a
 });
 
 test('any text with addresses opens the dialog, and Apply waits for a location', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page } = designer;
   await designer.startFrom('stacked');
@@ -174,7 +174,7 @@ test('any text with addresses opens the dialog, and Apply waits for a location',
   await expect(page.getByText('Fails if nuc1 is lost').first()).toBeVisible();
 });
 
-test('three answers make a list in another language right', async ({ designer }) => {
+test('three answers make a list in another language right', async ({ unopened: designer }) => {
   const { page } = designer;
   await designer.startFrom('stacked');
   await designer.dropFiles({

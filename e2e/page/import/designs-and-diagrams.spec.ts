@@ -13,7 +13,7 @@ const page = {
   ),
 };
 
-test('a saved design opens unchanged', async ({ designer }) => {
+test('a saved design opens unchanged', async ({ unopened: designer }) => {
   const { canvas } = designer;
   await designer.startFrom('stacked-3-zones');
   await canvas.dragInto(canvas.shape('host', 'worker-3'), 'zone', 'zone-a');
@@ -53,7 +53,7 @@ test('a page with four drawings, dropped on the canvas, lists them and one opens
   }
 });
 
-test('an import leaves the open design alone', async ({ designer }) => {
+test('an import leaves the open design alone', async ({ unopened: designer }) => {
   const { imports, canvas } = designer;
   await designer.startFrom('single-master');
   const before = await designer.saveFile();
@@ -97,7 +97,9 @@ const unreadable: readonly (UserFile & { says: RegExp })[] = [
   },
 ];
 
-test('an unreadable file gives one clear message, and the design stays', async ({ designer }) => {
+test('an unreadable file gives one clear message, and the design stays', async ({
+  unopened: designer,
+}) => {
   await designer.startFrom('stacked-3-zones');
   const before = await designer.saveFile();
   for (const { says, ...file } of unreadable) {

@@ -22,7 +22,7 @@ const drawing = [
 
 test('a pasted drawing opens with its notes, and its reading is corrected by keyboard', async ({
   page,
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, imports } = designer;
   await designer.startFrom('stacked-3-zones');

@@ -67,7 +67,7 @@ test('the cluster of a bank takes at most 26 actions to a zip without examples',
   expect(text('RUNBOOK.md')).toContain('kubernetes.csr');
 });
 
-test('the command palette leads to every setting', async ({ designer }) => {
+test('the command palette leads to every setting', async ({ unopened: designer }) => {
   const { page } = designer;
   await designer.startFrom('stacked-3-zones');
   for (const { property } of settingsIn(await designer.topology())) {

@@ -6,12 +6,12 @@ import { expect, test } from '../../support/fixtures.ts';
 import { placedIn } from '../../support/pages/canvas.ts';
 import { namedBy, partOfLabel, reportedBy } from '../../support/labels.ts';
 
-test.beforeEach(async ({ designer }) => {
+test.beforeEach(async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
 });
 
 test('an invalid address is marked while typing, and reported by the rules', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, inspector } = designer;
   await canvas.select(canvas.shape('host', 'master-1'));
@@ -33,7 +33,7 @@ test('an invalid address is marked while typing, and reported by the rules', asy
 });
 
 test('an invalid port is refused, equal priorities are reported, and a VIP has its own properties', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, inspector, problems } = designer;
   await canvas.select(canvas.shape('load-balancer', 'lb-1'));
@@ -89,7 +89,7 @@ test('an invalid port is refused, equal priorities are reported, and a VIP has i
 });
 
 test('keepalived and HAProxy settings reach their files, with problems at the field', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, inspector, files } = designer;
   await canvas.select(canvas.shapes('vip').first());
@@ -117,7 +117,7 @@ test('keepalived and HAProxy settings reach their files, with problems at the fi
   await expect(files.content(haproxy)).toContainText('timeout client 35s');
 });
 
-test('properties of the design: name, profile, networks', async ({ designer }) => {
+test('properties of the design: name, profile, networks', async ({ unopened: designer }) => {
   const { inspector, page, problems } = designer;
   await designer.openPanel('settings');
   await designer.rename('Prod Berlin');
@@ -146,7 +146,7 @@ test('properties of the design: name, profile, networks', async ({ designer }) =
 });
 
 test('several selected hosts move together, and an etcd member can be a learner', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, inspector, page, verdict } = designer;
   await canvas.select(canvas.shape('host', 'worker-1'));
@@ -176,7 +176,7 @@ test('several selected hosts move together, and an etcd member can be a learner'
 });
 
 test('the hardware of several hosts is set once, and reported as too small', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, inspector, page, problems } = designer;
   await canvas.select(canvas.shape('host', 'master-1'));
@@ -205,7 +205,7 @@ test('the hardware of several hosts is set once, and reported as too small', asy
 });
 
 test('flags, feature gates and versions of the control plane are set and checked', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, inspector, page, problems } = designer;
   await designer.openPanel('settings');
@@ -240,7 +240,7 @@ test('flags, feature gates and versions of the control plane are set and checked
 });
 
 test('only operational settings of an etcd cluster are set, checked and exported', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, inspector, problems, files } = designer;
   await designer.startFrom('external-5-5-3-zones');

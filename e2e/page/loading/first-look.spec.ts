@@ -1,6 +1,8 @@
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy } from '../../support/labels.ts';
 
+test.use({ preloads: true });
+
 test('leaving the page stores no copy of it, and a stored one is deleted', async ({ designer }) => {
   const { page } = designer;
   await designer.startFrom('stacked-3-zones');

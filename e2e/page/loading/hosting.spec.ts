@@ -11,6 +11,8 @@ const test = base.extend({
   },
 });
 
+test.use({ preloads: true });
+
 test.describe('the content security policy', () => {
   test.use({ provoked: /policy|example\.org/i });
 

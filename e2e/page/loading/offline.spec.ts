@@ -95,6 +95,8 @@ async function lookForUpdate(page: Page): Promise<void> {
   });
 }
 
+test.use({ preloads: true });
+
 test.describe('below a path', () => {
   test.use({ prefix: '/tools/quorate/' });
 

@@ -8,7 +8,7 @@ import { expect, test } from '../../support/fixtures.ts';
 import { namedBy } from '../../support/labels.ts';
 import type { DesignerPage } from '../../support/pages/designer-page.ts';
 
-test.beforeEach(async ({ designer }) => {
+test.beforeEach(async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
   await designer.openPanel('mermaid');
   await designer.mermaid.show('load-balancing');
@@ -27,7 +27,9 @@ async function undo(page: Page): Promise<void> {
   await page.keyboard.press('ControlOrMeta+z');
 }
 
-test('typed edits are drawn, previewed, and applied as one step', async ({ designer }) => {
+test('typed edits are drawn, previewed, and applied as one step', async ({
+  unopened: designer,
+}) => {
   const { mermaid, canvas, page } = designer;
   const before = await designer.topology();
   await atEndOf(designer, 'master-3(master-3)');
@@ -61,7 +63,7 @@ test('typed edits are drawn, previewed, and applied as one step', async ({ desig
 });
 
 test('an error is located, and what cannot be applied is reported and runs nothing', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { mermaid, canvas, page } = designer;
   const shapes = await canvas.shapes('control-plane').count();
@@ -85,7 +87,7 @@ test('an error is located, and what cannot be applied is reported and runs nothi
   expect(await page.title()).not.toBe('1');
 });
 
-test('edits on the canvas and in the text both count', async ({ designer }) => {
+test('edits on the canvas and in the text both count', async ({ unopened: designer }) => {
   const { mermaid, canvas, page } = designer;
   await atEndOf(designer, 'master-3(master-3)');
   await page.keyboard.type('\nm9(master-9)');
@@ -105,7 +107,9 @@ test('edits on the canvas and in the text both count', async ({ designer }) => {
   await expect(canvas.root).not.toContainText('master-8');
 });
 
-test('an exported text that was edited elsewhere shows its changes', async ({ designer }) => {
+test('an exported text that was edited elsewhere shows its changes', async ({
+  unopened: designer,
+}) => {
   const { canvas, changes } = designer;
   const design = await designer.topology();
   const index = indexTopology(design);

@@ -34,7 +34,7 @@ const detailsOf = (id: string): string =>
   label(simulateSlide(index, slideOf(id)).effect ?? { en: id });
 const titleOf = (id: string): string => label(simulateSlide(index, slideOf(id)).title);
 
-test('works by keyboard alone, from start to end', async ({ designer }) => {
+test('works by keyboard alone, from start to end', async ({ unopened: designer }) => {
   const { page } = designer;
   await designer.startFrom(starter);
   await page.keyboard.press('Shift+P');
@@ -88,7 +88,7 @@ test('works by keyboard alone, from start to end', async ({ designer }) => {
 });
 
 test('shows the chosen slides in order, stores them in the design, exports them', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page } = designer;
   await designer.startFrom(starter);
@@ -133,7 +133,7 @@ test('shows the chosen slides in order, stores them in the design, exports them'
   await expect(shown.nth(1)).toContainText(titleOf('suggested:place'));
 });
 
-test('shows a saved scenario', async ({ designer }) => {
+test('shows a saved scenario', async ({ unopened: designer }) => {
   const { page, canvas } = designer;
   await designer.startFrom(starter);
   await page.keyboard.press('Shift+W');

@@ -10,7 +10,7 @@ import { inLanguage } from '../../../src/design/model/message.ts';
 const rule = 'lb/shared-domain';
 
 test('a problem links to the page of its rule, with two pictures, and back', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page, problems, rules } = designer;
   await designer.startFrom('bad-load-balancers-one-zone');

@@ -36,12 +36,12 @@ function linkOf(from: string, to: string): string {
   return links.find((each) => each.from === from && each.to === to)?.id ?? '';
 }
 
-test.beforeEach(async ({ designer }) => {
+test.beforeEach(async ({ unopened: designer }) => {
   await designer.startFrom('stacked-3-zones');
 });
 
 test('one click asks what happens without a zone, another one adds a master', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, simulation, page } = designer;
   const heard = page.locator('span[aria-live="polite"]');
@@ -83,7 +83,7 @@ test('one click asks what happens without a zone, another one adds a master', as
 });
 
 test('the command palette answers “fail …”, and the answer becomes a slide', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { simulation, page } = designer;
   await page.keyboard.press('Control+k');
@@ -105,7 +105,7 @@ test('the command palette answers “fail …”, and the answer becomes a slide
 });
 
 test('zones are isolated until they are reconnected, and processes and links fail', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, simulation, page } = designer;
   const zone = canvas.shape('zone', 'zone-a');
@@ -153,7 +153,9 @@ test('zones are isolated until they are reconnected, and processes and links fai
   });
 });
 
-test('the design cannot be edited, and Escape ends the simulation', async ({ designer }) => {
+test('the design cannot be edited, and Escape ends the simulation', async ({
+  unopened: designer,
+}) => {
   const { canvas, simulation, page } = designer;
   const before = await designer.saveFile();
   await page.keyboard.press('Shift+W');
@@ -176,7 +178,7 @@ test('the design cannot be edited, and Escape ends the simulation', async ({ des
 });
 
 test('a scenario is saved, survives a reload, is renamed, opened and deleted', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, simulation, page } = designer;
   await simulation.begin();
@@ -222,7 +224,7 @@ test('a scenario is saved, survives a reload, is renamed, opened and deleted', a
   expect((await designer.topology()).scenarios).toHaveLength(1);
 });
 
-test('a simulation works by keyboard alone', async ({ designer }) => {
+test('a simulation works by keyboard alone', async ({ unopened: designer }) => {
   const { canvas, simulation, page } = designer;
   await page.keyboard.press('Shift+W');
   const master = canvas.shape('control-plane', 'master-1');

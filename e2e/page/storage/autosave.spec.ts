@@ -4,7 +4,7 @@ import { label, partOfLabel, wholeLabel } from '../../support/labels.ts';
 import { bytesOf, DesignerPage } from '../../support/pages/designer-page.ts';
 import { LibraryDriver } from '../../support/pages/library.ts';
 
-test('an edit survives an immediate reload', async ({ designer }) => {
+test('an edit survives an immediate reload', async ({ unopened: designer }) => {
   const { canvas } = designer;
   await designer.startFrom('single-master');
   // Now and then a browser drops what a page that goes still writes.
@@ -40,7 +40,7 @@ async function storedRedoSteps(): Promise<number> {
   return row?.future.length ?? 0;
 }
 
-test('undo and redo work after a reload', async ({ designer }) => {
+test('undo and redo work after a reload', async ({ unopened: designer }) => {
   const { canvas } = designer;
   await designer.startFrom('single-master');
   await canvas.rename(canvas.shapes('host').first(), 'first-name');
@@ -57,7 +57,7 @@ test('undo and redo work after a reload', async ({ designer }) => {
   await expect(canvas.shapes('host')).toHaveCount(1);
 });
 
-test('after a crash, the last saved state is restored', async ({ designer, context }) => {
+test('after a crash, the last saved state is restored', async ({ unopened: designer, context }) => {
   const { page } = designer;
   await designer.startFrom('single-master');
   await designer.rename('before the crash');
@@ -79,7 +79,7 @@ test('after a crash, the last saved state is restored', async ({ designer, conte
   await expect(again.canvas.shapes('control-plane')).toHaveCount(1);
 });
 
-test('the previous design is listed as recent', async ({ designer }) => {
+test('the previous design is listed as recent', async ({ unopened: designer }) => {
   const { canvas } = designer;
   await designer.startFrom('single-master');
   await designer.rename('mine');
@@ -96,7 +96,9 @@ test('the previous design is listed as recent', async ({ designer }) => {
   await expect(canvas.shapes('control-plane')).toHaveCount(3);
 });
 
-test('an edit is saved even if another design is opened right after it', async ({ designer }) => {
+test('an edit is saved even if another design is opened right after it', async ({
+  unopened: designer,
+}) => {
   await designer.startFrom('single-master');
   await designer.saved();
   await designer.rename('edited and left');
@@ -166,7 +168,7 @@ test('a damaged design is reported, kept, and does not stop the page from openin
 });
 
 test('a full storage is reported with advice, and saving resumes once there is space', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { page } = designer;
   await designer.startFrom('single-master');
@@ -207,7 +209,7 @@ test('a full storage is reported with advice, and saving resumes once there is s
 });
 
 test('a newer version in another tab gets the storage, and this tab says what to do', async ({
-  designer,
+  unopened: designer,
 }) => {
   await designer.startFrom('single-master');
   await designer.saved();

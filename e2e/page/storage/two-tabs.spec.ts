@@ -6,7 +6,7 @@ import { LibraryDriver } from '../../support/pages/library.ts';
 
 const starter = 'single-master';
 
-test('two tabs on one design follow each other', async ({ designer, context }) => {
+test('two tabs on one design follow each other', async ({ unopened: designer, context }) => {
   await designer.startFrom(starter);
   await designer.rename('shared');
   await designer.saved();
@@ -38,7 +38,7 @@ test('two tabs on one design follow each other', async ({ designer, context }) =
 
 for (const choice of ['mine', 'theirs'] as const) {
   test(`two tabs that edited the same design keep both states, choosing ${choice}`, async ({
-    designer,
+    unopened: designer,
     context,
   }) => {
     await designer.startFrom(starter);
@@ -83,7 +83,7 @@ for (const choice of ['mine', 'theirs'] as const) {
 
 for (const pace of ['at once', 'slowly']) {
   test(`a tab closed ${pace} during an edit overwrites nothing of the other`, async ({
-    designer,
+    unopened: designer,
     context,
   }) => {
     await designer.startFrom(starter);

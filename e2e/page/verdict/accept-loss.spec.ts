@@ -58,7 +58,9 @@ test('Problems accepts the loss of a lab, keeps the reason, and withdraws it', a
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
-  test('the short labels still name the new zone and the lower goal', async ({ designer }) => {
+  test('the short labels still name the new zone and the lower goal', async ({
+    unopened: designer,
+  }) => {
     await designer.startFrom('bad-two-zones-2-1');
     const { root } = designer.verdict;
     await expect(root.getByTestId(testIds.step)).toHaveText(/ new zone$/);

@@ -5,7 +5,9 @@ import { namedBy, partOfLabel, wholeLabel } from '../../support/labels.ts';
 
 const twoZones = 'bad-two-zones-2-1';
 
-test('the verdict names the larger of two zones, and changes after a fix', async ({ designer }) => {
+test('the verdict names the larger of two zones, and changes after a fix', async ({
+  unopened: designer,
+}) => {
   const { verdict, canvas, inspector } = designer;
   await designer.startFrom(twoZones);
   await expect(verdict.fails('zone-a')).toBeVisible();
@@ -24,7 +26,7 @@ test('the verdict names the larger of two zones, and changes after a fix', async
   await expect(verdict.survives('zone')).toBeVisible();
 });
 
-test('a problem shows its elements, which have its severity', async ({ designer }) => {
+test('a problem shows its elements, which have its severity', async ({ unopened: designer }) => {
   const { canvas, problems } = designer;
   await designer.startFrom(twoZones);
   await designer.openPanel('problems');
@@ -43,7 +45,7 @@ test('a problem shows its elements, which have its severity', async ({ designer 
 });
 
 test('moving one of two load balancers to another zone solves the problem', async ({
-  designer,
+  unopened: designer,
 }) => {
   const { canvas, problems, verdict } = designer;
   await designer.startFrom('bad-load-balancers-one-zone');
@@ -66,7 +68,9 @@ test('moving one of two load balancers to another zone solves the problem', asyn
   await expect(problems.of('lb/shared-domain')).toHaveCount(1);
 });
 
-test('a fix previews its changes, also to the files, and is one step', async ({ designer }) => {
+test('a fix previews its changes, also to the files, and is one step', async ({
+  unopened: designer,
+}) => {
   const { canvas, inspector, problems, page } = designer;
   await designer.startFrom('stacked-3-zones');
   await canvas.select(canvas.shape('load-balancer', 'lb-2'));
@@ -121,7 +125,9 @@ test('a design that has all parts but does not work offers the fix', async ({ de
   await expect(verdict.survives('host')).toBeVisible();
 });
 
-test('neither Problems nor Files moves the design or changes the zoom', async ({ designer }) => {
+test('neither Problems nor Files moves the design or changes the zoom', async ({
+  unopened: designer,
+}) => {
   await designer.startFrom('stacked-3-zones');
   const view = designer.page.locator('.react-flow__viewport');
   await designer.canvas.zoom();
