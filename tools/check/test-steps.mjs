@@ -1,4 +1,7 @@
-/** What `npm test` and `npm run test:deep` run. Together, they run every test once. */
+/**
+ * What `npm test` and `npm run test:deep` run. Together, they run every test once, and so does
+ * `npm test -- --all`.
+ */
 import path from 'node:path';
 import { labProblem } from '../lab/lab-problem.mjs';
 import { findTestBrowser } from './browser.mjs';
@@ -26,12 +29,13 @@ import { missingCondaPackages, missingPackages, which } from './tools.mjs';
 /** @type {(title: string, script: string) => Step} */
 const check = (title, script) => ({ title, script, kind: 'check' });
 
-/** @type {(title: string, script: string) => Step} */
-function vitest(title, script) {
-  const report = path.join(RESULTS, `${script.replace('test:', '')}.json`);
+/** @type {(title: string, script: string, args?: readonly string[]) => Step} */
+function vitest(title, script, args = []) {
+  const report = path.join(RESULTS, `${title.replaceAll(' ', '-')}.json`);
   const json = path.join(import.meta.dirname, 'timed-json-reporter.mjs');
   const reporters = ['--reporter=default', `--reporter=${json}`, `--outputFile.json=${report}`];
-  return { title, script, kind: 'vitest', report, args: [...reporters, '--allowOnly=false'] };
+  const all = [...args, ...reporters, '--allowOnly=false'];
+  return { title, script, kind: 'vitest', report, args: all };
 }
 
 /** @type {(title: string, project: string) => Step} */
@@ -51,6 +55,8 @@ function playwright(title, project) {
 }
 
 const build = check('build', 'build');
+/** The only test of the command line in `npm test`. */
+const programTest = 'e2e/cli/program.test.ts';
 
 /** @returns {Suite} */
 export function quickSuite() {
@@ -61,24 +67,20 @@ export function quickSuite() {
     kind: 'preparation',
     args: ['--browser'],
   };
-  const checks = [
+  const others = [
+    build,
+    chromium,
+    playwright('page', 'main-job'),
+    { ...vitest('program', 'test:cli', [programTest]), needsBuild: true },
     check('types', 'types'),
     check('lint', 'lint'),
-    check('expressions', 'lint:expressions'),
     check('format', 'format:check'),
-    check('layers', 'deps'),
-    check('translations', 'translations'),
-  ];
-  const tests = [
-    vitest('unit', 'test:quick'),
-    build,
-    { ...vitest('command line', 'test:cli'), needsBuild: true },
   ];
   return {
     announcement:
       'This takes 5 to 10 minutes on two cores. It installs Chromium if there is none.\n' +
       '`npm run test:deep` runs the other tests.',
-    phases: [[tests, [chromium, ...checks]], [[playwright('page', 'main-job')]]],
+    phases: [[[vitest('unit', 'test:quick')], others]],
   };
 }
 
@@ -86,7 +88,11 @@ export function quickSuite() {
 export function deepSuite() {
   const tests = [
     build,
+    check('expressions', 'lint:expressions'),
+    check('layers', 'deps'),
+    check('translations', 'translations'),
     vitest('other unit tests', 'test:slow'),
+    { ...vitest('command line', 'test:cli', [`--exclude=${programTest}`]), needsBuild: true },
     { ...vitest('real programs', 'test:configs'), needsBuild: true },
     { ...vitest('other browsers', 'test:browsers'), needsBuild: true },
     playwright('page, long tests', 'page'),
@@ -115,4 +121,10 @@ export function deepSuite() {
     announcement,
     phases: [[[{ title: 'programs', script: 'setup:tools', kind: 'preparation' }]], [tests, lab]],
   };
+}
+
+/** @returns {Suite} The steps of both suites. `test.mjs` runs their common build once. */
+export function wholeSuite() {
+  const deep = deepSuite();
+  return { ...deep, phases: [...quickSuite().phases, ...deep.phases] };
 }

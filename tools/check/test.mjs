@@ -1,6 +1,6 @@
 /**
  * `npm test` runs the checks and the tests of the main job. `npm run test:deep`
- * runs all others. `test-steps.mjs` has the steps of both.
+ * runs all others, and `npm test -- --all` runs both. `test-steps.mjs` has their steps.
  *
  * If a step fails, the others still run, unless they need its result. At the end, there are the ten
  * slowest files of each step, a table of all steps, lists of what failed and of what did not run and why, and the number of passed and
@@ -11,7 +11,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { RESULTS, runQuietly, runScript } from './run-step.mjs';
 import { readReport } from './test-reports.mjs';
-import { deepSuite, quickSuite } from './test-steps.mjs';
+import { deepSuite, quickSuite, wholeSuite } from './test-steps.mjs';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
@@ -146,6 +146,7 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => (interrupte
  */
 async function inTurn(steps, isBeside) {
   for (const step of steps) {
+    if (ran.has(step.title)) continue;
     const result = await runStep(step, ran, isBeside);
     // The running step ends its own processes first.
     if (interrupted) return;
@@ -154,11 +155,13 @@ async function inTurn(steps, isBeside) {
 }
 
 const began = performance.now();
-const { announcement, phases } = process.argv.includes('--deep') ? deepSuite() : quickSuite();
+const suite = process.argv.includes('--deep') ? deepSuite : quickSuite;
+const { announcement, phases } = process.argv.includes('--all') ? wholeSuite() : suite();
 console.log(announcement);
 for (const rows of phases) {
   if (!interrupted) await Promise.all(rows.map((steps, row) => inTurn(steps, row > 0)));
 }
-const results = phases.flat(2).flatMap(({ title }) => ran.get(title) ?? []);
+const titles = new Set(phases.flat(2).map(({ title }) => title));
+const results = [...titles].flatMap((title) => ran.get(title) ?? []);
 const passed = !interrupted && report(results, (performance.now() - began) / 1000);
 process.exitCode = interrupted ? 130 : passed ? 0 : 1;
