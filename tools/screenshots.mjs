@@ -66,7 +66,7 @@ const WALKS = [
     await enter(page, label('DNS name of the API'), 'k8s.corp.example');
     await enter(page, label('Backups go to'), 's3://backup/prod');
     await press(page, 'show-problems');
-    await click(page, /^(?:It can|能)$/);
+    await click(page, /^(?:Yes|能)$/);
     await press(page, 'show-files');
     await page.getByRole('textbox', { name: label('Interface of the VIP') }).fill('ens192');
     await page.keyboard.press('Enter');

@@ -25,6 +25,8 @@ export interface ImportCandidate {
    * applied.
    */
   readonly edited?: { readonly from: Topology; readonly notes: readonly Message[] };
+  /** The verdict that the title of a Mermaid text states, which no edit of the text updates. */
+  readonly statedVerdict?: 'green' | 'other' | undefined;
   /** The parsed diagram, which can be read again with corrections. */
   readonly drawing?: { readonly flowchart: Flowchart; readonly name: string };
 }

@@ -1,3 +1,4 @@
+import { fatalLossRule } from '../../../src/design/model/checks/waivers.ts';
 import { topology } from '../../../src/testing/topology-builder.ts';
 import { testIds } from '../../../src/page/ui/test-ids.ts';
 import { expectAccessible } from '../../support/expect-accessible.ts';
@@ -39,7 +40,7 @@ test('Problems accepts the loss of a lab, keeps the reason, and withdraws it', a
   await designer.judged();
   await designer.openPanel('problems');
   await page
-    .getByRole('button', { name: 'Accept the loss of master-1, and lower the goal' })
+    .getByRole('button', { name: 'Accept the loss of master-1' })
     .last()
     .click();
   await expect(sentence).toHaveText('Fails if master-1 is lost (accepted)');
@@ -52,7 +53,34 @@ test('Problems accepts the loss of a lab, keeps the reason, and withdraws it', a
 
   await accepted.getByRole('button', namedBy('problems:accepted.withdraw')).click();
   await expect(sentence).toHaveAttribute('data-colour', 'red');
-  expect((await designer.topology()).checks).toMatchObject({ profile: 'learning', waivers: [] });
+  expect((await designer.topology()).checks).toMatchObject({ profile: 'production', waivers: [] });
+});
+
+test('a repair by a drag ends the acceptance, and one Undo restores it', async ({ designer }) => {
+  const { page, canvas, verdict } = designer;
+  const design = topology('rooms')
+    .zones(2)
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100')
+    .oneSegment()
+    .zones(1)
+    .with(({ checks }) =>
+      checks.waivers.push({ rule: fatalLossRule, element: 'zone-a', severity: 'off', reason: 'Old' }),
+    );
+  await designer.openFiles({ name: 'r.topology.json', content: JSON.stringify(design.build()) });
+  await expect(verdict.sentence).toContainText('(accepted)');
+  await canvas.dragInto(canvas.shape('host', 'master-3'), 'zone', 'zone-c');
+  await expect(designer.toasts).toHaveText([/removes the acceptance of the loss of zone-a/]);
+  await expect(verdict.sentence).toHaveText('Survives any one host or zone');
+
+  await designer.toasts.getByRole('button', { name: 'Undo' }).click();
+  await expect(verdict.sentence).toContainText('(accepted)');
+  await designer.openPanel('problems');
+  await expect(page.getByRole('region', namedBy('problems:accepted.title'))).toContainText('Old');
+  await designer.press('redo');
+  await expect(verdict.sentence).toHaveText('Survives any one host or zone');
+  expect((await designer.topology()).checks.waivers).toEqual([]);
 });
 
 test.describe('on a phone', () => {

@@ -25,6 +25,7 @@ import { loadInitialDesign } from './opening/load-initial-design.ts';
 import { watchShareLinks } from './opening/watch-share-links.ts';
 import { persistUndoHistory } from './saving/persist-undo-history.ts';
 import { saveImportsAsVersions } from './saving/save-imports.ts';
+import { endAcceptancesAfterEdits } from './watchers/end-acceptances.ts';
 import { keepSelectionValid } from './watchers/keep-selection-valid.ts';
 import { keepSimulationValid } from './watchers/keep-simulation-valid.ts';
 import { openAsNew } from './opening/open-design.ts';
@@ -107,6 +108,7 @@ export async function startWorkspace(
   };
   persistUndoHistory(document);
   saveImportsAsVersions(session, versions);
+  endAcceptancesAfterEdits(workspace);
   keepSelectionValid(workspace);
   keepSimulationValid(workspace);
   loadSimulatorOnDemand(session);

@@ -1,5 +1,6 @@
 import type { Assessment, ExplainedDiagnostic } from './assessment.ts';
 import { cellsOfDiagnostic, type HostsCell } from './hosts-cell.ts';
+import { goalMissedRule } from '../../design/model/checks/waivers.ts';
 import type { Repair } from '../../verdict/advice/advise.ts';
 import { isFinishedVerdict } from '../../verdict/statement/statement.ts';
 
@@ -32,7 +33,7 @@ export function verdictLineButtons({
   if (isFinishedVerdict(statement) || diagnostics.length === 0) return { are: 'none' };
   const cause = diagnostics.find(({ rule }) => rule === statement.cause?.rule);
   if (cause === undefined) return { are: 'problems' };
-  if (cause.rule === 'failure-domain/goal-missed') return { are: 'search' };
+  if (cause.rule === goalMissedRule) return { are: 'search' };
   const isDoubt = statement.state === 'depends';
   const [cell] = isDoubt || cause.severity === 'error' ? cellsOfDiagnostic(cause) : [];
   if (cell !== undefined) return { are: 'cell', cell };

@@ -17,19 +17,32 @@ const texts = localizedTexts({
   hostToo: 'Also survives a host while a {zone} is down',
 });
 
-export function describeSurvival(survival: Survival, kind: FailureDomainKind): Message {
+/** The same as the value of “Must survive”. */
+const choiceTexts = localizedTexts({
+  survivesNothing: 'No failure',
+  survivesHosts: 'Any {number} {count|host|hosts}',
+  survivesEither: 'Any {number} {count|host|hosts} or {zones}',
+  survivesBoth: 'Any {number} {count|host|hosts} or {other} {zones}',
+  hostToo: '{what}, and a host while a {zone} is down',
+});
+
+export function describeSurvival(
+  survival: Survival,
+  kind: FailureDomainKind,
+  words: Omit<typeof choiceTexts, 'hostToo'> = texts,
+): Message {
   const { zones } = survival;
   // A design that survives N zone failures also survives N host failures.
   const hosts = Math.max(survival.hosts, zones);
-  if (hosts === 0) return message(texts.survivesNothing);
+  if (hosts === 0) return message(words.survivesNothing);
   const data = {
     number: lowercaseNumberWord(hosts),
     count: hosts,
     zones: domainKindNoun(kind, zones),
   };
-  if (zones === 0) return message(texts.survivesHosts, data);
-  if (zones === hosts) return message(texts.survivesEither, data);
-  return message(texts.survivesBoth, { ...data, other: lowercaseNumberWord(zones) });
+  if (zones === 0) return message(words.survivesHosts, data);
+  if (zones === hosts) return message(words.survivesEither, data);
+  return message(words.survivesBoth, { ...data, other: lowercaseNumberWord(zones) });
 }
 
 /**
@@ -39,6 +52,13 @@ export function describeSurvival(survival: Survival, kind: FailureDomainKind): M
 export function describeDemand({ survive, kind }: Demand): Message {
   const what = describeSurvival(survive, kind);
   return survive.hostToo ? joinMessagesWith(texts.both, [what, describeHostPlusZone(kind)]) : what;
+}
+
+/** A goal as the value of “Must survive”: “Any two hosts or one zone”. */
+export function describeGoalChoice({ survive, kind }: Demand): Message {
+  const what = describeSurvival(survive, kind, choiceTexts);
+  const zone = domainKindNoun(kind);
+  return survive.hostToo ? message(choiceTexts.hostToo, { what, zone }) : what;
 }
 
 export function describeHostPlusZone(kind: FailureDomainKind): Message {

@@ -6,7 +6,7 @@ import { hostsLackingLocation } from '../../design/graph/unplaced.ts';
 import type { Demand } from '../../design/model/checks/survival-goal.ts';
 
 /** Maximum number of hosts, without workers, for which all combinations of failures are tried. */
-const mostHosts = 40;
+export const mostHostsToCombine = 40;
 /** The score of a design that is down without any failure. It exceeds every other score. */
 const always = 1e9;
 
@@ -22,7 +22,7 @@ export function toleranceGapScore(
   const plan = failureModelOf(index);
   const hosts = elementsOfKind(plan, 'host');
   const zones = elementsOfKind(plan, kind);
-  if (hosts.length > mostHosts) return undefined;
+  if (hosts.length > mostHostsToCombine) return undefined;
   const judge = new ScenarioEvaluator(plan, elementsAffectingApi(plan));
   const isFatal = (failed: readonly string[]): boolean => {
     judge.setFailures(failed);
@@ -51,7 +51,7 @@ export function toleranceGapScore(
   return missing;
 }
 
-function subsetsOfSize(ids: readonly string[], size: number): readonly (readonly string[])[] {
+export function subsetsOfSize(ids: readonly string[], size: number): readonly (readonly string[])[] {
   if (size === 0) return [[]];
   return ids.flatMap((id, at) =>
     subsetsOfSize(ids.slice(at + 1), size - 1).map((rest) => [id, ...rest]),

@@ -72,7 +72,7 @@ it.each([
     'one accepted loss of two',
     topology().stacked(1).loadBalancers(1).vip('10.0.0.100').with(accepting('host-m1')),
     'red fails',
-    /^Fails if /,
+    /^Fails if lb-1 is lost/,
   ],
   [
     3,
@@ -80,6 +80,45 @@ it.each([
     behindTcpCheck(2).with(accepting('zone-a')),
     'amber fails',
     /\(accepted\)\. Loses requests if etcd/,
+  ],
+  [
+    3,
+    'a VIP in a cloud',
+    sound().cluster({ environment: 'aws' }),
+    'red down',
+    /: keepalived cannot move a VIP in AWS$/,
+  ],
+  [
+    3,
+    'a port that is taken',
+    topology().stacked(3).loadBalancersOnMasters(6443).vip('10.0.0.100'),
+    'red down',
+    /: two programs use port 6443 on master-1$/,
+  ],
+  [
+    3,
+    'the only etcd member behind kube-vip',
+    topology().controlPlanes(2).externalEtcd(1).kubeVip('10.0.0.100'),
+    'red fails',
+    /^Fails if etcd-1 is lost: no etcd member is left$/,
+  ],
+  [
+    4,
+    'a master without its etcd member',
+    topology().stacked(3).controlPlanes(1).loadBalancers(2).vip('10.0.0.100'),
+    'amber survives',
+    /^Has an error: master-4 has no etcd member$/,
+  ],
+  [
+    4,
+    'a missed goal',
+    topology()
+      .stacked(5)
+      .loadBalancers(2)
+      .vip('10.0.0.100')
+      .with(({ checks }) => void (checks.goal = { hosts: 2, zones: 0 })),
+    'amber survives',
+    /^Misses its goal: fails if lb-1 and lb-2 are lost$/,
   ],
   [4, 'an error', sound().cluster(overlap), 'amber survives', /^Has an error: /],
   [
@@ -152,6 +191,13 @@ it.each([
     behindTcpCheck(2).cluster({ installer: 'rke2' }).with(accepting('zone-a')),
     'none fails',
     /\(accepted\)$/,
+  ],
+  [
+    0,
+    'five masters behind two appliances',
+    topology().zones(1).stacked(5).externalLoadBalancer(['zone-a', 'zone-a']),
+    'green survives',
+    /^Survives any two hosts \(one of f5-1 and f5-2 must stay up\)$/,
   ],
   [0, 'a sound design', sound(), 'green survives', /^Survives any one host$/],
   [

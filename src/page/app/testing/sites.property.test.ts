@@ -76,7 +76,7 @@ it('ends green with any answers, repeats no step, and offers nothing that was de
           denial(list);
           if (added.some(({ kind }) => kind === 'vip')) user.fail('The denied VIP is back');
         }
-        isVipDenied ||= fact === 'subnet' && english(edit.label) === 'It cannot';
+        isVipDenied ||= fact === 'subnet' && english(edit.label) === 'No';
         const isJoined =
           user.index.topology.failureDomains.some(({ segment }) => segment) && !isVipDenied;
         if (!isJoined && hasSubnetPerSite(before) && !hasSubnetPerSite(user.index))

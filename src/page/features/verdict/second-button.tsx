@@ -10,7 +10,6 @@ const shortLabels = localizedTexts({
   inPlace: 'Without a new location',
   withoutHosts: 'Without new hosts',
   accept: 'Accept the loss',
-  lowering: 'Accept, and lower the goal',
 });
 
 /** The button beside the main one: a smaller repair, or the acceptance of the loss. */
@@ -32,7 +31,7 @@ export function SecondButton(props: { choice: SecondChoice; isShort: boolean }):
 
 function AcceptLossButton(props: { acceptance: LossAcceptance; isShort: boolean }): ReactNode {
   const { acceptance, isShort } = props;
-  const short = message(shortLabels[acceptance.goal ? 'lowering' : 'accept']);
+  const short = message(shortLabels.accept);
   return (
     <ApplyCommandButton
       label={isShort ? short : acceptance.label}

@@ -1,5 +1,6 @@
 import { masterOfOutsideClients } from '../../../design/graph/endpoint-target.ts';
 import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { virtualIps } from '../../../design/graph/virtual-ips.ts';
 import { shortHostName } from '../../../design/layout/short-names.ts';
 import { isKnownCloud } from '../../../design/model/network/environment.ts';
 import { installerOf } from '../../../design/model/control-plane/installer.ts';
@@ -38,6 +39,8 @@ export function subtitleOf(index: TopologyIndex, language: Language): string {
   const place = describeEtcdPlacement(index);
   const only = masterOfOutsideClients(index);
   const isAssumed = isUnknown(index.topology, 'etcd-placement');
+  // `on-premises` is also the default, so it is printed only if a VIP makes the verdict rest on it.
+  const isOnPremises = cluster.environment === 'on-premises' && virtualIps(index).length > 0;
   return [
     typeof name === 'string' &&
       (knownInstallerName(index) ??
@@ -45,7 +48,7 @@ export function subtitleOf(index: TopologyIndex, language: Language): string {
     cluster.installer === 'manual' && inLanguage(texts.byHand, language),
     place && renderMessage(isAssumed ? message(texts.assumed, { place }) : place, language),
     isKnownCloud(cluster.environment) && inLanguage(providerNames[cluster.environment], language),
-    cluster.environment === 'on-premises' && inLanguage(texts.onPremises, language),
+    isOnPremises && inLanguage(texts.onPremises, language),
     only &&
       renderMessage(
         message(texts.outside, { name: shortHostName(index, pictureName(only)) }),

@@ -19,7 +19,7 @@ ruleTester(rule, {
       name: 'two hosts of three',
       topology: soundDesign().with(setGoal({ hosts: 2, zones: 0 })),
       diagnostics: [
-        { messageId: 'several', severity: 'error', data: { goal: 'Survives any two hosts' } },
+        { messageId: 'named', severity: 'error', data: { lost: 'master-1 and master-2' } },
       ],
       fix: 'none',
     },

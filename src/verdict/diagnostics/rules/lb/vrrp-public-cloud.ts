@@ -14,6 +14,12 @@ export const rule = ruleOnVirtualIp({
   },
   why: 'Cloud networks deliver packets by the provider’s own records. An address can move only through the provider, for example with its load balancer or a HAVIP.',
   remedy: 'Use the cloud’s own internal load balancer as the endpoint.',
+  brief: ({ messageId }) => {
+    if (messageId === 'answered') return { en: 'the provider lets no VIP move' };
+    return messageId === 'keepalived'
+      ? { en: 'keepalived cannot move a VIP in {cloud}' }
+      : { en: 'kube-vip cannot move a VIP in {cloud}' };
+  },
   references: [
     'Azure, Virtual Network FAQ, "Do virtual networks support multicast or broadcast?": https://learn.microsoft.com/azure/virtual-network/virtual-networks-faq',
     'Google Cloud, VPC networks, "Networks and subnets": https://cloud.google.com/vpc/docs/vpc',

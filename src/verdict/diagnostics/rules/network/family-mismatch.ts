@@ -30,10 +30,12 @@ export const rule = ruleOnDesign({
   },
   why: 'An address works only on hosts with the same IP family. Kubernetes also rejects service networks in a family that pods or API servers do not have.',
   remedy: 'Use one family throughout, or give networks, masters and endpoints both.',
-  brief: ({ messageId }) =>
-    messageId === 'installer'
+  brief: ({ messageId }) => {
+    if (messageId === 'twice') return { en: '{networks} are all {family}' };
+    return messageId === 'installer'
       ? { en: '{installer} needs an {family} address on every node' }
-      : { en: '{networks} are all {family}' },
+      : undefined;
+  },
   references: [references.dualStack],
   wrong: ipFamilyMismatch,
   fix: (index, context, { messageId, targets: [target] }) => {

@@ -1,0 +1,29 @@
+import { survivalGoalOf } from '../../../../design/model/checks/survival-goal.ts';
+import { sayVerdict } from '../../../statement/say-verdict.ts';
+import { references } from '../../support/references.ts';
+import { ruleOnDesign } from '../../support/rule-on.ts';
+
+/** Reports a design that has outgrown the goal “No failure”, such as a lab with three masters. */
+export const rule = ruleOnDesign({
+  id: 'failure-domain/low-goal',
+  severity: 'info',
+  title: 'The goal demands nothing',
+  says: {
+    low: 'The design survives the loss of a host, but its goal is “No failure”. A change that breaks it would still pass the check.',
+  },
+  why: 'With this goal, a fatal loss is no error. Warnings for production, such as that of a missing backup, are off too.',
+  remedy: 'Set “Must survive” to “Any one host” or higher.',
+  references: [references.model],
+  wrong: (_, { design, verdict }) => {
+    const { hosts, zones } = survivalGoalOf(design.topology.checks).survive;
+    if (hosts + zones > 0 || sayVerdict(design).state !== 'survives') return false;
+    return (verdict().tolerates.host?.tolerated ?? 0) > 0;
+  },
+  fix: {
+    suggestion: 'Raise the goal to “Any one host”',
+    edit: (draft) => {
+      const patch = { profile: 'production', goal: undefined };
+      draft.run({ type: 'update-settings', part: 'checks', patch });
+    },
+  },
+});

@@ -1,0 +1,108 @@
+import { describe, expect, it } from 'vitest';
+import type { Command } from '../../design/commands/command.ts';
+import { indexTopology, type TopologyIndex } from '../../design/graph/topology-index.ts';
+import { fatalLossRule, isAcceptance } from '../../design/model/checks/waivers.ts';
+import { message } from '../../design/model/message.ts';
+import { inEnglish } from '../../testing/tell-scenario.ts';
+import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
+import { endNeedlessAcceptances, lossAcceptanceOf } from '../advice/accept-loss.ts';
+import { compareVerdicts } from '../advice/consequences.ts';
+import { designAfter } from '../advice/next-changes.ts';
+import { problemsOf } from '../diagnostics/run.ts';
+import { waiveCommand } from '../diagnostics/waive.ts';
+import { judge } from './judge.ts';
+
+const cluster = (zones: number, balancers: number, masters = 3) =>
+  topology().zones(zones).stacked(masters).loadBalancers(balancers).vip('10.0.0.100').oneSegment();
+const withGoal = (design: TopologyBuilder, hosts: number, zones: number, hostToo = false) =>
+  design.with(({ checks }) => void (checks.goal = { hosts, zones, hostToo }));
+
+function accepted(design: TopologyBuilder): TopologyIndex {
+  const index = indexTopology(design.build());
+  return designAfter(index, lossAcceptanceOf(index)!);
+}
+
+const after = (index: TopologyIndex, ...commands: Command[]) => designAfter(index, { commands });
+const move = (host: string, failureDomain: string | null): Command => ({
+  type: 'move-host',
+  host,
+  failureDomain,
+});
+const said = (index: TopologyIndex): string =>
+  `${judge(index).colour ?? 'none'}: ${inEnglish(judge(index).sentence)}`;
+
+it('shows the new error of a lab that has grown', () => {
+  const lab = accepted(topology().cluster({ endpoint: '' }).stacked(1));
+  const master: Command = { type: 'add-component', kind: 'control-plane', target: {}, withEtcd: true };
+  expect([said(lab), said(after(lab, master, master))]).toEqual([
+    'none: Fails if master-1 is lost (accepted)',
+    'amber: Has an error: No load balancer',
+  ]);
+});
+
+it('keeps the goal, and with it the warning of a missing backup', () => {
+  const index = accepted(
+    cluster(3, 1).with(({ etcdClusters }) => void delete etcdClusters[0]!.backupTarget),
+  );
+  expect(index.topology.checks).toMatchObject({ profile: 'production' });
+  expect(problemsOf(index).map(({ rule }) => rule)).toContain('etcd/no-backup');
+});
+
+it('blames the zone, and not the accepted load balancer in it, once the zone has the quorum', () => {
+  const index = accepted(cluster(3, 1));
+  const moved = after(index, move('host-m2', 'zone-a'));
+  expect(said(moved)).toBe('red: Fails if zone-a is lost: only 1 of 3 etcd members is left');
+  expect(compareVerdicts(index.topology, moved.topology).isWorse).toBe(true);
+});
+
+it('is worse if another room becomes fatal instead of the accepted one', () => {
+  const index = accepted(cluster(2, 2));
+  const swapped = after(index, move('host-m3', 'zone-b'));
+  expect(said(swapped)).toMatch(/^red: Fails if zone-b is lost/);
+  expect(compareVerdicts(index.topology, swapped.topology).isWorse).toBe(true);
+});
+
+it('keeps what it covers when the reason changes', () => {
+  const index = accepted(cluster(2, 2));
+  const waiver = { rule: fatalLossRule, element: 'zone-a', severity: 'off', reason: 'New' } as const;
+  const edited = after(index, waiveCommand(index.topology, waiver, message({ en: 'Title' })));
+  expect(edited.topology.checks.waivers).toEqual([{ ...waiver, covers: ['etcd/two-zones'] }]);
+});
+
+describe('the goal beside an accepted loss', () => {
+  it.each([
+    [
+      'a host has no zone',
+      after(accepted(cluster(3, 1).profile('multi-zone')), move('host-m3', null)),
+      'amber: Fails if lb-1 is lost (accepted). Misses its goal while the zone of master-3 is unknown',
+    ],
+    [
+      'a host must be survived with the other zone',
+      accepted(withGoal(cluster(2, 2), 1, 1, true)),
+      'amber: Survives any one host, but not zone-a (accepted). Misses its goal: fails if zone-b and master-1 are lost',
+    ],
+    [
+      'two other hosts are fatal',
+      accepted(withGoal(cluster(0, 1), 2, 0)),
+      'amber: Fails if lb-1 is lost (accepted). Misses its goal: fails if master-1 and master-2 are lost',
+    ],
+    [
+      'only the accepted host breaks it',
+      accepted(withGoal(cluster(0, 1, 5), 2, 0)),
+      'none: Fails if lb-1 is lost (accepted)',
+    ],
+  ])('if %s', (_, index, sentence) => {
+    expect(said(index)).toBe(sentence);
+  });
+});
+
+it.each([
+  ['a repair', true, move('host-m3', 'zone-c')],
+  ['a red verdict', false, move('host-m3', 'zone-b')],
+  ['an open question', false, move('host-m3', null)],
+  ['a sketch', false, { type: 'remove', ids: ['m1', 'm2', 'm3'] } satisfies Command],
+])('after %s, the acceptance ends: %s', (_, ends, command) => {
+  const edited = after(accepted(cluster(2, 2).zones(1)), command);
+  const { waivers } = after(edited, ...endNeedlessAcceptances(edited)).topology.checks;
+  expect(waivers.some(isAcceptance)).toBe(!ends);
+});
