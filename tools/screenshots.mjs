@@ -63,13 +63,12 @@ const WALKS = [
     await page.getByRole('textbox', { name: label('Backups go to') }).waitFor();
     await picture('hosts');
     await enter(page, /Address of api-vip|api-vip.*地址/, '10.20.0.10');
+    await enter(page, /Interface of lb-1|lb-1.*网卡/, 'ens192');
     await enter(page, label('DNS name of the API'), 'k8s.corp.example');
     await enter(page, label('Backups go to'), 's3://backup/prod');
     await press(page, 'show-problems');
     await click(page, /^(?:Yes|能)$/);
     await press(page, 'show-files');
-    await page.getByRole('textbox', { name: label('Interface of the VIP') }).fill('ens192');
-    await page.keyboard.press('Enter');
     await page.getByText(label('Ready to install')).waitFor();
     await page.getByText('maxconn').first().waitFor();
     await picture('files');

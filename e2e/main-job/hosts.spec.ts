@@ -13,11 +13,14 @@ test('a template becomes real with a network and the keyboard', async ({ unopene
   await expect(hosts.locator('tr[data-open]')).toHaveCount(11);
   await expect(hosts).toContainText(label('hosts:footer.count', { count: 11 }));
 
-  await hosts.getByRole('button', namedBy('hosts:fill.open')).click();
+  await designer.hostsCell('Network').click();
   await keyboard.type('10.20.0.0/24');
   await expect(designer.hostsCell('Address of master-1')).toHaveValue('10.20.0.21');
   await expectAccessible(designer, 'filling addresses', '[data-panel=hosts]');
   await keyboard.press('Enter');
+  await expect(designer.hostsCell('Interface of lb-1')).toBeFocused();
+  await keyboard.type('ens192\n');
+  await expect(designer.hostsCell('Interface of lb-2')).toHaveValue('ens192');
   await expect(designer.hostsCell('DNS name of the API')).toBeFocused();
   await keyboard.type('k8s.shop.internal\nbackup.shop.internal\n');
   await expect(hosts).toContainText(label('hosts:footer.done'));

@@ -1,6 +1,7 @@
 import type { Locator } from '@playwright/test';
+import { testIds } from '../../src/page/ui/test-ids.ts';
 import { expect, test } from '../support/fixtures.ts';
-import { doMainJob, mouseOf } from '../support/main-job.ts';
+import { doMainJob, mouseOf, type Card } from '../support/main-job.ts';
 
 test('with the mouse, green takes 6 actions, Mermaid 2 and the zip 2', async ({ designer }) => {
   await doMainJob(designer, mouseOf(designer), 'On the masters');
@@ -8,19 +9,23 @@ test('with the mouse, green takes 6 actions, Mermaid 2 and the zip 2', async ({ 
 
 test('the keyboard takes as many actions', async ({ designer }) => {
   const { page, canvas } = designer;
-  // Only the Tab key moves the focus, so each button must be reachable with it.
-  const press = async (target: Locator): Promise<void> => {
+  // Only keys move the focus, so each button must be reachable with them.
+  const walkTo = async (target: Locator, key: string): Promise<void> => {
     await expect(target).toBeEnabled();
     for (let left = 80; left > 0; left -= 1) {
       if (await target.evaluate((element) => element === document.activeElement)) break;
-      await page.keyboard.press('Shift+Tab');
+      await page.keyboard.press(key);
     }
     await expect(target).toBeFocused();
+  };
+  const press = async (target: Locator, key = 'Shift+Tab'): Promise<void> => {
+    await walkTo(target, key);
     await page.keyboard.press('Enter');
   };
-  await doMainJob(
-    designer,
-    { add: (card) => press(canvas.paletteEntry(card)), press },
-    'On the masters',
-  );
+  // The palette is one Tab stop, inside which the arrow keys move.
+  const add = async (card: Card): Promise<void> => {
+    await walkTo(page.getByTestId(testIds.palette).locator('[tabindex="0"]'), 'Shift+Tab');
+    await press(canvas.paletteEntry(card), 'ArrowDown');
+  };
+  await doMainJob(designer, { add, press }, 'On the masters');
 });

@@ -6,8 +6,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 const SOURCES = path.resolve(import.meta.dirname, '../../src/page');
-/** The designer loads its canvas later, but must not wait for more texts then. */
-const LATER = new Map([['app/main.tsx', ['features/canvas/canvas.tsx']]]);
+/** The designer loads its canvas and the templates later, but must not wait for more texts then. */
+const LATER = new Map([
+  ['app/main.tsx', ['features/canvas/canvas.tsx', 'features/canvas/view/template-tiles.tsx']],
+]);
 /** A worker makes the verdict, but the page translates it. */
 const VERDICT = path.resolve(SOURCES, '../verdict/statement/say-verdict.ts');
 const WORDS_OF_VERDICT = /verdict.(?:statement|unknown|analysis.(?:counted|describe-))|join-list/;

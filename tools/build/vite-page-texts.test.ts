@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { templateById } from '../../src/design/model/templates/registry.ts';
 import { pageTexts } from './vite-page-texts.mjs';
 
 const file = path.resolve(import.meta.dirname, '../../src/locales/zh.json');
@@ -17,6 +18,11 @@ it('leaves out the texts that a page does not need at its start', () => {
   expect(embed).toContain('{others} or {last}');
   expect(embed).not.toContain('Keyboard shortcuts');
   expect(load(`${file}?for=app/main.tsx`)).toContain('Draw your control plane');
+});
+
+it('has the titles of the templates, which the start page shows before other texts arrive', () => {
+  const { title, shortTitle = title } = templateById('external-5-5-3-zones')!;
+  expect(load(`${file}?for=app/main.tsx`)).toContain(shortTitle.en);
 });
 
 it('leaves other files as they are', () => {

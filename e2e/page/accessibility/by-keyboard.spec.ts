@@ -114,11 +114,12 @@ test('a design is created, broken, fixed and exported without a pointer', async 
   await test.step('addresses for all', async () => {
     await press('Control+k');
     await choose(label('app:actions.show-hosts'));
-    const fill = page.getByRole('button', namedBy('hosts:fill.open'));
+    const fill = designer.hostsCell('Network');
     await expect(fill).toBeVisible();
     await walkTo(fill, 'Tab');
-    await press('Enter');
     await keyboard.type('10.0.0.0/24\n');
+    await expect(designer.hostsCell('Interface of lb-1')).toBeFocused();
+    await keyboard.type('ens192\n');
     await expect(page.getByText(label('hosts:footer.done'))).toBeVisible();
     await press('Control+Shift+F6');
     await expect(canvas.root.locator('.react-flow__node:focus')).toBeVisible();

@@ -55,10 +55,10 @@ test('masters without a zone are placed one after the other', async ({ designer 
   await designer.openFiles({ name: 'open.topology.json', content: JSON.stringify(open) });
   await designer.judged();
   const line = page.getByRole('region', namedBy('verdict:label'));
-  await line.getByRole('button', namedBy('verdict:otherAnswer')).click();
-  await page.getByRole('button', { name: 'Move host master-2 to zone-b' }).click();
-  // The second click of a double-click answers nothing.
-  await line.getByRole('button', { name: 'In zone-b' }).dispatchEvent('click', { detail: 2 });
-  await line.getByRole('button', { name: 'In zone-a' }).click();
+  await designer.verdict.choose('In zone-b');
+  await expect(line).toContainText('master-3');
+  await expect(line).not.toContainText('master-2');
+  await designer.judged();
+  await designer.verdict.choose('In zone-a');
   await expect(line).toContainText('Fails if zone-a is lost');
 });

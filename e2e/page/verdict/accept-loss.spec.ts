@@ -5,7 +5,7 @@ import { expectAccessible } from '../../support/expect-accessible.ts';
 import { expect, test } from '../../support/fixtures.ts';
 import { namedBy } from '../../support/labels.ts';
 
-test('two masters in two rooms end without colour after two presses', async ({ designer }) => {
+test('two masters in two rooms end without colour after two choices', async ({ designer }) => {
   const { page, verdict } = designer;
   const sentence = page.getByTestId(testIds.verdictSentence);
   const design = topology('rooms')
@@ -19,8 +19,10 @@ test('two masters in two rooms end without colour after two presses', async ({ d
     content: JSON.stringify(design.build()),
   });
   await expect(verdict.root.getByTestId(testIds.step)).toHaveText(/with 1 new zone$/);
-  await verdict.root.getByRole('button', { name: 'Expand to 3 masters', exact: true }).click();
-  await verdict.root.getByRole('button', { name: 'Accept the loss of zone-a' }).click();
+  await verdict.choose(/^Expand to 3 masters(?!,)/);
+  await expect(verdict.fails('zone-a')).toBeVisible();
+  await designer.judged();
+  await verdict.choose('Accept the loss of zone-a');
   await expect(sentence).toHaveText('Survives any one host, but not zone-a (accepted)');
   await expect(sentence).not.toHaveAttribute('data-colour');
   await expect(verdict.root.getByTestId(testIds.step)).toHaveCount(0);
@@ -39,10 +41,7 @@ test('Problems accepts the loss of a lab, keeps the reason, and withdraws it', a
   await designer.openFiles({ name: 'lab.topology.json', content: JSON.stringify(design) });
   await designer.judged();
   await designer.openPanel('problems');
-  await page
-    .getByRole('button', { name: 'Accept the loss of master-1' })
-    .last()
-    .click();
+  await page.getByRole('button', { name: 'Accept the loss of master-1' }).last().click();
   await expect(sentence).toHaveText('Fails if master-1 is lost (accepted)');
   await expectAccessible(designer, 'an accepted loss');
 
@@ -66,7 +65,12 @@ test('a repair by a drag ends the acceptance, and one Undo restores it', async (
     .oneSegment()
     .zones(1)
     .with(({ checks }) =>
-      checks.waivers.push({ rule: fatalLossRule, element: 'zone-a', severity: 'off', reason: 'Old' }),
+      checks.waivers.push({
+        rule: fatalLossRule,
+        element: 'zone-a',
+        severity: 'off',
+        reason: 'Old',
+      }),
     );
   await designer.openFiles({ name: 'r.topology.json', content: JSON.stringify(design.build()) });
   await expect(verdict.sentence).toContainText('(accepted)');
@@ -83,17 +87,23 @@ test('a repair by a drag ends the acceptance, and one Undo restores it', async (
   expect((await designer.topology()).checks.waivers).toEqual([]);
 });
 
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 } });
+test.describe('on a small laptop', () => {
+  test.use({ viewport: { width: 911, height: 437 } });
 
-  test('the short labels still name the new zone and the lower goal', async ({
+  test('the acceptance is two clicks away, and a repair shows one toast', async ({
     unopened: designer,
   }) => {
+    const { verdict, toasts } = designer;
     await designer.startFrom('bad-two-zones-2-1');
-    const { root } = designer.verdict;
-    await expect(root.getByTestId(testIds.step)).toHaveText(/ new zone$/);
-    await expect(
-      root.getByRole('button', { name: /^Accept.*, and lower the goal$/ }),
-    ).toBeVisible();
+    await verdict.choose('Accept the loss of zone-a');
+    await expect(verdict.sentence).toContainText('(accepted)');
+    await designer.press('undo');
+    await expect(verdict.fails('zone-a')).toBeVisible();
+    await designer.judged();
+    await verdict.choose(/ new zone/);
+    await expect(verdict.survives('zone')).toBeVisible();
+    await expect(toasts).toHaveText([/^Changes made.*Undo$/]);
+    await designer.openPanel('hosts');
+    await expect(toasts).toHaveCount(0);
   });
 });

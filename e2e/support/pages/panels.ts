@@ -14,6 +14,12 @@ export class VerdictDriver {
     this.counts = page.locator('[data-action=show-problems]');
   }
 
+  /** Chooses a repair or an answer from the menu of the line. */
+  async choose(name: string | RegExp): Promise<void> {
+    await this.root.getByTestId(testIds.lineMenu).click();
+    await this.root.page().getByRole('menuitem', { name }).first().click();
+  }
+
   /** The sentence, if it says that the design survives the loss of a host, a zone and so on. */
   survives(kind: 'host' | 'zone'): Locator {
     return this.sentence.filter({ hasText: new RegExp(`^Survives .*\\b${kind}s?\\b`) });

@@ -10,7 +10,7 @@ const texts = localizedTexts({
   none: 'none',
   taken: 'Another location has the node label of {name} too, so neither gets it.',
   enter:
-    'Quorate asks for interfaces and node labels under “Files”. On the command line, use {command}.',
+    'Quorate asks for interfaces and node labels under “Hosts”. On the command line, use {command}.',
 });
 
 /** A line for the list of a draft, such as “Interface of lb-1: eth0”. */

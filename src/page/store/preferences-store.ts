@@ -42,6 +42,8 @@ const preferencesSchema = z.object({
   ),
   /** Whether copied and downloaded diagrams contain the design, so that Quorate can open them. */
   carryDesign: z.catch(z.boolean(), true),
+  /** The zip that Files shows, that Hosts asks the values for, and that “Download zip” writes. */
+  download: z.catch(z.enum(['configs', 'installer']), 'configs'),
   /** Ids of the actions chosen in the command palette, newest first. */
   recentActions: z.catch(z.array(textUpTo(64)).check(z.maxLength(mostRecent)), []),
   /**

@@ -1,5 +1,4 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { BundleDownload } from '../../bundle/config-files/download.ts';
 import type { Command } from '../../design/commands/command.ts';
 import type { Position } from '../../design/layout/rect.ts';
 import type { Language, Localized, Message } from '../../design/model/message.ts';
@@ -143,8 +142,6 @@ interface SessionData {
   readonly dimsUnrelated: boolean;
   /** Whether the list of elements to add at the pointer is open. */
   readonly quickAdd: boolean;
-  /** The zip that Files shows, and that “Download zip” writes. */
-  readonly download: BundleDownload;
   /** Whether the zip also has `collect.sh` and the files for other installers. */
   readonly zipHasExtras: boolean;
   /** Null if none is running. */
@@ -224,7 +221,6 @@ export function createSessionStore(): SessionStore {
     mode: editing,
     dimsUnrelated: false,
     quickAdd: false,
-    download: 'configs',
     zipHasExtras: false,
     task: null,
     notices: [],

@@ -4,7 +4,7 @@ import { goalMissedRule } from '../../design/model/checks/waivers.ts';
 import type { Repair } from '../../verdict/advice/advise.ts';
 import { isFinishedVerdict } from '../../verdict/statement/statement.ts';
 
-/** Which buttons the verdict line shows before that of `Assessment.second`. */
+/** Which buttons the verdict line shows before the menu with the other repairs. */
 export type LineButtons =
   /** The answers to the verdict's question, the favourable one first. */
   | { readonly are: 'answers'; readonly answers: Assessment['answers'] }

@@ -22,6 +22,8 @@ export interface MenuAction extends Entry {
   shortcut?: string | undefined;
   destructive?: boolean | undefined;
   onSelect: () => void;
+  /** Called when the pointer or the keyboard reaches or leaves the item. */
+  onHighlight?: ((isHighlighted: boolean) => void) | undefined;
 }
 
 export interface MenuCheckbox extends Entry {
@@ -67,6 +69,8 @@ function ActionMenuItem({ item }: { item: MenuAction }): ReactElement {
       textValue={item.label}
       data-testid={item.testId}
       onSelect={item.onSelect}
+      onFocus={() => item.onHighlight?.(true)}
+      onBlur={() => item.onHighlight?.(false)}
     >
       <LeadingIcon icon={item.icon} />
       <span className={styles['label']}>

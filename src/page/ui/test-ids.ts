@@ -29,6 +29,7 @@ export const testIds = {
   simulation: 'simulation',
   answer: 'answer',
   verdict: 'verdict',
+  lineMenu: 'line-menu',
   toFill: 'to-fill',
   nextStep: 'next-step',
   step: 'step',

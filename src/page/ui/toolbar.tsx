@@ -1,4 +1,4 @@
-import { useRef, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
+import type { KeyboardEvent, ReactElement, ReactNode } from 'react';
 import { cx } from './cx.ts';
 import { isShown } from './is-shown.ts';
 import styles from './toolbar.module.css';
@@ -23,33 +23,40 @@ export function Toolbar({
   className,
   children,
 }: ToolbarProps): ReactElement {
-  const root = useRef<HTMLDivElement>(null);
-  const moveFocusByKey = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || !(event.target instanceof HTMLButtonElement)) return;
-    const [back, on] =
-      orientation === 'horizontal' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
-    const stops = [...(root.current?.querySelectorAll<HTMLElement>(FOCUSABLE) ?? [])].filter(
-      isShown,
-    );
-    const at = stops.indexOf(event.target);
-    if (at < 0) return;
-    const next = { [back]: at - 1, [on]: at + 1, Home: 0, End: stops.length - 1 }[event.key];
-    const stop = next === undefined ? undefined : stops.at(next % stops.length);
-    if (!stop) return;
-    event.preventDefault();
-    stop.focus();
-  };
   return (
     <div
-      ref={root}
       role="toolbar"
       tabIndex={-1}
       aria-label={label}
       aria-orientation={orientation}
       className={cx(styles['toolbar'], orientation === 'vertical' && styles['vertical'], className)}
-      onKeyDown={moveFocusByKey}
+      onKeyDown={(event) => moveFocusByKey(event, FOCUSABLE, [orientation])}
     >
       {children}
     </div>
   );
+}
+
+const arrows = {
+  horizontal: { ArrowLeft: -1, ArrowRight: 1 },
+  vertical: { ArrowUp: -1, ArrowDown: 1 },
+};
+
+/** Handles the arrow keys of `axes`, Home and End for the elements that match `selector` in a toolbar. */
+export function moveFocusByKey(
+  event: KeyboardEvent,
+  selector: string,
+  axes: readonly (keyof typeof arrows)[],
+): void {
+  if (event.defaultPrevented || !(event.target instanceof HTMLButtonElement)) return;
+  const stops = [...event.currentTarget.querySelectorAll<HTMLElement>(selector)].filter(isShown);
+  const at = stops.indexOf(event.target);
+  const steps: Record<string, number> = Object.assign(
+    { Home: -at, End: -at - 1 },
+    ...axes.map((axis) => arrows[axis]),
+  );
+  const step = steps[event.key];
+  if (at < 0 || step === undefined) return;
+  event.preventDefault();
+  stops.at((at + step) % stops.length)?.focus();
 }

@@ -51,7 +51,10 @@ export function toleranceGapScore(
   return missing;
 }
 
-export function subsetsOfSize(ids: readonly string[], size: number): readonly (readonly string[])[] {
+export function subsetsOfSize(
+  ids: readonly string[],
+  size: number,
+): readonly (readonly string[])[] {
   if (size === 0) return [[]];
   return ids.flatMap((id, at) =>
     subsetsOfSize(ids.slice(at + 1), size - 1).map((rest) => [id, ...rest]),

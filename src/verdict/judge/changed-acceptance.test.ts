@@ -33,7 +33,12 @@ const said = (index: TopologyIndex): string =>
 
 it('shows the new error of a lab that has grown', () => {
   const lab = accepted(topology().cluster({ endpoint: '' }).stacked(1));
-  const master: Command = { type: 'add-component', kind: 'control-plane', target: {}, withEtcd: true };
+  const master: Command = {
+    type: 'add-component',
+    kind: 'control-plane',
+    target: {},
+    withEtcd: true,
+  };
   expect([said(lab), said(after(lab, master, master))]).toEqual([
     'none: Fails if master-1 is lost (accepted)',
     'amber: Has an error: No load balancer',
@@ -64,7 +69,12 @@ it('is worse if another room becomes fatal instead of the accepted one', () => {
 
 it('keeps what it covers when the reason changes', () => {
   const index = accepted(cluster(2, 2));
-  const waiver = { rule: fatalLossRule, element: 'zone-a', severity: 'off', reason: 'New' } as const;
+  const waiver = {
+    rule: fatalLossRule,
+    element: 'zone-a',
+    severity: 'off',
+    reason: 'New',
+  } as const;
   const edited = after(index, waiveCommand(index.topology, waiver, message({ en: 'Title' })));
   expect(edited.topology.checks.waivers).toEqual([{ ...waiver, covers: ['etcd/two-zones'] }]);
 });

@@ -83,8 +83,12 @@ export const outputActions = ({ language, versions }: Services) =>
   }) satisfies ActionRows;
 
 /** Builds and downloads the chosen zip. Then saves the exported design as a version. */
-function downloadBundle({ document, session }: Workspace, versions: VersionStorage): Promise<void> {
-  const { language, notify, set, zipHasExtras, download } = session.getState();
+function downloadBundle(
+  { document, session, preferences }: Workspace,
+  versions: VersionStorage,
+): Promise<void> {
+  const { language, notify, set, zipHasExtras } = session.getState();
+  const { download } = preferences.getState();
   const { topology, designId } = document.getState();
   const input = { topology, language, hasExtras: zipHasExtras, download };
   return runTaskWithProgress(session, texts.writing, async (signal, onProgress) => {

@@ -2,6 +2,7 @@ import { Columns2, FileInput, FlaskConical } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useAction, type ActionId } from '../../platform/react/actions.tsx';
 import { useDocument, useSession } from '../../platform/react/workspace.tsx';
+import { useCountToFill } from '../../platform/react/use-count-to-fill.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { countedDiagnostics } from '../../store/counted-diagnostics.ts';
 import { isSimulating } from '../../store/mode.ts';
@@ -18,7 +19,7 @@ import { texts } from '../texts.ts';
 export function Dock(): ReactNode {
   const t = useTexts(texts);
   const problems = useSession(countedDiagnostics);
-  const toFill = useSession(({ assessment }) => assessment?.toFill ?? 0);
+  const toFill = useCountToFill();
   const simulating = useSession(isSimulating);
   const reading = useDocument((state) => state.readOnly) || simulating;
   const open = useSession(shownPanel);

@@ -39,7 +39,9 @@ const editKinds = ['move host', 'palette', 'counter', 'delete', 'drag onto', 'pl
 function randomEdit(index: TopologyIndex, choose: Choose): TopologyIndex {
   const [, commands] = pageEdits[choose(editKinds)!]!(index, choose);
   const next = afterCommands(index.topology, commands);
-  return next === undefined ? index : indexTopology(withoutNeedlessAcceptances(indexTopology(next)));
+  return next === undefined
+    ? index
+    : indexTopology(withoutNeedlessAcceptances(indexTopology(next)));
 }
 
 it('hides only problems that the user saw, and blames only losses that are not accepted', () => {
@@ -64,7 +66,8 @@ it('hides only problems that the user saw, and blames only losses that are not a
         if (accepted.length > 0) stayed(index.topology);
         const unseen = undatedCheckOf(index).waived.filter(({ rule, messageId }) => {
           // The acceptance's own note, and the goal that only the accepted loss misses.
-          const isOwn = rule === fatalLossRule || (rule === goalMissedRule && messageId === 'single');
+          const isOwn =
+            rule === fatalLossRule || (rule === goalMissedRule && messageId === 'single');
           return !isOwn && !seen.has(rule);
         });
         expect(unseen).toEqual([]);

@@ -118,8 +118,8 @@ export class LineUser {
     const { buttons } = this;
     if (buttons.are === 'front')
       return loadBalancingChoices(this.index).filter((each) => each.isRecommended);
-    const { second } = this.assessment;
-    if (buttons.are === 'problems' && second?.is === 'accept') return [second.acceptance];
+    const { acceptance, otherRepairs: [other] = [] } = this.assessment;
+    if (buttons.are === 'problems' && acceptance && !other) return [acceptance];
     return buttons.are === 'remedy'
       ? [buttons.remedy]
       : buttons.are === 'answers'

@@ -77,7 +77,7 @@ function typeInCell(user: LineUser, cell: HostsCell | undefined, text: string): 
 }
 
 const addressCells = ({ index }: LineUser): HostsTableCell[] =>
-  hostRows(index).flatMap(({ cells }) => cells.address ?? []);
+  hostRows({ index, download: 'installer' }).flatMap(({ cells }) => cells.address ?? []);
 
 const act: fc.Arbitrary<Act> = fc.oneof(
   {
@@ -127,6 +127,7 @@ function fillOpenHostCells(user: LineUser, isAfresh: boolean): void {
     fillFromNetworks(user, usual, byZone && !isAfresh);
   for (const open of unfilledValuesOf(user.index)) {
     if (open.what === 'api-name') typeInCell(user, { what: 'api-name' }, 'api.corp.test');
+    else if (open.what === 'interface') typeInCell(user, { ...open, what: 'interface' }, 'ens3');
     else if (open.what !== 'address')
       user.edit(planConfirmValue(user.index.topology, open), 'Enter');
   }
@@ -156,7 +157,7 @@ function fixAllProblems(user: LineUser): void {
       if (corrections > 2) fillOpenHostCells(user, true);
     } else if (fix !== undefined) {
       user.edit({ type: 'batch', label: fix.label, commands: fix.commands }, 'fix');
-    } else if (user.assessment.toFill > 0) fillOpenHostCells(user, false);
+    } else if (user.assessment.toFill.installer > 0) fillOpenHostCells(user, false);
     else if (user.errors.length > 0) user.fail('An error has neither a fix nor a cell');
     else return;
   }

@@ -18,7 +18,12 @@ function acceptedRooms() {
     .oneSegment()
     .zones(1)
     .with(({ checks }) =>
-      checks.waivers.push({ rule: fatalLossRule, element: 'zone-a', severity: 'off', reason: 'Old' }),
+      checks.waivers.push({
+        rule: fatalLossRule,
+        element: 'zone-a',
+        severity: 'off',
+        reason: 'Old',
+      }),
     );
   const [document, session] = [createDocumentStore('id', design.build()), createSessionStore()];
   endAcceptancesAfterEdits({ document, session });

@@ -1,3 +1,7 @@
+import { apiNameOf } from '../../../design/graph/endpoint-target.ts';
+import type { TopologyIndex } from '../../../design/graph/topology-index.ts';
+import { hasAddress } from '../../../design/model/schema/endpoint-traits.ts';
+import type { HostsCell } from '../../store/hosts-cell.ts';
 import type { MouseEvent } from 'react';
 import { elementOfLine } from './scene/links.ts';
 
@@ -21,4 +25,20 @@ export function elementIdOfTarget(target: EventTarget): string | undefined {
   );
   const id = drawn?.dataset['id'];
   return id === undefined ? undefined : elementOfLine(id);
+}
+
+/** The cell of Hosts for the text at `target` on the shape `id`, if it is an address or the API's name. */
+export function hostsCellOfText(
+  index: TopologyIndex,
+  id: string,
+  target: EventTarget,
+): HostsCell | undefined {
+  if (!(target instanceof Element)) return undefined;
+  const endpoint = index.endpoints.get(id);
+  const address = target.closest('[data-address]');
+  if (address && (index.hosts.has(id) || hasAddress(endpoint)))
+    return { what: 'address', element: id };
+  const name = apiNameOf(index);
+  const isApiName = name !== '' && name !== endpoint?.name && target.textContent.startsWith(name);
+  return endpoint && isApiName ? { what: 'api-name' } : undefined;
 }

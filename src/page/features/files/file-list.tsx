@@ -10,9 +10,8 @@ import { baseName, fileGroups, hostFolderIn } from './file-groups.ts';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
 import { installers } from '../../../design/model/control-plane/installer.ts';
-import { DownloadChoice } from './download-choice.tsx';
+import { DownloadChoice } from '../../platform/react/download-choice.tsx';
 import { ExtrasCheckbox } from './extras-checkbox.tsx';
-import { ConfigValues } from './config-values.tsx';
 
 interface FileListProps {
   readonly bundle: DesignBundle;
@@ -116,11 +115,11 @@ export function FileList(props: FileListProps): ReactNode {
 
   const list = useRef<HTMLElement>(null);
   const wasHidden = useRef(hidden);
-  const startsWithFields = useRef(bundle.download === 'configs');
+  const startsAtTop = useRef(bundle.download === 'configs');
   useEffect(() => {
     const row = list.current?.querySelector<HTMLElement>('[aria-selected=true]');
-    // Stays at the top when “Config files” opens, so that its switch and fields are visible.
-    if (wasHidden.current || !startsWithFields.current) row?.scrollIntoView({ block: 'nearest' });
+    // Stays at the top when “Config files” opens, so that its switch is visible.
+    if (wasHidden.current || !startsAtTop.current) row?.scrollIntoView({ block: 'nearest' });
     // When the list reappears, focuses the selected row, because the focused back button is
     // removed.
     if (wasHidden.current && !hidden) row?.focus();
@@ -130,8 +129,11 @@ export function FileList(props: FileListProps): ReactNode {
   const shown = (['start', 'hosts', 'rest'] as const).filter((id) => sections[id].length > 0);
   return (
     <nav ref={list} className={styles['list']} aria-label={t('list.title')} hidden={hidden}>
-      {bundle.download !== undefined && <DownloadChoice />}
-      {bundle.download === 'configs' && <ConfigValues />}
+      {bundle.download !== undefined && (
+        <div className={styles['download']}>
+          <DownloadChoice />
+        </div>
+      )}
       <SearchField
         className={styles['search']}
         label={t('list.search')}

@@ -9,7 +9,12 @@ import { useMedia } from '../../platform/react/media.ts';
 import { useSingleColumn } from '../../platform/react/narrow.ts';
 import { useJob } from '../../platform/react/use-job.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
-import { useDocument, useLanguage, useSession } from '../../platform/react/workspace.tsx';
+import {
+  useDocument,
+  useLanguage,
+  usePreferences,
+  useSession,
+} from '../../platform/react/workspace.tsx';
 import { EmptyState } from '../../ui/empty-state.tsx';
 import { PanelFrame } from '../../ui/panel-frame.tsx';
 import { BareSelect } from '../../ui/select.tsx';
@@ -35,7 +40,7 @@ export function FilesPanel(): ReactNode {
   const topology = useDocument((state) => state.topology);
   const isEmpty = topology.components.length === 0;
   const hasExtras = useSession((state) => state.zipHasExtras);
-  const download = useSession((state) => state.download);
+  const download = usePreferences((state) => state.download);
   const input = isEmpty ? null : { topology, language, hasExtras, download };
   const { latest, error, progress } = useJob('bundle', input);
   if (!isEmpty && error === null && latest !== null)

@@ -1,10 +1,8 @@
-import { useEffect, useId, useMemo, useState, type ReactElement } from 'react';
-import type { Command } from '../../../design/commands/command.ts';
+import { useId, useMemo, useState, type ReactElement } from 'react';
 import {
   addressGroups,
   fillAddresses,
   hasSeparateSubnets,
-  type AddressFill,
   type FilledGroup,
   type NetworkChoice,
 } from '../../../design/commands/elements/fill-addresses.ts';
@@ -12,7 +10,6 @@ import { nameOf } from '../../../design/graph/name-of.ts';
 import { kindNames } from '../../../design/model/wording/kind-names.ts';
 import { message } from '../../../design/model/message.ts';
 import { useEdit } from '../../platform/react/edit.ts';
-import { usePreview } from '../../platform/react/preview.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useText, useTopologyIndex, useWorkspace } from '../../platform/react/workspace.tsx';
 import { announce } from '../../ui/announce.ts';
@@ -21,30 +18,28 @@ import { Checkbox } from '../../ui/checkbox.tsx';
 import { KEEPS_ESCAPE } from '../../ui/editing-target.ts';
 import styles from './hosts.module.css';
 import { texts } from './texts.ts';
-
-/**
- * The most addresses to preview on the canvas. More would slow down typing and be too small to
- * read.
- */
-const mostOnCanvas = 60;
+import { useAddressPreview, type ComingAddresses } from './use-address-preview.ts';
 
 type Typed = Pick<NetworkChoice, 'network' | 'from'>;
 
 export interface FillFormProps {
-  readonly onPreview: (addresses: AddressFill['addresses'] | undefined) => void;
-  readonly onClose: (isFilled: boolean) => void;
+  /** Whether the design has a real network, whose field is above this form. */
+  readonly isSecond: boolean;
+  readonly onPreview: (addresses: ComingAddresses | undefined) => void;
+  readonly onFilled: () => void;
 }
 
 /**
  * The form that assigns addresses from a CIDR. Table and canvas preview them while the user types.
  */
-export function AddressFillForm({ onPreview, onClose }: FillFormProps): ReactElement {
+export function AddressFillForm({ isSecond, onPreview, onFilled }: FillFormProps): ReactElement {
   const t = useTexts(texts);
   const edit = useEdit();
   const { session } = useWorkspace();
   const { say } = useText();
   const index = useTopologyIndex();
-  const [byLocation, setByLocation] = useState(() => hasSeparateSubnets(index));
+  const [chosen, setByLocation] = useState<boolean>();
+  const byLocation = useMemo(() => chosen ?? hasSeparateSubnets(index), [chosen, index]);
   const [typed, setTyped] = useState<ReadonlyMap<string | undefined, Typed>>(new Map());
   const [wasSent, setSent] = useState(false);
   const [firstLocation, secondLocation] = useMemo(
@@ -62,23 +57,9 @@ export function AddressFillForm({ onPreview, onClose }: FillFormProps): ReactEle
       })),
     [index, byLocation, typed],
   );
-  const { groups, addresses, command } = useMemo(
-    () => fillAddresses(index, choices),
-    [index, choices],
-  );
-  useEffect(() => {
-    onPreview(addresses);
-    return () => onPreview(undefined);
-  }, [addresses, onPreview]);
-  usePreview(
-    useMemo(
-      () =>
-        addresses.size === 0 || addresses.size > mostOnCanvas
-          ? undefined
-          : [markAsExamples(command)],
-      [addresses, command],
-    ),
-  );
+  const plan = useMemo(() => fillAddresses(index, choices), [index, choices]);
+  const { groups, addresses, command } = plan;
+  const { hasFocus, handlers } = useAddressPreview(plan, onPreview);
 
   const count = addresses.size;
   const fill = (): void => {
@@ -87,23 +68,26 @@ export function AddressFillForm({ onPreview, onClose }: FillFormProps): ReactEle
     session.getState().leave('preview');
     if (!edit(command).ok) return;
     announce(t('fill.done', { count }));
-    onClose(true);
+    setTyped(new Map());
+    setSent(false);
+    onFilled();
   };
   return (
     // The key handler only catches Escape from the fields inside the form.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <form
-      {...KEEPS_ESCAPE}
+      {...(typed.size > 0 && KEEPS_ESCAPE)}
+      {...handlers}
       className={styles['filling']}
-      aria-label={t('fill.open')}
+      aria-label={t('fill.title')}
       onSubmit={(event) => {
         event.preventDefault();
         fill();
       }}
       onKeyDown={(event) => {
-        if (event.key !== 'Escape') return;
+        if (event.key !== 'Escape' || typed.size === 0) return;
         event.stopPropagation();
-        onClose(false);
+        setTyped(new Map());
       }}
     >
       <div className={styles['networks']}>
@@ -114,6 +98,7 @@ export function AddressFillForm({ onPreview, onClose }: FillFormProps): ReactEle
             <NetworkFields
               key={location ?? ''}
               name={location === undefined ? others : nameOf(index, location)}
+              unnamed={t(isSecond ? 'fill.freeIn' : 'fill.network')}
               typed={choice}
               result={groups[at] ?? { from: '' }}
               isFirst={at === 0}
@@ -134,8 +119,7 @@ export function AddressFillForm({ onPreview, onClose }: FillFormProps): ReactEle
         )}
       </div>
       <div className={styles['buttons']}>
-        <Button onClick={() => onClose(false)}>{t('paste.cancel')}</Button>
-        <Button type="submit" variant="primary">
+        <Button type="submit" variant={hasFocus ? 'primary' : 'default'}>
           {count === 0 ? t('fill.applyNone') : t('fill.apply', { count })}
         </Button>
       </div>
@@ -143,18 +127,11 @@ export function AddressFillForm({ onPreview, onClose }: FillFormProps): ReactEle
   );
 }
 
-/**
- * Marks the values that `command` writes as examples, so that the preview styles them as not final.
- */
-function markAsExamples(command: Command): Command {
-  if (command.type === 'batch')
-    return { ...command, commands: command.commands.map(markAsExamples) };
-  return command.type === 'update-element' ? { ...command, example: true } : command;
-}
-
 interface NetworkFieldsProps {
   /** The name of the location. Undefined if there is only one network. */
   readonly name: string | undefined;
+  /** The label if there is only one network. */
+  readonly unnamed: string;
   readonly typed: Typed;
   readonly result: FilledGroup;
   readonly isFirst: boolean;
@@ -164,6 +141,7 @@ interface NetworkFieldsProps {
 
 function NetworkFields({
   name,
+  unnamed,
   typed,
   result,
   isFirst,
@@ -190,12 +168,9 @@ function NetworkFields({
   return (
     <div className={styles['network']}>
       <label>
-        <span>{name ?? t('fill.network')}</span>
+        <span>{name ?? unnamed}</span>
         <input
           {...commonInputProps('network')}
-          // Takes the focus, because the form replaces the button that had it.
-          // oxlint-disable-next-line jsx-a11y/no-autofocus
-          autoFocus={isFirst}
           aria-label={name === undefined ? undefined : t('fill.networkOf', { name })}
           placeholder="10.0.1.0/24"
           value={network}

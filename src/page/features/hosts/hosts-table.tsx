@@ -23,6 +23,7 @@ import { Menu, MenuEntries } from '../../ui/menu.tsx';
 import { columnWidths, shownLocationKinds } from './columns.ts';
 import { HostRowView } from './host-row.tsx';
 import styles from './hosts.module.css';
+import { InstallerCell } from './installer-cell.tsx';
 import { CellErrorRows } from './cell-error-rows.tsx';
 import type { ClusterRow, HostRow } from './rows.ts';
 import { useHostsTable } from './table-context.ts';
@@ -195,7 +196,7 @@ function ClusterRowView({ cell, why, isUnusable = false }: ClusterRow): ReactEle
       <tr className={styles['row']} data-open={cell.open !== undefined || undefined}>
         <th scope="row">{say(cell.label)}</th>
         <td className={styles['value']}>
-          <TextCell cell={cell} />
+          {cell.what === 'installer' ? <InstallerCell cell={cell} /> : <TextCell cell={cell} />}
         </td>
         <td className={styles['why']}>{isStuck ? t('exampleName') : !isUnusable && say(why)}</td>
       </tr>

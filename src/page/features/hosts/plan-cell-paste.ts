@@ -39,7 +39,7 @@ export type PastedCells =
  * name and role. Only if they have neither do they fill the table downwards from that cell.
  */
 export function planCellPaste(index: TopologyIndex, at: HostsCell, text: string): PastedCells {
-  const rows = hostRows(index);
+  const rows = hostRows({ index, download: 'configs' });
   const first = rows.findIndex(({ id }) => id === at.element);
   if (first < 0 || !/[\t\n]/.test(text.trim())) return { is: 'text' };
   const reading = readListTable(text, '');
@@ -103,7 +103,7 @@ export function planNamesPaste(index: TopologyIndex, text: string): PastedCells 
   const { rows } = parseHostList(reading.table, { mergedRoles: false }, index.topology);
   const names = new Set(index.topology.hosts.map(({ name }) => name.toLowerCase()));
   if (rows.some(({ name, roles }) => roles[0] ?? names.has(name.toLowerCase()))) return undefined;
-  const all = hostRows(index);
+  const all = hostRows({ index, download: 'configs' });
   const examples = all.filter(({ id }) => isExampleRow(index, id));
   const masters = examples.filter(({ kinds }) => kinds.includes('control-plane'));
   const [first] = masters.length === rows.length ? masters : examples;

@@ -14,7 +14,7 @@ export interface HostsTableState {
   /** Why the design did not take what is typed in a cell, by its key. */
   readonly refusals: ReadonlyMap<string, string>;
   readonly refuse: (key: string, reason: string | undefined) => void;
-  /** The addresses that “Fill addresses” would give, by element. */
+  /** The addresses that the typed network would give, by element. */
   readonly coming: ReadonlyMap<string, readonly string[]> | undefined;
   /**
    * Called when nothing is left to fill in. Focuses a cell with an error, or otherwise the download

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useLayoutEffect, useMemo, useState, type RefObject } from 'react';
-import { cellKey } from '../../store/hosts-cell.ts';
+import { cellKey, firstOpenCell } from '../../store/hosts-cell.ts';
 import { topologyIndex, useSession, useWorkspace } from '../../platform/react/workspace.tsx';
 
 export interface Caret {
@@ -14,8 +14,12 @@ export interface Caret {
 /**
  * Tracks and moves the focused cell of the table. It also focuses `session.askedCell`, which a
  * click outside the panel sets.
+ * @param findOpenCell returns the key for which `firstOpenCell` stands
  */
-export function useCellFocus(root: RefObject<HTMLElement | null>): Caret {
+export function useCellFocus(
+  root: RefObject<HTMLElement | null>,
+  findOpenCell: () => string | undefined,
+): Caret {
   const { document, session } = useWorkspace();
   const [wish, setWish] = useState<{ key: string; does?: 'focus' | 'show' } | undefined>(() => {
     const [id] = session.getState().selection;
@@ -41,10 +45,10 @@ export function useCellFocus(root: RefObject<HTMLElement | null>): Caret {
     // Waits one frame, because the opening panel takes the focus first.
     const frame = requestAnimationFrame(() => {
       session.getState().set({ askedCell: null });
-      goTo(asked);
+      goTo((asked === firstOpenCell && findOpenCell()) || asked);
     });
     return () => cancelAnimationFrame(frame);
-  }, [asked, session, goTo]);
+  }, [asked, session, goTo, findOpenCell]);
 
   const arrive = useCallback(
     (key: string, card: string | undefined) => {

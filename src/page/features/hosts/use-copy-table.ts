@@ -12,7 +12,7 @@ export function useCopyTable(): () => void {
   const copy = useCopyText();
   return () => {
     const index = topologyIndex(document.getState().topology);
-    const ids = hostRows(index).map(({ id }) => id);
+    const ids = hostRows({ index, download: 'configs' }).map(({ id }) => id);
     copy(elementsToTsv(index, ids), message(copied));
   };
 }

@@ -1,5 +1,5 @@
 import { ChevronUp, CircleQuestionMark, Ellipsis, StickyNote } from 'lucide-react';
-import { useState, type KeyboardEvent, type ReactElement } from 'react';
+import { useState, type ComponentProps, type KeyboardEvent, type ReactElement } from 'react';
 import { flushSync } from 'react-dom';
 import { useAction } from '../../platform/react/actions.tsx';
 import { kindFamilyOf, kindIcons } from '../../platform/react/kind-icon.tsx';
@@ -11,6 +11,7 @@ import type { PaletteChoice } from '../../store/session-store.ts';
 import { cx } from '../../ui/cx.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { testIds } from '../../ui/test-ids.ts';
+import { moveFocusByKey } from '../../ui/toolbar.tsx';
 import { Tooltip } from '../../ui/tooltip.tsx';
 import { shownPaletteGroups } from './palette-items.ts';
 import styles from './palette.module.css';
@@ -22,17 +23,32 @@ export function Palette(): ReactElement {
   const t = useTexts(texts);
   const narrow = useNarrow();
   const [more, setMore] = useState(false);
+  const groups = shownPaletteGroups(more, narrow);
+  // The palette is one Tab stop: the button that had the focus last.
+  const [focused, setFocused] = useState<string>();
+  const stops = [...groups.flatMap(({ items }) => items.map(paletteKind)), 'more'];
+  const tabStop = stops.find((each) => each === focused) ?? stops[0];
+  const stopProps = (id: string) => ({
+    'data-stop': true,
+    tabIndex: id === tabStop ? 0 : -1,
+    onFocus: () => setFocused(id),
+  });
   return (
     <div
+      role="toolbar"
+      tabIndex={-1}
+      aria-label={t('title')}
+      aria-orientation={narrow ? 'horizontal' : 'vertical'}
+      onKeyDown={(event) => moveFocusByKey(event, '[data-stop]', ['horizontal', 'vertical'])}
       className={cx(styles['palette'], narrow && styles['strip'])}
       data-testid={testIds.palette}
       data-more={more || undefined}
     >
       <h2 className={styles['title']}>{t('title')}</h2>
-      {shownPaletteGroups(more, narrow).map((group) => (
+      {groups.map((group) => (
         <ul key={group.id} className={styles['group']} aria-label={t(`groups.${group.id}`)}>
           {group.items.map((item) => (
-            <PaletteEntry key={paletteKind(item)} item={item} />
+            <PaletteEntry key={paletteKind(item)} item={item} stop={stopProps(paletteKind(item))} />
           ))}
         </ul>
       ))}
@@ -40,6 +56,7 @@ export function Palette(): ReactElement {
         type="button"
         className={styles['more']}
         aria-expanded={more}
+        {...stopProps('more')}
         onClick={({ currentTarget }) => {
           flushSync(() => setMore(!more));
           // Scrolls to the added entries, which are out of view in a small window.
@@ -53,7 +70,13 @@ export function Palette(): ReactElement {
   );
 }
 
-function PaletteEntry({ item }: { item: PaletteChoice }): ReactElement {
+function PaletteEntry({
+  item,
+  stop,
+}: {
+  item: PaletteChoice;
+  stop: ComponentProps<'button'>;
+}): ReactElement {
   const t = useTexts(texts);
   const { session } = useWorkspace();
   const kind = paletteKind(item);
@@ -82,6 +105,7 @@ function PaletteEntry({ item }: { item: PaletteChoice }): ReactElement {
           data-family={kind === 'note' ? kind : kindFamilyOf(kind)}
           data-testid={testIds.paletteItem(kind)}
           data-dragged={isDragged || undefined}
+          {...stop}
           {...pointer}
           onKeyDown={handleKey}
         >

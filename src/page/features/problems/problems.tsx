@@ -8,6 +8,7 @@ import {
   useText,
   usePositionFreeIndex,
 } from '../../platform/react/workspace.tsx';
+import { useCountToFill } from '../../platform/react/use-count-to-fill.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import type { Assessment } from '../../store/assessment.ts';
 import { cx } from '../../ui/cx.ts';
@@ -177,7 +178,8 @@ function NoProblems({
 }): ReactNode {
   const t = useTexts(texts);
   const index = usePositionFreeIndex();
-  const { statement, hasHeldBack, toFill, waived, diagnostics } = assessment;
+  const { statement, hasHeldBack, waived, diagnostics } = assessment;
+  const toFill = useCountToFill();
   const { say } = useText();
   const datastore = nonEtcdDatastoreMessage(index);
   if (datastore !== undefined)

@@ -47,57 +47,53 @@ export function ChooseEndpointButton({ children }: { children: string }): ReactN
   );
 }
 
-interface StepButtonProps {
+/** An edit that the verdict line offers. */
+export interface LineEdit {
   readonly label: Message;
   readonly command: Command;
-  /** The repair that the command makes. The canvas shows it while the user points at the button. */
+  /** The repair that the command makes. The canvas shows it while the user points at it. */
   readonly repair?: Repair | undefined;
   /**
-   * The question that the button answers, shown as its tooltip because the verdict can depend on
-   * several.
+   * The question that the edit answers, or its result. A button shows it as its tooltip, because the
+   * verdict can depend on several questions.
    */
   readonly question?: Message | undefined;
-  readonly isMain: boolean;
-  /** Whether the button is the alternative to the next step. */
-  readonly isSecond?: boolean;
+}
+
+/** Returns a function that applies an edit of the verdict line. */
+export function useApplyLineEdit(): (edit: Pick<LineEdit, 'command' | 'repair'>) => void {
+  const workspace = useWorkspace();
+  const edit = useEdit();
+  return ({ command, repair }) => {
+    const { topology: before } = workspace.document.getState();
+    const { leave, select, notify } = workspace.session.getState();
+    leave('preview');
+    if (!edit(command).ok) return;
+    markHostsAutoPlaced(workspace, before);
+    select([]);
+    // Lists the changes in a notification too, because touch screens show no tooltip.
+    if (repair !== undefined)
+      notify('info', message(done, { changes: asSentences([...repair.moves, ...repair.cost]) }));
+  };
 }
 
 /** A button in the verdict line that applies `command` to the design. */
-export function ApplyCommandButton({
-  label,
-  command,
-  repair,
-  question,
-  isMain,
-  isSecond,
-}: StepButtonProps): ReactNode {
+export function ApplyCommandButton(props: LineEdit & { readonly isMain: boolean }): ReactNode {
+  const { label, repair, question, isMain } = props;
   const t = useTexts(texts);
   const { say } = useText();
-  const workspace = useWorkspace();
-  const edit = useEdit();
+  const applyEdit = useApplyLineEdit();
   const isCurrent = useSession((state) => !state.assessing);
   const { pointing, endPreview } = useHoverPreview(isCurrent ? repair?.commands : undefined);
   const apply = ({ detail: clicks }: { detail: number }): void => {
     // Ignores the second click of a double-click, which would hit the next answer or repair unseen.
     if (clicks > 1 && (question ?? repair) !== undefined) return;
     endPreview();
-    const { topology: before } = workspace.document.getState();
-    if (!edit(command).ok) return;
-    markHostsAutoPlaced(workspace, before);
-    const { select, notify } = workspace.session.getState();
-    select([]);
-    // Lists the changes in a notification too, because touch screens show no tooltip.
-    if (repair !== undefined)
-      notify('info', message(done, { changes: asSentences([...repair.moves, ...repair.cost]) }));
+    applyEdit(props);
   };
   if (useDocument((state) => state.readOnly)) return null;
   const button = (
-    <VerdictBarButton
-      {...pointing}
-      isMain={isMain}
-      data-testid={isSecond ? undefined : testIds.step}
-      onClick={apply}
-    >
+    <VerdictBarButton {...pointing} isMain={isMain} data-testid={testIds.step} onClick={apply}>
       {say(label)}
     </VerdictBarButton>
   );

@@ -69,7 +69,7 @@ function renderBar(design: Topology) {
           unknown: [],
           statement: judge(indexTopology(judged)),
           answers: [],
-          toFill: 0,
+          toFill: { configs: 0, installer: 0 },
           remedy: null,
           unusedWaivers: [],
         },
@@ -110,7 +110,7 @@ describe('VerdictBar', () => {
     expect(bar.get(sentence).dataset['colour']).toBe('green');
     const goal = { hosts: 2, zones: 0 };
     assess({ ...design, checks: { ...design.checks, goal } });
-    expect(bar.get(sentence).textContent).toMatch(/^Survives any one host, but misses its goal/);
+    expect(bar.get(sentence).textContent).toMatch(/^Misses its goal: fails if /);
     expect(bar.get(sentence).dataset['colour']).toBe('amber');
   });
 

@@ -1,5 +1,6 @@
 import { memo, type ReactNode } from 'react';
 import { useAction, type ActionId } from '../../platform/react/actions.tsx';
+import { useCountToFill } from '../../platform/react/use-count-to-fill.ts';
 import { useTexts } from '../../platform/react/use-texts.ts';
 import { useSession } from '../../platform/react/workspace.tsx';
 import { countedDiagnostics } from '../../store/counted-diagnostics.ts';
@@ -12,7 +13,7 @@ import styles from './verdict.module.css';
 export const Views = memo(function Views({ disabled }: { disabled: boolean }): ReactNode {
   const t = useTexts(texts);
   const problems = useSession(countedDiagnostics);
-  const toFill = useSession(({ assessment }) => assessment?.toFill ?? 0);
+  const toFill = useCountToFill();
   return (
     <fieldset className={styles['views']} aria-label={t('views')} disabled={disabled}>
       <PanelToggle id="show-problems">

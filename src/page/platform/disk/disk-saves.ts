@@ -127,7 +127,9 @@ export function startDiskSaves(
    * another tab would mistake its own stale design for an edit.
    */
   const loadFromFile = async (file: DiskFile, text: string, topology: Topology): Promise<void> => {
-    documentStore.getState().dispatch(loadFileCommand(file.handle.name, topology), { isLoad: true });
+    documentStore
+      .getState()
+      .dispatch(loadFileCommand(file.handle.name, topology), { isLoad: true });
     await isStored();
     await storeFileRecord({ ...file, texts: [text] });
   };

@@ -28,7 +28,7 @@ const look = EditorView.theme({
     scrollbarColor: 'var(--color-border-strong) transparent',
   },
   '.cm-content': { padding: '6px 0', caretColor: 'var(--color-accent)' },
-  '.cm-line': { padding: '0 var(--code-end, 12px) 0 8px' },
+  '.cm-line': { padding: '0 12px 0 8px' },
   '.cm-cursor': { borderLeftColor: 'var(--color-accent)', borderLeftWidth: '2px' },
   '.cm-gutters': {
     border: 'none',

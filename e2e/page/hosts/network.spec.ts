@@ -1,0 +1,42 @@
+import { topology } from '../../../src/testing/topology-builder.ts';
+import { expectAccessible } from '../../support/expect-accessible.ts';
+import { expect, test } from '../../support/fixtures.ts';
+
+test('a finished design moves to another network, and its addresses lead to their cells', async ({
+  designer,
+}) => {
+  const { page, canvas } = designer;
+  const { keyboard } = page;
+  const design = topology('shop')
+    .cluster({ endpoint: 'k8s.shop.lan' })
+    .stacked(3)
+    .loadBalancers(2)
+    .vip('10.0.0.100');
+  await designer.openFiles({ name: 'shop.topology.json', content: JSON.stringify(design.build()) });
+  const vip = canvas.shape('vip', 'vip');
+  await vip.getByText('k8s.shop.lan').dblclick();
+  await expect(designer.hostsCell('DNS name of the API')).toBeFocused();
+  await vip.getByText('10.0.0.100:6443').dblclick();
+  const address = designer.hostsCell('Address of vip');
+  await expect(address).toBeFocused();
+
+  const network = designer.hostsCell('Network 10.0.0.0/24');
+  await network.fill('10.77.0.0/30');
+  await expect(network).toHaveAccessibleDescription(/too small for 6 addresses/);
+  await network.fill('10.77.0.0/24');
+  await expect(address).toHaveValue('10.77.0.100');
+  await expectAccessible(designer, 'moving a network', '[data-panel=hosts]');
+  await keyboard.press('Enter');
+  await expect(designer.hostsCell('Network 10.77.0.0/24')).toBeFocused();
+  await designer.undoButton(/Move 6 addresses/).click();
+  await expect(address).toHaveValue('10.0.0.100');
+
+  await designer.hostsCell('Name of master-1').fill('cp-1');
+  await keyboard.press('Enter');
+  const offer = designer.toasts.getByRole('button', { name: 'Rename 2 more' });
+  await expect(offer).toBeVisible();
+  await designer.hostsCell('Address of cp-1').fill('10.0.0.51');
+  await keyboard.press('Enter');
+  await offer.click();
+  await expect(designer.hostsCell('Name of cp-3')).toBeVisible();
+});

@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import { runCommands } from '../../../testing/run-commands.ts';
+import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
+import { indexTopology } from '../../graph/topology-index.ts';
+import { planNetworkMove } from './move-network.ts';
+
+const cluster = () =>
+  topology().stacked(2).loadBalancers(1).vip('10.0.0.100', { prefixLength: 24 });
+
+function moved(builder: TopologyBuilder, to: string, from = '10.0.0.0/24') {
+  const design = builder.build();
+  return runCommands(design, planNetworkMove(indexTopology(design), from, to).command);
+}
+
+it('moves hosts, VIP, endpoint and subnet together, and leaves other machines', () => {
+  const design = cluster()
+    .cluster({ endpoint: '10.0.0.100' })
+    .oneSegment()
+    .with(({ network, checks }) => {
+      network.dnsServers = ['10.0.0.2'];
+      checks.examples = ['10.0.0.12', 'eth0'];
+    });
+  expect(moved(design, '10.77.4.0/22')).toMatchObject({
+    hosts: [{ addresses: ['10.77.4.11'] }, { addresses: ['10.77.4.12'] }, {}],
+    endpoints: [{ address: '10.77.4.100', prefixLength: 22 }],
+    cluster: { endpoint: '10.77.4.100' },
+    network: { hostSubnets: [{ cidr: '10.77.4.0/22', stretched: true }], dnsServers: ['10.0.0.2'] },
+    checks: { examples: ['eth0', '10.77.4.12'] },
+  });
+});
+
+it.each([
+  ['contains them', '10.0.0.0/16', ['10.0.0.11', '10.0.0.12', '10.0.0.13']],
+  ['is smaller', '10.7.0.32/27', ['10.7.0.43', '10.7.0.44', '10.7.0.45']],
+  ['has a DHCP range there', '10.8.0.0/24', ['10.8.0.31', '10.8.0.32', '10.8.0.21']],
+])('gives the hosts addresses if the new network %s', (_, to, addresses) => {
+  const { hosts, network } = moved(
+    cluster().with((design) => design.network.dhcpRanges.push('10.8.0.11-10.8.0.15')),
+    to,
+  );
+  expect(hosts.flatMap((host) => host.addresses)).toEqual(addresses);
+  expect(network.hostSubnets).toEqual([{ cidr: to, stretched: false }]);
+});
+
+it.each([
+  ['10.7.0.0/30', /too small for 4 addresses/],
+  ['fd00::/64', /same family/],
+  ['10.5.0.0/16', /overlaps 10\.5\.0\.0\/24/],
+  ['10.7.0', /not a network/],
+])('refuses %s', (to, reason) => {
+  const design = cluster()
+    .workers(1)
+    .with(({ hosts }) => void (hosts.at(-1)!.addresses = ['10.5.0.11']));
+  expect(() => moved(design, to)).toThrow(reason);
+});
+
+it('names the networks in use if `from` is none of them', () => {
+  expect(() => moved(cluster(), '10.7.0.0/24', '10.1.0.0/24')).toThrow(/use: 10\.0\.0\.0\/24/);
+});

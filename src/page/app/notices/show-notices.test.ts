@@ -1,0 +1,65 @@
+// @vitest-environment jsdom
+import { expect, it, onTestFinished } from 'vitest';
+import { fatalLossRule } from '../../../design/model/checks/waivers.ts';
+import { message } from '../../../design/model/message.ts';
+import { inEnglish } from '../../../testing/tell-scenario.ts';
+import { topology } from '../../../testing/topology-builder.ts';
+import { createDocumentStore } from '../../store/document-store.ts';
+import { createSessionStore } from '../../store/session-store.ts';
+import type { Toast } from '../../ui/toast.tsx';
+import { showNoticesAsToasts } from './show-notices.ts';
+
+function start() {
+  const design = topology()
+    .stacked(1)
+    .workers(1)
+    .with(({ checks }) =>
+      checks.waivers.push({
+        rule: fatalLossRule,
+        element: 'host-m1',
+        severity: 'off',
+        reason: 'Lab',
+      }),
+    );
+  const stores = {
+    document: createDocumentStore('id', design.build()),
+    session: createSessionStore(),
+  };
+  const shown = new Map<string, Toast>();
+  const toasts = {
+    show: (toast: Toast): string => (shown.set(toast.id ?? '', toast), toast.id ?? ''),
+    dismiss: (id: string): void => void shown.delete(id),
+  };
+  onTestFinished(showNoticesAsToasts(stores, { toasts, say: inEnglish, edit: () => undefined }));
+  return {
+    store: stores.document.getState(),
+    session: stores.session.getState(),
+    texts: () =>
+      Array.from(shown.values(), ({ title, text, action }) => [title, text, action?.label]),
+  };
+}
+
+const repaired = message({ en: 'Repaired.' });
+
+it('shows one toast for a repair that deletes a host and later ends an acceptance', async () => {
+  const { store, session, texts } = start();
+  store.dispatch({ type: 'remove', ids: ['host-w1'] });
+  expect(texts()).toEqual([['Deleted host worker-1.', undefined, 'Undo']]);
+  session.notify('info', repaired);
+  await Promise.resolve();
+  store.amend([{ type: 'update-settings', part: 'checks', patch: { waivers: [] } }]);
+  expect(texts()).toEqual([['Repaired.', expect.stringContaining('loss of master-1'), 'Undo']]);
+  store.undo();
+  expect(texts()).toEqual([]);
+});
+
+it('closes an informing toast when a later gesture opens a panel, but keeps a warning', () => {
+  const { session, texts } = start();
+  session.notify('ok', repaired);
+  session.notify('warning', message({ en: 'Refused.' }));
+  session.set({ panel: 'problems' });
+  expect(texts()).toHaveLength(2);
+  dispatchEvent(new Event('pointerdown'));
+  session.set({ panel: 'hosts' });
+  expect(texts()).toEqual([['Refused.', undefined, undefined]]);
+});

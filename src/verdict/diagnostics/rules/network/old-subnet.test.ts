@@ -1,0 +1,32 @@
+import { expect } from 'vitest';
+import { ruleTester } from '../../../../testing/rule-tester.ts';
+import { topology } from '../../../../testing/topology-builder.ts';
+import { rule } from './old-subnet.ts';
+
+const cluster = () => topology().stacked(3).kubeVip('10.0.0.100');
+
+ruleTester(rule, {
+  valid: [
+    { name: 'no stated subnet', topology: cluster() },
+    {
+      name: 'a further subnet for workers that are not drawn',
+      topology: cluster().oneSegment().oneSegment('10.9.0.0/24'),
+    },
+    {
+      name: 'an example subnet, which no file gets',
+      topology: cluster()
+        .oneSegment('10.9.0.0/24')
+        .with(({ checks }) => void (checks.examples = ['10.9.0.0/24'])),
+    },
+  ],
+  invalid: [
+    {
+      name: 'hosts that were renumbered one by one',
+      topology: cluster().oneSegment('10.9.0.0/24'),
+      diagnostics: [{ messageId: 'left', data: { cidr: '10.9.0.0/24', host: 'master-1' } }],
+      fix: 'suggestion',
+      fixed: ({ network }) =>
+        expect(network.hostSubnets).toEqual([{ cidr: '10.0.0.0/24', stretched: true }]),
+    },
+  ],
+});
