@@ -78,7 +78,7 @@ export function quickSuite() {
   ];
   return {
     announcement:
-      'This takes 5 to 10 minutes on two cores. It installs Chromium if there is none.\n' +
+      'This takes about 5 minutes on two cores. It installs Chromium if there is none.\n' +
       '`npm run test:deep` runs the other tests.',
     phases: [[[vitest('unit', 'test:quick')], others]],
   };
@@ -105,7 +105,7 @@ export function deepSuite() {
   ];
   const packages = missingPackages();
   const announcement = [
-    'This takes 40 to 70 minutes on two cores, and needs Linux and root for some tests.',
+    'This takes about an hour on two cores, and needs Linux and root for some tests.',
     packages.length === 0
       ? 'All Debian packages that the tests need are installed.'
       : `On Debian and Ubuntu, it first installs these packages, in about 2 minutes: ${packages.join(' ')}.`,

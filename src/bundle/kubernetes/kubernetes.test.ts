@@ -4,11 +4,15 @@ import { problemTexts } from '../../testing/problem-texts.ts';
 import { topology } from '../../testing/topology-builder.ts';
 import { renderMessage } from '../../design/model/message.ts';
 import type { Topology } from '../../design/model/topology.ts';
+import { memoizeWeak } from '../../design/model/utils/memoize.ts';
 import { buildBundle } from '../bundle.ts';
 
+const bundleOf = memoizeWeak((document: Topology) =>
+  buildBundle(document, { language: 'en', hasExtras: false }),
+);
+
 function fileOf(document: Topology, path: string): string | undefined {
-  return buildBundle(document, { language: 'en' }).files.find((file) => file.path === path)
-    ?.content;
+  return bundleOf(document).files.find((file) => file.path === path)?.content;
 }
 
 function yamlOf(document: Topology, path: string): Record<string, unknown>[] {
@@ -18,9 +22,7 @@ function yamlOf(document: Topology, path: string): Record<string, unknown>[] {
 }
 
 function notesOf(document: Topology): string[] {
-  return buildBundle(document, { language: 'en' }).notes.map((note) =>
-    renderMessage(note.message, 'en'),
-  );
+  return bundleOf(document).notes.map((note) => renderMessage(note.message, 'en'));
 }
 
 const init = 'hosts/master-1/etc/kubernetes/kubeadm/init.yaml';

@@ -8,7 +8,7 @@ import { countCases } from '../../testing/count-cases.ts';
 import { hostsAsLines, designFromPastedHosts } from '../../testing/pasted-rows.ts';
 import type { CliEnvironment } from '../command.ts';
 import { runCli, workInEmptyFolder } from '../testing/run-here.ts';
-import { prepareEdit } from './edit-file.ts';
+import { changeDesignInFile } from './edit-file.ts';
 import { messageRenderer } from './voice.ts';
 import { judge } from '../../verdict/judge/judge.ts';
 
@@ -16,9 +16,8 @@ workInEmptyFolder();
 
 async function designFromHostList(text: string, ...apply: string[]): Promise<Topology> {
   writeFileSync('clipboard', text);
-  const changes = { from: 'clipboard', apply };
-  return (await prepareEdit('new.json', changes, {} as CliEnvironment, messageRenderer('en'), {}))
-    .topology;
+  const [changes, voice] = [{ from: 'clipboard', apply }, messageRenderer('en')];
+  return (await changeDesignInFile('new.json', changes, {} as CliEnvironment, voice)).topology;
 }
 
 /** A file names an unused row by its line and address, and a paste by its name. */

@@ -123,7 +123,7 @@ const cases: readonly (readonly [PropertyOwner, Topology])[] = [
 ];
 
 async function compareWithExport(design: Topology, exported: Topology) {
-  const { files } = buildBundle(exported, { language: 'en' });
+  const { files } = buildBundle(exported, { language: 'en', hasExtras: false });
   const given = files.flatMap(({ path, content }) =>
     path.startsWith('hosts/') ? { file: path, text: content } : [],
   );
