@@ -85,6 +85,12 @@ test('a repair by a drag ends the acceptance, and one Undo restores it', async (
   await designer.press('redo');
   await expect(verdict.sentence).toHaveText('Survives any one host or zone');
   expect((await designer.topology()).checks.waivers).toEqual([]);
+
+  // A higher goal contradicts the acceptance, which stays in the design.
+  await designer.press('undo');
+  await canvas.decisions.filter({ hasText: 'Must survive' }).click();
+  await page.getByRole('option', { name: 'Any one host or zone' }).click();
+  await expect(page.getByRole('region', namedBy('problems:accepted.none'))).toContainText('zone-a');
 });
 
 test.describe('on a small laptop', () => {

@@ -53,7 +53,7 @@ describe('describeState', () => {
       /unavailable: a failed load balancer still holds the VIP\./,
     );
     expect(weakestPoints(kept)).toMatchObject({
-      'component 0/8': 'lb-1 (a failed load balancer still holds the VIP)',
+      'component 0/8': 'load balancer lb-1 (a failed load balancer still holds the VIP)',
     });
   });
 
@@ -74,7 +74,7 @@ describe('describeState', () => {
 describe('describeTolerances', () => {
   it('names what the design does not survive, with the numbers', () => {
     expect(weakestPoints(withExternalEtcd())).toEqual({
-      'component 1/8': 'etcd-1, etcd-2 (2 of 3 etcd voters)',
+      'component 1/8': 'etcd member etcd-1, etcd member etcd-2 (2 of 3 etcd voters)',
       'host 1/8': 'etcd-1, etcd-2 (2 of 3 etcd voters)',
       'zone 0/2': 'zone-a (2 of 3 etcd voters)',
     });

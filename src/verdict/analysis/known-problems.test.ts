@@ -222,7 +222,7 @@ const stuck: readonly Case[] = [
     topology().stacked(3).kubeVip('10.0.0.100').with(toOtherSubnet('10.0.7.1', 'host-m1')),
     /share a subnet\. Otherwise: Fails if master-2 is lost/,
   ],
-  ['a public cloud', withBalancerPair().cluster({ environment: 'aws' }), /vip does not work\.$/],
+  ['a public cloud', withBalancerPair().cluster({ environment: 'aws' }), /move a VIP in AWS\.$/],
 ];
 
 describe.each([

@@ -93,7 +93,7 @@ it.each([
     'a port that is taken',
     topology().stacked(3).loadBalancersOnMasters(6443).vip('10.0.0.100'),
     'red down',
-    /: two programs use port 6443 on master-1$/,
+    /: two programs on one host use port 6443$/,
   ],
   [
     3,

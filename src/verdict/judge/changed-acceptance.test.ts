@@ -5,7 +5,11 @@ import { fatalLossRule, isAcceptance } from '../../design/model/checks/waivers.t
 import { message } from '../../design/model/message.ts';
 import { inEnglish } from '../../testing/tell-scenario.ts';
 import { topology, type TopologyBuilder } from '../../testing/topology-builder.ts';
-import { endNeedlessAcceptances, lossAcceptanceOf } from '../advice/accept-loss.ts';
+import {
+  endNeedlessAcceptances,
+  lossAcceptanceOf,
+  withoutNeedlessAcceptances,
+} from '../advice/accept-loss.ts';
 import { compareVerdicts } from '../advice/consequences.ts';
 import { designAfter } from '../advice/next-changes.ts';
 import { problemsOf } from '../diagnostics/run.ts';
@@ -67,6 +71,23 @@ it('is worse if another room becomes fatal instead of the accepted one', () => {
   expect(compareVerdicts(index.topology, swapped.topology).isWorse).toBe(true);
 });
 
+it('keeps the acceptance of a room that is still fatal, and ends that of one which is not', () => {
+  const acceptedAfter = (...commands: Command[]) => {
+    const edited = after(accepted(cluster(2, 2)), ...commands);
+    const renewed = designAfter(edited, lossAcceptanceOf(edited)!);
+    return withoutNeedlessAcceptances(renewed).checks.waivers.map(({ element }) => element);
+  };
+  expect(acceptedAfter(move('host-m3', 'zone-b'))).toEqual(['zone-b']);
+  const hypervisor = 'hypervisor-1';
+  expect(
+    acceptedAfter(
+      { type: 'add-failure-domain', kind: 'hypervisor', parent: 'zone-a' },
+      move('host-m1', hypervisor),
+      move('host-m3', hypervisor),
+    ),
+  ).toEqual(['zone-a', hypervisor]);
+});
+
 it('keeps what it covers when the reason changes', () => {
   const index = accepted(cluster(2, 2));
   const waiver = {
@@ -76,7 +97,8 @@ it('keeps what it covers when the reason changes', () => {
     reason: 'New',
   } as const;
   const edited = after(index, waiveCommand(index.topology, waiver, message({ en: 'Title' })));
-  expect(edited.topology.checks.waivers).toEqual([{ ...waiver, covers: ['etcd/two-zones'] }]);
+  const covers = ['etcd/two-zones', 'failure-domain/zone-not-survived'];
+  expect(edited.topology.checks.waivers).toEqual([{ ...waiver, covers }]);
 });
 
 describe('the goal beside an accepted loss', () => {

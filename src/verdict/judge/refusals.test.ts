@@ -34,7 +34,9 @@ it('names hosts only if kubeadm installs them', () => {
     'Cannot be installed: two hosts are named master-1.',
   );
   expect(sentenceOf(named(1, 'my_host'))).toMatch(/“my_host” is not a valid host name\.$/);
-  expect(sentenceOf(named(3, 'my_host'))).toMatch(/^Has an error: Invalid host name/);
+  expect(sentenceOf(named(3, 'my_host'))).toMatch(
+    /^Has an error: “my_host” is not a valid host name/,
+  );
 });
 
 it('does not count it in a running cluster, or if it is waived', () => {

@@ -8,13 +8,14 @@ import type { Topology } from '../../model/topology.ts';
 import { layerChanges } from './layer-changes.ts';
 
 /**
- * Rules whose notes are expected: they ask for facts that only the user has, or apply to every
+ * Rules whose notes are expected: they ask for facts or goals that only the user has, or apply to every
  * design with zones. In a cloud, these facts include the addresses in a new zone, which has its own
  * subnet.
  */
 const usualNotes = [
   'etcd/rtt-missing',
   'failure-domain/isolation',
+  'failure-domain/low-goal',
   'lb/external-devices',
   'lb/outside-clients',
 ];

@@ -77,7 +77,7 @@ describe('the flags of one host', () => {
     expect(errorsOf(own.topology)).not.toContain('"listener"');
     expect(errorsOf(forKubeadm)).toContain('"listener"');
     const all = await importWithVerdict(files(() => ''));
-    expect(all.verdict).toContain('HAProxy on m1, m2, m3 does not work');
+    expect(all.verdict).toContain('two programs on one host use port 6443');
   });
 });
 

@@ -78,7 +78,9 @@ it('hides only problems that the user saw, and blames only losses that are not a
         expect(compareVerdicts(start.topology, index.topology).isWorse).toBe(true);
         const stored = index.topology.checks.waivers.map(({ element }) => element);
         const isBlameless = ids.every((id) => stored.includes(id));
-        expect(isBlameless && configFaultsOf(index).length === 0, inEnglish(sentence)).toBe(false);
+        expect(isBlameless && configFaultsOf(index).length === 0 && inEnglish(sentence)).toBe(
+          false,
+        );
       }
     }),
     { endOnFailure: true, numRuns: Math.max(150, fc.readConfigureGlobal().numRuns ?? 0) },

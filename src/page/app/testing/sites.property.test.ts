@@ -128,10 +128,11 @@ it('asks for the racks of new devices, and does not count them among any two hos
   const rows = [1, 2, 3, 4, 5].map((n) => `m${n},master+etcd,R${n}`);
   const user = await userAfterPasting(['name,role,rack', ...rows].join('\n'));
   user.click(loadBalancingChoices(user.index).find(({ front }) => front === 'external')!);
-  expect(user.sentence).toMatch(/^Survives any two hosts or one rack, if the devices/);
+  expect(user.sentence).toMatch(/^Survives any two hosts or one rack \(.*\), if the devices/);
   user.click(user.edits[0]!);
-  expect(user.sentence).toBe('Survives any two hosts or one rack');
-  expect(user.assessment.statement.notes.map(english).join()).toContain('one of them must stay up');
+  expect(user.sentence).toBe(
+    'Survives any two hosts or one rack (one of lb-1 and lb-2 must stay up)',
+  );
 });
 
 it('names the real host that the button replaces in a third site', async () => {

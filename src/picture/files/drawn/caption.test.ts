@@ -36,6 +36,12 @@ it('gives the verdict the colour of the judge', () => {
   expect(caption(template('bad-two-zones-2-1')).verdictColour).toBe('red');
 });
 
+it('says “on premises” only where a VIP makes the verdict rest on it', () => {
+  const masters = () => topology().cluster({ environment: 'on-premises' }).stacked(3);
+  expect(caption(masters().kubeVip('10.0.0.100').build()).subtitle).toContain('on premises');
+  expect(caption(masters().externalLoadBalancer().build()).subtitle).not.toContain('on premises');
+});
+
 it('names the one master that outside clients know', () => {
   const design = topology().stacked(3).workers(1).nodeProxy().build();
   expect(caption(design).subtitle).toContain('outside clients use master-1');

@@ -24,7 +24,7 @@ ruleTester(rule, {
       fix: 'suggestion',
       fixed: (design) => {
         expect(design.components.filter(({ kind }) => kind === 'load-balancer')).toHaveLength(2);
-        expect(design.endpoints).toMatchObject([{ kind: 'vip', address: '10.0.0.15' }]);
+        expect(design.endpoints).toMatchObject([{ kind: 'vip', address: '10.0.0.10' }]);
       },
     },
     {

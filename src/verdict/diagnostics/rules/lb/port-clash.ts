@@ -18,7 +18,7 @@ export const rule = ruleOnLoadBalancer({
   why: 'Both bind to all addresses of the host, so the second one to start fails with “Address already in use”. haproxy -c does not detect this.',
   remedy:
     'On masters, use another port for the load balancer, such as 8443, and use that port for the API endpoint.',
-  brief: { en: 'two programs use port {port} on {host}' },
+  brief: { en: 'two programs on one host use port {port}' },
   field: 'port',
   references: [
     references.kubeadmConsiderations,

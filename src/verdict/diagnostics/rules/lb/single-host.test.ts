@@ -33,7 +33,7 @@ ruleTester(rule, {
       diagnostics: [{ messageId: 'single', severity: 'warning', targets: ['lb1'] }],
       fix: 'suggestion',
       fixed: (design) =>
-        expect(design.endpoints).toMatchObject([{ kind: 'vip', address: '10.0.0.15' }]),
+        expect(design.endpoints).toMatchObject([{ kind: 'vip', address: '10.0.0.10' }]),
     },
   ],
 });

@@ -27,7 +27,7 @@ ruleTester(rule, {
           messageId: 'keepalived',
           severity: 'error',
           targets: ['vip'],
-          data: { cloud: 'alibaba' },
+          data: { cloud: 'Alibaba Cloud' },
         },
       ],
       fix: 'suggestion',
