@@ -26,6 +26,7 @@ test('each decision changes with two clicks, and no panel opens', async ({ desig
   await word('VIP').click();
   await expect(designer.frontChoice('outside')).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(word('VIP')).toBeFocused();
   await word(/^1\./).click();
   await expect(designer.view.getByLabel('Kubernetes version')).toBeFocused();
 });
@@ -39,11 +40,23 @@ test('two clicks make the load balancers appliances, which keep their names and 
   await designer.canvas.decisions.filter({ hasText: 'HAProxy' }).click();
   await page.getByRole('option', { name: 'Appliance' }).click();
   await expect(designer.canvas.decisions.filter({ hasText: 'HAProxy' })).toHaveCount(0);
+  // The word has gone, so the focus is on its neighbour, which names the appliances.
+  await expect(page.getByTitle('How do clients reach the API?')).toBeFocused();
   const devices = before.map(({ name, failureDomain }) => ({ name, failureDomain }));
   expect(devices).toHaveLength(2);
   expect((await designer.topology()).endpoints).toMatchObject([{ kind: 'external-lb', devices }]);
   // `designer.topology` downloads the design, and the page announces each download.
   await expect(page.locator('[aria-live]', { hasText: /download of .* has begun/ })).toBeAttached();
+});
+
+test('the focus returns to the word after a choice in its dialog', async ({
+  unopened: designer,
+}) => {
+  await designer.startFrom('stacked-3-zones');
+  await designer.canvas.decisions.filter({ hasText: 'VIP' }).click();
+  await designer.frontChoice('kubeVip').click();
+  await designer.judged();
+  await expect(designer.canvas.decisions.filter({ hasText: 'kube-vip' })).toBeFocused();
 });
 
 test('the view returns after a preview, and a toast above the drawing offers names', async ({

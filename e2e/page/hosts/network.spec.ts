@@ -31,6 +31,13 @@ test('a finished design moves to another network, and its addresses lead to thei
   await designer.undoButton(/Move 6 addresses/).click();
   await expect(address).toHaveValue('10.0.0.100');
 
+  await network.fill('10.88.0.0/24');
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await expect(network).toHaveValue('10.0.0.0/24');
+  await network.fill('10.88.0.0/24');
+  await address.click();
+  await designer.undoButton(/Move 6 addresses/).click();
+
   await designer.hostsCell('Name of master-1').fill('cp-1');
   await keyboard.press('Enter');
   const offer = designer.toasts.getByRole('button', { name: 'Rename 2 more' });

@@ -5,7 +5,8 @@ import { changeDesign } from './change-design.ts';
 import type { RequestedChanges } from './changes.ts';
 import { messageRenderer } from './voice.ts';
 
-const vip = '10.0.0.10';
+/** The address that follows those of the masters, which a new host would get first. */
+const vip = '10.0.0.24';
 
 function changeThreeMasters(changes: RequestedChanges) {
   const masters = withAddressesByName(topology().stacked(3).build());
@@ -19,7 +20,7 @@ it.each<RequestedChanges>([
   { do: ['endpoint kind=vip'], set: { 'api-vip.address': vip, 'cluster.endpoint': vip } },
 ])('gives no new load balancer the address of the VIP: %j', (changes) => {
   const { hosts, endpoints, checks, cluster } = changeThreeMasters(changes);
-  const proposed = ['10.0.0.11', '10.0.0.12'];
+  const proposed = ['10.0.0.10', '10.0.0.25'];
   expect(endpoints).toMatchObject([{ kind: 'vip', address: vip }]);
   expect(
     hosts

@@ -30,16 +30,27 @@ function designOf(...rows: string[]): TopologyIndex {
 }
 
 const halls = designOf(
-  ...['rke-s1 172.16.8.21 a', 'rke-s2 172.16.8.22 b', 'rke-s3 172.16.8.23 c'],
-  ...['rke-a1 172.16.8.31 a', 'rke-a2 172.16.8.32 b', 'rke-a3 172.16.8.33 c'],
+  'rke-s1 172.16.8.21 a',
+  'rke-s2 172.16.8.22 b',
+  'rke-s3 172.16.8.23 c',
+  'rke-a1 172.16.8.31 a',
+  'rke-a2 172.16.8.32 b',
+  'rke-a3 172.16.8.33 c',
 );
 const sites = designOf(
-  ...['fra-cp-01 10.20.1.11 fra', 'muc-cp-01 10.20.2.11 muc', 'ber-cp-01 10.20.3.11 ber'],
-  ...['fra-wk-01 10.20.1.51 fra', 'muc-wk-01 10.20.2.51 muc', 'ber-wk-01 10.20.3.51 ber'],
+  'fra-cp-01 10.20.1.11 fra',
+  'muc-cp-01 10.20.2.11 muc',
+  'ber-cp-01 10.20.3.11 ber',
+  'fra-wk-01 10.20.1.51 fra',
+  'muc-wk-01 10.20.2.51 muc',
+  'ber-wk-01 10.20.3.51 ber',
 );
 const racks = designOf(
-  ...['cp01.lan 10.50.0.21 r1', 'cp02.lan 10.50.0.22 r2', 'cp03.lan 10.50.0.23 r3'],
-  ...['wk01.lan 10.50.0.101 r1', 'wk02.lan 10.50.0.102 r2'],
+  'cp01.lan 10.50.0.21 r1',
+  'cp02.lan 10.50.0.22 r2',
+  'cp03.lan 10.50.0.23 r3',
+  'wk01.lan 10.50.0.101 r1',
+  'wk02.lan 10.50.0.102 r2',
 );
 
 describe.each([

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { runCommands } from '../../../testing/run-commands.ts';
 import { topology, type TopologyBuilder } from '../../../testing/topology-builder.ts';
 import { indexTopology } from '../../graph/topology-index.ts';
+import { renderMessage } from '../../model/message.ts';
 import { planNetworkMove } from './move-network.ts';
 
 const cluster = () =>
@@ -25,14 +26,14 @@ it('moves hosts, VIP, endpoint and subnet together, and leaves other machines', 
     endpoints: [{ address: '10.77.4.100', prefixLength: 22 }],
     cluster: { endpoint: '10.77.4.100' },
     network: { hostSubnets: [{ cidr: '10.77.4.0/22', stretched: true }], dnsServers: ['10.0.0.2'] },
-    checks: { examples: ['eth0', '10.77.4.12'] },
+    checks: { examples: ['10.77.4.12', 'eth0'] },
   });
 });
 
 it.each([
   ['contains them', '10.0.0.0/16', ['10.0.0.11', '10.0.0.12', '10.0.0.13']],
   ['is smaller', '10.7.0.32/27', ['10.7.0.43', '10.7.0.44', '10.7.0.45']],
-  ['has a DHCP range there', '10.8.0.0/24', ['10.8.0.31', '10.8.0.32', '10.8.0.21']],
+  ['has a DHCP range there', '10.8.0.0/24', ['10.8.0.21', '10.8.0.22', '10.8.0.16']],
 ])('gives the hosts addresses if the new network %s', (_, to, addresses) => {
   const { hosts, network } = moved(
     cluster().with((design) => design.network.dhcpRanges.push('10.8.0.11-10.8.0.15')),
@@ -46,12 +47,21 @@ it.each([
   ['10.7.0.0/30', /too small for 4 addresses/],
   ['fd00::/64', /same family/],
   ['10.5.0.0/16', /overlaps 10\.5\.0\.0\/24/],
+  ['10.96.4.0/24', /pods or services/],
   ['10.7.0', /not a network/],
 ])('refuses %s', (to, reason) => {
   const design = cluster()
     .workers(1)
     .with(({ hosts }) => void (hosts.at(-1)!.addresses = ['10.5.0.11']));
   expect(() => moved(design, to)).toThrow(reason);
+});
+
+it.each([
+  ['10.7.0.0/24', 'Move 4 addresses'],
+  ['10.7.0.0/28', 'Renumber 4 addresses'],
+])('says whether the hosts keep their numbers in %s', (to, label) => {
+  const plan = planNetworkMove(indexTopology(cluster().build()), '10.0.0.0/24', to);
+  expect(renderMessage(plan.label, 'en')).toBe(label);
 });
 
 it('names the networks in use if `from` is none of them', () => {

@@ -113,9 +113,9 @@ describe('etcd', () => {
     expect(stacked.etcdClusters[0]?.placement).toBe('stacked');
   });
 
-  it('gives new hosts no address if the addresses show no network', () => {
+  it('gives new hosts no address if no other host has one', () => {
     const design = topology().stacked(3).loadBalancers(2).vip('').build();
-    design.hosts.forEach((host, n) => (host.addresses = [`10.0.${n}.7`]));
+    for (const host of design.hosts) host.addresses = [];
     expect(describeHosts(applyChanges(design, 'external-etcd'), /^e/)).toEqual([
       '/etcd-1 : etcd-1',
       '/etcd-2 : etcd-2',

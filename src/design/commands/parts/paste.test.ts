@@ -96,12 +96,12 @@ describe('pasting', () => {
     expect(after.etcdClusters[0]?.members).toHaveLength(4);
   });
 
-  it('leaves the address empty if no subnet defines the free ones', () => {
+  it('takes the next free address also if the subnet is only assumed', () => {
     const before = stackedDesign();
     before.network.hostSubnets = [];
     expect(
       addedElements(before, afterDuplicate(before, ['host-m1']), 'hosts')[0]?.addresses,
-    ).toEqual([]);
+    ).toEqual(['10.0.0.16']);
   });
 
   it('keeps names and addresses in another design, with a new cluster', () => {

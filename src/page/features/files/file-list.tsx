@@ -7,10 +7,11 @@ import { SearchField } from '../../ui/search-field.tsx';
 import { Tree, type TreeItem } from '../../ui/tree.tsx';
 import { VisuallyHidden } from '../../ui/visually-hidden.tsx';
 import { baseName, fileGroups, hostFolderIn } from './file-groups.ts';
+import { SegmentedControl } from '../../ui/segmented-control.tsx';
 import styles from './files.module.css';
 import { texts } from './texts.ts';
 import { installers } from '../../../design/model/control-plane/installer.ts';
-import { DownloadChoice } from '../../platform/react/download-choice.tsx';
+import { useDownloadChoice } from '../../platform/react/use-download-choice.ts';
 import { ExtrasCheckbox } from './extras-checkbox.tsx';
 
 interface FileListProps {
@@ -34,6 +35,7 @@ const mostOpened = 30;
  */
 export function FileList(props: FileListProps): ReactNode {
   const { bundle, hidden, typed, query, onType, selected, followsFocus, onSelect } = props;
+  const downloadChoice = useDownloadChoice();
   const t = useTexts(texts);
   const groups = useMemo(() => fileGroups(bundle, query), [bundle, query]);
   const absent = new Set(bundle.absent.map(({ path }) => path));
@@ -131,7 +133,7 @@ export function FileList(props: FileListProps): ReactNode {
     <nav ref={list} className={styles['list']} aria-label={t('list.title')} hidden={hidden}>
       {bundle.download !== undefined && (
         <div className={styles['download']}>
-          <DownloadChoice />
+          <SegmentedControl {...downloadChoice} />
         </div>
       )}
       <SearchField

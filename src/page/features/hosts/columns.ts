@@ -34,7 +34,7 @@ export function columnWidths(
     ['address', width('address', 150, 20)],
   ]);
   const hasInterfaces = rows.some(({ cells }) => cells.interface !== undefined);
-  return hasInterfaces ? widths.set('interface', width('interface', 100, 20)) : widths;
+  return hasInterfaces ? widths.set('interface', width('interface', 116, 20)) : widths;
 }
 
 /** The kinds of location that the table shows, outermost first. Never empty. */
